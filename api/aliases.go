@@ -22,6 +22,8 @@ type (
 	AlertForecaster    = backend.AlertForecaster
 	AlertGroup         = backend.AlertGroup
 	Thefts             = backend.Thefts
+	AlertNotes         = backend.AlertNotes
+	Corrections        = backend.Corrections
 	Calendar           = backend.Calendar
 	Expiry             = backend.Expiry
 	AlertTally         = backend.AlertTally

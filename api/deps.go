@@ -71,6 +71,10 @@ type Deps struct {
 	Calendar Calendar
 	// Thefts may be nil; then no machine can be reported as stolen.
 	Thefts Thefts
+	// Notes may be nil; then no arrests or clearances are listed, and an entry that is gone has no kind of ending.
+	Notes AlertNotes
+	// Corrections may be nil; then no traveller can be corrected.
+	Corrections Corrections
 }
 
 // check names every required dependency that is nil.
@@ -86,5 +90,5 @@ func (d *Deps) check() error {
 
 var optionalDeps = []string{
 	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity",
-	"Calendar", "Thefts",
+	"Calendar", "Thefts", "Notes", "Corrections",
 }

@@ -36,6 +36,7 @@ type handlers struct {
 	*list.Importer
 	*list.Documents
 	*hitsHandler
+	*hits.Overview
 	*policyHandler
 	*partnersHandler
 	*oversightHandler
@@ -55,7 +56,9 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	audit := &request.Recorder{Env: env, Auditor: d.Auditor}
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	slots := &request.Slots{Metrics: metrics, Free: semaphore.NewWeighted(int64(opt.MaxMatches)), Timeout: opt.MatchPatience}
-	filter := &access.Filter{Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional}
+	filter := &access.Filter{
+		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes,
+	}
 	records := &access.Records{
 		Env: env, Access: filter, Adjudications: d.Adjudications, Reports: d.Reports, Accounts: d.Accounts,
 		Thefts: d.Thefts,
@@ -97,8 +100,9 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.hitsHandler = &hits.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: d.Adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 	}
+	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: d.Adjudications, Notes: d.Notes}
 	h.policyHandler = &policy.Handler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
 		TargetFPIR: opt.TargetFPIR,

@@ -1867,12 +1867,56 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/entries/{entry}/merge:
+    post:
+      operationId: mergeEntry
+      tags: [entries]
+      summary: Merge a duplicate into another entry
+      description: |
+        The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+        date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+        `merged`, which is final. The answer names the entry that stays.
+
+        Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+        action, category or `releasable_to` differ, the answer is 422: make them agree first.
+      x-permission: entries.write
+      x-audit: write
+      x-max-body: 16384
+      parameters:
+        - {$ref: '#/components/parameters/EntryId'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/MergeInput'}
+            example: {into: SEN-0192f0c1-4444-7abc-8def-0123456789ab, reason: entered twice}
+      responses:
+        '200': {$ref: '#/components/responses/EntryWritten'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/entries/{entry}/withdraw:
     post:
       operationId: withdrawEntry
       tags: [entries]
       summary: Withdraw an entry
-      description: The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+      description: |
+        The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+        since a withdrawal must not fail because somebody corrected a spelling.
+
+        Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+        call the owner. A duplicate is merged, not withdrawn.
       x-permission: entries.write
       x-audit: write
       x-max-body: 16384
@@ -1884,8 +1928,8 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/ReasonInput'}
-            example: {reason: warrant lifted by the court}
+            schema: {$ref: '#/components/schemas/Withdrawal'}
+            example: {kind: lifted, reason: warrant lifted by the court}
       responses:
         '200': {$ref: '#/components/responses/EntryWritten'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -4230,7 +4274,8 @@ paths:
       summary: Say which fields a partner without a link can read
       description: |
         Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-        bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+        bodies, objects from version 3 on, and kinds of ending from version 4 on.
+        A partner with a link says so by itself, and what it says holds. For one that is
         served by courier, ask its operator: an older release sets aside every entry that has one
         of these fields.
       x-permission: cluster.manage
@@ -4924,7 +4969,7 @@ paths:
         The attachment is one sealed file on this node, also while the node is cut off;
         an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
         is erased with the decision unless the hit is confirmed, 72 hours after the search
-        without a decision, and with the entry. From then on the answer is 409.
+        without a decision, and with the hit's record. From then on the answer is 409.
       x-permission: verdicts.give
       x-audit: write
       x-max-body: 44040192
@@ -4985,17 +5030,56 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/adjudications/{adjudication}/attachment/correction:
+    put:
+      operationId: correctTraveller
+      tags: [adjudications]
+      summary: Correct the traveller's data, or add the second line's photo
+      description: |
+        For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+        they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+        stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+      x-permission: verdicts.decide
+      x-audit: write
+      x-max-body: 44040192
+      parameters:
+        - {$ref: '#/components/parameters/AdjudicationId'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CorrectionInput'}
+            example: {traveller: *travellerExample}
+      responses:
+        '204':
+          description: On the disk of the node that holds the attachment.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/adjudications/{adjudication}/follow-ups:
     post:
       operationId: addFollowUp
       tags: [adjudications]
       summary: Record what followed a hit
       description: |
-        For people of the second line, on a record that is `confirmed` (else 409). A hit
+        For people of the second line, on a hit or a traveller to release. A hit
         takes up to ten measures, such as an arrest and then a handover. None is ever
-        removed, and repeating the last one changes nothing. Once the entry has ended, every
-        measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-        `validity_checked`, or gets 409 `may_have_expired`.
+        removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+        that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+        `measure_not_allowed` if the entry's action does not allow it.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 1024
@@ -5198,7 +5282,9 @@ paths:
         Then the candidate is left out of the traveller's leads altogether, but only when
         a photo was searched and the face speaks against the entry's.
 
-        Opening the record again ends the clearance.
+        The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+        entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+        It ends when the record is opened again, and when a change contradicts the entry's identity.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 8192
@@ -5299,6 +5385,82 @@ paths:
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/stops:
+    get:
+      operationId: listStops
+      tags: [adjudications]
+      summary: Who waits or is held on the caller's entries
+      description: |
+        Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
+        have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+      x-permission: entries.write
+      x-audit: read
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - name: entry_id
+          in: query
+          description: Only those on this entry.
+          schema: {$ref: '#/components/schemas/EntryId'}
+      responses:
+        '200':
+          description: As this node has it.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StopList'}
+              example:
+                items:
+                  - id: SEN-0192f0c1-6666-8abc-8def-0123456789ab
+                    entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
+                    at: '2026-12-23T10:00:00Z'
+                    held: true
+                    task: true
+                    measure: arrested
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/clearances:
+    get:
+      operationId: listClearances
+      tags: [adjudications]
+      summary: Which travellers are cleared of which entries
+      description: |
+        The clearances that have not run out, on entries that the caller may read, with those that partners have reported on this
+        country's entries. `withdrawClearance` revokes one by its `id`; a partner does so when the next step of the feed arrives.
+      x-permission: verdicts.decide
+      x-audit: read
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - name: entry_id
+          in: query
+          description: Only those on this entry.
+          schema: {$ref: '#/components/schemas/EntryId'}
+      responses:
+        '200':
+          description: As this node has it.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClearanceList'}
+              example:
+                items:
+                  - id: SEN-0192f0c1-6666-8abc-8def-0123456789ab
+                    entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
+                    at: '2026-12-23T10:00:00Z'
+                    until: '2027-06-30T00:00:00Z'
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
         '429': {$ref: '#/components/responses/TooMany'}
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -5559,8 +5721,10 @@ paths:
             {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
              "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 
-        Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-        why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+        `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+        `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+        `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+        `data.skipped` marks a lead that got no verdict.
         When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
         `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 
@@ -7169,6 +7333,7 @@ components:
         verdict: {$ref: '#/components/schemas/Verdict'}
         grounds: *grounds
         note: *note
+        revision: {type: integer, format: int64, minimum: 1, description: 'The revision that was compared; the present one by default.'}
     VerdictTaken:
       type: object
       additionalProperties: false
@@ -7183,6 +7348,7 @@ components:
         advice: {$ref: '#/components/schemas/Advice'}
         attach_token: {type: string, description: 'Lets the account that searched attach the traveller, if the verdict passed the candidate on.'}
         entry_now: {$ref: '#/components/schemas/EntryNow'}
+        instruction: {$ref: '#/components/schemas/Instruction'}
     Traveller:
       description: What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
       type: object
@@ -7238,8 +7404,11 @@ components:
       properties:
         state: {$ref: '#/components/schemas/AttachmentState'}
         keep_until: {type: string, format: date-time, description: 'It is erased then at the latest, as the record stands now.'}
-        comparison: {type: array, description: 'The traveller beside what the reader may see of the entry now.', items: {$ref: '#/components/schemas/FieldComparison'}}
+        comparison: {type: array, description: 'The traveller beside the entry as it is now or, for a hit, as it was compared.', items: {$ref: '#/components/schemas/FieldComparison'}}
         traveller: {$ref: '#/components/schemas/Traveller'}
+        original: {$ref: '#/components/schemas/Traveller'}
+        corrected_at: {type: string, format: date-time, description: 'When the second line corrected `traveller`. `original` is the officer''s.'}
+        corrected_by: {type: string, description: 'The login or id of that account.'}
     Measure: {type: string, description: 'What was done after a hit.', enum: [arrested, refused, handed_over, released]}
     FollowUpInput:
       type: object
@@ -7247,7 +7416,7 @@ components:
       required: [measure]
       properties:
         measure: {$ref: '#/components/schemas/Measure'}
-        validity_checked: {type: boolean, description: 'The owner has confirmed that an entry with `may_have_expired` still holds.'}
+        validity_checked: {type: boolean, description: 'The owner was called and asks for this measure; see `needs_owner` of the instruction.'}
     FollowUp:
       type: object
       additionalProperties: false
@@ -7257,6 +7426,7 @@ components:
         by: {type: string, description: 'The account that recorded it.'}
         by_login: {type: string}
         at: {type: string, format: date-time}
+        owner_agreed: {type: boolean, description: 'It rests on the owner''s word, since the alert no longer supported it.'}
     ReferredDocument:
       description: The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
       type: object
@@ -7270,14 +7440,14 @@ components:
         status: {$ref: '#/components/schemas/ReportStatus'}
         withdrawn: {type: boolean, description: 'The report counts no more.'}
     Referral:
-      description: What the account that searched may know of an adjudication. Once the entry has ended, even a hit reads `inconclusive`.
+      description: What the account that searched may know of an adjudication. Once an ending orders the release, even a hit reads `inconclusive`.
       type: object
       additionalProperties: false
       required: [id, entry_id, status, awaits, searched_at, changed_at, advice]
       properties:
         id: {$ref: '#/components/schemas/EntryId'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
-        entry_name: {type: string, description: 'As a lead shows it; once the entry has ended, only beside the advice to release.'}
+        entry_name: {type: string, description: 'As a lead shows it; once the entry has ended, only beside the instruction that follows.'}
         document: {$ref: '#/components/schemas/ReferredDocument'}
         status: {$ref: '#/components/schemas/Verdict'}
         awaits: {type: boolean, description: 'Somebody has confirmed; another person must.'}
@@ -7287,7 +7457,8 @@ components:
         advice: {$ref: '#/components/schemas/Advice'}
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         receipt: {type: string, description: 'Present while the record awaits this account''s confirmation. It serves as the lead''s receipt.'}
-        colleague: {type: boolean, description: 'Another account of this post searched, and the entry has ended since.'}
+        colleague: {type: boolean, description: 'Another account of this post searched, and the entry has ended or changed its identity since.'}
+        instruction: {$ref: '#/components/schemas/Instruction'}
     ReferralList:
       type: object
       additionalProperties: false
@@ -7319,6 +7490,8 @@ components:
         at: {type: string, format: date-time}
         kept: {type: boolean, description: 'It was given at a post that was cut off; `at` is that post''s clock.'}
         late: {type: boolean, description: 'Others had decided, or the entry had ended, when it arrived; it changed nothing.'}
+        revision: {type: integer, format: int64, description: 'The revision of the entry that was compared.'}
+        void: {type: boolean, description: 'It does not count, because the entry describes another identity by now.'}
     Adjudication:
       description: What people made of one candidate of one lead. It holds nothing of the traveller.
       type: object
@@ -7354,18 +7527,128 @@ components:
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         attention:
           type: string
-          enum: [release, skipped, dismissed]
+          enum: [release, skipped, dismissed, call_owner]
           description: |
-            Why the second line must look although no referral waits. `release`: the entry ended while
-            somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+            Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
+            the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
+            `call_owner`: somebody is held, and only the owner can say whether that is still right.
             `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
             the same verdict to agree, or `possible` to reopen it.
+        instruction: {$ref: '#/components/schemas/Instruction'}
+        merged_from: {$ref: '#/components/schemas/EntryId'}
+        compared_revision: {type: integer, format: int64, description: 'The revision that was last confirmed, or else referred.'}
 
+    EndKind:
+      type: string
+      enum: [executed, lifted, mistaken, merged, expired]
+      description: |
+        How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+        `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+    Order:
+      type: string
+      enum: [decide, confirm, compare_again, act, check_validity, hand_over, call_owner, release, other_lead, none]
+      description: |
+        `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
+        and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+        `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
+        held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+    Instruction:
+      description: What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      required: [state, order, title, advice]
+      properties:
+        state:
+          type: string
+          enum: [unreferred, referred, awaiting, voided, dismissed, hit, executed, unsettled, ended, superseded, handed_over, closed]
+        order: {$ref: '#/components/schemas/Order'}
+        action: {$ref: '#/components/schemas/Action'}
+        title: {$ref: '#/components/schemas/Advice'}
+        advice: {$ref: '#/components/schemas/Advice'}
+        measures: {type: array, description: 'The measures that may be recorded.', items: {$ref: '#/components/schemas/Measure'}}
+        needs_owner: {type: boolean, description: 'Every measure but `released` needs `validity_checked`.'}
+        verdicts: {type: array, description: 'The second line''s verdicts that would count.', items: {$ref: '#/components/schemas/Verdict'}}
+        can_print: {type: boolean, description: 'There is a handover page.'}
+        can_clear: {type: boolean, description: 'The reader can give the traveller a clearance.'}
+    Withdrawal:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        kind: {$ref: '#/components/schemas/EndKind'}
+        reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+    MergeInput:
+      type: object
+      additionalProperties: false
+      required: [into, reason]
+      properties:
+        into: {$ref: '#/components/schemas/EntryId'}
+        reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+    CorrectionInput:
+      type: object
+      additionalProperties: false
+      required: [traveller]
+      properties:
+        traveller: {$ref: '#/components/schemas/Traveller'}
+    Arrest:
+      description: The listed person was arrested, and no release is recorded. The alert is still in force.
+      type: object
+      additionalProperties: false
+      required: [at, country, notice]
+      properties:
+        at: {type: string, format: date-time}
+        country: {$ref: '#/components/schemas/Country'}
+        post: {type: string}
+        notice: {$ref: '#/components/schemas/Advice'}
+    Stop:
+      description: A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
+      type: object
+      additionalProperties: false
+      required: [id, entry_id, at, held, task]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        entry_name: {type: string}
+        partner: {$ref: '#/components/schemas/Country'}
+        post: {type: string}
+        at: {type: string, format: date-time, description: 'The time of the last verdict or measure.'}
+        held: {type: boolean, description: 'Held on a hit or in custody; otherwise waiting for a decision.'}
+        measure: {$ref: '#/components/schemas/Measure'}
+        task: {type: boolean, description: 'The owner must act on this arrest: end the entry, or keep it by a later review date.'}
+    StopList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Stop'}}
+    ListedClearance:
+      description: A clearance. Of one that a `partner` gave, only the post and the dates are known.
+      type: object
+      additionalProperties: false
+      required: [id, entry_id, at, until]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        entry_name: {type: string}
+        partner: {$ref: '#/components/schemas/Country'}
+        post: {type: string}
+        at: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        by: {type: string, description: 'The login or id of the account that gave it, or a partner''s pseudonym.'}
+        reason: {type: string}
+        misused_identity: {type: boolean}
+        barred: {type: boolean, description: 'It has no effect, because the entry lists one of its documents.'}
+    ClearanceList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/ListedClearance'}}
     EntryNow:
       description: |
-        The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-        lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-        no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+        The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+        `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
       type: object
       x-go-type-skip-optional-pointer: false
       additionalProperties: false
@@ -7374,7 +7657,9 @@ components:
         ended:
           type: string
           enum: [withdrawn, suspended, expired, erased, removed]
-          description: '`removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.'
+          description: |
+            `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
+            was executed and this record's case goes on.
         unknown: {type: boolean, description: 'This node does not have the entry, which may be a provisional one at another node.'}
         advice: {$ref: '#/components/schemas/Advice'}
         changed: {type: boolean, description: 'The entry has changed since the search.'}
@@ -7389,6 +7674,9 @@ components:
         faces: {type: array, description: 'The ids of the entry''s faces, if the reader may see photos.', items: {type: string}}
         stamp: {$ref: '#/components/schemas/Stamp'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
+        end_kind: {$ref: '#/components/schemas/EndKind'}
+        revision: {type: integer, format: int64, description: 'Name it in a decision, as the revision that was compared.'}
+        owner: {type: string, description: 'The service and country that own the alert.'}
 
     OpenReferral:
       description: A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
@@ -7702,6 +7990,7 @@ components:
         reason: {type: string}
         misused_identity: {type: boolean}
         documents: {type: integer, description: 'How many documents are known, as hashes.'}
+        barred: {type: boolean, description: 'It has no effect, because the entry lists one of its documents.'}
     Cleared:
       description: |
         The traveller, by a document that was shown, was found to be another person before. In a lead or a
@@ -7732,6 +8021,8 @@ components:
         late: {type: boolean}
         answered_at: {type: string, format: date-time}
         answered_by: {type: string, description: 'The account, or the partner''s pseudonym of it.'}
+        measure: {$ref: '#/components/schemas/Measure'}
+        cleared_until: {type: string, format: date-time, description: 'The traveller has a clearance in the reporting country until then.'}
     HitReportList:
       type: object
       additionalProperties: false
@@ -8177,6 +8468,7 @@ components:
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
         threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
+        arrest: {$ref: '#/components/schemas/Arrest'}
     Limited:
       description: |
         There when the entry belongs to another service of the country, and the sharing policy
@@ -8824,13 +9116,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '3 when the partner can also get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '4 when the partner also gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 3}
+        version: {type: integer, minimum: 1, maximum: 4}
     FeedLoss:
       description: 'Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each record that came back is in the audit log (`takeBack`), with the groups that did not.'
       type: object
@@ -9003,6 +9295,8 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
+        end_kind: {$ref: '#/components/schemas/EndKind'}
+        merged_into: {$ref: '#/components/schemas/EntryId'}
     AlertOverride:
       description: The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
       type: object
@@ -9230,7 +9524,7 @@ components:
       required: [revision, operation, at, by, fields]
       properties:
         revision: {type: integer, format: int64, description: 'The one that the change made.'}
-        operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an alert override.'}
+        operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, merge, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an alert override.'}
         at: {type: string, format: date-time}
         by: {type: string, description: 'The id of the account or API key.'}
         reason: {type: string}

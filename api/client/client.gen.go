@@ -53,6 +53,7 @@ func (e Action) Valid() bool {
 
 // Defines values for AdjudicationAttention.
 const (
+	AdjudicationAttentionCallOwner AdjudicationAttention = "call_owner"
 	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
 	AdjudicationAttentionRelease   AdjudicationAttention = "release"
 	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
@@ -61,6 +62,8 @@ const (
 // Valid indicates whether the value is a known member of the AdjudicationAttention enum.
 func (e AdjudicationAttention) Valid() bool {
 	switch e {
+	case AdjudicationAttentionCallOwner:
+		return true
 	case AdjudicationAttentionDismissed:
 		return true
 	case AdjudicationAttentionRelease:
@@ -549,6 +552,33 @@ func (e EdgePostState) Valid() bool {
 	}
 }
 
+// Defines values for EndKind.
+const (
+	EndKindExecuted EndKind = "executed"
+	EndKindExpired  EndKind = "expired"
+	EndKindLifted   EndKind = "lifted"
+	EndKindMerged   EndKind = "merged"
+	EndKindMistaken EndKind = "mistaken"
+)
+
+// Valid indicates whether the value is a known member of the EndKind enum.
+func (e EndKind) Valid() bool {
+	switch e {
+	case EndKindExecuted:
+		return true
+	case EndKindExpired:
+		return true
+	case EndKindLifted:
+		return true
+	case EndKindMerged:
+		return true
+	case EndKindMistaken:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for EntryChangeOperation.
 const (
 	EntryChangeOperationAlertApprove  EntryChangeOperation = "alert_approve"
@@ -557,6 +587,7 @@ const (
 	EntryChangeOperationCreate        EntryChangeOperation = "create"
 	EntryChangeOperationFaceAdd       EntryChangeOperation = "face_add"
 	EntryChangeOperationFaceRemove    EntryChangeOperation = "face_remove"
+	EntryChangeOperationMerge         EntryChangeOperation = "merge"
 	EntryChangeOperationPatch         EntryChangeOperation = "patch"
 	EntryChangeOperationReplace       EntryChangeOperation = "replace"
 	EntryChangeOperationUndo          EntryChangeOperation = "undo"
@@ -577,6 +608,8 @@ func (e EntryChangeOperation) Valid() bool {
 	case EntryChangeOperationFaceAdd:
 		return true
 	case EntryChangeOperationFaceRemove:
+		return true
+	case EntryChangeOperationMerge:
 		return true
 	case EntryChangeOperationPatch:
 		return true
@@ -1056,6 +1089,54 @@ func (e ImportResultOutcome) Valid() bool {
 	}
 }
 
+// Defines values for InstructionState.
+const (
+	InstructionStateAwaiting   InstructionState = "awaiting"
+	InstructionStateClosed     InstructionState = "closed"
+	InstructionStateDismissed  InstructionState = "dismissed"
+	InstructionStateEnded      InstructionState = "ended"
+	InstructionStateExecuted   InstructionState = "executed"
+	InstructionStateHandedOver InstructionState = "handed_over"
+	InstructionStateHit        InstructionState = "hit"
+	InstructionStateReferred   InstructionState = "referred"
+	InstructionStateSuperseded InstructionState = "superseded"
+	InstructionStateUnreferred InstructionState = "unreferred"
+	InstructionStateUnsettled  InstructionState = "unsettled"
+	InstructionStateVoided     InstructionState = "voided"
+)
+
+// Valid indicates whether the value is a known member of the InstructionState enum.
+func (e InstructionState) Valid() bool {
+	switch e {
+	case InstructionStateAwaiting:
+		return true
+	case InstructionStateClosed:
+		return true
+	case InstructionStateDismissed:
+		return true
+	case InstructionStateEnded:
+		return true
+	case InstructionStateExecuted:
+		return true
+	case InstructionStateHandedOver:
+		return true
+	case InstructionStateHit:
+		return true
+	case InstructionStateReferred:
+		return true
+	case InstructionStateSuperseded:
+		return true
+	case InstructionStateUnreferred:
+		return true
+	case InstructionStateUnsettled:
+		return true
+	case InstructionStateVoided:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for KeyRotationKey.
 const (
 	KeyRotationKeyAuthority KeyRotationKey = "authority"
@@ -1392,6 +1473,48 @@ func (e ObjectKind) Valid() bool {
 	case ObjectKindPhone:
 		return true
 	case ObjectKindVehicle:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for Order.
+const (
+	OrderAct           Order = "act"
+	OrderCallOwner     Order = "call_owner"
+	OrderCheckValidity Order = "check_validity"
+	OrderCompareAgain  Order = "compare_again"
+	OrderConfirm       Order = "confirm"
+	OrderDecide        Order = "decide"
+	OrderHandOver      Order = "hand_over"
+	OrderNone          Order = "none"
+	OrderOtherLead     Order = "other_lead"
+	OrderRelease       Order = "release"
+)
+
+// Valid indicates whether the value is a known member of the Order enum.
+func (e Order) Valid() bool {
+	switch e {
+	case OrderAct:
+		return true
+	case OrderCallOwner:
+		return true
+	case OrderCheckValidity:
+		return true
+	case OrderCompareAgain:
+		return true
+	case OrderConfirm:
+		return true
+	case OrderDecide:
+		return true
+	case OrderHandOver:
+		return true
+	case OrderNone:
+		return true
+	case OrderOtherLead:
+		return true
+	case OrderRelease:
 		return true
 	default:
 		return false
@@ -2426,8 +2549,9 @@ type ActivityCounts struct {
 type Adjudication struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
-	// Attention Why the second line must look although no referral waits. `release`: the entry ended while
-	// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+	// Attention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
+	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
+	// `call_owner`: somebody is held, and only the owner can say whether that is still right.
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
@@ -2440,7 +2564,10 @@ type Adjudication struct {
 
 	// Clearance The traveller is remembered as another person.
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
-	DecidedAt time.Time `json:"decided_at,omitempty,omitzero"`
+
+	// ComparedRevision The revision that was last confirmed, or else referred.
+	ComparedRevision int64     `json:"compared_revision,omitempty,omitzero"`
+	DecidedAt        time.Time `json:"decided_at,omitempty,omitzero"`
 
 	// Discreet The first line was not shown the candidate.
 	Discreet bool `json:"discreet"`
@@ -2452,19 +2579,22 @@ type Adjudication struct {
 	// EntryName The entry's first name as it is now, for readers who may see it.
 	EntryName string `json:"entry_name,omitempty,omitzero"`
 
-	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+	// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 
 	// FollowUps What was done after the hit, oldest first.
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
 	Id        EntryId    `json:"id"`
 
+	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	Instruction *Instruction `json:"instruction,omitempty"`
+
 	// KeepUntil It is deleted then.
-	KeepUntil time.Time `json:"keep_until"`
-	Node      string    `json:"node"`
-	OpenedAt  time.Time `json:"opened_at"`
+	KeepUntil  time.Time `json:"keep_until"`
+	MergedFrom EntryId   `json:"merged_from,omitempty,omitzero"`
+	Node       string    `json:"node"`
+	OpenedAt   time.Time `json:"opened_at"`
 
 	// Place A place in the order of changes.
 	Place ChangePlace `json:"place"`
@@ -2489,8 +2619,9 @@ type Adjudication struct {
 	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
 }
 
-// AdjudicationAttention Why the second line must look although no referral waits. `release`: the entry ended while
-// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+// AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
+// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
+// `call_owner`: somebody is held, and only the owner can say whether that is still right.
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
@@ -2599,13 +2730,34 @@ type AlertTally struct {
 	WithDocument  int `json:"with_document"`
 }
 
+// Arrest The listed person was arrested, and no release is recorded. The alert is still in force.
+type Arrest struct {
+	At time.Time `json:"at"`
+
+	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Country Country `json:"country"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice"`
+	Post   string `json:"post,omitempty,omitzero"`
+}
+
 // Attachment defines model for Attachment.
 type Attachment struct {
-	// Comparison The traveller beside what the reader may see of the entry now.
+	// Comparison The traveller beside the entry as it is now or, for a hit, as it was compared.
 	Comparison []FieldComparison `json:"comparison,omitempty,omitzero"`
+
+	// CorrectedAt When the second line corrected `traveller`. `original` is the officer's.
+	CorrectedAt time.Time `json:"corrected_at,omitempty,omitzero"`
+
+	// CorrectedBy The login or id of that account.
+	CorrectedBy string `json:"corrected_by,omitempty,omitzero"`
 
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
+
+	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Original Traveller `json:"original,omitempty,omitzero"`
 
 	// State `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
 	State AttachmentState `json:"state"`
@@ -2952,9 +3104,12 @@ type Candidate struct {
 	Action Action `json:"action"`
 
 	// Adjustments What corrects the sum because lines depend on one another.
-	Adjustments []Adjustment  `json:"adjustments"`
-	Band        CandidateBand `json:"band"`
-	Births      []Birth       `json:"births"`
+	Adjustments []Adjustment `json:"adjustments"`
+
+	// Arrest The listed person was arrested, and no release is recorded. The alert is still in force.
+	Arrest Arrest        `json:"arrest,omitempty,omitzero"`
+	Band   CandidateBand `json:"band"`
+	Births []Birth       `json:"births"`
 
 	// CarriedBy The kinds of evidence that support the candidate, the strongest first.
 	CarriedBy []EvidenceKind `json:"carried_by"`
@@ -3151,6 +3306,9 @@ type Claimant struct {
 type Clearance struct {
 	At time.Time `json:"at"`
 
+	// Barred It has no effect, because the entry lists one of its documents.
+	Barred bool `json:"barred,omitempty,omitzero"`
+
 	// By The account that decided.
 	By string `json:"by"`
 
@@ -3172,6 +3330,11 @@ type ClearanceInput struct {
 
 	// Until A year ahead at most.
 	Until time.Time `json:"until"`
+}
+
+// ClearanceList defines model for ClearanceList.
+type ClearanceList struct {
+	Items []ListedClearance `json:"items"`
 }
 
 // ClearanceWithdrawal defines model for ClearanceWithdrawal.
@@ -3320,6 +3483,12 @@ type ClusterStatus struct {
 
 	// WebhooksSetAside Messages that a webhook's receiver refused, and that nobody has looked at.
 	WebhooksSetAside int `json:"webhooks_set_aside,omitempty,omitzero"`
+}
+
+// CorrectionInput defines model for CorrectionInput.
+type CorrectionInput struct {
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller"`
 }
 
 // CountedNode defines model for CountedNode.
@@ -3509,6 +3678,9 @@ type DecisionInput struct {
 
 	// Note More, if need be. Never who the traveller is: it is kept.
 	Note string `json:"note,omitempty,omitzero"`
+
+	// Revision The revision that was compared; the present one by default.
+	Revision int64 `json:"revision,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -3717,6 +3889,10 @@ type EdgePostList struct {
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
 
+// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+type EndKind string
+
 // Entry defines model for Entry.
 type Entry struct {
 	Action Action `json:"action"`
@@ -3747,7 +3923,11 @@ type Entry struct {
 	Displaced    bool          `json:"displaced,omitempty,omitzero"`
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
-	ExpiresAt    time.Time     `json:"expires_at"`
+
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	EndKind   EndKind   `json:"end_kind,omitempty,omitzero"`
+	ExpiresAt time.Time `json:"expires_at"`
 
 	// Extensions When the entry was kept longer than decided before, oldest first.
 	Extensions []Extension `json:"extensions,omitempty,omitzero"`
@@ -3761,6 +3941,7 @@ type Entry struct {
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
 	Limited       Limited        `json:"limited,omitempty,omitzero"`
+	MergedInto    EntryId        `json:"merged_into,omitempty,omitzero"`
 	Names         []Name         `json:"names"`
 	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
 	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
@@ -3933,9 +4114,8 @@ type EntryList struct {
 	Truncated bool `json:"truncated,omitempty,omitzero"`
 }
 
-// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 type EntryNow struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -3950,7 +4130,12 @@ type EntryNow struct {
 	Changes []FieldChange `json:"changes,omitempty,omitzero"`
 	Contact string        `json:"contact,omitempty,omitzero"`
 
-	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	EndKind EndKind `json:"end_kind,omitempty,omitzero"`
+
+	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
+	// was executed and this record's case goes on.
 	Ended EntryNowEnded `json:"ended,omitempty,omitzero"`
 
 	// Faces The ids of the entry's faces, if the reader may see photos.
@@ -3959,14 +4144,21 @@ type EntryNow struct {
 	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
 	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
 	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
-	Stamp          Stamp          `json:"stamp"`
+
+	// Owner The service and country that own the alert.
+	Owner string `json:"owner,omitempty,omitzero"`
+
+	// Revision Name it in a decision, as the revision that was compared.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+	Stamp    Stamp `json:"stamp"`
 
 	// Unknown This node does not have the entry, which may be a provisional one at another node.
 	Unknown  bool            `json:"unknown,omitempty,omitzero"`
 	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 }
 
-// EntryNowEnded `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+// EntryNowEnded `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
+// was executed and this record's case goes on.
 type EntryNowEnded string
 
 // EntryPatch Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
@@ -4621,6 +4813,9 @@ type FollowUp struct {
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
+
+	// OwnerAgreed It rests on the owner's word, since the alert no longer supported it.
+	OwnerAgreed bool `json:"owner_agreed,omitempty,omitzero"`
 }
 
 // FollowUpInput defines model for FollowUpInput.
@@ -4628,7 +4823,7 @@ type FollowUpInput struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
-	// ValidityChecked The owner has confirmed that an entry with `may_have_expired` still holds.
+	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
@@ -4743,6 +4938,9 @@ type HitReport struct {
 	// At When the verdict was given.
 	At time.Time `json:"at"`
 
+	// ClearedUntil The traveller has a clearance in the reporting country until then.
+	ClearedUntil time.Time `json:"cleared_until,omitempty,omitzero"`
+
 	// CreatedAt When the report was written, or arrived.
 	CreatedAt time.Time          `json:"created_at"`
 	Direction HitReportDirection `json:"direction"`
@@ -4752,6 +4950,9 @@ type HitReport struct {
 	EntryId EntryId   `json:"entry_id"`
 	Id      EntryId   `json:"id"`
 	Late    bool      `json:"late"`
+
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure,omitempty,omitzero"`
 
 	// Officer A pseudonym, the same for one officer and one partner.
 	Officer string `json:"officer"`
@@ -4934,6 +5135,42 @@ type IncidentInput struct {
 	// Title What happened, in a line that everybody may read who sees the cluster's status.
 	Title string `json:"title"`
 }
+
+// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+type Instruction struct {
+	Action Action `json:"action,omitempty,omitzero"`
+
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// CanClear The reader can give the traveller a clearance.
+	CanClear bool `json:"can_clear,omitempty,omitzero"`
+
+	// CanPrint There is a handover page.
+	CanPrint bool `json:"can_print,omitempty,omitzero"`
+
+	// Measures The measures that may be recorded.
+	Measures []Measure `json:"measures,omitempty,omitzero"`
+
+	// NeedsOwner Every measure but `released` needs `validity_checked`.
+	NeedsOwner bool `json:"needs_owner,omitempty,omitzero"`
+
+	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
+	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	Order Order            `json:"order"`
+	State InstructionState `json:"state"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title Advice `json:"title"`
+
+	// Verdicts The second line's verdicts that would count.
+	Verdicts []Verdict `json:"verdicts,omitempty,omitzero"`
+}
+
+// InstructionState defines model for Instruction.State.
+type InstructionState string
 
 // KeyCreate defines model for KeyCreate.
 type KeyCreate struct {
@@ -5333,6 +5570,27 @@ type ListRequestKind string
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
 
+// ListedClearance A clearance. Of one that a `partner` gave, only the post and the dates are known.
+type ListedClearance struct {
+	At time.Time `json:"at"`
+
+	// Barred It has no effect, because the entry lists one of its documents.
+	Barred bool `json:"barred,omitempty,omitzero"`
+
+	// By The login or id of the account that gave it, or a partner's pseudonym.
+	By              string  `json:"by,omitempty,omitzero"`
+	EntryId         EntryId `json:"entry_id"`
+	EntryName       string  `json:"entry_name,omitempty,omitzero"`
+	Id              EntryId `json:"id"`
+	MisusedIdentity bool    `json:"misused_identity,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country   `json:"partner,omitempty,omitzero"`
+	Post    string    `json:"post,omitempty,omitzero"`
+	Reason  string    `json:"reason,omitempty,omitzero"`
+	Until   time.Time `json:"until"`
+}
+
 // ListedPerson defines model for ListedPerson.
 type ListedPerson struct {
 	Birth         string   `json:"birth,omitempty,omitzero"`
@@ -5617,6 +5875,12 @@ type Member struct {
 
 	// Voting Whether it counts for the quorum now: a new voter does once it holds the list.
 	Voting bool `json:"voting"`
+}
+
+// MergeInput defines model for MergeInput.
+type MergeInput struct {
+	Into   EntryId `json:"into"`
+	Reason string  `json:"reason"`
 }
 
 // MissingActivity defines model for MissingActivity.
@@ -5940,6 +6204,12 @@ type OperatingPoint struct {
 	Threshold           float64 `json:"threshold"`
 }
 
+// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
+// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
+// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+type Order string
+
 // Origin defines model for Origin.
 type Origin struct {
 	Authority string `json:"authority"`
@@ -6188,7 +6458,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 3 when the partner can also get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 4 when the partner also gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -6624,7 +6894,10 @@ type Quorum struct {
 
 // ReasonInput defines model for ReasonInput.
 type ReasonInput struct {
-	Reason string `json:"reason"`
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	Kind   EndKind `json:"kind,omitempty,omitzero"`
+	Reason string  `json:"reason"`
 }
 
 // Recognition defines model for Recognition.
@@ -6682,7 +6955,7 @@ type Reencoding struct {
 // runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 type ReencodingState string
 
-// Referral What the account that searched may know of an adjudication. Once the entry has ended, even a hit reads `inconclusive`.
+// Referral What the account that searched may know of an adjudication. Once an ending orders the release, even a hit reads `inconclusive`.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
@@ -6691,21 +6964,23 @@ type Referral struct {
 	Awaits    bool      `json:"awaits"`
 	ChangedAt time.Time `json:"changed_at"`
 
-	// Colleague Another account of this post searched, and the entry has ended since.
+	// Colleague Another account of this post searched, and the entry has ended or changed its identity since.
 	Colleague bool `json:"colleague,omitempty,omitzero"`
 
 	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 	Document ReferredDocument `json:"document,omitempty,omitzero"`
 	EntryId  EntryId          `json:"entry_id"`
 
-	// EntryName As a lead shows it; once the entry has ended, only beside the advice to release.
+	// EntryName As a lead shows it; once the entry has ended, only beside the instruction that follows.
 	EntryName string `json:"entry_name,omitempty,omitzero"`
 
-	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+	// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 	Id       EntryId   `json:"id"`
+
+	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
@@ -7489,6 +7764,33 @@ type StatisticsRow struct {
 	Searches int64 `json:"searches"`
 }
 
+// Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
+type Stop struct {
+	// At The time of the last verdict or measure.
+	At        time.Time `json:"at"`
+	EntryId   EntryId   `json:"entry_id"`
+	EntryName string    `json:"entry_name,omitempty,omitzero"`
+
+	// Held Held on a hit or in custody; otherwise waiting for a decision.
+	Held bool    `json:"held"`
+	Id   EntryId `json:"id"`
+
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country `json:"partner,omitempty,omitzero"`
+	Post    string  `json:"post,omitempty,omitzero"`
+
+	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
+	Task bool `json:"task"`
+}
+
+// StopList defines model for StopList.
+type StopList struct {
+	Items []Stop `json:"items"`
+}
+
 // StringMap defines model for StringMap.
 type StringMap map[string]string
 
@@ -7842,10 +8144,16 @@ type VerdictStep struct {
 	Late bool   `json:"late"`
 	Note string `json:"note,omitempty,omitzero"`
 	Post string `json:"post,omitempty,omitzero"`
-	Role Role   `json:"role"`
+
+	// Revision The revision of the entry that was compared.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+	Role     Role  `json:"role"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
+
+	// Void It does not count, because the entry describes another identity by now.
+	Void bool `json:"void,omitempty,omitzero"`
 }
 
 // VerdictTaken defines model for VerdictTaken.
@@ -7859,12 +8167,14 @@ type VerdictTaken struct {
 	// Awaits Another person must confirm.
 	Awaits bool `json:"awaits"`
 
-	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+	// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 	Id       EntryId   `json:"id"`
 	Index    int64     `json:"index,omitempty,omitzero"`
+
+	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Kept The link is down: this node sends the verdict on later.
 	Kept     bool `json:"kept"`
@@ -8199,6 +8509,15 @@ type MarkCanaryParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ListClearancesParams defines parameters for ListClearances.
+type ListClearancesParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+}
+
 // TransferLeadershipParams defines parameters for TransferLeadership.
 type TransferLeadershipParams struct {
 	// To The id of the voter that is to lead; without it the one that is furthest.
@@ -8507,6 +8826,12 @@ type ListEntryHoldersParams struct {
 
 // ListEntryHoldersParamsConsistency defines parameters for ListEntryHolders.
 type ListEntryHoldersParamsConsistency string
+
+// MergeEntryParams defines parameters for MergeEntry.
+type MergeEntryParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
 
 // WithdrawEntryParams defines parameters for WithdrawEntry.
 type WithdrawEntryParams struct {
@@ -8893,6 +9218,15 @@ type GetStatisticsParams struct {
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
 type GetStatisticsParamsPeriod string
 
+// ListStopsParams defines parameters for ListStops.
+type ListStopsParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+}
+
 // ListSubjectRequestsParams defines parameters for ListSubjectRequests.
 type ListSubjectRequestsParams struct {
 	// MinIndex Wait until the node has applied this index.
@@ -8952,6 +9286,9 @@ type GiveVerdictJSONRequestBody = VerdictInput
 
 // AttachTravellerJSONRequestBody defines body for AttachTraveller for application/json ContentType.
 type AttachTravellerJSONRequestBody = AttachmentInput
+
+// CorrectTravellerJSONRequestBody defines body for CorrectTraveller for application/json ContentType.
+type CorrectTravellerJSONRequestBody = CorrectionInput
 
 // ClearTravellerJSONRequestBody defines body for ClearTraveller for application/json ContentType.
 type ClearTravellerJSONRequestBody = ClearanceInput
@@ -9063,6 +9400,9 @@ type RepairFaceJSONRequestBody = ReasonInput
 
 // EntryImpactJSONRequestBody defines body for EntryImpact for application/json ContentType.
 type EntryImpactJSONRequestBody = ImpactRequest
+
+// MergeEntryJSONRequestBody defines body for MergeEntry for application/json ContentType.
+type MergeEntryJSONRequestBody = MergeInput
 
 // WithdrawEntryJSONRequestBody defines body for WithdrawEntry for application/json ContentType.
 type WithdrawEntryJSONRequestBody = ReasonInput
@@ -9411,7 +9751,7 @@ type ClientInterface interface {
 	// The attachment is one sealed file on this node, also while the node is cut off;
 	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 	// is erased with the decision unless the hit is confirmed, 72 hours after the search
-	// without a decision, and with the entry. From then on the answer is 409.
+	// without a decision, and with the hit's record. From then on the answer is 409.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -9427,12 +9767,34 @@ type ClientInterface interface {
 	// The attachment is one sealed file on this node, also while the node is cut off;
 	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 	// is erased with the decision unless the hit is confirmed, 72 hours after the search
-	// without a decision, and with the entry. From then on the answer is 409.
+	// without a decision, and with the hit's record. From then on the answer is 409.
 	//
 	// Takes a body of the `application/json` content type.
 	//
 	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
 	AttachTraveller(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// CorrectTravellerWithBody Correct the traveller's data, or add the second line's photo
+	//
+	// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+	// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+	// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+	CorrectTravellerWithBody(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// CorrectTraveller Correct the traveller's data, or add the second line's photo
+	//
+	// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+	// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+	// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+	CorrectTraveller(ctx context.Context, adjudication AdjudicationId, body CorrectTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ClearTravellerWithBody Remember that the traveller is another person
 	//
@@ -9447,7 +9809,9 @@ type ClientInterface interface {
 	// Then the candidate is left out of the traveller's leads altogether, but only when
 	// a photo was searched and the face speaks against the entry's.
 	//
-	// Opening the record again ends the clearance.
+	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -9467,7 +9831,9 @@ type ClientInterface interface {
 	// Then the candidate is left out of the traveller's leads altogether, but only when
 	// a photo was searched and the face speaks against the entry's.
 	//
-	// Opening the record again ends the clearance.
+	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -9532,11 +9898,11 @@ type ClientInterface interface {
 
 	// AddFollowUpWithBody Record what followed a hit
 	//
-	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// For people of the second line, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-	// `validity_checked`, or gets 409 `may_have_expired`.
+	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+	// `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -9545,11 +9911,11 @@ type ClientInterface interface {
 
 	// AddFollowUp Record what followed a hit
 	//
-	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// For people of the second line, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-	// `validity_checked`, or gets 409 `may_have_expired`.
+	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+	// `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -9827,6 +10193,14 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
 	ReadChip(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListClearances Which travellers are cleared of which entries
+	//
+	// The clearances that have not run out, on entries that the caller may read, with those that partners have reported on this
+	// country's entries. `withdrawClearance` revokes one by its `id`; a partner does so when the next step of the feed arrives.
+	//
+	// Corresponds with GET /v1/clearances (the `ListClearances` operationId).
+	ListClearances(ctx context.Context, params *ListClearancesParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetClock Show what confirming the date would do
 	//
@@ -10606,9 +10980,41 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/entries/{entry}/impact (the `EntryImpact` operationId).
 	EntryImpact(ctx context.Context, entry EntryId, body EntryImpactJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// MergeEntryWithBody Merge a duplicate into another entry
+	//
+	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+	// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+	// `merged`, which is final. The answer names the entry that stays.
+	//
+	// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+	// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+	MergeEntryWithBody(ctx context.Context, entry EntryId, params *MergeEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// MergeEntry Merge a duplicate into another entry
+	//
+	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+	// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+	// `merged`, which is final. The answer names the entry that stays.
+	//
+	// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+	// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+	MergeEntry(ctx context.Context, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// WithdrawEntryWithBody Withdraw an entry
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// since a withdrawal must not fail because somebody corrected a spelling.
+	//
+	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+	// call the owner. A duplicate is merged, not withdrawn.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -10617,7 +11023,11 @@ type ClientInterface interface {
 
 	// WithdrawEntry Withdraw an entry
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// since a withdrawal must not fail because somebody corrected a spelling.
+	//
+	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+	// call the owner. A duplicate is merged, not withdrawn.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -11467,7 +11877,8 @@ type ClientInterface interface {
 	// SetPartnerBodyVersionWithBody Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+	// A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -11479,7 +11890,8 @@ type ClientInterface interface {
 	// SetPartnerBodyVersion Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+	// A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -11880,6 +12292,14 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/statistics (the `GetStatistics` operationId).
 	GetStatistics(ctx context.Context, params *GetStatisticsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// ListStops Who waits or is held on the caller's entries
+	//
+	// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
+	// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+	//
+	// Corresponds with GET /v1/stops (the `ListStops` operationId).
+	ListStops(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListSubjectRequests Requests of people about their own data
 	//
 	// Those whose clock runs come first.
@@ -12093,8 +12513,10 @@ type ClientInterface interface {
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
-	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
@@ -12121,8 +12543,10 @@ type ClientInterface interface {
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
-	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
@@ -12385,7 +12809,7 @@ func (c *Raw) GetAttachment(ctx context.Context, adjudication AdjudicationId, re
 // The attachment is one sealed file on this node, also while the node is cut off;
 // an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 // is erased with the decision unless the hit is confirmed, 72 hours after the search
-// without a decision, and with the entry. From then on the answer is 409.
+// without a decision, and with the hit's record. From then on the answer is 409.
 //
 // Takes any type of body and a specified content type.
 //
@@ -12411,13 +12835,55 @@ func (c *Raw) AttachTravellerWithBody(ctx context.Context, adjudication Adjudica
 // The attachment is one sealed file on this node, also while the node is cut off;
 // an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 // is erased with the decision unless the hit is confirmed, 72 hours after the search
-// without a decision, and with the entry. From then on the answer is 409.
+// without a decision, and with the hit's record. From then on the answer is 409.
 //
 // Takes a body of the `application/json` content type.
 //
 // Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
 func (c *Raw) AttachTraveller(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewAttachTravellerRequest(c.Server, adjudication, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// CorrectTravellerWithBody Correct the traveller's data, or add the second line's photo
+//
+// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+func (c *Raw) CorrectTravellerWithBody(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewCorrectTravellerRequestWithBody(c.Server, adjudication, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// CorrectTraveller Correct the traveller's data, or add the second line's photo
+//
+// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+func (c *Raw) CorrectTraveller(ctx context.Context, adjudication AdjudicationId, body CorrectTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewCorrectTravellerRequest(c.Server, adjudication, body)
 	if err != nil {
 		return nil, err
 	}
@@ -12441,7 +12907,9 @@ func (c *Raw) AttachTraveller(ctx context.Context, adjudication AdjudicationId, 
 // Then the candidate is left out of the traveller's leads altogether, but only when
 // a photo was searched and the face speaks against the entry's.
 //
-// Opening the record again ends the clearance.
+// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes any type of body and a specified content type.
 //
@@ -12471,7 +12939,9 @@ func (c *Raw) ClearTravellerWithBody(ctx context.Context, adjudication Adjudicat
 // Then the candidate is left out of the traveller's leads altogether, but only when
 // a photo was searched and the face speaks against the entry's.
 //
-// Opening the record again ends the clearance.
+// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -12586,11 +13056,11 @@ func (c *Raw) ExportDossier(ctx context.Context, adjudication AdjudicationId, bo
 
 // AddFollowUpWithBody Record what followed a hit
 //
-// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// For people of the second line, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-// `validity_checked`, or gets 409 `may_have_expired`.
+// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+// `measure_not_allowed` if the entry's action does not allow it.
 //
 // Takes any type of body and a specified content type.
 //
@@ -12609,11 +13079,11 @@ func (c *Raw) AddFollowUpWithBody(ctx context.Context, adjudication Adjudication
 
 // AddFollowUp Record what followed a hit
 //
-// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// For people of the second line, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-// `validity_checked`, or gets 409 `may_have_expired`.
+// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+// `measure_not_allowed` if the entry's action does not allow it.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -13072,6 +13542,24 @@ func (c *Raw) ReadChipWithBody(ctx context.Context, contentType string, body io.
 // Corresponds with POST /v1/chip (the `ReadChip` operationId).
 func (c *Raw) ReadChip(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReadChipRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListClearances Which travellers are cleared of which entries
+//
+// The clearances that have not run out, on entries that the caller may read, with those that partners have reported on this
+// country's entries. `withdrawClearance` revokes one by its `id`; a partner does so when the next step of the feed arrives.
+//
+// Corresponds with GET /v1/clearances (the `ListClearances` operationId).
+func (c *Raw) ListClearances(ctx context.Context, params *ListClearancesParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListClearancesRequest(c.Server, params)
 	if err != nil {
 		return nil, err
 	}
@@ -14540,9 +15028,61 @@ func (c *Raw) EntryImpact(ctx context.Context, entry EntryId, body EntryImpactJS
 	return c.Client.Do(req)
 }
 
+// MergeEntryWithBody Merge a duplicate into another entry
+//
+// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+// `merged`, which is final. The answer names the entry that stays.
+//
+// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+func (c *Raw) MergeEntryWithBody(ctx context.Context, entry EntryId, params *MergeEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewMergeEntryRequestWithBody(c.Server, entry, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// MergeEntry Merge a duplicate into another entry
+//
+// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+// `merged`, which is final. The answer names the entry that stays.
+//
+// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+func (c *Raw) MergeEntry(ctx context.Context, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewMergeEntryRequest(c.Server, entry, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // WithdrawEntryWithBody Withdraw an entry
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// since a withdrawal must not fail because somebody corrected a spelling.
+//
+// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+// call the owner. A duplicate is merged, not withdrawn.
 //
 // Takes any type of body and a specified content type.
 //
@@ -14561,7 +15101,11 @@ func (c *Raw) WithdrawEntryWithBody(ctx context.Context, entry EntryId, params *
 
 // WithdrawEntry Withdraw an entry
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// since a withdrawal must not fail because somebody corrected a spelling.
+//
+// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+// call the owner. A duplicate is merged, not withdrawn.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -16091,7 +16635,8 @@ func (c *Raw) GetPartner(ctx context.Context, country PartnerCountry, params *Ge
 // SetPartnerBodyVersionWithBody Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+// A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -16113,7 +16658,8 @@ func (c *Raw) SetPartnerBodyVersionWithBody(ctx context.Context, country Partner
 // SetPartnerBodyVersion Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+// A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -16914,6 +17460,24 @@ func (c *Raw) GetStatistics(ctx context.Context, params *GetStatisticsParams, re
 	return c.Client.Do(req)
 }
 
+// ListStops Who waits or is held on the caller's entries
+//
+// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
+// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+//
+// Corresponds with GET /v1/stops (the `ListStops` operationId).
+func (c *Raw) ListStops(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListStopsRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListSubjectRequests Requests of people about their own data
 //
 // Those whose clock runs come first.
@@ -17337,8 +17901,10 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
-// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
@@ -17375,8 +17941,10 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
-// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
@@ -17904,6 +18472,53 @@ func NewAttachTravellerRequestWithBody(server string, adjudication AdjudicationI
 	}
 
 	operationPath := fmt.Sprintf("/v1/adjudications/%s/attachment", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPut, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewCorrectTravellerRequest calls the generic CorrectTraveller builder with application/json body
+func NewCorrectTravellerRequest(server string, adjudication AdjudicationId, body CorrectTravellerJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewCorrectTravellerRequestWithBody(server, adjudication, "application/json", bodyReader)
+}
+
+// NewCorrectTravellerRequestWithBody constructs an http.Request for the CorrectTraveller method, with any body, and a specified content type
+func NewCorrectTravellerRequestWithBody(server string, adjudication AdjudicationId, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "adjudication", adjudication, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/adjudications/%s/attachment/correction", pathParam0)
 	if operationPath[0] == '/' {
 		operationPath = "." + operationPath
 	}
@@ -18741,6 +19356,64 @@ func NewReadChipRequestWithBody(server string, contentType string, body io.Reade
 	}
 
 	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewListClearancesRequest constructs an http.Request for the ListClearances method
+func NewListClearancesRequest(server string, params *ListClearancesParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/clearances")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "min_index", params.MinIndex, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
 
 	return req, nil
 }
@@ -21154,6 +21827,66 @@ func NewEntryImpactRequestWithBody(server string, entry EntryId, contentType str
 	}
 
 	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
+// NewMergeEntryRequest calls the generic MergeEntry builder with application/json body
+func NewMergeEntryRequest(server string, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewMergeEntryRequestWithBody(server, entry, params, "application/json", bodyReader)
+}
+
+// NewMergeEntryRequestWithBody constructs an http.Request for the MergeEntry method, with any body, and a specified content type
+func NewMergeEntryRequestWithBody(server string, entry EntryId, params *MergeEntryParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "entry", entry, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/entries/%s/merge", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
 
 	return req, nil
 }
@@ -24765,6 +25498,64 @@ func NewGetStatisticsRequest(server string, params *GetStatisticsParams) (*http.
 	return req, nil
 }
 
+// NewListStopsRequest constructs an http.Request for the ListStops method
+func NewListStopsRequest(server string, params *ListStopsParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/stops")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "min_index", params.MinIndex, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListSubjectRequestsRequest constructs an http.Request for the ListSubjectRequests method
 func NewListSubjectRequestsRequest(server string, params *ListSubjectRequestsParams) (*http.Request, error) {
 	var err error
@@ -25764,7 +26555,7 @@ type ClientWithResponsesInterface interface {
 	// The attachment is one sealed file on this node, also while the node is cut off;
 	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 	// is erased with the decision unless the hit is confirmed, 72 hours after the search
-	// without a decision, and with the entry. From then on the answer is 409.
+	// without a decision, and with the hit's record. From then on the answer is 409.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -25780,12 +26571,34 @@ type ClientWithResponsesInterface interface {
 	// The attachment is one sealed file on this node, also while the node is cut off;
 	// an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 	// is erased with the decision unless the hit is confirmed, 72 hours after the search
-	// without a decision, and with the entry. From then on the answer is 409.
+	// without a decision, and with the hit's record. From then on the answer is 409.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment (the `AttachTraveller` operationId).
 	AttachTravellerWithResponse(ctx context.Context, adjudication AdjudicationId, body AttachTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*AttachTravellerResponse, error)
+
+	// CorrectTravellerWithBodyWithResponse Correct the traveller's data, or add the second line's photo
+	//
+	// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+	// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+	// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+	CorrectTravellerWithBodyWithResponse(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*CorrectTravellerResponse, error)
+
+	// CorrectTravellerWithResponse Correct the traveller's data, or add the second line's photo
+	//
+	// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+	// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+	// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+	CorrectTravellerWithResponse(ctx context.Context, adjudication AdjudicationId, body CorrectTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*CorrectTravellerResponse, error)
 
 	// ClearTravellerWithBodyWithResponse Remember that the traveller is another person
 	//
@@ -25800,7 +26613,9 @@ type ClientWithResponsesInterface interface {
 	// Then the candidate is left out of the traveller's leads altogether, but only when
 	// a photo was searched and the face speaks against the entry's.
 	//
-	// Opening the record again ends the clearance.
+	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -25820,7 +26635,9 @@ type ClientWithResponsesInterface interface {
 	// Then the candidate is left out of the traveller's leads altogether, but only when
 	// a photo was searched and the face speaks against the entry's.
 	//
-	// Opening the record again ends the clearance.
+	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -25885,11 +26702,11 @@ type ClientWithResponsesInterface interface {
 
 	// AddFollowUpWithBodyWithResponse Record what followed a hit
 	//
-	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// For people of the second line, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-	// `validity_checked`, or gets 409 `may_have_expired`.
+	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+	// `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -25898,11 +26715,11 @@ type ClientWithResponsesInterface interface {
 
 	// AddFollowUpWithResponse Record what followed a hit
 	//
-	// For people of the second line, on a record that is `confirmed` (else 409). A hit
+	// For people of the second line, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
-	// removed, and repeating the last one changes nothing. Once the entry has ended, every
-	// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-	// `validity_checked`, or gets 409 `may_have_expired`.
+	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+	// `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -26192,6 +27009,16 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/chip (the `ReadChip` operationId).
 	ReadChipWithResponse(ctx context.Context, body ReadChipJSONRequestBody, reqEditors ...RequestEditorFn) (*ReadChipResponse, error)
+
+	// ListClearancesWithResponse Which travellers are cleared of which entries
+	//
+	// The clearances that have not run out, on entries that the caller may read, with those that partners have reported on this
+	// country's entries. `withdrawClearance` revokes one by its `id`; a partner does so when the next step of the feed arrives.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/clearances (the `ListClearances` operationId).
+	ListClearancesWithResponse(ctx context.Context, params *ListClearancesParams, reqEditors ...RequestEditorFn) (*ListClearancesResponse, error)
 
 	// GetClockWithResponse Show what confirming the date would do
 	//
@@ -27007,9 +27834,41 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/entries/{entry}/impact (the `EntryImpact` operationId).
 	EntryImpactWithResponse(ctx context.Context, entry EntryId, body EntryImpactJSONRequestBody, reqEditors ...RequestEditorFn) (*EntryImpactResponse, error)
 
+	// MergeEntryWithBodyWithResponse Merge a duplicate into another entry
+	//
+	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+	// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+	// `merged`, which is final. The answer names the entry that stays.
+	//
+	// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+	// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+	MergeEntryWithBodyWithResponse(ctx context.Context, entry EntryId, params *MergeEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*MergeEntryResponse, error)
+
+	// MergeEntryWithResponse Merge a duplicate into another entry
+	//
+	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+	// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+	// `merged`, which is final. The answer names the entry that stays.
+	//
+	// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+	// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+	MergeEntryWithResponse(ctx context.Context, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*MergeEntryResponse, error)
+
 	// WithdrawEntryWithBodyWithResponse Withdraw an entry
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// since a withdrawal must not fail because somebody corrected a spelling.
+	//
+	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+	// call the owner. A duplicate is merged, not withdrawn.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -27018,7 +27877,11 @@ type ClientWithResponsesInterface interface {
 
 	// WithdrawEntryWithResponse Withdraw an entry
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// since a withdrawal must not fail because somebody corrected a spelling.
+	//
+	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+	// call the owner. A duplicate is merged, not withdrawn.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -27906,7 +28769,8 @@ type ClientWithResponsesInterface interface {
 	// SetPartnerBodyVersionWithBodyWithResponse Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+	// A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -27918,7 +28782,8 @@ type ClientWithResponsesInterface interface {
 	// SetPartnerBodyVersionWithResponse Say which fields a partner without a link can read
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-	// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+	// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+	// A partner with a link says so by itself, and what it says holds. For one that is
 	// served by courier, ask its operator: an older release sets aside every entry that has one
 	// of these fields.
 	//
@@ -28349,6 +29214,16 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/statistics (the `GetStatistics` operationId).
 	GetStatisticsWithResponse(ctx context.Context, params *GetStatisticsParams, reqEditors ...RequestEditorFn) (*GetStatisticsResponse, error)
 
+	// ListStopsWithResponse Who waits or is held on the caller's entries
+	//
+	// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
+	// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/stops (the `ListStops` operationId).
+	ListStopsWithResponse(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*ListStopsResponse, error)
+
 	// ListSubjectRequestsWithResponse Requests of people about their own data
 	//
 	// Those whose clock runs come first.
@@ -28576,8 +29451,10 @@ type ClientWithResponsesInterface interface {
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
-	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
@@ -28604,8 +29481,10 @@ type ClientWithResponsesInterface interface {
 	//     {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
-	// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-	// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 	//
@@ -29034,6 +29913,40 @@ func (r AttachTravellerResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r AttachTravellerResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type CorrectTravellerResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r CorrectTravellerResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r CorrectTravellerResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r CorrectTravellerResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r CorrectTravellerResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -29669,6 +30582,47 @@ func (r ReadChipResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ReadChipResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ListClearancesResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ClearanceList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListClearancesResponse) GetJSON200() *ClearanceList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListClearancesResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListClearancesResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListClearancesResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListClearancesResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -31390,6 +32344,47 @@ func (r EntryImpactResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r EntryImpactResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type MergeEntryResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *EntryWritten
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r MergeEntryResponse) GetJSON200() *EntryWritten {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r MergeEntryResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r MergeEntryResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r MergeEntryResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r MergeEntryResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -34257,6 +35252,47 @@ func (r GetStatisticsResponse) ContentType() string {
 	return ""
 }
 
+type ListStopsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *StopList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListStopsResponse) GetJSON200() *StopList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListStopsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListStopsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListStopsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListStopsResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListSubjectRequestsResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -35173,7 +36209,7 @@ func (c *ClientWithResponses) GetAttachmentWithResponse(ctx context.Context, adj
 // The attachment is one sealed file on this node, also while the node is cut off;
 // an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 // is erased with the decision unless the hit is confirmed, 72 hours after the search
-// without a decision, and with the entry. From then on the answer is 409.
+// without a decision, and with the hit's record. From then on the answer is 409.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35195,7 +36231,7 @@ func (c *ClientWithResponses) AttachTravellerWithBodyWithResponse(ctx context.Co
 // The attachment is one sealed file on this node, also while the node is cut off;
 // an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
 // is erased with the decision unless the hit is confirmed, 72 hours after the search
-// without a decision, and with the entry. From then on the answer is 409.
+// without a decision, and with the hit's record. From then on the answer is 409.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35206,6 +36242,40 @@ func (c *ClientWithResponses) AttachTravellerWithResponse(ctx context.Context, a
 		return nil, err
 	}
 	return ParseAttachTravellerResponse(rsp)
+}
+
+// CorrectTravellerWithBodyWithResponse Correct the traveller's data, or add the second line's photo
+//
+// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+func (c *ClientWithResponses) CorrectTravellerWithBodyWithResponse(ctx context.Context, adjudication AdjudicationId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*CorrectTravellerResponse, error) {
+	rsp, err := c.CorrectTravellerWithBody(ctx, adjudication, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseCorrectTravellerResponse(rsp)
+}
+
+// CorrectTravellerWithResponse Correct the traveller's data, or add the second line's photo
+//
+// For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
+// they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
+// stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/adjudications/{adjudication}/attachment/correction (the `CorrectTraveller` operationId).
+func (c *ClientWithResponses) CorrectTravellerWithResponse(ctx context.Context, adjudication AdjudicationId, body CorrectTravellerJSONRequestBody, reqEditors ...RequestEditorFn) (*CorrectTravellerResponse, error) {
+	rsp, err := c.CorrectTraveller(ctx, adjudication, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseCorrectTravellerResponse(rsp)
 }
 
 // ClearTravellerWithBodyWithResponse Remember that the traveller is another person
@@ -35221,7 +36291,9 @@ func (c *ClientWithResponses) AttachTravellerWithResponse(ctx context.Context, a
 // Then the candidate is left out of the traveller's leads altogether, but only when
 // a photo was searched and the face speaks against the entry's.
 //
-// Opening the record again ends the clearance.
+// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35247,7 +36319,9 @@ func (c *ClientWithResponses) ClearTravellerWithBodyWithResponse(ctx context.Con
 // Then the candidate is left out of the traveller's leads altogether, but only when
 // a photo was searched and the face speaks against the entry's.
 //
-// Opening the record again ends the clearance.
+// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
+// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35342,11 +36416,11 @@ func (c *ClientWithResponses) ExportDossierWithResponse(ctx context.Context, adj
 
 // AddFollowUpWithBodyWithResponse Record what followed a hit
 //
-// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// For people of the second line, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-// `validity_checked`, or gets 409 `may_have_expired`.
+// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+// `measure_not_allowed` if the entry's action does not allow it.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35361,11 +36435,11 @@ func (c *ClientWithResponses) AddFollowUpWithBodyWithResponse(ctx context.Contex
 
 // AddFollowUpWithResponse Record what followed a hit
 //
-// For people of the second line, on a record that is `confirmed` (else 409). A hit
+// For people of the second line, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
-// removed, and repeating the last one changes nothing. Once the entry has ended, every
-// measure but `released` gets 409 `entry_ended`. While it may have expired, such a measure needs
-// `validity_checked`, or gets 409 `may_have_expired`.
+// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
+// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
+// `measure_not_allowed` if the entry's action does not allow it.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -35768,6 +36842,22 @@ func (c *ClientWithResponses) ReadChipWithResponse(ctx context.Context, body Rea
 		return nil, err
 	}
 	return ParseReadChipResponse(rsp)
+}
+
+// ListClearancesWithResponse Which travellers are cleared of which entries
+//
+// The clearances that have not run out, on entries that the caller may read, with those that partners have reported on this
+// country's entries. `withdrawClearance` revokes one by its `id`; a partner does so when the next step of the feed arrives.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/clearances (the `ListClearances` operationId).
+func (c *ClientWithResponses) ListClearancesWithResponse(ctx context.Context, params *ListClearancesParams, reqEditors ...RequestEditorFn) (*ListClearancesResponse, error) {
+	rsp, err := c.ListClearances(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListClearancesResponse(rsp)
 }
 
 // GetClockWithResponse Show what confirming the date would do
@@ -36992,9 +38082,53 @@ func (c *ClientWithResponses) EntryImpactWithResponse(ctx context.Context, entry
 	return ParseEntryImpactResponse(rsp)
 }
 
+// MergeEntryWithBodyWithResponse Merge a duplicate into another entry
+//
+// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+// `merged`, which is final. The answer names the entry that stays.
+//
+// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+func (c *ClientWithResponses) MergeEntryWithBodyWithResponse(ctx context.Context, entry EntryId, params *MergeEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*MergeEntryResponse, error) {
+	rsp, err := c.MergeEntryWithBody(ctx, entry, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseMergeEntryResponse(rsp)
+}
+
+// MergeEntryWithResponse Merge a duplicate into another entry
+//
+// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
+// date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
+// `merged`, which is final. The answer names the entry that stays.
+//
+// Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
+// action, category or `releasable_to` differ, the answer is 422: make them agree first.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
+func (c *ClientWithResponses) MergeEntryWithResponse(ctx context.Context, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*MergeEntryResponse, error) {
+	rsp, err := c.MergeEntry(ctx, entry, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseMergeEntryResponse(rsp)
+}
+
 // WithdrawEntryWithBodyWithResponse Withdraw an entry
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// since a withdrawal must not fail because somebody corrected a spelling.
+//
+// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+// call the owner. A duplicate is merged, not withdrawn.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -37009,7 +38143,11 @@ func (c *ClientWithResponses) WithdrawEntryWithBodyWithResponse(ctx context.Cont
 
 // WithdrawEntryWithResponse Withdraw an entry
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here, since a withdrawal must not fail because somebody corrected a spelling.
+// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// since a withdrawal must not fail because somebody corrected a spelling.
+//
+// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
+// call the owner. A duplicate is merged, not withdrawn.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -38305,7 +39443,8 @@ func (c *ClientWithResponses) GetPartnerWithResponse(ctx context.Context, countr
 // SetPartnerBodyVersionWithBodyWithResponse Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+// A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -38323,7 +39462,8 @@ func (c *ClientWithResponses) SetPartnerBodyVersionWithBodyWithResponse(ctx cont
 // SetPartnerBodyVersionWithResponse Say which fields a partner without a link can read
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-// bodies, and objects from version 3 on. A partner with a link says so by itself, and what it says holds. For one that is
+// bodies, objects from version 3 on, and kinds of ending from version 4 on.
+// A partner with a link says so by itself, and what it says holds. For one that is
 // served by courier, ask its operator: an older release sets aside every entry that has one
 // of these fields.
 //
@@ -38994,6 +40134,22 @@ func (c *ClientWithResponses) GetStatisticsWithResponse(ctx context.Context, par
 	return ParseGetStatisticsResponse(rsp)
 }
 
+// ListStopsWithResponse Who waits or is held on the caller's entries
+//
+// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
+// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/stops (the `ListStops` operationId).
+func (c *ClientWithResponses) ListStopsWithResponse(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*ListStopsResponse, error) {
+	rsp, err := c.ListStops(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListStopsResponse(rsp)
+}
+
 // ListSubjectRequestsWithResponse Requests of people about their own data
 //
 // Those whose clock runs come first.
@@ -39347,8 +40503,10 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
-// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
@@ -39381,8 +40539,10 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 //	{"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
-// Once the record's entry has ended, the type is `adjudication.release` and `data.ended` says
-// why: nobody may be held on it. `data.skipped` marks a lead that got no verdict.
+// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
+// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 //
@@ -39674,6 +40834,22 @@ func ParseAttachTravellerResponse(rsp *http.Response) (*AttachTravellerResponse,
 	}
 
 	response := &AttachTravellerResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseCorrectTravellerResponse parses an HTTP response from a CorrectTravellerWithResponse call
+func ParseCorrectTravellerResponse(rsp *http.Response) (*CorrectTravellerResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &CorrectTravellerResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
 	}
@@ -40057,6 +41233,32 @@ func ParseReadChipResponse(rsp *http.Response) (*ReadChipResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest ChipReading
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListClearancesResponse parses an HTTP response from a ListClearancesWithResponse call
+func ParseListClearancesResponse(rsp *http.Response) (*ListClearancesResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListClearancesResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ClearanceList
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}
@@ -41115,6 +42317,32 @@ func ParseEntryImpactResponse(rsp *http.Response) (*EntryImpactResponse, error) 
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest Impact
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseMergeEntryResponse parses an HTTP response from a MergeEntryWithResponse call
+func ParseMergeEntryResponse(rsp *http.Response) (*MergeEntryResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &MergeEntryResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest EntryWritten
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}
@@ -42860,6 +44088,32 @@ func ParseGetStatisticsResponse(rsp *http.Response) (*GetStatisticsResponse, err
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest Statistics
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListStopsResponse parses an HTTP response from a ListStopsWithResponse call
+func ParseListStopsResponse(rsp *http.Response) (*ListStopsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListStopsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest StopList
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

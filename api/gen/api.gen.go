@@ -54,6 +54,7 @@ func (e Action) Valid() bool {
 
 // Defines values for AdjudicationAttention.
 const (
+	AdjudicationAttentionCallOwner AdjudicationAttention = "call_owner"
 	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
 	AdjudicationAttentionRelease   AdjudicationAttention = "release"
 	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
@@ -62,6 +63,8 @@ const (
 // Valid indicates whether the value is a known member of the AdjudicationAttention enum.
 func (e AdjudicationAttention) Valid() bool {
 	switch e {
+	case AdjudicationAttentionCallOwner:
+		return true
 	case AdjudicationAttentionDismissed:
 		return true
 	case AdjudicationAttentionRelease:
@@ -550,6 +553,33 @@ func (e EdgePostState) Valid() bool {
 	}
 }
 
+// Defines values for EndKind.
+const (
+	EndKindExecuted EndKind = "executed"
+	EndKindExpired  EndKind = "expired"
+	EndKindLifted   EndKind = "lifted"
+	EndKindMerged   EndKind = "merged"
+	EndKindMistaken EndKind = "mistaken"
+)
+
+// Valid indicates whether the value is a known member of the EndKind enum.
+func (e EndKind) Valid() bool {
+	switch e {
+	case EndKindExecuted:
+		return true
+	case EndKindExpired:
+		return true
+	case EndKindLifted:
+		return true
+	case EndKindMerged:
+		return true
+	case EndKindMistaken:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for EntryChangeOperation.
 const (
 	EntryChangeOperationAlertApprove  EntryChangeOperation = "alert_approve"
@@ -558,6 +588,7 @@ const (
 	EntryChangeOperationCreate        EntryChangeOperation = "create"
 	EntryChangeOperationFaceAdd       EntryChangeOperation = "face_add"
 	EntryChangeOperationFaceRemove    EntryChangeOperation = "face_remove"
+	EntryChangeOperationMerge         EntryChangeOperation = "merge"
 	EntryChangeOperationPatch         EntryChangeOperation = "patch"
 	EntryChangeOperationReplace       EntryChangeOperation = "replace"
 	EntryChangeOperationUndo          EntryChangeOperation = "undo"
@@ -578,6 +609,8 @@ func (e EntryChangeOperation) Valid() bool {
 	case EntryChangeOperationFaceAdd:
 		return true
 	case EntryChangeOperationFaceRemove:
+		return true
+	case EntryChangeOperationMerge:
 		return true
 	case EntryChangeOperationPatch:
 		return true
@@ -1057,6 +1090,54 @@ func (e ImportResultOutcome) Valid() bool {
 	}
 }
 
+// Defines values for InstructionState.
+const (
+	InstructionStateAwaiting   InstructionState = "awaiting"
+	InstructionStateClosed     InstructionState = "closed"
+	InstructionStateDismissed  InstructionState = "dismissed"
+	InstructionStateEnded      InstructionState = "ended"
+	InstructionStateExecuted   InstructionState = "executed"
+	InstructionStateHandedOver InstructionState = "handed_over"
+	InstructionStateHit        InstructionState = "hit"
+	InstructionStateReferred   InstructionState = "referred"
+	InstructionStateSuperseded InstructionState = "superseded"
+	InstructionStateUnreferred InstructionState = "unreferred"
+	InstructionStateUnsettled  InstructionState = "unsettled"
+	InstructionStateVoided     InstructionState = "voided"
+)
+
+// Valid indicates whether the value is a known member of the InstructionState enum.
+func (e InstructionState) Valid() bool {
+	switch e {
+	case InstructionStateAwaiting:
+		return true
+	case InstructionStateClosed:
+		return true
+	case InstructionStateDismissed:
+		return true
+	case InstructionStateEnded:
+		return true
+	case InstructionStateExecuted:
+		return true
+	case InstructionStateHandedOver:
+		return true
+	case InstructionStateHit:
+		return true
+	case InstructionStateReferred:
+		return true
+	case InstructionStateSuperseded:
+		return true
+	case InstructionStateUnreferred:
+		return true
+	case InstructionStateUnsettled:
+		return true
+	case InstructionStateVoided:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for KeyRotationKey.
 const (
 	KeyRotationKeyAuthority KeyRotationKey = "authority"
@@ -1393,6 +1474,48 @@ func (e ObjectKind) Valid() bool {
 	case ObjectKindPhone:
 		return true
 	case ObjectKindVehicle:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for Order.
+const (
+	OrderAct           Order = "act"
+	OrderCallOwner     Order = "call_owner"
+	OrderCheckValidity Order = "check_validity"
+	OrderCompareAgain  Order = "compare_again"
+	OrderConfirm       Order = "confirm"
+	OrderDecide        Order = "decide"
+	OrderHandOver      Order = "hand_over"
+	OrderNone          Order = "none"
+	OrderOtherLead     Order = "other_lead"
+	OrderRelease       Order = "release"
+)
+
+// Valid indicates whether the value is a known member of the Order enum.
+func (e Order) Valid() bool {
+	switch e {
+	case OrderAct:
+		return true
+	case OrderCallOwner:
+		return true
+	case OrderCheckValidity:
+		return true
+	case OrderCompareAgain:
+		return true
+	case OrderConfirm:
+		return true
+	case OrderDecide:
+		return true
+	case OrderHandOver:
+		return true
+	case OrderNone:
+		return true
+	case OrderOtherLead:
+		return true
+	case OrderRelease:
 		return true
 	default:
 		return false
@@ -2427,8 +2550,9 @@ type ActivityCounts struct {
 type Adjudication struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
-	// Attention Why the second line must look although no referral waits. `release`: the entry ended while
-	// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+	// Attention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
+	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
+	// `call_owner`: somebody is held, and only the owner can say whether that is still right.
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
@@ -2441,7 +2565,10 @@ type Adjudication struct {
 
 	// Clearance The traveller is remembered as another person.
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
-	DecidedAt time.Time `json:"decided_at,omitempty,omitzero"`
+
+	// ComparedRevision The revision that was last confirmed, or else referred.
+	ComparedRevision int64     `json:"compared_revision,omitempty,omitzero"`
+	DecidedAt        time.Time `json:"decided_at,omitempty,omitzero"`
 
 	// Discreet The first line was not shown the candidate.
 	Discreet bool `json:"discreet"`
@@ -2453,19 +2580,22 @@ type Adjudication struct {
 	// EntryName The entry's first name as it is now, for readers who may see it.
 	EntryName string `json:"entry_name,omitempty,omitzero"`
 
-	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+	// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 
 	// FollowUps What was done after the hit, oldest first.
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
 	Id        EntryId    `json:"id"`
 
+	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	Instruction *Instruction `json:"instruction,omitempty"`
+
 	// KeepUntil It is deleted then.
-	KeepUntil time.Time `json:"keep_until"`
-	Node      string    `json:"node"`
-	OpenedAt  time.Time `json:"opened_at"`
+	KeepUntil  time.Time `json:"keep_until"`
+	MergedFrom EntryId   `json:"merged_from,omitempty,omitzero"`
+	Node       string    `json:"node"`
+	OpenedAt   time.Time `json:"opened_at"`
 
 	// Place A place in the order of changes.
 	Place ChangePlace `json:"place"`
@@ -2490,8 +2620,9 @@ type Adjudication struct {
 	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
 }
 
-// AdjudicationAttention Why the second line must look although no referral waits. `release`: the entry ended while
-// somebody was waiting (for an hour) or held (for 72 hours, or until the measure `released`).
+// AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
+// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
+// `call_owner`: somebody is held, and only the owner can say whether that is still right.
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
@@ -2600,13 +2731,34 @@ type AlertTally struct {
 	WithDocument  int `json:"with_document"`
 }
 
+// Arrest The listed person was arrested, and no release is recorded. The alert is still in force.
+type Arrest struct {
+	At time.Time `json:"at"`
+
+	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Country Country `json:"country"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice"`
+	Post   string `json:"post,omitempty,omitzero"`
+}
+
 // Attachment defines model for Attachment.
 type Attachment struct {
-	// Comparison The traveller beside what the reader may see of the entry now.
+	// Comparison The traveller beside the entry as it is now or, for a hit, as it was compared.
 	Comparison []FieldComparison `json:"comparison,omitempty,omitzero"`
+
+	// CorrectedAt When the second line corrected `traveller`. `original` is the officer's.
+	CorrectedAt time.Time `json:"corrected_at,omitempty,omitzero"`
+
+	// CorrectedBy The login or id of that account.
+	CorrectedBy string `json:"corrected_by,omitempty,omitzero"`
 
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
+
+	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Original Traveller `json:"original,omitempty,omitzero"`
 
 	// State `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
 	State AttachmentState `json:"state"`
@@ -2953,9 +3105,12 @@ type Candidate struct {
 	Action Action `json:"action"`
 
 	// Adjustments What corrects the sum because lines depend on one another.
-	Adjustments []Adjustment  `json:"adjustments"`
-	Band        CandidateBand `json:"band"`
-	Births      []Birth       `json:"births"`
+	Adjustments []Adjustment `json:"adjustments"`
+
+	// Arrest The listed person was arrested, and no release is recorded. The alert is still in force.
+	Arrest Arrest        `json:"arrest,omitempty,omitzero"`
+	Band   CandidateBand `json:"band"`
+	Births []Birth       `json:"births"`
 
 	// CarriedBy The kinds of evidence that support the candidate, the strongest first.
 	CarriedBy []EvidenceKind `json:"carried_by"`
@@ -3152,6 +3307,9 @@ type Claimant struct {
 type Clearance struct {
 	At time.Time `json:"at"`
 
+	// Barred It has no effect, because the entry lists one of its documents.
+	Barred bool `json:"barred,omitempty,omitzero"`
+
 	// By The account that decided.
 	By string `json:"by"`
 
@@ -3173,6 +3331,11 @@ type ClearanceInput struct {
 
 	// Until A year ahead at most.
 	Until time.Time `json:"until"`
+}
+
+// ClearanceList defines model for ClearanceList.
+type ClearanceList struct {
+	Items []ListedClearance `json:"items"`
 }
 
 // ClearanceWithdrawal defines model for ClearanceWithdrawal.
@@ -3321,6 +3484,12 @@ type ClusterStatus struct {
 
 	// WebhooksSetAside Messages that a webhook's receiver refused, and that nobody has looked at.
 	WebhooksSetAside int `json:"webhooks_set_aside,omitempty,omitzero"`
+}
+
+// CorrectionInput defines model for CorrectionInput.
+type CorrectionInput struct {
+	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
+	Traveller Traveller `json:"traveller"`
 }
 
 // CountedNode defines model for CountedNode.
@@ -3510,6 +3679,9 @@ type DecisionInput struct {
 
 	// Note More, if need be. Never who the traveller is: it is kept.
 	Note string `json:"note,omitempty,omitzero"`
+
+	// Revision The revision that was compared; the present one by default.
+	Revision int64 `json:"revision,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -3718,6 +3890,10 @@ type EdgePostList struct {
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
 
+// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+type EndKind string
+
 // Entry defines model for Entry.
 type Entry struct {
 	Action Action `json:"action"`
@@ -3748,7 +3924,11 @@ type Entry struct {
 	Displaced    bool          `json:"displaced,omitempty,omitzero"`
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
-	ExpiresAt    time.Time     `json:"expires_at"`
+
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	EndKind   EndKind   `json:"end_kind,omitempty,omitzero"`
+	ExpiresAt time.Time `json:"expires_at"`
 
 	// Extensions When the entry was kept longer than decided before, oldest first.
 	Extensions []Extension `json:"extensions,omitempty,omitzero"`
@@ -3762,6 +3942,7 @@ type Entry struct {
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
 	Limited       Limited        `json:"limited,omitempty,omitzero"`
+	MergedInto    EntryId        `json:"merged_into,omitempty,omitzero"`
 	Names         []Name         `json:"names"`
 	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
 	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
@@ -3934,9 +4115,8 @@ type EntryList struct {
 	Truncated bool `json:"truncated,omitempty,omitzero"`
 }
 
-// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 type EntryNow struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -3951,7 +4131,12 @@ type EntryNow struct {
 	Changes []FieldChange `json:"changes,omitempty,omitzero"`
 	Contact string        `json:"contact,omitempty,omitzero"`
 
-	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	EndKind EndKind `json:"end_kind,omitempty,omitzero"`
+
+	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
+	// was executed and this record's case goes on.
 	Ended EntryNowEnded `json:"ended,omitempty,omitzero"`
 
 	// Faces The ids of the entry's faces, if the reader may see photos.
@@ -3960,14 +4145,21 @@ type EntryNow struct {
 	// MayHaveExpired The entry or report has ended by a clock that is in doubt (`clock_doubt` of the stamp). Take no measure
 	// before its owner has confirmed that it holds. `entry_now` then has no `action`.
 	MayHaveExpired MayHaveExpired `json:"may_have_expired,omitempty,omitzero"`
-	Stamp          Stamp          `json:"stamp"`
+
+	// Owner The service and country that own the alert.
+	Owner string `json:"owner,omitempty,omitzero"`
+
+	// Revision Name it in a decision, as the revision that was compared.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+	Stamp    Stamp `json:"stamp"`
 
 	// Unknown This node does not have the entry, which may be a provisional one at another node.
 	Unknown  bool            `json:"unknown,omitempty,omitzero"`
 	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
 }
 
-// EntryNowEnded `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list.
+// EntryNowEnded `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
+// was executed and this record's case goes on.
 type EntryNowEnded string
 
 // EntryPatch Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
@@ -4622,6 +4814,9 @@ type FollowUp struct {
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
+
+	// OwnerAgreed It rests on the owner's word, since the alert no longer supported it.
+	OwnerAgreed bool `json:"owner_agreed,omitempty,omitzero"`
 }
 
 // FollowUpInput defines model for FollowUpInput.
@@ -4629,7 +4824,7 @@ type FollowUpInput struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
-	// ValidityChecked The owner has confirmed that an entry with `may_have_expired` still holds.
+	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
@@ -4744,6 +4939,9 @@ type HitReport struct {
 	// At When the verdict was given.
 	At time.Time `json:"at"`
 
+	// ClearedUntil The traveller has a clearance in the reporting country until then.
+	ClearedUntil time.Time `json:"cleared_until,omitempty,omitzero"`
+
 	// CreatedAt When the report was written, or arrived.
 	CreatedAt time.Time          `json:"created_at"`
 	Direction HitReportDirection `json:"direction"`
@@ -4753,6 +4951,9 @@ type HitReport struct {
 	EntryId EntryId   `json:"entry_id"`
 	Id      EntryId   `json:"id"`
 	Late    bool      `json:"late"`
+
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure,omitempty,omitzero"`
 
 	// Officer A pseudonym, the same for one officer and one partner.
 	Officer string `json:"officer"`
@@ -4935,6 +5136,42 @@ type IncidentInput struct {
 	// Title What happened, in a line that everybody may read who sees the cluster's status.
 	Title string `json:"title"`
 }
+
+// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+type Instruction struct {
+	Action Action `json:"action,omitempty,omitzero"`
+
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// CanClear The reader can give the traveller a clearance.
+	CanClear bool `json:"can_clear,omitempty,omitzero"`
+
+	// CanPrint There is a handover page.
+	CanPrint bool `json:"can_print,omitempty,omitzero"`
+
+	// Measures The measures that may be recorded.
+	Measures []Measure `json:"measures,omitempty,omitzero"`
+
+	// NeedsOwner Every measure but `released` needs `validity_checked`.
+	NeedsOwner bool `json:"needs_owner,omitempty,omitzero"`
+
+	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
+	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	Order Order            `json:"order"`
+	State InstructionState `json:"state"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title Advice `json:"title"`
+
+	// Verdicts The second line's verdicts that would count.
+	Verdicts []Verdict `json:"verdicts,omitempty,omitzero"`
+}
+
+// InstructionState defines model for Instruction.State.
+type InstructionState string
 
 // KeyCreate defines model for KeyCreate.
 type KeyCreate struct {
@@ -5334,6 +5571,27 @@ type ListRequestKind string
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
 
+// ListedClearance A clearance. Of one that a `partner` gave, only the post and the dates are known.
+type ListedClearance struct {
+	At time.Time `json:"at"`
+
+	// Barred It has no effect, because the entry lists one of its documents.
+	Barred bool `json:"barred,omitempty,omitzero"`
+
+	// By The login or id of the account that gave it, or a partner's pseudonym.
+	By              string  `json:"by,omitempty,omitzero"`
+	EntryId         EntryId `json:"entry_id"`
+	EntryName       string  `json:"entry_name,omitempty,omitzero"`
+	Id              EntryId `json:"id"`
+	MisusedIdentity bool    `json:"misused_identity,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country   `json:"partner,omitempty,omitzero"`
+	Post    string    `json:"post,omitempty,omitzero"`
+	Reason  string    `json:"reason,omitempty,omitzero"`
+	Until   time.Time `json:"until"`
+}
+
 // ListedPerson defines model for ListedPerson.
 type ListedPerson struct {
 	Birth         string   `json:"birth,omitempty,omitzero"`
@@ -5618,6 +5876,12 @@ type Member struct {
 
 	// Voting Whether it counts for the quorum now: a new voter does once it holds the list.
 	Voting bool `json:"voting"`
+}
+
+// MergeInput defines model for MergeInput.
+type MergeInput struct {
+	Into   EntryId `json:"into"`
+	Reason string  `json:"reason"`
 }
 
 // MissingActivity defines model for MissingActivity.
@@ -5941,6 +6205,12 @@ type OperatingPoint struct {
 	Threshold           float64 `json:"threshold"`
 }
 
+// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
+// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
+// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+type Order string
+
 // Origin defines model for Origin.
 type Origin struct {
 	Authority string `json:"authority"`
@@ -6189,7 +6459,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 3 when the partner can also get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 4 when the partner also gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -6625,7 +6895,10 @@ type Quorum struct {
 
 // ReasonInput defines model for ReasonInput.
 type ReasonInput struct {
-	Reason string `json:"reason"`
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	Kind   EndKind `json:"kind,omitempty,omitzero"`
+	Reason string  `json:"reason"`
 }
 
 // Recognition defines model for Recognition.
@@ -6683,7 +6956,7 @@ type Reencoding struct {
 // runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 type ReencodingState string
 
-// Referral What the account that searched may know of an adjudication. Once the entry has ended, even a hit reads `inconclusive`.
+// Referral What the account that searched may know of an adjudication. Once an ending orders the release, even a hit reads `inconclusive`.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
@@ -6692,21 +6965,23 @@ type Referral struct {
 	Awaits    bool      `json:"awaits"`
 	ChangedAt time.Time `json:"changed_at"`
 
-	// Colleague Another account of this post searched, and the entry has ended since.
+	// Colleague Another account of this post searched, and the entry has ended or changed its identity since.
 	Colleague bool `json:"colleague,omitempty,omitzero"`
 
 	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 	Document ReferredDocument `json:"document,omitempty,omitzero"`
 	EntryId  EntryId          `json:"entry_id"`
 
-	// EntryName As a lead shows it; once the entry has ended, only beside the advice to release.
+	// EntryName As a lead shows it; once the entry has ended, only beside the instruction that follows.
 	EntryName string `json:"entry_name,omitempty,omitzero"`
 
-	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+	// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 	Id       EntryId   `json:"id"`
+
+	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
@@ -7490,6 +7765,33 @@ type StatisticsRow struct {
 	Searches int64 `json:"searches"`
 }
 
+// Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
+type Stop struct {
+	// At The time of the last verdict or measure.
+	At        time.Time `json:"at"`
+	EntryId   EntryId   `json:"entry_id"`
+	EntryName string    `json:"entry_name,omitempty,omitzero"`
+
+	// Held Held on a hit or in custody; otherwise waiting for a decision.
+	Held bool    `json:"held"`
+	Id   EntryId `json:"id"`
+
+	// Measure What was done after a hit.
+	Measure Measure `json:"measure,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country `json:"partner,omitempty,omitzero"`
+	Post    string  `json:"post,omitempty,omitzero"`
+
+	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
+	Task bool `json:"task"`
+}
+
+// StopList defines model for StopList.
+type StopList struct {
+	Items []Stop `json:"items"`
+}
+
 // StringMap defines model for StringMap.
 type StringMap map[string]string
 
@@ -7843,10 +8145,16 @@ type VerdictStep struct {
 	Late bool   `json:"late"`
 	Note string `json:"note,omitempty,omitzero"`
 	Post string `json:"post,omitempty,omitzero"`
-	Role Role   `json:"role"`
+
+	// Revision The revision of the entry that was compared.
+	Revision int64 `json:"revision,omitempty,omitzero"`
+	Role     Role  `json:"role"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
+
+	// Void It does not count, because the entry describes another identity by now.
+	Void bool `json:"void,omitempty,omitzero"`
 }
 
 // VerdictTaken defines model for VerdictTaken.
@@ -7860,12 +8168,14 @@ type VerdictTaken struct {
 	// Awaits Another person must confirm.
 	Awaits bool `json:"awaits"`
 
-	// EntryNow The entry or reported document of a record, as the answering node has it now. Act on this, not on the
-	// lead. With `ended`, no measure may rest on it: an open record closes as `inconclusive`, and a hit takes
-	// no measure but `released`. `stamp` says how old the node's list and its partners' lists are.
+	// EntryNow The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's
+	// `instruction`: an ending is not always a release. `stamp` says how old the node's list and its partners' lists are.
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 	Id       EntryId   `json:"id"`
 	Index    int64     `json:"index,omitempty,omitzero"`
+
+	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Kept The link is down: this node sends the verdict on later.
 	Kept     bool `json:"kept"`
@@ -8200,6 +8510,15 @@ type MarkCanaryParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ListClearancesParams defines parameters for ListClearances.
+type ListClearancesParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+}
+
 // TransferLeadershipParams defines parameters for TransferLeadership.
 type TransferLeadershipParams struct {
 	// To The id of the voter that is to lead; without it the one that is furthest.
@@ -8508,6 +8827,12 @@ type ListEntryHoldersParams struct {
 
 // ListEntryHoldersParamsConsistency defines parameters for ListEntryHolders.
 type ListEntryHoldersParamsConsistency string
+
+// MergeEntryParams defines parameters for MergeEntry.
+type MergeEntryParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
 
 // WithdrawEntryParams defines parameters for WithdrawEntry.
 type WithdrawEntryParams struct {
@@ -8894,6 +9219,15 @@ type GetStatisticsParams struct {
 // GetStatisticsParamsPeriod defines parameters for GetStatistics.
 type GetStatisticsParamsPeriod string
 
+// ListStopsParams defines parameters for ListStops.
+type ListStopsParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// EntryId Only those on this entry.
+	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+}
+
 // ListSubjectRequestsParams defines parameters for ListSubjectRequests.
 type ListSubjectRequestsParams struct {
 	// MinIndex Wait until the node has applied this index.
@@ -8953,6 +9287,9 @@ type GiveVerdictJSONRequestBody = VerdictInput
 
 // AttachTravellerJSONRequestBody defines body for AttachTraveller for application/json ContentType.
 type AttachTravellerJSONRequestBody = AttachmentInput
+
+// CorrectTravellerJSONRequestBody defines body for CorrectTraveller for application/json ContentType.
+type CorrectTravellerJSONRequestBody = CorrectionInput
 
 // ClearTravellerJSONRequestBody defines body for ClearTraveller for application/json ContentType.
 type ClearTravellerJSONRequestBody = ClearanceInput
@@ -9064,6 +9401,9 @@ type RepairFaceJSONRequestBody = ReasonInput
 
 // EntryImpactJSONRequestBody defines body for EntryImpact for application/json ContentType.
 type EntryImpactJSONRequestBody = ImpactRequest
+
+// MergeEntryJSONRequestBody defines body for MergeEntry for application/json ContentType.
+type MergeEntryJSONRequestBody = MergeInput
 
 // WithdrawEntryJSONRequestBody defines body for WithdrawEntry for application/json ContentType.
 type WithdrawEntryJSONRequestBody = ReasonInput
@@ -9241,6 +9581,9 @@ type ServerInterface interface {
 	// AttachTraveller Send the traveller's photo and data with a referral
 	// (PUT /v1/adjudications/{adjudication}/attachment)
 	AttachTraveller(ctx echo.Context, adjudication AdjudicationId) error
+	// CorrectTraveller Correct the traveller's data, or add the second line's photo
+	// (PUT /v1/adjudications/{adjudication}/attachment/correction)
+	CorrectTraveller(ctx echo.Context, adjudication AdjudicationId) error
 	// ClearTraveller Remember that the traveller is another person
 	// (POST /v1/adjudications/{adjudication}/clearance)
 	ClearTraveller(ctx echo.Context, adjudication AdjudicationId, params ClearTravellerParams) error
@@ -9289,6 +9632,9 @@ type ServerInterface interface {
 	// ReadChip Read the data groups of a document's chip without searching
 	// (POST /v1/chip)
 	ReadChip(ctx echo.Context) error
+	// ListClearances Which travellers are cleared of which entries
+	// (GET /v1/clearances)
+	ListClearances(ctx echo.Context, params ListClearancesParams) error
 	// GetClock Show what confirming the date would do
 	// (GET /v1/clock)
 	GetClock(ctx echo.Context) error
@@ -9418,6 +9764,9 @@ type ServerInterface interface {
 	// EntryImpact What an entry does to the list
 	// (POST /v1/entries/{entry}/impact)
 	EntryImpact(ctx echo.Context, entry EntryId) error
+	// MergeEntry Merge a duplicate into another entry
+	// (POST /v1/entries/{entry}/merge)
+	MergeEntry(ctx echo.Context, entry EntryId, params MergeEntryParams) error
 	// WithdrawEntry Withdraw an entry
 	// (POST /v1/entries/{entry}/withdraw)
 	WithdrawEntry(ctx echo.Context, entry EntryId, params WithdrawEntryParams) error
@@ -9634,6 +9983,9 @@ type ServerInterface interface {
 	// GetStatistics Searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx echo.Context, params GetStatisticsParams) error
+	// ListStops Who waits or is held on the caller's entries
+	// (GET /v1/stops)
+	ListStops(ctx echo.Context, params ListStopsParams) error
 	// ListSubjectRequests Requests of people about their own data
 	// (GET /v1/subject-requests)
 	ListSubjectRequests(ctx echo.Context, params ListSubjectRequestsParams) error
@@ -9898,6 +10250,22 @@ func (w *ServerInterfaceWrapper) AttachTraveller(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.AttachTraveller(ctx, adjudication)
+	return err
+}
+
+// CorrectTraveller converts echo context to params.
+func (w *ServerInterfaceWrapper) CorrectTraveller(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "adjudication" -------------
+	var adjudication AdjudicationId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "adjudication", ctx.Param("adjudication"), &adjudication, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter adjudication: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.CorrectTraveller(ctx, adjudication)
 	return err
 }
 
@@ -10282,6 +10650,31 @@ func (w *ServerInterfaceWrapper) ReadChip(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ReadChip(ctx)
+	return err
+}
+
+// ListClearances converts echo context to params.
+func (w *ServerInterfaceWrapper) ListClearances(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListClearancesParams
+	// ------------- Optional query parameter "min_index" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// ------------- Optional query parameter "entry_id" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListClearances(ctx, params)
 	return err
 }
 
@@ -11534,6 +11927,42 @@ func (w *ServerInterfaceWrapper) EntryImpact(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.EntryImpact(ctx, entry)
+	return err
+}
+
+// MergeEntry converts echo context to params.
+func (w *ServerInterfaceWrapper) MergeEntry(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "entry" -------------
+	var entry EntryId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "entry", ctx.Param("entry"), &entry, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params MergeEntryParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.MergeEntry(ctx, entry, params)
 	return err
 }
 
@@ -13128,6 +13557,31 @@ func (w *ServerInterfaceWrapper) GetStatistics(ctx echo.Context) error {
 	return err
 }
 
+// ListStops converts echo context to params.
+func (w *ServerInterfaceWrapper) ListStops(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListStopsParams
+	// ------------- Optional query parameter "min_index" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// ------------- Optional query parameter "entry_id" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListStops(ctx, params)
+	return err
+}
+
 // ListSubjectRequests converts echo context to params.
 func (w *ServerInterfaceWrapper) ListSubjectRequests(ctx echo.Context) error {
 	var err error
@@ -13563,6 +14017,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/adjudications/:adjudication", wrapper.GetAdjudication, options.OperationMiddlewares["getAdjudication"]...)
 	router.GET(options.BaseURL+"/v1/adjudications/:adjudication/attachment", wrapper.GetAttachment, options.OperationMiddlewares["getAttachment"]...)
 	router.PUT(options.BaseURL+"/v1/adjudications/:adjudication/attachment", wrapper.AttachTraveller, options.OperationMiddlewares["attachTraveller"]...)
+	router.PUT(options.BaseURL+"/v1/adjudications/:adjudication/attachment/correction", wrapper.CorrectTraveller, options.OperationMiddlewares["correctTraveller"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/clearance", wrapper.ClearTraveller, options.OperationMiddlewares["clearTraveller"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/clearance/withdraw", wrapper.WithdrawClearance, options.OperationMiddlewares["withdrawClearance"]...)
 	router.POST(options.BaseURL+"/v1/adjudications/:adjudication/dossier", wrapper.ExportDossier, options.OperationMiddlewares["exportDossier"]...)
@@ -13580,6 +14035,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/canaries", wrapper.ListCanaries, options.OperationMiddlewares["listCanaries"]...)
 	router.POST(options.BaseURL+"/v1/canaries", wrapper.MarkCanary, options.OperationMiddlewares["markCanary"]...)
 	router.POST(options.BaseURL+"/v1/chip", wrapper.ReadChip, options.OperationMiddlewares["readChip"]...)
+	router.GET(options.BaseURL+"/v1/clearances", wrapper.ListClearances, options.OperationMiddlewares["listClearances"]...)
 	router.GET(options.BaseURL+"/v1/clock", wrapper.GetClock, options.OperationMiddlewares["getClock"]...)
 	router.POST(options.BaseURL+"/v1/clock/confirm", wrapper.ConfirmClock, options.OperationMiddlewares["confirmClock"]...)
 	router.GET(options.BaseURL+"/v1/cluster", wrapper.GetCluster, options.OperationMiddlewares["getCluster"]...)
@@ -13621,6 +14077,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/entries/:entry/faces/:face/repair", wrapper.RepairFace, options.OperationMiddlewares["repairFace"]...)
 	router.GET(options.BaseURL+"/v1/entries/:entry/holders", wrapper.ListEntryHolders, options.OperationMiddlewares["listEntryHolders"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/impact", wrapper.EntryImpact, options.OperationMiddlewares["entryImpact"]...)
+	router.POST(options.BaseURL+"/v1/entries/:entry/merge", wrapper.MergeEntry, options.OperationMiddlewares["mergeEntry"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/withdraw", wrapper.WithdrawEntry, options.OperationMiddlewares["withdrawEntry"]...)
 	router.POST(options.BaseURL+"/v1/entries/search", wrapper.SearchEntries, options.OperationMiddlewares["searchEntries"]...)
 	router.POST(options.BaseURL+"/v1/entries/thumbnails", wrapper.ListThumbnails, options.OperationMiddlewares["listThumbnails"]...)
@@ -13695,6 +14152,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/sign-in", wrapper.GetSignIn, options.OperationMiddlewares["getSignIn"]...)
 	router.POST(options.BaseURL+"/v1/skipped-leads", wrapper.SkipLead, options.OperationMiddlewares["skipLead"]...)
 	router.GET(options.BaseURL+"/v1/statistics", wrapper.GetStatistics, options.OperationMiddlewares["getStatistics"]...)
+	router.GET(options.BaseURL+"/v1/stops", wrapper.ListStops, options.OperationMiddlewares["listStops"]...)
 	router.GET(options.BaseURL+"/v1/subject-requests", wrapper.ListSubjectRequests, options.OperationMiddlewares["listSubjectRequests"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests", wrapper.OpenSubjectRequest, options.OperationMiddlewares["openSubjectRequest"]...)
 	router.POST(options.BaseURL+"/v1/subject-requests/:case/search", wrapper.SearchForSubject, options.OperationMiddlewares["searchForSubject"]...)
@@ -13948,6 +14406,23 @@ type AttachTraveller204Response struct {
 }
 
 func (response AttachTraveller204Response) VisitAttachTravellerResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type CorrectTravellerRequestObject struct {
+	Adjudication AdjudicationId `json:"adjudication"`
+	Body         *CorrectTravellerJSONRequestBody
+}
+
+type CorrectTravellerResponseObject interface {
+	VisitCorrectTravellerResponse(w http.ResponseWriter) error
+}
+
+type CorrectTraveller204Response struct {
+}
+
+func (response CorrectTraveller204Response) VisitCorrectTravellerResponse(w http.ResponseWriter) error {
 	w.WriteHeader(204)
 	return nil
 }
@@ -14322,6 +14797,28 @@ type ReadChipResponseObject interface {
 type ReadChip200JSONResponse ChipReading
 
 func (response ReadChip200JSONResponse) VisitReadChipResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListClearancesRequestObject struct {
+	Params ListClearancesParams
+}
+
+type ListClearancesResponseObject interface {
+	VisitListClearancesResponse(w http.ResponseWriter) error
+}
+
+type ListClearances200JSONResponse ClearanceList
+
+func (response ListClearances200JSONResponse) VisitListClearancesResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -15276,6 +15773,30 @@ type EntryImpactResponseObject interface {
 type EntryImpact200JSONResponse Impact
 
 func (response EntryImpact200JSONResponse) VisitEntryImpactResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type MergeEntryRequestObject struct {
+	Entry  EntryId `json:"entry"`
+	Params MergeEntryParams
+	Body   *MergeEntryJSONRequestBody
+}
+
+type MergeEntryResponseObject interface {
+	VisitMergeEntryResponse(w http.ResponseWriter) error
+}
+
+type MergeEntry200JSONResponse struct{ EntryWrittenJSONResponse }
+
+func (response MergeEntry200JSONResponse) VisitMergeEntryResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -16893,6 +17414,28 @@ func (response GetStatistics200JSONResponse) VisitGetStatisticsResponse(w http.R
 	return err
 }
 
+type ListStopsRequestObject struct {
+	Params ListStopsParams
+}
+
+type ListStopsResponseObject interface {
+	VisitListStopsResponse(w http.ResponseWriter) error
+}
+
+type ListStops200JSONResponse StopList
+
+func (response ListStops200JSONResponse) VisitListStopsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListSubjectRequestsRequestObject struct {
 	Params ListSubjectRequestsParams
 }
@@ -17307,6 +17850,9 @@ type StrictServerInterface interface {
 	// AttachTraveller Send the traveller's photo and data with a referral
 	// (PUT /v1/adjudications/{adjudication}/attachment)
 	AttachTraveller(ctx context.Context, request AttachTravellerRequestObject) (AttachTravellerResponseObject, error)
+	// CorrectTraveller Correct the traveller's data, or add the second line's photo
+	// (PUT /v1/adjudications/{adjudication}/attachment/correction)
+	CorrectTraveller(ctx context.Context, request CorrectTravellerRequestObject) (CorrectTravellerResponseObject, error)
 	// ClearTraveller Remember that the traveller is another person
 	// (POST /v1/adjudications/{adjudication}/clearance)
 	ClearTraveller(ctx context.Context, request ClearTravellerRequestObject) (ClearTravellerResponseObject, error)
@@ -17355,6 +17901,9 @@ type StrictServerInterface interface {
 	// ReadChip Read the data groups of a document's chip without searching
 	// (POST /v1/chip)
 	ReadChip(ctx context.Context, request ReadChipRequestObject) (ReadChipResponseObject, error)
+	// ListClearances Which travellers are cleared of which entries
+	// (GET /v1/clearances)
+	ListClearances(ctx context.Context, request ListClearancesRequestObject) (ListClearancesResponseObject, error)
 	// GetClock Show what confirming the date would do
 	// (GET /v1/clock)
 	GetClock(ctx context.Context, request GetClockRequestObject) (GetClockResponseObject, error)
@@ -17484,6 +18033,9 @@ type StrictServerInterface interface {
 	// EntryImpact What an entry does to the list
 	// (POST /v1/entries/{entry}/impact)
 	EntryImpact(ctx context.Context, request EntryImpactRequestObject) (EntryImpactResponseObject, error)
+	// MergeEntry Merge a duplicate into another entry
+	// (POST /v1/entries/{entry}/merge)
+	MergeEntry(ctx context.Context, request MergeEntryRequestObject) (MergeEntryResponseObject, error)
 	// WithdrawEntry Withdraw an entry
 	// (POST /v1/entries/{entry}/withdraw)
 	WithdrawEntry(ctx context.Context, request WithdrawEntryRequestObject) (WithdrawEntryResponseObject, error)
@@ -17700,6 +18252,9 @@ type StrictServerInterface interface {
 	// GetStatistics Searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx context.Context, request GetStatisticsRequestObject) (GetStatisticsResponseObject, error)
+	// ListStops Who waits or is held on the caller's entries
+	// (GET /v1/stops)
+	ListStops(ctx context.Context, request ListStopsRequestObject) (ListStopsResponseObject, error)
 	// ListSubjectRequests Requests of people about their own data
 	// (GET /v1/subject-requests)
 	ListSubjectRequests(ctx context.Context, request ListSubjectRequestsRequestObject) (ListSubjectRequestsResponseObject, error)
@@ -18005,6 +18560,54 @@ func (sh *strictHandler) AttachTraveller(ctx echo.Context, adjudication Adjudica
 		return err
 	} else if validResponse, ok := response.(AttachTravellerResponseObject); ok {
 		return validResponse.VisitAttachTravellerResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// CorrectTraveller operation middleware
+func (sh *strictHandler) CorrectTraveller(ctx echo.Context, adjudication AdjudicationId) error {
+	var request CorrectTravellerRequestObject
+
+	request.Adjudication = adjudication
+
+	var body CorrectTravellerJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.CorrectTraveller(ctx.Request().Context(), request.(CorrectTravellerRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "CorrectTraveller")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(CorrectTravellerResponseObject); ok {
+		return validResponse.VisitCorrectTravellerResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -18640,6 +19243,31 @@ func (sh *strictHandler) ReadChip(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ReadChipResponseObject); ok {
 		return validResponse.VisitReadChipResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListClearances operation middleware
+func (sh *strictHandler) ListClearances(ctx echo.Context, params ListClearancesParams) error {
+	var request ListClearancesRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListClearances(ctx.Request().Context(), request.(ListClearancesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListClearances")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListClearancesResponseObject); ok {
+		return validResponse.VisitListClearancesResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -20294,6 +20922,55 @@ func (sh *strictHandler) EntryImpact(ctx echo.Context, entry EntryId) error {
 		return err
 	} else if validResponse, ok := response.(EntryImpactResponseObject); ok {
 		return validResponse.VisitEntryImpactResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// MergeEntry operation middleware
+func (sh *strictHandler) MergeEntry(ctx echo.Context, entry EntryId, params MergeEntryParams) error {
+	var request MergeEntryRequestObject
+
+	request.Entry = entry
+	request.Params = params
+
+	var body MergeEntryJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.MergeEntry(ctx.Request().Context(), request.(MergeEntryRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "MergeEntry")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(MergeEntryResponseObject); ok {
+		return validResponse.VisitMergeEntryResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -22956,6 +23633,31 @@ func (sh *strictHandler) GetStatistics(ctx echo.Context, params GetStatisticsPar
 		return err
 	} else if validResponse, ok := response.(GetStatisticsResponseObject); ok {
 		return validResponse.VisitGetStatisticsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListStops operation middleware
+func (sh *strictHandler) ListStops(ctx echo.Context, params ListStopsParams) error {
+	var request ListStopsRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListStops(ctx.Request().Context(), request.(ListStopsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListStops")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListStopsResponseObject); ok {
+		return validResponse.VisitListStopsResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

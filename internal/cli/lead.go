@@ -211,7 +211,7 @@ func (p *Printer) writeCandidateNotes(c client.Candidate) {
 	if c.Threshold == client.CandidateThresholdBelow {
 		p.writeDetail("below the threshold")
 	}
-	for _, notice := range []string{p.Advice(c.Limited.Notice), p.Advice(c.Cleared.Advice)} {
+	for _, notice := range []string{p.Advice(c.Limited.Notice), p.Advice(c.Cleared.Advice), p.Advice(c.Arrest.Notice)} {
 		if notice != "" {
 			p.writeDetail("%s", notice)
 		}

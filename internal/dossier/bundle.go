@@ -61,6 +61,8 @@ type Hit struct {
 	// Absent then says why.
 	Entry  *watchlist.Entry `json:"entry,omitempty"`
 	Absent string           `json:"entry_absent,omitempty"`
+	// Compared is the hit's extract of an own entry, if Entry is absent or is not the revision that was confirmed.
+	Compared *watchlist.Entry `json:"entry_compared,omitempty"`
 	// MissingPhotos lists the entry's photos that no reachable node had.
 	MissingPhotos []watchlist.BlobID `json:"photos_missing,omitempty"`
 	// Calibration describes the calibration of the search, or is nil if no face was compared.
@@ -174,7 +176,11 @@ func Pack(h *Hit, files map[string][]byte, authority []byte, s Signer) ([]byte, 
 		all = map[string][]byte{}
 	}
 	all[pageFile] = page
-	for i, p := range h.Stop.Photos {
+	photos := h.Stop.Photos
+	if c := h.Stop.Correction; c != nil {
+		photos = slices.Concat(photos, c.Photos)
+	}
+	for i, p := range photos {
 		all[fmt.Sprintf("traveller/%d-%s.%s", i+1, p.Source, path.Base(http.DetectContentType(p.Image)))] = p.Image
 	}
 	return h.pack(caseFile, h, all, authority, s)

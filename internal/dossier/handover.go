@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -24,10 +25,12 @@ type Handover struct {
 	MadeBy, Recipient string
 	Record            watchlist.Adjudication
 	Stop              Stop
-	// Entry is the entry as it is now, or nil. PhotoMissing tells that it has a photo which could not be fetched.
+	// Entry is the entry as it was compared, or nil. PhotoMissing tells that it has a photo which could not be fetched.
 	Entry        *watchlist.Entry
 	EntryPhoto   []byte
 	PhotoMissing bool
+	// Changed tells that the entry has changed since it was compared.
+	Changed bool
 	// Stale tells that the owner may have changed the entry since KnownAt, which is zero if the list's age is unknown.
 	Stale   bool
 	KnownAt time.Time
@@ -67,10 +70,25 @@ func (h *Handover) Word(code any) string {
 	return cmp.Or(h.chooseLanguage(handoverWords[fmt.Sprint(code)]), fmt.Sprint(code))
 }
 
-// Release returns the advice for a record whose entry has ended.
-func (h *Handover) Release() string {
-	a := watchlist.ReleaseAdvice(h.Record.Ended)
-	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+// Instruction returns what the post is told, or "" while the alert is in force and supports what was done.
+func (h *Handover) Instruction() string {
+	next := lifecycle.Instruct(&h.Record, lifecycle.Alert{})
+	if next.Ended == "" && next.Order != lifecycle.OrderCallOwner {
+		return ""
+	}
+	return h.chooseLanguage([3]string{next.Advice.French, next.Advice.English, next.Advice.Portuguese})
+}
+
+// IsExecuted reports whether the alert has ended by this arrest.
+func (h *Handover) IsExecuted() bool {
+	next := lifecycle.Instruct(&h.Record, lifecycle.Alert{})
+	return next.IsExecuted()
+}
+
+// IsRevisionCertain reports whether Entry is known to be the revision that was compared. Before feature level 10 a verdict named none.
+func (h *Handover) IsRevisionCertain() bool {
+	namesRevision := func(s watchlist.VerdictStep) bool { return s.Revision != 0 }
+	return h.Entry.Revision == h.Record.Encounter.Revision || slices.ContainsFunc(h.Record.Confirmations(), namesRevision)
 }
 
 // ClockNotice says between which times the page was made, for a node whose clock is in doubt.
@@ -89,20 +107,16 @@ func (h *Handover) ExpiryCheck() string {
 }
 
 // Confirmations returns the last verdicts that made the hit.
-func (h *Handover) Confirmations() []watchlist.VerdictStep { return lastLines(h.listConfirmations()) }
+func (h *Handover) Confirmations() []watchlist.VerdictStep {
+	return lastLines(h.Record.Confirmations())
+}
 
 // Measures returns the last measures.
 func (h *Handover) Measures() []watchlist.FollowUp { return lastLines(h.Record.FollowUps) }
 
 // HasMore reports whether a confirmation or a measure did not fit.
 func (h *Handover) HasMore() bool {
-	return max(len(h.listConfirmations()), len(h.Record.FollowUps)) > maxHandoverLines
-}
-
-func (h *Handover) listConfirmations() []watchlist.VerdictStep {
-	return slices.DeleteFunc(slices.Clone(h.Record.Steps[h.Record.Round:]), func(s watchlist.VerdictStep) bool {
-		return s.Late || s.Verdict != watchlist.VerdictConfirmed
-	})
+	return max(len(h.Record.Confirmations()), len(h.Record.FollowUps)) > maxHandoverLines
 }
 
 func lastLines[T any](all []T) []T { return all[max(0, len(all)-maxHandoverLines):] }

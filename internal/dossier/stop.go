@@ -27,6 +27,17 @@ type Stop struct {
 	// TravellerDigest covers the traveller's data and photos, and is "" without them.
 	RecordDigest    string `json:"record_digest"`
 	TravellerDigest string `json:"traveller_digest,omitempty"`
+	// Correction is nil unless the second line has corrected the traveller.
+	Correction *Correction `json:"correction,omitempty"`
+}
+
+// Correction says who corrected a traveller, and what the officer had sent.
+type Correction struct {
+	By string `json:"by"`
+	At int64  `json:"at"`
+	// Original holds the officer's values of the fields that were corrected, and Photos the officer's photos that were replaced.
+	Original []watchlist.FieldComparison `json:"original,omitempty"`
+	Photos   []watchlist.TravellerPhoto  `json:"-"`
 }
 
 // NewStop compares a record's attachment with its entry, and computes the digests. The attachment and the entry may be nil.
@@ -36,15 +47,52 @@ func NewStop(
 	s.State = state
 	traveller := new(watchlist.Traveller)
 	if a != nil {
-		traveller, s.Photos = &a.Traveller, a.Traveller.Photos
-		if s.TravellerDigest, err = computeDigest(record.ID, traveller); err != nil {
+		*traveller = a.Current()
+		s.Photos = traveller.Photos
+		covered := []any{record.ID, &a.Traveller}
+		if a.Correction != nil {
+			s.Correction = describeCorrection(table, a)
+			covered = append(covered, a.Correction)
+		}
+		if s.TravellerDigest, err = computeDigest(covered...); err != nil {
 			return s, err
 		}
 	}
 	s.Comparison = Compare(table, traveller, cmp.Or(e, new(watchlist.Entry)))
 	counted := slices.DeleteFunc(slices.Clone(record.Steps), func(v watchlist.VerdictStep) bool { return v.Late })
+	for i := range counted {
+		counted[i].Void = false // A page that was printed before a change voided the hit must still tie to the file.
+	}
 	s.RecordDigest, err = computeDigest(record.ID, record.Encounter, counted)
 	return s, err
+}
+
+func describeCorrection(table *names.Table, a *watchlist.Attachment) *Correction {
+	c := &Correction{By: a.Correction.By, At: a.Correction.At}
+	current := a.Current()
+	was, is := Compare(table, &a.Traveller, new(watchlist.Entry)), Compare(table, &current, new(watchlist.Entry))
+	findValues := func(fields []watchlist.FieldComparison, name string) []string {
+		if i := slices.IndexFunc(fields, func(f watchlist.FieldComparison) bool { return f.Field == name }); i >= 0 {
+			return fields[i].Traveller
+		}
+		return nil
+	}
+	for _, f := range was {
+		if !slices.Equal(f.Traveller, findValues(is, f.Field)) {
+			c.Original = append(c.Original, f)
+		}
+	}
+	for _, f := range is {
+		if findValues(was, f.Field) == nil {
+			c.Original = append(c.Original, watchlist.FieldComparison{Field: f.Field, Agreement: watchlist.AgreementUnknown})
+		}
+	}
+	for _, old := range a.Traveller.Photos {
+		if !slices.ContainsFunc(current.Photos, func(p watchlist.TravellerPhoto) bool { return bytes.Equal(p.Image, old.Image) }) {
+			c.Photos = append(c.Photos, old)
+		}
+	}
+	return c
 }
 
 // computeDigest returns the first 160 bits of the SHA-256 of the values' CBOR, in groups that a person can compare.

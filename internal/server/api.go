@@ -83,6 +83,7 @@ func (s *server) apiDeps() api.Deps {
 		Services:     node,
 		Holders:      node,
 		Referrals:    node,
+		Corrections:  node,
 
 		Entries:       reg,
 		Listing:       &s.listing,
@@ -91,6 +92,7 @@ func (s *server) apiDeps() api.Deps {
 		AccountList:   reg,
 		Passkeys:      reg,
 		Adjudications: reg,
+		Notes:         reg,
 		Cases:         reg,
 		SearchRules:   reg,
 

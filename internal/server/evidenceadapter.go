@@ -41,7 +41,10 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	if err := a.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
 		return nil, err
 	}
-	if h.Stop, err = a.describeStop(ctx, &h.Record, h.Entry); err != nil {
+	if c := h.Record.Compared; c != nil && h.Absent != dossier.AbsentForeign && (h.Entry == nil || h.Entry.Revision != c.Revision) {
+		h.Compared = c
+	}
+	if h.Stop, err = a.describeStop(ctx, &h.Record, cmp.Or(h.Compared, h.Entry)); err != nil {
 		return nil, err
 	}
 	people, version, err := findReferences(h)
@@ -195,6 +198,9 @@ func addPhotos(ctx context.Context, from photoSource, h *dossier.Hit, files map[
 // findReferences returns the accounts that a hit mentions, and the version of the calibration that its search used.
 func findReferences(h *dossier.Hit) (people []string, calibration string, err error) {
 	people = []string{h.MadeBy, h.Record.Encounter.By}
+	if c := h.Stop.Correction; c != nil {
+		people = append(people, c.By)
+	}
 	for _, s := range h.Record.Steps {
 		people = append(people, s.By)
 	}

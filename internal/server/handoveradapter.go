@@ -31,7 +31,7 @@ func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, 
 	}
 	h := &dossier.Handover{
 		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
-		Record: q.Record, Entry: q.Entry, Clock: node.ClockDoubt(),
+		Record: q.Record, Entry: q.Entry, Changed: q.Changed, Clock: node.ClockDoubt(),
 	}
 	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry); err != nil {
 		return nil, err

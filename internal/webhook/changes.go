@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -59,15 +60,21 @@ func (r *changeReader) refreshReports(applied uint64) error {
 }
 
 func describeRecord(a *watchlist.Adjudication) change {
+	next := lifecycle.Instruct(a, lifecycle.Alert{})
 	event := string(a.Status)
-	if a.Ended != "" {
-		event = "release"
+	switch next.Order {
+	case lifecycle.OrderRelease, lifecycle.OrderCallOwner, lifecycle.OrderHandOver, lifecycle.OrderOtherLead:
+		event = string(next.Order)
+	case lifecycle.OrderNone:
+		if a.Ended != "" && next.State != lifecycle.Dismissed {
+			event = "closed" // The status "confirmed" could be taken for an order to act.
+		}
 	}
 	return change{watchlist.WebhookMessage{Record: a.ID, Index: a.Index, Place: a.Place, ChangedAt: a.ChangedAt}, Message{
 		Type: "adjudication." + event, Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
 		Data: Record{
 			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
-			Ended: a.Ended, Skipped: a.Skipped(),
+			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Skipped: a.Skipped(),
 		},
 	}}
 }

@@ -15,6 +15,7 @@ import (
 
 	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
 
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -44,8 +45,11 @@ type Record struct {
 	// Discreet reports that the officer was not shown the lead.
 	Discreet bool   `json:"discreet"`
 	Post     string `json:"post,omitempty"`
-	// Ended says why the entry supports no measure any more.
-	Ended watchlist.Ending `json:"ended,omitempty"`
+	// Order is what the post must do.
+	Order lifecycle.Order `json:"order,omitempty"`
+	// Ended and EndKind say that the alert has ended, and how.
+	Ended   watchlist.Ending  `json:"ended,omitempty"`
+	EndKind watchlist.EndKind `json:"end_kind,omitempty"`
 	// Skipped reports that the officer went on without a verdict.
 	Skipped bool `json:"skipped,omitempty"`
 	// Partner is the country that has sent a hit report.

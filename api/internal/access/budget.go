@@ -78,7 +78,7 @@ func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 // asked about stopped accounts alone.
 func (b *Budget) isInQueue(id watchlist.EntryID) (bool, error) {
 	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Limit: math.MaxInt})
-	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.Encounter.Entry == id }) {
+	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.EntryID() == id }) {
 		return err == nil, err
 	}
 	reports, err := b.Adjudications.HitReports()

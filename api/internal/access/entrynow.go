@@ -9,6 +9,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -16,101 +17,130 @@ import (
 // fieldsOfLead are the fields of an entry of whose changes an officer is told.
 var fieldsOfLead = []string{"action", "births", "category", "caveats", "contact", "documents", "faces", "names", "parents", "warnings"}
 
-var unknownEntryAdvice = gen.Advice{
-	Fr: "Cette machine n'a pas la fiche et ne peut dire si elle vaut encore. Vérifiez auprès du poste avant toute mesure.",
-	En: "This node does not have the entry and cannot tell whether it still holds. Check with the post before any measure.",
-	Pt: "Esta máquina não tem o registo e não sabe se ainda vale. Verifique junto do posto antes de qualquer medida.",
-}
-
-// Listing is what this node knows now of the entry or reported document of an encounter.
-type Listing struct {
-	// Entry is nil for a reported document, and for an entry that this node lacks.
-	Entry *watchlist.Entry
-	Ended watchlist.Ending
-	// Unknown tells that this node can't say whether the entry holds.
-	Unknown bool
-	// MayHaveExpired tells that it has ended by a clock in doubt. Ended goes first.
-	MayHaveExpired bool
-}
-
-// FindListing looks an encounter's entry up on this node, so it also works while the node is cut off, at an edge post, and during
-// an upgrade. An ending that the record already has goes first, even if the entry is in force again.
-func (rs *Records) FindListing(e *watchlist.Encounter, recorded watchlist.Ending) Listing {
-	l, err := rs.readListing(e.Entry)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		// An own entry that another node showed may be a provisional one there.
-		own, failed := rs.Access.Cluster.Origin()
-		if failed == nil && (e.Entry.Origin() != own.Country || e.Node == rs.Consistency.Stamp().Node) {
-			l.Ended = watchlist.EndingRemoved
-		}
+// Refresh brings a copy of a record up to date with this node's list, and returns its alert. It does not wait for the cluster to
+// mark the record, so it also works while the node is cut off and during an upgrade.
+func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert {
+	if rs.IsAboutDocument(a) {
+		a.Document, a.Action = true, watchlist.ActionSeizeDocument
 	}
-	l.Ended = cmp.Or(recorded, l.Ended)
-	l.Unknown = err != nil && l.Ended == ""
-	return l
+	alert := rs.FindAlert(a)
+	lifecycle.Refresh(a, alert, rs.Now().UnixMilli())
+	return alert
 }
 
-func (rs *Records) readListing(id watchlist.EntryID) (Listing, error) {
+// FindAlert returns what this node knows now of a record's entry or reported document.
+func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
+	alert, err := lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
+		alert, err := rs.readAlert(id)
+		if errors.Is(err, watchlist.ErrNotFound) {
+			return rs.judgeMissing(id, a)
+		}
+		return alert, err
+	})
+	if err != nil {
+		rs.Logger.Warn("the entry of a record could not be read", "error", err)
+		return lifecycle.Alert{ID: a.EntryID(), Unknown: true}
+	}
+	return alert
+}
+
+func (rs *Records) readAlert(id watchlist.EntryID) (lifecycle.Alert, error) {
 	now, doubt := rs.Now().UnixMilli(), rs.Consistency.Stamp().Clock
-	if e, err := rs.Access.Entries.Entry(id); err == nil {
-		return Listing{Entry: e, Ended: e.Ending(now), MayHaveExpired: doubt.MayHaveEnded(e.ExpiresAt)}, nil
-	} else if !errors.Is(err, watchlist.ErrNotFound) {
-		return Listing{}, err
+	e, err := rs.Access.Entries.Entry(id)
+	if err == nil {
+		alert := lifecycle.AlertOf(e, now)
+		alert.MayHaveExpired = doubt.MayHaveEnded(e.ExpiresAt)
+		alert.History, err = rs.Access.Entries.EntryChanges(id)
+		return alert, err
+	}
+	if !errors.Is(err, watchlist.ErrNotFound) {
+		return lifecycle.Alert{}, err
 	}
 	for _, p := range rs.Access.Provisional.All() {
 		if p.Entry.ID == id && p.Matchable(now) {
-			return Listing{Entry: p.Entry, MayHaveExpired: doubt.MayHaveEnded(p.EndsAt)}, nil
+			return lifecycle.Alert{ID: id, Entry: p.Entry, MayHaveExpired: doubt.MayHaveEnded(p.EndsAt)}, nil
 		} else if p.Entry.ID == id {
-			return Listing{Entry: p.Entry, Ended: watchlist.EndingExpired}, nil
+			return lifecycle.Alert{ID: id, Entry: p.Entry, Ended: watchlist.EndingExpired}, nil
 		}
 	}
 	r, err := rs.Reports.Report(watchlist.ReportID(id))
 	if err != nil {
-		return Listing{}, err
+		return lifecycle.Alert{}, err
 	}
-	return Listing{Ended: r.Ending(now), MayHaveExpired: doubt.MayHaveEnded(r.KeepUntil)}, nil
+	return lifecycle.Alert{ID: id, Ended: r.Ending(now), MayHaveExpired: doubt.MayHaveEnded(r.KeepUntil)}, nil
 }
 
-// ForCaller hides an entry that has become a discreet check from an officer, for whom it has left the list.
-func (l Listing) ForCaller(c *request.Call) Listing {
-	if c.Caller.Role == watchlist.RoleOfficer && l.Entry != nil && l.Entry.Action == watchlist.ActionDiscreetCheck {
-		return Listing{Ended: watchlist.EndingRemoved}
+// judgeMissing returns the alert of an entry that this node lacks.
+func (rs *Records) judgeMissing(id watchlist.EntryID, a *watchlist.Adjudication) (lifecycle.Alert, error) {
+	alert := lifecycle.Alert{ID: id, Ended: watchlist.EndingRemoved}
+	own, err := rs.Access.Cluster.Origin()
+	if err == nil && rs.Access.Notes != nil {
+		alert.End, err = rs.Access.Notes.AlertEnd(id)
 	}
-	return l
+	// An own entry that another node showed may be a provisional one there.
+	wasListed := alert.End.Kind != "" || a.Ended != "" || a.Compared != nil
+	if !wasListed && id.Origin() == own.Country && a.Encounter.Node != rs.Consistency.Stamp().Node {
+		return lifecycle.Alert{ID: id, Unknown: true}, err
+	}
+	return alert, err
 }
 
-// DescribeListing converts a listing for a reader. searched is the revision that the lead showed, or 0 if that is not known.
-func (rs *Records) DescribeListing(c *request.Call, v Visibility, l Listing, searched uint64) *gen.EntryNow {
-	out := &gen.EntryNow{Ended: gen.EntryNowEnded(l.Ended), Unknown: l.Unknown, Stamp: wire.StampOut(rs.Consistency.Stamp())}
-	switch e := l.Entry; {
-	case l.Ended != "":
-		out.Advice = wire.AdviceOut(watchlist.ReleaseAdvice(l.Ended))
-	case l.Unknown:
-		out.Advice = unknownEntryAdvice
-	case e != nil && auth.Allowed(c.Caller.Principal, auth.VerdictsGive):
-		out.Action, out.Warnings, out.Contact = gen.Action(e.Action), wire.CastAll[gen.SafetyWarning](e.Warnings), e.Contact
-		out.Caveats = e.Caveats
-		if v.GroupsOf(e).Has(sharing.Photo) {
-			out.Faces = wire.MapOrNil(e.Faces, func(f watchlist.Face) string { return f.ID })
-		}
-		if out.Changed = searched != 0 && e.Revision != searched; out.Changed {
-			out.Changes = rs.listChanges(c, v, e, searched)
-		}
+// HideDiscreet hides an entry that has become a discreet check from an officer, for whom it has left the list.
+func HideDiscreet(c *request.Call, alert lifecycle.Alert) lifecycle.Alert {
+	if c.Caller.Role == watchlist.RoleOfficer && alert.Entry != nil && alert.Entry.Action == watchlist.ActionDiscreetCheck {
+		return lifecycle.Alert{ID: alert.ID, Ended: watchlist.EndingRemoved}
 	}
-	if l.MayHaveExpired && l.Ended == "" {
-		out.MayHaveExpired, out.Action, out.Advice = true, "", wire.AdviceOut(watchlist.MayHaveExpiredAdvice())
+	return alert
+}
+
+// DescribeAlert converts an alert for a reader. compared is the record's extract of the entry, or nil. searched is the revision that
+// the lead showed, or 0 if that is not known.
+func (rs *Records) DescribeAlert(
+	c *request.Call, v Visibility, alert lifecycle.Alert, next lifecycle.Instruction, compared *watchlist.Entry, searched uint64,
+) *gen.EntryNow {
+	ended := cmp.Or(next.Ended, alert.Ended)
+	out := &gen.EntryNow{
+		Ended: gen.EntryNowEnded(ended), EndKind: gen.EndKind(cmp.Or(next.EndKind, alert.End.Kind)),
+		Unknown: alert.Unknown && ended == "", MayHaveExpired: alert.MayHaveExpired && ended == "",
+		Stamp: wire.StampOut(rs.Consistency.Stamp()),
+	}
+	if ended != "" || out.Unknown || out.MayHaveExpired {
+		out.Advice = wire.AdviceOut(next.Advice)
+	}
+	if next.IsExecuted() {
+		out.Ended = "" // Programs that were written against a release take this field for an order to release.
+	}
+	isStillHeld := next.State == lifecycle.Unsettled || next.IsExecuted()
+	e := cmp.Or(alert.Entry, compared)
+	if e == nil || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || (ended != "" && !isStillHeld) {
+		return out
+	}
+	out.Warnings, out.Contact, out.Caveats = wire.CastAll[gen.SafetyWarning](e.Warnings), e.Contact, e.Caveats
+	out.Owner = e.Origin.Authority + " (" + string(e.Origin.Country) + ")"
+	if ended != "" || alert.Entry == nil {
+		return out
+	}
+	if !out.MayHaveExpired {
+		out.Action = gen.Action(e.Action)
+	}
+	if v.GroupsOf(e).Has(sharing.Photo) {
+		out.Faces = wire.MapOrNil(e.Faces, func(f watchlist.Face) string { return f.ID })
+	}
+	out.Revision = int64(e.Revision)
+	out.Changed = searched != 0 && e.Revision != searched
+	if out.Changed {
+		out.Changes = listChanges(c, v, alert.FindRevision(searched), e)
 	}
 	return out
 }
 
-// listChanges compares an entry with an earlier revision. It returns nil if the history is not here or the reader may not see it.
+// listChanges compares an entry with an earlier version. It returns nil if that version is not here or the reader may not see it.
 // The reader is then told only that something changed.
-func (rs *Records) listChanges(c *request.Call, v Visibility, e *watchlist.Entry, since uint64) []gen.FieldChange {
-	history, err := rs.Access.Entries.EntryChanges(e.ID)
-	i := slices.IndexFunc(history, func(x watchlist.EntryChange) bool { return x.Revision == since+1 && x.Before != nil })
-	if err != nil || i < 0 || !v.GroupsOf(e).Has(sharing.Whole) || !v.GroupsOf(history[i].Before).Has(sharing.Whole) {
+func listChanges(c *request.Call, v Visibility, was, e *watchlist.Entry) []gen.FieldChange {
+	if was == nil || !v.GroupsOf(e).Has(sharing.Whole) || !v.GroupsOf(was).Has(sharing.Whole) {
 		return nil
 	}
-	changes, err := wire.DiffEntries(history[i].Before, e)
+	changes, err := wire.DiffEntries(was, e)
 	if err != nil || auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		return changes
 	}

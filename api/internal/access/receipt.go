@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
@@ -32,6 +33,7 @@ type receipt struct {
 	Shown []receiptItem
 }
 
+// receiptItem is one candidate. An item without a band names the entry into which the first item's entry was merged.
 type receiptItem struct {
 	_         struct{} `cbor:",toarray"`
 	Entry     watchlist.EntryID
@@ -87,10 +89,14 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 }
 
 // Reissue seals a new receipt for the caller's own referral, so that the caller can compare and confirm long after the search.
-func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral) (string, error) {
+// revision is the one that the caller is shown now.
+func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral, revision uint64) (string, error) {
 	d := &r.Details
 	again := rc.newReceipt(c, &watchlist.Lead{Query: d.Query, Stamp: watchlist.ListStamp{Node: d.Node}})
-	again.Shown = []receiptItem{{Entry: r.Entry, Revision: d.Revision, Band: d.Band}}
+	again.Shown = []receiptItem{{Entry: cmp.Or(r.State.MergedFrom, r.Entry), Revision: revision, Band: d.Band}}
+	if r.State.MergedFrom != "" {
+		again.Shown = append(again.Shown, receiptItem{Entry: r.Entry})
+	}
 	return rc.sealReceipt(again)
 }
 
@@ -133,6 +139,9 @@ func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encoun
 		return watchlist.Encounter{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
 	}
 	for _, c := range r.Shown {
+		if c.Entry == entry && c.Band == "" {
+			return r.makeEncounter(r.Shown[0]), nil
+		}
 		if c.Entry == entry {
 			return r.makeEncounter(c), nil
 		}

@@ -9,6 +9,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -27,13 +28,19 @@ type Records struct {
 // AboutDocumentDetail explains the refusal of an action that needs a record on an entry.
 const AboutDocumentDetail = "The record is about a reported document, not a listed person: choose a record on an entry."
 
+// GroupsToClear is what a service must see of an entry to clear a traveller of it.
+const GroupsToClear = sharing.Identity | sharing.Documents
+
 // Disclose converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
 func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) gen.Adjudication {
-	out, isDocument := wire.AdjudicationOut(a), rs.IsAboutDocument(&a)
-	c.RecordSubject(a.Encounter.Entry, isDocument)
-	listing := rs.FindListing(&a.Encounter, a.Ended)
-	out.EntryNow = rs.DescribeListing(c, v, listing, a.Encounter.Revision)
-	out.Attention = gen.AdjudicationAttention(a.Attention(rs.Now().UnixMilli()))
+	alert := rs.Refresh(&a)
+	out, isDocument := wire.AdjudicationOut(a), a.Document
+	c.RecordSubject(a.EntryID(), isDocument)
+	next := lifecycle.Instruct(&a, alert)
+	next.CanClear = next.CanClear && v.GroupsOf(alert.Entry).Has(GroupsToClear)
+	out.Instruction = wire.InstructionOut(next)
+	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
+	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
 	if rs.Thefts != nil {
 		out.StolenMachine = rs.Thefts.FindStolenSender(&a)
 	}
@@ -43,15 +50,15 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	case isDocument:
 		out.Document.ReportId = out.EntryId
 	case auth.Allowed(c.Caller.Principal, auth.EntriesRead):
-		out.EntryName = VisibleName(v, listing.Entry)
+		out.EntryName = NameAlert(v, alert, a.Compared)
 	}
-	out.SearchedByLogin = rs.findLogin(a.Encounter.By)
+	out.SearchedByLogin = rs.FindLogin(a.Encounter.By)
 	for i := range out.Steps {
-		out.Steps[i].ByLogin = rs.findLogin(out.Steps[i].By)
+		out.Steps[i].ByLogin = rs.FindLogin(out.Steps[i].By)
 	}
 	for _, f := range a.FollowUps {
 		out.FollowUps = append(out.FollowUps, gen.FollowUp{
-			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: rs.findLogin(f.By), At: wire.TimeAt(f.At),
+			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: rs.FindLogin(f.By), At: wire.TimeAt(f.At), OwnerAgreed: f.OwnerAgreed,
 		})
 	}
 	return out
@@ -81,6 +88,14 @@ func (rs *Records) DescribeDocument(id watchlist.EntryID) gen.ReferredDocument {
 	}
 }
 
+// NameAlert returns the name that a record shows. Once the alert has ended, that is the name under which the traveller was stopped.
+func NameAlert(v Visibility, alert lifecycle.Alert, compared *watchlist.Entry) string {
+	if compared != nil && alert.Ended != "" {
+		return VisibleName(v, compared)
+	}
+	return VisibleName(v, alert.Entry)
+}
+
 // VisibleName returns the first name of an entry, or "" if e is nil or the reader's service may not see its names.
 func VisibleName(v Visibility, e *watchlist.Entry) string {
 	if e == nil || len(e.Names) == 0 || !v.GroupsOf(e).Has(sharing.Identity) {
@@ -89,8 +104,8 @@ func VisibleName(v Visibility, e *watchlist.Entry) string {
 	return e.Names[0].Full
 }
 
-// findLogin returns the login of an account of this cluster, or "".
-func (rs *Records) findLogin(account string) string {
+// FindLogin returns the login of an account of this cluster, or "".
+func (rs *Records) FindLogin(account string) string {
 	u, err := rs.Accounts.User(watchlist.UserID(account))
 	if err != nil {
 		return ""

@@ -21,6 +21,8 @@ type Filter struct {
 	Cluster     backend.ClusterInfo
 	Entries     backend.EntryReader
 	Provisional backend.Provisional
+	// Notes may be nil.
+	Notes backend.AlertNotes
 }
 
 // Owner returns the country and service that own the records which the caller writes.
@@ -183,7 +185,7 @@ func (fl *Filter) HidesRecord(v Visibility, a *watchlist.Adjudication) bool {
 	if v.rules == nil || !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck {
 		return false
 	}
-	e, err := fl.FindEntry(a.Encounter.Entry)
+	e, err := fl.FindEntry(a.EntryID())
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return fl.hidesErased(v)
 	}
@@ -235,6 +237,7 @@ func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead,
 		out.Objects = append(out.Objects, wire.ObjectFindingOut(shown, e, limits))
 	}
 	fl.markMayHaveExpired(&out, lead)
+	fl.markArrests(out.Candidates)
 	return out
 }
 

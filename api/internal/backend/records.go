@@ -110,11 +110,13 @@ type Handovers interface {
 	MakePage(ctx context.Context, h Handover) ([]byte, error)
 }
 
-// Handover asks for a handover page. Entry is what the caller may see of the entry now, or nil if this node lacks it.
+// Handover asks for a handover page. Entry is what the caller may see of the entry as it was compared, or nil.
 type Handover struct {
 	Record                  watchlist.Adjudication
 	Entry                   *watchlist.Entry
 	By, Recipient, Language string
+	// Changed tells that the entry has changed since it was compared.
+	Changed bool
 }
 
 // CaseReader reads this node's copy of what has a deadline by law.
@@ -161,4 +163,19 @@ type CountedNode struct {
 	Until    int64
 	// Post names an edge post, "" for members: its searches are counted there alone.
 	Post string
+}
+
+// AlertNotes reads what this node knows of alerts beside their entries.
+type AlertNotes interface {
+	// AlertEnd returns how an erased entry or a deleted copy ended, or the zero value if nobody said.
+	AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error)
+	// Arrests and Clearances list those on an entry, or on all entries if entry is "".
+	Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error)
+	Clearances(entry watchlist.EntryID) ([]watchlist.Clearance, error)
+}
+
+// Corrections stores the second line's corrections of referred travellers.
+type Corrections interface {
+	// CorrectTraveller has the errors of Referrals.Attach, and watchlist.ErrMemberAway.
+	CorrectTraveller(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error
 }

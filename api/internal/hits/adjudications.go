@@ -3,9 +3,6 @@ package hits
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"strconv"
-	"strings"
 	"time"
 
 	"vigie/api/gen"
@@ -14,8 +11,6 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
-	"vigie/watchlist/docnum"
 )
 
 // Handler serves verdicts and what follows them.
@@ -31,6 +26,7 @@ type Handler struct {
 	AuditReader   backend.AuditReader
 	Cluster       backend.ClusterInfo
 	Handovers     backend.Handovers
+	Corrections   backend.Corrections
 	StreamLife    time.Duration
 	// ConvertToJPEG makes a photo that a browser can show.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
@@ -151,103 +147,4 @@ func (h *Handler) readVisibleRecords(v access.Visibility, q watchlist.Adjudicati
 		last := &page[len(page)-1]
 		q.From = watchlist.AdjudicationPlace{Index: last.Index, Place: last.Place}
 	}
-}
-
-// ClearTraveller remembers the traveller of a record as another person. The numbers of their documents end here: neither log, audit
-// nor idempotency record gets them.
-func (h *Handler) ClearTraveller(ctx context.Context, req gen.ClearTravellerRequestObject) (gen.ClearTravellerResponseObject, error) {
-	c, in := request.CallOf(ctx), req.Body
-	a, err := h.beginClearance(ctx, c, req.Adjudication, in.Reason)
-	if err != nil {
-		return nil, err
-	}
-	salt := make([]byte, watchlist.ClearanceSalt)
-	_, _ = rand.Read(salt) // never fails since Go 1.24
-	x := watchlist.Clearance{
-		Adjudication: a.ID, Entry: a.Encounter.Entry, Salt: salt, Misused: in.MisusedIdentity,
-		Reason: strings.TrimSpace(in.Reason), Until: in.Until.UnixMilli(),
-	}
-	var errs watchlist.ValidationError
-	for i, n := range in.Documents {
-		n = wire.NumberIn(n)
-		before := len(errs)
-		watchlist.CheckDocument(watchlist.Document{Type: "other", Number: n}, "/documents/"+strconv.Itoa(i), &errs)
-		if len(errs) == before && !docnum.Identifies(docnum.Normalise(n)) {
-			errs = append(errs, watchlist.FieldError{
-				Pointer: "/documents/" + strconv.Itoa(i), Code: "malformed",
-				Detail: "too short or too common to be one document's alone: others would be taken for this traveller",
-			})
-		}
-		x.Marks = append(x.Marks, watchlist.MarkDocument(salt, x.Entry, n))
-	}
-	if len(errs) > 0 {
-		for i := range errs { // a number is the whole item
-			errs[i].Pointer = strings.TrimSuffix(errs[i].Pointer, "/number")
-		}
-		return nil, errs
-	}
-	c.Event.Changes = []string{"until=" + in.Until.UTC().Format("2006-01-02"), "documents=" + strconv.Itoa(len(in.Documents))}
-	if in.MisusedIdentity {
-		c.Event.Changes = append(c.Event.Changes, "misused_identity")
-	}
-	same := *in
-	same.Documents = nil
-	out, err := h.putClearance(ctx, req.Adjudication, request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, same), x)
-	return gen.ClearTraveller200JSONResponse(out), err
-}
-
-// WithdrawClearance forgets the traveller again.
-func (h *Handler) WithdrawClearance(
-	ctx context.Context, req gen.WithdrawClearanceRequestObject,
-) (gen.WithdrawClearanceResponseObject, error) {
-	c, in := request.CallOf(ctx), req.Body
-	a, err := h.beginClearance(ctx, c, req.Adjudication, in.Reason)
-	if err != nil {
-		return nil, err
-	}
-	c.Event.Changes = []string{"withdrawn"}
-	i := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
-	out, err := h.putClearance(ctx, req.Adjudication, i, watchlist.Clearance{Adjudication: a.ID, Reason: strings.TrimSpace(in.Reason)})
-	return gen.WithdrawClearance200JSONResponse(out), err
-}
-
-// beginClearance returns the record that a clearance is about, and refuses API keys and records on documents.
-func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reason string) (watchlist.Adjudication, error) {
-	c.Event.Reason, c.Event.Subject = reason, "adjudication:"+id
-	if c.Caller.Machine {
-		return watchlist.Adjudication{}, request.FailWithAdvice("people_only")
-	}
-	a, err := h.Records.FindLatest(ctx, id)
-	if err == nil && h.Records.IsAboutDocument(&a) {
-		return a, request.FailDetail("bad_transition", access.AboutDocumentDetail)
-	}
-	if err == nil {
-		c.Event.Entries = []watchlist.EntryID{a.Encounter.Entry}
-	}
-	return a, err
-}
-
-func (h *Handler) putClearance(ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance) (gen.ClearanceWritten, error) {
-	r, err := h.Propose(ctx, i, command.Clear{Clearance: x})
-	if err != nil {
-		if e := request.AsError(err); e.Code == "bad_transition" {
-			e.Detail = "Only whoever was found not to be the same person is remembered so: decide first."
-		}
-		return gen.ClearanceWritten{}, err
-	}
-	return gen.ClearanceWritten{Id: id, Index: int64(r.Index), Replayed: r.Replayed}, nil
-}
-
-// findClearance returns the clearance of a record, or the zero value.
-func (h *Handler) findClearance(a *watchlist.Adjudication) (gen.Clearance, error) {
-	all, err := h.Adjudications.Clearances(a.Encounter.Entry)
-	for _, c := range all {
-		if c.Adjudication == a.ID {
-			return gen.Clearance{
-				At: wire.TimeAt(c.At), Until: wire.TimeAt(c.Until), By: c.By,
-				Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks),
-			}, nil
-		}
-	}
-	return gen.Clearance{}, err
 }

@@ -9,6 +9,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -22,12 +23,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", "Only a person of the second line prints a handover: sign in with an account.")
 	}
-	a, err := h.Records.FindLatest(ctx, req.Adjudication)
-	if err != nil {
-		return nil, err
-	}
-	listing := h.checkListing(ctx, &a.Encounter)
-	a, err = h.Records.Find(ctx, req.Adjudication) // The node may have caught up with a verdict or a measure.
+	a, alert, err := h.readRefreshed(ctx, req.Adjudication)
 	switch {
 	case err != nil:
 		return nil, err
@@ -38,14 +34,14 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	case a.Status != watchlist.VerdictConfirmed:
 		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit is handed over: decide first.")
 	}
-	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
-	a.End(listing.Ended, h.Now().UnixMilli())
-	entry, err := h.limitEntry(c, listing.Entry)
+	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.EntryID()}
+	entry, err := h.limitEntry(c, lifecycle.DescribeCompared(&a, alert))
 	if err != nil {
 		return nil, err
 	}
 	page, err := h.Handovers.MakePage(ctx, backend.Handover{
 		Record: a, Entry: entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
+		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != entry.Revision,
 	})
 	c.Headers["Content-Security-Policy"] = handoverPolicy
 	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
@@ -62,9 +58,14 @@ func (h *Handler) limitEntry(c *request.Call, e *watchlist.Entry) (*watchlist.En
 	return shown[0].Entry, nil
 }
 
-// compareTraveller sets a traveller beside the visible part of a record's entry.
+// compareTraveller sets a traveller beside the visible part of a record's entry: as it is now or, for a hit, as it was compared.
 func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *watchlist.Adjudication) ([]gen.FieldComparison, error) {
-	entry, err := h.limitEntry(c, h.Records.FindListing(&a.Encounter, a.Ended).Entry)
+	alert := h.Records.Refresh(a)
+	entry := alert.Entry
+	if a.Status == watchlist.VerdictConfirmed || entry == nil {
+		entry = lifecycle.DescribeCompared(a, alert)
+	}
+	entry, err := h.limitEntry(c, entry)
 	if entry == nil || h.Handovers == nil {
 		return nil, err
 	}

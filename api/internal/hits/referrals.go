@@ -3,135 +3,16 @@ package hits
 import (
 	"cmp"
 	"context"
-	"crypto/hmac"
-	"encoding/base64"
-	"errors"
 	"slices"
-	"strconv"
 	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
-
-// signReferral returns the MACs that prove that an account referred a record, the newest key's first. The signed text can't be
-// taken for a receipt, which is a CBOR array.
-func (h *Handler) signReferral(id watchlist.AdjudicationID, account string) ([][]byte, error) {
-	return h.Receipts.Sign([]byte("vigie/attach/1\n" + string(id) + "\n" + account))
-}
-
-// issueAttachToken returns the token that lets the account that searched attach the traveller to a record, and "" for
-// anybody else. The record may not be on this node yet, so the token is the only proof of a referral. A token that can't
-// be made must not fail the verdict.
-func (h *Handler) issueAttachToken(c *request.Call, id watchlist.AdjudicationID, e *watchlist.Encounter) string {
-	marks, err := h.signReferral(id, c.Caller.ID)
-	if err != nil || e.By != c.Caller.ID {
-		return ""
-	}
-	return base64.RawURLEncoding.EncodeToString(marks[0])
-}
-
-// AttachTraveller stores the photo and data of a referred traveller. The audit event gets nothing of them.
-func (h *Handler) AttachTraveller(ctx context.Context, req gen.AttachTravellerRequestObject) (gen.AttachTravellerResponseObject, error) {
-	c, id := request.CallOf(ctx), watchlist.AdjudicationID(req.Adjudication)
-	c.Event.Subject = "adjudication:" + req.Adjudication
-	marks, err := h.signReferral(id, c.Caller.ID)
-	if err != nil {
-		return nil, err
-	}
-	token, err := base64.RawURLEncoding.DecodeString(req.Body.Token)
-	if err != nil || !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(token, m) }) {
-		return nil, request.FailField("invalid", "/token", "not_genuine", "not your attach_token for this record: refer the lead first")
-	}
-	traveller := attachedTravellerIn(&req.Body.Traveller)
-	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
-		return nil, err
-	}
-	err = h.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
-	if errors.Is(err, watchlist.ErrReferralClosed) {
-		const detail = "The referral is decided, is older than 72 hours, or its entry was erased. Nothing of the traveller was kept."
-		return nil, request.FailDetail("bad_transition", detail)
-	}
-	return gen.AttachTraveller204Response{}, err
-}
-
-// makeAttachable converts, in place, the photos that are too large for an attachment or that a browser can't show. A
-// photo that this node can't convert stays as it is, and Attach refuses it.
-func (h *Handler) makeAttachable(ctx context.Context, photos []watchlist.TravellerPhoto) error {
-	for i, p := range photos {
-		if p.Attachable() {
-			continue
-		}
-		converted, err := h.ConvertToJPEG(ctx, p.Image)
-		if err == nil {
-			photos[i].Image = converted
-			continue
-		}
-		switch request.AsError(err).Code {
-		case watchlist.FaceEngineAbsent, watchlist.FaceUnsupported, watchlist.FaceCorrupt:
-		default:
-			return request.PointAtPhoto(err, "/traveller/photos/"+strconv.Itoa(i)+"/image")
-		}
-	}
-	return nil
-}
-
-// GetAttachment shows a referred traveller to a person of the second line.
-func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentRequestObject) (gen.GetAttachmentResponseObject, error) {
-	c := request.CallOf(ctx)
-	c.Event.Subject = "adjudication:" + req.Adjudication
-	if c.Caller.Machine {
-		return nil, request.FailDetail("people_only", "Only a person of the second line sees a traveller: sign in with an account.")
-	}
-	record, err := h.Records.Find(ctx, req.Adjudication)
-	if err != nil {
-		return nil, err
-	}
-	c.RecordSubject(record.Encounter.Entry, h.Records.IsAboutDocument(&record))
-	a, state, err := h.Referrals.Attachment(ctx, &record)
-	if err != nil {
-		return nil, err
-	}
-	c.Event.Query, c.Event.Changes = record.Encounter.Query, []string{"attachment=" + string(state)}
-	out := gen.GetAttachment200JSONResponse{State: gen.AttachmentState(state)}
-	if a != nil {
-		out.KeepUntil, out.Traveller = wire.TimeAt(record.AttachmentUntil()), attachedTravellerOut(&a.Traveller)
-		out.Comparison, err = h.compareTraveller(c, &a.Traveller, &record)
-	}
-	return out, err
-}
-
-func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
-	return watchlist.Traveller{
-		Names: in.Names, Birth: in.Birth, BirthPlace: in.BirthPlace, Sex: watchlist.Sex(in.Sex),
-		Nationality: watchlist.Country(in.Nationality), Parents: wire.ParentsIn(in.Parents),
-		Documents: wire.MapOrNil(in.Documents, func(d gen.TravellerDocument) watchlist.TravellerDocument {
-			return watchlist.TravellerDocument{Number: d.Number, Issuer: watchlist.Country(d.Issuer)}
-		}),
-		Photos: wire.MapOrNil(in.Photos, func(p gen.TravellerPhoto) watchlist.TravellerPhoto {
-			if p.OfDocument {
-				return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceDocument}
-			}
-			return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceLive}
-		}),
-	}
-}
-
-func attachedTravellerOut(t *watchlist.Traveller) gen.Traveller {
-	return gen.Traveller{
-		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: gen.Sex(t.Sex),
-		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents),
-		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
-			return gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
-		}),
-		Photos: wire.MapOrNil(t.Photos, func(p watchlist.TravellerPhoto) gen.TravellerPhoto {
-			return gen.TravellerPhoto{Image: p.Image, OfDocument: p.Source == watchlist.SourceDocument}
-		}),
-	}
-}
 
 const (
 	// shiftHours is how far back a shift reaches unless the request says otherwise.
@@ -186,43 +67,32 @@ func (h *Handler) untilStopping(ctx context.Context) (context.Context, context.C
 	return ctx, cancel
 }
 
-// referralOut converts a referral. One that may lead to a measure is checked against this node's list first.
+// referralOut converts a referral, after checking it against this node's list.
 func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.Referral) (out gen.Referral, err error) {
-	listing := h.Records.FindListing(&watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node}, r.Details.Ended).ForCaller(c)
-	var now *gen.EntryNow
-	if r.Status == watchlist.VerdictPossible || r.Status == watchlist.VerdictConfirmed || r.Details.Ended != "" {
-		r.End(listing.Ended)
-		now = h.Records.DescribeListing(c, v, listing, r.Details.Revision)
-		if r.Single && watchlist.Action(now.Action).NeedsTwo() {
-			now.Action = "" // One person's word orders no arrest, even if the entry has come to ask for one.
-		}
-	}
+	r.Document = r.Document || h.Records.IsReport(r.Entry)
+	outline := watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node}, Ended: r.Details.Ended}
+	alert := access.HideDiscreet(c, h.Records.FindAlert(&outline))
+	next := lifecycle.InstructReferral(&r, alert, h.Now().UnixMilli())
 	out = gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
-		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), EntryNow: now, Colleague: r.Details.Colleague,
+		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), Colleague: r.Details.Colleague,
+		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.Advice),
 	}
-	if r.Document = r.Document || h.Records.IsReport(r.Entry); r.Document {
+	if next.State != lifecycle.Dismissed {
+		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, r.State.Compared, r.Details.Revision)
+	}
+	if next.State == lifecycle.Hit && !r.Document {
+		out.EntryNow.Action = gen.Action(next.Action)
+	}
+	if r.Document {
 		out.Document = h.Records.DescribeDocument(r.Entry)
-	} else if now != nil || listing.Ended == "" {
-		out.EntryName = access.VisibleName(v, listing.Entry)
+	} else if out.EntryNow != nil || alert.Ended == "" {
+		out.EntryName = access.NameAlert(v, alert, r.State.Compared)
 	}
-	if out.Advice = nextStepOut(r); now != nil && now.MayHaveExpired {
-		out.Advice = adviseCheck(out.Status, out.Advice)
-	} else if now != nil {
-		out.Advice = cmp.Or(now.Advice, out.Advice)
-	}
-	if r.Details.Confirmable {
-		out.Receipt, err = h.Receipts.Reissue(c, &r)
+	if r.Details.Confirmable && out.EntryNow != nil {
+		out.Receipt, err = h.Receipts.Reissue(c, &r, cmp.Or(uint64(out.EntryNow.Revision), r.Details.Revision))
 	}
 	return out, err
-}
-
-// nextStepOut returns the advice on what to do next about a referral.
-func nextStepOut(r watchlist.Referral) gen.Advice {
-	if r.Document {
-		return wire.AdviceOut(watchlist.DocumentNextStep(r.Status, r.Awaits))
-	}
-	return wire.AdviceOut(watchlist.NextStep(r.Status, r.Awaits, r.Single))
 }
 
 // GetMyShift counts an account's searches in this node's audit log, from the newest event backwards.

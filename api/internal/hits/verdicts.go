@@ -10,6 +10,7 @@ import (
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -43,7 +44,13 @@ func (h *Handler) DecideAdjudication(
 		return nil, err
 	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
-	out, err := h.recordVerdict(ctx, a.Encounter, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
+	// A finding names the revision that was compared in its encounter. The record keeps that of the lead.
+	compared := a.Encounter
+	if e := h.Records.FindAlert(&a).Entry; e != nil {
+		compared.Revision = e.Revision
+	}
+	compared.Revision = cmp.Or(uint64(in.Revision), compared.Revision)
+	out, err := h.recordVerdict(ctx, compared, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
 	return gen.DecideAdjudication200JSONResponse(out), err
 }
 
@@ -78,74 +85,93 @@ func (h *Handler) recordVerdict(
 	if err != nil {
 		return out, err
 	}
-	listing := h.checkListing(ctx, &e)
+	h.catchUp(ctx)
 	// A late verdict changes nothing in any release, so no hit is made during an upgrade or by a verdict that is sent on later.
-	step.Late = listing.Ended != "" && step.Verdict == watchlist.VerdictConfirmed
-	out, recorded, err := h.replicateVerdict(ctx, id, f, i)
+	alert := h.Records.FindAlert(&watchlist.Adjudication{Encounter: e})
+	step.Late = alert.Ended != "" && step.Verdict == watchlist.VerdictConfirmed
+	out, record, err := h.replicateVerdict(ctx, id, f, i)
 	if err != nil {
 		return out, err
 	}
-	listing.Ended = cmp.Or(recorded, listing.Ended)
-	listing = listing.ForCaller(c)
-	out.EntryNow = h.Records.DescribeListing(c, v, listing, e.Revision)
-	if listing.Ended != "" && out.Status != gen.VerdictNotSamePerson {
-		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(listing.Ended))
-		out.Status, out.Awaits, out.AttachToken, out.Advice = gen.VerdictInconclusive, false, "", out.EntryNow.Advice
-	}
-	if out.EntryNow.MayHaveExpired {
-		out.Advice = adviseCheck(out.Status, out.Advice)
+	h.instructAfterVerdict(c, v, &out, &record)
+	if out.Status == gen.VerdictPossible && record.Status == watchlist.VerdictPossible {
+		out.AttachToken = h.issueAttachToken(c, id, &e)
 	}
 	return out, nil
 }
 
-// adviseCheck adapts the next step to an entry that may have expired. A hit orders nothing, and a dismissal needs no check.
-func adviseCheck(status gen.Verdict, next gen.Advice) gen.Advice {
-	switch status {
-	case gen.VerdictConfirmed:
-		return wire.AdviceOut(watchlist.MayHaveExpiredAdvice())
-	case gen.VerdictPossible:
-		return wire.PrefixMayHaveExpired(next)
+// instructAfterVerdict completes the answer to a verdict by what its record and its entry say now.
+func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out *gen.VerdictTaken, a *watchlist.Adjudication) {
+	alert := access.HideDiscreet(c, h.Records.Refresh(a))
+	a.Encounter.Discreet = false // Whoever gives a verdict knows of the record.
+	r, _ := lifecycle.MakeReferral(a)
+	next := lifecycle.InstructReferral(&r, alert, h.Now().UnixMilli())
+	out.Instruction = wire.InstructionOut(next)
+	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
+	if next.Ended != "" {
+		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(next.Ended))
 	}
-	return next
+	if !out.Kept || next.Ended != "" {
+		out.Status, out.Awaits, out.Advice = gen.Verdict(r.Status), r.Awaits, out.Instruction.Advice
+		return
+	}
+	if out.EntryNow.MayHaveExpired {
+		out.Advice = wire.PrefixMayHaveExpired(out.Advice)
+	}
+	out.Instruction.Advice = out.Advice
 }
 
-// checkListing looks up an encounter's entry. A connected node catches up first, so that it does not judge by a list that lags.
-func (h *Handler) checkListing(ctx context.Context, e *watchlist.Encounter) access.Listing {
+// catchUp lets a connected node catch up with the leader, so that it does not judge by a list that lags.
+func (h *Handler) catchUp(ctx context.Context) {
 	if h.Consistency.Stamp().Connected {
 		ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
 		defer cancel()
 		_ = h.CatchUp(ctx) // Without the leader the local list decides, and the answer states its age.
 	}
-	return h.Records.FindListing(e, "")
 }
 
-// replicateVerdict proposes a verdict, and also returns the ending that its record has. A verdict that can't be replicated is
-// stored in the audit event, and the outbox retries it from there.
+// replicateVerdict proposes a verdict, and also returns its record as far as this node knows it. A verdict that can't be
+// replicated is stored in the audit event, and the outbox retries it from there.
 func (h *Handler) replicateVerdict(
 	ctx context.Context, id watchlist.AdjudicationID, f watchlist.Finding, i request.Idempotency,
-) (out gen.VerdictTaken, ended watchlist.Ending, err error) {
-	c, e, step := request.CallOf(ctx), f.Encounter, f.Step
+) (out gen.VerdictTaken, record watchlist.Adjudication, err error) {
+	step := f.Step
 	out.Id = string(id)
+	record = watchlist.Adjudication{ID: id, Encounter: f.Encounter, Status: watchlist.VerdictPossible, Steps: []watchlist.VerdictStep{*step}}
 	r, err := h.ProposeWithin(ctx, verdictTimeout, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
 	switch {
 	case err == nil:
-		out.Status, out.Awaits, out.Index, out.Replayed = gen.Verdict(r.Status), r.Awaits, int64(r.Index), r.Replayed
-		out.Advice = nextStepOut(watchlist.Referral{Document: h.Records.IsReport(e.Entry), Status: r.Status, Awaits: r.Awaits, Single: r.Single})
-		if r.Status == watchlist.VerdictPossible {
-			out.AttachToken = h.issueAttachToken(c, id, &e)
-		}
-		return out, watchlist.Ending(r.Reason), nil
+		out.Index, out.Replayed = int64(r.Index), r.Replayed
+		return out, h.readAfterVerdict(ctx, record, r), nil
 	case !request.IsRetryable(err):
-		return out, "", explainVerdictRefusal(err)
+		return out, record, explainVerdictRefusal(err)
 	}
 	step.Kept = true
-	c.Event.Findings = []watchlist.Finding{f}
-	out.Kept, out.Status = true, gen.Verdict(watchlist.VerdictPossible)
+	request.CallOf(ctx).Event.Findings = []watchlist.Finding{f}
+	out.Kept, out.Status = true, gen.VerdictPossible
 	out.Advice = wire.AdviceOut(watchlist.KeptAdvice(step.Verdict, request.AsError(err).Code == "at_home"))
-	if step.Verdict == watchlist.VerdictPossible || step.Verdict == watchlist.VerdictConfirmed {
-		out.AttachToken = h.issueAttachToken(c, id, &e)
+	if stored, err := h.Adjudications.Adjudication(id); err == nil && lifecycle.IsHeld(&stored) {
+		record = stored
+	} else if step.Verdict != watchlist.VerdictConfirmed {
+		record.Status = step.Verdict // Whoever is dismissed does not wait for the link.
 	}
-	return out, "", nil
+	return out, record, nil
+}
+
+// readAfterVerdict reads the record that has taken a verdict. If this node has not got so far, it returns outline, which holds
+// only that verdict, completed by the command's result.
+func (h *Handler) readAfterVerdict(ctx context.Context, outline watchlist.Adjudication, r command.Result) watchlist.Adjudication {
+	ctx, cancel := context.WithTimeout(ctx, catchUpTimeout)
+	defer cancel()
+	_ = h.Consistency.WaitIndex(ctx, r.Index) // The record itself shows whether the wait was long enough.
+	if stored, err := h.Adjudications.Adjudication(outline.ID); err == nil && stored.Knows(outline.Steps[0].ID) {
+		return stored
+	}
+	outline.Status, outline.Awaits, outline.Ended = r.Status, r.Awaits, watchlist.Ending(r.Reason)
+	if r.Single {
+		outline.Action = watchlist.ActionLocate // This stands for every action that one person can confirm.
+	}
+	return outline
 }
 
 // SkipLead notes that a lead was left without a verdict. The findings go through the outbox, so the officer waits for no link.
@@ -174,41 +200,4 @@ func explainVerdictRefusal(err error) error {
 		return request.FailWithAdvice(refused.Code)
 	}
 	return err
-}
-
-// AddFollowUp records what was done after a hit.
-func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObject) (gen.AddFollowUpResponseObject, error) {
-	c := request.CallOf(ctx)
-	c.Event.Subject, c.Event.Changes = "adjudication:"+req.Adjudication, []string{"measure=" + string(req.Body.Measure)}
-	if c.Caller.Machine {
-		return nil, request.FailWithAdvice("people_only")
-	}
-	a, err := h.Records.FindLatest(ctx, req.Adjudication)
-	if err != nil {
-		return nil, err
-	}
-	c.Event.Query = a.Encounter.Query
-	c.RecordSubject(a.Encounter.Entry, h.Records.IsAboutDocument(&a))
-	switch listing := h.checkListing(ctx, &a.Encounter); {
-	case req.Body.Measure == gen.MeasureReleased:
-	case listing.Ended != "":
-		return nil, failEnded(listing.Ended)
-	case listing.MayHaveExpired && !req.Body.ValidityChecked:
-		return nil, &request.Error{Code: "may_have_expired", Advice: wire.AdviceOut(watchlist.MayHaveExpiredAdvice())}
-	case listing.MayHaveExpired:
-		c.Event.Changes = append(c.Event.Changes, "validity_checked")
-	}
-	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
-	r, err := h.Propose(ctx, idem, command.FollowUpAdd{Adjudication: a.ID, Measure: watchlist.Measure(req.Body.Measure)})
-	if err != nil && r.Reason != "" {
-		return nil, failEnded(watchlist.Ending(r.Reason))
-	}
-	if request.HasCode(err, "bad_transition") {
-		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit records what followed: decide first.")
-	}
-	return gen.AddFollowUp200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, err
-}
-
-func failEnded(why watchlist.Ending) error {
-	return &request.Error{Code: "entry_ended", Advice: wire.AdviceOut(watchlist.ReleaseAdvice(why))}
 }

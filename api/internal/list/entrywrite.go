@@ -219,28 +219,6 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.Entr
 	return &in, err
 }
 
-// WithdrawEntry ends an entry.
-func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequestObject) (gen.WithdrawEntryResponseObject, error) {
-	c := request.CallOf(ctx)
-	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, req.Body)
-	for try := 0; ; try++ {
-		e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
-		if err != nil {
-			return nil, err
-		}
-		if e.Status == watchlist.StatusWithdrawn && idem.Key == "" {
-			return nil, request.Fail("bad_transition")
-		}
-		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, req.Body.Reason
-		c.Event.Reason = req.Body.Reason
-		w, err := h.putTerms(ctx, idem.ForPart(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
-		if shouldRetry(err, req.Params.IfMatch, try) {
-			continue
-		}
-		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
-	}
-}
-
 // shouldRetry reports whether a change without If-Match lost a race and may try again. The next try needs the next part of the
 // idempotency, because the cluster remembers the refusal.
 func shouldRetry(err error, ifMatch string, try int) bool {

@@ -118,6 +118,11 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	} else if !v.SeesAll() && c.Caller.Authority != "" {
 		return nil, err // whose it was is erased with it
 	}
+	if a.Compared != nil {
+		if err := v.Require(c, a.Compared, sharing.Whole); err != nil {
+			return nil, err
+		}
+	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
 	file, err := h.Evidence.Dossier(ctx,
 		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})

@@ -130,6 +130,7 @@ func EntryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
+		EndKind: gen.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
 		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut),

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"vigie/api/gen"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -188,8 +189,8 @@ func PlaceIn(text string) (p watchlist.AdjudicationPlace, ok bool) {
 // AdjudicationOut converts the record of a lead's verdicts, without names.
 func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 	e := &a.Encounter
-	return gen.Adjudication{
-		Id: string(a.ID), EntryId: string(e.Entry), Revision: int64(e.Revision),
+	out := gen.Adjudication{
+		Id: string(a.ID), EntryId: string(a.EntryID()), Revision: int64(e.Revision),
 		Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
 		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.CarriedBy, kindOut),
 		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node),
@@ -197,13 +198,30 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
 		DecidedAt: OptionalTime(a.DecidedAt),
 	}
+	if a.MergedInto != "" {
+		out.MergedFrom = string(e.Entry)
+	}
+	if a.Compared != nil {
+		out.ComparedRevision = int64(a.Compared.Revision)
+	}
+	return out
+}
+
+// InstructionOut converts an instruction.
+func InstructionOut(next lifecycle.Instruction) *gen.Instruction {
+	return &gen.Instruction{
+		State: gen.InstructionState(next.State), Order: gen.Order(next.Order), Action: gen.Action(next.Action),
+		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice),
+		Measures: CastAll[gen.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[gen.Verdict](next.Verdicts),
+		CanPrint: next.CanPrint, CanClear: next.CanClear,
+	}
 }
 
 func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 	return gen.VerdictStep{
 		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds),
 		Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
-		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late,
+		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void,
 	}
 }
 

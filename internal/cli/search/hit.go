@@ -27,7 +27,7 @@ Entries that ask for a discreet check are not shown to officers; what was found 
 waits here for the second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
 		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env), hitAnswerCmd(env), hitSkipCmd(env),
-		hitHandoverCmd(env),
+		hitHandoverCmd(env), hitCorrectCmd(env), hitClearancesCmd(env),
 		hitReportsCmd(env), hitAcknowledgeCmd(env), cli.InEnglish(hitWebhookCmd(env)))
 }
 
@@ -183,7 +183,7 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 	case v.Awaits:
 		w.Fieldf("status", "possible, another person must confirm")
 	default:
-		w.Field("status", w.Word(v.Status)+describeEnding(w.Language, v.EntryNow))
+		w.Field("status", w.Word(v.Status)+describeOrder(w.Language, v.Instruction, v.EntryNow))
 	}
 	w.Field("next", w.Advice(v.Advice))
 	writeEntryNow(w, v.EntryNow)
@@ -191,6 +191,7 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 
 func hitDecideCmd(env *cli.Env) *cobra.Command {
 	f := &verdictFlags{}
+	var revision int64
 	cmd := &cobra.Command{
 		Use: "decide RECORD", Short: "Decide as the second line", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		Long: `The account that has confirmed already does not count twice. The verdict possible opens a
@@ -204,11 +205,13 @@ and clear the traveller by the referral's document number, use 'vigie hit clear 
 			if err != nil {
 				return err
 			}
+			in.Revision = revision
 			params := &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}
 			reply := cli.Receive[client.VerdictTaken](env.Client().DecideAdjudication(cmd.Context(), args[0], params, in))
 			return reply.Print(env, writeVerdict)
 		},
 	}
 	f.add(cmd)
+	cmd.Flags().Int64Var(&revision, "revision", 0, "the revision of the entry that you compared (default: the present one)")
 	return cmd
 }

@@ -147,6 +147,22 @@ func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 		return
 	}
 	t := &a.Traveller
+	writeReferred(w, t)
+	cli.FieldEach(w, w.Word("photo"), files)
+	if len(files) < len(t.Photos) {
+		w.Fieldf("photos", "%d; --photos DIR writes them", len(t.Photos))
+	}
+	w.Field("kept until", cli.FormatTime(a.KeepUntil))
+	for _, c := range a.Comparison {
+		w.Fieldf("compared", "%s: %s; the entry has %s", w.Word(c.Field), w.Word(c.Agreement), cli.Dash(strings.Join(c.Entry, "; ")))
+	}
+	if !a.CorrectedAt.IsZero() {
+		w.Fieldf("corrected", "%s by %s; the officer had sent:", cli.FormatTime(a.CorrectedAt), a.CorrectedBy)
+		writeReferred(w, &a.Original)
+	}
+}
+
+func writeReferred(w *cli.Printer, t *client.Traveller) {
 	w.OptionalField("name", strings.Join(t.Names, "; "))
 	w.OptionalField("born", strings.TrimSpace(t.Birth+" "+t.BirthPlace))
 	w.OptionalField("sex", string(t.Sex))
@@ -155,13 +171,5 @@ func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 	w.OptionalField("mother", t.Parents.Mother)
 	for _, d := range t.Documents {
 		w.Field("document", strings.TrimSpace(d.Number+" "+d.Issuer))
-	}
-	cli.FieldEach(w, w.Word("photo"), files)
-	if len(files) < len(t.Photos) {
-		w.Fieldf("photos", "%d; --photos DIR writes them", len(t.Photos))
-	}
-	w.Field("kept until", cli.FormatTime(a.KeepUntil))
-	for _, c := range a.Comparison {
-		w.Fieldf("compared", "%s: %s; the entry has %s", w.Word(c.Field), w.Word(c.Agreement), cli.Dash(strings.Join(c.Entry, "; ")))
 	}
 }

@@ -43,7 +43,8 @@ number with --document.
 
 --misused-identity: the wanted person uses this traveller's name or document. Then the
 entry is left out of the traveller's leads, if a photo is searched and the face speaks
-against the entry's.`,
+against the entry's. A document that the entry lists can be cleared only so, and only by an
+administrator of the entry's owner.`,
 		Example: `  vigie hit clear SEN-0192f0c1-… --decide --ground face_compared --until 2027-06-30 --reason 'stopped twice for a resemblance'
   vigie hit clear SEN-0192f0c1-… --document A00123456 --until 2027-06-30 --reason 'stopped twice for a resemblance'
   vigie hit clear SEN-0192f0c1-… --withdraw --reason "at the traveller's wish"`,

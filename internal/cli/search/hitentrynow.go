@@ -1,7 +1,10 @@
 package search
 
 import (
+	"cmp"
 	"encoding/json"
+	"strconv"
+	"strings"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
@@ -14,10 +17,11 @@ func writeEntryNow(w *cli.Printer, now *client.EntryNow) {
 	}
 	w.OptionalField("WARNING", cli.Words(w.Language, now.Warnings))
 	cli.FieldEach(w, w.Word("caveat"), now.Caveats)
-	w.OptionalField("whom to call", now.Contact)
+	w.OptionalField("whom to call", cmp.Or(now.Contact, now.Owner))
 	w.OptionalField("action now", w.Word(now.Action))
 	if now.Changed {
 		w.Fieldf("CHANGED", "the entry has changed since the search")
+		w.OptionalField("revision", formatRevision(now.Revision))
 	}
 	for _, c := range now.Changes {
 		text := w.Word(c.Field)
@@ -33,6 +37,13 @@ func writeEntryNow(w *cli.Printer, now *client.EntryNow) {
 	cli.Lines(w, w.PartnerAgeLines(now.Stamp.Partners)...)
 }
 
+func formatRevision(revision int64) string {
+	if revision == 0 {
+		return ""
+	}
+	return strconv.FormatInt(revision, 10)
+}
+
 func formatValue(v any) string {
 	if v == nil {
 		return "-"
@@ -41,13 +52,21 @@ func formatValue(v any) string {
 	return string(text)
 }
 
-// describeEnding returns the mark that follows the status of a record whose entry has or may have ended, or "".
-func describeEnding(l cli.Language, now *client.EntryNow) string {
-	if now != nil && now.MayHaveExpired {
+// describeOrder returns the mark that follows a status where the status alone would mislead, or "".
+func describeOrder(l cli.Language, next *client.Instruction, now *client.EntryNow) string {
+	switch {
+	case now == nil:
+		return ""
+	case now.MayHaveExpired:
 		return ", " + l.Text("may have expired: check before acting")
-	}
-	if now == nil || now.Ended == "" {
+	case now.Ended != "" && (next == nil || next.Order == client.OrderRelease): // A node of an earlier release sends no instruction.
+		return l.Text(", RELEASE (entry %s)", l.Word(now.Ended))
+	case next == nil:
 		return ""
 	}
-	return l.Text(", RELEASE (entry %s)", l.Word(now.Ended))
+	switch next.Order {
+	case client.OrderDecide, client.OrderConfirm, client.OrderAct, client.OrderNone:
+		return ""
+	}
+	return ", " + strings.ToUpper(l.Advice(next.Title))
 }

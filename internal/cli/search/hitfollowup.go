@@ -27,7 +27,7 @@ func hitFollowUpCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&measure, "measure", "", strings.Join(measures, ", ")+" (required)")
-	cmd.Flags().BoolVar(&checked, "validity-checked", false, "the owner has confirmed that an entry which may have expired still holds")
+	cmd.Flags().BoolVar(&checked, "validity-checked", false, "the owner was called about an alert that has or may have ended, and agrees")
 	cli.RequireFlags(cmd, "say what was done: --measure "+strings.Join(measures, "|"), "measure")
 	cli.RestrictFlag(cmd, "measure", measures)
 	return cmd

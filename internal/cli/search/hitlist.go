@@ -42,7 +42,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&status, "status", status, strings.Join(verdicts, ", "))
 	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
 	f.BoolVar(&all, "all", false, "records of every status")
-	f.BoolVar(&attention, "attention", false, "travellers to release, skipped leads, and strong leads that officers dismissed alone")
+	f.BoolVar(&attention, "attention", false, "releases, calls to an owner, skipped leads, and strong leads dismissed alone")
 	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
 	f.StringVar(&before, "before", "", "go on where the last page ended")
 	return cmd
@@ -73,7 +73,7 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	case client.AdjudicationAttentionDismissed:
 		out += l.Text(", DISMISSED by an officer alone")
 	}
-	return out + describeEnding(l, a.EntryNow)
+	return out + describeOrder(l, a.Instruction, a.EntryNow)
 }
 
 // describeStatus words a verdict with what is still needed and what followed.
@@ -160,7 +160,10 @@ func hitShowCmd(env *cli.Env) *cobra.Command {
 func writeHit(w *cli.Printer, a *client.Adjudication) {
 	w.Field("record", a.Id)
 	w.Field("status", hitStatus(w.Language, a))
-	if a.EntryNow != nil {
+	if next := a.Instruction; next != nil {
+		w.Field("next", w.Advice(next.Advice))
+		w.OptionalField("may follow", cli.Words(w.Language, next.Measures))
+	} else if a.EntryNow != nil {
 		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
 	}
 	writeEntryNow(w, a.EntryNow)
@@ -175,7 +178,9 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		if s.Kept {
 			how += w.Text(", kept at a post that was cut off")
 		}
-		if s.Late {
+		if s.Void {
+			how += w.Text(", void since the entry has changed")
+		} else if s.Late {
 			how += w.Text(", too late to count")
 		}
 		w.Fieldf("verdict", "%s on %s, %s by %s (%s) at %s%s",
@@ -220,8 +225,8 @@ within 12 hours; after that it is LATE.`,
 					case h.Late:
 						answered = w.Text("LATE since %s", cli.FormatTime(h.Due))
 					}
-					cli.Row(w, w.Word(h.Direction), h.Partner, w.Word(h.Verdict), h.EntryId, cli.Dash(h.Post),
-						cli.FormatTime(h.At), h.Officer, answered, h.Id)
+					cli.Row(w, w.Word(h.Direction), h.Partner, describeStatus(w.Language, h.Verdict, false, h.Measure), h.EntryId,
+						cli.Dash(h.Post), cli.FormatTime(h.At), h.Officer, answered, h.Id)
 				}
 				if list.Truncated {
 					w.Rowf("There are more: --waiting shows only those without an answer.")

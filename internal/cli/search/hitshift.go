@@ -61,7 +61,8 @@ func writeShift(w *cli.Printer, s *shiftOutput) {
 		w.Head("SEARCHED", "STATUS", "ABOUT", "RECORD")
 	}
 	for _, r := range s.Referrals {
-		cli.Row(w, cli.FormatTime(r.SearchedAt), describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeEnding(w.Language, r.EntryNow),
+		cli.Row(w, cli.FormatTime(r.SearchedAt),
+			describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow),
 			describeSubject(w.Language, r.EntryName, &r.Document), r.Id)
 	}
 }
@@ -81,7 +82,7 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 				}
 				i := slices.IndexFunc(list.Items, func(r client.Referral) bool { return r.Id == args[0] })
 				switch {
-				case i >= 0 && (list.Items[i].Status != "possible" || list.Items[i].Awaits):
+				case i >= 0 && isAnswered(&list.Items[i]):
 					return printAnswer(env, &list.Items[i])
 				case !warned && !list.Current:
 					env.Tell(linkDown)
@@ -102,10 +103,18 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 	}
 }
 
+// isAnswered reports whether a referral has news for the officer who waits for it.
+func isAnswered(r *client.Referral) bool {
+	if r.Instruction == nil {
+		return r.Status != client.VerdictPossible || r.Awaits
+	}
+	return r.Instruction.Order != client.OrderDecide
+}
+
 func printAnswer(env *cli.Env, r *client.Referral) error {
 	return env.Print(r, func(w *cli.Printer) {
 		w.Field("record", r.Id)
-		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeEnding(w.Language, r.EntryNow))
+		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow))
 		w.Field("next", w.Advice(r.Advice))
 		writeEntryNow(w, r.EntryNow)
 	})

@@ -1,0 +1,169 @@
+package hits
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+	"encoding/base64"
+	"errors"
+	"slices"
+	"strconv"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// signReferral returns the MACs that prove that an account referred a record, the newest key's first. The signed text can't be
+// taken for a receipt, which is a CBOR array.
+func (h *Handler) signReferral(id watchlist.AdjudicationID, account string) ([][]byte, error) {
+	return h.Receipts.Sign([]byte("vigie/attach/1\n" + string(id) + "\n" + account))
+}
+
+// issueAttachToken returns the token that lets the account that searched attach the traveller to a record, and "" for
+// anybody else. The record may not be on this node yet, so the token is the only proof of a referral. A token that can't
+// be made must not fail the verdict.
+func (h *Handler) issueAttachToken(c *request.Call, id watchlist.AdjudicationID, e *watchlist.Encounter) string {
+	marks, err := h.signReferral(id, c.Caller.ID)
+	if err != nil || e.By != c.Caller.ID {
+		return ""
+	}
+	return base64.RawURLEncoding.EncodeToString(marks[0])
+}
+
+// AttachTraveller stores the photo and data of a referred traveller. The audit event gets nothing of them.
+func (h *Handler) AttachTraveller(ctx context.Context, req gen.AttachTravellerRequestObject) (gen.AttachTravellerResponseObject, error) {
+	c, id := request.CallOf(ctx), watchlist.AdjudicationID(req.Adjudication)
+	c.Event.Subject = "adjudication:" + req.Adjudication
+	marks, err := h.signReferral(id, c.Caller.ID)
+	if err != nil {
+		return nil, err
+	}
+	token, err := base64.RawURLEncoding.DecodeString(req.Body.Token)
+	if err != nil || !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(token, m) }) {
+		return nil, request.FailField("invalid", "/token", "not_genuine", "not your attach_token for this record: refer the lead first")
+	}
+	traveller := attachedTravellerIn(&req.Body.Traveller)
+	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
+		return nil, err
+	}
+	err = h.Referrals.Attach(&watchlist.Attachment{Record: id, By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
+	return gen.AttachTraveller204Response{}, explainAttachmentError(err)
+}
+
+// makeAttachable converts, in place, the photos that are too large for an attachment or that a browser can't show. A
+// photo that this node can't convert stays as it is, and Attach refuses it.
+func (h *Handler) makeAttachable(ctx context.Context, photos []watchlist.TravellerPhoto) error {
+	for i, p := range photos {
+		if p.Attachable() {
+			continue
+		}
+		converted, err := h.ConvertToJPEG(ctx, p.Image)
+		if err == nil {
+			photos[i].Image = converted
+			continue
+		}
+		switch request.AsError(err).Code {
+		case watchlist.FaceEngineAbsent, watchlist.FaceUnsupported, watchlist.FaceCorrupt:
+		default:
+			return request.PointAtPhoto(err, "/traveller/photos/"+strconv.Itoa(i)+"/image")
+		}
+	}
+	return nil
+}
+
+// GetAttachment shows a referred traveller to a person of the second line.
+func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentRequestObject) (gen.GetAttachmentResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject = "adjudication:" + req.Adjudication
+	if c.Caller.Machine {
+		return nil, request.FailDetail("people_only", "Only a person of the second line sees a traveller: sign in with an account.")
+	}
+	record, err := h.Records.Find(ctx, req.Adjudication)
+	if err != nil {
+		return nil, err
+	}
+	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
+	a, state, err := h.Referrals.Attachment(ctx, &record)
+	if err != nil {
+		return nil, err
+	}
+	c.Event.Query, c.Event.Changes = record.Encounter.Query, []string{"attachment=" + string(state)}
+	out := gen.GetAttachment200JSONResponse{State: gen.AttachmentState(state)}
+	if a == nil {
+		return out, nil
+	}
+	traveller := a.Current()
+	out.KeepUntil, out.Traveller = wire.TimeAt(record.AttachmentUntil()), attachedTravellerOut(&traveller)
+	if x := a.Correction; x != nil {
+		out.Original = attachedTravellerOut(&a.Traveller)
+		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)
+	}
+	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
+	return out, err
+}
+
+// CorrectTraveller stores the second line's version of a referred traveller. The audit event gets nothing of the traveller.
+func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTravellerRequestObject) (gen.CorrectTravellerResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject = "adjudication:" + req.Adjudication
+	if c.Caller.Machine {
+		return nil, request.FailDetail("people_only", "Only a person of the second line corrects a traveller: sign in with an account.")
+	}
+	record, err := h.Records.FindLatest(ctx, req.Adjudication)
+	if err != nil {
+		return nil, err
+	}
+	if h.Corrections == nil {
+		return nil, request.FailDetail("not_found", "This server keeps no corrections.")
+	}
+	c.Event.Query = record.Encounter.Query
+	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
+	traveller := attachedTravellerIn(&req.Body.Traveller)
+	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
+		return nil, err
+	}
+	err = h.Corrections.CorrectTraveller(ctx, &record, watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
+	return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
+}
+
+func explainAttachmentError(err error) error {
+	switch {
+	case errors.Is(err, watchlist.ErrReferralClosed):
+		const detail = "The referral is decided, is older than 72 hours, or its entry was erased. Nothing of the traveller was kept."
+		return request.FailDetail("bad_transition", detail)
+	case errors.Is(err, watchlist.ErrMemberAway):
+		return &request.Error{Code: "attachment_away", Cause: err}
+	}
+	return err
+}
+
+func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
+	return watchlist.Traveller{
+		Names: in.Names, Birth: in.Birth, BirthPlace: in.BirthPlace, Sex: watchlist.Sex(in.Sex),
+		Nationality: watchlist.Country(in.Nationality), Parents: wire.ParentsIn(in.Parents),
+		Documents: wire.MapOrNil(in.Documents, func(d gen.TravellerDocument) watchlist.TravellerDocument {
+			return watchlist.TravellerDocument{Number: d.Number, Issuer: watchlist.Country(d.Issuer)}
+		}),
+		Photos: wire.MapOrNil(in.Photos, func(p gen.TravellerPhoto) watchlist.TravellerPhoto {
+			if p.OfDocument {
+				return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceDocument}
+			}
+			return watchlist.TravellerPhoto{Image: p.Image, Source: watchlist.SourceLive}
+		}),
+	}
+}
+
+func attachedTravellerOut(t *watchlist.Traveller) gen.Traveller {
+	return gen.Traveller{
+		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: gen.Sex(t.Sex),
+		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents),
+		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
+			return gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
+		}),
+		Photos: wire.MapOrNil(t.Photos, func(p watchlist.TravellerPhoto) gen.TravellerPhoto {
+			return gen.TravellerPhoto{Image: p.Image, OfDocument: p.Source == watchlist.SourceDocument}
+		}),
+	}
+}

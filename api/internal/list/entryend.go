@@ -1,0 +1,89 @@
+package list
+
+import (
+	"context"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// WithdrawEntry ends an entry.
+func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequestObject) (gen.WithdrawEntryResponseObject, error) {
+	c := request.CallOf(ctx)
+	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, req.Body)
+	for try := 0; ; try++ {
+		e, err := h.loadEntry(ctx, req.Entry, req.Params.IfMatch, false, idem.Key != "")
+		if err != nil {
+			return nil, err
+		}
+		if e.Status == watchlist.StatusWithdrawn && idem.Key == "" {
+			return nil, request.Fail("bad_transition")
+		}
+		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, req.Body.Reason
+		c.Event.Reason = req.Body.Reason
+		e.End = watchlist.AlertEnd{Kind: watchlist.EndKind(req.Body.Kind)}
+		if e.End.Kind != "" {
+			c.Event.Changes = []string{"kind=" + string(e.End.Kind)}
+		}
+		w, err := h.putWithdrawal(ctx, idem.ForPart(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
+		if shouldRetry(err, req.Params.IfMatch, try) {
+			continue
+		}
+		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
+	}
+}
+
+// putWithdrawal proposes a withdrawal. Nobody must stay wanted until an upgrade ends, so the kind is left out while some member
+// can't read it. An executed alert waits instead, because that member would order the prisoner's release.
+func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p command.EntryPut) (gen.EntryWritten, error) {
+	w, err := h.putTerms(ctx, idem, p)
+	kind := p.Entry.End.Kind
+	if kind == "" || !request.HasCode(err, "upgrade_unfinished") {
+		return w, err
+	}
+	if kind == watchlist.EndExecuted || kind == watchlist.EndMerged {
+		const detail = "A node of an older release would order the person's release. End the entry once the operator has updated the " +
+			"nodes that 'vigie cluster members' names."
+		return w, &request.Error{Code: "upgrade_unfinished", Detail: detail, Cause: err}
+	}
+	p.Entry.End = watchlist.AlertEnd{}
+	w, err = h.putTerms(ctx, idem, p)
+	w.Warnings = append(w.Warnings, gen.Warning{
+		Pointer: "/kind", Code: "kind_not_kept",
+		Detail: "a node runs an older release, so the entry has ended without its kind: call the posts that hold somebody on it",
+	})
+	return w, err
+}
+
+// MergeEntry merges a duplicate into another entry.
+func (h *Editor) MergeEntry(ctx context.Context, req gen.MergeEntryRequestObject) (gen.MergeEntryResponseObject, error) {
+	c := request.CallOf(ctx)
+	duplicate, err := h.loadEntry(ctx, req.Entry, "", false, false)
+	if err != nil {
+		return nil, err
+	}
+	into, err := h.loadEntry(ctx, req.Body.Into, "", false, false)
+	if err != nil {
+		return nil, err
+	}
+	c.Event.Entries, c.Event.Reason = []watchlist.EntryID{duplicate.ID, into.ID}, req.Body.Reason
+	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Entry, req.Body)
+	r, err := h.Propose(ctx, idem, command.EntryMerge{Duplicate: duplicate.ID, Into: into.ID, Reason: req.Body.Reason})
+	if request.HasCode(err, "bad_transition") {
+		return nil, request.FailDetail("bad_transition", "The entry that stays must be active, and the duplicate must not have ended.")
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.Headers["ETag"] = request.FormatETag(r.Revision)
+	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	if merged, _ := lifecycle.Merge(into, duplicate); merged != nil {
+		merged.InheritOverride(into)
+		w.Warnings = slices.Concat(h.warnOfMisses(merged), warnOfEndedOverride(merged, into), warnOfEndedOverride(merged, duplicate))
+	}
+	return gen.MergeEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+}
