@@ -56,8 +56,8 @@ bench-thin-link: build models demo-faces ## a 4 MB photo through the console at 
 	node $(WEB)/test/thin.bench.js "$(LONDON)"
 
 # The releases that users have; bench-desk holds this tree's speed against the last one.
-RELEASE := 53427f55
-var/bench/vigie-0060e6d0 var/bench/vigie-$(RELEASE): var/bench/vigie-%:
+RELEASE := a905abc0
+var/bench/vigie-0060e6d0 var/bench/vigie-53427f55 var/bench/vigie-$(RELEASE): var/bench/vigie-%:
 	@rm -rf var/bench/release && mkdir -p var/bench/release
 	git archive $* | tar -x -C var/bench/release
 	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie

@@ -10,6 +10,9 @@ import (
 // partner, in milliseconds: 12 hours.
 const AnswerWithin int64 = 12 * 3600 * 1000
 
+// maxReportedTime is the end of the year 9999 in Unix milliseconds. The API can't write a later time.
+const maxReportedTime int64 = 253402300799999
+
 // HitReport tells the owner of an entry what became of it in another country, or
 // acknowledges such a report. It holds nothing of the traveller. Times are Unix
 // milliseconds.
@@ -19,7 +22,7 @@ type HitReport struct {
 	ID AdjudicationID `json:"id" cbor:"1,keyasint"`
 	// To is the country that it is for.
 	To Country `json:"to" cbor:"2,keyasint"`
-	// Revision rises when the verdict changes; an acknowledgment has that of the report.
+	// Revision rises when the owner is told something new; an acknowledgment has that of the report.
 	Revision uint64  `json:"revision" cbor:"3,keyasint"`
 	Entry    EntryID `json:"entry" cbor:"4,keyasint"`
 	Verdict  Verdict `json:"verdict,omitempty" cbor:"5,keyasint,omitempty"`
@@ -44,6 +47,19 @@ type HitReport struct {
 	// Measure is the last measure after a hit. ClearedUntil is when the traveller's clearance ends, or 0 if there is none.
 	Measure      Measure `json:"measure,omitempty" cbor:"16,keyasint,omitempty"`
 	ClearedUntil int64   `json:"cleared_until,omitempty" cbor:"17,keyasint,omitempty"`
+	// ClearedAt is when the clearance was given, which tells it from a later one. An acknowledgment that repeats ClearedAt and
+	// ClearedUntil revokes that clearance.
+	ClearedAt int64 `json:"cleared_at,omitempty" cbor:"18,keyasint,omitempty"`
+}
+
+// HasSameClearance reports whether two reports name the same clearance, or both name none.
+func (h *HitReport) HasSameClearance(other *HitReport) bool {
+	return h.ClearedAt == other.ClearedAt && h.ClearedUntil == other.ClearedUntil
+}
+
+// HasSameOutcome reports whether two reports name the same measure and the same clearance.
+func (h *HitReport) HasSameOutcome(other *HitReport) bool {
+	return h.Measure == other.Measure && h.HasSameClearance(other)
 }
 
 // Due is when the owner should have acknowledged the report.
@@ -75,6 +91,12 @@ func (h *HitReport) Validate() ValidationError {
 		oneOf(k, "/verdict", h.Verdict, VerdictPossible, VerdictConfirmed, VerdictNotSamePerson, VerdictInconclusive)
 	} else if !EntryID(h.Acknowledges).Valid() || h.Verdict != "" {
 		k.add("/acknowledges", "malformed", "an acknowledgment names a report and says nothing else")
+	}
+	if h.Measure != "" && !h.Measure.Valid() {
+		k.add("/measure", "unknown_value", "one of arrested, refused, handed_over and released")
+	}
+	if min(h.ClearedAt, h.ClearedUntil) < 0 || max(h.ClearedAt, h.ClearedUntil) > maxReportedTime {
+		k.add("/cleared_until", "out_of_range", "a time between the years 1970 and 9999")
 	}
 	k.text("/post", h.Post, MaxShort, false)
 	k.text("/officer", h.Officer, MaxShort, true)

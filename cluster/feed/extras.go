@@ -13,6 +13,8 @@ const (
 	BodiesV2 uint8 = 2
 	// BodiesV3 adds ExtraObjects.
 	BodiesV3 uint8 = 3
+	// BodiesV4 adds ExtraOutcome, and the kinds of endings in revocation sets.
+	BodiesV4 uint8 = 4
 )
 
 // Extras is a set of the fields that later versions of the bodies add. An entry without any has
@@ -27,6 +29,8 @@ const (
 	ExtraOverride
 	// ExtraObjects: boats, vehicles and phones. They go only to a recipient who may see sharing.Objects.
 	ExtraObjects
+	// ExtraOutcome is the measure and the clearance in a hit report, and the revoked clearance in an acknowledgment.
+	ExtraOutcome
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -34,7 +38,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
-	case version >= BodiesV3:
+	case version >= BodiesV4:
+		return ExtrasFor(id, BodiesV3) | ExtraOutcome
+	case version == BodiesV3:
 		return ExtrasFor(id, BodiesV2) | ExtraObjects
 	case id.Post() == "":
 		return ExtraDetails
@@ -82,6 +88,23 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 	}
 	if !x.Has(ExtraObjects) {
 		out.Objects = nil
+	}
+	return &out
+}
+
+// ExtrasOfHit returns the extras that a hit report has.
+func ExtrasOfHit(h *watchlist.HitReport) Extras {
+	if h.HasSameOutcome(&watchlist.HitReport{}) {
+		return 0
+	}
+	return ExtraOutcome
+}
+
+// LimitHit returns a copy of a hit report without the extras that are not in x.
+func (x Extras) LimitHit(h *watchlist.HitReport) *watchlist.HitReport {
+	out := *h
+	if !x.Has(ExtraOutcome) {
+		out.Measure, out.ClearedAt, out.ClearedUntil = "", 0, 0
 	}
 	return &out
 }

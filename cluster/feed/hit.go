@@ -20,11 +20,15 @@ type hitBody struct {
 	At           int64                    `cbor:"4,keyasint"`
 	Officer      string                   `cbor:"5,keyasint"`
 	Acknowledges watchlist.AdjudicationID `cbor:"6,keyasint,omitempty"`
+	Measure      watchlist.Measure        `cbor:"7,keyasint,omitempty"`
+	ClearedAt    int64                    `cbor:"8,keyasint,omitempty"`
+	ClearedUntil int64                    `cbor:"9,keyasint,omitempty"`
 }
 
 // HitBodies gives the bodies of a report: its core.
 func HitBodies(h *watchlist.HitReport) (Bodies, error) {
-	return encodeBodies([6]any{hitBody{h.Entry, h.Verdict, h.Post, h.At, h.Officer, h.Acknowledges}, nil, nil, nil, nil, nil})
+	core := hitBody{h.Entry, h.Verdict, h.Post, h.At, h.Officer, h.Acknowledges, h.Measure, h.ClearedAt, h.ClearedUntil}
+	return encodeBodies([6]any{core, nil, nil, nil, nil, nil})
 }
 
 // PublishHit makes the Put of a report.
@@ -33,7 +37,11 @@ func PublishHit(s *Salts, h *watchlist.HitReport, index uint64, time int64) (Pub
 	if err != nil {
 		return Published{}, err
 	}
-	return publish(s, Leaf{Type: Put, Kind: KindHit, Record: string(h.ID), Revision: h.Revision, Index: index, Time: time, Expires: h.KeepUntil, Groups: sharing.Core}, b)
+	p, err := publish(s, Leaf{
+		Type: Put, Kind: KindHit, Record: string(h.ID), Revision: h.Revision, Index: index, Time: time, Expires: h.KeepUntil, Groups: sharing.Core,
+	}, b)
+	p.extras = ExtrasOfHit(h)
+	return p, err
 }
 
 // Hit is Publisher.Entry for a report to the owner of an entry.
@@ -41,7 +49,8 @@ func (p *Publisher) Hit(h *watchlist.HitReport, last *Last, ended bool, index ui
 	if ended {
 		return p.tombstone(KindHit, string(h.ID), h.Revision, last, index, time)
 	}
-	if last != nil && last.Revision == h.Revision {
+	h = p.extras.LimitHit(h)
+	if last != nil && *last == (Last{h.Revision, sharing.Core, ExtrasOfHit(h)}) {
 		return Published{}, false, nil
 	}
 	pub, err = PublishHit(p.salts, h, index, time)
@@ -53,7 +62,7 @@ func (k Kept) HitItem(h *watchlist.HitReport) (Item, error) {
 	if !k.Live() || k.Leaf.Kind != KindHit || string(h.ID) != k.Leaf.Record || h.Revision != k.Leaf.Revision {
 		return Item{}, errors.New("feed: the report is not the one that was published")
 	}
-	b, err := HitBodies(h)
+	b, err := HitBodies(k.Extras.LimitHit(h))
 	if err != nil {
 		return Item{}, err
 	}
@@ -69,6 +78,7 @@ func Hit(l Leaf, b Bodies) (*watchlist.HitReport, error) {
 	h := &watchlist.HitReport{
 		ID: watchlist.AdjudicationID(l.Record), Revision: l.Revision, Entry: x.Entry, Verdict: x.Verdict, Post: x.Post, At: x.At, Officer: x.Officer,
 		Acknowledges: x.Acknowledges, CreatedAt: l.Time, KeepUntil: l.Expires,
+		Measure: x.Measure, ClearedAt: x.ClearedAt, ClearedUntil: x.ClearedUntil,
 	}
 	if len(h.Validate()) > 0 {
 		return nil, errors.New("a report that its origin could not have written")

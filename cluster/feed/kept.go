@@ -25,11 +25,13 @@ type Kept struct {
 	Wrapped []byte `cbor:"6,keyasint,omitempty"`
 	// Extras are those of the entry that the leaf commits to; the entry may have more.
 	Extras Extras `cbor:"7,keyasint,omitempty"`
+	// End is what revocation sets say of the ending behind an entry's tombstone, or nil. It outlasts the entry's erasure.
+	End *watchlist.AlertEnd `cbor:"8,keyasint,omitempty"`
 }
 
 // Keep gives what is to be stored of a leaf that was just published.
 func (p Published) Keep() Kept {
-	k := Kept{Hash: p.Hash, Leaf: p.Item.Leaf, Seed: p.Item.Seed, Withheld: p.Item.Withheld, Salts: p.salts, Extras: p.extras}
+	k := Kept{Hash: p.Hash, Leaf: p.Item.Leaf, Seed: p.Item.Seed, Withheld: p.Item.Withheld, Salts: p.salts, Extras: p.extras, End: p.End}
 	if p.Leaf.Type == Key {
 		k.Wrapped = p.Item.Bodies[0]
 	}

@@ -18,7 +18,7 @@ const (
 	// Put: the record is shown from now on, with this content.
 	Put Type = 1
 	// Tombstone: the record is shown no more (withdrawn, ended, erased, or no longer
-	// shared: the recipient is not told which).
+	// shared: the leaf does not tell which).
 	Tombstone Type = 2
 	// Policy: another version of the sharing policy is in force.
 	Policy Type = 3
@@ -118,6 +118,8 @@ type Published struct {
 	Hash []byte
 	// Item is what travels.
 	Item Item
+	// End is as in Kept. It is no part of the leaf, so every release reads the same tombstone.
+	End *watchlist.AlertEnd
 	// salts are those of the withheld groups, see Kept.
 	salts []byte
 	// extras are those of the entry that the leaf commits to.

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
+	"slices"
 	"strings"
 
 	"vigie/watchlist"
@@ -22,6 +23,46 @@ type Revocation struct {
 	_      struct{} `cbor:",toarray"`
 	Record string
 	Seq    uint64
+	// End says how an entry's alert ended, if the origin tells. Only a reader of BodiesV4 takes a set in which a record has one.
+	End watchlist.AlertEnd `cbor:"-"`
+}
+
+// The first lines of a set without kinds of endings, and of a set with them.
+const (
+	plainSetLine = "vigie-feed-revocations/1\n"
+	endsSetLine  = "vigie-feed-revocations/2\n"
+)
+
+// endedRecord is a Revocation as it travels in a set with kinds of endings.
+type endedRecord struct {
+	_      struct{} `cbor:",toarray"`
+	Record string
+	Seq    uint64
+	Kind   watchlist.EndKind
+	Into   watchlist.EntryID
+}
+
+// HasEnds reports whether a signed revocation set claims to have kinds of endings. It verifies nothing.
+func HasEnds(set []byte) bool { return bytes.HasPrefix(set, []byte(endsSetLine)) }
+
+// readRevocation reads the first record of a set. It leaves out an ending that it can't use, so that the withdrawal still counts.
+func readRevocation(plain []byte, hasEnds bool) (r Revocation, rest []byte, err error) {
+	if !hasEnds {
+		rest, err = unmarshalFirst(plain, &r)
+		return r, rest, err
+	}
+	var x endedRecord
+	rest, err = unmarshalFirst(plain, &x)
+	r = Revocation{Record: x.Record, Seq: x.Seq}
+	switch x.Kind {
+	case watchlist.EndExecuted, watchlist.EndLifted, watchlist.EndMistaken, watchlist.EndExpired, watchlist.EndMerged:
+		r.End.Kind = x.Kind
+	}
+	id := watchlist.EntryID(x.Record)
+	if x.Kind == watchlist.EndMerged && x.Into.Valid() && x.Into != id && x.Into.Origin() == id.Origin() {
+		r.End.Into = x.Into
+	}
+	return r, rest, err
 }
 
 // RevocationSet are the records that were taken away from leaf From on, as of Size
@@ -33,8 +74,12 @@ type RevocationSet struct {
 	Records    []Revocation
 }
 
-func (s RevocationSet) text(sum [32]byte) string {
-	return fmt.Sprintf("vigie-feed-revocations/1\nfeed %s\nepoch %d\nfrom %d\nsize %d\ncount %d\nbox %s\n",
+func (s RevocationSet) text(sum [32]byte, hasEnds bool) string {
+	line := plainSetLine
+	if hasEnds {
+		line = endsSetLine
+	}
+	return line + fmt.Sprintf("feed %s\nepoch %d\nfrom %d\nsize %d\ncount %d\nbox %s\n",
 		s.Feed, s.Epoch, s.From, s.Size, len(s.Records), base64.StdEncoding.EncodeToString(sum[:]))
 }
 
@@ -43,11 +88,16 @@ func (s RevocationSet) text(sum [32]byte) string {
 func (s RevocationSet) Sign(c *Codec, generation uint32, key []byte, signer note.Signer) ([]byte, error) {
 	var plain bytes.Buffer
 	enc := encoder.NewEncoder(&plain)
+	hasEnds := slices.ContainsFunc(s.Records, func(r Revocation) bool { return r.End.Kind != "" })
 	for i, r := range s.Records {
 		if r.Seq < s.From || r.Seq >= s.Size || i > 0 && r.Seq <= s.Records[i-1].Seq {
 			return nil, reject(Malformed, "order of revocations")
 		}
-		if err := enc.Encode(r); err != nil {
+		var record any = r
+		if hasEnds {
+			record = endedRecord{Record: r.Record, Seq: r.Seq, Kind: r.End.Kind, Into: r.End.Into}
+		}
+		if err := enc.Encode(record); err != nil {
 			return nil, errMalformed
 		}
 	}
@@ -58,7 +108,7 @@ func (s RevocationSet) Sign(c *Codec, generation uint32, key []byte, signer note
 	if err != nil {
 		return nil, err
 	}
-	n, err := note.Sign(&note.Note{Text: s.text(sha256.Sum256(box))}, signer)
+	n, err := note.Sign(&note.Note{Text: s.text(sha256.Sum256(box), hasEnds)}, signer)
 	if err != nil {
 		return nil, fmt.Errorf("sign revocations: %w", err)
 	}
@@ -96,7 +146,7 @@ func (c *Codec) openRevocations(b []byte, feed ID, keys []string, content Conten
 	s = RevocationSet{Feed: feed, Epoch: h.epoch, From: h.first, Size: h.size}
 	for range h.count {
 		var r Revocation
-		if plain, err = unmarshalFirst(plain, &r); err != nil {
+		if r, plain, err = readRevocation(plain, HasEnds(b)); err != nil {
 			return s, nil, reject(Malformed, "revocations")
 		}
 		id := watchlist.EntryID(r.Record)
@@ -109,7 +159,7 @@ func (c *Codec) openRevocations(b []byte, feed ID, keys []string, content Conten
 		r.Record = strings.Clone(r.Record)
 		s.Records = append(s.Records, r)
 	}
-	if len(plain) > 0 || s.text(sha256.Sum256(box)) != text {
+	if len(plain) > 0 || s.text(sha256.Sum256(box), HasEnds(b)) != text {
 		return s, nil, reject(Malformed, "the signed text is of other revocations")
 	}
 	return s, signed, nil

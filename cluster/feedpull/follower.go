@@ -159,7 +159,11 @@ func (f *follower) catchUp(ctx context.Context) error {
 	r := t.Ratchet()
 	h, _ := r.HeadCheckpoint()
 	f.watchClock(h.Issued)
-	s := &sync{follower: f, id: id, r: r, h: h, live: k.Entries + k.Reports}
+	bodies, err := f.in.readBodyVersion()
+	if err != nil {
+		return err
+	}
+	s := &sync{follower: f, id: id, r: r, h: h, live: k.Entries + k.Reports, bodies: bodies}
 	switch {
 	case hold > 0:
 		return cmp.Or(s.withdrawals(ctx, parts), errHeld)
@@ -205,11 +209,11 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	if len(parts) > 0 {
 		seconds = 0
 	}
-	reader, err := f.in.c.Registry().Reader()
+	bodies, err := f.in.readBodyVersion()
 	if err != nil {
 		return nil, "", err
 	}
-	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, received.BodyVersion(reader))
+	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
 	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second, maxSmall)
 	f.lost = err == nil && a.lost
 	if err == nil && f.home {

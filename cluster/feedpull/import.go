@@ -28,7 +28,7 @@ func Import(ctx context.Context, c Cluster, origin watchlist.Country, actor stri
 			return im.end(ctx)
 		}
 		if err != nil {
-			return err
+			return errors.Join(err, im.flushSet(ctx))
 		}
 		if err := im.part(ctx, t, b); err != nil {
 			return err
@@ -43,12 +43,20 @@ type importing struct {
 	// follow: they wait for what comes next.
 	head, keys []command.ReceivedPart
 	frame      []byte
+	// set is a revocation set that waits, because the same set with its endings may follow.
+	set []byte
 	// buckets gathers those of the table in the file that differ here, which are want.
 	buckets *buckets
 	want    map[int]bool
 }
 
 func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error {
+	if t == feed.PartRevocations && feed.HasEnds(b) {
+		return im.takeEnds(ctx, b)
+	}
+	if err := im.flushSet(ctx); err != nil {
+		return err
+	}
 	switch t {
 	case feed.PartCertificate:
 		im.head = append(im.head, part(t, b, nil))
@@ -77,6 +85,9 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 		return err
 	}
 	switch t {
+	case feed.PartRevocations:
+		im.set = b
+		return nil
 	case feed.PartFrame:
 		im.frame = b
 		return nil
@@ -95,8 +106,37 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 	return im.take(ctx, []command.ReceivedPart{part(t, b, nil)})
 }
 
+// takeEnds takes a revocation set with endings in place of the waiting one, if this cluster reads it.
+func (im *importing) takeEnds(ctx context.Context, set []byte) error {
+	bodies, err := im.in.readBodyVersion()
+	if err != nil || bodies < feed.BodiesV4 {
+		return err
+	}
+	if err := im.flush(ctx); err != nil {
+		return err
+	}
+	if err := im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)}); err != nil {
+		return errors.Join(err, im.flushSet(ctx))
+	}
+	im.set = nil
+	return nil
+}
+
+// flushSet takes the waiting revocation set over.
+func (im *importing) flushSet(ctx context.Context) error {
+	set := im.set
+	if set == nil {
+		return nil
+	}
+	im.set = nil
+	return im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)})
+}
+
 // end takes over what still waits.
 func (im *importing) end(ctx context.Context) error {
+	if err := im.flushSet(ctx); err != nil {
+		return err
+	}
 	if err := im.flush(ctx); err != nil || im.buckets == nil {
 		return err
 	}

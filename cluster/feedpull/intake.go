@@ -86,6 +86,12 @@ func (in *intake) kept() (k kept, err error) {
 	return k, err
 }
 
+// readBodyVersion returns the newest version of the bodies that every member reads.
+func (in *intake) readBodyVersion() (uint8, error) {
+	reader, err := in.c.Registry().Reader()
+	return received.BodyVersion(reader), err
+}
+
 // now is the present time. The origin's is never held against it: either may be wrong, and withdrawals must cross all the same.
 func (in *intake) now() int64 {
 	now, _ := in.c.Clock()

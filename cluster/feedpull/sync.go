@@ -24,6 +24,8 @@ type sync struct {
 	h feed.Checkpoint
 	// live counts the copies that are held.
 	live uint64
+	// bodies is the newest version of the bodies that this cluster reads.
+	bodies uint8
 }
 
 // byState tells whether the state is fetched by bucket in place of the leaves: where
@@ -40,7 +42,8 @@ func (s *sync) revocations(ctx context.Context) (err error) {
 			s.told = [2]uint64{s.h.Epoch, s.h.Size}
 		}
 	}()
-	if s.live == 0 {
+	mayLearnEnds := s.bodies >= feed.BodiesV4 && s.r.Size > 0
+	if s.live == 0 && !mayLearnEnds {
 		return nil // nothing to take back
 	}
 	from := s.r.Size
@@ -54,7 +57,7 @@ func (s *sync) revocations(ctx context.Context) (err error) {
 		}
 	}
 	for {
-		a, err := s.get(ctx, feed.MaxFrame, "revocations?epoch=%d&from=%d&size=%d", s.h.Epoch, from, s.h.Size)
+		a, err := s.get(ctx, feed.MaxFrame, "revocations?epoch=%d&from=%d&size=%d&bodies=%d", s.h.Epoch, from, s.h.Size, s.bodies)
 		if err != nil {
 			return err
 		}
@@ -111,6 +114,12 @@ func (s *sync) leaves(ctx context.Context, first []command.ReceivedPart) error {
 			return f.err
 		}
 		s.newest = max(s.newest, f.size)
+		if s.needsEnds(first, &f) {
+			if err := s.takeHead(ctx, first); err != nil {
+				return err
+			}
+			first = nil
+		}
 		end := min((at/feed.FrameLeaves+1)*feed.FrameLeaves, s.h.Size)
 		// On a slow link all of this takes minutes, and there may be withdrawals by now.
 		enough := n+1 >= framesInRow && s.newest > s.h.Size
@@ -133,6 +142,15 @@ func (s *sync) leaves(ctx context.Context, first []command.ReceivedPart) error {
 		return s.take(ctx, s.id, first)
 	}
 	return nil
+}
+
+// needsEnds reports whether the revocations must be taken before a frame, because it may end an entry and only they say how.
+func (s *sync) needsEnds(first []command.ReceivedPart, f *frame) bool {
+	if s.bodies < feed.BodiesV4 || s.told == [2]uint64{s.h.Epoch, s.h.Size} {
+		return false
+	}
+	t, err := s.in.try(s.id, append(slices.Clip(first), part(feed.PartFrame, f.body, f.proof)))
+	return err != nil || t.HasTombstone
 }
 
 // framesInRow is how many frames are taken over before the partner's news are looked at,

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/received"
 	"vigie/watchlist/command"
 )
 
@@ -24,10 +25,7 @@ func (s *Server) recordBodyVersion(ctx context.Context, r *request) {
 	if err != nil || reader < command.DetailsReader {
 		return // no entry has a field of version 2 yet
 	}
-	newest := feed.BodiesV3
-	if reader < command.ListsReader {
-		newest = feed.BodiesV2
-	}
+	newest := received.BodyVersion(reader)
 	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(newest)))
 	f, err := s.head(r.to)
 	switch {

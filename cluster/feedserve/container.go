@@ -74,13 +74,28 @@ func (n *moment) exportHead(out *feed.ContainerWriter, from uint64) error {
 	}
 	parts := []part{{feed.PartCertificate, cert}, {feed.PartKey, key}, {feed.PartCheckpoint, checkpoint}, {feed.PartConsistency, feed.JoinHashes(proof)}}
 	for first, next := true, from; first || next > 0; first = false {
-		var gone []byte
-		if gone, next, err = n.revocations(next, n.f.Size); err != nil {
+		var sets []part
+		if sets, next, err = n.exportRevocations(next); err != nil {
 			return err
 		}
-		parts = append(parts, part{feed.PartRevocations, gone})
+		parts = append(parts, sets...)
 	}
 	return addParts(out, parts...)
+}
+
+// exportRevocations returns one revocation set, followed by the same set with its endings if the recipient is said to read them.
+// A recipient that has gone back to an older release still takes the first.
+func (n *moment) exportRevocations(from uint64) (sets []part, next uint64, err error) {
+	plain, next, err := n.revocations(from, n.f.Size, false)
+	sets = []part{{feed.PartRevocations, plain}}
+	if err != nil || n.f.BodyVersion() < feed.BodiesV4 {
+		return sets, next, err
+	}
+	withEnds, _, err := n.revocations(from, n.f.Size, true)
+	if feed.HasEnds(withEnds) {
+		sets = append(sets, part{feed.PartRevocations, withEnds})
+	}
+	return sets, next, err
 }
 
 type part struct {

@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/internal/wallclock"
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -139,7 +140,7 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if err != nil {
 		return nil, err
 	}
-	out := &taking{feed: string(n.f.ID), detailed: reader >= command.RecoveryReader}
+	out := &taking{feed: string(n.f.ID), detailed: reader >= command.RecoveryReader, extras: feed.ExtrasFor(n.f.ID, received.BodyVersion(reader))}
 	for i, list := range buckets {
 		if err := n.bucketBack(out, &c, h.Buckets[i].Number, list); err != nil {
 			return nil, err
@@ -265,6 +266,8 @@ type taking struct {
 	unclear []string
 	// detailed means that all members read the fields that need command.RecoveryReader.
 	detailed bool
+	// extras are those that all members read.
+	extras feed.Extras
 }
 
 // name adds a record to list, which is one of the fields of t.now that need command.RecoveryReader.
@@ -306,7 +309,7 @@ func (t *taking) add(c *feed.Change) error {
 	case c.Report != nil:
 		t.now.Reports = append(t.now.Reports, *c.Report)
 	default:
-		t.now.Hits = append(t.now.Hits, *c.Hit)
+		t.now.Hits = append(t.now.Hits, *t.extras.LimitHit(c.Hit))
 	}
 	return nil
 }

@@ -357,7 +357,7 @@ func (s *Server) checkpoint(r *request, n *moment) (answer, error) {
 }
 
 func revocations(r *request, n *moment) (answer, error) {
-	b, next, err := n.revocations(r.number("from"), r.number("size"))
+	b, next, err := n.revocations(r.number("from"), r.number("size"), r.number("bodies") >= uint64(feed.BodiesV4))
 	return answer{body: b, next: next}, err
 }
 

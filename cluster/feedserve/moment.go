@@ -307,31 +307,6 @@ func (n *moment) size() uint64 {
 	return n.f.Size
 }
 
-// revocations signs the records that were taken away from a leaf on, as of a size: the
-// first of them, and from where to ask for the others, 0 when there are none.
-func (n *moment) revocations(from, size uint64) (set []byte, next uint64, err error) {
-	signer, _, err := n.signer()
-	if err != nil {
-		return nil, 0, err
-	}
-	if from > size || size > n.f.Size {
-		return nil, 0, errBehind
-	}
-	s := feed.RevocationSet{Feed: n.f.ID, Epoch: n.f.Epoch, From: from, Size: size}
-	for id, at := range n.m.gone {
-		if at >= from && at < size {
-			s.Records = append(s.Records, feed.Revocation{Record: id.Value(), Seq: at})
-		}
-	}
-	slices.SortFunc(s.Records, func(a, b feed.Revocation) int { return cmp.Compare(a.Seq, b.Seq) })
-	if len(s.Records) > maxRevocations {
-		s.Records = s.Records[:maxRevocations]
-		next = s.Records[maxRevocations-1].Seq + 1
-	}
-	set, err = s.Sign(n.codec, n.f.Keys.Generation, n.f.Keys.Content, signer)
-	return set, next, err
-}
-
 // bucket gives one bucket as of a size; ok is false when it has changed since, or is
 // about to.
 func (n *moment) bucket(b int, size uint64) (box []byte, ok bool, err error) {

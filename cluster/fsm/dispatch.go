@@ -93,7 +93,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.Clear:
 		return s.clear(body.Clearance)
 	case command.Acknowledge:
-		return s.acknowledge(body.Report)
+		return s.acknowledge(body)
 	case command.TheftReport:
 		return s.reportTheft(body)
 	case command.TheftAdvance:

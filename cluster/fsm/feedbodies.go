@@ -12,8 +12,12 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if f == nil {
 		return refused(command.NotFound)
 	}
-	if c.Version < feed.BodiesV1 || c.Version > feed.BodiesV3 {
-		return invalid("/version", "unknown_value", "the version of the bodies is 1, 2 or 3")
+	newest, known := feed.BodiesV3, "1, 2 or 3"
+	if s.hasLifecycle() {
+		newest, known = feed.BodiesV4, "1, 2, 3 or 4"
+	}
+	if c.Version < feed.BodiesV1 || c.Version > newest {
+		return invalid("/version", "unknown_value", "the version of the bodies is "+known)
 	}
 	if c.Version == f.BodyVersion() {
 		return command.Result{Code: command.OK}, nil

@@ -14,7 +14,7 @@ const day int64 = 24 * 3600 * 1000
 const placedReportsReader uint16 = 9
 
 // reportHit tells the owner of a partner's entry what became of it here: each decision,
-// and that one is open again. Hit reports are about entries, so none is made on a document.
+// that one is open again, and what followed. Hit reports are about entries, so none is made on a document.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
 	to := a.Encounter.Entry.Origin()
 	if to == s.setup.origin.Country || len(a.Steps) == 0 || a.Document {
@@ -22,14 +22,29 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	}
 	old, err := s.tx.HitReport(a.ID)
 	found, err := exists(err)
-	if err != nil || found && old.Verdict == a.Status || !found && (a.DecidedAt == 0 || a.Ended != "") {
+	if err != nil || !found && (a.DecidedAt == 0 || a.Ended != "") {
 		return err
 	}
 	last := a.Steps[len(a.Steps)-1]
-	return s.putHit(watchlist.HitReport{
-		ID: a.ID, To: to, Revision: old.Revision + 1, Entry: a.Encounter.Entry, Verdict: a.Status, Post: a.Encounter.Post, At: last.At,
+	h := watchlist.HitReport{
+		ID: a.ID, To: to, Revision: old.Revision + 1, Entry: a.EntryID(), Verdict: a.Status, Post: a.Encounter.Post, At: last.At,
 		Officer: watchlist.Pseudonym(last.By, to), CreatedAt: s.now, KeepUntil: s.now + watchlist.KeepOpen,
-	})
+	}
+	if err := s.addOutcome(&h, a); err != nil {
+		return err
+	}
+	switch {
+	case !found || old.Verdict != h.Verdict:
+		return s.putHit(h)
+	case old.HasSameOutcome(&h) && old.Entry == h.Entry:
+		return nil
+	case s.readsOutcomes(to):
+		return s.putHit(h)
+	}
+	// An older owner would be asked to acknowledge the same words again. It gets the outcome after its upgrade.
+	old.Measure, old.ClearedAt, old.ClearedUntil = h.Measure, h.ClearedAt, h.ClearedUntil
+	old.KeepUntil = max(old.KeepUntil, h.ClearedUntil)
+	return s.putHit(old)
 }
 
 // putHit stores a report that is written here and publishes it to its recipient.
@@ -37,15 +52,16 @@ func (s *step) putHit(h watchlist.HitReport) error {
 	if err := s.tx.PutHitReport(h); err != nil {
 		return err
 	}
-	r := record{hit: &h}
+	r := record{hit: &h, anew: h.Acknowledges != "" && h.ClearedUntil != 0} // A revocation may keep the revision.
 	if err := s.queue(h.KeepUntil, registry.DueFeedEnd, r.dueKey()); err != nil {
 		return err
 	}
 	return s.publish(r)
 }
 
-// acknowledge tells a partner that its report was read.
-func (s *step) acknowledge(id watchlist.AdjudicationID) (command.Result, error) {
+// acknowledge tells a partner that its report was read, and may revoke the clearance that the report tells of.
+func (s *step) acknowledge(c command.Acknowledge) (command.Result, error) {
+	id := c.Report
 	u, err := s.tx.User(watchlist.UserID(s.env.Actor))
 	known, err := exists(err)
 	if err != nil {
@@ -61,9 +77,12 @@ func (s *step) acknowledge(id watchlist.AdjudicationID) (command.Result, error) 
 	}
 	own := s.setup.origin.Country
 	switch {
-	case !found || id.Origin() == own:
+	case !found || id.Origin() == own, c.RevokesClearance && h.ClearedUntil == 0:
 		return refused(command.NotFound)
-	case h.AnsweredAt > 0:
+	case c.RevokesClearance && !s.readsOutcomes(id.Origin()):
+		return invalid("/adjudication", "not_allowed",
+			"the feed to this partner carries no revocation: call the partner, or set version 4 with 'vigie partner body-version'")
+	case h.AnsweredAt > 0 && !c.RevokesClearance:
 		return refused(command.Exists)
 	}
 	e, err := s.tx.Entry(h.Entry)
@@ -74,19 +93,26 @@ func (s *step) acknowledge(id watchlist.AdjudicationID) (command.Result, error) 
 			return command.Result{Code: command.ForeignOrigin}, err
 		}
 	}
-	h.AnsweredAt, h.AnsweredBy = s.now, s.env.Actor
+	if h.AnsweredAt == 0 {
+		h.AnsweredAt, h.AnsweredBy = s.now, s.env.Actor
+	}
 	if err := s.tx.PutHitReport(h); err != nil {
 		return command.Result{}, err
 	}
 	done := command.Result{Code: command.OK, Entry: h.Entry, Adjudication: id}
 	// The partner may have been removed since, and have sent the report anew: what a feed
-	// shows at a revision never changes.
+	// shows at a revision changes only by a revocation.
 	before, err := s.tx.HitReport(id.In(own))
-	if found, err := exists(err); err != nil || found && before.Revision >= h.Revision {
+	if found, err := exists(err); err != nil || found && before.Revision >= h.Revision && !c.RevokesClearance {
 		return done, err
 	}
+	revoked := before // The partner may not have fetched an earlier revocation yet.
+	if c.RevokesClearance {
+		revoked = h
+	}
 	return done, s.putHit(watchlist.HitReport{
-		ID: id.In(own), To: id.Origin(), Revision: h.Revision, Entry: h.Entry, At: s.now, Officer: watchlist.Pseudonym(s.env.Actor, id.Origin()),
+		ID: id.In(own), To: id.Origin(), Revision: max(h.Revision, before.Revision), Entry: h.Entry, At: s.now,
+		Officer: watchlist.Pseudonym(s.env.Actor, id.Origin()), ClearedAt: revoked.ClearedAt, ClearedUntil: revoked.ClearedUntil,
 		Acknowledges: id, CreatedAt: s.now, KeepUntil: s.now + watchlist.KeepOpen,
 	})
 }
@@ -102,7 +128,8 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 		old, err := s.tx.HitReport(h.ID)
 		if found, err := exists(err); err != nil {
 			return err
-		} else if found && old.Revision == h.Revision && old.Verdict == h.Verdict && old.At == h.At && old.Officer == h.Officer {
+		} else if found && old.Revision == h.Revision && old.Verdict == h.Verdict && old.At == h.At && old.Officer == h.Officer &&
+			old.HasSameOutcome(h) {
 			return nil // seen again; after a loss the partner may say something else at the same revision
 		}
 		h.To, h.CreatedAt = own, s.now
@@ -110,15 +137,26 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			s.placed++
 			h.Index, h.Place = s.index, s.placed
 		}
+		if err := s.replaceArrest(&old, h); err != nil {
+			return err
+		}
 		return s.tx.PutHitReport(*h)
 	}
 	r, err := s.tx.HitReport(h.Acknowledges)
 	found, err := exists(err)
-	if err != nil || !found || r.To != h.ID.Origin() || r.ID.Origin() != own || r.Revision != h.Revision || r.AnsweredAt > 0 {
+	if err != nil || !found || r.To != h.ID.Origin() || r.ID.Origin() != own {
 		return err
 	}
-	r.AnsweredAt, r.AnsweredBy = h.At, h.Officer
-	return s.tx.PutHitReport(r)
+	if r.Revision == h.Revision && r.AnsweredAt == 0 {
+		r.AnsweredAt, r.AnsweredBy = h.At, h.Officer
+		if err := s.tx.PutHitReport(r); err != nil {
+			return err
+		}
+	}
+	if h.ClearedUntil == 0 || !r.HasSameClearance(h) {
+		return nil
+	}
+	return s.revokeClearance(&r)
 }
 
 // endHit deletes a report that was written here, once no feed shows it any more.

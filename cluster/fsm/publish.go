@@ -179,6 +179,9 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 		// must not stop the cluster.
 		next, ok, err = s.nextLeaf(f, r, last, true)
 	}
+	if err == nil && r.entry != nil && next.Leaf.Type != feed.Put && s.hasLifecycle() {
+		next, ok, err = s.addEnd(f, r.entry, old, next)
+	}
 	if err != nil || !ok {
 		return false, err
 	}
@@ -195,7 +198,7 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 	switch {
 	case next.Leaf.Type == feed.Put && last == nil:
 		f.Live++
-	case next.Leaf.Type == feed.Tombstone:
+	case next.Leaf.Type == feed.Tombstone && last != nil:
 		f.Live--
 	}
 	if err := s.tx.PutFeedRecord(&f.Feed, r.id(), f.Size); err != nil {

@@ -70,6 +70,9 @@ func (s *step) receivedParts(c *command.ReceivedParts) (command.Result, error) {
 	if err := s.writeCopies(t.Copies()); err != nil {
 		return command.Result{}, err
 	}
+	if err := s.noteLateEnds(t.LateEnds); err != nil {
+		return command.Result{}, err
+	}
 	return command.Result{Code: command.OK, More: t.More}, t.Write(s.tx)
 }
 
@@ -104,6 +107,9 @@ func (s *step) writeCopies(copies []received.Copy) error {
 			ends, err = c.Hit.KeepUntil, s.takeHit(c.Hit)
 		default:
 			err = errors.Join(s.noteGone(c), s.dropCopy(c))
+		}
+		if err == nil {
+			err = s.noteCopyEnd(c)
 		}
 		if err == nil && ends > 0 {
 			err = s.tx.Enqueue(endLine(c.ID, ends))
@@ -144,7 +150,7 @@ func (s *step) dropCopy(c received.Copy) error {
 		return err
 	}
 	if c.Kind == feed.KindHit {
-		return s.tx.DropHitReport(watchlist.AdjudicationID(c.ID))
+		return s.dropReceivedHit(watchlist.AdjudicationID(c.ID))
 	}
 	if c.Kind == feed.KindReport {
 		id := watchlist.ReportID(c.ID)
@@ -155,8 +161,7 @@ func (s *step) dropCopy(c received.Copy) error {
 	id := watchlist.EntryID(c.ID)
 	s.tx.At(s.index)
 	s.changes = append(s.changes, watchlist.Change{ID: id, Index: s.index})
-	// Without an end date it has ended.
-	return errors.Join(s.tx.DropEntry(id), s.dropDisclosed(id), s.publish(record{entry: &watchlist.Entry{ID: id}}))
+	return errors.Join(s.tx.DropEntry(id), s.dropDisclosed(id), s.publishGone(id, c.End))
 }
 
 // expireReceived deletes the copy of a partner's record whose end has come.
@@ -276,6 +281,15 @@ func (s *step) purging(origin watchlist.Country) (bool, error) {
 func (s *step) purge(kept registry.Received) (*command.ReceivedHeld, error) {
 	s.received = true
 	held := *kept.Removed
+	for _, d := range kept.Duplicates {
+		if err := s.dropCopy(received.Copy{ID: d.ID, Kind: feed.KindEntry}); err != nil {
+			return nil, err
+		}
+		if err := s.tx.Dequeue(endLine(d.ID, d.Expires)); err != nil {
+			return nil, err
+		}
+	}
+	kept.Duplicates = nil
 	for n := 0; n < maxPurge && held.Left > 0; {
 		bucket, list, ok, err := s.tx.ReceivedNext(kept.Origin)
 		if err != nil {

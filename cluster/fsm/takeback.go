@@ -166,6 +166,7 @@ func merged(old *watchlist.Entry, b *command.ReturnedEntry, have sharing.Groups)
 		e = old.Clone()
 	}
 	e.Status, e.WithdrawnReason, e.Revision, e.UpdatedAt, e.ExpiresAt = watchlist.StatusActive, "", got.Revision, got.UpdatedAt, got.ExpiresAt
+	e.End = watchlist.AlertEnd{}
 	fresh := func(g sharing.Groups) bool { return b.Groups.Has(g) && !have.Has(g) }
 	if fresh(sharing.Core) {
 		e.Origin, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen = got.Origin, got.Category, got.Action, got.Issued, got.ReviewBy, got.Caveats, got.Specimen

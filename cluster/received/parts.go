@@ -99,6 +99,7 @@ func (t *Taking) change(c *feed.Change) error {
 	case c.Elided || c.Leaf.Record == "":
 		return nil
 	case c.Leaf.Type == feed.Tombstone:
+		t.HasTombstone = t.HasTombstone || c.Leaf.Kind == feed.KindEntry
 		return t.take(c.Leaf.Record, nil, nil)
 	}
 	return t.take(c.Leaf.Record, t.record(c, c.Seq+1), c)
@@ -177,6 +178,9 @@ func (t *Taking) revocations(b []byte) error {
 		t.broken = err
 		return err
 	}
+	if feed.HasEnds(b) && t.pins.Bodies < feed.BodiesV4 {
+		return refuse(feed.Malformed, "revocations") // A member of an older release says so, and all members must agree.
+	}
 	set, err := t.r.AcceptRevocations(c, b, t.keys())
 	if err != nil {
 		return err
@@ -185,6 +189,7 @@ func (t *Taking) revocations(b []byte) error {
 	for _, r := range set.Records {
 		at, i, ok := t.find(r.Record)
 		if !ok {
+			t.noteLateEnd(r)
 			continue
 		}
 		// After a cut, the leaves that copies came with were of another history.
@@ -196,7 +201,7 @@ func (t *Taking) revocations(b []byte) error {
 			t.More = true
 			return nil
 		}
-		t.end(at, i)
+		t.revokeCopy(at, i, r)
 		t.forget(here)
 		here.Revoked, here.Epoch, t.dirty[at] = r.Seq, set.Epoch, true
 		t.State.Revoked++

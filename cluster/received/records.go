@@ -88,10 +88,12 @@ func (t *Taking) take(id string, r *registry.ReceivedRecord, c *feed.Change) err
 	case r.Revoked > 0:
 		r.Bytes, t.State.Revoked = 0, t.State.Revoked+1
 	case r.Expires <= t.clock.Now:
+		t.noteEnd(id, watchlist.AlertEnd{Kind: watchlist.EndExpired})
 		r.Bytes = 0
 	case c.Unfit != "":
 		t.setAside(r, c.Unfit)
-	case c.Entry != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOf(c.Entry)):
+	case c.Entry != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOf(c.Entry)),
+		c.Hit != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOfHit(c.Hit)):
 		// A member of an older release finds an unknown field, and all members must agree.
 		t.setAside(r, feed.UnfitRecord)
 	case t.State.Bytes+uint64(r.Bytes) > t.pins.Quota:
@@ -165,6 +167,9 @@ func (t *Taking) end(bucket, at int) {
 		before.Ended = r.Expires
 	}
 	t.copies[p] = Copy{ID: p.id, Kind: p.kind, Ended: before.Ended}
+	if r.Expires <= t.clock.Now {
+		t.noteEnd(r.ID, watchlist.AlertEnd{Kind: watchlist.EndExpired})
+	}
 	t.count(r.Kind, -1)
 	t.State.Bytes -= uint64(r.Bytes)
 	r.Bytes = 0
@@ -199,6 +204,7 @@ func (t *Taking) End(id string) (later int64) {
 // one, once all leaves of the last checkpoint are here.
 func (t *Taking) settle() error {
 	t.rehash()
+	isComplete := false
 	h, ok := t.r.HeadCheckpoint()
 	if ok && t.r.Size == h.Size && t.r.Epoch == h.Epoch && !t.r.Skip {
 		root, err := t.Root()
@@ -209,12 +215,14 @@ func (t *Taking) settle() error {
 			t.r = next
 		}
 		if !t.r.Unsynced && t.r.CheckState(root) == nil {
+			isComplete = true
 			t.State.VerifiedAt, t.State.Due = h.Issued, h.Due
 			if t.State.Quarantine.Reason != "" {
 				t.State.LastQuarantine, t.State.Quarantine = t.State.Quarantine, registry.ReceivedMark{}
 			}
 		}
 	}
+	t.settleDuplicates(isComplete)
 	if t.broken != nil {
 		return t.broken
 	}

@@ -74,6 +74,8 @@ type Copy struct {
 	Hit    *watchlist.HitReport
 	// Ended is the end date of the copy that is there until now, 0 for none.
 	Ended int64
+	// End says how the alert of a deleted entry ended, as far as that is known.
+	End watchlist.AlertEnd
 	// Proof is what feed.Change.Proof gave, nil where none is kept.
 	Proof *feed.Item
 }
@@ -96,6 +98,10 @@ type Taking struct {
 	// More: not all of a revocation set or of a table was taken over; the same part has
 	// to be sent again.
 	More bool
+	// HasTombstone tells that a frame had the tombstone of an entry. Only a revocation set says how that entry ended.
+	HasTombstone bool
+	// LateEnds are the endings of entries that had no copy here when the set came.
+	LateEnds []feed.Revocation
 
 	r       feed.Ratchet
 	buckets map[int][]registry.ReceivedRecord
@@ -231,10 +237,13 @@ func (t *Taking) Written() (n int) {
 	return n + registry.ReceivedChunk*len(t.chunks)
 }
 
-// Copies lists the copies to write and to delete, by id.
+// Copies lists the copies to write and to delete, by id. Merged duplicates come last, so that a home passes the
+// merged entry on to its posts first.
 func (t *Taking) Copies() []Copy {
 	out := slices.Collect(maps.Values(t.copies))
-	slices.SortFunc(out, func(a, b Copy) int { return cmp.Or(strings.Compare(a.ID, b.ID), cmp.Compare(a.Kind, b.Kind)) })
+	slices.SortFunc(out, func(a, b Copy) int {
+		return cmp.Or(cmp.Compare(a.End.Into, b.End.Into), strings.Compare(a.ID, b.ID), cmp.Compare(a.Kind, b.Kind))
+	})
 	return out
 }
 

@@ -51,6 +51,15 @@ type Received struct {
 	Heads *ReceivedHeads `cbor:"20,keyasint,omitempty"`
 	// Disclosed is the partner's index up to which its disclosures are here.
 	Disclosed uint64 `cbor:"30,keyasint,omitempty"`
+	// Duplicates are the merged entries whose copies stay until the entry that replaces them has come. No counter includes them.
+	Duplicates []ReceivedDuplicate `cbor:"50,keyasint,omitempty"`
+}
+
+// ReceivedDuplicate is a copy that its owner has merged into another entry. Expires is the copy's end date.
+type ReceivedDuplicate struct {
+	ID      string             `cbor:"1,keyasint"`
+	End     watchlist.AlertEnd `cbor:"2,keyasint"`
+	Expires int64              `cbor:"3,keyasint"`
 }
 
 // ReceivedKey is a content key that the partner gave.
@@ -263,4 +272,15 @@ func receivedKey(origin watchlist.Country, number int) []byte {
 func receivedKeyValid(key []byte) bool {
 	at := bytes.IndexByte(key, '/')
 	return at > 0 && len(key) == at+5 && watchlist.Country(key[:at]).Valid()
+}
+
+// PutCopyEnd is PutAlertEnd for a deleted copy. It keeps a note without a kind too, since the owner may give the kind later.
+func (t *Tx) PutCopyEnd(id watchlist.EntryID, end watchlist.AlertEnd) error {
+	return t.putAs(bucketEndNotes, []byte(id), endNote{Entry: id, End: end})
+}
+
+// CopyEnd returns how a deleted copy ended, or watchlist.ErrNotFound if the copy is still here or never was.
+func (v *View) CopyEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
+	note, err := getAs[endNote](v, bucketEndNotes, []byte(id))
+	return note.End, err
 }

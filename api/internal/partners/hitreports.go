@@ -63,6 +63,7 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen
 	if hit.ID.Origin() == own {
 		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
 	}
+	out.Measure, out.ClearedUntil = gen.Measure(hit.Measure), wire.OptionalTime(hit.ClearedUntil)
 	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
 	return out
 }

@@ -11,8 +11,8 @@ import (
 
 func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "body-version COUNTRY 1|2|3", Short: "Say whether a partner without a link can read parents, warnings and contact",
-		Args: cli.ExactArgs(2, "a country code, such as MLI, and 1, 2 or 3"),
+		Use: "body-version COUNTRY 1|2|3|4", Short: "Say whether a partner without a link can read parents, warnings and contact",
+		Args: cli.ExactArgs(2, "a country code, such as MLI, and 1, 2, 3 or 4"),
 		Long: `A partner gets entries without parents, warnings and contact (version 1) until it is known to
 read them (version 2). One with a link says so by itself once all of its nodes are upgraded, and
 what it says holds.
@@ -22,12 +22,16 @@ on all of its nodes, and set 2 only then: an older release sets aside every entr
 these fields, and does not find that person. The next file brings those entries again.
 
 Version 3 adds boats, vehicles and phones, where the policy grants them. Set it only if
-'vigie match boat' exists on all of the partner's nodes.`,
+'vigie match boat' exists on all of the partner's nodes.
+
+Version 4 adds how an alert ended, and the measure and the clearance in hit reports. Set it only
+if 'vigie hit clearances' exists on all of the partner's nodes.`,
 		Example: "  vigie partner body-version MLI 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			version, err := strconv.Atoi(args[1])
-			if err != nil || version < 1 || version > 3 {
-				return cli.Usagef("the version is 1 (without parents, warnings and contact), 2 (with them) or 3 (with objects too)")
+			if err != nil || version < 1 || version > 4 {
+				return cli.Usagef("the version is 1 (without parents, warnings and contact), 2 (with them), 3 (with objects too) " +
+					"or 4 (with endings, measures and clearances too)")
 			}
 			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}, client.BodyVersionInput{Version: version}
 			err = cli.Check(env.Client().SetPartnerBodyVersion(cmd.Context(), args[0], params, in))

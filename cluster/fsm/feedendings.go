@@ -1,0 +1,87 @@
+package fsm
+
+import (
+	"vigie/cluster/feed"
+	"vigie/cluster/received"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// addEnd adds an entry's ending to next, which is its tombstone or the zero value. old is the entry's last leaf. If that is a
+// tombstone already, a new kind gets a new tombstone, so that the recipient asks again. ok is false if there is nothing to publish.
+func (s *step) addEnd(f *outFeed, e *watchlist.Entry, old feed.Kept, next feed.Published) (_ feed.Published, ok bool, err error) {
+	ok = next.Leaf.Type == feed.Tombstone
+	end, err := s.describeEnd(f, e)
+	if err != nil || end.Kind == "" {
+		return next, ok, err
+	}
+	wasGone := old.Leaf != nil && old.Leaf.Type == feed.Tombstone
+	isNewKind := old.End == nil || old.End.Kind != end.Kind
+	if wasGone && isNewKind && f.BodyVersion() >= feed.BodiesV4 {
+		leaf := *old.Leaf
+		leaf.Index, leaf.Time = s.index, s.now
+		next, err = feed.PublishPlain(f.ID, leaf)
+		ok = true
+	}
+	next.End = &end
+	return next, ok, err
+}
+
+// describeEnd returns what the recipient of a feed may know of an entry's ending. A partner learns nothing of an entry that is
+// no longer shared with it, nor the id of a merged entry that it is not shown.
+func (s *step) describeEnd(f *outFeed, e *watchlist.Entry) (watchlist.AlertEnd, error) {
+	end := lifecycle.AlertOf(e, s.now).End
+	if end.Kind == "" || f.ID.Post() != "" {
+		return end, nil
+	}
+	active := *e
+	active.Status = watchlist.StatusActive
+	if !s.isShown(f, record{entry: &active}) {
+		return watchlist.AlertEnd{}, nil
+	}
+	if end.Into == "" {
+		return end, nil
+	}
+	into, _, _, err := s.lastLeaf(f, string(end.Into))
+	if !into.Live() {
+		end.Into = ""
+	}
+	return end, err
+}
+
+// publishGone tells the edge posts that the copy of a partner's entry is gone, and how it ended.
+func (s *step) publishGone(id watchlist.EntryID, end watchlist.AlertEnd) error {
+	return s.publish(record{entry: &watchlist.Entry{ID: id, Status: watchlist.StatusWithdrawn, End: end}})
+}
+
+// noteCopyEnd notes how the entry of a deleted copy ended, or forgets the note of a copy that has come back.
+func (s *step) noteCopyEnd(c received.Copy) error {
+	switch {
+	case !s.hasLifecycle() || c.Kind != feed.KindEntry:
+		return nil
+	case c.Entry != nil:
+		return s.tx.PutAlertEnd(c.Entry.ID, watchlist.AlertEnd{})
+	}
+	return s.tx.PutCopyEnd(watchlist.EntryID(c.ID), c.End)
+}
+
+// noteLateEnds notes the kinds that an owner gave after the copies had gone. It keeps nothing of entries that never were here.
+func (s *step) noteLateEnds(ends []feed.Revocation) error {
+	for _, r := range ends {
+		id := watchlist.EntryID(r.Record)
+		old, found, err := optional(s.tx.CopyEnd(id))
+		if err != nil {
+			return err
+		}
+		if !found || old == r.End {
+			continue
+		}
+		if err := s.tx.PutCopyEnd(id, r.End); err != nil {
+			return err
+		}
+		if err := s.publishGone(id, r.End); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,89 @@
+package fsm
+
+import (
+	"slices"
+
+	"vigie/cluster/feed"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// readsOutcomes reports whether the feed to a partner carries measures, clearances and their revocations.
+func (s *step) readsOutcomes(partner watchlist.Country) bool {
+	return slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return !f.Ended && f.Country == partner && f.BodyVersion() >= feed.BodiesV4 })
+}
+
+// addOutcome adds a record's last measure and its clearance to its report. The report's time and officer are those of the last act.
+func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) error {
+	if !s.hasLifecycle() {
+		return nil
+	}
+	noteAct := func(at int64, by string) {
+		if at >= h.At {
+			h.At, h.Officer = at, watchlist.Pseudonym(by, h.To)
+		}
+	}
+	if n := len(a.FollowUps); n > 0 {
+		// A release from before the record was opened again says nothing of where the traveller is now.
+		if last := a.FollowUps[n-1]; lifecycle.IsCustody(last.Measure) || last.At >= a.DecidedAt {
+			h.Measure = last.Measure
+			noteAct(last.At, last.By)
+		}
+	}
+	c, found, err := optional(s.tx.Clearance(a.EntryID(), a.ID))
+	if found {
+		h.ClearedAt, h.ClearedUntil = c.At, c.Until
+		h.KeepUntil = max(h.KeepUntil, c.Until) // The owner sees the clearance for as long as it lasts.
+		noteAct(c.At, c.By)
+	}
+	return err
+}
+
+// revokeClearance drops the clearance that an own report tells of, at the owner's word.
+func (s *step) revokeClearance(report *watchlist.HitReport) error {
+	a, hasRecord, err := optional(s.tx.Adjudication(report.ID))
+	if err != nil {
+		return err
+	}
+	entry := report.Entry
+	if hasRecord {
+		entry = a.EntryID()
+	}
+	c, found, err := optional(s.tx.Clearance(entry, report.ID))
+	if err == nil && found {
+		err = s.dropClearance(c)
+	}
+	if err != nil || found && hasRecord {
+		return err
+	}
+	// The report has outlasted its record or its clearance, so nothing else tells the owner.
+	next := *report
+	next.Revision++
+	next.ClearedAt, next.ClearedUntil = 0, 0
+	return s.putHit(next)
+}
+
+// replaceArrest keeps the arrest that a partner's report tells of, in place of that of the report before. Either may be zero.
+func (s *step) replaceArrest(old, h *watchlist.HitReport) error {
+	if lifecycle.IsCustody(old.Measure) {
+		if err := s.tx.DropArrest(old.Entry, old.ID); err != nil {
+			return err
+		}
+	}
+	if h.Verdict != watchlist.VerdictConfirmed || !lifecycle.IsCustody(h.Measure) {
+		return nil
+	}
+	return s.tx.PutArrest(watchlist.Arrest{Entry: h.Entry, Record: h.ID, Post: h.Post, Measure: h.Measure, At: h.At})
+}
+
+// dropReceivedHit deletes a partner's report and its arrest.
+func (s *step) dropReceivedHit(id watchlist.AdjudicationID) error {
+	old, _, err := optional(s.tx.HitReport(id))
+	if err != nil {
+		return err
+	}
+	if err := s.replaceArrest(&old, &watchlist.HitReport{}); err != nil {
+		return err
+	}
+	return s.tx.DropHitReport(id)
+}
