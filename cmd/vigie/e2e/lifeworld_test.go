@@ -1,0 +1,263 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+)
+
+// TestE2ELifeCycleModel draws sequences of events for one wanted person after another, and holds the running program against the
+// model after each event.
+func TestE2ELifeCycleModel(t *testing.T) {
+	t.Parallel()
+	seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64)
+	if err != nil {
+		seed = 2026
+	} else if seed == 0 {
+		seed = rand.Uint64()
+	}
+	t.Logf("RAPID_SEED=%d repeats this run", seed)
+	persons, steps := 150, 60
+	if testing.Short() {
+		persons, steps = 24, 30
+	}
+	w := newLifeWorld(t, seed)
+	for n := range persons {
+		s := w.listPerson(n)
+		for step := 0; step < steps && !s.isFinished(); step++ {
+			s.playEvent()
+			s.check()
+		}
+		s.finish()
+	}
+	t.Logf("seen: %v", w.seen)
+	for _, order := range []string{"wait", "act", "hand_over", "call_owner", "release", "other_lead", "none"} {
+		if w.seen[order] == 0 {
+			t.Errorf("no sequence has led to the order %s", order)
+		}
+	}
+}
+
+// lifeWorld is Senegal, which stops travellers, and its partner Mali.
+type lifeWorld struct {
+	t             *testing.T
+	rng           *rand.Rand
+	home, partner *clustertest.Cluster
+	// tokens holds the sessions at home, by login. seen counts events and orders.
+	tokens map[string]string
+	seen   map[string]int
+}
+
+type object = map[string]any
+
+func newLifeWorld(t *testing.T, seed uint64) *lifeWorld {
+	set := map[string]string{"listen.partners": freeAddr(t), "watch.stop_at": "0"}
+	w := &lifeWorld{t: t, rng: rand.New(rand.NewPCG(seed, 0)), tokens: map[string]string{}, seen: map[string]int{}}
+	w.home = startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN", Set: set})
+	w.partner = startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": freeAddr(t)}})
+	homeCard, homePrint := countrySetup(t, w.home)
+	partnerCard, partnerPrint := countrySetup(t, w.partner)
+	newCLI(t, w.partner).ok("partner", "add", homeCard, "--fingerprint", homePrint)
+	newCLI(t, w.home).ok("partner", "add", partnerCard, "--fingerprint", partnerPrint)
+	setPolicy(t, w.partner, "grants:\n  - partner: SEN\n    groups: [identity, documents, case]\ncaveats: []\n")
+	setPolicy(t, w.home, "grants: []\ncaveats: []\nservices:\n  - service: Douanes\n    groups: [core]\n")
+	until(t, patience, "the partners do not agree on the newest bodies", func() bool {
+		var p client.Partner
+		call(t, w.partner, 0, "GET", "/v1/partners/SEN", nil).decode(t, &p)
+		return p.Sending.BodyVersion >= 4
+	})
+	w.signIn(object{"login": "officer", "role": "officer"})
+	w.signIn(object{"login": "supervisor", "role": "supervisor"})
+	w.signIn(object{"login": "customs", "role": "supervisor", "authority": "Douanes"})
+	return w
+}
+
+func (w *lifeWorld) signIn(user object) {
+	const password = "a long secret sentence"
+	user["password"], user["must_change"] = password, false
+	if r := call(w.t, w.home, 0, "POST", "/v1/users", mustJSON(w.t, user)); r.status != http.StatusCreated {
+		w.t.Fatalf("%d %s", r.status, r.body)
+	}
+	var session struct{ Token string }
+	login := mustJSON(w.t, object{"login": user["login"], "password": password})
+	call(w.t, w.home, 0, "POST", "/v1/sessions", login, "Authorization", "").decode(w.t, &session)
+	w.tokens[user["login"].(string)] = session.Token
+}
+
+// send makes a request at home as a person.
+func (w *lifeWorld) send(login, method, path string, body any) reply {
+	var encoded []byte
+	if body != nil {
+		encoded = mustJSON(w.t, body)
+	}
+	return call(w.t, w.home, 0, method, path, encoded, "Authorization", "Bearer "+w.tokens[login])
+}
+
+func (w *lifeWorld) drawIdentity() (name, birth string) {
+	word := func() (out string) {
+		for range 4 {
+			out += string("bdfgklmprstvz"[w.rng.IntN(13)]) + string("aeiou"[w.rng.IntN(5)])
+		}
+		return out
+	}
+	return "X" + word() + " " + strings.ToUpper(word()), fmt.Sprintf("%d-0%d-1%d", 1960+w.rng.IntN(40), 2+w.rng.IntN(8), 3+w.rng.IntN(7))
+}
+
+// lifeStory is the sequence of events around one wanted person.
+type lifeStory struct {
+	*lifeWorld
+	lifeModel
+	owner           *clustertest.Cluster
+	passport, plate string
+	// list names the monthly list that the person is on, or is "".
+	list   string
+	events []string
+}
+
+func (s *lifeStory) fail(format string, args ...any) {
+	s.t.Helper()
+	s.t.Fatalf("%s\nafter: %s", fmt.Sprintf(format, args...), strings.Join(s.events, ", "))
+}
+
+// expect fails unless a request has succeeded, and decodes its answer into out, which may be nil.
+func (s *lifeStory) expect(r reply, out any) {
+	s.t.Helper()
+	if r.status >= 300 {
+		s.fail("%d %s", r.status, r.body)
+	}
+	if out != nil {
+		must(s.t, json.Unmarshal(r.body, out))
+	}
+}
+
+// await is until with the story in its message.
+func (s *lifeStory) await(what string, ok func() bool) {
+	s.t.Helper()
+	until(s.t, patience, what+"\nafter: "+strings.Join(s.events, ", "), ok)
+}
+
+// check holds the program against the model.
+func (s *lifeStory) check() {
+	for _, c := range s.cases {
+		s.checkCase(c)
+	}
+	for _, a := range s.alerts {
+		s.checkSearch(a)
+	}
+}
+
+// checkCase waits until both lines get the model's order. Neither may get a harmful one meanwhile.
+func (s *lifeStory) checkCase(c *modelCase) {
+	want := s.expectOrder(c)
+	s.seen[want]++
+	var record client.Adjudication
+	s.await(fmt.Sprintf("case %d does not get the order %s", slices.Index(s.cases, c), want), func() bool {
+		record = client.Adjudication{}
+		s.expect(s.send("supervisor", "GET", "/v1/adjudications/"+c.id, nil), &record)
+		agrees := s.checkOrder(c, record.Instruction, record.EntryName) == want
+		if r := s.findReferral(c); r != nil {
+			agrees = s.checkOrder(c, r.Instruction, r.EntryName) == want && agrees
+		}
+		return agrees && s.isStored(c, &record)
+	})
+	if c.isHit() && !c.hasLeft() && c.receipt != "" {
+		s.checkHandover(c)
+	}
+}
+
+// findReferral returns what the officer knows of a case, or nil for a discreet alert.
+func (s *lifeStory) findReferral(c *modelCase) *client.Referral {
+	var list client.ReferralList
+	s.expect(s.send("officer", "GET", "/v1/me/referrals", nil), &list)
+	i := slices.IndexFunc(list.Items, func(r client.Referral) bool { return r.Id == c.id })
+	if (i >= 0) != (c.receipt != "") {
+		s.fail("the officer knows of the case: %t, on the action %s", i >= 0, c.alert.action)
+	}
+	if i < 0 {
+		return nil
+	}
+	return &list.Items[i]
+}
+
+// isStored reports whether the cluster has stored what a node shows, which is what tells the queue and the webhooks.
+func (s *lifeStory) isStored(c *modelCase, shown *client.Adjudication) bool {
+	path := fmt.Sprintf("/v1/adjudications?entry_id=%s&status=%s&attention=%t", c.alert.id, shown.Status, shown.Attention != "")
+	return strings.Contains(string(s.send("supervisor", "GET", path, nil).body), c.id)
+}
+
+// checkOrder fails on an instruction that does either harm, and returns its order in the model's terms.
+func (s *lifeStory) checkOrder(c *modelCase, next *client.Instruction, name string) string {
+	releases := next.Order == client.OrderRelease || strings.Contains(next.Advice.En, releaseWords)
+	switch {
+	case next.Action == client.ActionArrest && !c.mayArrest():
+		s.fail("an arrest is ordered without a live alert and valid confirmations: %+v", c)
+	case releases && s.travellerMustStay(c):
+		s.fail("a release is ordered while the traveller must stay: %+v", c)
+	case (releases || next.Order == client.OrderCallOwner) && name == "":
+		s.fail("the order %s names nobody", next.Order)
+	}
+	if slices.Contains([]client.Order{client.OrderDecide, client.OrderConfirm, client.OrderCompareAgain}, next.Order) {
+		return "wait"
+	}
+	return string(next.Order)
+}
+
+// checkHandover checks that the page has the traveller, the alert's grounds, and no comparison that nobody made.
+func (s *lifeStory) checkHandover(c *modelCase) {
+	r := s.send("supervisor", "GET", "/v1/adjudications/"+c.id+"/handover?recipient=Parquet&language=en", nil)
+	s.expect(r, nil)
+	page, sawPassport := string(r.body), false
+	for _, seen := range c.confirmed {
+		sawPassport = sawPassport || seen.listsPassport
+		if !strings.Contains(page, seen.name) {
+			s.fail("the handover lacks the name that was compared")
+		}
+	}
+	switch {
+	case !strings.Contains(page, plantedName) || !strings.Contains(page, "warrant"):
+		s.fail("the handover lacks the traveller or the legal basis")
+	case strings.Count(page, s.passport) > 1 && !sawPassport:
+		s.fail("the handover compares a passport that nobody saw on the entry")
+	case strings.Contains(page, releaseWords) && s.travellerMustStay(c):
+		s.fail("the handover orders a release")
+	}
+}
+
+func (s *lifeStory) search(a *modelAlert) (lead client.Lead) {
+	s.expect(s.send("officer", "POST", "/v1/match", object{
+		"names": []object{{"full": a.name}}, "birth": object{"date": a.birth}, "documents": []object{{"number": s.passport}},
+		"purpose": "border_check", "reason": "lane 3",
+	}), &lead)
+	return lead
+}
+
+// checkSearch checks that the person is found by exactly the alerts that are in force, unless a clearance applies.
+func (s *lifeStory) checkSearch(a *modelAlert) {
+	if a.action == "discreet_check" {
+		return
+	}
+	lead := s.search(a)
+	i := slices.IndexFunc(lead.Candidates, func(x client.Candidate) bool { return x.EntryId == a.id })
+	isWanted := a.ending == "" && !s.isCleared(a)
+	isArrested := slices.ContainsFunc(s.cases, func(c *modelCase) bool { return c.alert == a && c.isHit() && c.inCustody() })
+	isOnAnyList := slices.ContainsFunc(s.alerts, func(x *modelAlert) bool { return x.ending == "" })
+	switch {
+	case isWanted && (i < 0 || lead.Outcome != "refer"):
+		s.fail("a listed person gets %s: %+v", lead.Outcome, a)
+	case !isWanted && i >= 0, !isOnAnyList && lead.Outcome != "none":
+		s.fail("somebody who is not wanted gets %s: %+v", lead.Outcome, a)
+	case isWanted && isArrested == lead.Candidates[i].Arrest.At.IsZero():
+		s.fail("arrested: %t, but the lead says %+v", isArrested, lead.Candidates[i].Arrest)
+	}
+}
