@@ -127,7 +127,7 @@ func TestRuledOutMoreThanOnce(t *testing.T) {
 		{[]watchlist.Clearance{of(1, true), of(2, false)}, 1},
 		{[]watchlist.Clearance{of(2, false), of(1, true)}, 1},
 	} {
-		got := clearance(x.known, shown, testNow)
+		got := pickClearance(x.known, &watchlist.Entry{}, shown, testNow)
 		if (got != nil) != (x.at > 0) || got != nil && got.At != x.at {
 			t.Errorf("%+v: told %+v, want that of %d", x.known, got, x.at)
 		}
@@ -208,4 +208,33 @@ func TestInnocentIsClearedOnce(t *testing.T) {
 	want("and a face that is not alike", d.check("Awa Seck", "1990-02-03", shows, live), "none", true)
 	d.faces[pictured.ID] = 0.8
 	want("the wanted person with that document", d.check("Awa Seck", "1990-02-03", shows, live), "refer 2:strong", false)
+}
+
+func TestClearanceNeverCoversAListedDocument(t *testing.T) {
+	const listed, misread, own = "A0123456", "AO123456", "B7654321"
+	e := &watchlist.Entry{ID: id(1), Documents: []watchlist.Document{{Type: "passport", Number: listed}}}
+	for name, x := range map[string]struct {
+		cleared, shown           []string
+		misused, byOwner, passes bool
+	}{
+		"an own document":          {cleared: []string{own}, shown: []string{own}, passes: true},
+		"the listed document":      {cleared: []string{listed}, shown: []string{listed}, byOwner: true},
+		"the listed one, misread":  {cleared: []string{misread}, shown: []string{misread}},
+		"cleared and listed":       {cleared: []string{own}, shown: []string{own, listed}, misused: true, byOwner: true},
+		"its holder, by another":   {cleared: []string{own, listed}, shown: []string{own}},
+		"misused, by a supervisor": {cleared: []string{listed}, shown: []string{listed}, misused: true},
+		"misused, by the owner":    {cleared: []string{listed}, shown: []string{listed}, misused: true, byOwner: true, passes: true},
+	} {
+		c := watchlist.Clearance{Entry: e.ID, Misused: x.misused, ByOwner: x.byOwner, Until: testNow + 1}
+		for _, number := range x.cleared {
+			c.Marks = append(c.Marks, watchlist.MarkDocument(nil, e.ID, number))
+		}
+		var shown []watchlist.Document
+		for _, number := range x.shown {
+			shown = append(shown, watchlist.Document{Type: "passport", Number: number})
+		}
+		if got := pickClearance([]watchlist.Clearance{c}, e, shown, testNow); (got != nil) != x.passes {
+			t.Errorf("%s: the clearance applies: %t", name, got != nil)
+		}
+	}
 }

@@ -59,12 +59,12 @@ func TestHandoverSaysWhatIsInDoubt(t *testing.T) {
 	h := &Handover{
 		Language: "en", Recipient: "<b>court", Stale: true, PhotoMissing: true, Stop: Stop{State: watchlist.AttachmentUnreachable},
 		Record: watchlist.Adjudication{Status: watchlist.VerdictConfirmed, Action: watchlist.ActionLocate},
-		Entry:  &watchlist.Entry{Revision: 2, Offence: strings.Repeat("long ", 100)},
+		Entry:  &watchlist.Entry{Revision: 2, Offence: strings.Repeat("long ", 100)}, Changed: true,
 	}
 	page, err := h.Page(strings.ToUpper)
 	for _, want := range []string{
 		"&lt;b&gt;court", "list is not current", "photo not available", "does not answer", "Only one person", "has changed", "not shared",
-		"long  […]", "none recorded",
+		"long  […]", "none recorded", "nothing proves",
 	} {
 		if !strings.Contains(string(page), want) {
 			t.Errorf("the page lacks %q: %v", want, err)

@@ -164,7 +164,7 @@ func TestAttachmentLifetime(t *testing.T) {
 		{"hit after five years", func(p *post) { hit(p); p.passHours(5 * 365 * 24) }, false},
 		{"hit whose record is deleted", func(p *post) { hit(p); p.records = nil }, false},
 		{"hit while the registry is rebuilt", func(p *post) { hit(p); p.records, p.connected = nil, false }, true},
-		{"hit whose entry is erased", func(p *post) { hit(p); p.erased = true }, false},
+		{"hit whose entry is erased", func(p *post) { hit(p); p.erased = true }, true},
 		{"hit opened again", func(p *post) { hit(p); p.decide(possible); p.passHours(71) }, true},
 		{"hit opened again for 72 hours", func(p *post) { hit(p); p.decide(possible); p.passHours(72) }, false},
 		{"hit reversed", func(p *post) { hit(p); p.decide(possible); p.decide(other) }, false},

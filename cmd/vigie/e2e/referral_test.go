@@ -92,7 +92,7 @@ func (d *desk) awaitInBackground(record string) func() string {
 }
 
 // TestE2EReferral: the traveller of a referral is seen by the second line at another node, lies on one disk alone, and
-// goes with the decision or the entry. The officer learns the decision, and nothing of a discreet alert.
+// goes with the decision or the entry, unless it is a hit. The officer learns the decision, and nothing of a discreet alert.
 func TestE2EReferral(t *testing.T) {
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 2})
@@ -116,15 +116,16 @@ func TestE2EReferral(t *testing.T) {
 	hit := d.referName()
 	d.awaitTraveller(hit)
 	d.second.ok("hit", "decide", hit, "--verdict", "confirmed", "--ground", "fingerprints")
-	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over")
+	d.second.fails(exitFailure, "measure_not_allowed", "hit", "follow-up", hit, "--measure", "handed_over")
+	d.second.ok("hit", "follow-up", hit, "--measure", "released")
 	if out := d.second.ok("hit", "list", "--status", "confirmed", "--entry", watched); strings.Contains(out, hit) {
 		t.Errorf("another entry's hits:\n%s", out)
 	}
-	d.second.has(d.second.ok("hit", "list", "--status", "confirmed", "--entry", entry), hit, "handed_over")
+	d.second.has(d.second.ok("hit", "list", "--status", "confirmed", "--entry", entry), hit, "released")
 
 	d.match(d.officer, "Quirinella Wxowatch")
 	alert := d.waits(0, watched, 0)
-	d.officer.until([]string{"3 searches at this node, 2 with an alert", "confirmed, handed_over", referredName}, "hit", "shift")
+	d.officer.until([]string{"3 searches at this node, 2 with an alert", "confirmed, released", referredName}, "hit", "shift")
 	if out := d.officer.ok("hit", "shift", "--json"); strings.Contains(out, alert.Id) || strings.Contains(out, watched) {
 		t.Errorf("the officer learns of a discreet alert:\n%s", out)
 	}
@@ -135,7 +136,8 @@ func TestE2EReferral(t *testing.T) {
 	d.checkNoOtherCopy()
 	admin.ok("entry", "withdraw", entry, "--reason", "end of the test")
 	admin.ok("entry", "erase", entry, "--reason", "end of the test")
-	awaitAttachments(t, c, 0)
+	awaitAttachments(t, c, 1)
+	d.awaitTraveller(hit)
 }
 
 // awaitReader waits until every node knows that all run this release, as attachments need.

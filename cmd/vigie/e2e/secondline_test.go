@@ -96,7 +96,9 @@ func TestE2EEndedEntry(t *testing.T) {
 	awaitWebhook := func(record string) {
 		until(t, patience, "the webhook hears no release", func() bool { _, ok := released.Load(record); return ok })
 	}
-	withdraw := func(id string) { admin.ok("entry", "withdraw", id, "--reason", "the warrant was lifted") }
+	withdraw := func(id string) {
+		admin.ok("entry", "withdraw", id, "--kind", "lifted", "--reason", "the warrant was lifted")
+	}
 
 	for why, end := range map[client.EntryNowEnded]func(string){
 		"withdrawn": withdraw,
@@ -168,7 +170,7 @@ func TestE2EEndedEntryAtEdgePost(t *testing.T) {
 
 	o.link.close()
 	o.untilSays(o.postV, "NO LINK", "status")
-	o.homeV.ok("entry", "withdraw", o.entries[referredName], "--reason", "the warrant was lifted")
+	o.homeV.ok("entry", "withdraw", o.entries[referredName], "--kind", "lifted", "--reason", "the warrant was lifted")
 	got := d.report(d.officer, lead, "confirmed")
 	if got.Status != "possible" || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
 		t.Errorf("a post that is cut off must say so: %s, %+v", got.Status, got.EntryNow)
@@ -192,7 +194,7 @@ func TestE2EEndedEntryOfAPartner(t *testing.T) {
 	hit, lead := d.makeHit(d.match(d.officer, referredName)), d.match(d.officer, referredName)
 	d.second.has(d.printHandover(hit, "en"), referredName, "(SEN)", "not shared")
 	open, _ := d.refer(lead)
-	n.senV.ok("entry", "withdraw", entry, "--reason", "the warrant was lifted")
+	n.senV.ok("entry", "withdraw", entry, "--kind", "lifted", "--reason", "the warrant was lifted")
 	d.checkReleased(lead, open.Id, "removed")
 	d.second.until([]string{hit}, "hit", "list", "--attention")
 	d.second.has(d.printHandover(hit, "en"), releaseWords)

@@ -1,0 +1,160 @@
+package lifecycle
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"vigie/watchlist"
+)
+
+// The model test of the end-to-end suite covers the common sequences. These tests cover the rest.
+
+// story is a record on a partner's entry, which has no history.
+type story struct {
+	t      *testing.T
+	record watchlist.Adjudication
+	alert  Alert
+	now    int64
+}
+
+func newReferral(t *testing.T) *story {
+	e := newEntry()
+	s := &story{t: t, alert: AlertOf(e, 0), record: watchlist.Adjudication{
+		Encounter: watchlist.Encounter{Entry: e.ID, Revision: 1}, Action: e.Action, Status: watchlist.VerdictPossible,
+	}}
+	s.give(watchlist.RoleOfficer, watchlist.VerdictPossible, 1)
+	return s
+}
+
+func newArrest(t *testing.T) *story {
+	s := newReferral(t)
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictConfirmed, 1)
+	s.give(watchlist.RoleOfficer, watchlist.VerdictConfirmed, 1)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureArrested}, "")
+	return s
+}
+
+func (s *story) give(role watchlist.Role, verdict watchlist.Verdict, revision uint64) {
+	s.t.Helper()
+	s.now++
+	v := watchlist.VerdictStep{Verdict: verdict, By: string(role), Role: role, Revision: revision, At: s.now}
+	if refusal := TakeVerdict(&s.record, s.alert, v, s.now); refusal != "" {
+		s.t.Fatal(refusal)
+	}
+}
+
+func (s *story) take(f watchlist.FollowUp, want Refusal) {
+	s.t.Helper()
+	s.now++
+	f.At = s.now
+	if got := CheckMeasure(&s.record, s.alert, f); got != want {
+		s.t.Fatalf("%s is refused with %q, want %q", f.Measure, got, want)
+	} else if got == "" {
+		TakeMeasure(&s.record, f)
+	}
+}
+
+func (s *story) rename() {
+	s.alert.Entry.Revision++
+	s.alert.Entry.Names[0].Full = "Landing SAMBOU"
+}
+
+func (s *story) end(kind watchlist.EndKind) {
+	s.alert = Alert{ID: s.alert.ID, Ended: watchlist.EndingRemoved, End: watchlist.AlertEnd{Kind: kind}}
+}
+
+func (s *story) expect(want Order) {
+	s.t.Helper()
+	s.now++
+	Refresh(&s.record, s.alert, s.now)
+	if Refresh(&s.record, s.alert, s.now+1) {
+		s.t.Fatal("the record never settles, so the leader would write it again and again")
+	}
+	if got := Instruct(&s.record, s.alert).Order; got != want {
+		s.t.Fatalf("the order is %s, want %s", got, want)
+	}
+}
+
+func TestOwnersWordSettlesACase(t *testing.T) {
+	s := newArrest(t)
+	s.end("")
+	s.expect(OrderCallOwner)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver}, EntryEnded)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureArrested, OwnerAgreed: true}, EntryEnded)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver, OwnerAgreed: true}, "")
+	s.expect(OrderNone)
+	s.end(watchlist.EndMistaken)
+	s.expect(OrderRelease)
+}
+
+func TestPrisonerOfAnEntryThatAsksForLess(t *testing.T) {
+	s := newArrest(t)
+	s.alert.Entry.Action = watchlist.ActionLocate
+	s.expect(OrderCallOwner)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver}, NotAllowed)
+	s.end(watchlist.EndExecuted)
+	s.expect(OrderCallOwner)
+}
+
+func TestOnlyTheSecondLineFreesAPrisoner(t *testing.T) {
+	s := newArrest(t)
+	s.rename()
+	s.expect(OrderCompareAgain)
+	s.give(watchlist.RoleOfficer, watchlist.VerdictNotSamePerson, 2)
+	s.expect(OrderCompareAgain)
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictNotSamePerson, 2)
+	s.expect(OrderRelease)
+}
+
+func TestDismissalOfAnotherIdentityLetsNobodyGo(t *testing.T) {
+	s := newReferral(t)
+	s.rename()
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictNotSamePerson, 1)
+	s.expect(OrderCompareAgain)
+}
+
+func TestMergeIntoAnEntryThatIsNotHere(t *testing.T) {
+	s := newReferral(t)
+	s.end(watchlist.EndMerged)
+	s.expect(OrderCallOwner)
+	into := newEntry()
+	into.ID, into.Revision = "SEN-2", 2
+	s.alert = AlertOf(into, s.now)
+	s.expect(OrderDecide)
+	if s.record.EntryID() != into.ID {
+		t.Error("the record does not follow")
+	}
+}
+
+func TestOldHitStaysOnRecordAndOrdersNothing(t *testing.T) {
+	s := newArrest(t)
+	s.now += watchlist.WatchHit
+	s.rename()
+	s.expect(OrderNone)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver}, NotAllowed)
+}
+
+func TestOlderPostIsNotToldOfAnExecutedAlert(t *testing.T) {
+	for kind, want := range map[watchlist.EndKind]bool{watchlist.EndExecuted: false, "": false, watchlist.EndLifted: true} {
+		s := newArrest(t)
+		s.end(kind)
+		Refresh(&s.record, s.alert, s.now)
+		r, _ := MakeReferral(&s.record)
+		if DropState(&r) != want {
+			t.Errorf("%q: want %t", kind, want)
+		}
+	}
+}
+
+func TestManualShowsEveryState(t *testing.T) {
+	page, err := os.ReadFile("../../docs/guide/lifecycle.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for state, order := range orders {
+		if row := "| `" + string(state) + "` | `" + string(order) + "` |"; !strings.Contains(string(page), row) {
+			t.Errorf("the manual lacks the row %s", row)
+		}
+	}
+}
