@@ -27,3 +27,12 @@ func (e *Entry) Ended(now int64) bool { return e.Status == StatusWithdrawn || e.
 
 // Ended reports whether a report counts no more, for good.
 func (r *ReportedDocument) Ended(now int64) bool { return r.Withdrawn || r.KeepUntil <= now }
+
+// KeepTakenOff is how long after an erasure its digests are kept: five years, in milliseconds.
+const KeepTakenOff int64 = 1826 * 24 * 3600 * 1000
+
+// TakenOff holds keyed digests of a withdrawn and erased entry, by which later editions of its list recognise the person's row.
+type TakenOff struct {
+	Entry   EntryID  `cbor:"1,keyasint"`
+	Digests []uint64 `cbor:"2,keyasint"`
+}

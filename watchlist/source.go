@@ -22,3 +22,12 @@ func (c *checker) source(s Source) {
 	c.text("/source/list", s.List, MaxShort, false)
 	c.text("/source/id", s.ID, MaxShort, given)
 }
+
+// MergedPart is one of the entries that a merged entry was made of, so that its row still finds the person. It is erased with Into.
+type MergedPart struct {
+	Into EntryID `cbor:"1,keyasint"`
+	// Entry has only id, names, births, parents, documents, case reference and source, as they were before the merge.
+	Entry Entry `cbor:"2,keyasint"`
+	// Batch is the import that made the part, or "".
+	Batch BatchID `cbor:"3,keyasint,omitempty"`
+}

@@ -67,6 +67,8 @@ func (s *step) expire(d registry.Due) (later int64, done bool, err error) {
 		return 0, true, s.expireExhibit(d.Key)
 	case registry.DueAccount:
 		return 0, true, s.expireAccount(watchlist.UserID(d.Key))
+	case registry.DueTakenOff:
+		return 0, true, s.tx.DropTakenOff(watchlist.EntryID(d.Key))
 	case registry.DueKey:
 		return 0, true, s.expireKey(watchlist.KeyID(d.Key))
 	}

@@ -58,6 +58,9 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 		return r, err
 	}
 	if s.hasLifecycle() {
+		if err := s.keepDigests(e); err != nil {
+			return r, err
+		}
 		if err := s.tx.PutAlertEnd(id, lifecycle.AlertOf(e, s.now).End); err != nil {
 			return r, err
 		}

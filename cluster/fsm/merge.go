@@ -54,6 +54,11 @@ func (s *step) mergeEntries(c command.EntryMerge) (command.Result, error) {
 	merged.Revision = max(merged.Revision, ended.Revision)
 	ended.Revision = merged.Revision
 	merged.InheritOverride(into)
+	for _, e := range []*watchlist.Entry{into, duplicate} {
+		if err := s.moveParts(e, into.ID); err != nil {
+			return command.Result{}, err
+		}
+	}
 	// The entry that stays goes first into the feeds.
 	if err := s.writeMerged(merged, into, c.Reason); err != nil {
 		return command.Result{}, err
@@ -66,4 +71,29 @@ func (s *step) writeMerged(e, old *watchlist.Entry, reason string) error {
 		return err
 	}
 	return s.writeEntry(e)
+}
+
+// moveParts makes an entry a part of the entry into. An entry that was merged before passes on its own parts instead.
+func (s *step) moveParts(e *watchlist.Entry, into watchlist.EntryID) error {
+	parts, err := s.tx.MergedParts(e.ID)
+	if err != nil {
+		return err
+	}
+	if err := s.tx.DropMergedParts(e.ID); err != nil {
+		return err
+	}
+	if len(parts) == 0 {
+		creation, _ := e.Created()
+		parts = []watchlist.MergedPart{{Batch: creation.Batch, Entry: watchlist.Entry{
+			ID: e.ID, Names: e.Names, Births: e.Births, Parents: e.Parents, Documents: e.Documents,
+			CaseReference: e.CaseReference, Source: e.Source,
+		}}}
+	}
+	for _, part := range parts {
+		part.Into = into
+		if err := s.tx.PutMergedPart(part); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -109,6 +109,10 @@ var (
 	// How entries ended that have left the registry, and who is in custody on which entry.
 	bucketEndNotes = bucket{name: "end_notes", since: 20}
 	bucketArrests  = bucket{name: "arrests", since: 20}
+	// What later editions of a list must know: who was taken off, and what merged entries were made of.
+	bucketDigestKey   = bucket{name: "digest_key", since: 20}
+	bucketTakenOff    = bucket{name: "taken_off", since: 20}
+	bucketMergedParts = bucket{name: "merged_parts", since: 20}
 )
 
 // buckets lists all of them in the order of a snapshot.
@@ -124,7 +128,7 @@ func buckets() []bucket {
 		bucketCheckpoints, bucketTallies, bucketCases, bucketCanaries, bucketExhibits, bucketEdge,
 		bucketSearchRules, bucketWebhooks,
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
-		bucketEndNotes, bucketArrests,
+		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts,
 	}
 }
 

@@ -96,6 +96,8 @@ const (
 	// DueAccount lines name accounts, DueKey lines API keys, that no longer work.
 	DueAccount = "users"
 	DueKey     = "apikeys"
+	// DueTakenOff lines name the digests of erased entries.
+	DueTakenOff = "taken_off"
 )
 
 func idemKey(actor, key string) []byte { return append(prefixed([]byte(actor)), key...) }

@@ -15,7 +15,38 @@ func Merge(into, duplicate *watchlist.Entry) (*watchlist.Entry, watchlist.Valida
 	if conflicts := listConflicts(into, duplicate); len(conflicts) > 0 {
 		return nil, conflicts
 	}
-	e, d := into.Clone(), duplicate.Clone()
+	e := addDetails(into, duplicate)
+	if describeCase(duplicate) != describeCase(e) {
+		e.Facts = addParagraph(e.Facts, describeCase(duplicate))
+	}
+	return e, nil
+}
+
+// AddRow returns a merged entry with what one of its rows adds, and the fields in which the entry keeps a value that the row may
+// have meant to replace.
+func AddRow(merged, row *watchlist.Entry) (*watchlist.Entry, watchlist.ValidationError) {
+	e, kept := addDetails(merged, row), listConflicts(merged, row)
+	e.Faces = row.Faces // A row brings photos only to an entry without any.
+	if e.ExpiresAt > merged.ExpiresAt {
+		e.ReviewBy = max(e.ReviewBy, row.ReviewBy)
+	}
+	note := func(field string, isKept bool) {
+		if isKept {
+			kept = append(kept, watchlist.FieldError{Pointer: field})
+		}
+	}
+	note("/names", len(e.Names) > max(len(merged.Names), len(row.Names)))
+	note("/births", len(e.Births) > max(len(merged.Births), len(row.Births)))
+	note("/documents", len(e.Documents) > max(len(merged.Documents), len(row.Documents)))
+	note("/status", e.Status != row.Status)
+	note("/contact", row.Contact != "" && e.Contact != row.Contact)
+	note("/case_reference", e.CaseReference != row.CaseReference && !strings.Contains(e.Facts, row.CaseReference))
+	return e, kept
+}
+
+// addDetails returns the entry into with the details of another. It takes nothing away.
+func addDetails(into, other *watchlist.Entry) *watchlist.Entry {
+	e, d := into.Clone(), other.Clone()
 	for i := range d.Names {
 		if d.Names[i].Kind == watchlist.NamePrimary && len(e.Names) > 0 {
 			d.Names[i].Kind = watchlist.NameAlias
@@ -44,13 +75,10 @@ func Merge(into, duplicate *watchlist.Entry) (*watchlist.Entry, watchlist.Valida
 	e.Source = cmp.Or(e.Source, d.Source)
 	e.Assessments = addParagraph(e.Assessments, d.Assessments)
 	e.Facts = addParagraph(e.Facts, d.Facts)
-	if describeCase(d) != describeCase(e) {
-		e.Facts = addParagraph(e.Facts, describeCase(d))
-	}
 	if d.Status == watchlist.StatusActive {
 		e.ExpiresAt = max(e.ExpiresAt, d.ExpiresAt) // The person stays wanted as long as either alert said.
 	}
-	return e, nil
+	return e
 }
 
 // listConflicts lists the fields in which taking either value could do harm.
@@ -85,7 +113,7 @@ func addMissing[T any](list, more []T, covers func(have, x T) bool) []T {
 }
 
 func pickFuller(a, b string) string {
-	if keepsWords(a, b) {
+	if keepsWords(a, b) || !keepsWords(b, a) {
 		return a
 	}
 	return b

@@ -156,6 +156,7 @@ func samples() map[string]command.Envelope {
 	bodies["passkey_use"] = command.PasskeyUse{ID: []byte{1}, Counter: 4, Account: 9, Session: watchlist.Session{TokenHash: "aa", User: "u1", CreatedAt: 1, ExpiresAt: 2}}
 	partnerSamples(bodies)
 	receivedSamples(bodies)
+	lifecycleSamples(bodies)
 	out := map[string]command.Envelope{}
 	for name, b := range bodies {
 		env := command.New("u1", b)

@@ -1,0 +1,51 @@
+package fsm
+
+import (
+	"crypto/sha256"
+
+	"vigie/cluster/registry"
+	"vigie/internal/takenoff"
+	"vigie/watchlist"
+)
+
+// keepDigests replaces what editions know of an entry by digests, before the entry is erased.
+func (s *step) keepDigests(e *watchlist.Entry) error {
+	history, err := s.tx.EntryChanges(e.ID)
+	if err != nil {
+		return err
+	}
+	parts, err := s.tx.MergedParts(e.ID)
+	if err != nil {
+		return err
+	}
+	if err := s.tx.DropMergedParts(e.ID); err != nil {
+		return err
+	}
+	key, err := s.loadDigestKey()
+	if err != nil {
+		return err
+	}
+	digests := takenoff.Digest(key, e, history, parts)
+	if len(digests) == 0 {
+		return nil
+	}
+	if err := s.tx.PutTakenOff(watchlist.TakenOff{Entry: e.ID, Digests: digests}); err != nil {
+		return err
+	}
+	return s.queue(s.now+watchlist.KeepTakenOff, registry.DueTakenOff, []byte(e.ID))
+}
+
+// loadDigestKey returns the key of the digests, and makes it on first use. The state machine can't draw random bytes, so the key
+// comes from the sealed key of the cluster's authority. It is stored, because rotations replace that one.
+func (s *step) loadDigestKey() ([]byte, error) {
+	key, err := s.tx.DigestKey()
+	if err != nil || key != nil {
+		return key, err
+	}
+	setup, err := s.tx.Cluster()
+	if err != nil {
+		return nil, err
+	}
+	sum := sha256.Sum256(append([]byte("vigie/taken-off/1"), setup.CAKey...))
+	return sum[:], s.tx.PutDigestKey(sum[:])
+}

@@ -1,0 +1,51 @@
+package takenoff
+
+import "vigie/watchlist"
+
+// Row is what a list says of a person. CaseReference is "" unless the row has one of its own.
+type Row struct {
+	Name, Birth, CaseReference string
+	Documents, SourceIDs       []string
+}
+
+// Index finds those who were taken off one list of one owner.
+type Index struct {
+	key     []byte
+	owner   watchlist.Origin
+	lists   []string
+	entries map[uint64]watchlist.EntryID
+}
+
+// NewIndex returns an empty index for the rows of a list. A file that names no list is no edition, and finds nobody.
+func NewIndex(key []byte, owner watchlist.Origin, list watchlist.Source) *Index {
+	x := &Index{key: key, owner: owner, entries: map[uint64]watchlist.EntryID{}}
+	switch {
+	case list.IsPublic():
+		x.lists = []string{nameList(list)}
+	case list.ID != "":
+		x.lists = []string{nameList(list), unnamedList}
+	}
+	return x
+}
+
+// Add takes the digests of an entry. Of two entries of one person, the one with the later id is found.
+func (x *Index) Add(id watchlist.EntryID, digests []uint64) {
+	for _, digest := range digests {
+		x.entries[digest] = max(x.entries[digest], id)
+	}
+}
+
+// Find returns the withdrawn or erased entry whose person the row may be, or "".
+func (x *Index) Find(row Row) watchlist.EntryID {
+	if len(x.entries) == 0 {
+		return ""
+	}
+	for _, mark := range markRow(row) {
+		for _, list := range x.lists {
+			if id := x.entries[digestMark(x.key, x.owner, list, mark)]; id != "" {
+				return id
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,17 @@
+package command_test
+
+import (
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// lifecycleSamples adds the commands and fields that need command.LifecycleReader.
+func lifecycleSamples(bodies map[string]command.Body) {
+	bodies["entry_merge"] = command.EntryMerge{Duplicate: "SEN-x", Into: "SEN-y", Reason: "r"}
+	bodies["entry_put_ended"] = command.EntryPut{
+		Op: command.OpWithdraw, Entry: watchlist.Entry{ID: "SEN-x", End: watchlist.AlertEnd{Kind: watchlist.EndMerged, Into: "SEN-y"}},
+	}
+	bodies["follow_up_add_agreed"] = command.FollowUpAdd{OwnerAgreed: true}
+	bodies["acknowledge_revokes"] = command.Acknowledge{RevokesClearance: true}
+	bodies["feed_bodies_ends"] = command.FeedBodies{Version: 4}
+}
