@@ -41,6 +41,7 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 	headers := s.Rows[at].Cells
 	t := &Table{Sheet: s, Headers: headers, Titles: s.Rows[:at], Body: s.Rows[at+1:]}
 	t.Fields, t.columns = make([]string, len(headers)), make([]field.Field, len(headers))
+	optional := []string{field.ID, field.Revision, field.Assessment, field.Photos, field.Objects, field.EndKind, field.MergedInto}
 	for _, c := range field.Exported(true) {
 		names := func(header string) bool { return header == c.Key || header == c.Header() }
 		switch i := slices.IndexFunc(headers, names); {
@@ -48,7 +49,7 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 			return nil, &FieldError{c.Key, errors.New("two columns have this header: delete or rename one")}
 		case i >= 0:
 			t.Fields[i], t.columns[i] = c.Key, c
-		case !slices.Contains([]string{field.ID, field.Revision, field.Assessment, field.Photos, field.Objects}, c.Key):
+		case !slices.Contains(optional, c.Key):
 			return nil, &FieldError{c.Key, errors.New("the export has lost this column, so every entry would lose the field: put it back")}
 		}
 	}

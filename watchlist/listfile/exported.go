@@ -137,6 +137,8 @@ func makeExportedRecord(row exportfile.Row, opt *Options) (*Record, *Problem) {
 			"withdraws nobody: delete the row, and withdraw the entry itself if need be"}
 	case line.WithdrawnReason != "":
 		return nil, &Problem{Field: "withdrawn_reason", Detail: "only a withdrawn entry has this: empty it, or withdraw the entry itself"}
+	case line.End != watchlist.AlertEnd{}:
+		return nil, &Problem{Field: "end_kind", Detail: "only a withdrawn entry has this: empty it, or withdraw the entry itself"}
 	case (line.ID == "") != (line.Revision == 0) || line.ID != "" && !line.ID.Valid():
 		return nil, &Problem{Field: "vigie_id", Detail: "it or vigie_revision was changed: leave both as they were exported, " +
 			"or empty both for a new person"}

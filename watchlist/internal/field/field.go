@@ -164,6 +164,8 @@ var Case = []Field{
 // The keys of the columns that an exported table may lack.
 const (
 	ID         = "vigie_id"
+	EndKind    = "end_kind"
+	MergedInto = "merged_into"
 	Revision   = "vigie_revision"
 	Assessment = "extension_assessment"
 	Photos     = "photos"
@@ -190,6 +192,8 @@ func Exported(withPhotos bool) []Field {
 		textColumn("source_list", func(r *Record) *string { return &r.Source.List }),
 		textColumn("source_id", func(r *Record) *string { return &r.Source.ID }),
 		textColumn("withdrawn_reason", func(r *Record) *string { return &r.WithdrawnReason }),
+		textColumn(EndKind, func(r *Record) *watchlist.EndKind { return &r.End.Kind }),
+		textColumn(MergedInto, func(r *Record) *watchlist.EntryID { return &r.End.Into }),
 		textColumn(ID, func(r *Record) *watchlist.EntryID { return &r.ID }),
 		{Key: Revision, Format: func(r *Record) string { return strconv.FormatUint(r.Revision, 10) }, Restore: restoreRevision},
 	}
