@@ -23,6 +23,7 @@ type (
 	AlertGroup         = backend.AlertGroup
 	Thefts             = backend.Thefts
 	AlertNotes         = backend.AlertNotes
+	EditionNotes       = backend.EditionNotes
 	Corrections        = backend.Corrections
 	Calendar           = backend.Calendar
 	Expiry             = backend.Expiry

@@ -75,6 +75,8 @@ type Deps struct {
 	Notes AlertNotes
 	// Corrections may be nil; then no traveller can be corrected.
 	Corrections Corrections
+	// Editions may be nil; then an import knows nothing of erased and merged entries.
+	Editions EditionNotes
 }
 
 // check names every required dependency that is nil.
@@ -90,5 +92,5 @@ func (d *Deps) check() error {
 
 var optionalDeps = []string{
 	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity",
-	"Calendar", "Thefts", "Notes", "Corrections",
+	"Calendar", "Thefts", "Notes", "Corrections", "Editions",
 }

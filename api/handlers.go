@@ -95,6 +95,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
+		Editions: d.Editions,
 	}
 	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports}
 	h.hitsHandler = &hits.Handler{

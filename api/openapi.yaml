@@ -9995,11 +9995,17 @@ components:
         case_reference: {type: string, maxLength: 200}
         own_case: {type: boolean, description: 'The file gives the reference; it is no default for all lines.'}
         state: {type: string, pattern: '^(closed|held|rejected)$', description: 'For a line that is not to be written.'}
+        ending: {type: string, pattern: '^(executed|lifted|mistaken|expired)$', description: 'The kind that a closed line states.'}
+        source_keys: {type: array, maxItems: 100, description: 'The ids in another service''s list.', items: {type: string, maxLength: 200}}
     RecognitionRequest:
       type: object
       additionalProperties: false
       properties:
         source: {type: string, maxLength: 200, description: 'The name of the office''s list of which the file is an edition.'}
+        format:
+          description: For another service's list. The answer then has only `merged`, and the matches that are `withdrawn`.
+          type: string
+          pattern: '^(un|ftm|nist)$'
         excerpt: {type: boolean, description: 'The file holds only part of the list, so nobody is gone by being absent.'}
         persons: {type: array, maxItems: 200000, items: {$ref: '#/components/schemas/ListedPerson'}}
     ListMatch:
@@ -10019,6 +10025,15 @@ components:
         gone: {type: array, items: {$ref: '#/components/schemas/GoneEntry'}}
         sources: {type: array, description: 'The names of the caller''s lists that have editions.', items: {type: string}}
         stale: {type: boolean, description: 'The node is cut off, so the answer may be out of date.'}
+        merged: {type: array, items: {$ref: '#/components/schemas/MergedSource'}}
+    MergedSource:
+      description: Where one part of a merged entry came from. A part that came from no list has no `source`.
+      type: object
+      additionalProperties: false
+      required: [entry_id]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        source: {$ref: '#/components/schemas/EntrySource'}
     GoneEntry:
       type: object
       additionalProperties: false
@@ -10028,6 +10043,8 @@ components:
         name: {type: string}
         birth: {type: string}
         reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person''s.'}
+        kind: {$ref: '#/components/schemas/EndKind'}
+        merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
         source: {$ref: '#/components/schemas/EntrySource'}
     ImportReport:
       type: object

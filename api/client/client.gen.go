@@ -4875,7 +4875,14 @@ type GalleryFiles struct {
 type GoneEntry struct {
 	Birth   string  `json:"birth,omitempty,omitzero"`
 	EntryId EntryId `json:"entry_id"`
-	Name    string  `json:"name,omitempty,omitzero"`
+
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	Kind EndKind `json:"kind,omitempty,omitzero"`
+
+	// Merged The entry was merged. It is `unsure` while another row or list may want the person.
+	Merged bool   `json:"merged,omitempty,omitzero"`
+	Name   string `json:"name,omitempty,omitzero"`
 
 	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
 	Reason string `json:"reason,omitempty,omitzero"`
@@ -5596,13 +5603,19 @@ type ListedPerson struct {
 	Birth         string   `json:"birth,omitempty,omitzero"`
 	CaseReference string   `json:"case_reference,omitempty,omitzero"`
 	Documents     []string `json:"documents,omitempty,omitzero"`
-	Father        string   `json:"father,omitempty,omitzero"`
-	Line          int      `json:"line"`
-	Mother        string   `json:"mother,omitempty,omitzero"`
-	Name          string   `json:"name,omitempty,omitzero"`
+
+	// Ending The kind that a closed line states.
+	Ending string `json:"ending,omitempty,omitzero"`
+	Father string `json:"father,omitempty,omitzero"`
+	Line   int    `json:"line"`
+	Mother string `json:"mother,omitempty,omitzero"`
+	Name   string `json:"name,omitempty,omitzero"`
 
 	// OwnCase The file gives the reference; it is no default for all lines.
 	OwnCase bool `json:"own_case,omitempty,omitzero"`
+
+	// SourceKeys The ids in another service's list.
+	SourceKeys []string `json:"source_keys,omitempty,omitzero"`
 
 	// State For a line that is not to be written.
 	State string `json:"state,omitempty,omitzero"`
@@ -5881,6 +5894,17 @@ type Member struct {
 type MergeInput struct {
 	Into   EntryId `json:"into"`
 	Reason string  `json:"reason"`
+}
+
+// MergedSource Where one part of a merged entry came from. A part that came from no list has no `source`.
+type MergedSource struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
+	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
+	// only to an entry without any.
+	Source EntrySource `json:"source,omitempty,omitzero"`
 }
 
 // MissingActivity defines model for MissingActivity.
@@ -6902,8 +6926,9 @@ type ReasonInput struct {
 
 // Recognition defines model for Recognition.
 type Recognition struct {
-	Gone    []GoneEntry `json:"gone,omitempty,omitzero"`
-	Matches []ListMatch `json:"matches,omitempty,omitzero"`
+	Gone    []GoneEntry    `json:"gone,omitempty,omitzero"`
+	Matches []ListMatch    `json:"matches,omitempty,omitzero"`
+	Merged  []MergedSource `json:"merged,omitempty,omitzero"`
 
 	// Sources The names of the caller's lists that have editions.
 	Sources []string `json:"sources,omitempty,omitzero"`
@@ -6915,7 +6940,10 @@ type Recognition struct {
 // RecognitionRequest defines model for RecognitionRequest.
 type RecognitionRequest struct {
 	// Excerpt The file holds only part of the list, so nobody is gone by being absent.
-	Excerpt bool           `json:"excerpt,omitempty,omitzero"`
+	Excerpt bool `json:"excerpt,omitempty,omitzero"`
+
+	// Format For another service's list. The answer then has only `merged`, and the matches that are `withdrawn`.
+	Format  string         `json:"format,omitempty,omitzero"`
 	Persons []ListedPerson `json:"persons,omitempty,omitzero"`
 
 	// Source The name of the office's list of which the file is an edition.

@@ -92,6 +92,7 @@ func (s *server) apiDeps() api.Deps {
 		AccountList:   reg,
 		Passkeys:      reg,
 		Adjudications: reg,
+		Editions:      reg,
 		Notes:         reg,
 		Cases:         reg,
 		SearchRules:   reg,

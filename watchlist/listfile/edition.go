@@ -17,12 +17,16 @@ type Identity struct {
 	Birth         string
 	CaseReference string
 	Documents     []string
-	Father        string
-	Line          int
-	Mother        string
-	Name          string
+	// Ending is the watchlist.EndKind that a closed line states, or "".
+	Ending string
+	Father string
+	Line   int
+	Mother string
+	Name   string
 	// OwnCase tells that the file gives the case reference.
 	OwnCase bool
+	// SourceKeys are the present and former ids of the person in another service's list.
+	SourceKeys []string
 	// State is "" for a line that can be written, "closed" for a person who is not wanted, "held" or "rejected".
 	State string
 }
@@ -52,10 +56,25 @@ func (l *List) Identities() (all []Identity) {
 		id := IdentityOf(s.Person)
 		id.Line, id.OwnCase = s.Line, s.hasOwnCase
 		if s.isClosed {
-			id.State = "closed"
+			id.State, id.Ending = "closed", string(s.ending)
 		} else if s.Outcome != Add {
 			id.State = string(s.Outcome)
 		}
+		all = append(all, id)
+	}
+	return all
+}
+
+// maxSourceKeys is the most ids of one person that a node takes.
+const maxSourceKeys = 100
+
+// ForeignIdentities is Identities for another service's list, of which a node only looks for those who were taken off.
+func (l *List) ForeignIdentities() (all []Identity) {
+	for _, r := range l.Records {
+		id := IdentityOf(&r.Entry)
+		keys := append([]string{r.Entry.Source.ID}, r.FormerIDs...)
+		keys = slices.DeleteFunc(keys, func(key string) bool { return key == "" || len(key) > watchlist.MaxShort })
+		id.Line, id.SourceKeys = r.Line, keys[:min(len(keys), maxSourceKeys)]
 		all = append(all, id)
 	}
 	return all
@@ -88,6 +107,7 @@ type PartialUpdate struct {
 
 // ApplyMatches turns the records of recognised persons into updates, or holds them.
 func (l *List) ApplyMatches(matches []Match) {
+	l.heldNames = map[string]bool{}
 	byLine := map[int]Match{}
 	for _, m := range matches {
 		byLine[m.Line] = m
@@ -98,8 +118,9 @@ func (l *List) ApplyMatches(matches []Match) {
 			l.askOfPerson(s, m.Relation, "entry "+m.Entry+" has this name and birth under another case, so the row would make a second",
 				false)
 		case "withdrawn":
-			l.ask(s, Hold{ID: m.Relation, Code: m.Relation, Detail: "the entry that this list made for the person has been withdrawn"},
-				false)
+			if s.Outcome == Add {
+				l.askOfWithdrawn(s, r, watchlist.EntryID(m.Entry))
+			}
 		case "edition", "listed":
 			s.Outcome, r.Entry.ID = Update, watchlist.EntryID(m.Entry)
 			r.Update = &PartialUpdate{Fields: s.stated, Revision: m.Revision, CompareOnly: m.Relation == "listed"}

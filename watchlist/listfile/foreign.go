@@ -121,10 +121,20 @@ func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
 	return r, nil
 }
 
-// Imported is an entry that came from another service's file and is not withdrawn.
+// Imported is an entry that came from another service's file and is not withdrawn. A merged entry has one for each part.
 type Imported struct {
 	Entry  watchlist.EntryID `json:"entry"`
 	Source watchlist.Source  `json:"source"`
+	// IsShared is set by Link for a merged entry that is gone from this list, while another may still want the person.
+	IsShared bool `json:"shared,omitempty"`
+}
+
+// Reason returns the contract's GoneEntry.reason for an entry that Link has returned.
+func (e Imported) Reason() string {
+	if e.IsShared {
+		return "unsure"
+	}
+	return ""
 }
 
 // SourceFormat returns the format whose earlier imports Link needs, or "" for an office's own list.
@@ -140,13 +150,15 @@ func (l *List) SourceFormat() string {
 func (l *List) Link(earlier []Imported) (gone []Imported) {
 	entries := map[string]watchlist.EntryID{}
 	for _, e := range earlier {
-		entries[e.Source.ID] = e.Entry
+		if l.hasFormatOf(e) {
+			entries[e.Source.ID] = e.Entry
+		}
 	}
-	linked := map[watchlist.EntryID]bool{}
+	linked := map[string]bool{}
 	for _, r := range l.Records {
 		for _, id := range append([]string{r.Entry.Source.ID}, r.FormerIDs...) {
-			if entry := entries[id]; r.Entry.ID == "" && entry != "" && !linked[entry] {
-				r.Entry.ID, linked[entry], l.StepAt(r.Line).Outcome = entry, true, Update
+			if entry := entries[id]; r.Entry.ID == "" && entry != "" && !linked[id] {
+				r.Entry.ID, linked[id], l.StepAt(r.Line).Outcome = entry, true, Update
 			}
 		}
 	}
@@ -160,14 +172,33 @@ func (l *List) Link(earlier []Imported) (gone []Imported) {
 			present[id] = !closed[p.Line]
 		}
 	}
+	isKept, isShared := map[watchlist.EntryID]bool{}, map[watchlist.EntryID]bool{}
 	for _, e := range earlier {
-		_, isInFile := present[e.Source.ID]
+		isWanted, isInFile := present[e.Source.ID]
 		left := isInFile || slices.Contains(l.foreign.Lists, e.Source.List) || slices.Contains(l.foreign.Deleted, e.Source.ID)
-		if left && !present[e.Source.ID] && l.isChosen(e.Source.ID) {
+		switch {
+		case !l.hasFormatOf(e) || !left || !l.isChosen(e.Source.ID):
+			isShared[e.Entry] = true
+		case isWanted:
+			isKept[e.Entry] = true
+		default:
 			gone = append(gone, e)
 		}
 	}
-	return gone
+	for i := range gone {
+		gone[i].IsShared = isShared[gone[i].Entry]
+	}
+	seen := map[watchlist.EntryID]bool{}
+	return slices.DeleteFunc(gone, func(e Imported) bool {
+		isRepeat := seen[e.Entry]
+		seen[e.Entry] = true
+		return isRepeat || isKept[e.Entry]
+	})
+}
+
+// hasFormatOf is false for a part of a merged entry that came from elsewhere.
+func (l *List) hasFormatOf(e Imported) bool {
+	return e.Source.ID != "" && cmp.Or(e.Source.Format, l.foreign.Format) == l.foreign.Format
 }
 
 // linkPartialRecords makes a delta's records change only what they give of a person, and skips a document without its holder.

@@ -69,6 +69,8 @@ type List struct {
 	// answers and holds are by the id of their question. kept has the names of the columns that go into the facts.
 	answers, kept map[string]bool
 	holds         map[string]*Hold
+	// heldNames has the names of the rows that are held as persons who were taken off.
+	heldNames map[string]bool
 	// partSheets has the sheet of each run of lines; see RowOf.
 	partSheets []string
 }

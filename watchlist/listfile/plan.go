@@ -42,6 +42,8 @@ type Step struct {
 
 	// isClosed tells that the file, or an answer, says that the person is not wanted.
 	isClosed bool
+	// ending is the kind of ending that a closed row states, or "".
+	ending watchlist.EndKind
 	// hasOwnCase tells that the case reference is the file's, and not one of Options.Set.
 	hasOwnCase bool
 	// isRepeat tells that an earlier line has the same person.

@@ -155,6 +155,14 @@ func (v *reviewer) ask(s *Step, code string, text roster.Text, meaning wanted.Me
 
 // review asks what must be asked about a row. It returns the problem of a person who is not listed whatever the answers are.
 func (v *reviewer) review(s *Step, row *roster.Row) error {
+	err := v.reviewRow(s, row)
+	if s.isClosed {
+		s.ending = v.readEnding(row)
+	}
+	return err
+}
+
+func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 	refuse := func(column string, err *cell.Error) error {
 		s.Outcome, s.Holds, s.isClosed = Rejected, nil, true
 		return Problems{{Line: s.Line, Field: column, Code: err.Code, Detail: err.Detail}}

@@ -179,3 +179,11 @@ type Corrections interface {
 	// CorrectTraveller has the errors of Referrals.Attach, and watchlist.ErrMemberAway.
 	CorrectTraveller(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error
 }
+
+// EditionNotes reads what the next edition of a list must know beside the entries.
+type EditionNotes interface {
+	// TakenOff returns the digests of erased entries, and their key.
+	TakenOff() (all []watchlist.TakenOff, key []byte, err error)
+	// MergedParts lists the parts of a merged entry, or of all merged entries if into is "".
+	MergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error)
+}

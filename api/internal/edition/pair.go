@@ -109,9 +109,14 @@ func (r rule) apply(lines []*person, byKey map[string][]*person) {
 			}
 		}
 	}
-	for l, entries := range choices {
-		if len(entries) == 1 && suitors[entries[0]] == 1 {
-			l.partner, entries[0].partner = entries[0], l
+	for _, l := range lines {
+		entries := choices[l]
+		// The parts of a merged entry are one choice, which has room for as many lines as it has parts.
+		isAmbiguous := slices.ContainsFunc(entries, func(e *person) bool {
+			return e.entry.ID != entries[0].entry.ID || suitors[e] > len(entries)
+		})
+		if at := slices.IndexFunc(entries, isSingle); at >= 0 && !isAmbiguous {
+			l.partner, entries[at].partner = entries[at], l
 		}
 	}
 }

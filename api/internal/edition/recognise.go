@@ -3,6 +3,7 @@ package edition
 import (
 	"slices"
 
+	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
@@ -16,39 +17,45 @@ type Stored struct {
 	// Batch is the import that made the entry, or "".
 	Batch       watchlist.BatchID
 	IsWithdrawn bool
+	// IsMerged marks a merged entry as it is now, and IsPart one of the entries that it was made of. They have the same ID.
+	IsMerged, IsPart bool
 }
 
-// Summarise returns what Recognise needs of an entry.
-func Summarise(e *watchlist.Entry) *Stored {
+// Summarise returns what Recognise needs of an entry that has not ended, and of its parts if it was merged.
+func Summarise(e *watchlist.Entry, parts []watchlist.MergedPart) []*Stored {
 	creation, _ := e.Created()
-	return &Stored{listfile.IdentityOf(e), e.ID, e.Revision, e.Source, creation.Batch, e.Status == watchlist.StatusWithdrawn}
-}
-
-// Gone is an entry that the file no longer wants.
-type Gone struct {
-	*Stored
-	// Reason is "absent", "closed" where a line says so, or "unsure" where a line that is held or unread may be the person's.
-	Reason string
+	all := []*Stored{{
+		Identity: listfile.IdentityOf(e), ID: e.ID, Revision: e.Revision, Source: e.Source, Batch: creation.Batch, IsMerged: len(parts) > 0,
+	}}
+	for _, p := range parts {
+		all = append(all, &Stored{
+			Identity: listfile.IdentityOf(&p.Entry), ID: e.ID, Revision: e.Revision, Source: p.Entry.Source, Batch: p.Batch, IsPart: true,
+		})
+	}
+	return all
 }
 
 // minEditionSize is the fewest persons of an earlier import by which a file without a name is known as its next edition.
 const minEditionSize = 3
 
-// Recognise pairs the persons of a file with the entries that have not expired. name is that of the file's list, or "".
+// Recognise pairs the persons of a file with the entries that have not ended. name is that of the file's list, or "".
 // With isExcerpt, nobody is gone by being absent.
-func Recognise(persons []listfile.Identity, stored []*Stored, name string, isExcerpt bool) (matches []listfile.Match, gone []Gone) {
+func Recognise(
+	persons []listfile.Identity, stored []*Stored, takenOff *takenoff.Index, name string, isExcerpt bool,
+) (matches []listfile.Match, gone []Gone) {
 	source := watchlist.Source{Format: watchlist.SourceOffice, ID: name}
-	var lines, live, withdrawn []*person
+	var lines, live, merged []*person
 	for i := range persons {
 		l := newPerson(&persons[i])
 		l.line, lines = &persons[i], append(lines, l)
 	}
 	for _, s := range stored {
 		e := newPerson(&s.Identity)
-		if e.entry, e.ownCase = s, true; !s.IsWithdrawn {
+		e.entry, e.ownCase = s, true
+		if s.IsMerged {
+			merged = append(merged, e)
+		} else {
 			live = append(live, e)
-		} else if s.Source == source {
-			withdrawn = append(withdrawn, e)
 		}
 	}
 	// A line that keeps its person on the list comes before one that closes the same person.
@@ -56,6 +63,7 @@ func Recognise(persons []listfile.Identity, stored []*Stored, name string, isExc
 	for _, some := range [][]*person{kept, lines} {
 		pair(some, filter(live, func(e *person) bool { return e.entry.Source == source }), sureRules)
 		pair(some, live, sureRules)
+		pair(some, merged, sureRules)
 	}
 	batches := findEarlierEditions(live, source)
 	isMember := func(e *person) bool {
@@ -63,15 +71,28 @@ func Recognise(persons []listfile.Identity, stored []*Stored, name string, isExc
 	}
 	members := filter(live, isMember)
 	pair(lines, members, correctionRules)
-	pair(lines, withdrawn, sureRules)
+	for _, l := range filter(lines, isSingle) {
+		if id := FindTakenOff(takenOff, l.line); id != "" {
+			l.partner = &person{entry: &Stored{ID: id, IsWithdrawn: true}}
+		}
+	}
+	members = slices.Concat(filter(merged, isMember), members)
+	listed, shared := map[watchlist.EntryID]bool{}, map[watchlist.EntryID]bool{}
+	for _, e := range members {
+		listed[e.entry.ID] = true
+	}
+	for _, e := range filter(live, func(e *person) bool { return e.entry.IsPart && !isMember(e) }) {
+		shared[e.entry.ID] = true
+	}
 	for _, l := range lines {
 		if e := l.partner; e != nil && l.line.State == "" {
 			matches = append(matches, listfile.Match{
-				Line: l.line.Line, Entry: string(e.entry.ID), Revision: int64(e.entry.Revision), Relation: relate(l, e, name, isMember(e)),
+				Line: l.line.Line, Entry: string(e.entry.ID), Revision: int64(e.entry.Revision),
+				Relation: relate(l, e, name, listed[e.entry.ID]),
 			})
 		}
 	}
-	return matches, listGone(lines, members, isExcerpt)
+	return matches, listGone(lines, members, shared, isExcerpt)
 }
 
 func isOtherCase(l, e *person) bool { return l.ownCase && !shareCase(l, e) && !shareDocument(l, e) }
@@ -112,25 +133,4 @@ func findEarlierEditions(live []*person, source watchlist.Source) map[watchlist.
 		return nil
 	}
 	return batches
-}
-
-func listGone(lines, members []*person, isExcerpt bool) (gone []Gone) {
-	absent := "absent"
-	hasUnread := slices.ContainsFunc(lines,
-		func(l *person) bool { return isSingle(l) && (l.line.State == "rejected" || l.line.State == "held") })
-	// A file that has nobody of the list is more likely the wrong file.
-	if hasUnread || len(filter(members, isSingle)) == len(members) {
-		absent = "unsure"
-	}
-	for _, e := range members {
-		switch l := e.partner; {
-		case l == nil && !isExcerpt:
-			gone = append(gone, Gone{e.entry, absent})
-		case l != nil && l.line.State == "closed":
-			gone = append(gone, Gone{e.entry, "closed"})
-		case l != nil && l.line.State == "held":
-			gone = append(gone, Gone{e.entry, "unsure"})
-		}
-	}
-	return gone
 }

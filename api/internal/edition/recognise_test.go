@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
@@ -53,7 +54,7 @@ func TestRecognise(t *testing.T) {
 				stored[i].Source = watchlist.Source{Format: watchlist.SourceOffice, ID: c.storedAs}
 			}
 		}
-		matches, gone := Recognise(parse(c.file), stored, c.name, false)
+		matches, gone := Recognise(parse(c.file), stored, &takenoff.Index{}, c.name, false)
 		var got []string
 		for _, m := range matches {
 			got = append(got, fmt.Sprintf("%d=%s %s", m.Line, m.Entry, m.Relation))
@@ -88,7 +89,7 @@ func timePlan(b *testing.B, rows int) time.Duration {
 	if err != nil {
 		b.Fatal(err)
 	}
-	matches, _ := Recognise(list.Identities(), stored, "l", false)
+	matches, _ := Recognise(list.Identities(), stored, &takenoff.Index{}, "l", false)
 	if list.ApplyMatches(matches); len(matches) != rows {
 		b.Fatalf("%d of %d persons were recognised", len(matches), rows)
 	}

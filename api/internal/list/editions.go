@@ -21,36 +21,35 @@ func (h *Importer) RecognisePersons(
 	ctx context.Context, req gen.RecognisePersonsRequestObject,
 ) (gen.RecognisePersonsResponseObject, error) {
 	persons := wire.Map(req.Body.Persons, func(p gen.ListedPerson) listfile.Identity { return listfile.Identity(p) })
+	if req.Body.Format != "" {
+		out, err := h.recogniseForeign(ctx, persons, req.Body.Format)
+		return gen.RecognisePersons200JSONResponse(out), err
+	}
 	out, err := h.recognise(ctx, persons, req.Body.Source, req.Body.Excerpt)
 	return gen.RecognisePersons200JSONResponse(out), err
 }
 
 // recognise compares persons with the caller's own entries.
 func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, name string, isExcerpt bool) (out gen.Recognition, _ error) {
-	c, now := request.CallOf(ctx), h.Now().UnixMilli()
+	c := request.CallOf(ctx)
 	// A node that is cut off still shows a plan, as a dry run does, and says that it may be out of date.
 	out.Stale = h.CatchUp(ctx) != nil
-	origin, err := h.Access.Owner(c)
+	name = listfile.NameList(name)
+	own, err := h.loadOwnList(ctx, watchlist.Source{Format: watchlist.SourceOffice, ID: name})
 	if err != nil {
 		return out, err
 	}
-	var stored []*edition.Stored
 	names := map[string]bool{}
-	for e, err := range request.WalkEntries(ctx, h.Entries,
-		func(e *watchlist.Entry) bool { return e.Origin == origin && e.ExpiresAt > now }) {
-		if err != nil {
-			return out, err
-		}
-		if stored = append(stored, edition.Summarise(e)); e.Source.Format == watchlist.SourceOffice && !e.Ended(now) {
-			names[e.Source.ID] = true
+	for _, s := range own.live {
+		if s.Source.Format == watchlist.SourceOffice {
+			names[s.Source.ID] = true
 		}
 	}
-	matches, gone := edition.Recognise(persons, stored, listfile.NameList(name), isExcerpt)
+	matches, gone := edition.Recognise(persons, own.live, own.takenOff, name, isExcerpt)
 	out.Sources = slices.Sorted(maps.Keys(names))
 	out.Gone = wire.Map(gone, func(g edition.Gone) gen.GoneEntry {
 		c.RecordDisclosed(g.ID)
-		source := cmp.Or(g.Source, watchlist.Source{Format: watchlist.SourceOffice, ID: string(g.Batch)})
-		return gen.GoneEntry{EntryId: string(g.ID), Source: wire.SourceOut(source), Name: g.Name, Birth: g.Birth, Reason: g.Reason}
+		return goneOut(g)
 	})
 	out.Matches = wire.Map(matches, func(m listfile.Match) gen.ListMatch {
 		c.RecordDisclosed(watchlist.EntryID(m.Entry))

@@ -23,15 +23,16 @@ import (
 	"vigie/watchlist/docnum"
 )
 
-// Importer reads list files and writes entries in batches that can be undone. Holders may be nil.
+// Importer reads list files and writes entries in batches that can be undone. Holders and Editions may be nil.
 type Importer struct {
 	*request.Env
-	Access  *access.Filter
-	Reader  *Reader
-	Editor  *Editor
-	Entries backend.EntryReader
-	Blobs   backend.Blobs
-	Holders backend.DocumentHolders
+	Access   *access.Filter
+	Reader   *Reader
+	Editor   *Editor
+	Entries  backend.EntryReader
+	Blobs    backend.Blobs
+	Holders  backend.DocumentHolders
+	Editions backend.EditionNotes
 }
 
 // ImportEntries writes the lines of one request of a batch.
@@ -128,6 +129,11 @@ func (h *Importer) prepareEntry(
 	if err := h.Editor.fillEntry(ctx, e, &line.Entry, part, keep); err != nil {
 		return it, err
 	}
+	e, keptByMerge, err := h.keepMerged(line, old, e)
+	if err != nil {
+		return it, err
+	}
+	kept = append(kept, keptByMerge...)
 	if old != nil && isSameEntry(old, e) {
 		it.result = unchangedResult(string(id), old.Revision)
 		it.result.Warnings = kept

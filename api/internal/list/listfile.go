@@ -47,6 +47,9 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 			return nil, err
 		}
 		read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
+		for i, g := range known.Gone {
+			known.Gone[i].Reason = read.DoubtAbsence(g.Name, g.Reason)
+		}
 	}
 	out := gen.ListReading{
 		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Sources: known.Sources, Stale: known.Stale,
@@ -217,10 +220,20 @@ func (h *Importer) linkImported(ctx context.Context, read *listfile.List) ([]gen
 		}
 		earlier = append(earlier, listfile.Imported{Entry: e.ID, Source: e.Source})
 	}
-	return wire.Map(read.Link(earlier), func(e listfile.Imported) gen.GoneEntry {
+	known, err := h.recogniseForeign(ctx, read.ForeignIdentities(), read.SourceFormat())
+	if err != nil {
+		return nil, err
+	}
+	for _, part := range known.Merged {
+		source := watchlist.Source{Format: string(part.Source.Format), List: part.Source.List, ID: part.Source.Id}
+		earlier = append(earlier, listfile.Imported{Entry: watchlist.EntryID(part.EntryId), Source: source})
+	}
+	gone := read.Link(earlier)
+	read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
+	return wire.Map(gone, func(e listfile.Imported) gen.GoneEntry {
 		if len(c.Event.Entries) < request.MaxAudited {
 			c.Event.Entries = append(c.Event.Entries, e.Entry)
 		}
-		return gen.GoneEntry{EntryId: string(e.Entry), Source: wire.SourceOut(e.Source)}
+		return gen.GoneEntry{EntryId: string(e.Entry), Source: wire.SourceOut(e.Source), Reason: e.Reason(), Merged: e.IsShared}
 	}), nil
 }

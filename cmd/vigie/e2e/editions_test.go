@@ -73,8 +73,7 @@ func TestE2EEditions(t *testing.T) {
 	checkActiveRows(t, c, slices.Concat(second[:3], first[2:]))
 	v.ok("import", "undo", string(report.Batch), "--reason", "wrong file")
 	checkActiveRows(t, c, first)
-	v.fails(exitHeld, "--wanted withdrawn", command...)
-	v.ok(append(command, "--wanted", "withdrawn", "--withdraw-gone")...)
+	v.ok(append(command, "--withdraw-gone")...)
 	checkActiveRows(t, c, second[:3])
 }
 

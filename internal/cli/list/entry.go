@@ -25,7 +25,7 @@ func EntryCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("entry", "Add, read, change and withdraw entries", "",
 		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env),
 		entryExtendCmd(env),
-		entryEditManyCmd(env),
+		entryEditManyCmd(env), entryMergeCmd(env), entryStopsCmd(env), entryReviewCmd(env),
 		entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env),
 		faceRemoveCmd(env), entryExampleCmd(env))
 }
@@ -191,6 +191,11 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.Field("entry", e.Id)
 	w.Fieldf("status", "%s, revision %d", w.Word(e.Status), e.Revision)
+	if e.MergedInto != "" {
+		w.Field("merged into", e.MergedInto)
+	} else if e.EndKind != "" {
+		w.Field("ended as", describeEnding(w.Language, e.EndKind))
+	}
 	w.OptionalField("withdrawn because", e.WithdrawnReason)
 	w.Field("owner", e.Origin.Country+", "+e.Origin.Authority)
 	if len(e.Limited.Groups) > 0 {
@@ -268,21 +273,6 @@ func writeAlerts(w *cli.Printer, when client.AlertCondition, displaced bool, toA
 	for _, s := range toAdd {
 		w.Field("add", w.Advice(s.Advice))
 	}
-}
-
-func entryWithdrawCmd(env *cli.Env) *cobra.Command {
-	reason := ""
-	cmd := &cobra.Command{
-		Use: "withdraw ID", Short: "Withdraw an entry: it stops matching at once, for good", Args: cli.ExactArgs(1, "the id of an entry"),
-		Example: "  vigie entry withdraw SEN-0192… --reason 'warrant lifted by the court'",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			reply := cli.Receive[client.EntryWritten](env.Client().WithdrawEntry(cmd.Context(), args[0],
-				&client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
-			return reply.Print(env, writeWritten)
-		},
-	}
-	cli.AddReasonFlag(cmd, &reason, "a withdrawal needs --reason; it is kept with the entry")
-	return cmd
 }
 
 // writeDisclosed shows what a partner has disclosed of its entry.

@@ -39,6 +39,7 @@ Nothing is written twice. 'vigie import undo BATCH' takes a batch back.`,
 
 // importFlags are the flags of one import.
 type importFlags struct {
+	yes                              bool
 	mapping, photos, label, identity string
 	dryRun, restart, withdrawGone    bool
 }
@@ -104,6 +105,7 @@ func importMappingCmd(env *cli.Env) *cobra.Command {
 
 func importUndoCmd(env *cli.Env) *cobra.Command {
 	cmd := newUndoCmd(env, "entries", "--restart", func(ctx context.Context, batch string, in client.ReasonInput) (*http.Response, error) {
+		tellStopsOfBatch(ctx, env, batch)
 		return env.Client().UndoImport(ctx, batch, &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, in)
 	})
 	cmd.Short = "Withdraw what a batch created and put back what it changed"

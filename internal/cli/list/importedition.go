@@ -18,6 +18,8 @@ import (
 type goneEntry struct {
 	client.GoneEntry
 	Withdrawn bool `json:"withdrawn,omitempty"`
+	// Stops are the travellers who wait or are held on the entry.
+	Stops []client.Stop `json:"stops,omitempty"`
 }
 
 func (g *goneEntry) isSure() bool { return g.Reason != "unsure" }
@@ -26,6 +28,8 @@ func (g *goneEntry) explain() string {
 	switch {
 	case g.Withdrawn:
 		return "withdrawn"
+	case !g.isSure() && g.Merged:
+		return "merged, so it stays: if no other row or list wants the person, use 'vigie entry withdraw'"
 	case !g.isSure():
 		return "not sure, so it stays: answer the questions, correct the rejected rows, and check that this is the right file"
 	case g.Reason == "closed":
@@ -45,9 +49,9 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	for _, id := range im.list.Identities() {
 		req.Persons = append(req.Persons, client.ListedPerson(id))
 	}
-	known, err := cli.Retry[client.Recognition](ctx, func() (*http.Response, error) { return im.env.Client().RecognisePersons(ctx, req) })
+	known, err := im.askRecognition(ctx, req)
 	warn := func(detail string) { im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail}) }
-	switch isOldNode := hasStatus(err, http.StatusNotFound) || hasStatus(err, http.StatusMethodNotAllowed); {
+	switch isOldNode := lacksRoute(err); {
 	case isOldNode && source == "":
 		warn("the node's release can't tell who is listed already, so a person without a document may be entered twice")
 		return nil
@@ -61,16 +65,53 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	case known.Stale:
 		warn("the node is cut off, so this plan may be out of date")
 	}
+	im.applyMatches(known)
+	for _, g := range known.Gone {
+		g.Reason = im.list.DoubtAbsence(g.Name, g.Reason)
+		plan.Gone = append(plan.Gone, goneEntry{GoneEntry: g})
+	}
+	plan.sources, im.bySource = known.Sources, true
+	return nil
+}
+
+// askRecognition sends a request, and again without the kinds of ending if the node's release does not know them.
+func (im *importRun) askRecognition(ctx context.Context, req client.RecognitionRequest) (*client.Recognition, error) {
+	send := func() (*http.Response, error) { return im.env.Client().RecognisePersons(ctx, req) }
+	known, err := cli.Retry[client.Recognition](ctx, send)
+	if !im.isFromOlderRelease(ctx, err) {
+		return known, err
+	}
+	if req.Format != "" {
+		const detail = "the node's release can't tell who was withdrawn, so such a person may be listed again"
+		im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail})
+		return &client.Recognition{}, nil
+	}
+	for i := range req.Persons {
+		req.Persons[i].Ending = ""
+	}
+	return cli.Retry[client.Recognition](ctx, send)
+}
+
+// isFromOlderRelease reports whether an error is the refusal of a node that knows no kinds of ending.
+func (im *importRun) isFromOlderRelease(ctx context.Context, err error) bool {
+	if !lacksRoute(err) && !hasStatus(err, http.StatusBadRequest) && !hasStatus(err, http.StatusUnprocessableEntity) {
+		return false
+	}
+	_, err = fetchStops(ctx, im.env, "")
+	return lacksRoute(err)
+}
+
+func (im *importRun) applyMatches(known *client.Recognition) {
 	matches := make([]listfile.Match, len(known.Matches))
 	for i, m := range known.Matches {
 		matches[i] = listfile.Match(m)
 	}
 	im.list.ApplyMatches(matches)
-	for _, g := range known.Gone {
-		plan.Gone = append(plan.Gone, goneEntry{GoneEntry: g})
-	}
-	plan.sources, im.bySource = known.Sources, true
-	return nil
+}
+
+// lacksRoute reports whether the node's release does not know what was asked.
+func lacksRoute(err error) bool {
+	return hasStatus(err, http.StatusNotFound) || hasStatus(err, http.StatusMethodNotAllowed)
 }
 
 func hasStatus(err error, status int) bool {
@@ -88,21 +129,66 @@ func (im *importRun) linkImported(ctx context.Context) error {
 			return err
 		}
 		for _, e := range page.Items {
-			source := watchlist.Source{Format: string(e.Source.Format), List: e.Source.List, ID: e.Source.Id}
-			earlier = append(earlier, listfile.Imported{Entry: watchlist.EntryID(e.Id), Source: source})
+			earlier = append(earlier, toImported(e.Id, e.Source))
 		}
 		params.Cursor = page.Next
 	}
+	req := client.RecognitionRequest{Format: im.list.SourceFormat()}
+	for _, id := range im.list.ForeignIdentities() {
+		req.Persons = append(req.Persons, client.ListedPerson(id))
+	}
+	known, err := im.askRecognition(ctx, req)
+	if err != nil {
+		return err
+	}
+	for _, part := range known.Merged {
+		earlier = append(earlier, toImported(part.EntryId, part.Source))
+	}
 	im.report.Reading.Gone = im.list.Link(earlier)
+	im.applyMatches(known)
 	for _, e := range im.report.Reading.Gone {
-		gone := client.GoneEntry{EntryId: string(e.Entry), Source: toEntrySource(e.Source)}
+		gone := client.GoneEntry{EntryId: string(e.Entry), Source: toEntrySource(e.Source), Reason: e.Reason(), Merged: e.IsShared}
 		im.report.Plan.Gone = append(im.report.Plan.Gone, goneEntry{GoneEntry: gone})
 	}
 	return nil
 }
 
+func toImported(id string, s client.EntrySource) listfile.Imported {
+	return listfile.Imported{Entry: watchlist.EntryID(id), Source: watchlist.Source{Format: string(s.Format), List: s.List, ID: s.Id}}
+}
+
 func toEntrySource(s watchlist.Source) client.EntrySource {
 	return client.EntrySource{Format: client.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
+}
+
+// settleGone finds who is held on the entries that are gone, and then withdraws these if the flags say so.
+func (im *importRun) settleGone(ctx context.Context) error {
+	gone := im.report.Plan.Gone
+	if len(gone) == 0 {
+		return nil
+	}
+	im.doubtAbsences()
+	stops, _ := lookForStops(ctx, im.env, "")
+	var affected []client.Stop
+	for i := range gone {
+		gone[i].Stops = filterStops(stops, gone[i].EntryId)
+		if gone[i].isSure() {
+			affected = append(affected, gone[i].Stops...)
+		}
+	}
+	if !im.flags.withdrawGone || im.flags.dryRun {
+		return nil
+	}
+	for _, g := range gone {
+		if g.isSure() && len(g.Stops) > 0 {
+			tellStops(im.env, g.Stops)
+			im.env.Note("%s", describeEnding(im.env.Language(), g.Kind))
+		}
+	}
+	if !newDialogue(im.env).confirmEnding(affected, im.flags.yes) {
+		return nil
+	}
+	return im.withdrawGone(ctx)
 }
 
 // withdrawGone withdraws the entries of those who have surely left the list.
@@ -113,12 +199,16 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 		if !g.isSure() {
 			continue
 		}
+		reason.Kind = g.Kind
 		params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-		_, err := cli.Retry[client.EntryWritten](ctx, func() (*http.Response, error) {
+		written, err := cli.Retry[client.EntryWritten](ctx, func() (*http.Response, error) {
 			return im.env.Client().WithdrawEntry(ctx, g.EntryId, params, reason)
 		})
 		if g.Withdrawn = err == nil; err != nil {
 			return err
+		}
+		for _, warning := range written.Warnings {
+			im.env.Note("%s: %s", g.EntryId, warning.Detail)
 		}
 	}
 	return nil

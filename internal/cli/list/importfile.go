@@ -173,6 +173,7 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 	}
 	cmd.Flags().StringVar(&source, "source", "", "the name of the office's list of which this file is the first or the next edition")
 	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false, "withdraw, for good, those whom the new edition has dropped or closed")
+	addYesFlag(cmd, &f.yes)
 	cmd.Flags().StringArrayVar(&wanted, "wanted", nil, "answers a question of the plan, by its id or its text: list these persons")
 	cmd.Flags().StringArrayVar(&notWanted, "not-wanted", nil, "answers a question of the plan: leave these persons out")
 	read.add(cmd, listfile.EntryKeys)
@@ -206,10 +207,8 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	}
 	im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
 	im.finish = func() error {
-		if im.doubtAbsences(); im.flags.withdrawGone && !im.flags.dryRun {
-			if err := im.withdrawGone(ctx); err != nil {
-				return err
-			}
+		if err := im.settleGone(ctx); err != nil {
+			return err
 		}
 		// A line whose photo the node refused is written without it.
 		rejected := slices.DeleteFunc(slices.Clone(im.report.Problems), func(p listfile.Problem) bool {

@@ -120,6 +120,12 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	}
 	for _, g := range p.Gone {
 		cli.Rowf(w, "%-9s %s: %s (%s)", "GONE", g.EntryId, strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
+		if g.isSure() {
+			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
+		}
+		for _, stop := range g.Stops {
+			cli.Rowf(w, "%9s %s", "", describeStop(cli.English, stop))
+		}
 	}
 }
 

@@ -89,6 +89,9 @@ type pendingLine struct {
 // loadUnsent returns a line and the bytes of its photos, or nil if an earlier run has left nothing of it to send.
 func (s *sender) loadUnsent(ctx context.Context, rec *listfile.Record) (*pendingLine, int, error) {
 	step, done := s.journal.Done(rec.Line, 0)
+	if id := rec.Entry.ID; id != "" && id != step.Entry && rec.Entry.Revision == 0 {
+		done = false // The person is listed anew, or the line's entry was merged into another.
+	}
 	if done && s.im.bySource && rec.Entry.ID == "" {
 		if isListed, err := s.checkStillListed(ctx, step); !isListed {
 			return nil, 0, err

@@ -2,6 +2,7 @@ package oversight
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"time"
@@ -24,6 +25,7 @@ Where a node could not be counted, ">=12" means at least 12 and "?" means unknow
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			write := func(w io.Writer, day *client.Today) {
 				writeToday(w, day, byHour)
+				writeTasks(cmd.Context(), w, env.Client())
 				if st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context())); err == nil {
 					cli.Lines(w, cli.DescribeCalendar(st)...)
 				}
@@ -33,6 +35,22 @@ Where a node could not be counted, ">=12" means at least 12 and "?" means unknow
 	}
 	cmd.Flags().BoolVar(&byHour, "by-hour", false, "add a line for each hour")
 	return env.WithLinkFlags(cmd)
+}
+
+// writeTasks lists the arrests that wait for their entries' owner, and counts the clearances, as far as the caller may see them.
+func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
+	if stops, err := cli.Answer[client.StopList](c.ListStops(ctx, &client.ListStopsParams{})); err == nil {
+		for _, s := range stops.Items {
+			if s.Task {
+				cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",
+					s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
+			}
+		}
+	}
+	cleared, err := cli.Answer[client.ClearanceList](c.ListClearances(ctx, &client.ListClearancesParams{}))
+	if err == nil && len(cleared.Items) > 0 {
+		cli.Rowf(w, "Clearances in force: %d. List them: vigie hit clearances", len(cleared.Items))
+	}
 }
 
 var missingReasons = map[client.MissingActivityReason]string{

@@ -1,0 +1,133 @@
+package list
+
+import (
+	"cmp"
+	"context"
+
+	"vigie/api/gen"
+	"vigie/api/internal/edition"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
+	"vigie/internal/takenoff"
+	"vigie/watchlist"
+	"vigie/watchlist/listfile"
+)
+
+// ownList is what an edition is compared with.
+type ownList struct {
+	// live has the entries that have not ended, and the parts of those that were merged.
+	live     []*edition.Stored
+	takenOff *takenoff.Index
+}
+
+// loadOwnList reads the caller's entries, and who was taken off the given list.
+func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own ownList, _ error) {
+	origin, err := h.Access.Owner(request.CallOf(ctx))
+	if err != nil {
+		return own, err
+	}
+	allParts, err := h.listMergedParts("")
+	if err != nil {
+		return own, err
+	}
+	parts := map[watchlist.EntryID][]watchlist.MergedPart{}
+	for _, p := range allParts {
+		parts[p.Into] = append(parts[p.Into], p)
+	}
+	var withdrawn []*watchlist.Entry
+	now := h.Now().UnixMilli()
+	for e, err := range request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return e.Origin == origin }) {
+		switch {
+		case err != nil:
+			return own, err
+		case e.Status == watchlist.StatusWithdrawn:
+			withdrawn = append(withdrawn, e)
+		case !e.Ended(now):
+			own.live = append(own.live, edition.Summarise(e, parts[e.ID])...)
+		}
+	}
+	// The digests are read after the entries, so that an erasure in between hides nobody.
+	var erased []watchlist.TakenOff
+	var key []byte
+	if h.Editions != nil {
+		if erased, key, err = h.Editions.TakenOff(); err != nil {
+			return own, err
+		}
+	}
+	own.takenOff = takenoff.NewIndex(key, origin, list)
+	for _, x := range erased {
+		own.takenOff.Add(x.Entry, x.Digests)
+	}
+	for _, e := range withdrawn {
+		history, err := h.Entries.EntryChanges(e.ID)
+		if err != nil {
+			return own, err
+		}
+		own.takenOff.Add(e.ID, takenoff.Digest(key, e, history, parts[e.ID]))
+	}
+	return own, nil
+}
+
+func (h *Importer) listMergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error) {
+	if h.Editions == nil {
+		return nil, nil
+	}
+	return h.Editions.MergedParts(into)
+}
+
+// recogniseForeign tells what the ids of another service's list do not: who was taken off, and which entries were merged.
+func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Identity, format string) (out gen.Recognition, _ error) {
+	c := request.CallOf(ctx)
+	out.Stale = h.CatchUp(ctx) != nil
+	own, err := h.loadOwnList(ctx, watchlist.Source{Format: format})
+	if err != nil {
+		return out, err
+	}
+	for i := range persons {
+		if id := edition.FindTakenOff(own.takenOff, &persons[i]); id != "" {
+			c.RecordDisclosed(id)
+			out.Matches = append(out.Matches, gen.ListMatch{Line: persons[i].Line, Entry: string(id), Relation: "withdrawn"})
+		}
+	}
+	isOfFormat := map[watchlist.EntryID]bool{}
+	for _, s := range own.live {
+		if s.IsPart && s.Source.Format == format {
+			isOfFormat[s.ID] = true
+		}
+	}
+	for _, s := range own.live {
+		if s.IsPart && isOfFormat[s.ID] {
+			c.RecordDisclosed(s.ID)
+			out.Merged = append(out.Merged, gen.MergedSource{EntryId: string(s.ID), Source: wire.SourceOut(s.Source)})
+		}
+	}
+	return out, nil
+}
+
+func goneOut(g edition.Gone) gen.GoneEntry {
+	source := cmp.Or(g.Source, watchlist.Source{Format: watchlist.SourceOffice, ID: cmp.Or(string(g.Batch), string(g.ID))})
+	return gen.GoneEntry{
+		EntryId: string(g.ID), Source: wire.SourceOut(source), Name: g.Name, Birth: g.Birth, Reason: g.Reason,
+		Kind: gen.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged,
+	}
+}
+
+// keepMerged returns what a list's row makes of a stored entry. e is the entry as the row would leave it. A merged entry has several
+// rows, of which none may wipe what another has brought, so a row only adds to it.
+func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*watchlist.Entry, []gen.Warning, error) {
+	isRow := line.Update != nil || line.Source.Id != ""
+	if old == nil || !isRow || line.Revision > 0 {
+		return e, nil, nil
+	}
+	parts, err := h.listMergedParts(old.ID)
+	if err != nil || len(parts) == 0 {
+		return e, nil, err
+	}
+	sum, conflicts := lifecycle.AddRow(old, e)
+	const detail = "the entry was merged, so a row only adds to it: to change or remove something, edit the entry itself"
+	warnings := wire.Map(conflicts, func(f watchlist.FieldError) gen.Warning {
+		return gen.Warning{Pointer: f.Pointer, Code: "stored_value_kept", Detail: detail}
+	})
+	return sum, warnings, nil
+}

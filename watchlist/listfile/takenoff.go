@@ -1,0 +1,47 @@
+package listfile
+
+import (
+	"crypto/sha256"
+	"fmt"
+
+	"github.com/google/uuid"
+
+	"vigie/watchlist"
+)
+
+// codeWithdrawn is the code of the question about a person who was taken off. As an answer it stands for all such questions.
+const codeWithdrawn = "withdrawn"
+
+// askOfWithdrawn holds a row that may be the person of a withdrawn or erased entry. Each row has a question of its own, so that
+// listing a namesake does not list the acquitted man with him.
+func (l *List) askOfWithdrawn(s *Step, r *Record, earlier watchlist.EntryID) {
+	e := s.Person
+	digest := sha256.Sum256(fmt.Append(nil, earlier, e.Names, e.Births, e.Documents, e.Source.ID))
+	id := fmt.Sprintf("%s-%.4x", codeWithdrawn, digest)
+	_, hasOwnAnswer := l.answers[id]
+	if _, hasCommonAnswer := l.answers[codeWithdrawn]; hasCommonAnswer && !hasOwnAnswer {
+		id = codeWithdrawn
+	}
+	detail := "entry " + string(earlier) + ", of this person or of somebody similar, has been withdrawn"
+	l.ask(s, Hold{ID: id, Code: codeWithdrawn, Detail: detail}, false)
+	if s.Outcome == Held {
+		l.heldNames[makeNameKey(IdentityOf(e).Name)] = true
+	}
+	if s.Outcome == Add {
+		// The id that follows from file and line may be that of the withdrawn entry.
+		r.Entry.ID = watchlist.NewEntryID(earlier.Origin(), uuid.Must(uuid.NewV7()).String())
+	}
+}
+
+// DoubtAbsence returns the reason why an entry is gone, after ApplyMatches. An absence is "unsure" while a row of that name is held
+// as somebody who was taken off, because that row may be the entry's own, corrected.
+func (l *List) DoubtAbsence(name, reason string) string {
+	if reason == "absent" && l.heldNames[makeNameKey(name)] {
+		return "unsure"
+	}
+	return reason
+}
+
+func makeNameKey(name string) string {
+	return makePersonKey(&watchlist.Entry{Names: []watchlist.Name{{Full: name}}})
+}
