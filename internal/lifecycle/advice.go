@@ -26,6 +26,10 @@ func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
 	case Unsettled:
 		return joinAdvice(cmp.Or(cause, actionChangedAdvice), callOwnerAdvice)
 	case Ended:
+		// A prisoner who was searched twice has a second record, and Vigie can't tell that it is his.
+		if a.Status == watchlist.VerdictInconclusive && !a.Document && a.Ended != "" && !freesEverybody(a.EndKind) {
+			return joinAdvice(cause, prisonerStaysAdvice, watchlist.ReleaseAdvice(""))
+		}
 		return joinAdvice(cause, watchlist.ReleaseAdvice(""))
 	case Superseded:
 		return joinAdvice(cause, otherLeadAdvice)

@@ -30,7 +30,7 @@ const (
 	Ended State = "ended"
 	// Superseded has ended too, but another record of the same search keeps the traveller.
 	Superseded State = "superseded"
-	// HandedOver means that another authority has the person. Closed means that the traveller was released or refused.
+	// HandedOver means that another authority has the person. Closed means that the traveller was released, refused or never stopped.
 	HandedOver State = "handed_over"
 	Closed     State = "closed"
 )
@@ -47,7 +47,7 @@ func StateOf(a *watchlist.Adjudication) State {
 	switch {
 	case inForce && a.Status == watchlist.VerdictPossible:
 		return findOpenState(a)
-	case hasLeft(a):
+	case hasLeft(a), a.Status == watchlist.VerdictInconclusive && len(a.Steps) == 0: // Nobody is stopped without a verdict.
 		return Closed
 	case isDismissed(a) && !isInCustody(a):
 		return Dismissed
@@ -86,7 +86,7 @@ func findEndedState(a *watchlist.Adjudication) State {
 	isExecuted := a.EndKind == watchlist.EndExecuted && a.Status == watchlist.VerdictConfirmed && allowsArrest(a)
 	ownerAgreed := last.OwnerAgreed && last.At >= a.EndedAt
 	switch {
-	case a.EndKind == watchlist.EndLifted, a.EndKind == watchlist.EndMistaken:
+	case freesEverybody(a.EndKind):
 		return findReleaseState(a)
 	case !IsHeld(a) && a.EndKind != watchlist.EndMerged: // A merged alert goes on, in an entry that this list lacks.
 		return findReleaseState(a)
@@ -96,6 +96,10 @@ func findEndedState(a *watchlist.Adjudication) State {
 		return Executed
 	}
 	return Unsettled
+}
+
+func freesEverybody(kind watchlist.EndKind) bool {
+	return kind == watchlist.EndLifted || kind == watchlist.EndMistaken
 }
 
 func findReleaseState(a *watchlist.Adjudication) State {

@@ -147,6 +147,13 @@ func TestOlderPostIsNotToldOfAnExecutedAlert(t *testing.T) {
 	}
 }
 
+func TestSkippedLeadOrdersNoRelease(t *testing.T) {
+	s := newReferral(t)
+	s.record.Steps = nil
+	s.end(watchlist.EndExecuted)
+	s.expect(OrderNone)
+}
+
 func TestManualShowsEveryState(t *testing.T) {
 	page, err := os.ReadFile("../../docs/guide/lifecycle.md")
 	if err != nil {

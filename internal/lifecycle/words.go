@@ -103,6 +103,11 @@ var (
 		English:    "No arrest is recorded here: call the owner of the alert to check that it means this one.",
 		Portuguese: "Nenhuma detenção está registada aqui: ligue ao serviço emissor para verificar que se trata desta.",
 	}
+	prisonerStaysAdvice = watchlist.Advice{
+		French:     "Ceci ne concerne pas une personne déjà retenue sur un autre dossier.",
+		English:    "This does not concern anybody who is held on another record.",
+		Portuguese: "Isto não diz respeito a quem já esteja retido noutro caso.",
+	}
 	actionChangedAdvice = watchlist.Advice{
 		French:     "La fiche ne demande plus d'arrestation.",
 		English:    "The entry no longer asks for an arrest.",
@@ -132,9 +137,9 @@ var (
 		Portuguese: "A pessoa foi entregue a uma autoridade.",
 	}
 	closedAdvice = watchlist.Advice{
-		French:     "Le voyageur a quitté le poste, et le dossier est clos.",
-		English:    "The traveller has left the post, and the record is closed.",
-		Portuguese: "O viajante deixou o posto, e o caso está encerrado.",
+		French:     "Ce dossier est clos.",
+		English:    "This record is closed.",
+		Portuguese: "Este caso está encerrado.",
 	}
 	unknownEntryAdvice = watchlist.Advice{
 		French: "Cette machine n'a pas la fiche et ne peut dire si elle vaut encore. Vérifiez auprès du poste avant toute mesure.",

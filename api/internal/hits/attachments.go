@@ -120,6 +120,9 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	}
 	c.Event.Query = record.Encounter.Query
 	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
+	if _, err := watchlist.ParsePartialDate(req.Body.Traveller.Birth); err != nil {
+		return nil, request.FailField("invalid", "/traveller/birth", "malformed", "no such date: give YYYY, YYYY-MM or YYYY-MM-DD")
+	}
 	traveller := attachedTravellerIn(&req.Body.Traveller)
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err

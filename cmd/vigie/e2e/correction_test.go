@@ -24,6 +24,7 @@ func TestE2ECorrectedTraveller(t *testing.T) {
 	d.patchEntry(entry, `{"legal_basis":"Loi 2005-06"}`)
 	hit := d.makeHit(d.match(d.officer, referredName))
 	d.officer.fails(exitFailure, "403", "hit", "correct", hit, "--name", "Somebody ELSE")
+	d.second.fails(exitFailure, "no such date", "hit", "correct", hit, "--birth", "1972-02-31")
 	d.second.ok("hit", "correct", hit, "--name", "Corrected NAME")
 	d.second.ok("hit", "correct", hit, "--father", "Ansoumana")
 	both := []string{"Corrected NAME", "Ansoumana", plantedName, "second.line"}
