@@ -33,7 +33,8 @@ const (
 	// PartCheckpoint is a signed checkpoint.
 	PartCheckpoint
 	// PartConsistency is the proof, hash after hash, from the size that the file was
-	// made for to the checkpoint's; the frames' ends have proofs of their own.
+	// made for to the checkpoint's; the frames' ends have proofs of their own. Only the last
+	// part of this type is that proof: those before it are revocation sets with endings.
 	PartConsistency
 	// PartRevocations is a signed revocation set.
 	PartRevocations

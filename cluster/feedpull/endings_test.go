@@ -188,3 +188,24 @@ func TestEndingsThatChange(t *testing.T) {
 		x.checkEnd(n, want)
 	}
 }
+
+// TestEndingsAfterALoss: a lost withdrawal comes back as a suspension without a kind, and the partner keeps the kind that it knew.
+func TestEndingsAfterALoss(t *testing.T) {
+	t.Parallel()
+	x := pairForEndings(t, command.LifecycleReader)
+	x.withdrawAs(1, watchlist.EndLifted)
+	x.backup = x.mali.records()
+	x.withdrawAs(2, watchlist.EndExecuted)
+	x.catchUp(false, func() {})
+	x.mali.restore(x.backup, true)
+	x.sen.pull()
+	x.handedIn()
+	for n, want := range map[int]string{1: "withdrawn lifted", 2: "suspended "} {
+		e, err := x.mali.reg.Entry(personID(n))
+		must(t, err)
+		if got := fmt.Sprint(e.Status, " ", e.End.Kind); got != want {
+			t.Errorf("entry %d is %q, want %q", n, got, want)
+		}
+	}
+	x.checkEnd(2, watchlist.AlertEnd{Kind: watchlist.EndExecuted})
+}

@@ -28,7 +28,7 @@ func Import(ctx context.Context, c Cluster, origin watchlist.Country, actor stri
 			return im.end(ctx)
 		}
 		if err != nil {
-			return errors.Join(err, im.flushSet(ctx))
+			return err
 		}
 		if err := im.part(ctx, t, b); err != nil {
 			return err
@@ -43,20 +43,14 @@ type importing struct {
 	// follow: they wait for what comes next.
 	head, keys []command.ReceivedPart
 	frame      []byte
-	// set is a revocation set that waits, because the same set with its endings may follow.
-	set []byte
+	// ends are the revocation sets with endings, which wait for the head.
+	ends [][]byte
 	// buckets gathers those of the table in the file that differ here, which are want.
 	buckets *buckets
 	want    map[int]bool
 }
 
 func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error {
-	if t == feed.PartRevocations && feed.HasEnds(b) {
-		return im.takeEnds(ctx, b)
-	}
-	if err := im.flushSet(ctx); err != nil {
-		return err
-	}
 	switch t {
 	case feed.PartCertificate:
 		im.head = append(im.head, part(t, b, nil))
@@ -69,7 +63,9 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 		im.keys = append(im.keys, part(t, b, nil))
 		return nil
 	case feed.PartConsistency:
-		if n := len(im.head); n > 0 {
+		if feed.HasEnds(b) {
+			im.ends = append(im.ends, b)
+		} else if n := len(im.head); n > 0 {
 			im.head[n-1].Proof = b
 		}
 		return nil
@@ -85,9 +81,6 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 		return err
 	}
 	switch t {
-	case feed.PartRevocations:
-		im.set = b
-		return nil
 	case feed.PartFrame:
 		im.frame = b
 		return nil
@@ -106,37 +99,8 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 	return im.take(ctx, []command.ReceivedPart{part(t, b, nil)})
 }
 
-// takeEnds takes a revocation set with endings in place of the waiting one, if this cluster reads it.
-func (im *importing) takeEnds(ctx context.Context, set []byte) error {
-	bodies, err := im.in.readBodyVersion()
-	if err != nil || bodies < feed.BodiesV4 {
-		return err
-	}
-	if err := im.flush(ctx); err != nil {
-		return err
-	}
-	if err := im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)}); err != nil {
-		return errors.Join(err, im.flushSet(ctx))
-	}
-	im.set = nil
-	return nil
-}
-
-// flushSet takes the waiting revocation set over.
-func (im *importing) flushSet(ctx context.Context) error {
-	set := im.set
-	if set == nil {
-		return nil
-	}
-	im.set = nil
-	return im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)})
-}
-
 // end takes over what still waits.
 func (im *importing) end(ctx context.Context) error {
-	if err := im.flushSet(ctx); err != nil {
-		return err
-	}
 	if err := im.flush(ctx); err != nil || im.buckets == nil {
 		return err
 	}
@@ -152,7 +116,24 @@ func (im *importing) flush(ctx context.Context) error {
 	if im.head, im.keys = nil, nil; len(parts) == 0 {
 		return nil
 	}
-	return im.checkpoint(ctx, parts)
+	if err := im.checkpoint(ctx, parts); err != nil {
+		return err
+	}
+	return im.takeEnds(ctx)
+}
+
+// takeEnds takes the revocation sets with endings over, if this cluster reads them. The plain sets then find nothing left to do.
+func (im *importing) takeEnds(ctx context.Context) error {
+	bodies, err := im.in.readBodyVersion()
+	if err != nil || bodies < feed.BodiesV4 {
+		return err
+	}
+	for _, set := range im.ends {
+		if err := im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)}); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // checkpoint takes over the head of a file. One that this cluster has already, or a

@@ -72,30 +72,40 @@ func (n *moment) exportHead(out *feed.ContainerWriter, from uint64) error {
 	if err != nil {
 		return err
 	}
-	parts := []part{{feed.PartCertificate, cert}, {feed.PartKey, key}, {feed.PartCheckpoint, checkpoint}, {feed.PartConsistency, feed.JoinHashes(proof)}}
-	for first, next := true, from; first || next > 0; first = false {
-		var sets []part
-		if sets, next, err = n.exportRevocations(next); err != nil {
+	parts := []part{{feed.PartCertificate, cert}, {feed.PartKey, key}, {feed.PartCheckpoint, checkpoint}}
+	if n.f.BodyVersion() >= feed.BodiesV4 {
+		sets, err := n.listRevocationSets(from, true)
+		if err != nil {
 			return err
 		}
-		parts = append(parts, sets...)
+		// An older release refuses an unknown type of part, but passes over every proof before the last.
+		for _, set := range sets {
+			if feed.HasEnds(set) {
+				parts = append(parts, part{feed.PartConsistency, set})
+			}
+		}
+	}
+	parts = append(parts, part{feed.PartConsistency, feed.JoinHashes(proof)})
+	sets, err := n.listRevocationSets(from, false)
+	if err != nil {
+		return err
+	}
+	for _, set := range sets {
+		parts = append(parts, part{feed.PartRevocations, set})
 	}
 	return addParts(out, parts...)
 }
 
-// exportRevocations returns one revocation set, followed by the same set with its endings if the recipient is said to read them.
-// A recipient that has gone back to an older release still takes the first.
-func (n *moment) exportRevocations(from uint64) (sets []part, next uint64, err error) {
-	plain, next, err := n.revocations(from, n.f.Size, false)
-	sets = []part{{feed.PartRevocations, plain}}
-	if err != nil || n.f.BodyVersion() < feed.BodiesV4 {
-		return sets, next, err
+// listRevocationSets returns all the sets from a leaf on.
+func (n *moment) listRevocationSets(from uint64, withEnds bool) (sets [][]byte, err error) {
+	for {
+		set, next, err := n.revocations(from, n.f.Size, withEnds)
+		sets = append(sets, set)
+		if err != nil || next == 0 {
+			return sets, err
+		}
+		from = next
 	}
-	withEnds, _, err := n.revocations(from, n.f.Size, true)
-	if feed.HasEnds(withEnds) {
-		sets = append(sets, part{feed.PartRevocations, withEnds})
-	}
-	return sets, next, err
 }
 
 type part struct {

@@ -1,0 +1,252 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"crypto/rand"
+	"encoding/json"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+)
+
+const borderLegalBasis = "Specimen Act 12"
+
+// startLastRelease starts a node of the release whose binary VIGIE_LAST_RELEASE names.
+func startLastRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
+	t.Helper()
+	opt.Nodes, opt.Binary, opt.Dir = 1, os.Getenv("VIGIE_LAST_RELEASE"), t.TempDir()
+	if opt.Binary == "" {
+		loudSkip(t, "VIGIE_LAST_RELEASE does not name the binary of release a905abc0")
+	}
+	c, err := clustertest.Start(t.Context(), opt)
+	must(t, err)
+	t.Cleanup(func() { must(t, c.Close()) })
+	return c
+}
+
+func describeMali() clustertest.Options {
+	return clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}}
+}
+
+// listOwner is a country that lists people for its partner. holders are the clusters that get its entries.
+type listOwner struct {
+	t       *testing.T
+	c       *clustertest.Cluster
+	partner string
+	holders []*clustertest.Cluster
+}
+
+func (o *listOwner) write(path string, body any) (w client.EntryWritten) {
+	o.t.Helper()
+	r := call(o.t, o.c, 0, "POST", path, mustJSON(o.t, body), "Idempotency-Key", rand.Text())
+	if r.status >= http.StatusMultipleChoices {
+		o.t.Fatalf("%s: %d %s", path, r.status, r.body)
+	}
+	r.decode(o.t, &w)
+	return w
+}
+
+// enrol lists a person for arrest, and waits until the holders have the entry.
+func (o *listOwner) enrol(name string) string {
+	o.t.Helper()
+	e := plainEntry()
+	e.Names[0].Full, e.Action, e.LegalBasis, e.ReleasableTo = name, "arrest", borderLegalBasis, []string{o.partner}
+	id := o.write("/v1/entries", e).Id
+	for _, c := range o.holders {
+		awaitEntry(o.t, c, "the entry", id, func(*client.Entry) bool { return true })
+	}
+	return id
+}
+
+// withdraw ends an entry, without a kind for "", and waits until the holders have lost it.
+func (o *listOwner) withdraw(id, kind string) {
+	o.t.Helper()
+	body := map[string]string{"reason": "the court has written"}
+	if kind != "" {
+		body["kind"] = kind
+	}
+	o.write("/v1/entries/"+id+"/withdraw", body)
+	o.awaitGone(id)
+}
+
+func (o *listOwner) merge(duplicate, into string) {
+	o.t.Helper()
+	o.write("/v1/entries/"+duplicate+"/merge", map[string]string{"into": into, "reason": "one and the same person"})
+	o.awaitGone(duplicate)
+}
+
+func (o *listOwner) awaitGone(id string) {
+	o.t.Helper()
+	for _, c := range o.holders {
+		until(o.t, patience, "the copy stays", func() bool { return call(o.t, c, 0, "GET", "/v1/entries/"+id, nil).status == http.StatusNotFound })
+	}
+}
+
+// awaitReport waits until the owner has a report of a confirmed hit with that measure.
+func (o *listOwner) awaitReport(record string, measure client.Measure) {
+	o.t.Helper()
+	until(o.t, patience, "the owner has no such report", func() bool {
+		var list client.HitReportList
+		call(o.t, o.c, 0, "GET", "/v1/hit-reports", nil).decode(o.t, &list)
+		return slices.ContainsFunc(list.Items, func(r client.HitReport) bool {
+			return r.Id == record && r.Verdict == client.VerdictConfirmed && r.Measure == measure
+		})
+	})
+}
+
+func (d *desk) arrestByName(name string) string {
+	d.t.Helper()
+	hit := d.makeHit(d.match(d.officer, name))
+	d.second.ok("hit", "follow-up", hit, "--measure", "arrested")
+	return hit
+}
+
+// awaitOrderOnBothLines waits until the second line and the officer read an order, with the listed name.
+func (d *desk) awaitOrderOnBothLines(record, order, name string) {
+	d.t.Helper()
+	want := []string{`"order": "` + order + `"`, name}
+	d.second.until(want, "hit", "show", record, "--json")
+	d.officer.until(want, "hit", "await", record, "--json")
+}
+
+// TestE2EEndingsCrossTheBorder: Mali lists, an edge post of Senegal arrests, and Senegal's second line decides.
+func TestE2EEndingsCrossTheBorder(t *testing.T) {
+	t.Parallel()
+	o, mali := newOutpost(t), startNodes(t, describeMali())
+	pairCountries(t, o.home, mali)
+	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity, documents, case]\ncaveats: []\n")
+	o.join()
+	owner := &listOwner{t, mali, "SEN", []*clustertest.Cluster{o.home, o.post}}
+	keeper := newAccount(t, mali, "list.keeper", "administrator", 0)
+	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.home, "second.line", "supervisor", 0))
+
+	entry := owner.enrol("Quirinella Wxodone")
+	unanswered, hit := d.match(d.officer, "Quirinella Wxodone"), d.arrestByName("Quirinella Wxodone")
+	owner.awaitReport(hit, "arrested")
+	keeper.has(string(keeper.get("/v1/stops")), hit, `"task":true`, `"partner":"SEN"`)
+	keeper.has(d.match(keeper, "Quirinella Wxodone"), `"arrest": {`)
+	owner.withdraw(entry, "executed")
+	d.awaitOrderOnBothLines(hit, "hand_over", "Wxodone")
+	d.second.has(d.printHandover(hit, "en"), "Wxodone", plantedName, borderLegalBasis)
+	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over")
+
+	for _, x := range []struct{ name, kind, order string }{{"Baldassare Qulifted", "lifted", "release"}, {"Ortensio Vzunsaid", "", "call_owner"}} {
+		entry := owner.enrol(x.name)
+		hit := d.arrestByName(x.name)
+		owner.withdraw(entry, x.kind)
+		d.awaitOrderOnBothLines(hit, x.order, x.name)
+	}
+
+	duplicate, into := owner.enrol("Fiordiligi Kxtwice"), owner.enrol("Dorabella Jyother")
+	hit = d.arrestByName("Fiordiligi Kxtwice")
+	owner.merge(duplicate, into)
+	d.awaitOrderOnBothLines(hit, "act", into)
+	until(t, patience, "the arrest does not follow the merge", func() bool {
+		return strings.Contains(d.match(keeper, "Dorabella Jyother"), `"arrest": {`)
+	})
+
+	checkClearanceAbroad(d, owner, keeper)
+
+	// A post that is cut off has only what the feed told it.
+	o.link.close()
+	o.untilSays(o.postV, "NO LINK", "status")
+	if now := d.report(d.officer, unanswered, "possible").EntryNow; now.EndKind != "executed" {
+		t.Errorf("the post knows %+v", now)
+	}
+
+	restored := restoreAfterFsck(t, mali)
+	restored.has(string(restored.get("/v1/stops")), hit, `"task":true`)
+	restoreAfterFsck(t, o.home)
+}
+
+// checkClearanceAbroad has the owner revoke a clearance after it has acknowledged the report, and then a second one.
+func checkClearanceAbroad(d *desk, owner *listOwner, keeper *cli) {
+	owner.enrol(referredName)
+	record := d.referName()
+	d.awaitTraveller(record)
+	d.decide(record, "not_same_person")
+	for range 2 {
+		d.second.ok("hit", "clear", record, "--document", "L898902C3", "--reason", "stopped for her name alone",
+			"--until", time.Now().AddDate(0, 3, 0).Format(time.DateOnly))
+		keeper.until([]string{record}, "hit", "clearances")
+		keeper.ok("hit", "acknowledge", record)
+		until(d.t, patience, "no acknowledgment", func() bool { return !strings.Contains(d.second.ok("hit", "reports", "--waiting"), record) })
+		d.second.has(d.second.ok("hit", "clearances"), record)
+		keeper.ok("hit", "clear", record, "--withdraw", "--reason", "this is the wanted person")
+		until(d.t, patience, "the clearance stays", func() bool {
+			return !strings.Contains(d.second.ok("hit", "clearances")+keeper.ok("hit", "clearances"), record)
+		})
+	}
+}
+
+// restoreAfterFsck stops a node, checks its data, and serves a backup of it.
+func restoreAfterFsck(t *testing.T, c *clustertest.Cluster) *cli {
+	v, dir := newCLI(t, c), t.TempDir()
+	conf, key, file := filepath.Join(c.Dir(0), "vigie.yaml"), filepath.Join(dir, "key.txt"), filepath.Join(dir, "b.vigie")
+	var made struct{ Recipient string }
+	must(t, json.Unmarshal([]byte(v.ok("backup", "key", "--out", key, "--json")), &made))
+	must(t, c.Stop(0))
+	v.ok("fsck", "--config", conf)
+	v.ok("backup", "--config", conf, "--to", file, "--recipient", made.Recipient)
+	return serveRestored(t, v, file, key, freeAddr(t))
+}
+
+// TestE2EEndingsWithTheLastRelease: a partner and a post on the last release take our withdrawals and hit reports, and we take theirs.
+func TestE2EEndingsWithTheLastRelease(t *testing.T) {
+	t.Parallel()
+	mali, o := startLastRelease(t, describeMali()), newOutpost(t)
+	pairCountries(t, o.home, mali)
+	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity]\ncaveats: []\n")
+	var in client.EdgePostInvitation
+	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served, "--json")), &in))
+	post := startLastRelease(t, clustertest.Options{Feed: in.Invitation})
+	we := &listOwner{t, o.home, "MLI", []*clustertest.Cluster{mali, post}}
+	they := &listOwner{t, mali, "SEN", []*clustertest.Cluster{o.home, post}}
+	openDesk := func(c *clustertest.Cluster) *desk {
+		return newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
+	}
+	for _, kind := range []string{"executed", "lifted", "mistaken", "expired", ""} {
+		we.withdraw(we.enrol("Quirinella Wxo"+kind), kind)
+	}
+	we.merge(we.enrol("Fiordiligi Kxtwice"), we.enrol("Dorabella Jyother"))
+	we.awaitReport(openDesk(mali).arrestByName("Fiordiligi Kxtwice"), "")
+
+	d, entry := openDesk(o.home), they.enrol(referredName)
+	hit := d.arrestByName(referredName)
+	we.enrol("Baldassare Qulater") // Once this has crossed, so has whatever the arrest published.
+	they.awaitReport(hit, "")
+	they.withdraw(entry, "")
+	d.awaitOrderOnBothLines(hit, "call_owner", referredName)
+}
+
+// TestE2EEndingsByCourierToTheLastRelease: a partner that is wrongly said to read version 4 takes the withdrawals of a file.
+func TestE2EEndingsByCourierToTheLastRelease(t *testing.T) {
+	t.Parallel()
+	mali, o := startLastRelease(t, describeMali()), newOutpost(t)
+	pairCountries(t, o.home, mali, "--courier")
+	we, maliV := &listOwner{t: t, c: o.home, partner: "MLI"}, newCLI(t, mali)
+	export := func(from, records int64) (file string, size int64) {
+		file, size = filepath.Join(t.TempDir(), "to-mali.feed"), partnerSettled(t, o.homeV, "MLI", records).Sending.Size
+		o.homeV.ok("partner", "export", "MLI", file, "--from", strconv.FormatInt(from, 10))
+		return file, size
+	}
+	o.homeV.ok("partner", "body-version", "MLI", "4")
+	entry := we.enrol(referredName)
+	file, size := export(0, 1)
+	maliV.ok("partner", "import", file)
+	awaitEntry(t, mali, "the entry", entry, func(*client.Entry) bool { return true })
+	we.withdraw(entry, "lifted")
+	file, _ = export(size, 0)
+	maliV.ok("partner", "import", file)
+	we.holders = append(we.holders, mali)
+	we.awaitGone(entry)
+}
