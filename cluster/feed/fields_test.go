@@ -22,6 +22,7 @@ func fullEntry() *watchlist.Entry {
 	e.Extensions, e.Distinct = []watchlist.Extension{{}}, []watchlist.Distinction{{}}
 	e.Source = watchlist.Source{Format: "un", ID: "XXi.001"}
 	e.Objects = []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}}
+	e.End.Kind = watchlist.EndLifted
 	return e
 }
 
@@ -34,6 +35,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 		"ReleasableTo": {home, sharing.Case}, "WithdrawnReason": {home, sharing.Case}, "Extensions": {home, sharing.Case},
 		"Distinct": {home, sharing.Case}, "AlertOverride": {home, sharing.Case}, "Creation": {home, home},
 		"Source": {home, sharing.Case},
+		"End":    {home, sharing.Case}, // No body has it. It goes abroad in revocation sets.
 	}
 	for group, fields := range map[sharing.Groups][]string{
 		sharing.Core: {

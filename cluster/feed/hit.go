@@ -38,7 +38,8 @@ func PublishHit(s *Salts, h *watchlist.HitReport, index uint64, time int64) (Pub
 		return Published{}, err
 	}
 	p, err := publish(s, Leaf{
-		Type: Put, Kind: KindHit, Record: string(h.ID), Revision: h.Revision, Index: index, Time: time, Expires: h.KeepUntil, Groups: sharing.Core,
+		Type: Put, Kind: KindHit, Record: string(h.ID), Revision: h.Revision, Index: index, Time: time,
+		Expires: h.KeepUntil, Groups: sharing.Core,
 	}, b)
 	p.extras = ExtrasOfHit(h)
 	return p, err

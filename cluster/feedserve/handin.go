@@ -140,7 +140,8 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if err != nil {
 		return nil, err
 	}
-	out := &taking{feed: string(n.f.ID), detailed: reader >= command.RecoveryReader, extras: feed.ExtrasFor(n.f.ID, received.BodyVersion(reader))}
+	out := &taking{feed: string(n.f.ID), detailed: reader >= command.RecoveryReader}
+	out.extras = feed.ExtrasFor(n.f.ID, received.BodyVersion(reader))
 	for i, list := range buckets {
 		if err := n.bucketBack(out, &c, h.Buckets[i].Number, list); err != nil {
 			return nil, err

@@ -89,7 +89,7 @@ func TestPartHasNothingElse(t *testing.T) {
 		groups[f] = sharing.All
 	}
 	for _, f := range strings.Fields(`Facts Assessments LegalBasis Offence CaseReference ReleasableTo WithdrawnReason
-		Extensions Distinct AlertOverride Source`) {
+		Extensions Distinct AlertOverride Source End`) {
 		groups[f] = sharing.Case
 	}
 	e := &watchlist.Entry{}

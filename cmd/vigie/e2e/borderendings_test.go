@@ -87,7 +87,9 @@ func (o *listOwner) merge(duplicate, into string) {
 func (o *listOwner) awaitGone(id string) {
 	o.t.Helper()
 	for _, c := range o.holders {
-		until(o.t, patience, "the copy stays", func() bool { return call(o.t, c, 0, "GET", "/v1/entries/"+id, nil).status == http.StatusNotFound })
+		until(o.t, patience, "the copy stays", func() bool {
+			return call(o.t, c, 0, "GET", "/v1/entries/"+id, nil).status == http.StatusNotFound
+		})
 	}
 }
 
@@ -139,7 +141,9 @@ func TestE2EEndingsCrossTheBorder(t *testing.T) {
 	d.second.has(d.printHandover(hit, "en"), "Wxodone", plantedName, borderLegalBasis)
 	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over")
 
-	for _, x := range []struct{ name, kind, order string }{{"Baldassare Qulifted", "lifted", "release"}, {"Ortensio Vzunsaid", "", "call_owner"}} {
+	for _, x := range []struct{ name, kind, order string }{
+		{"Baldassare Qulifted", "lifted", "release"}, {"Ortensio Vzunsaid", "", "call_owner"},
+	} {
 		entry := owner.enrol(x.name)
 		hit := d.arrestByName(x.name)
 		owner.withdraw(entry, x.kind)
