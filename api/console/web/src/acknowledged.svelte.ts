@@ -1,3 +1,4 @@
+import { readFacts } from './facts'
 import { session } from './session.svelte'
 import { isDismissal, readStage, type Standing } from './standing'
 
@@ -22,8 +23,12 @@ const hashValues = (...values: unknown[]) =>
   [...JSON.stringify(values)].reduce((sum, c) => Math.imul(sum ^ c.charCodeAt(0), 0x01000193), 0x811c9dc5)
 
 function makePair(record: Standing): Pair {
-  const [stage, now] = [readStage(record), record.entry_now]
-  const orders = stage === 'release' || isDismissal(stage) ? [] : [now?.action, now?.warnings, now?.unknown, record.measure === 'released']
+  const now = readFacts(record)
+  // Whoever has read the order to release need not read that it was carried out.
+  const stage = readStage(record) === 'closed' ? 'release' : readStage(record)
+  const orders: unknown[] = []
+  if (stage !== 'release' && !isDismissal(stage)) orders.push(now?.action, now?.warnings, now?.unknown, record.measure === 'released')
+  if (stage === 'compare_again') orders.push(now?.revision)
   return [hashValues(session.me?.id, record.id), hashValues(stage, orders)]
 }
 
@@ -38,6 +43,7 @@ export function acknowledge(record: Standing) {
 export function isUnacknowledged(record: Standing): boolean {
   const [key, shown] = makePair(record)
   const known = pairs.find(([other]) => other === key)
+  if (readStage(record) === 'closed' && !(known && record.measure === 'released')) return false
   // A dismissal of which this device never knew may be the officer's own, given on another device.
   return known ? known[1] !== shown : !isDismissal(readStage(record))
 }

@@ -11,7 +11,7 @@ const patience = 90_000
 const pauses = [2000, 5000, 15_000, 30_000, 60_000, 120_000]
 
 /** Encodes a photo. Where a face was chosen among several, the others are cut away. */
-async function encodePhoto(photo: Photo, face: Schemas['Box'] | null): Promise<string> {
+export async function encodePhoto(photo: Photo, face: Schemas['Box'] | null): Promise<string> {
   if (photo.needsDetail && !face) return base64(photo)
   let bytes = photo.bytes
   if (face) {

@@ -1,5 +1,5 @@
 import { referrals } from './referrals.svelte'
-import { readStage, type Standing } from './standing'
+import { findOverride, readStage, type Standing } from './standing'
 import { nameVerdict } from './verdict.svelte'
 import { advice, t } from './words.svelte'
 
@@ -9,19 +9,21 @@ function hasOpenSibling({ id }: Standing) {
   return referrals.items?.some((r) => r.id !== id && r.searched_at === searchedAt && ['possible', 'confirmed'].includes(r.status))
 }
 
-/** Words how a record stands and what to do now. An action comes from the entry as it is now, never from the lead. */
+/** Words how a record stands and what the node orders. */
 export function wordInstruction(record: Standing, stage = readStage(record)): { heading: string; text: string } {
-  const now = record.entry_now
-  if (stage === 'awaits') return { heading: t('decision.awaits'), text: t('decision.do.awaits') }
+  const { instruction, status, measure } = record
+  const text = instruction ? advice(instruction.advice) : ''
   const caution = hasOpenSibling(record) ? t('decision.sibling') : ''
-  if (stage === 'release') return { heading: t(caution ? 'now.ended' : 'decision.release'), text: `${caution} ${advice(record.advice)}` }
-  const heading = nameVerdict(stage, !!record.document)
-  if (stage === 'possible') return { heading, text: '' }
-  if (stage !== 'confirmed') return { heading, text: caution || t(`decision.do.${stage}`) }
-  if (record.measure) return { heading: `${heading} · ${t(`measure.${record.measure}`)}`, text: '' }
-  if (now?.may_have_expired) return { heading, text: t('card.doubt') }
-  const action = now && !now.unknown && (record.document ? 'seize_document' : now.action)
-  return { heading, text: action ? t(`action.${action}`) : '' }
+  if (instruction && findOverride(record)) {
+    return { heading: advice(instruction.title), text: stage === 'release' ? `${caution} ${text}` : text }
+  }
+  if (stage === 'awaits') return { heading: t('decision.awaits'), text: t('decision.do.awaits') }
+  if (stage === 'closed' && measure) return { heading: t(`measure.${measure}`), text }
+  const heading = nameVerdict(status, !!record.document)
+  if (status === 'possible') return { heading, text: record.awaits ? text : '' }
+  if (status !== 'confirmed') return { heading, text: caution || t(`decision.do.${status}`) }
+  if (measure && instruction?.order === 'act') return { heading: `${heading} · ${t(`measure.${measure}`)}`, text: '' }
+  return { heading, text: instruction?.action ? t(`action.${instruction.action}`) : text }
 }
 
 /** Names the entry or the reported document of a record. */

@@ -3,7 +3,7 @@ import { listPassing } from './outcome'
 import type { Photo } from './photo'
 import { session } from './session.svelte'
 import { reportSkip } from './skipped'
-import { readStage, type Standing } from './standing'
+import { readStage, stages, type Standing } from './standing'
 import { VerdictForm } from './verdict.svelte'
 
 /** What a lead was searched with. It is held apart from the form, which may show the next traveller when a referral leaves. */
@@ -42,8 +42,9 @@ addEventListener('pagehide', () => due.forEach((skip, form) => form.treated || s
 /** Gives the answer that says what to do with a traveller. Nobody is told to go on while anything about the traveller is open. */
 export function chooseAnswer(lead: Schemas['Lead'], verdicts: Record<string, VerdictForm>): Standing | undefined {
   const forms = Object.values(verdicts)
-  const answers = forms.flatMap((form) => form.answer ?? [])
-  const urgent = answers.find((a) => a.status === 'confirmed') ?? answers.find((a) => a.awaits)
+  const answers = forms.flatMap((form) => form.answer ?? []).sort((a, b) => stages.indexOf(readStage(a)) - stages.indexOf(readStage(b)))
+  const urgent = answers.find((a) => a.status === 'confirmed' || a.status === 'possible') ??
+    answers.find((a) => readStage(a) === 'other_lead')
   const isOpen = forms.some((form) => form.status === 'possible' || form.status === 'confirmed')
   if (urgent || isOpen || listReferable(lead).some((id) => !verdicts[id]?.status)) return urgent
   return answers.find((a) => readStage(a) === 'release') ?? answers.find((a) => a.status === 'inconclusive') ?? answers[0]
@@ -54,7 +55,9 @@ export function createVerdict(id: string, onDocument: boolean, receipt: string, 
   let sent = { key: '', receipt }
   const form: VerdictForm = new VerdictForm((said, key, signal) => {
     // Each list brings a new receipt, but a request that is repeated must stay the same.
-    if (key !== sent.key) sent = { key, receipt: form.joined ? (form.record?.receipt ?? sent.receipt) : receipt }
+    // A receipt names a revision, so a new one serves only while that revision is on the screen.
+    const renewed = form.isOutdated ? undefined : form.record?.receipt
+    if (key !== sent.key) sent = { key, receipt: form.joined ? (renewed ?? sent.receipt) : receipt }
     const body = { receipt: sent.receipt, entry_id: id, ...said }
     return api.POST('/v1/adjudications', { params: { header: { 'Idempotency-Key': key } }, body, signal })
   }, ontaken)
@@ -68,6 +71,7 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
   const referable = lead.outcome === 'refer' && session.may('verdicts.give') ? listReferable(lead) : []
   function create(id: string) {
     const form: VerdictForm = createVerdict(id, listReports(lead).includes(id), receipt, (taken) => void refer(form, taken))
+    form.revision = lead.candidates.find((c) => c.entry_id === id)?.revision
     if (referable.includes(id)) due.set(form, () => reportSkip(account, { receipt, entry_ids: [id] }))
     return [id, form] as const
   }

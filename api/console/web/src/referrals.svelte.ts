@@ -1,5 +1,6 @@
 import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
 import { answer, api, Refused, type Schemas, withTimeout } from './api'
+import { readFacts } from './facts'
 import { session } from './session.svelte'
 import { readStage, stages } from './standing'
 
@@ -79,7 +80,7 @@ class Referrals {
     this.items = items
     this.heard = Date.now()
     // That a record waits is no news, unless its entry has changed.
-    for (const r of this.unseen) if (readStage(r) === 'possible' && !r.entry_now?.changed && !r.entry_now?.unknown) acknowledge(r)
+    for (const r of this.unseen) if (readStage(r) === 'possible' && !readFacts(r)?.changed && !readFacts(r)?.unknown) acknowledge(r)
   }
 }
 

@@ -29,6 +29,9 @@ export const route = {
 /** The address of a screen, or of one thing in it. */
 export const to = (at: string, id = '') => `#/${at}${id && `/${encodeURIComponent(id)}`}`
 
+/** The address at which whoever is signed in compares a record's traveller with its entry. */
+export const toComparison = (id: string) => to(session.may('verdicts.decide') ? 'second' : 'shift', id)
+
 /** Puts the focus on the heading of the screen, where its reading begins. */
 export function begin() {
   const title = document.querySelector<HTMLElement>('main h1')

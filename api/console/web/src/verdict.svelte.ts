@@ -1,7 +1,8 @@
 import { acknowledge } from './acknowledged.svelte'
 import type { Answer, Schemas } from './api'
+import { readEnding, readFacts } from './facts'
 import { referrals } from './referrals.svelte'
-import { isDismissal, readStage, type Standing } from './standing'
+import { findOverride, isDismissal, readStage, type Standing } from './standing'
 import { surely } from './surely'
 import { t } from './words.svelte'
 
@@ -38,6 +39,8 @@ export class VerdictForm {
   last = $state.raw<Schemas['VerdictTaken'] | null>(null)
   /** What a form of the first line is about. Only such a form follows its record. */
   subject: Pick<Standing, 'entry_id' | 'document'> | null = null
+  /** The revision of the entry that is on the screen beside the form. */
+  revision: number | undefined
   /** The record of an earlier search of this traveller, which the form follows in place of making another. */
   joined = $state.raw<Schemas['OpenReferral'] | null>(null)
   /** Called when a verdict has been taken or refused. */
@@ -52,14 +55,23 @@ export class VerdictForm {
     const { last, subject } = this
     if (!subject) return undefined
     const listed = referrals.items?.find((r) => r.id === (last ?? this.joined)?.id)
-    if (!last || (listed && (listed.entry_now?.ended || (referrals.items !== this.outdated && !last.entry_now?.ended)))) return listed
+    if (!last || (listed && (readEnding(listed) || (referrals.items !== this.outdated && !readEnding(last))))) return listed
     return { ...subject, ...last, awaits: Boolean(last.awaits) }
   }
 
-  /** What came of the record, unless it is the officer's own dismissal: a decision, a release, or a request to confirm. */
+  /** Whether the record's entry is no longer the one beside the form. */
+  get isOutdated() {
+    const revision = readFacts(this.record)?.revision
+    if (!revision) return false
+    return revision !== this.revision || this.record?.entry_id !== this.subject?.entry_id
+  }
+
+  /** What came of the record, unless it is the officer's own dismissal: a decision, an order, or a request to confirm. */
   get answer(): Standing | undefined {
     const { record, said } = this
     if (!record) return undefined
+    if (findOverride(record)) return record
+    if (record.status === 'possible' && this.isOutdated) return record.receipt ? record : undefined
     if (record.status === 'possible') return record.awaits && (said ? said === 'possible' : record.receipt) ? record : undefined
     return isDismissal(said) && readStage(record) === said ? undefined : record
   }

@@ -32,7 +32,7 @@ async function callAsSupervisor(path, data) {
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const findNotice = (page, hasText) => page.locator('.referral-notice', { hasText })
 const listRecords = async ({ id }) => (await callAsSupervisor(`/v1/adjudications?entry_id=${id}`)).items
-const withdraw = ({ id }) => cluster.vigie('entry', 'withdraw', id, '--reason', 'Mandat levé')
+const withdraw = ({ id }) => cluster.vigie('entry', 'withdraw', id, '--kind', 'lifted', '--reason', 'Mandat levé')
 
 async function decide(person, verdict) {
   const { id } = (await listRecords(person)).find((record) => record.status === 'possible')
@@ -179,22 +179,24 @@ test('a hit says when its list is old, and gives no order on an entry that the n
   const page = await openDesk('demba')
   const partners = [{ origin: 'MLI', late: true, age_ms: 3 * 86_400_000 }]
   let now = { action: 'arrest', stamp: { connected: false, age_ms: 5 * 3_600_000, partners } }
+  let instruction = { state: 'hit', order: 'act', action: 'arrest', advice: { fr: 'Confirmé.' } }
   const hit = { id: 'SEN-1', entry_id: 'MLI-1', status: 'confirmed', searched_at: '2026-03-01T10:00:00Z' }
   // The version never changes.
   await page.route('**/v1/me/referrals*', (route) => route.fulfill({
-    headers: { 'Cache-Control': 'no-store' }, json: { version: 'same', current: true, items: [{ ...hit, entry_now: now }] },
+    headers: { 'Cache-Control': 'no-store' }, json: { version: 'same', current: true, items: [{ ...hit, entry_now: now, instruction }] },
   }))
   await page.reload()
   await findNotice(page, /Interpeller[^]*date de 5 heures[^]*Mali.: la liste date de 3 jours/).waitFor()
   await press(page, 'J’ai lu')
-  now = { unknown: true, advice: { fr: 'Fiche inconnue ici.' }, stamp: { connected: true, age_ms: 0 } }
+  instruction = { state: 'hit', order: 'check_validity', title: { fr: 'Vérifiez' }, advice: { fr: 'Fiche inconnue ici.' } }
+  now = { unknown: true, stamp: { connected: true, age_ms: 0 } }
   assert.doesNotMatch(await findNotice(page, 'Fiche inconnue ici.').innerText(), /Interpeller/)
 })
 
-test('a withdrawn entry orders a release, at the desk, in a manifest and to a colleague', async () => {
+test('a lifted entry orders a release, at the desk, in a manifest and to a colleague', async () => {
   const [page, colleague, person] = [await openDesk('fatou'), await openDesk('gora'), await listPerson('YXTAMBEL')]
   async function expectRelease(where) {
-    await page.locator(where, { hasText: /Relâchez le voyageur[^]*a été retiré/ }).waitFor()
+    await page.locator(where, { hasText: /Relâchez le voyageur[^]*a été levé/ }).waitFor()
     assert.doesNotMatch(await page.locator('body').innerText(), /Interpeller/)
   }
   await refer(page, person)

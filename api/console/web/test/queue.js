@@ -141,9 +141,10 @@ test('a change stops a verdict until it is read, and a withdrawal after the hit 
   await inspect('changed')
   await button('J’ai relu la fiche').click()
   await button('Enregistrer le verdict').click()
-  await button('Arrestation').click()
+  await button('Entrée refusée').click()
+  assert.equal(await button('Arrestation').count(), 0)
 
-  await world.cluster.vigie('entry', 'withdraw', lead.entry_id, '--reason', 'Mandat levé')
+  await world.cluster.vigie('entry', 'withdraw', lead.entry_id, '--kind', 'lifted', '--reason', 'Mandat levé')
   await row('release', 'Plovdenk').waitFor()
   await record.getByRole('heading', { name: 'Relâchez le voyageur' }).waitFor()
   assert.deepEqual(await record.locator('.follow-ups button').allInnerTexts(), ['Remise en liberté'])
@@ -175,13 +176,16 @@ test('skipped and dismissed leads stand apart, and one tap agrees or reopens', a
   await button('Même personne').waitFor()
 })
 
-test('a release points to another lead of the same search', async () => {
+test('an ending points to another lead of the same search', async () => {
   const other = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Gontran Hyxpeld' }], births: [{ date: '1979-04-23' }] })
   const lead = await meet('Gontran Hyxpeld')
   const sibling = await give({ ...lead, entry_id: other.id })
   await give(lead)
   await edit(lead, 'status=suspended')
-  await row('release', 'Une autre piste').click()
+  await officer.page.goto(world.url)
+  await officer.page.getByRole('link', { name: 'Mon service' }).click()
+  await officer.page.locator('main [data-order=other_lead]', { hasText: 'Hyxpeld' }).waitFor()
+  await row('decided', /Hyxpeld[^]*Suivez l.autre piste/).click()
   assert.equal(await record.getByRole('link', { name: 'Une autre piste' }).getAttribute('href'), `#/second/${sibling}`)
 })
 
@@ -189,7 +193,8 @@ test('an unknown entry and a late owner are said in words', async () => {
   const id = await give(await meet('Anselme Trybquol'))
   const json = await readRecord(id)
   const partners = [{ origin: 'SEN', age_ms: 5 * 3600_000, late: true }, { origin: 'MLI', age_ms: 0, late: true }]
-  json.entry_now = { unknown: true, advice: { fr: 'Vérifiez auprès du poste.' }, stamp: { ...json.entry_now.stamp, partners } }
+  json.instruction.advice = { fr: 'Vérifiez auprès du poste.' }
+  json.entry_now = { unknown: true, stamp: { ...json.entry_now.stamp, partners } }
   await page.route(`**/adjudications/${id}`, (route) => route.fulfill({ json, headers: { 'Cache-Control': 'no-store' } }))
   await visit(id)
   await record.getByText('Vérifiez auprès du poste.').waitFor()

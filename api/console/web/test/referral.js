@@ -150,7 +150,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   const tab = desk.getByRole('link', { name: 'Mon service' })
   assert.equal(await tab.locator('.count').innerText(), '1')
   await tab.click()
-  await desk.locator('li', { hasText: /Autre document[^]*Nouveau[^]*S61937204/ }).waitFor()
+  await desk.locator('li', { hasText: /Nouveau[^]*Autre document[^]*S61937204/ }).waitFor()
   await desk.locator('li', { hasText: 'Même personne · Arrestation' }).waitFor()
   await desk.locator('dd').first().getByText('4').waitFor()
   assert.deepEqual(await desk.locator('dd').allInnerTexts(), ['4', '3', '0', '1'])

@@ -112,7 +112,7 @@ test('an administrator has five sections and links to the remedies, where a supe
   assert.equal(await findTarget('Gambie'), '#/partners')
   assert.equal(await findTarget('1 fiche ne peut pas alerter'), '#/entries/indistinct')
   await admin.getByRole('link', { name: '2 fiches à revoir' }).click()
-  assert.equal(await admin.getByLabel(fr['entries.due']).inputValue(), 'review')
+  await admin.getByRole('heading', { name: fr['due.title'] }).waitFor()
   await admin.goBack()
   await findPanel('today.links', admin).waitFor()
   assert.equal(await admin.getByRole('navigation').getByRole('group').count(), 5)

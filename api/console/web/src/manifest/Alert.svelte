@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { readEnding } from '../facts'
   import Candidate from '../parts/Candidate.svelte'
   import Decision from '../parts/Decision.svelte'
   import Outcome from '../parts/Outcome.svelte'
@@ -58,7 +59,7 @@
     {@const verdict = isFirst && forms[found.report_id]}
     <div class="finding">
       <strong>{t('finding.title')}{colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}</strong>
-      {#if !forms[found.report_id]?.record?.entry_now?.ended}<p>{advice(found.notice)}</p>{/if}
+      {#if !readEnding(forms[found.report_id]?.record)}<p>{advice(found.notice)}</p>{/if}
       {#if verdict}<Verdict form={verdict} onDocument />{/if}
     </div>
   {/each}

@@ -1,8 +1,9 @@
 <script lang="ts">
-  import { wordInstruction } from '../instruction'
   import Action from '../parts/Action.svelte'
+  import Instruction from '../parts/Instruction.svelte'
   import Warnings from '../parts/Warnings.svelte'
   import { to } from '../route.svelte'
+  import { findOverride } from '../standing'
   import { advice, colon } from '../words.svelte'
   import Remarks from './Remarks.svelte'
   import Requests from './Requests.svelte'
@@ -21,8 +22,7 @@
 {#snippet decision(id: string)}
   {@const answer = forms[id]?.answer}
   {#if answer}
-    {@const { heading, text } = wordInstruction(answer)}
-    <p class="action">{heading}. {text}</p>
+    <div class="order-box" data-order={findOverride(answer)}><Instruction record={answer} name="" /></div>
   {/if}
 {/snippet}
 
@@ -48,7 +48,7 @@
       <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? t(`category.${candidate.category}`)}</bdi></p>
       {@render decision(candidate.entry_id)}
       <Action {candidate} record={forms[candidate.entry_id]?.record} />
-      <Warnings {candidate} now={forms[candidate.entry_id]?.record?.entry_now} />
+      <Warnings {candidate} record={forms[candidate.entry_id]?.record} />
     {/each}
   {/if}
   {#each traveller.documents ?? [] as found, i (i)}

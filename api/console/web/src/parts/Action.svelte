@@ -1,13 +1,19 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { readFacts } from '../facts'
   import { referrals } from '../referrals.svelte'
-  import { isDismissal, type Standing } from '../standing'
+  import type { Standing } from '../standing'
   import { colon, t } from '../words.svelte'
   import EntryNow from './EntryNow.svelte'
 
   // What an entry asks for. The lead's action counts only until the candidate has a record.
   let { candidate, record }: { candidate: Schemas['Candidate']; record?: Standing } = $props()
-  const action = $derived(record ? !isDismissal(record.status) && !record.measure && record.entry_now?.action : candidate.action)
+  const action = $derived.by(() => {
+    if (!record) return candidate.action
+    const order = record.instruction?.order
+    if (order === 'decide' || order === 'confirm') return readFacts(record)?.action
+    return !record.measure && record.instruction?.action
+  })
 </script>
 
 {#if !record && candidate.may_have_expired}

@@ -48,7 +48,7 @@
     {#if c.provisional}<p class="mark">{t('card.provisional')}</p>{/if}
     <h2 id="c{c.rank}"><bdi lang={rtl[first?.script ?? 'Latn']}>{first?.full ?? t(`category.${c.category}`)}</bdi></h2>
     {#if births.length}<p>{t('card.born', { dates: births.join(' ; ') })}</p>{/if}
-    <Warnings candidate={c} now={verdict?.record?.entry_now} />
+    <Warnings candidate={c} record={verdict?.record} />
   </header>
   {#if c.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.limited.notice)}</p>{/if}
   {#if c.cleared}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.cleared.advice)}</p>{/if}

@@ -1,22 +1,25 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { readFacts } from '../facts'
   import { wordInstruction } from '../instruction'
   import { referrals } from '../referrals.svelte'
+  import { toComparison } from '../route.svelte'
   import { playOutcome } from '../sound'
-  import { readStage, type Standing } from '../standing'
+  import { findOverride, readStage, type Standing } from '../standing'
   import { t } from '../words.svelte'
   import Acknowledge from './Acknowledge.svelte'
   import EntryNow from './EntryNow.svelte'
+  import Instruction from './Instruction.svelte'
 
   // What came of a referral. It takes the place of the outcome, and says what to do now.
   let { answer, lead }: { answer: Standing; lead?: Schemas['Lead'] } = $props()
-  const kind = $derived(answer.status === 'possible' ? 'awaits' : readStage(answer))
-  const signs = { release: '!', awaits: '2', confirmed: '=', not_same_person: '≠', inconclusive: '?', possible: '→' }
+  const kind = $derived(readStage(answer) === 'possible' ? 'awaits' : readStage(answer))
+  const signs: Record<string, string> = { awaits: '2', confirmed: '=', not_same_person: '≠', inconclusive: '?', closed: '✓' }
   const candidate = $derived(lead?.candidates.find((c) => c.entry_id === answer.entry_id))
-  // Among several candidates, the officer must know which one somebody has confirmed.
-  const name = $derived(lead && lead.candidates.length > 1 && (kind === 'confirmed' || kind === 'awaits') && candidate?.names[0]?.full)
-  const { heading, text } = $derived(wordInstruction(answer, kind))
-  const news = $derived([kind, text, answer.entry_now?.warnings].join())
+  // The name is left out only where the one card below has it.
+  const needsName = $derived(findOverride(answer) || readFacts(answer)?.changed || (lead?.candidates.length ?? 0) > 1)
+  const name = $derived(lead && needsName ? (answer.entry_name ?? candidate?.names[0]?.full) : '')
+  const news = $derived([kind, wordInstruction(answer, kind).text, readFacts(answer)?.warnings].join())
 
   $effect(() => {
     void news
@@ -29,14 +32,14 @@
   })
 </script>
 
-<div class="outcome decision {kind}" role="alert">
-  <span class="sign" aria-hidden="true">{signs[kind]}</span>
+<div class="outcome decision {kind}" data-order={findOverride(answer)} role="alert">
+  <span class="sign" aria-hidden="true">{signs[kind] ?? '!'}</span>
   <div>
-    <span class="from">{t(kind === 'release' ? 'now.ended' : 'decision.from')}</span>
-    <h1 id="lead-title" tabindex="-1">{heading}</h1>
-    {#if name}<p><bdi>{name}</bdi></p>{/if}
-    <p id="instruction">{text}</p>
+    {#if !findOverride(answer)}<span class="from">{t('decision.from')}</span>{/if}
+    <Instruction record={answer} stage={kind} tag="h1" {name} />
     <EntryNow record={answer} before={candidate} />
-    {#if kind !== 'awaits'}<Acknowledge record={answer} />{/if}
+    {#if kind === 'compare_again'}
+      {#if lead}<a class="button" href={toComparison(answer.id)}>{t('notice.compare')}</a>{/if}
+    {:else if kind !== 'awaits'}<Acknowledge record={answer} />{/if}
   </div>
 </div>

@@ -1,15 +1,16 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { type Facts, readEnding, readFacts } from '../facts'
   import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
-  import { isDismissal, type Standing } from '../standing'
+  import type { Standing } from '../standing'
   import { advice, age, colon, country, t, word } from '../words.svelte'
 
   // Says what has changed in a record's entry since the search, and why the node's knowledge of it may be out of date.
   // before is the entry as the lead showed it. It reveals changes in a partner's entry, which the node does not list.
   let { record, before }: { record: Standing; before?: Schemas['Candidate'] } = $props()
 
-  function wordChanges(now: Schemas['EntryNow']) {
+  function wordChanges(now: Facts) {
     const fields = [
       before && now.action && before.action !== now.action && 'action',
       before && String(before.warnings ?? []) !== String(now.warnings ?? []) && 'warnings',
@@ -20,12 +21,13 @@
   }
 
   const lines = $derived.by(() => {
-    const now = record.entry_now
-    if (!now || now.ended) return []
+    const now = readFacts(record)
+    if (!now || readEnding(record)) return []
     const silence = referrals.items?.some((r) => r === record) ? Math.max(0, session.now - referrals.heard) : 0
     const owner = now.stamp.partners?.find((p) => record.entry_id.startsWith(p.origin) && (p.late || p.quarantine))
+    const isInDoubt = now.unknown || now.may_have_expired
     return [
-      (now.unknown || (now.may_have_expired && !isDismissal(record.status))) && now.advice && advice(now.advice),
+      isInDoubt && record.status === 'possible' && record.instruction && advice(record.instruction.advice),
       now.changed && wordChanges(now),
       !(now.stamp.connected && referrals.current && session.reachable) && t('now.cut', { age: age(now.stamp.age_ms + silence) }),
       owner && t('now.late', { country: country(owner.origin), age: age(owner.age_ms + silence) }),

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { readEnding } from '../facts'
   import { readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
   import { chooseAnswer } from '../referral'
@@ -46,8 +47,8 @@
   {#if lead.outcome === 'need_more' && !answer}<Alternatives {lead} />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
   {#each lead.candidates.slice(1) as candidate (candidate.entry_id)}
-    {@const now = traveller.verdicts[candidate.entry_id]?.record?.entry_now}
-    {#if candidate.threshold !== 'below'}<Warnings {candidate} {now} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
+    {@const record = traveller.verdicts[candidate.entry_id]?.record}
+    {#if candidate.threshold !== 'below'}<Warnings {candidate} {record} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
   {/each}
 
   {#each lead.documents ?? [] as found, i (i)}
@@ -58,7 +59,7 @@
         {readOutcome(lead) === 'document' ? '' : t('finding.title') + colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}
         {#if found.specimen}({t('card.specimen')}){/if}
       </strong>
-      {#if !traveller.verdicts[found.report_id]?.record?.entry_now?.ended}<p>{advice(found.notice)}</p>{/if}
+      {#if !readEnding(traveller.verdicts[found.report_id]?.record)}<p>{advice(found.notice)}</p>{/if}
       {#if verdict}<Verdict form={verdict} onDocument />{/if}
     </div>
   {/each}

@@ -1,13 +1,13 @@
 <script lang="ts">
-  import { nameSubject, wordInstruction } from '../instruction'
   import { referrals } from '../referrals.svelte'
   import { to } from '../route.svelte'
   import { playOutcome } from '../sound'
-  import { readStage } from '../standing'
+  import { findOverride, readStage } from '../standing'
   import { traveller } from '../traveller.svelte'
   import { moment, t } from '../words.svelte'
   import Acknowledge from './Acknowledge.svelte'
   import EntryNow from './EntryNow.svelte'
+  import Instruction from './Instruction.svelte'
   import Warnings from './Warnings.svelte'
 
   // The most urgent news of a referral. It stays above every screen until it is acknowledged. A locked screen names nobody.
@@ -30,8 +30,8 @@
 </script>
 
 {#if record}
-  {@const { heading, text } = wordInstruction(record)}
-  <aside class="referral-notice" data-stage={locked ? '' : readStage(record)} aria-label={t('decision.from')} bind:offsetHeight={height}>
+  <aside class="referral-notice" data-stage={locked ? '' : readStage(record)} data-order={locked ? undefined : findOverride(record)}
+    aria-label={t('decision.from')} bind:offsetHeight={height}>
     {#if locked}
       <p role="alert">{t('notice.locked')}</p>
     {:else}
@@ -40,9 +40,8 @@
           <p class="from">
             {t(record.colleague ? 'notice.colleague' : isAtDesk ? 'notice.present' : 'notice.earlier')} · {moment(record.searched_at)}
           </p>
-          <p><strong>{heading}</strong> · <bdi>{nameSubject(record)}</bdi></p>
-          <p class="order">{text}</p>
-          <Warnings now={record.entry_now} />
+          <Instruction {record} />
+          <Warnings {record} />
           <EntryNow {record} />
         </div>
         <div class="row">

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { Refused, Unreachable } from '../api'
   import { session } from '../session.svelte'
-  import { advice, colon, type Key, t } from '../words.svelte'
+  import { advice, colon, type Key, t, word } from '../words.svelte'
 
   // about: the thing that the problem is with, where the node's words leave that open.
   let { of, about }: { of: unknown; about?: string } = $props()
@@ -18,6 +18,8 @@
     const isInName = p.errors?.some((f) => f.pointer?.startsWith('/names/'))
     if (p.code === 'mrz_check_digit' && !isInName) return t('problem.mrz_check_digit')
     if (p.advice?.fr) return advice(p.advice)
+    const refusal = word('refusal', p.errors?.[0]?.code ?? p.code, '')
+    if (refusal) return refusal
     switch (p.code) {
       case 'too_many_attempts':
         return t('problem.too_many_attempts', { seconds: e.retryAfter || 5 })

@@ -1,22 +1,26 @@
 <script lang="ts">
   import { tick } from 'svelte'
+  import { wordInstruction } from '../instruction'
   import { referrals } from '../referrals.svelte'
+  import { toComparison } from '../route.svelte'
   import { session } from '../session.svelte'
+  import { findOverride } from '../standing'
   import { grounds, nameVerdict, type VerdictForm, verdicts } from '../verdict.svelte'
   import { advice, t } from '../words.svelte'
   import Problem from './Problem.svelte'
 
   // second: for the second line, which decides, notes more, and may open a decided record again.
   // onDocument: the verdict is on a reported document.
-  type Props = { form: VerdictForm; second?: boolean; decided?: boolean; onDocument?: boolean }
-  let { form, second = false, decided = false, onDocument = false }: Props = $props()
+  // compare: shows the entry as it is now, on the screen that is itself the comparison.
+  type Props = { form: VerdictForm; second?: boolean; decided?: boolean; onDocument?: boolean; compare?: () => void }
+  let { form, second = false, decided = false, onDocument = false, compare }: Props = $props()
   const id = $props.id()
   const signs = { possible: '→', confirmed: '=', not_same_person: '≠', inconclusive: '?' }
   const offered = $derived(decided ? verdicts.slice(0, 1) : second || form.answer ? verdicts.slice(1) : verdicts)
   const answer = $derived(form.answer)
-  const settled = $derived(answer && answer.status !== 'possible')
+  const settled = $derived(answer && !['confirm', 'compare_again'].includes(answer.instruction?.order ?? ''))
   // The buttons come back by themselves when the second line has confirmed and needs a second person.
-  const offering = $derived(!settled && (!(form.taken || form.joined) || answer?.awaits))
+  const offering = $derived(answer ? !settled && !form.isOutdated : !(form.taken || form.joined))
   let section: HTMLElement
   let result = $state<HTMLElement>()
   let why = $state<HTMLFieldSetElement>()
@@ -62,11 +66,15 @@
   <svelte:element this={second ? 'h3' : 'p'} id="{id}-title" class:unseen={!second}>{t('verdict.title')}</svelte:element>
   {#if answer && settled}
     <div class="taken" tabindex="-1" bind:this={result}>
-      <p class="fine">
-        {answer.entry_now?.ended ? t('now.ended') : t('decision.taken', { verdict: nameVerdict(answer.status, onDocument) })}
-      </p>
-      <p class="action">{answer.measure && !answer.entry_now?.ended ? t(`measure.${answer.measure}`) : advice(answer.advice)}</p>
+      {#if findOverride(answer) || answer.measure}
+        <p class="action">{wordInstruction(answer).heading}</p>
+      {:else}
+        <p class="fine">{t('decision.taken', { verdict: nameVerdict(answer.status, onDocument) })}</p>
+        {#if answer.instruction}<p class="action">{advice(answer.instruction.advice)}</p>{/if}
+      {/if}
     </div>
+  {:else if answer && form.isOutdated}
+    <div class="offer"><a class="button" href={toComparison(answer.id)} onclick={compare}>{t('notice.current')}</a></div>
   {:else if form.taken && !offering}
     {@const taken = form.taken}
     <div class="taken" tabindex="-1" bind:this={result}>

@@ -1,18 +1,26 @@
 <script lang="ts">
   import type { Schemas } from '../api'
-  import { t } from '../words.svelte'
+  import { readEnding, readFacts } from '../facts'
+  import type { Standing } from '../standing'
+  import { advice, t } from '../words.svelte'
 
-  type Warned = Pick<Schemas['Candidate'], 'warnings' | 'caveats' | 'contact'>
+  type Warned = Pick<Schemas['Candidate'], 'warnings' | 'caveats' | 'contact' | 'arrest'>
   // What the officer must know before approaching a candidate, and whom to call. The label says which candidate it is.
-  // now is the entry as the node has it now, which counts before the lead.
-  let { candidate, now, label = '' }: { candidate?: Warned; now?: Schemas['EntryNow']; label?: string } = $props()
-  const entry = $derived(now?.action || now?.may_have_expired ? now : candidate)
+  // The entry as the record's node has it now counts before the lead.
+  let { candidate, record, label = '' }: { candidate?: Warned; record?: Standing; label?: string } = $props()
+  const now = $derived(readFacts(record))
+  const entry = $derived(now?.owner ? now : candidate)
+  // The order to call the owner names the contact itself.
+  const contact = $derived(record?.instruction?.order !== 'call_owner' && entry?.contact)
   const warnings = $derived([...(entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(entry?.caveats ?? [])])
 </script>
 
-{#if warnings.length || entry?.contact}
+{#if warnings.length || contact}
   <div class="warnings">
     {#if warnings.length}<p class="danger">{label}<span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
-    {#if entry?.contact}<p>{warnings.length ? '' : label}{t('card.contact', { contact: '' })}<bdi>{entry.contact}</bdi></p>{/if}
+    {#if contact}<p>{warnings.length ? '' : label}{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   </div>
+{/if}
+{#if candidate?.arrest && !readEnding(record)}
+  <p class="problem entry-note">{label}<span aria-hidden="true">▲</span> {advice(candidate.arrest.notice)}</p>
 {/if}

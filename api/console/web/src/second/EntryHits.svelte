@@ -59,7 +59,7 @@
       {#each reports as report (report.id)}
         <li>
           <a href={to('reports')}>{[country(report.partner), report.post, moment(report.at)].filter(Boolean).join(', ')}</a>
-          <strong>{t(`verdict.${report.verdict}`)}</strong>
+          <strong>{t(`verdict.${report.verdict}`)}{report.measure ? ` · ${t(`measure.${report.measure}`)}` : ''}</strong>
         </li>
       {/each}
     </ul>

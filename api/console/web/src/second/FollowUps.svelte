@@ -1,9 +1,9 @@
 <script lang="ts">
-  import { api, type Schemas } from '../api'
+  import type { Schemas } from '../api'
   import Problem from '../parts/Problem.svelte'
   import { session } from '../session.svelte'
-  import { surely } from '../surely'
   import { moment } from '../words.svelte'
+  import { recordMeasure } from './measure'
   import { nameAccount } from './names'
   import type { Opened } from './record.svelte'
   import { t } from './words'
@@ -11,10 +11,8 @@
   // What followed a hit. A measure can't be taken back, so it is chosen first and then saved.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const id = $props.id()
-  const measures: Schemas['Measure'][] = $derived(
-    record.entry_now?.ended || one.mustLookAgain ? ['released'] : ['arrested', 'refused', 'handed_over', 'released'],
-  )
-  const needsCheck = $derived(record.entry_now?.may_have_expired && one.measure !== 'released')
+  const measures = $derived((record.instruction?.measures ?? []).filter((measure) => measure === 'released' || !one.mustLookAgain))
+  const needsCheck = $derived(record.instruction?.needs_owner && one.measure !== 'released')
   let checked = $state(false)
   let sending = $state(false)
   let problem = $state.raw<unknown>(null)
@@ -22,17 +20,15 @@
   async function save() {
     const { measure } = one
     if (!measure || sending) return
+    problem = needsCheck && !checked ? t('follow.call') : null
+    if (problem) return
     sending = true
-    problem = null
-    const path = { adjudication: one.id }
     try {
       if (measure !== 'released' && !(await one.recheck())) {
         problem = one.problem
         return
       }
-      await surely((key, signal) => api.POST('/v1/adjudications/{adjudication}/follow-ups', {
-        params: { path, header: { 'Idempotency-Key': key } }, body: { measure, validity_checked: checked || undefined }, signal,
-      }))
+      await recordMeasure(one.id, { measure, validity_checked: (needsCheck && checked) || undefined })
       one.measure = ''
       checked = false
       await one.read()
@@ -51,10 +47,11 @@
       <p>
         <strong>{t(`measure.${done.measure}`)}</strong>
         <span class="hint">{nameAccount(done.by, done.by_login)}, {moment(done.at)}</span>
+        {#if done.owner_agreed}<span class="mark">{t('follow.agreed')}</span>{/if}
       </p>
     {/each}
   </div>
-  {#if record.status === 'confirmed' && session.may('verdicts.decide')}
+  {#if measures.length && session.may('verdicts.decide')}
     <div class="measures">
       {#each measures as measure (measure)}
         <button type="button" aria-pressed={one.measure === measure} onclick={() => (one.measure = measure)}>

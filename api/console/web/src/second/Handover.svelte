@@ -1,5 +1,6 @@
 <script lang="ts">
   import { answer, api, Refused, Unreachable } from '../api'
+  import { readEnding } from '../facts'
   import Problem from '../parts/Problem.svelte'
   import { languages } from '../words.svelte'
   import { printPage } from './print'
@@ -14,7 +15,7 @@
   let printing: AbortController | undefined
 
   // The browser's own print command must not find a page that the record has outdated.
-  const version = $derived([one.record?.place, one.record?.entry_now?.ended, one.entry?.revision].join())
+  const version = $derived([one.record?.place, readEnding(one.record), one.entry?.revision, one.correction.saves].join())
   $effect(() => {
     void version
     return () => printing?.abort()
@@ -47,7 +48,7 @@
 
 <form novalidate aria-labelledby={id} onsubmit={send}>
   <h3 {id}>{t('handover.title')}</h3>
-  <p class="hint">{t(one.record?.entry_now?.ended ? 'handover.ended' : 'handover.help')}</p>
+  <p class="hint">{t(one.record?.instruction?.order === 'release' ? 'handover.ended' : 'handover.help')}</p>
   <div class="fields">
     <div class="recipient">
       <label for="{id}-to">{t('handover.recipient')}</label>

@@ -1,20 +1,27 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { readEnding, readFacts } from '../facts'
+  import Instruction from '../parts/Instruction.svelte'
   import { to } from '../route.svelte'
+  import { findOverride } from '../standing'
   import { advice } from '../words.svelte'
   import { describeListAge } from './names'
   import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
-  import { mustRelease } from './triage'
+  import Released from './Released.svelte'
   import { t } from './words'
 
   // What must be known before anything else: that the entry has ended or changed, its warnings, and whom to call.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
-  const now = $derived(record.entry_now)
+  const now = $derived(readFacts(record))
+  const order = $derived(findOverride(record))
+  const ending = $derived(readEnding(record))
   const dangers = $derived((now?.warnings ?? one.entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
   const warnings = $derived([...dangers, ...(one.entry?.caveats ?? [])])
-  const contact = $derived(now?.contact ?? one.entry?.contact)
-  const sibling = $derived(queue.findSibling(record))
+  const contact = $derived(order !== 'call_owner' && (now?.contact ?? one.entry?.contact))
+  const sibling = $derived((order === 'other_lead' || order === 'release') && queue.findSibling(record))
+  const isHitWithoutAction = $derived(record.instruction?.state === 'hit' && !record.instruction.action)
+  const needsAdvice = $derived(now?.unknown || now?.may_have_expired || isHitWithoutAction)
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' })
 </script>
 
@@ -25,17 +32,20 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-{#if now?.advice && mustRelease(record)}
-  <div class="release-order" role="alert" {@attach reveal}>
-    <h3>{t('release.title')}</h3>
-    {#if sibling}<a class="button" href={to('second', sibling.id)}><span class="warn">▲ {t('decision.sibling')}</span></a>{/if}
-    <p>{advice(now.advice)}</p>
-  </div>
-{:else if now?.ended}
-  <p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${now.ended}`)}</p>
-{:else if (now?.unknown || now?.may_have_expired) && now.advice}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(now.advice)}</p>
+{#if order}
+  {#key order}
+    <div class="order-box" data-order={order} role="alert" {@attach reveal}>
+      <Instruction {record} tag="h3" />
+      {#if sibling}<a class="button" href={to('second', sibling.id)}><span class="warn">▲ {t('decision.sibling')}</span></a>{/if}
+      <Released {record} />
+    </div>
+  {/key}
+{:else if ending}
+  <p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${ending}`)}</p>
+{:else if record.instruction && needsAdvice}
+  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
 {/if}
+{#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
 {#if warnings.length || contact}
   <div class="warnings">
     {#if warnings.length}<p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
@@ -47,7 +57,7 @@
 {/if}
 {#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t('record.discreet')}</p>{/if}
 {#each describeListAge(record) as text (text)}
-  <p class="problem"><span aria-hidden="true">▲</span> {text}. {now?.ended ? '' : t('stale.check')}</p>
+  <p class="problem"><span aria-hidden="true">▲</span> {text}. {ending ? '' : t('stale.check')}</p>
 {/each}
 {#if now?.changed || one.mustLookAgain}
   <div class="problem entry-changes">

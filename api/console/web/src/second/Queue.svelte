@@ -20,13 +20,14 @@
     return () => clearInterval(timer)
   })
   const otherReleases = $derived(queue.list('release').filter((a) => a.id !== id).length)
+  const otherCalls = $derived(queue.list('call_owner').filter((a) => a.id !== id).length)
 </script>
 
 {#snippet rows(group: Group)}
   {@const records = queue.list(group)}
   {#if records.length}
-    <h2>{t(`queue.group.${group}`)}</h2>
-    <ul class="rows">
+    <h2>{t(`queue.group.${group}`, { n: records.length })}</h2>
+    <ul class="rows {group}">
       {#each records as a (a.id)}<li><Row of={a} open={a.id === id} /></li>{/each}
     </ul>
   {/if}
@@ -44,8 +45,9 @@
       {/if}
     </div>
     {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
-    <div aria-live="assertive">{@render rows('release')}</div>
+    <div aria-live="assertive">{@render rows('call_owner')}{@render rows('release')}</div>
     {@render rows('waiting')}
+    {@render rows('hand_over')}
     {@render rows('review')}
     {@render rows('decided')}
   </section>
@@ -54,6 +56,7 @@
       <a class="button back" href={to('second')}>
         <span aria-hidden="true">←</span> {t('record.back')}
         {#if otherReleases}<span class="mark">{t('queue.releases', { n: otherReleases })}</span>{/if}
+        {#if otherCalls}<span class="mark">{t('queue.group.call_owner', { n: otherCalls })}</span>{/if}
       </a>
       {#key id}<Record {id} place={queue.records?.find((a) => a.id === id)?.place} />{/key}
     </section>

@@ -1,10 +1,12 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
   import type { Schemas } from '../api'
+  import { readEnding } from '../facts'
   import Problem from '../parts/Problem.svelte'
   import Verdict from '../parts/Verdict.svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
+  import { findOverride } from '../standing'
   import { nameVerdict } from '../verdict.svelte'
   import { age, moment } from '../words.svelte'
   import CaseFacts from './CaseFacts.svelte'
@@ -25,7 +27,9 @@
   let { id, place }: { id: string; place: string | undefined } = $props()
   const one = untrack(() => opened(id)) // each id has a component of its own
   const a = $derived(one.record)
-  const ended = $derived(!!a?.entry_now?.ended)
+  const verdicts = $derived(a?.instruction?.verdicts ?? [])
+  const isOpen = $derived(verdicts.includes('confirmed'))
+  const isReviewed = $derived(!isOpen && Boolean(findOverride(a) || readEnding(a) || a?.attention === 'dismissed'))
   const decides = $derived(session.may('verdicts.decide') && !one.mustLookAgain)
   const mine = (s: Schemas['VerdictStep']) => s.by === session.me?.id
   const who = (s: Schemas['VerdictStep']) => (mine(s) ? t('record.you') : `${t(`record.role.${s.role}`)} ${nameAccount(s.by, s.by_login)}`)
@@ -56,17 +60,17 @@
     </h2>
     <Notices {one} record={a} />
     <p>
-      <strong>{a.awaits && !ended ? t('queue.awaits') : nameStatus(a)}</strong>
+      <strong>{a.instruction?.order === 'confirm' ? t('queue.awaits') : nameStatus(a)}</strong>
       <span class="hint">
         · {t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}
         {#if findGroup(a) === 'waiting' && !a.discreet}· {t('queue.since', { age: age(session.nodeNow - Date.parse(a.searched_at)) })}{/if}
       </span>
     </p>
     {#if a.attention === 'skipped'}<p>{t('attention.skipped.help')}</p>{/if}
-    {#if decides && (ended || a.attention === 'dismissed')}<Review {one} record={a} />{/if}
+    {#if decides && isReviewed}<Review {one} record={a} />{/if}
 
     {#if a.document}<ReportedDocument report={a.document} />
-    {:else if one.entry}<Entry entry={one.entry} ended={ended || a.entry_now?.may_have_expired} brief />
+    {:else if one.entry}<Entry entry={one.entry} ended={!findAction(a)} brief />
     {:else}
       {@const action = findAction(a)}
       {#if a.entry_name}<h3 class="name"><bdi>{a.entry_name}</bdi></h3>{/if}
@@ -76,24 +80,25 @@
     {#if one.entry}<CaseFacts entry={one.entry} />{/if}
 
     {#if one.mustLookAgain}<p class="problem">{t('changed.above')}</p>{/if}
-    {#if decides && !ended && a.attention !== 'dismissed'}
-      <Verdict form={one.verdict} second decided={a.status !== 'possible'} onDocument={!!a.document} />
+    {#if decides && verdicts.length && !isReviewed}
+      <Verdict form={one.verdict} second decided={!isOpen} onDocument={!!a.document} />
     {/if}
-    {#if a.status === 'confirmed' || a.follow_ups?.length}<FollowUps {one} record={a} />{/if}
-    {#if decides && a.status === 'confirmed' && !a.document}<Handover {one} />{/if}
-    {#if a.status === 'not_same_person' && !a.document}<Clearance {one} />{/if}
+    {#if a.instruction?.measures?.length || a.follow_ups?.length}<FollowUps {one} record={a} />{/if}
+    {#if decides && a.instruction?.can_print}<Handover {one} />{/if}
+    {#if a.instruction?.can_clear || a.clearance}<Clearance {one} />{/if}
 
     <h3>{t('record.steps')}</h3>
     {#if a.steps.length}
       <ol class="steps">
         {#each a.steps as s, i (i)}
           <li>
-            <strong>{nameVerdict(s.verdict, !!a.document)}</strong>
+            <strong class:void={s.void}>{nameVerdict(s.verdict, !!a.document)}</strong>
             {#if s.grounds?.length}<span>{s.grounds.map((g) => t(`ground.${g}`)).join(' · ')}</span>{/if}
             <span class="hint">{who(s)}, {t('queue.at', { post: s.post || t('status.nopost'), time: moment(s.at) })}</span>
             {#if s.note}<span class="note">« <bdi>{s.note}</bdi> »</span>{/if}
             {#if s.kept}<span class="mark">{t('record.kept')}</span>{/if}
-            {#if s.late}<span class="mark">{t('record.late')}</span>{/if}
+            {#if s.void}<span class="mark">{t('record.void')}</span>
+            {:else if s.late}<span class="mark">{t('record.late')}</span>{/if}
           </li>
         {/each}
       </ol>

@@ -34,7 +34,8 @@
 </script>
 
 <article class="entry report">
-  <strong>{country(r.partner)}{colon()}{t(`verdict.${r.verdict}`)}</strong>
+  <strong>{country(r.partner)}{colon()}{t(`verdict.${r.verdict}`)}{r.measure ? ` · ${t(`measure.${r.measure}`)}` : ''}</strong>
+  {#if r.cleared_until}<span class="mark">{t('reports.cleared', { time: moment(r.cleared_until) })}</span>{/if}
   <span>{t('queue.at', { post: r.post || t('status.nopost'), time: moment(r.at) })}</span>
   <span class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</span>
   {#if r.answered_at}

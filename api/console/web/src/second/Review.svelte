@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { readEnding } from '../facts'
   import Problem from '../parts/Problem.svelte'
   import { grounds, nameVerdict } from '../verdict.svelte'
   import { listed } from '../words.svelte'
@@ -9,6 +10,7 @@
   // The few verdicts that are left once an entry has ended, or once officers alone have dismissed a strong lead.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const form = $derived(one.verdict)
+  const verdicts = $derived(record.instruction?.verdicts ?? [])
   const given = $derived(record.steps.filter((step) => step.verdict === record.status && !step.late).at(-1)?.grounds ?? [])
 
   async function give(verdict: Schemas['Verdict'], on: Schemas['Ground'][]) {
@@ -27,13 +29,16 @@
 {/snippet}
 
 <div class="review">
-  {#if !record.entry_now?.ended}
+  {#if record.attention === 'dismissed'}
     <p>{t('attention.dismissed.help', { grounds: listed(given.map((g) => t(`ground.${g}`).toLowerCase())) })}</p>
     <button type="button" aria-disabled={form.sending} onclick={() => give(record.status, given)}>{t('attention.agree')}</button>
-    {@render reopen()}
+    {#if verdicts.includes('possible')}{@render reopen()}{/if}
   {:else}
-    {#if one.isInForce}<p>{t('release.again')}</p>{@render reopen()}{/if}
-    {#if record.status !== 'not_same_person'}
+    {#if verdicts.includes('possible')}
+      {#if readEnding(record)}<p>{t('release.again')}</p>{/if}
+      {@render reopen()}
+    {/if}
+    {#if verdicts.includes('not_same_person')}
       <details>
         <summary>{t('release.other', { verdict: nameVerdict('not_same_person', !!record.document) })}</summary>
         <fieldset class="grounds">

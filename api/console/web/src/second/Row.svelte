@@ -1,21 +1,26 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { readEnding, readFacts } from '../facts'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
-  import { age, colon, listed, moment } from '../words.svelte'
+  import { findOverride } from '../standing'
+  import { advice, age, colon, listed, moment } from '../words.svelte'
   import { describeListAge, nameAccount, nameStatus, nameSubject } from './names'
   import { queue } from './queue.svelte'
+  import Released from './Released.svelte'
   import RowPhotos from './RowPhotos.svelte'
   import { findAction, findGroup, findPriority } from './triage'
   import { t } from './words'
 
   let { of: a, open }: { of: Schemas['Adjudication']; open: boolean } = $props()
   const subject = $derived(nameSubject(a))
-  const now = $derived(a.entry_now)
+  const now = $derived(readFacts(a))
+  const order = $derived(findOverride(a))
+  const ending = $derived(readEnding(a))
   const group = $derived(findGroup(a))
   const waits = $derived(group === 'waiting')
   const task = $derived.by(() => {
-    if (group === 'release') return t('release.title')
+    if (order && a.instruction) return advice(a.instruction.title)
     if (!waits) return nameStatus(a)
     if (a.discreet) return t('queue.discreet.short')
     const action = findAction(a)
@@ -23,20 +28,20 @@
   })
   const evidence = $derived(a.carried_by.length ? colon() + listed(a.carried_by.map((k) => t(`kind.${k}`))) : '')
   const marks = $derived([
-    now?.ended && t(`ending.${now.ended}`),
+    !order && ending && t(`ending.${ending}`),
     now?.may_have_expired && t('card.doubt'),
     group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),
     a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
     a.attention === 'dismissed' && t('attention.dismissed'),
-    a.status === 'confirmed' && !a.follow_ups?.length && t('follow.missing'),
+    a.instruction?.order === 'act' && !a.follow_ups?.length && t('follow.missing'),
     ...(waits ? [a.awaits && t('queue.awaits'), now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),
     ...(waits ? describeListAge(a) : []),
   ].filter(Boolean))
   const warnings = $derived([...(now?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(now?.caveats ?? [])])
 </script>
 
-<a class="entry" data-group={group} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
+<a class="entry" data-group={group} data-order={order} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
   {#if waits}
     <span class="urgency">
       <strong data-priority={findPriority(a)}>{t(`priority.${findPriority(a)}`)}</strong>
@@ -51,7 +56,8 @@
     <span class="words">
       {#if subject}<strong class="subject"><bdi>{subject}</bdi></strong>{/if}
       <strong class="task">{task}</strong>
-      {#if group !== 'release'}<span class="hint">{t(`card.band.${a.band}`)}{evidence}</span>{/if}
+      {#if order === 'call_owner'}<bdi>{now?.contact || now?.owner}</bdi>{/if}
+      {#if !order}<span class="hint">{t(`card.band.${a.band}`)}{evidence}</span>{/if}
     </span>
   </span>
   <span class="hint">
@@ -60,3 +66,4 @@
   </span>
   {#each marks as mark (mark)}<span class="mark"><span aria-hidden="true">▲</span> {mark}</span>{/each}
 </a>
+{#if group === 'release'}<Released record={a} />{/if}

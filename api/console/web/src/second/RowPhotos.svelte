@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { Schemas } from '../api'
+  import { readFacts } from '../facts'
   import { session } from '../session.svelte'
   import { findPreview } from './previews.svelte'
   import { t } from './words'
@@ -10,7 +11,7 @@
   const preview = untrack(() => findPreview(record.id))
   const { attachment } = preview
   const traveller = $derived(attachment.photos.find((photo) => !photo.ofDocument) ?? attachment.photos[0])
-  const face = $derived(record.entry_now?.faces?.[0])
+  const face = $derived(readFacts(record)?.faces?.[0])
   let inView = $state(false)
 
   function observe(element: HTMLElement) {

@@ -1,14 +1,18 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import type { Schemas } from '../api'
+  import { encodePhoto } from '../attachment'
   import Camera from '../parts/Camera.svelte'
   import Photos from '../parts/Photos.svelte'
   import Problem from '../parts/Problem.svelte'
+  import type { Photo } from '../photo'
   import { session } from '../session.svelte'
   import { colon, listed, moment } from '../words.svelte'
   import { AttachmentView } from './attachment.svelte'
   import { listChecks, listRows } from './comparison'
   import Comparison from './Comparison.svelte'
+  import Correction from './Correction.svelte'
+  import Original from './Original.svelte'
   import type { Opened } from './record.svelte'
   import { findGroup } from './triage'
   import { t } from './words'
@@ -23,9 +27,15 @@
   const otherPhotos = $derived(view.photos.filter((photo) => !faces.length || photo.url !== probe))
   const rows = $derived(listRows(view.found, one.entry))
   const waits = $derived(findGroup(record) === 'waiting')
+  const canCorrect = $derived(view.found?.state === 'present' || view.found?.state === 'absent')
+
+  async function addPhoto(photo: Photo) {
+    const photos = [{ image: await encodePhoto(photo, null) }]
+    if (await one.correction.save(one.id, { photos })) one.show(null)
+  }
 
   const read = () => void view.read(record)
-  const version = $derived(hasAttachment && session.reachable && `${record.place} ${one.entry?.revision}`)
+  const version = $derived(hasAttachment && session.reachable && `${record.place} ${one.entry?.revision} ${one.correction.saves}`)
   $effect(() => {
     if (version) untrack(read)
   })
@@ -37,15 +47,20 @@
 </script>
 
 <section class="traveller" aria-label={t('traveller.title')}>
-  {#if faces.length || otherPhotos.length}
+  {#if faces.length || otherPhotos.length || canCorrect}
     <div>
       {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} />{/if}
       {#each otherPhotos as photo (photo.url)}
         <figure><img src={photo.url} alt="" /><figcaption>{t(photo.ofDocument ? 'papers.photo' : 'photo.title')}</figcaption></figure>
       {/each}
       {#if one.photo}
+        {@const photo = one.photo}
+        {#if !faces.length}<img src={photo.url} alt={t('photo.taken')} />{/if}
+        {#if canCorrect}
+          <button type="button" aria-disabled={one.correction.busy} onclick={() => addPhoto(photo)}>{t('correct.photo')}</button>
+        {/if}
         <button type="button" class="quiet" onclick={() => one.show(null)}>{t('photo.again')}</button>
-      {:else if faces.length && record.status === 'possible'}
+      {:else if canCorrect || (faces.length && record.status === 'possible')}
         <details>
           <summary>{t('record.compare')}</summary>
           <p class="hint">{t('record.compare.hint')}</p>
@@ -69,6 +84,8 @@
     {/if}
   </div>
 </section>
+{#if view.found}<Original attachment={view.found} />{/if}
+{#if canCorrect}<Correction {one} traveller={view.found?.traveller} />{/if}
 <p>
   <strong>{t(`card.band.${record.band}`)}</strong
   >{#if record.carried_by.length}{colon()}{listed(record.carried_by.map((k) => t(`kind.${k}`)))}{/if}

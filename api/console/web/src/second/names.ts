@@ -1,4 +1,5 @@
 import type { Schemas } from '../api'
+import { readFacts } from '../facts'
 import { nameVerdict } from '../verdict.svelte'
 import { age, country } from '../words.svelte'
 import { t } from './words'
@@ -19,10 +20,11 @@ export function nameStatus(record: Schemas['Adjudication']): string {
 }
 
 /** Says how old the list of a record's entry is, if this node is cut off or the entry's owner is late. */
-export function describeListAge({ entry_now, entry_id }: Schemas['Adjudication']): string[] {
-  if (!entry_now) return []
-  const { connected, age_ms, partners = [] } = entry_now.stamp
-  const late = partners.filter((p) => (p.late || p.quarantine) && entry_id.startsWith(`${p.origin}-`))
+export function describeListAge(record: Schemas['Adjudication']): string[] {
+  const now = readFacts(record)
+  if (!now) return []
+  const { connected, age_ms, partners = [] } = now.stamp
+  const late = partners.filter((p) => (p.late || p.quarantine) && record.entry_id.startsWith(`${p.origin}-`))
   return [
     ...(connected ? [] : [t('stale.node', { age: age(age_ms) })]),
     ...late.map((p) => t('stale.partner', { country: country(p.origin), age: age(p.age_ms) })),

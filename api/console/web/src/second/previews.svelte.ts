@@ -1,4 +1,5 @@
 import { answer, api, type Schemas } from '../api'
+import { readFacts } from '../facts'
 import { AttachmentView, decodePhoto } from './attachment.svelte'
 
 /** The traveller and the entry's photo for one row of the queue. Each look is audited, so what has come is not asked for again. */
@@ -11,7 +12,7 @@ class Preview {
   load(record: Schemas['Adjudication']) {
     if (!record.discreet && (!this.asked || this.attachment.problem)) void this.attachment.read(record)
     this.asked = true
-    void this.loadListed(record.entry_id, record.entry_now?.faces?.[0] ?? '')
+    void this.loadListed(record.entry_id, readFacts(record)?.faces?.[0] ?? '')
   }
 
   close() {

@@ -32,7 +32,7 @@ class Queue {
 
   /** Finds another lead of the same search that still holds: the traveller must not be released before it is seen. */
   findSibling(record: Adjudication) {
-    const holds = (a: Adjudication) => !a.entry_now?.ended && !a.discreet && (a.status === 'possible' || a.status === 'confirmed')
+    const holds = (a: Adjudication) => !a.discreet && !['release', 'other_lead', 'none'].includes(a.instruction?.order ?? 'none')
     return this.records?.find((a) => a.query_id === record.query_id && a.id !== record.id && holds(a))
   }
 
@@ -143,7 +143,7 @@ class Queue {
     if (this.records) announce([...all.values()].filter((a) => !before.has(a.id) || findGroup(before.get(a.id)!) !== findGroup(a)))
     this.records = [...all.values()].sort((a, b) => (after(a.place, b.place) ? -1 : 1))
     const waiting = this.list('waiting')
-    session.waiting = waiting.length + this.list('release').length
+    session.waiting = waiting.length + this.list('release').length + this.list('call_owner').length
     keepPreviews(waiting)
   }
 }
@@ -151,6 +151,7 @@ class Queue {
 /** Sounds for records that have entered a group. One's own search is silent: the traveller of a discreet check would hear it. */
 function announce(moved: Adjudication[]) {
   if (moved.some((a) => findGroup(a) === 'release')) chime.play('release')
+  else if (moved.some((a) => findGroup(a) === 'call_owner')) chime.play('waiting')
   else if (moved.some((a) => findGroup(a) === 'waiting' && a.searched_by !== session.me?.id)) chime.play('waiting')
 }
 

@@ -1,10 +1,12 @@
 import { untrack } from 'svelte'
 import { type Answer, answer, api, Refused, type Schemas, withTimeout } from '../api'
+import { readEnding, readFacts } from '../facts'
 import type { Photo } from '../photo'
 import { session } from '../session.svelte'
 import { surely } from '../surely'
 import { VerdictForm } from '../verdict.svelte'
 import { lang } from '../words.svelte'
+import { CorrectionForm } from './correction.svelte'
 import { queue } from './queue.svelte'
 
 /** How long a record and its entry may take to come, in milliseconds. */
@@ -61,12 +63,13 @@ const forget = (id: string, body: Schemas['ClearanceWithdrawal'], key: string, s
 class CheckedVerdict extends VerdictForm {
   constructor(private readonly one: Opened) {
     super((body, key, signal) => api.POST('/v1/adjudications/{adjudication}/verdicts', {
-      params: { path: { adjudication: one.id }, header: { 'Idempotency-Key': key } }, body, signal,
+      params: { path: { adjudication: one.id }, header: { 'Idempotency-Key': key } }, body: { ...body, revision: this.revision }, signal,
     }), () => void one.read())
   }
 
   override async give() {
     if (this.sending) return
+    this.revision = this.one.seenRevision
     if (this.verdict === 'possible' || this.grounds.length) {
       this.sending = true
       const holds = await this.one.recheck()
@@ -83,36 +86,34 @@ export class Opened {
   record = $state.raw<Schemas['Adjudication'] | null>(null)
   entry = $state.raw<Schemas['Entry'] | null>(null)
   problem = $state.raw<unknown>(null)
-  /** The traveller at the desk, for the eye alone: the photo is sent nowhere. */
+  /** The traveller at the desk, whose photo is sent only when somebody adds it to the record. */
   photo = $state.raw<Photo | null>(null)
   /** What followed the hit, chosen and not saved yet. */
   measure = $state<Schemas['Measure'] | ''>('')
   clearance = new ClearanceForm()
+  correction = new CorrectionForm()
   handover = $state({ recipient: '', language: lang() })
   verdict: VerdictForm = new CheckedVerdict(this)
   /** The version of the entry that the person has looked at. */
   private seen = $state<string>()
+  seenRevision: number | undefined
   private reading = Promise.resolve()
 
   constructor(readonly id: string) {}
 
   private get version() {
-    const { action, warnings, changed, unknown } = this.record?.entry_now ?? {}
-    return JSON.stringify([this.entry?.revision, action, warnings, changed, unknown, this.record?.document])
+    const { revision, unknown } = readFacts(this.record) ?? {}
+    return JSON.stringify([this.record?.entry_id, this.entry?.revision, revision, unknown, this.record?.document])
   }
 
   /** Whether the entry has changed while this record was open. */
   get mustLookAgain() {
-    return !this.record?.entry_now?.ended && this.seen !== undefined && this.seen !== this.version
+    return !readEnding(this.record) && this.seen !== undefined && this.seen !== this.version
   }
 
   acknowledge() {
     this.seen = this.version
-  }
-
-  /** Whether the entry or report counts now. A record stays ended even then, until somebody reopens it. */
-  get isInForce() {
-    return this.record?.document ? !this.record.document.withdrawn : this.entry?.status === 'active'
+    this.seenRevision = this.entry?.revision ?? readFacts(this.record)?.revision
   }
 
   /** Reads the record and its entry as they are now. Readings take turns, so that an old answer never replaces a newer one. */
@@ -122,21 +123,23 @@ export class Opened {
 
   /** Reads again before a verdict or a measure, and reports whether the entry is known to be as the person saw it. */
   async recheck(): Promise<boolean> {
-    const ended = this.record?.entry_now?.ended
+    const ended = readEnding(this.record)
     await this.read()
-    return !this.problem && !this.mustLookAgain && this.record?.entry_now?.ended === ended
+    return !this.problem && !this.mustLookAgain && readEnding(this.record) === ended
   }
 
   private async load() {
-    const wasEnded = this.record?.entry_now?.ended
+    const wasEnded = readEnding(this.record)
     const [signal, reader] = [withTimeout(new AbortController().signal, readTimeout), session.me?.id]
     try {
       const record = await answer(api.GET('/v1/adjudications/{adjudication}', { params: { path: { adjudication: this.id } }, signal }))
       if (queue.records && session.me?.id === reader) queue.take([record])
-      if (record.entry_now?.ended) this.record = record // A release does not wait for the entry.
+      this.dropVoidVerdict(record)
+      if (readEnding(record)) this.record = record // The order that follows an ending does not wait for the entry.
       this.entry = await this.readEntry(record, signal)
       this.record = record
       this.problem = null
+      if (wasEnded && this.verdict.verdict === 'confirmed') this.verdict.verdict = ''
       if (this.seen === undefined || wasEnded) this.acknowledge()
     } catch (e) {
       if (e instanceof Refused && e.problem.code === 'unauthenticated') void session.look()
@@ -144,10 +147,22 @@ export class Opened {
     }
   }
 
+  /** Empties the form when the node asks for a new comparison, so that nothing of the last one is sent again. */
+  private dropVoidVerdict(next: Schemas['Adjudication']) {
+    const countVoid = (a: Schemas['Adjudication'] | null) => a?.steps.filter((step) => step.void).length
+    const isAskedAgain = next.instruction?.order === 'compare_again' && this.record?.instruction?.order !== 'compare_again'
+    if (!isAskedAgain && countVoid(next) === countVoid(this.record)) return
+    this.verdict.taken = null
+    this.verdict.verdict = ''
+    this.verdict.grounds = []
+  }
+
   /** Returns null for an entry that is gone or that the reader may not open. An unchanged entry is read, and audited, once. */
-  private async readEntry({ entry_id, entry_now: now, document }: Schemas['Adjudication'], signal: AbortSignal) {
+  private async readEntry(record: Schemas['Adjudication'], signal: AbortSignal) {
+    const { entry_id, document } = record
+    const now = readFacts(record)
     if (document || now?.unknown || !session.may('entries.read')) return null
-    if (this.entry && now && !now.changed && !now.ended) return this.entry
+    if (this.entry?.id === entry_id && this.entry.revision === now?.revision) return this.entry
     try {
       const params = { path: { entry: entry_id }, query: { consistency: 'local' as const } }
       return await answer(api.GET('/v1/entries/{entry}', { params, signal }))
@@ -193,7 +208,9 @@ export function opened(id: string): Opened {
 }
 // A traveller's numbers outlive the lock, but not the visit to their record.
 addEventListener('hashchange', () => {
-  if (last) last.clearance.documents = ''
+  if (!last) return
+  last.clearance.documents = ''
+  last.correction.typed = null
 })
 session.onwipe.add(() => {
   last?.show(null)

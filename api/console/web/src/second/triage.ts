@@ -1,31 +1,29 @@
 // Where a record stands in the second line's queue.
 import type { Schemas } from '../api'
+import { readFacts } from '../facts'
 
 type Adjudication = Schemas['Adjudication']
-export type Group = 'release' | 'waiting' | 'review' | 'decided'
+export type Group = 'call_owner' | 'release' | 'waiting' | 'hand_over' | 'review' | 'decided'
 
-/** Reports whether the entry has ended while the traveller may still be waiting or held. Nobody is stopped without a verdict. */
-export function mustRelease(a: Adjudication): boolean {
-  const isFree = !a.steps.length || a.status === 'not_same_person' || a.follow_ups?.at(-1)?.measure === 'released'
-  return !!a.entry_now?.ended && !isFree
+export function findGroup({ attention, instruction }: Adjudication): Group {
+  if (attention === 'release' || attention === 'call_owner') return attention
+  if (attention) return 'review'
+  const order = instruction?.order
+  if (order === 'hand_over') return order
+  return order === 'decide' || order === 'confirm' || order === 'compare_again' ? 'waiting' : 'decided'
 }
 
-export function findGroup(a: Adjudication): Group {
-  // A node that is cut off knows that an entry has ended, but cannot close its record.
-  if (a.attention === 'release' || (a.status === 'possible' && mustRelease(a))) return 'release'
-  if (a.entry_now?.ended) return 'decided'
-  if (a.attention) return 'review'
-  return a.status === 'possible' ? 'waiting' : 'decided'
+/** The action that is ordered or, before a decision, that the entry asks for. Readers who are not told get the record's first one. */
+export function findAction(a: Adjudication) {
+  if (!a.instruction?.verdicts?.includes('confirmed')) return a.instruction?.action
+  const now = readFacts(a)
+  return now?.unknown || now?.may_have_expired ? undefined : (now?.action ?? a.action)
 }
-
-/** The action that the entry asks for now. Readers who are not told get the one that the record was opened with. */
-export const findAction = ({ entry_now: now, action }: Adjudication) =>
-  now?.ended || now?.unknown || now?.may_have_expired ? undefined : (now?.action ?? action)
 
 const priorities = ['urgent', 'high', 'normal'] as const
 
 export function findPriority(a: Adjudication): (typeof priorities)[number] {
-  if (a.entry_now?.warnings?.length) return 'urgent'
+  if (readFacts(a)?.warnings?.length || a.instruction?.order === 'compare_again') return 'urgent'
   return a.awaits || findAction(a) === 'arrest' ? 'high' : 'normal'
 }
 

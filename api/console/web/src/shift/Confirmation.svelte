@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { Schemas } from '../api'
+  import { readEnding, readFacts } from '../facts'
   import { nameSubject, wordInstruction } from '../instruction'
   import Decision from '../parts/Decision.svelte'
   import Photos from '../parts/Photos.svelte'
@@ -12,11 +13,13 @@
   import { t } from './words'
 
   // Lets the officer confirm or decline a referral whose lead has left the screen.
-  let { referral }: { referral: Schemas['Referral'] } = $props()
+  // It takes a verdict only on the revision that it was opened with. reopen shows the present one.
+  let { referral, reopen }: { referral: Schemas['Referral']; reopen: () => void } = $props()
   const opened = untrack(() => referral)
   const form = createVerdict(opened.entry_id, !!opened.document, opened.receipt ?? '')
   form.joined = opened
-  const now = $derived(form.record?.entry_now)
+  const shown = readFacts(opened)
+  form.revision = shown?.revision
   // Each list brings a new receipt. The photo keeps the first one, or it would be fetched again each time.
   let receipt = $state(opened.receipt)
   $effect(() => {
@@ -27,11 +30,13 @@
 <p class="action">{t('notice.earlier')} · {moment(referral.searched_at)}</p>
 {#if form.answer}<Decision answer={form.answer} />{:else}<h1>{wordInstruction(form.record ?? referral).heading}</h1>{/if}
 <article class="card">
-  <h2><bdi>{nameSubject(referral)}</bdi></h2>
-  <Warnings {now} />
-  {#if receipt && now?.faces?.length}<Photos entry={referral.entry_id} faces={now.faces} {receipt} />{/if}
+  <h2><bdi>{nameSubject(form.status === 'possible' ? opened : referral)}</bdi></h2>
+  <Warnings record={form.record} />
+  {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
+    <Photos entry={opened.entry_id} faces={shown.faces} {receipt} />
+  {/if}
   {#if form.answer?.awaits}<p>{t('shift.compare')}</p>{/if}
-  {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} />{/if}
+  {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
 </article>
 <a class="button" href={to('search')}>{t('shift.back')}</a>
 

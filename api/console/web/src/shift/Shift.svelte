@@ -11,6 +11,7 @@
   // id is that of the referral that is open, or empty for the whole shift.
   let { id }: { id: string } = $props()
   const open = $derived(referrals.items?.find((r) => r.id === id))
+  let openings = $state(0)
   let shift = $state.raw<Schemas['Shift']>()
   let problem = $state.raw<unknown>(null)
   const waiting = $derived(referrals.items?.filter((r) => r.status === 'possible'))
@@ -36,7 +37,7 @@
 
 <main id="content" class="shift">
   {#if open}
-    {#key open.id}<Confirmation referral={open} />{/key}
+    {#key `${open.id} ${openings}`}<Confirmation referral={open} reopen={() => openings++} />{/key}
   {:else}
     <h1>{t('nav.shift')} <span class="hint">{t('shift.period')}</span></h1>
     <Problem of={problem} />

@@ -332,9 +332,7 @@ const en: Words = {
   'decision.do.awaits': 'One person has confirmed. Give your own verdict.',
   'decision.do.not_same_person': 'Go on with the normal check.',
   'decision.do.inconclusive': 'No measure: go on with the normal check.',
-  'decision.release': 'Release the traveller',
   'decision.sibling': 'Another lead of the same check still stands: see to it first.',
-  'now.ended': 'The alert has ended',
   'now.changed': 'Entry changed since the search',
   'now.cut': 'The link is down: the list is {age} old. The entry may have changed.',
   'now.late': '{country}: the list is {age} old. The entry may have changed.',
@@ -461,6 +459,7 @@ const en: Words = {
   'problem.field': 'This field needs correcting: {field}.',
   'problem.other': 'That did not work. Try again; if it goes on, give this code to the IT service: {code}, {trace}',
   'problem.again': 'Try again',
+  'notice.current': 'Compare with the present entry',
 }
 
 export default en

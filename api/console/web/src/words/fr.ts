@@ -332,9 +332,7 @@ const fr = {
   'decision.do.awaits': 'Une personne a confirmé. Donnez votre verdict.',
   'decision.do.not_same_person': 'Poursuivez le contrôle normal.',
   'decision.do.inconclusive': 'Aucune mesure : poursuivez le contrôle normal.',
-  'decision.release': 'Relâchez le voyageur',
   'decision.sibling': 'Une autre piste du même contrôle reste valable : voyez-la d’abord.',
-  'now.ended': 'Fin du signalement',
   'now.changed': 'Fiche modifiée depuis la recherche',
   'now.cut': 'Liaison coupée : la liste date de {age}. La fiche a pu changer.',
   'now.late': '{country} : la liste date de {age}. La fiche a pu changer.',
@@ -461,6 +459,7 @@ const fr = {
   'problem.field': 'Champ à corriger : {field}.',
   'problem.other': 'Cela n’a pas marché. Réessayez ; sinon, donnez ce code au service informatique : {code}, {trace}',
   'problem.again': 'Réessayer',
+  'notice.current': 'Comparer avec la fiche actuelle',
 }
 
 export default fr

@@ -332,9 +332,7 @@ const pt: Words = {
   'decision.do.awaits': 'Uma pessoa confirmou. Dê o seu veredicto.',
   'decision.do.not_same_person': 'Prossiga o controlo normal.',
   'decision.do.inconclusive': 'Nenhuma medida: prossiga o controlo normal.',
-  'decision.release': 'Liberte o viajante',
   'decision.sibling': 'Outra pista do mesmo controlo mantém-se: trate-a primeiro.',
-  'now.ended': 'Fim da indicação',
   'now.changed': 'Registo alterado desde a pesquisa',
   'now.cut': 'Ligação cortada: a lista tem {age}. O registo pode ter mudado.',
   'now.late': '{country}: a lista tem {age}. O registo pode ter mudado.',
@@ -461,6 +459,7 @@ const pt: Words = {
   'problem.field': 'Campo a corrigir: {field}.',
   'problem.other': 'Não resultou. Tente de novo; se continuar, dê este código ao serviço informático: {code}, {trace}',
   'problem.again': 'Tentar de novo',
+  'notice.current': 'Comparar com o registo atual',
 }
 
 export default pt

@@ -23,6 +23,9 @@
   }
   /** What the node found worth a look in an entry that was just written. */
   let warned = $state.raw<Record<string, import('../../api').Schemas['Warning'][]>>({})
+  export function keepWarnings(written: import('../../api').Schemas['EntryWritten']) {
+    warned = { [written.id]: written.warnings ?? [] }
+  }
   export const warnings = (id: string) => warned[id] ?? []
 </script>
 

@@ -19,6 +19,7 @@
   import Export from '../export/Export.svelte'
   import Notices from '../export/Notices.svelte'
   import { t as exportWords } from '../export/words'
+  import { t as lifecycle } from '../lifecycle/words'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
@@ -124,6 +125,7 @@
 <header class="top">
   <h1>{t('entries.title')}</h1>
   <div class="does">
+    {#if session.may('entries.write')}<a class="button" href={to('entries', 'due')}>{lifecycle('due.title')}</a>{/if}
     {#if session.may('entries.write')}<a class="button" href={to('entries', 'import')}>{t('import.title')}</a>{/if}
     {#if session.may('entries.export')}
       <button type="button" aria-expanded={exporting} onclick={() => (exporting = !exporting)}>{exportWords('export.open')}</button>

@@ -3,6 +3,11 @@
   import { session } from '../../session.svelte'
   import { country, moment, word } from '../../words.svelte'
   import Condition from '../alerts/Condition.svelte'
+  import Clearances from '../lifecycle/Clearances.svelte'
+  import End from '../lifecycle/End.svelte'
+  import Merge from '../lifecycle/Merge.svelte'
+  import Stops from '../lifecycle/Stops.svelte'
+  import { t as lifecycle } from '../lifecycle/words'
   import Ask from '../parts/Ask.svelte'
   import Lines from '../parts/Lines.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -12,7 +17,7 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
-  import { warnings } from './Edit.svelte'
+  import { keepWarnings, warnings } from './Edit.svelte'
   import AlertOverride from './AlertOverride.svelte'
   import Faces from './Faces.svelte'
   import History from './History.svelte'
@@ -25,6 +30,9 @@
   const entry = new Reading<Schemas['Entry']>((consistency) => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id }, query: { consistency } } })))
   const sending = new Sending()
   let asking = $state<'suspended' | 'withdrawn' | 'erased' | null>(null)
+  /** The entry to merge this one into, or '' while it is still to be chosen. */
+  let mergeInto = $state<string>()
+  let stops = $state<Stops>()
   $effect(() => {
     if (id) void entry.look()
   })
@@ -48,12 +56,15 @@
     if (got?.erased) location.hash = to('entries')
     return !!got
   }
-  async function withdraw(reason: string) {
-    const got = await sending.run([id, reason], (key, signal) => answer(api.POST('/v1/entries/{entry}/withdraw', {
-      params: { path: { entry: id }, header: { 'Idempotency-Key': key } }, body: { reason }, signal,
-    })))
-    if (got) await entry.look()
-    return !!got
+  async function suspend(reason: string, e: Schemas['Entry']) {
+    if (stops?.isShown()) return become('suspended', reason, e)
+    sending.problem = lifecycle('stops.wait')
+    return false
+  }
+  function showWritten(written: Schemas['EntryWritten']) {
+    keepWarnings(written)
+    if (written.id === id) void entry.look()
+    else location.hash = to('entries', written.id)
   }
 </script>
 
@@ -70,18 +81,26 @@
         <div class="does">
           <a class="button" href={to('entries', `${e.id}/edit`)}>{t('entry.edit')}</a>
           {#if e.status === 'active'}<button type="button" onclick={() => (asking = 'suspended')}>{t('entry.suspend')}</button>{/if}
+          {#if e.status !== 'expired'}<button type="button" onclick={() => (mergeInto = '')}>{lifecycle('merge.go')}</button>{/if}
           <button type="button" onclick={() => (asking = 'withdrawn')}>{t('entry.withdraw')}</button>
         </div>
       {/if}
     </header>
     {#if foreign(e)}<p class="problem">{t('entry.foreign', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}</p>{/if}
     {#each warnings(e.id).filter((one) => one.code !== 'indistinct') as one, i (i)}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>{/each}
-    {#if e.withdrawn_reason}<p class="problem">{t('entry.withdrawn', { reason: e.withdrawn_reason })}</p>{/if}
+    {#if e.withdrawn_reason || e.end_kind}
+      <p class="problem">
+        {#if e.end_kind}<strong>{lifecycle(`end.${e.end_kind}`)}.</strong>{/if}
+        {#if e.withdrawn_reason}{t('entry.withdrawn', { reason: e.withdrawn_reason })}{/if}
+      </p>
+    {/if}
+    {#if e.merged_into}<p><a class="button" href={to('entries', e.merged_into)}>{lifecycle('merge.open')}</a></p>{/if}
     <Condition entry={e} />
 
     {#if mine(e) && (e.status === 'draft' || e.status === 'suspended')}
-      <Impact entry={e} activate={(reason) => become('active', reason, e)} {sending} />
+      <Impact entry={e} activate={(reason) => become('active', reason, e)} merge={(into) => (mergeInto = into)} {sending} />
     {/if}
+    {#if session.may('verdicts.decide')}<Clearances {id} />{/if}
     <div class="halves">
       <section class="panel" aria-labelledby="said">
         <h2 id="said">{t('entry.said')}</h2>
@@ -111,9 +130,15 @@
     {#if asking === 'erased'}
       <Ask title={t('entry.erase.title')} go={t('entry.erase')} {sending} submit={erase} close={() => (asking = null)} reason={t('reason')} hint={t('reason.hint')}><p>{t('entry.erase.help')}</p></Ask>
     {:else if asking === 'suspended'}
-      <Ask title={t('entry.suspend.title')} go={t('entry.suspend')} {sending} submit={(reason) => become('suspended', reason, e)} close={() => (asking = null)} reason={t('entry.suspend.reason')} hint={t('reason.hint')}><p>{t('entry.suspend.help')}</p></Ask>
+      <Ask title={t('entry.suspend.title')} go={t('entry.suspend')} {sending} submit={(reason) => suspend(reason, e)}
+        close={() => (asking = null)} reason={t('entry.suspend.reason')} hint={t('reason.hint')}>
+        <Stops {id} bind:this={stops} />
+        <p>{t('entry.suspend.help')} {lifecycle('end.expired.effect')}</p>
+      </Ask>
     {:else if asking === 'withdrawn'}
-      <Ask title={t('entry.withdraw.title')} go={t('entry.withdraw')} {sending} submit={withdraw} close={() => (asking = null)} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}><p>{t('entry.withdraw.help')}</p></Ask>
+      <End entry={e} done={showWritten} close={() => (asking = null)} />
+    {:else if mergeInto !== undefined}
+      <Merge entry={e} into={mergeInto} done={showWritten} close={() => (mergeInto = undefined)} />
     {/if}
   {/snippet}
 </Shown>

@@ -3,6 +3,8 @@
   import Candidate from '../../parts/Candidate.svelte'
   import { word } from '../../words.svelte'
   import Condition from '../alerts/Condition.svelte'
+  import { isSameOwner } from '../lifecycle/owner'
+  import { t as lifecycle } from '../lifecycle/words'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
@@ -12,8 +14,8 @@
   import NameAlerts from './NameAlerts.svelte'
   import { often } from './often'
 
-  type Props = { entry: Schemas['Entry']; activate: (reason: string) => Promise<boolean>; sending: Sending }
-  let { entry, activate, sending }: Props = $props()
+  type Props = { entry: Schemas['Entry']; activate: (reason: string) => Promise<boolean>; merge: (into: string) => void; sending: Sending }
+  let { entry, activate, merge, sending }: Props = $props()
   const looking = new Sending()
   let reason = $state('')
   let impact = $state.raw<Schemas['Impact'] | null>(null)
@@ -48,7 +50,19 @@
     {#if current.duplicates.length}<p class="problem"><strong>▲ {t('impact.duplicates', { n: current.duplicates.length })}</strong> {t('impact.duplicates.help')}</p>{/if}
     {#if current.alike.length}
       <h3>{t('impact.alike', { n: current.alike.length })}</h3>
-      <ol class="cards wide">{#each current.alike as c (c.entry_id)}<li><Candidate candidate={c} /><a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a></li>{/each}</ol>
+      <ol class="cards wide">
+        {#each current.alike as c (c.entry_id)}
+          <li>
+            <Candidate candidate={c} />
+            <div class="does">
+              <a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a>
+              {#if isSameOwner(c.origin, entry.origin)}
+                <button type="button" onclick={() => merge(c.entry_id)}>{lifecycle('merge.into')}</button>
+              {/if}
+            </div>
+          </li>
+        {/each}
+      </ol>
     {:else}<p class="fine">✓ {t('impact.alone')}</p>{/if}
   {/if}
   {#if current || fails}

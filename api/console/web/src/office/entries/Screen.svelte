@@ -2,6 +2,7 @@
   import { tick } from 'svelte'
   import { begin, to } from '../../route.svelte'
   import { session } from '../../session.svelte'
+  import ReviewQueue from '../lifecycle/ReviewQueue.svelte'
   import Names from '../names/Names.svelte'
   import Import, { wipeUploads } from '../imports/Import.svelte'
   import { entries } from '../imports/entries'
@@ -30,6 +31,7 @@
   {#if entry === 'new'}<Edit />
   {:else if entry === 'provisional'}<Provisional />
   {:else if entry === 'names'}<Names />
+  {:else if entry === 'due'}{#key what}<ReviewQueue first={what} />{/key}
   {:else if entry === 'many'}<ChangeMany />
   {:else if entry === 'import'}
     <p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>

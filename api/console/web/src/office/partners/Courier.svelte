@@ -3,6 +3,7 @@
   import { country } from '../../words.svelte'
   import { encoded } from '../bytes'
   import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'
 
@@ -13,12 +14,18 @@
   let file = $state.raw<File | null>(null)
   let taken = $state('')
 
-  /** The partner whose files are to gain, or to lose, parents, warnings and contact. */
+  /** The partner whose files are to gain or to lose fields. */
   let switched = $state.raw<Schemas['Partner'] | null>(null)
-  const step = (p: Schemas['Partner']) => (p.sending?.body_version === 2 ? 'courier.fields.drop' : 'courier.fields.add')
+  let version = $state('1')
+  const versions = ['1', '2', '3', '4'] as const
+
+  function askVersion(p: Schemas['Partner']) {
+    version = String(p.sending?.body_version ?? 1)
+    switched = p
+  }
 
   async function switchVersion(p: Schemas['Partner']) {
-    const body = { version: step(p) === 'courier.fields.add' ? 2 : 1 }
+    const body = { version: Number(version) }
     const got = await sending.run([p.country, body], (key, signal) => {
       const params = { path: { country: p.country }, header: { 'Idempotency-Key': key } }
       return answer(api.PUT('/v1/partners/{country}/body-version', { params, body, signal }))
@@ -47,7 +54,7 @@
           <strong>{country(p.country)}</strong>
           <a class="button" href="/v1/partners/{p.country}/feed" download="{p.country}.feed">{t('courier.write')}</a>
           <button type="button" onclick={() => (from = p.country)}>{t('courier.read')}</button>
-          <button type="button" class="quiet" onclick={() => (switched = p)}>{t(step(p))}</button>
+          <button type="button" class="quiet" onclick={() => askVersion(p)}>{t('courier.fields')}</button>
         </li>
       {/each}
     </ul>
@@ -61,7 +68,8 @@
 {/if}
 {#if switched}
   {@const p = switched}
-  <Ask title={country(p.country)} go={t(step(p))} {sending} submit={() => switchVersion(p)} close={() => (switched = null)}>
+  <Ask title={country(p.country)} go={t('edit.save')} {sending} submit={() => switchVersion(p)} close={() => (switched = null)}>
     <p>{t('courier.fields.help')}</p>
+    <Input label={t('courier.fields')} at="/version" bind:value={version} options={versions.map((v) => [v, t(`courier.fields.${v}`)])} />
   </Ask>
 {/if}

@@ -3,6 +3,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { age, country, moment, t as common } from '../../words.svelte'
   import Displaced from '../alerts/Displaced.svelte'
+  import { kindsVersion } from '../lifecycle/stops'
   import '../office.css'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
@@ -51,6 +52,7 @@
           <td>
             {p.sending ? t('partner.records', { n: p.sending.records }) : '–'}
             {#if p.sending?.body_version === 1}<span class="note">{t('partner.bodies')}</span>{/if}
+            {#if p.sending && (p.sending.body_version ?? 0) < kindsVersion}<span class="note">{t('partner.kinds')}</span>{/if}
           </td>
           <td>{p.sending?.asked_at ? moment(p.sending.asked_at) : '–'}</td>
           <td>{p.receiving ? number(p.receiving.entries) : t('partner.nothing')}</td>

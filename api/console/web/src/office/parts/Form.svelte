@@ -15,8 +15,10 @@
     /** Keeps the buttons in view of a long form. */
     stick?: boolean
     children: Snippet
+    /** Further buttons beside the main one. */
+    buttons?: Snippet
   }
-  let { sending, go, submit, cancel, label, stick = false, children }: Props = $props()
+  let { sending, go, submit, cancel, label, stick = false, children, buttons }: Props = $props()
   const id = $props.id()
   share({ id, problem: () => sending.problem })
 
@@ -35,6 +37,7 @@
   {#if sending.state === 'waiting'}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('send.waiting')}</p>{/if}
   <div class="does" class:stick>
     <button class="main" aria-disabled={sending.busy}>{sending.busy ? t('send.busy') : go}</button>
+    {@render buttons?.()}
     {#if sending.state === 'waiting'}<button type="button" onclick={() => sending.cancel()}>{t('send.cancel')}</button>
     {:else if cancel}<button type="button" onclick={cancel}>{t('cancel')}</button>{/if}
   </div>

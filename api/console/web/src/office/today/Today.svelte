@@ -13,6 +13,7 @@
   import Posts from './Posts.svelte'
   import { listAttention, listWaiting } from './records'
   import { makeSource } from './source'
+  import { listArrests, listClearances } from './tasks'
   import './today.css'
   import { t } from './words'
 
@@ -21,7 +22,10 @@
   const mayCount = session.may('statistics.exact')
   const day = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }), closed.signal)
   const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }), closed.signal)
-  const sources = mayCount ? [cluster, day] : [cluster]
+  const isOwner = session.may('entries.write')
+  const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
+  const clearances = makeSource<Schemas['ClearanceList']>((signal) => api.GET('/v1/clearances', { signal }), closed.signal)
+  const sources = [cluster, ...(mayCount ? [day] : []), ...(isOwner ? [stops, clearances] : [])]
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
   const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
@@ -79,6 +83,18 @@
       </section>
     {/each}
   </div>
+  {#if isOwner && !cluster.value?.data.home}
+    <div class="panels tasks">
+      <section class="panel" aria-labelledby="today-arrests">
+        <h2 id="today-arrests">{t('today.arrests')}</h2>
+        <Loaded source={stops}>{#snippet children(list)}<Items items={listArrests(list)} />{/snippet}</Loaded>
+      </section>
+      <section class="panel" aria-labelledby="today-cleared">
+        <h2 id="today-cleared">{t('today.cleared')}</h2>
+        <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
+      </section>
+    </div>
+  {/if}
   <section aria-label={t('today.figures')}>
     {#if mayCount}
       <Loaded source={day}>{#snippet children(counts)}<Activity day={counts} bind:post />{/snippet}</Loaded>

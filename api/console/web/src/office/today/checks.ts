@@ -55,9 +55,10 @@ export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
 /** Counts the own entries that are due for review, about to end or unable to alert. */
 export function checkEntries({ deadlines, alerts, home }: Status): Item[] {
   if (home) return [{ level: 'unknown', text: t('today.at_home') }]
+  const reviewQueue = session.may('entries.write') && 'due'
   const counts = [
-    ['overdue', deadlines?.review_overdue, 'review'],
-    ['ending', deadlines?.ending_soon, 'ending'],
+    ['overdue', deadlines?.review_overdue, reviewQueue || 'review'],
+    ['ending', deadlines?.ending_soon, reviewQueue || 'ending'],
     ['never', alerts?.own.never, 'indistinct'],
     ['document', alerts?.own.with_document, 'indistinct'],
     ['displaced', alerts?.displaced, 'displaced'],

@@ -3,7 +3,8 @@ import { to } from '../../route.svelte'
 import { nameSubject } from '../../second/names'
 import { findGroup } from '../../second/triage'
 import { session } from '../../session.svelte'
-import { age, moment } from '../../words.svelte'
+import { findOverride } from '../../standing'
+import { advice, age, moment } from '../../words.svelte'
 import type { Item } from './item'
 import { t } from './words'
 
@@ -30,17 +31,17 @@ export function listWaiting(records: Adjudication[]): Item[] {
   })), t('today.waiting.none'))
 }
 
-function findReason(record: Adjudication) {
-  const group = findGroup(record)
-  return group === 'review' ? record.attention : group
+function describeAttention(record: Adjudication): Item[] {
+  const { attention, instruction } = record
+  const order = findOverride(record)
+  const link = { href: to('second', record.id), note: `${namePost(record)}, ${moment(record.searched_at)}. ${nameLead(record)}` }
+  if (attention === 'dismissed' || attention === 'skipped') return [{ ...link, level: 'warn', text: t(`today.attention.${attention}`) }]
+  return order && instruction ? [{ ...link, level: 'bad', order, text: advice(instruction.title) }] : []
 }
 
-/** Lists the records that call for attention, those of people to release first. */
+/** Lists the records that call for attention, those with an order first. */
 export function listAttention(records: Adjudication[]): Item[] {
-  const reasons = ['release', 'dismissed', 'skipped'] as const
-  const items = reasons.flatMap((why) => records.filter((r) => findReason(r) === why).map((r): Item => ({
-    level: why === 'release' ? 'bad' : 'warn', text: t(`today.attention.${why}`), href: to('second', r.id),
-    note: `${namePost(r)}, ${moment(r.searched_at)}. ${nameLead(r)}`,
-  })))
+  const groups = ['call_owner', 'release', 'waiting', 'hand_over', 'review'] as const
+  const items = groups.flatMap((group) => records.filter((r) => findGroup(r) === group).flatMap(describeAttention))
   return shortenList(items, t('today.attention.none'))
 }

@@ -86,7 +86,6 @@ const en: Words = {
   'entry.suspend.help': 'It will not appear at any post until it is reactivated.',
   'entry.withdraw': 'Withdraw',
   'entry.withdraw.title': 'Withdraw this entry permanently?',
-  'entry.withdraw.help': 'It will no longer appear at any post and cannot be reactivated.',
   'entry.withdraw.reason': 'Reason for withdrawal',
 
   'edit.new': 'New entry',
@@ -595,6 +594,9 @@ const en: Words = {
   'did.importEntries': 'Imported',
   'did.undoImport': 'Import undone',
   'did.acceptProvisional': 'Provisional entry accepted',
+  'change.merge': 'Merged',
+  'did.mergeEntry': 'Merged',
+  'rule.required.extension_assessment': 'Say why, in 20 characters or more.',
 }
 
 export default en

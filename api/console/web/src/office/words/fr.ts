@@ -85,7 +85,6 @@ const fr = {
   'entry.suspend.help': 'Elle n’apparaît plus à aucun poste, jusqu’à ce qu’on l’active de nouveau.',
   'entry.withdraw': 'Retirer',
   'entry.withdraw.title': 'Retirer cette fiche pour de bon ?',
-  'entry.withdraw.help': 'Elle n’apparaît plus à aucun poste, et ne peut pas être activée de nouveau.',
   'entry.withdraw.reason': 'Pourquoi la retirer',
 
   'edit.new': 'Nouvelle fiche',
@@ -597,6 +596,9 @@ const fr = {
   'did.importEntries': 'Import',
   'did.undoImport': 'Import annulé',
   'did.acceptProvisional': 'Fiche provisoire acceptée',
+  'change.merge': 'Fusion',
+  'did.mergeEntry': 'Fusion',
+  'rule.required.extension_assessment': 'Dites pourquoi, en 20 caractères au moins.',
 }
 
 export default fr

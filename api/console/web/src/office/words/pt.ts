@@ -86,7 +86,6 @@ const pt: Words = {
   'entry.suspend.help': 'Deixa de aparecer em todos os postos, até ser ativada de novo.',
   'entry.withdraw': 'Retirar',
   'entry.withdraw.title': 'Retirar esta ficha definitivamente?',
-  'entry.withdraw.help': 'Deixa de aparecer em todos os postos e não pode ser reativada.',
   'entry.withdraw.reason': 'Motivo da retirada',
 
   'edit.new': 'Nova ficha',
@@ -595,6 +594,9 @@ const pt: Words = {
   'did.importEntries': 'Importação',
   'did.undoImport': 'Importação anulada',
   'did.acceptProvisional': 'Ficha provisória aceite',
+  'change.merge': 'Fusão',
+  'did.mergeEntry': 'Fusão',
+  'rule.required.extension_assessment': 'Diga porquê, em 20 caracteres ou mais.',
 }
 
 export default pt

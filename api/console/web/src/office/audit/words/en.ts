@@ -147,6 +147,10 @@ const en: Words = {
   'operation.resetClock': 'Time of the nodes set back',
   'operation.recoverCluster': 'Nodes recovered after a loss',
   'operation.restoreBackup': 'Backup restored',
+  'operation.mergeEntry': 'Entries merged',
+  'operation.correctTraveller': 'Traveller’s data corrected',
+  'operation.listStops': 'List of held travellers read',
+  'operation.listClearances': 'List of clearances read',
 }
 
 export default en

@@ -147,6 +147,10 @@ const fr = {
   'operation.resetClock': 'Heure des nœuds rétablie',
   'operation.recoverCluster': 'Nœuds rétablis après une perte',
   'operation.restoreBackup': 'Sauvegarde rétablie',
+  'operation.mergeEntry': 'Fiches fusionnées',
+  'operation.correctTraveller': 'Données d’un voyageur corrigées',
+  'operation.listStops': 'Liste des personnes retenues lue',
+  'operation.listClearances': 'Liste des mises hors de cause lue',
 }
 
 export default fr

@@ -147,6 +147,10 @@ const pt: Words = {
   'operation.resetClock': 'Hora dos nós reposta',
   'operation.recoverCluster': 'Nós restabelecidos após uma perda',
   'operation.restoreBackup': 'Cópia de segurança reposta',
+  'operation.mergeEntry': 'Fusão de registos',
+  'operation.correctTraveller': 'Correção dos dados de um viajante',
+  'operation.listStops': 'Leitura da lista de pessoas retidas',
+  'operation.listClearances': 'Leitura da lista de ilibações',
 }
 
 export default pt

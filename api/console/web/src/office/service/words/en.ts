@@ -487,8 +487,6 @@ const en: Words = {
   'courier.help': 'Only the partner can decrypt the file, so it can travel on a USB stick or by courier.',
   'courier.write': 'Export a file',
   'courier.read': 'Import a file',
-  'courier.fields.add': 'Also send parents, warnings and contact',
-  'courier.fields.drop': 'Stop sending parents, warnings and contact',
   'courier.fields.help':
     'First ask the partner whether all its nodes have been upgraded. Older versions ignore every entry that has these fields.',
   'courier.from': 'File received from {name}',
@@ -648,6 +646,12 @@ const en: Words = {
   'column.alert_override': 'Alert on the name alone',
   'warning.alert_override_ended': 'The names have changed, so the entry no longer alerts on the name alone. Propose it again if needed.',
   'partner.bodies': 'Receives entries without parents, warnings and contact until its version is confirmed to support them.',
+  'courier.fields': 'What its version reads',
+  'courier.fields.1': '1: basic entries',
+  'courier.fields.2': '2: also parents, warnings and contact',
+  'courier.fields.3': '3: also linked objects',
+  'courier.fields.4': '4: also kinds of ending, measures and clearances',
+  'partner.kinds': 'Does not learn how an entry ends: phone it if it holds somebody.',
 }
 
 export default en

@@ -470,8 +470,6 @@ const fr = {
   'courier.help': 'Le fichier est chiffré pour le partenaire : il peut voyager par clé USB ou par courrier.',
   'courier.write': 'Fichier pour lui',
   'courier.read': 'Lire son fichier',
-  'courier.fields.add': 'Envoyer aussi parents, avertissements et contact',
-  'courier.fields.drop': 'Ne plus envoyer parents, avertissements et contact',
   'courier.fields.help': 'Demandez d’abord au partenaire si tous ses nœuds sont à jour. Une version plus ancienne écarte toute fiche qui porte ces champs.',
   'courier.from': 'Fichier reçu de : {name}',
   'courier.taken': '{name} : {n} fiches tenues ici.',
@@ -626,6 +624,12 @@ const fr = {
   'column.alert_override': 'Alerte sur le nom seul',
   'warning.alert_override_ended': 'Les noms ont changé : la fiche n’alerte plus sur le nom seul. Proposez-le de nouveau s’il le faut.',
   'partner.bodies': 'Reçoit les fiches sans parents, mises en garde ni contact, tant qu’on ignore si sa version les lit.',
+  'courier.fields': 'Ce que sa version lit',
+  'courier.fields.1': '1 : les fiches de base',
+  'courier.fields.2': '2 : aussi parents, dangers et contact',
+  'courier.fields.3': '3 : aussi les objets liés',
+  'courier.fields.4': '4 : aussi fins, mesures et mises hors de cause',
+  'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
 }
 
 export default fr

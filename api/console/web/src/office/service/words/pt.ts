@@ -484,8 +484,6 @@ const pt: Words = {
   'courier.help': 'O ficheiro está cifrado para o parceiro: pode viajar numa pen USB ou por correio.',
   'courier.write': 'Exportar um ficheiro',
   'courier.read': 'Importar um ficheiro',
-  'courier.fields.add': 'Enviar também pais, avisos e contacto',
-  'courier.fields.drop': 'Deixar de enviar pais, avisos e contacto',
   'courier.fields.help': 'Pergunte primeiro ao parceiro se todos os seus nós estão atualizados. Uma versão mais antiga põe de lado todas as fichas com estes campos.',
   'courier.from': 'Ficheiro recebido de: {name}',
   'courier.taken': '{name}: {n} fichas mantidas aqui.',
@@ -642,6 +640,12 @@ const pt: Words = {
   'column.alert_override': 'Alerta só pelo nome',
   'warning.alert_override_ended': 'Os nomes mudaram: a ficha já não alerta só pelo nome. Proponha-o de novo, se for preciso.',
   'partner.bodies': 'Recebe as fichas sem pais, avisos nem contacto, enquanto não se souber se a sua versão os lê.',
+  'courier.fields': 'O que a sua versão lê',
+  'courier.fields.1': '1: registos básicos',
+  'courier.fields.2': '2: também pais, avisos e contacto',
+  'courier.fields.3': '3: também objetos ligados',
+  'courier.fields.4': '4: também tipos de fim, medidas e ilibações',
+  'partner.kinds': 'Não sabe como um registo termina: telefone-lhe se retiver alguém.',
 }
 
 export default pt

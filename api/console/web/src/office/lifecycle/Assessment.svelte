@@ -1,0 +1,74 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { answer, api, Refused, type Schemas } from '../../api'
+  import { to } from '../../route.svelte'
+  import { instant, through } from '../entries/draft.svelte'
+  import { told } from '../entries/told'
+  import Form from '../parts/Form.svelte'
+  import Input from '../parts/Input.svelte'
+  import Lines from '../parts/Lines.svelte'
+  import { Sending } from '../send.svelte'
+  import { t as office } from '../words'
+  import { type Due, proposeDates } from './due'
+  import End from './End.svelte'
+  import { describePlace } from './stops'
+  import { t } from './words'
+
+  // One entry of the review queue. Each entry gets a component of its own, so that no assessment is carried over.
+  type Props = {
+    entry: Schemas['Entry']
+    due: Due
+    advance: (outcome: 'kept' | 'ended' | 'skipped', written?: Schemas['EntryWritten']) => void
+    reread: () => void
+  }
+  let { entry, due, advance, reread }: Props = $props()
+  const sending = new Sending()
+  const dates = $state(untrack(() => proposeDates(entry)))
+  let assessment = $state('')
+  let isEnding = $state(false)
+
+  async function keep() {
+    if (dates.review <= entry.review_by.slice(0, 10) && dates.end <= entry.expires_at.slice(0, 10)) {
+      sending.problem = t('due.later')
+      return
+    }
+    const body = {
+      review_by: instant(dates.review, entry.review_by),
+      expires_at: through(dates.end, entry.expires_at),
+      extension_assessment: assessment.trim(),
+    }
+    const { id, revision } = entry
+    const written = await sending.run([body, revision], (key, signal) => answer(api.PATCH('/v1/entries/{entry}', {
+      params: { path: { entry: id }, header: { 'If-Match': `"${revision}"`, 'Idempotency-Key': key } },
+      headers: { 'Content-Type': 'application/merge-patch+json' }, body, signal,
+    })))
+    if (written) advance('kept', written)
+    else if (sending.problem instanceof Refused && sending.problem.problem.code === 'revision_conflict') reread()
+  }
+</script>
+
+<div class="halves">
+  <section class="panel">
+    <h2><a href={to('entries', entry.id)}><bdi>{entry.names[0]?.full ?? office('entries.unnamed')}</bdi></a></h2>
+    <p class="problem"><strong>{t(`due.why.${due.why}`)}</strong> {#if due.arrest}· {describePlace(due.arrest)}{/if}</p>
+    <dl class="told">
+      {#each told(entry).filter((field) => field.lines.length) as field (field.key)}
+        <dt>{field.label}</dt><dd><Lines lines={field.lines} /></dd>
+      {/each}
+    </dl>
+  </section>
+  <section class="panel">
+    <Form {sending} go={t('due.keep')} submit={keep}>
+      <Input label={t('due.assessment')} at="/extension_assessment" rows={3} bind:value={assessment} maxlength={500} hint={t('due.hint')} />
+      <div class="grid">
+        <Input label={t('due.review')} at="/review_by" type="date" bind:value={dates.review} />
+        <Input label={t('due.end')} at="/expires_at" type="date" bind:value={dates.end} />
+      </div>
+      {#snippet buttons()}
+        <button type="button" disabled={sending.busy} onclick={() => (isEnding = true)}>{office('entry.withdraw')}</button>
+        <button type="button" disabled={sending.busy} onclick={() => advance('skipped')}>{t('due.next')}</button>
+      {/snippet}
+    </Form>
+  </section>
+</div>
+{#if isEnding}<End {entry} {assessment} done={(written) => advance('ended', written)} close={() => (isEnding = false)} />{/if}

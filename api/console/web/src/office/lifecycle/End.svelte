@@ -1,0 +1,59 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { answer, api, type Schemas } from '../../api'
+  import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
+  import { Sending } from '../send.svelte'
+  import { t as office } from '../words'
+  import Merge from './Merge.svelte'
+  import Option from './Option.svelte'
+  import Stops from './Stops.svelte'
+  import { t } from './words'
+
+  // Ends an entry for good. done gets the entry that was written, which after a merge is the one that stays.
+  type Props = { entry: Schemas['Entry']; done: (written: Schemas['EntryWritten']) => void; close: () => void; assessment?: string }
+  let { entry, done, close, assessment = '' }: Props = $props()
+  const kinds = ['executed', 'lifted', 'mistaken', 'expired', 'merged'] as const
+  const sending = new Sending()
+  let kind = $state<Schemas['EndKind']>()
+  let reason = $state(untrack(() => assessment))
+  let stops = $state<Stops>()
+  let reasonField = $state<HTMLElement>()
+
+  function choose(chosen: Schemas['EndKind']) {
+    kind = chosen
+    sending.problem = null
+    reasonField?.querySelector('input')?.focus()
+  }
+
+  async function withdraw() {
+    if (!kind || !stops?.isShown()) {
+      sending.problem = t(kind ? 'stops.wait' : 'end.lacking')
+      return false
+    }
+    const body = { kind, reason: reason.trim() }
+    const written = await sending.run(body, (key, signal) => answer(api.POST('/v1/entries/{entry}/withdraw', {
+      params: { path: { entry: entry.id }, header: { 'Idempotency-Key': key } }, body, signal,
+    })))
+    if (written) done(written)
+    return !!written
+  }
+</script>
+
+{#if kind === 'merged'}
+  <Merge {entry} {done} {close} />
+{:else}
+  <Ask title={office('entry.withdraw.title')} go={office('entry.withdraw')} {sending} submit={withdraw} {close}>
+    <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
+    <Stops id={entry.id} bind:this={stops} />
+    <fieldset>
+      <legend>{t('end.kind')}</legend>
+      {#each kinds as one (one)}
+        <Option title={t(`end.${one}`)} note={t(`end.${one}.effect`)} chosen={kind === one} choose={() => choose(one)} />
+      {/each}
+    </fieldset>
+    <div bind:this={reasonField}>
+      <Input label={office('entry.withdraw.reason')} at="/reason" bind:value={reason} maxlength={500} hint={office('reason.hint')} />
+    </div>
+  </Ask>
+{/if}

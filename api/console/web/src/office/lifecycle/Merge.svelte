@@ -1,0 +1,108 @@
+<script lang="ts">
+  import { onMount, untrack } from 'svelte'
+  import { answer, api, Refused, type Schemas } from '../../api'
+  import { date, listed, word } from '../../words.svelte'
+  import { differences } from '../entries/told'
+  import { fields } from '../faults'
+  import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
+  import Lines from '../parts/Lines.svelte'
+  import Shown from '../parts/Shown.svelte'
+  import { Reading } from '../read.svelte'
+  import { Sending } from '../send.svelte'
+  import { t as office } from '../words'
+  import Option from './Option.svelte'
+  import { isSameOwner } from './owner'
+  import { t } from './words'
+
+  // Merges an entry into another. Without into, the entry that stays is searched by name.
+  type Props = { entry: Schemas['Entry']; into?: string; done: (written: Schemas['EntryWritten']) => void; close: () => void }
+  let { entry, into = '', done, close }: Props = $props()
+  const sending = new Sending()
+  let name = $state(untrack(() => entry.names[0]?.full ?? ''))
+  let chosen = $state('')
+  const target = new Reading<Schemas['Entry']>(() => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: chosen } } })))
+  const found = new Reading(async () => {
+    const body = { q: name.trim(), status: 'active', purpose: 'investigation', reason: t('merge.purpose'), limit: 10 } as const
+    const { items } = await answer(api.POST('/v1/entries/search', { body }))
+    return items.filter((other) => other.id !== entry.id && isSameOwner(other.origin, entry.origin))
+  })
+
+  function choose(id: string) {
+    chosen = id
+    sending.problem = null
+    target.value = null
+    void target.look()
+  }
+
+  function searchOnEnter(e: KeyboardEvent) {
+    if (e.key !== 'Enter') return
+    e.preventDefault()
+    void found.look()
+  }
+
+  function explainRefusal(e: unknown) {
+    const names = fields(e).filter((f) => f.code === 'differs').map((f) => word('column', f.pointer?.split('/').pop() ?? ''))
+    if (names.length) return t('merge.differs', { fields: listed(names) })
+    return e instanceof Refused && e.problem.code === 'bad_transition' ? t('merge.ended') : e
+  }
+
+  async function merge(reason: string) {
+    if (!target.value) {
+      sending.problem = t('merge.lacking')
+      return false
+    }
+    const body = { into: target.value.id, reason }
+    const written = await sending.run(body, (key, signal) => answer(api.POST('/v1/entries/{entry}/merge', {
+      params: { path: { entry: entry.id }, header: { 'Idempotency-Key': key } }, body, signal,
+    })))
+    sending.problem = explainRefusal(sending.problem)
+    if (written) done(written)
+    return !!written
+  }
+
+  onMount(() => {
+    if (into) choose(into)
+    else if (name) void found.look()
+  })
+</script>
+
+<Ask title={t('merge.title')} go={t('merge.go')} {sending} submit={merge} {close} reason={office('reason')} hint={office('reason.hint')}>
+  <p>{t('merge.help')}</p>
+  {#if !into}
+    <div class="search">
+      <Input label={t('merge.name')} at="/q" bind:value={name} maxlength={200} onkeydown={searchOnEnter} />
+      <button type="button" onclick={() => found.look()}>{t('form.search')}</button>
+    </div>
+    <Shown of={found}>
+      {#snippet children(others)}
+        {#each others as { id, names, births = [], action } (id)}
+          {@const note = [...births.map((birth) => date(birth.date)), t(`action.${action}`), `…${id.slice(-6)}`].join(' · ')}
+          <Option title={names[0]?.full ?? office('entries.unnamed')} {note} chosen={chosen === id} choose={() => choose(id)} />
+        {:else}<p>{t('merge.none')}</p>{/each}
+      {/snippet}
+    </Shown>
+  {/if}
+  <Shown of={target}>
+    {#snippet children(other)}
+      {@const rows = differences(entry, other)}
+      {#if rows.length}
+        <table>
+          <thead><tr><th>{t('merge.field')}</th><th>{t('merge.this')}</th><th>{t('merge.other')}</th></tr></thead>
+          <tbody>
+            {#each rows as row (row.key)}
+              <tr><th scope="row">{row.label}</th><td><Lines lines={row.before} /></td><td><Lines lines={row.lines} /></td></tr>
+            {/each}
+          </tbody>
+        </table>
+      {/if}
+    {/snippet}
+  </Shown>
+</Ask>
+
+<style>
+  .search { display: grid; grid-template-columns: 1fr auto; gap: .5rem; align-items: end; }
+  .search button { margin-bottom: .9rem; }
+  table { width: 100%; margin-top: .6rem; table-layout: fixed; font-size: .9rem; }
+  table :is(th, td) { white-space: normal; overflow-wrap: anywhere; }
+</style>

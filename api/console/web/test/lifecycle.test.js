@@ -1,0 +1,4 @@
+// The life of an alert, from the scan to its end.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./lifecycle.js')
