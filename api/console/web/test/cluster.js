@@ -161,11 +161,11 @@ export class Cluster {
 
   /** Adds a listed person; all of them are specimens. */
   async entry(change, photo) {
-    const day = (years) => `${new Date().getUTCFullYear() + years}-01-01T00:00:00Z`
+    const day = (years, month = '01') => `${new Date().getUTCFullYear() + years}-${month}-01T00:00:00Z`
     const file = join(this.dir, `entry-${randomUUID()}.json`)
     await writeFile(file, JSON.stringify({
       category: 'smuggler', action: 'locate', names: [], facts: 'Made up.', legal_basis: 'specimen', offence: 'specimen', case_reference: 'SPECIMEN',
-      issued: day(0), review_by: day(1), expires_at: day(2), specimen: true, ...change,
+      issued: day(0), review_by: day(1, '02'), expires_at: day(2), specimen: true, ...change,
     }))
     return this.vigie('entry', 'add', file, ...(photo && faces === 'on' ? ['--photo', photo] : []))
   }

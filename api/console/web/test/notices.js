@@ -4,7 +4,7 @@ import { afterEach, test } from 'node:test'
 import { accessible, fits, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeZone, passports, scan } from './wedge.js'
-import { fr, password, seated, until, world } from './world.js'
+import { fr, liftEntry, password, seated, until, world } from './world.js'
 
 const { cluster } = world
 const supervisor = await seated('chef', { role: 'supervisor' })
@@ -32,7 +32,6 @@ async function callAsSupervisor(path, data) {
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const findNotice = (page, hasText) => page.locator('.referral-notice', { hasText })
 const listRecords = async ({ id }) => (await callAsSupervisor(`/v1/adjudications?entry_id=${id}`)).items
-const withdraw = ({ id }) => cluster.vigie('entry', 'withdraw', id, '--kind', 'lifted', '--reason', 'Mandat levé')
 
 async function decide(person, verdict) {
   const { id } = (await listRecords(person)).find((record) => record.status === 'possible')
@@ -203,7 +202,7 @@ test('a lifted entry orders a release, at the desk, in a manifest and to a colle
   await decide(person, 'confirmed')
   await giveVerdict(page, 'Même personne')
   await page.locator('.decision', { hasText: 'Interpeller' }).getByRole('button', { name: 'J’ai lu' }).click()
-  await withdraw(person)
+  await liftEntry(person.id)
   await expectRelease('.decision')
   await inspect(page, '5-release')
   await findNotice(colleague, /collègue[^]*Relâchez le voyageur[^]*YXTAMBEL/).waitFor()
@@ -217,7 +216,7 @@ test('a lifted entry orders a release, at the desk, in a manifest and to a colle
   await press(page, 'Voyageur suivant')
   await screenManifest(page, passenger)
   await page.getByRole('link', { name: 'WOJUKRI' }).click()
-  await withdraw(passenger)
+  await liftEntry(passenger.id)
   await giveVerdict(page, 'Même personne')
   await expectRelease('.decision')
   await page.getByRole('link', { name: 'Retour au manifeste' }).click()

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { portraits } from './cluster.js'
-import { seated, until, world } from './world.js'
+import { liftEntry, seated, until, world } from './world.js'
 
 /** Counts the notes that are played, and blocks sound until a click as a browser does that nobody drives. */
 function watchSound() {
@@ -144,7 +144,7 @@ test('a change stops a verdict until it is read, and a withdrawal after the hit 
   await button('Entrée refusée').click()
   assert.equal(await button('Arrestation').count(), 0)
 
-  await world.cluster.vigie('entry', 'withdraw', lead.entry_id, '--kind', 'lifted', '--reason', 'Mandat levé')
+  await liftEntry(lead.entry_id)
   await row('release', 'Plovdenk').waitFor()
   await record.getByRole('heading', { name: 'Relâchez le voyageur' }).waitFor()
   assert.deepEqual(await record.locator('.follow-ups button').allInnerTexts(), ['Remise en liberté'])

@@ -30,8 +30,7 @@
 </script>
 
 {#if record}
-  <aside class="referral-notice" data-stage={locked ? '' : readStage(record)} data-order={locked ? undefined : findOverride(record)}
-    aria-label={t('decision.from')} bind:offsetHeight={height}>
+  <aside class="referral-notice" data-stage={locked ? '' : readStage(record)} aria-label={t('decision.from')} bind:offsetHeight={height}>
     {#if locked}
       <p role="alert">{t('notice.locked')}</p>
     {:else}
@@ -40,7 +39,7 @@
           <p class="from">
             {t(record.colleague ? 'notice.colleague' : isAtDesk ? 'notice.present' : 'notice.earlier')} · {moment(record.searched_at)}
           </p>
-          <Instruction {record} />
+          <div class="order-box" data-order={findOverride(record)}><Instruction {record} /></div>
           <Warnings {record} />
           <EntryNow {record} />
         </div>

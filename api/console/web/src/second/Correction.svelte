@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import Problem from '../parts/Problem.svelte'
-  import { readFields } from './correction.svelte'
+  import { readBirth, readFields } from './correction.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
@@ -10,7 +10,10 @@
 
   async function save(e: SubmitEvent) {
     e.preventDefault()
-    if (form.typed && (await form.save(one.id, readFields(form.typed)))) form.typed = null
+    const { typed } = form
+    if (!typed) return
+    if (typed.birth.trim() && !readBirth(typed.birth)) form.problem = t('correct.birth')
+    else if (await form.save(one.id, readFields(typed))) form.typed = null
   }
 </script>
 
@@ -21,7 +24,7 @@
     <p class="hint">{t('correct.help')}</p>
     <div class="fields">
       {#each typed.names.keys() as i (i)}
-        <label>{t('person.name')}<input bind:value={typed.names[i]} maxlength="200" dir="auto" /></label>
+        <label class="full">{t('person.name')}<input bind:value={typed.names[i]} maxlength="200" dir="auto" /></label>
       {/each}
       <label>{t('person.birth')}<input bind:value={typed.birth} maxlength="10" placeholder={t('date.pattern')} /></label>
       {#each ['place', 'father', 'mother'] as const as field (field)}
@@ -52,5 +55,6 @@
 
 <style>
   .fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(12rem, 1fr)); gap: .6rem; margin: .6rem 0; }
+  .full { grid-column: 1 / -1; }
   input, select { font-weight: 400; }
 </style>

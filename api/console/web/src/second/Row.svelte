@@ -15,7 +15,8 @@
   let { of: a, open }: { of: Schemas['Adjudication']; open: boolean } = $props()
   const subject = $derived(nameSubject(a))
   const now = $derived(readFacts(a))
-  const order = $derived(findOverride(a))
+  // A card says release only while the node calls for attention to it.
+  const order = $derived(findOverride(a) === 'release' && !a.attention ? undefined : findOverride(a))
   const ending = $derived(readEnding(a))
   const group = $derived(findGroup(a))
   const waits = $derived(group === 'waiting')

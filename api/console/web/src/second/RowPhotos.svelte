@@ -39,5 +39,5 @@
   .row-photos { display: flex; flex: none; gap: .2rem; font-size: .72rem; color: var(--soft); text-align: center; }
   img, .blank { display: grid; place-items: center; width: var(--photo, 3.5rem); aspect-ratio: 4 / 5; border-radius: .3rem; }
   img { object-fit: cover; }
-  .blank { background: var(--back); }
+  .blank { background: var(--back); color: var(--soft); }
 </style>

@@ -2,6 +2,7 @@
   import { onDestroy, untrack } from 'svelte'
   import type { Schemas } from '../api'
   import { encodePhoto } from '../attachment'
+  import { readFacts } from '../facts'
   import Camera from '../parts/Camera.svelte'
   import Photos from '../parts/Photos.svelte'
   import Problem from '../parts/Problem.svelte'
@@ -87,6 +88,7 @@
 {#if view.found}<Original attachment={view.found} />{/if}
 {#if canCorrect}<Correction {one} traveller={view.found?.traveller} />{/if}
 <p>
+  {#if readFacts(record)?.changed}{t('changed.evidence')} ·{/if}
   <strong>{t(`card.band.${record.band}`)}</strong
   >{#if record.carried_by.length}{colon()}{listed(record.carried_by.map((k) => t(`kind.${k}`)))}{/if}
 </p>

@@ -23,14 +23,20 @@ function writeFields(person: Traveller) {
 }
 type Fields = ReturnType<typeof writeFields>
 
-/** Converts what was typed. A value that is not valid is passed on for the node to refuse. */
+/** Reads a day, a month or a year. It returns '' for anything else. */
+export function readBirth(text: string): string {
+  const typed = text.trim()
+  return readDate(typed, false) || readDate(`1/${typed}`, false).slice(0, 7) || readDate(`1/1/${typed}`, false).slice(0, 4)
+}
+
+/** Converts what was typed. A country that is not valid is passed on for the node to refuse. */
 export function readFields(typed: Fields): Traveller {
   const trim = (text: string) => text.trim() || undefined
   const documents = typed.documents.filter((d) => trim(d.number))
   const parents = { father: trim(typed.father), mother: trim(typed.mother) }
   return {
     names: typed.names.flatMap((name) => trim(name) ?? []),
-    birth: readDate(typed.birth, false) || trim(typed.birth)?.split('/').reverse().join('-'),
+    birth: readBirth(typed.birth) || undefined,
     birth_place: trim(typed.place),
     sex: typed.sex || undefined,
     nationality: trim(typed.nationality.toUpperCase()),

@@ -35,7 +35,7 @@
   {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
     <Photos entry={opened.entry_id} faces={shown.faces} {receipt} />
   {/if}
-  {#if form.answer?.awaits}<p>{t('shift.compare')}</p>{/if}
+  {#if form.answer?.receipt}<p>{t('shift.compare')}</p>{/if}
   {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
 </article>
 <a class="button" href={to('search')}>{t('shift.back')}</a>

@@ -51,6 +51,7 @@
       {#each kinds as one (one)}
         <Option title={t(`end.${one}`)} note={t(`end.${one}.effect`)} chosen={kind === one} choose={() => choose(one)} />
       {/each}
+      <p class="hint">{t('end.waiting')}</p>
     </fieldset>
     <div bind:this={reasonField}>
       <Input label={office('entry.withdraw.reason')} at="/reason" bind:value={reason} maxlength={500} hint={office('reason.hint')} />

@@ -75,7 +75,7 @@ const en: Words = {
   'record.stolen': 'May come from the thief of {name}: check before acting',
   'record.discreet': 'Discreet check: the first line saw nothing of this lead. The traveller is, or was, at that post and must notice nothing.',
   'record.entry': 'The entry',
-  'record.inactive': 'This entry is not active any more: it asks for nothing.',
+  'record.inactive': 'This entry is no longer active.',
   'record.changed': 'The entry has changed since this search.',
   'record.offence': 'Offence',
   'record.facts': 'Facts',
@@ -154,7 +154,7 @@ const en: Words = {
   'ending.lifted': 'Alert lifted',
   'ending.mistaken': 'Alert was a mistake',
   'ending.merged': 'Alert merged',
-  'release.done': 'Traveller released',
+  'release.done': 'Note as released',
   'record.void': 'Void: it was about another identity',
   'record.merged': 'The entry that was found was merged into this one.',
   'follow.call': 'Call the owner first, then tick the box.',
@@ -175,6 +175,7 @@ const en: Words = {
   'refusal.not_confirmed': 'The identity is not confirmed: decide first.',
   'refusal.entry_ended': 'The alert has ended: follow the order at the top of the record.',
   'refusal.attachment_away': 'The post that keeps these data does not answer. Try again when the link is back.',
+  'changed.evidence': 'Before the entry changed',
 }
 
 export default en

@@ -73,7 +73,7 @@ const fr = {
   'record.stolen': 'Peut venir du voleur de {name} : vérifiez avant d’agir',
   'record.discreet': 'Contrôle discret : l’agent de première ligne n’a rien vu de cette piste. Le voyageur est, ou était, à ce poste et ne doit rien remarquer.',
   'record.entry': 'La fiche',
-  'record.inactive': 'Cette fiche n’est plus active : elle ne demande plus rien.',
+  'record.inactive': 'Cette fiche n’est plus active.',
   'record.changed': 'La fiche a changé depuis cette recherche.',
   'record.offence': 'Infraction',
   'record.facts': 'Faits',
@@ -151,7 +151,7 @@ const fr = {
   'ending.lifted': 'Signalement levé',
   'ending.mistaken': 'Signalement erroné',
   'ending.merged': 'Signalement fusionné',
-  'release.done': 'Voyageur relâché',
+  'release.done': 'Je l’ai relâché',
   'record.void': 'Annulé : portait sur une autre identité',
   'record.merged': 'La fiche trouvée a été fusionnée dans celle-ci.',
   'follow.call': 'Appelez d’abord le service signalant, puis cochez la case.',
@@ -172,6 +172,7 @@ const fr = {
   'refusal.not_confirmed': 'L’identité n’est pas confirmée : décidez d’abord.',
   'refusal.entry_ended': 'Le signalement a pris fin : suivez la consigne en haut du dossier.',
   'refusal.attachment_away': 'Le poste qui garde ces données ne répond pas. Réessayez au retour du lien.',
+  'changed.evidence': 'Avant le changement de la fiche',
 }
 
 export default fr

@@ -75,7 +75,7 @@ const pt: Words = {
   'record.stolen': 'Pode vir do ladrão de {name}: verifique antes de agir',
   'record.discreet': 'Controlo discreto: a primeira linha nada viu desta pista. O viajante está, ou esteve, nesse posto e não deve notar nada.',
   'record.entry': 'A ficha',
-  'record.inactive': 'Esta ficha já não está ativa: nada pede.',
+  'record.inactive': 'Este registo já não está ativo.',
   'record.changed': 'A ficha mudou desde esta procura.',
   'record.offence': 'Infração',
   'record.facts': 'Factos',
@@ -154,7 +154,7 @@ const pt: Words = {
   'ending.lifted': 'Indicação levantada',
   'ending.mistaken': 'Indicação errada',
   'ending.merged': 'Indicação fundida',
-  'release.done': 'Viajante libertado',
+  'release.done': 'Já o libertei',
   'record.void': 'Anulado: referia-se a outra identidade',
   'record.merged': 'O registo encontrado foi fundido neste.',
   'follow.call': 'Ligue primeiro ao serviço emissor e depois marque a caixa.',
@@ -175,6 +175,7 @@ const pt: Words = {
   'refusal.not_confirmed': 'A identidade não está confirmada: decida primeiro.',
   'refusal.entry_ended': 'A indicação terminou: siga a instrução no topo do caso.',
   'refusal.attachment_away': 'O posto que guarda estes dados não responde. Tente quando a ligação voltar.',
+  'changed.evidence': 'Antes da alteração do registo',
 }
 
 export default pt

@@ -57,4 +57,5 @@ export default {
   'due.skipped': 'Left for later: {name}',
   'due.none': 'No entry of your service is due.',
   'due.left': '{n, plural, one {# entry is} other {# entries are}} still due.',
+  'end.waiting': 'Except for a duplicate, a traveller who is not confirmed may leave.',
 }

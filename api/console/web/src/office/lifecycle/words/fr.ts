@@ -58,4 +58,5 @@ export default {
   'due.skipped': 'Laissée pour plus tard : {name}',
   'due.none': 'Aucune fiche de votre service n’est à revoir.',
   'due.left': '{n, plural, one {# fiche reste} other {# fiches restent}} à revoir.',
+  'end.waiting': 'Sauf doublon, un voyageur non confirmé peut repartir.',
 }

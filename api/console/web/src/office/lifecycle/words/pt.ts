@@ -57,4 +57,5 @@ export default {
   'due.skipped': 'Deixado para depois: {name}',
   'due.none': 'Nenhum registo do seu serviço está por rever.',
   'due.left': '{n, plural, one {# registo fica} other {# registos ficam}} por rever.',
+  'end.waiting': 'Salvo duplicado, um viajante não confirmado pode seguir.',
 }
