@@ -4,6 +4,7 @@
   import { word } from '../../words.svelte'
   import { t } from '../words'
   import type { Upload } from './upload.svelte'
+  import { t as leaving } from './words'
 
   let { upload, reading }: { upload: Upload; reading: Schemas['ListReading'] } = $props()
   const maxQuestions = 30
@@ -23,7 +24,7 @@
   {#each holds.slice(0, maxQuestions) as hold (hold.id)}
     <fieldset class="item hold">
       <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi> {t('import.lines', { n: hold.lines.length })}</legend>
-      <p>{word('hold', hold.code, hold.detail)}</p>
+      <p>{hold.code === 'withdrawn' ? leaving('leaving.takenOff') : word('hold', hold.code, hold.detail)}</p>
       {#if hold.text}<p class="note"><bdi>{listPersons(hold.lines)}</bdi></p>{/if}
       <div class="does">
         <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: true })}>

@@ -1,0 +1,69 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { accessible, shot, sizes } from './browser.js'
+import { seated, world } from './world.js'
+
+const officer = await seated('edition.agent')
+const supervisor = await seated('edition.chef', { role: 'supervisor' })
+const admin = await seated('edition.admin', { role: 'administrator', viewport: sizes.desktop })
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+
+async function post({ page }, path, data) {
+  const answer = await page.request.post(world.url + path, { data, headers: { Origin: world.url } })
+  assert.ok(answer.ok(), await answer.text())
+  return answer.json()
+}
+
+/** Confirms a hit on a name, and returns the entry's id. */
+async function holdTraveller(full) {
+  const { receipt, candidates: [{ entry_id }] } = await post(officer, '/v1/match', { names: [{ full }], purpose: 'test', reason: 'test' })
+  const confirmed = { verdict: 'confirmed', grounds: ['fingerprints'] }
+  const { id } = await post(officer, '/v1/adjudications', { receipt, entry_id, ...confirmed })
+  await post(supervisor, `/v1/adjudications/${id}/verdicts`, confirmed)
+  return entry_id
+}
+
+async function checkEdition(page, status) {
+  const rows = ['Nom;Prénom;Né le;Dossier;Statut', 'XEDA;Ali;14/03/1980;E-1;recherché', `QWYXLOR;Barnabus;15/04/1981;E-2;${status}`]
+  const file = { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) }
+  await page.getByLabel(/^Choisir (le|un autre) fichier/).setInputFiles(file)
+  await page.getByLabel('Nom de la liste').fill('Kayar')
+  await page.getByLabel('Consigne', { exact: true }).selectOption('arrest')
+  await page.getByLabel('Infraction', { exact: true }).fill('Trafic de migrants')
+  await page.getByLabel('Base légale', { exact: true }).fill('Mandat 7/2026')
+  await press(page, 'Vérifier, sans rien écrire')
+}
+
+test('an edition shows who is held, passes the kind on, and asks before it lists the person again', async () => {
+  const { page, wrong } = admin
+  await page.goto(page.url().replace(/(#.*)?$/, '#/entries'))
+  await page.getByRole('link', { name: 'Importer une liste' }).click()
+  await checkEdition(page, 'recherché')
+  await press(page, 'Écrire 2 fiches')
+  await press(page, 'Un autre fichier')
+  const id = await holdTraveller('Barnabus QWYXLOR')
+
+  await checkEdition(page, 'arrêté')
+  await page.getByText('Une personne est retenue').waitFor()
+  await press(page, 'Retirer 1 fiche')
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText('Une personne est retenue').waitFor()
+  await dialog.getByText('la procédure continue').waitFor()
+  await accessible(page, 'edition-held')
+  await shot(page, 'office-edition-held')
+  await dialog.getByRole('textbox').fill('édition de juin')
+  await dialog.getByRole('button', { name: /^Retirer/ }).click()
+  await page.getByText('fiche retirée').waitFor()
+  assert.equal((await world.cluster.vigie('entry', 'get', id)).end_kind, 'executed')
+
+  await world.cluster.vigie('entry', 'erase', id, '--reason', 'by order')
+  await page.reload()
+  await checkEdition(page, 'recherché')
+  await page.getByText('ou d’une personne semblable, a été retirée').waitFor()
+  await press(page, 'Oui, inscrire')
+  await press(page, 'Écrire 1 fiche')
+  await press(page, 'Un autre fichier')
+  const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
+  assert.equal(items.filter((entry) => entry.names[0]?.full === 'Barnabus QWYXLOR').length, 1)
+  assert.deepEqual(wrong, [])
+})

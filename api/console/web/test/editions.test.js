@@ -1,0 +1,4 @@
+// An edition that ends an alert on which somebody is held, and the person's return to the list.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./editions.js')
