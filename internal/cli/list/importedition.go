@@ -168,7 +168,8 @@ func (im *importRun) settleGone(ctx context.Context) error {
 		return nil
 	}
 	im.doubtAbsences()
-	stops, _ := lookForStops(ctx, im.env, "")
+	stops, isOldNode := lookForStops(ctx, im.env, "")
+	im.report.Plan.isOldNode = isOldNode
 	var affected []client.Stop
 	for i := range gone {
 		gone[i].Stops = filterStops(stops, gone[i].EntryId)
@@ -194,6 +195,7 @@ func (im *importRun) settleGone(ctx context.Context) error {
 // withdrawGone withdraws the entries of those who have surely left the list.
 func (im *importRun) withdrawGone(ctx context.Context) error {
 	reason := client.ReasonInput{Reason: "no longer wanted according to " + cmp.Or(im.flags.label, filepath.Base(im.path))}
+	var postponed error
 	for i := range im.report.Plan.Gone {
 		g := &im.report.Plan.Gone[i]
 		if !g.isSure() {
@@ -204,6 +206,10 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 		written, err := cli.Retry[client.EntryWritten](ctx, func() (*http.Response, error) {
 			return im.env.Client().WithdrawEntry(ctx, g.EntryId, params, reason)
 		})
+		if cli.ProblemCode(err) == "upgrade_unfinished" {
+			postponed = err // An executed alert waits for the upgrade, but the others must end now.
+			continue
+		}
 		if g.Withdrawn = err == nil; err != nil {
 			return err
 		}
@@ -211,7 +217,7 @@ func (im *importRun) withdrawGone(ctx context.Context) error {
 			im.env.Note("%s: %s", g.EntryId, warning.Detail)
 		}
 	}
-	return nil
+	return postponed
 }
 
 // doubtAbsences keeps the absent on the list when the node has refused a new person, who may be one of them under other details.

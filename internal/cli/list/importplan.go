@@ -27,6 +27,8 @@ type plan struct {
 	// sources are the names of the lists that have editions, and hasSource tells that the file belongs to a list.
 	sources   []string
 	hasSource bool
+	// isOldNode tells that the node's release knows no kinds of ending.
+	isOldNode bool
 }
 
 type planStep struct {
@@ -120,7 +122,9 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	}
 	for _, g := range p.Gone {
 		cli.Rowf(w, "%-9s %s: %s (%s)", "GONE", g.EntryId, strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
-		if g.isSure() {
+		if p.isOldNode {
+			cli.Rowf(w, "%9s %s", "", "on this node's release, any withdrawal tells the posts to release whoever is held")
+		} else if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
 		}
 		for _, stop := range g.Stops {

@@ -164,9 +164,9 @@ var Case = []Field{
 // The keys of the columns that an exported table may lack.
 const (
 	ID         = "vigie_id"
+	Revision   = "vigie_revision"
 	EndKind    = "end_kind"
 	MergedInto = "merged_into"
-	Revision   = "vigie_revision"
 	Assessment = "extension_assessment"
 	Photos     = "photos"
 	Objects    = "objects"
