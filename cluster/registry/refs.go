@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -57,6 +58,13 @@ func Blobs(r Record, own watchlist.Country) (ids []watchlist.BlobID, absent bool
 		if command.Unmarshal(r.Value, &x) == nil {
 			photos(x.Entry)
 		}
+	case bucketAdjudications.name:
+		// The handover page needs the photo, although the entry may be gone.
+		var a watchlist.Adjudication
+		if command.Unmarshal(r.Value, &a) == nil && lifecycle.IsHeld(&a) && lifecycle.IsAtPost(&a) {
+			photos(a.Compared)
+		}
+		return ids, true
 	case bucketCalibrations.name:
 		var d watchlist.CalibrationDecision
 		if command.Unmarshal(r.Value, &d) == nil && d.File != "" {

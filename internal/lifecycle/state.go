@@ -134,6 +134,9 @@ func KeepsTraveller(a *watchlist.Adjudication) bool {
 	return false
 }
 
+// IsAtPost reports whether the record keeps its traveller, and no other authority has taken over yet.
+func IsAtPost(a *watchlist.Adjudication) bool { return KeepsTraveller(a) && StateOf(a) != HandedOver }
+
 // IsWatched reports whether the post must still be told when the record's entry changes or ends.
 func IsWatched(a *watchlist.Adjudication, now int64) bool {
 	switch StateOf(a) {
