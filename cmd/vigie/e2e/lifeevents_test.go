@@ -177,8 +177,11 @@ func (s *lifeStory) importEdition(a *modelAlert, status string) {
 	path := filepath.Join(s.t.TempDir(), "list.csv")
 	command := makeImport(s.t, path, nil, "--source", s.list, "--withdraw-gone")
 	command[slices.Index(command, "action=locate")] = "action=arrest"
-	writeFile(s.t, path, fmt.Appendf(nil, "Prénoms et nom;Date de naissance;Passeport;Statut\n%s;%s;%s;%s\n", a.name, a.birth, passport, status))
-	if code, out, errs := newCLI(s.t, s.home).run(s.t.Context(), "", command...); code != exitOK && code != exitHeld {
+	row := strings.Join([]string{a.name, a.birth, passport, status}, ";")
+	writeFile(s.t, path, []byte("Prénoms et nom;Date de naissance;Passeport;Statut\n"+row))
+	// A row whose status ends the alert is not imported, which the exit status tells.
+	code, out, errs := newCLI(s.t, s.home).run(s.t.Context(), "", command...)
+	if code != exitOK && code != exitHeld && !strings.Contains(out, "(withdrawn)") {
 		s.fail("the import exits with %d: %s %s", code, out, errs)
 	}
 }
@@ -257,7 +260,9 @@ func (s *lifeStory) resume(a *modelAlert) {
 		}
 	}
 	nextYear := time.Now().AddDate(1, 0, 0)
-	s.patch(a, object{"status": "active", "review_by": nextYear, "expires_at": nextYear, "extension_assessment": "the warrant is still in force"})
+	s.patch(a, object{
+		"status": "active", "review_by": nextYear, "expires_at": nextYear, "extension_assessment": "the warrant is still in force",
+	})
 }
 
 func (s *lifeStory) erase(a *modelAlert) {
@@ -288,9 +293,11 @@ func (s *lifeStory) stopTraveller(a *modelAlert) {
 			continue
 		}
 		var taken client.VerdictTaken
-		s.expect(s.send("officer", "POST", "/v1/adjudications", object{"receipt": lead.Receipt, "entry_id": shown.id, "verdict": "possible"}), &taken)
+		s.expect(s.send("officer", "POST", "/v1/adjudications",
+			object{"receipt": lead.Receipt, "entry_id": shown.id, "verdict": "possible"}), &taken)
 		traveller := object{"names": []string{plantedName}, "documents": []object{{"number": s.passport}}}
-		s.expect(s.send("officer", "PUT", "/v1/adjudications/"+taken.Id+"/attachment", object{"token": taken.AttachToken, "traveller": traveller}), nil)
+		s.expect(s.send("officer", "PUT", "/v1/adjudications/"+taken.Id+"/attachment",
+			object{"token": taken.AttachToken, "traveller": traveller}), nil)
 		s.cases = append(s.cases, &modelCase{
 			id: taken.Id, receipt: lead.Receipt, query: lead.QueryId, alert: shown, shown: *shown, confirmed: map[string]modelAlert{},
 		})
@@ -319,7 +326,8 @@ func (s *lifeStory) searchPlate(a *modelAlert) {
 }
 
 func (s *lifeStory) decide(c *modelCase, verdict string) {
-	s.expect(s.send("supervisor", "POST", "/v1/adjudications/"+c.id+"/verdicts", object{"verdict": verdict, "grounds": []string{"interview"}}), nil)
+	s.expect(s.send("supervisor", "POST", "/v1/adjudications/"+c.id+"/verdicts",
+		object{"verdict": verdict, "grounds": []string{"interview"}}), nil)
 }
 
 // confirm has somebody confirm who has not yet. The officer may still have the first lead on the screen.
