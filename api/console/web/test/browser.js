@@ -123,13 +123,13 @@ async function blurFaces(page) {
     const pictures = 'img:not([src$=".svg"]), video, canvas'
     const sheet = new CSSStyleSheet()
     sheet.replaceSync(`${pictures} { filter: blur(40px); clip-path: inset(0) }`)
-    document.adoptedStyleSheets = [sheet]
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet]
     const blurs = [...document.querySelectorAll(pictures)].filter((picture) => picture.clientHeight > 0).map((picture) => {
       const radius = Math.max(6, picture.clientWidth / 12, picture.clientHeight / 12)
       return picture.animate({ filter: `blur(${radius}px)` }, { fill: 'forwards' })
     })
     return () => {
-      document.adoptedStyleSheets = []
+      document.adoptedStyleSheets = document.adoptedStyleSheets.filter((other) => other !== sheet)
       for (const blur of blurs) blur.cancel()
     }
   })

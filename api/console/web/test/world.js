@@ -110,13 +110,7 @@ export async function seated(login, { role, at = cluster, first, ...options } = 
 }
 
 /** Ends an entry as lifted, which releases whoever is held on it. */
-export async function liftEntry(id) {
-  const { context } = await seated('greffe', { role: 'administrator' })
-  const options = { data: { kind: 'lifted', reason: 'Mandat levé' }, headers: { Origin: world.url } }
-  const answer = await context.request.post(`${world.url}/v1/entries/${id}/withdraw`, options)
-  if (!answer.ok()) throw new Error(await answer.text())
-  await context.close()
-}
+export const liftEntry = (id) => cluster.vigie('entry', 'withdraw', id, '--kind', 'lifted', '--reason', 'Mandat levé')
 
 /** Holds the first answer of an operation back; gives what lets it go. */
 export async function held(page, at) {

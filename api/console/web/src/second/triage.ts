@@ -7,9 +7,9 @@ export type Group = 'call_owner' | 'release' | 'waiting' | 'hand_over' | 'review
 
 export function findGroup({ attention, instruction }: Adjudication): Group {
   if (attention === 'release' || attention === 'call_owner') return attention
-  if (attention) return 'review'
   const order = instruction?.order
   if (order === 'hand_over') return order
+  if (attention) return 'review'
   return order === 'decide' || order === 'confirm' || order === 'compare_again' ? 'waiting' : 'decided'
 }
 
