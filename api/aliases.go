@@ -25,6 +25,7 @@ type (
 	AlertNotes         = backend.AlertNotes
 	EditionNotes       = backend.EditionNotes
 	Corrections        = backend.Corrections
+	LocalRecords       = backend.LocalRecords
 	Calendar           = backend.Calendar
 	Expiry             = backend.Expiry
 	AlertTally         = backend.AlertTally

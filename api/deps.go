@@ -75,6 +75,8 @@ type Deps struct {
 	Notes AlertNotes
 	// Corrections may be nil; then no traveller can be corrected.
 	Corrections Corrections
+	// Local may be nil; then a node that is cut off keeps verdicts for the cluster, and has no second line of its own.
+	Local LocalRecords
 	// Editions may be nil; then an import knows nothing of erased and merged entries.
 	Editions EditionNotes
 }
@@ -92,5 +94,5 @@ func (d *Deps) check() error {
 
 var optionalDeps = []string{
 	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity",
-	"Calendar", "Thefts", "Notes", "Corrections", "Editions",
+	"Calendar", "Thefts", "Notes", "Corrections", "Local", "Editions",
 }

@@ -14,6 +14,7 @@ import (
 	"vigie/api/internal/policy"
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
+	"vigie/watchlist"
 )
 
 // Embedded fields need distinct names.
@@ -59,12 +60,16 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	filter := &access.Filter{
 		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes,
 	}
+	adjudications := d.Adjudications
+	if d.Local != nil {
+		adjudications = localReader{AdjudicationReader: d.Adjudications, local: d.Local}
+	}
 	records := &access.Records{
-		Env: env, Access: filter, Adjudications: d.Adjudications, Reports: d.Reports, Accounts: d.Accounts,
+		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
 		Thefts: d.Thefts,
 	}
 	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys}
-	budget := &access.Budget{Receipts: receipts, Adjudications: d.Adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
+	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
 	authenticator := &auth.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
 		Applied: func() uint64 { return d.Consistency.Stamp().AppliedIndex },
@@ -99,11 +104,11 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports}
 	h.hitsHandler = &hits.Handler{
-		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: d.Adjudications,
+		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 	}
-	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: d.Adjudications, Notes: d.Notes}
+	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: adjudications, Notes: d.Notes}
 	h.policyHandler = &policy.Handler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
 		TargetFPIR: opt.TargetFPIR,
@@ -129,4 +134,20 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}
+
+// localReader reads records with this node's outbox applied, and everything else as it is replicated.
+type localReader struct {
+	AdjudicationReader
+	local LocalRecords
+}
+
+// Adjudication implements AdjudicationReader.
+func (r localReader) Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error) {
+	return r.local.Adjudication(id)
+}
+
+// Adjudications implements AdjudicationReader.
+func (r localReader) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
+	return r.local.Adjudications(q)
 }

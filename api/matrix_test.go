@@ -74,6 +74,7 @@ var matrix = map[string][]watchlist.Role{
 	"listClearances":     {watchlist.RoleSupervisor, admin},
 	"listStops":          {admin},
 	"mergeEntry":         {admin},
+	"setPostAccount":     {admin},
 	"skipLead":           {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"getHandover":        {watchlist.RoleSupervisor, admin},
 	"addFollowUp":        {watchlist.RoleSupervisor, admin},

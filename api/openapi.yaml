@@ -3485,6 +3485,51 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/edge-posts/{post}/accounts/{account}:
+    put:
+      operationId: setPostAccount
+      tags: [cluster]
+      summary: Appoint or disable an account of an edge post
+      description: |
+        An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+        stops working when the post next has a link, and what it decides until then does not count at home.
+      x-permission: accounts.manage
+      x-audit: policy
+      x-max-body: 1024
+      parameters:
+        - name: post
+          in: path
+          required: true
+          schema: {$ref: '#/components/schemas/EdgePostName'}
+        - name: account
+          in: path
+          required: true
+          description: The `id` of one of the post's `accounts`.
+          schema: {type: string, pattern: '^[0-9A-Za-z-]{1,64}$'}
+          example: 0192f0c1-1111-7abc-8def-0123456789ab
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PostAccountInput'}
+            example: {decides: true, disabled: false}
+      responses:
+        '204':
+          description: On a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/edge-posts/{post}:
     delete:
       operationId: removeEdgePost
@@ -4775,6 +4820,10 @@ paths:
           in: query
           description: Only records that stand so; `possible` is the queue of the second line.
           schema: {$ref: '#/components/schemas/Verdict'}
+        - name: post
+          in: query
+          description: Only the records of this post, whatever the case, accents and spacing of its name.
+          schema: {type: string, maxLength: 200}
         - name: attention
           in: query
           description: Only records with `attention` that changed in the last 30 days.
@@ -6883,6 +6932,13 @@ components:
         token: {type: string}
         expires_at: {type: string, format: date-time}
         user: {$ref: '#/components/schemas/User'}
+    OtherNode:
+      type: object
+      additionalProperties: false
+      required: [name, url]
+      properties:
+        name: {type: string}
+        url: {type: string, description: 'The address of its API and console.'}
     Me:
       type: object
       additionalProperties: false
@@ -6905,6 +6961,7 @@ components:
         permissions: {type: array, items: {type: string}}
         stamp: {$ref: '#/components/schemas/Stamp'}
         key_expiry: {$ref: '#/components/schemas/Expiry'}
+        other_nodes: {type: array, description: 'The other members, for a client whose node is away.', items: {$ref: '#/components/schemas/OtherNode'}}
     PresenceInput:
       type: object
       additionalProperties: false
@@ -7342,7 +7399,7 @@ components:
         id: {$ref: '#/components/schemas/EntryId'}
         status: {$ref: '#/components/schemas/Verdict'}
         awaits: {type: boolean, description: 'Another person must confirm.'}
-        kept: {type: boolean, description: 'The link is down: this node sends the verdict on later.'}
+        kept: {type: boolean, description: 'The link is down, or this is an edge post: the verdict holds here, and is sent on later.'}
         index: {type: integer, format: int64}
         replayed: {type: boolean}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -7427,6 +7484,7 @@ components:
         by_login: {type: string}
         at: {type: string, format: date-time}
         owner_agreed: {type: boolean, description: 'It rests on the owner''s word, since the alert no longer supported it.'}
+        kept: {type: boolean, description: 'It was recorded without the cluster; `at` is that post''s clock.'}
     ReferredDocument:
       description: The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
       type: object
@@ -7457,8 +7515,9 @@ components:
         advice: {$ref: '#/components/schemas/Advice'}
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         receipt: {type: string, description: 'Present while the record awaits this account''s confirmation. It serves as the lead''s receipt.'}
-        colleague: {type: boolean, description: 'Another account of this post searched, and the entry has ended or changed its identity since.'}
+        colleague: {type: boolean, description: 'Another account of this post searched.'}
         instruction: {$ref: '#/components/schemas/Instruction'}
+        conflict: {$ref: '#/components/schemas/RecordConflict'}
     ReferralList:
       type: object
       additionalProperties: false
@@ -7491,7 +7550,7 @@ components:
         kept: {type: boolean, description: 'It was given at a post that was cut off; `at` is that post''s clock.'}
         late: {type: boolean, description: 'Others had decided, or the entry had ended, when it arrived; it changed nothing.'}
         revision: {type: integer, format: int64, description: 'The revision of the entry that was compared.'}
-        void: {type: boolean, description: 'It does not count, because the entry describes another identity by now.'}
+        void: {type: boolean, description: 'It does not count, because the entry''s identity has changed or an opposite decision met it.'}
     Adjudication:
       description: What people made of one candidate of one lead. It holds nothing of the traveller.
       type: object
@@ -7527,16 +7586,20 @@ components:
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         attention:
           type: string
-          enum: [release, skipped, dismissed, call_owner]
+          enum: [release, skipped, dismissed, call_owner, hand_over, conflict]
           description: |
             Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
             the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
             `call_owner`: somebody is held, and only the owner can say whether that is still right.
+            `hand_over`: the alert was executed, and the handover is not recorded yet.
+            `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
             `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
             the same verdict to agree, or `possible` to reopen it.
         instruction: {$ref: '#/components/schemas/Instruction'}
         merged_from: {$ref: '#/components/schemas/EntryId'}
         compared_revision: {type: integer, format: int64, description: 'The revision that was last confirmed, or else referred.'}
+        conflict: {$ref: '#/components/schemas/RecordConflict'}
+        unsent: {type: boolean, description: 'Some of it is still in this node''s outbox, and unknown to the cluster.'}
 
     EndKind:
       type: string
@@ -7544,6 +7607,10 @@ components:
       description: |
         How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
         `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+    RecordConflict:
+      type: string
+      enum: [alert_ended, alert_changed, decided_otherwise, account_revoked]
+      description: What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
     Order:
       type: string
       enum: [decide, confirm, compare_again, act, check_validity, hand_over, call_owner, release, other_lead, none]
@@ -7553,7 +7620,9 @@ components:
         `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
         held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
     Instruction:
-      description: What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+      description: |
+        What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+        The fields after `advice` come only with an `Adjudication`.
       type: object
       x-go-type-skip-optional-pointer: false
       additionalProperties: false
@@ -7565,6 +7634,7 @@ components:
         order: {$ref: '#/components/schemas/Order'}
         action: {$ref: '#/components/schemas/Action'}
         title: {$ref: '#/components/schemas/Advice'}
+        notice: {$ref: '#/components/schemas/Advice'}
         advice: {$ref: '#/components/schemas/Advice'}
         measures: {type: array, description: 'The measures that may be recorded.', items: {$ref: '#/components/schemas/Measure'}}
         needs_owner: {type: boolean, description: 'Every measure but `released` needs `validity_checked`.'}
@@ -7677,6 +7747,7 @@ components:
         end_kind: {$ref: '#/components/schemas/EndKind'}
         revision: {type: integer, format: int64, description: 'Name it in a decision, as the revision that was compared.'}
         owner: {type: string, description: 'The service and country that own the alert.'}
+        births: {type: array, description: 'As a lead shows them, once the entry has changed.', items: {$ref: '#/components/schemas/Birth'}}
 
     OpenReferral:
       description: A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
@@ -7868,6 +7939,7 @@ components:
         watch: {type: string, description: 'What a node noticed by itself.'}
         claimant: {$ref: '#/components/schemas/Claimant'}
         steps: {type: array, items: {$ref: '#/components/schemas/CaseStep'}}
+        edge_post: {type: string, description: 'The edge post that has reported the incident.'}
     CaseList:
       type: object
       additionalProperties: false
@@ -7978,6 +8050,7 @@ components:
         id: {$ref: '#/components/schemas/EntryId'}
         index: {type: integer, format: int64}
         replayed: {type: boolean}
+        kept: {type: boolean, description: 'The measure holds on this node, which sends it on later; `index` is then 0.'}
     Clearance:
       description: The traveller is remembered as another person.
       type: object
@@ -10200,6 +10273,26 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/EdgePost'}}
+    PostAccountInput:
+      type: object
+      additionalProperties: false
+      required: [decides, disabled]
+      properties:
+        decides: {type: boolean}
+        disabled: {type: boolean}
+    PostAccount:
+      description: An account or API key of an edge post.
+      type: object
+      additionalProperties: false
+      required: [id, login, role, decides, disabled]
+      properties:
+        id: {type: string}
+        login: {type: string, description: 'The login, or the label of a key.'}
+        role: {$ref: '#/components/schemas/Role'}
+        key: {type: boolean, description: 'It is an API key.'}
+        closed: {type: boolean, description: 'The post itself has disabled or revoked it.'}
+        decides: {type: boolean, description: 'The home has appointed it to the second line.'}
+        disabled: {type: boolean, description: 'The home has shut it out.'}
     EdgePost:
       type: object
       additionalProperties: false
@@ -10219,6 +10312,7 @@ components:
         late_findings: {type: integer, description: 'Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.'}
         clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock when it last asked this node.'}
         asked_at: {type: string, format: date-time, description: 'When it last asked this node since the node started. A post that has all steps asks every minute.'}
+        accounts: {type: array, description: 'Absent for a post of an older release.', items: {$ref: '#/components/schemas/PostAccount'}}
     HomeInput:
       type: object
       additionalProperties: false
@@ -10235,6 +10329,9 @@ components:
         addresses: {type: array, items: {type: string}}
         linked: {type: boolean, description: 'Whether it answered the last time that it was asked.'}
         removed: {type: boolean, description: 'It has removed this post, whose list is deleted.'}
+        supervisors: {type: integer, description: 'How many accounts the home has appointed to decide here.'}
+        photos_held: {type: integer, description: 'The listed photos of which this post has a small copy.'}
+        photos_missing: {type: integer, description: 'Those that it has not fetched yet.'}
     Quorum:
       description: How many voters the cluster can still lose, as this node sees it. No node is ever removed by itself, since one behind a cut link looks like a dead one.
       type: object

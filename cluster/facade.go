@@ -6,6 +6,7 @@ import (
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
@@ -163,6 +164,9 @@ func (n *Node) Attachment(ctx context.Context, a *watchlist.Adjudication) (*watc
 func (n *Node) CorrectTraveller(ctx context.Context, a *watchlist.Adjudication, c watchlist.Correction) error {
 	return n.referrals.Correct(ctx, a, c)
 }
+
+// LocalRecords returns the second line's records as this node knows them, with what is still in its outbox.
+func (n *Node) LocalRecords() *localrecords.View { return n.records }
 
 // Referrals returns what became of an account's referrals; see [referral.Service.Referrals].
 func (n *Node) Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error) {

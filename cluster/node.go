@@ -21,6 +21,7 @@ import (
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/retention"
@@ -57,6 +58,7 @@ type Node struct {
 	retention *retention.Service
 	rotation  *rotation.Service
 	referrals *referral.Service
+	records   *localrecords.View
 
 	proposals    *replica.Proposer
 	fresh        *freshness
@@ -196,6 +198,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "partners", n.upstream.Run)
 	n.background(life, "erasing", n.retention.Run)
 	n.background(life, "attachments", n.referrals.Run)
+	n.background(life, "record copies", n.records.Follower.Run)
 	n.background(life, "ended entries", n.newRecordWatcher().Run)
 	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.rotation.RunNodeKey)

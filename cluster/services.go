@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"net/http"
+	"path/filepath"
 
 	"vigie/cluster/internal/evidence"
+	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
@@ -78,9 +80,19 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	if err != nil {
 		return err
 	}
+	local := localrecords.Config{
+		Log: n.log, Country: n.id.Setup.Origin.Country, Registry: n.rep.Registry,
+		Copies:      localrecords.OpenCopies(filepath.Join(n.dir.Referrals(), "records"), n.id.NodeKey, n.log),
+		Provisional: n.provisional.All, Home: n.Home, Stamp: n.Stamp, Now: n.Now,
+	}
+	n.records = localrecords.NewView(local)
+	n.records.Follower = &localrecords.Follower{Config: local, Announced: n.upstream.Puller().RecordsMark, Fetch: n.upstream.AskRecords}
 	n.referrals = &referral.Service{
 		Log:         n.log,
 		Store:       store,
+		Records:     n.records,
+		Copies:      local.Copies,
+		IsLoaded:    n.records.Backlog.IsLoaded,
 		Registry:    n.rep.Registry,
 		Net:         n.net,
 		Others:      n.book.others,
@@ -111,6 +123,7 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Audit:          n.audit,
 		Provisional:    n.provisional,
 		Attachments:    n.referrals.Store,
+		RecordCopies:   n.records.Copies,
 		Net:            n.net,
 		TLS:            n.tls,
 		NodeKeyFile:    n.cfg.NodeKeyFile,

@@ -94,7 +94,7 @@ type VerdictStep struct {
 	Kept bool `json:"kept,omitempty" cbor:"9,keyasint,omitempty"`
 	Late bool `json:"late,omitempty" cbor:"10,keyasint,omitempty"`
 	// Revision is the revision of the entry that the person compared, or 0 before feature level 10. Void tells that the verdict does
-	// not count, because the entry describes another identity by now. Only the state machine sets these two.
+	// not count, because the entry describes another identity by now or an opposite decision met it.
 	Revision uint64 `json:"revision,omitempty" cbor:"11,keyasint,omitempty"`
 	Void     bool   `json:"void,omitempty" cbor:"12,keyasint,omitempty"`
 }
@@ -104,6 +104,10 @@ type VerdictStep struct {
 type Finding struct {
 	Encounter Encounter    `json:"encounter" cbor:"1,keyasint"`
 	Step      *VerdictStep `json:"step,omitempty" cbor:"2,keyasint,omitempty"`
+	// Measure is a measure that was recorded without the cluster. Such a finding has no Step.
+	Measure *FollowUp `json:"measure,omitempty" cbor:"3,keyasint,omitempty"`
+	// Basis is set if the verdict or measure took effect on its node before the cluster got it.
+	Basis *Basis `json:"basis,omitempty" cbor:"4,keyasint,omitempty"`
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -153,6 +157,11 @@ type Adjudication struct {
 	// traveller at the post.
 	Siblings  []AdjudicationID `json:"-" cbor:"23,keyasint,omitempty"`
 	OtherLead bool             `json:"other_lead,omitempty" cbor:"24,keyasint,omitempty"`
+	// Conflict is the last thing that a post did not know when it decided alone. Disputes counts how often two opposite decisions
+	// have opened the record again.
+	Conflict Conflict   `json:"conflict,omitempty" cbor:"25,keyasint,omitempty"`
+	Disputes int        `json:"disputes,omitempty" cbor:"26,keyasint,omitempty"`
+	Local    LocalState `json:"-" cbor:"-"`
 }
 
 // EntryID returns the entry that the record is about now: that of the lead, or the one into which it was merged.
@@ -163,6 +172,11 @@ func (a *Adjudication) EntryID() EntryID { return cmp.Or(a.MergedInto, a.Encount
 type AdjudicationPlace struct {
 	Index uint64
 	Place uint32
+}
+
+// Compare returns -1, 0 or 1 as p lies before, at or after another place.
+func (p AdjudicationPlace) Compare(other AdjudicationPlace) int {
+	return cmp.Or(cmp.Compare(p.Index, other.Index), cmp.Compare(p.Place, other.Place))
 }
 
 // AdjudicationQuery asks for records in the order of their last change: from behind
@@ -180,6 +194,8 @@ type AdjudicationQuery struct {
 	ChangedSince int64
 	// AttentionAt lists only the records that call for attention at that time, in Unix milliseconds; 0 lists all.
 	AttentionAt int64
+	// Post lists only the records of that post; "" lists all.
+	Post string
 }
 
 // Admits reports whether a record is one that the query asks for.
@@ -187,5 +203,5 @@ func (q *AdjudicationQuery) Admits(a *Adjudication) bool {
 	e := &a.Encounter
 	isOnEntry := q.Entry == "" || q.Entry == e.Entry || q.Entry == a.MergedInto
 	return (q.Status == "" || q.Status == a.Status) && isOnEntry && (q.By == "" || q.By == e.By) &&
-		(q.AttentionAt == 0 || a.Attention(q.AttentionAt) != "")
+		(q.Post == "" || SameOffice(q.Post, e.Post)) && (q.AttentionAt == 0 || a.Attention(q.AttentionAt) != "")
 }

@@ -136,7 +136,7 @@ func isPicture(b []byte) bool {
 // another KeepAttachment, and so does a change that voids it, unless a measure was taken.
 func (a *Adjudication) AttachmentUntil() int64 {
 	ends := func(s VerdictStep) bool {
-		return !s.Late && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
+		return !s.Late && !s.Void && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
 	}
 	switch {
 	case slices.ContainsFunc(a.Steps, ends), a.Status == VerdictInconclusive:

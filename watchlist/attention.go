@@ -15,6 +15,10 @@ const (
 	AttentionDismissed Attention = "dismissed"
 	// AttentionCallOwner means that somebody is held, and that only the owner of the alert can say what is to happen.
 	AttentionCallOwner Attention = "call_owner"
+	// AttentionHandOver means that the alert was executed, and that the handover is not recorded yet.
+	AttentionHandOver Attention = "hand_over"
+	// AttentionConflict means that a post has closed a case alone, and did not know all that the cluster knew.
+	AttentionConflict Attention = "conflict"
 )
 
 // How long a release calls for attention, in milliseconds: for a traveller who was waiting, and after a hit.

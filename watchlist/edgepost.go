@@ -31,6 +31,8 @@ type EdgePost struct {
 	LacksKeys bool `cbor:"10,keyasint,omitempty"`
 	// LateFindings counts what the post sent after its removal, which only the audit log holds.
 	LateFindings uint32 `cbor:"11,keyasint,omitempty"`
+	// Accounts are the post's accounts, as it has reported them.
+	Accounts []PostAccount `cbor:"12,keyasint,omitempty"`
 	// Stolen tells that nothing more is accepted from the post, which is removed. Apply sets it.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }
@@ -67,6 +69,8 @@ type Home struct {
 	// FaceSearch is the home's switch for face search, the zero value while it is on. The
 	// post has one of its own beside it; either stops face search at the post.
 	FaceSearch FaceSearch `cbor:"13,keyasint,omitzero"`
+	// Accounts are those of this post's accounts that the home has appointed or disabled.
+	Accounts []PostAccount `cbor:"14,keyasint,omitempty"`
 	// Stolen tells that the home has reported this post as stolen.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

@@ -22,6 +22,10 @@ type FollowUp struct {
 	At int64  `json:"at" cbor:"3,keyasint"`
 	// OwnerAgreed tells that the measure rests on the owner's word, because the alert no longer supported it.
 	OwnerAgreed bool `json:"owner_agreed,omitempty" cbor:"4,keyasint,omitempty"`
+	// ID is set if the measure went through an outbox, so that it counts once. At is then the post's time, and AfterSteps says how
+	// many verdicts the record had when the measure arrived.
+	ID         string `json:"id,omitempty" cbor:"5,keyasint,omitempty"`
+	AfterSteps int    `json:"-" cbor:"6,keyasint,omitempty"`
 }
 
 // Valid reports whether m is one of the measures.

@@ -30,8 +30,8 @@ type Referral struct {
 	ChangedAt  int64 `cbor:"9,keyasint"`
 	// Details go only to an edge post that asks for them, because an earlier release refuses unknown fields.
 	Details ReferralDetails `cbor:"10,keyasint,omitzero"`
-	// State, too, goes only to an edge post that asks for it.
-	State ReferralState `cbor:"11,keyasint,omitzero"`
+	// State is set by the node that answers. An edge post derives it from its copy of the record.
+	State ReferralState `cbor:"-"`
 }
 
 // ReferralDetails is the part of a referral that the homes of an earlier release do not send.
@@ -48,17 +48,20 @@ type ReferralDetails struct {
 	Colleague bool `cbor:"6,keyasint,omitempty"`
 }
 
-// ReferralState says where a referral stands in the life cycle of its alert. Homes before feature level 10 do not send it.
+// ReferralState says where a referral stands in the life cycle of its alert.
 type ReferralState struct {
 	// Name is one of the states of the package lifecycle.
-	Name    string  `cbor:"1,keyasint"`
-	EndKind EndKind `cbor:"2,keyasint,omitempty"`
+	Name    string
+	EndKind EndKind
 	// Action is what the entry asked for last.
-	Action Action `cbor:"3,keyasint,omitempty"`
+	Action Action
 	// MergedFrom is the entry that the lead showed, if that was merged into the referral's entry.
-	MergedFrom EntryID `cbor:"4,keyasint,omitempty"`
+	MergedFrom EntryID
 	// Compared holds the name and the owner of an alert that has ended, because the entry may be gone.
-	Compared *Entry `cbor:"5,keyasint,omitempty"`
+	Compared *Entry
+	// Conflict and Unsent are those of the record.
+	Conflict Conflict
+	Unsent   bool
 }
 
 // Referral returns what the account that searched may know of the record. ok is false for a discreet alert, of which
@@ -96,13 +99,15 @@ type ReferralQuery struct {
 	// The answer is held back for up to Wait while the list's ReferralsVersion is Seen.
 	Seen string        `cbor:"3,keyasint,omitempty"`
 	Wait time.Duration `cbor:"4,keyasint,omitempty"`
-	// Post names the account's post, or EdgePost its edge post. The list then also has the colleagues' referrals whose entry has
-	// ended, since the officer who searched may have gone home.
+	// Post names the account's post, or EdgePost its edge post. The list then also has the colleagues' referrals, since the
+	// officer who searched may have gone home.
 	Post     string `cbor:"-"`
 	EdgePost string `cbor:"-"`
+	// IsPerson tells that the account is no API key.
+	IsPerson bool `cbor:"-"`
 	// Open asks instead for the undecided referrals of the account and its colleagues.
 	Open bool `cbor:"-"`
-	// Stateless tells that an edge post asks which can't read a ReferralState.
+	// Stateless tells that an edge post asks which keeps no copies of records, and so gets no ReferralState.
 	Stateless bool `cbor:"-"`
 }
 

@@ -130,6 +130,13 @@ func (f *Finding) Validate() ValidationError {
 	if s := f.Step; s != nil {
 		s.check(k)
 	}
+	if m := f.Measure; m != nil {
+		k.text("/id", m.ID, MaxShort, true)
+		k.text("/by", m.By, MaxShort, true)
+		if !m.Measure.Valid() || f.Step != nil || f.Basis == nil {
+			k.add("/measure", "malformed", "one of the measures, with its basis and without a verdict")
+		}
+	}
 	return k.errs
 }
 

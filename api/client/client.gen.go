@@ -54,7 +54,9 @@ func (e Action) Valid() bool {
 // Defines values for AdjudicationAttention.
 const (
 	AdjudicationAttentionCallOwner AdjudicationAttention = "call_owner"
+	AdjudicationAttentionConflict  AdjudicationAttention = "conflict"
 	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
+	AdjudicationAttentionHandOver  AdjudicationAttention = "hand_over"
 	AdjudicationAttentionRelease   AdjudicationAttention = "release"
 	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
 )
@@ -64,7 +66,11 @@ func (e AdjudicationAttention) Valid() bool {
 	switch e {
 	case AdjudicationAttentionCallOwner:
 		return true
+	case AdjudicationAttentionConflict:
+		return true
 	case AdjudicationAttentionDismissed:
+		return true
+	case AdjudicationAttentionHandOver:
 		return true
 	case AdjudicationAttentionRelease:
 		return true
@@ -1608,6 +1614,30 @@ func (e Purpose) Valid() bool {
 	}
 }
 
+// Defines values for RecordConflict.
+const (
+	RecordConflictAccountRevoked   RecordConflict = "account_revoked"
+	RecordConflictAlertChanged     RecordConflict = "alert_changed"
+	RecordConflictAlertEnded       RecordConflict = "alert_ended"
+	RecordConflictDecidedOtherwise RecordConflict = "decided_otherwise"
+)
+
+// Valid indicates whether the value is a known member of the RecordConflict enum.
+func (e RecordConflict) Valid() bool {
+	switch e {
+	case RecordConflictAccountRevoked:
+		return true
+	case RecordConflictAlertChanged:
+		return true
+	case RecordConflictAlertEnded:
+		return true
+	case RecordConflictDecidedOtherwise:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ReencodingState.
 const (
 	ReencodingStateBlocked       ReencodingState = "blocked"
@@ -2552,6 +2582,8 @@ type Adjudication struct {
 	// Attention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 	// `call_owner`: somebody is held, and only the owner can say whether that is still right.
+	// `hand_over`: the alert was executed, and the handover is not recorded yet.
+	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
@@ -2566,8 +2598,11 @@ type Adjudication struct {
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
 
 	// ComparedRevision The revision that was last confirmed, or else referred.
-	ComparedRevision int64     `json:"compared_revision,omitempty,omitzero"`
-	DecidedAt        time.Time `json:"decided_at,omitempty,omitzero"`
+	ComparedRevision int64 `json:"compared_revision,omitempty,omitzero"`
+
+	// Conflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
+	Conflict  RecordConflict `json:"conflict,omitempty,omitzero"`
+	DecidedAt time.Time      `json:"decided_at,omitempty,omitzero"`
 
 	// Discreet The first line was not shown the candidate.
 	Discreet bool `json:"discreet"`
@@ -2587,7 +2622,8 @@ type Adjudication struct {
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
 	Id        EntryId    `json:"id"`
 
-	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// KeepUntil It is deleted then.
@@ -2617,11 +2653,16 @@ type Adjudication struct {
 
 	// StolenMachine The thief of this machine may have made the record, or a verdict in it.
 	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
+
+	// Unsent Some of it is still in this node's outbox, and unknown to the cluster.
+	Unsent bool `json:"unsent,omitempty,omitzero"`
 }
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 // the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 // `call_owner`: somebody is held, and only the owner can say whether that is still right.
+// `hand_over`: the alert was executed, and the handover is not recorded yet.
+// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
@@ -3187,8 +3228,11 @@ type Case struct {
 	Claimant Claimant  `json:"claimant,omitempty,omitzero"`
 	ClosedAt time.Time `json:"closed_at,omitempty,omitzero"`
 	Due      time.Time `json:"due"`
-	Id       string    `json:"id"`
-	Kind     CaseKind  `json:"kind"`
+
+	// EdgePost The edge post that has reported the incident.
+	EdgePost string   `json:"edge_post,omitempty,omitzero"`
+	Id       string   `json:"id"`
+	Kind     CaseKind `json:"kind"`
 
 	// KnownAt When the clock began.
 	KnownAt time.Time `json:"known_at"`
@@ -3344,9 +3388,12 @@ type ClearanceWithdrawal struct {
 
 // ClearanceWritten defines model for ClearanceWritten.
 type ClearanceWritten struct {
-	Id       EntryId `json:"id"`
-	Index    int64   `json:"index"`
-	Replayed bool    `json:"replayed"`
+	Id    EntryId `json:"id"`
+	Index int64   `json:"index"`
+
+	// Kept The measure holds on this node, which sends it on later; `index` is then 0.
+	Kept     bool `json:"kept,omitempty,omitzero"`
+	Replayed bool `json:"replayed"`
 }
 
 // Cleared The traveller, by a document that was shown, was found to be another person before. In a lead or a
@@ -3829,8 +3876,10 @@ type DocumentType string
 
 // EdgePost defines model for EdgePost.
 type EdgePost struct {
-	AddedAt time.Time `json:"added_at"`
-	AddedBy string    `json:"added_by"`
+	// Accounts Absent for a post of an older release.
+	Accounts []PostAccount `json:"accounts,omitempty,omitzero"`
+	AddedAt  time.Time     `json:"added_at"`
+	AddedBy  string        `json:"added_by"`
 
 	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
@@ -4120,7 +4169,10 @@ type EntryNow struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
 	// Advice One short instruction for whoever takes the photo or reads the document.
-	Advice  Advice   `json:"advice,omitempty,omitzero"`
+	Advice Advice `json:"advice,omitempty,omitzero"`
+
+	// Births As a lead shows them, once the entry has changed.
+	Births  []Birth  `json:"births,omitempty,omitzero"`
 	Caveats []string `json:"caveats,omitempty,omitzero"`
 
 	// Changed The entry has changed since the search.
@@ -4811,6 +4863,9 @@ type FollowUp struct {
 	By      string `json:"by"`
 	ByLogin string `json:"by_login,omitempty,omitzero"`
 
+	// Kept It was recorded without the cluster; `at` is that post's clock.
+	Kept bool `json:"kept,omitempty,omitzero"`
+
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
@@ -4990,11 +5045,20 @@ type Home struct {
 	// Linked Whether it answered the last time that it was asked.
 	Linked bool `json:"linked"`
 
+	// PhotosHeld The listed photos of which this post has a small copy.
+	PhotosHeld int `json:"photos_held,omitempty,omitzero"`
+
+	// PhotosMissing Those that it has not fetched yet.
+	PhotosMissing int `json:"photos_missing,omitempty,omitzero"`
+
 	// Post The name of this post there.
 	Post string `json:"post"`
 
 	// Removed It has removed this post, whose list is deleted.
 	Removed bool `json:"removed"`
+
+	// Supervisors How many accounts the home has appointed to decide here.
+	Supervisors int `json:"supervisors,omitempty,omitzero"`
 }
 
 // HomeInput defines model for HomeInput.
@@ -5143,7 +5207,8 @@ type IncidentInput struct {
 	Title string `json:"title"`
 }
 
-// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+// The fields after `advice` come only with an `Adjudication`.
 type Instruction struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -5161,6 +5226,9 @@ type Instruction struct {
 
 	// NeedsOwner Every measure but `released` needs `validity_checked`.
 	NeedsOwner bool `json:"needs_owner,omitempty,omitzero"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice,omitempty,omitzero"`
 
 	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
 	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
@@ -5817,9 +5885,12 @@ type Me struct {
 	Name      string `json:"name"`
 
 	// NodeName The name of the node that answers.
-	NodeName    string   `json:"node_name,omitempty,omitzero"`
-	Permissions []string `json:"permissions"`
-	Post        string   `json:"post,omitempty,omitzero"`
+	NodeName string `json:"node_name,omitempty,omitzero"`
+
+	// OtherNodes The other members, for a client whose node is away.
+	OtherNodes  []OtherNode `json:"other_nodes,omitempty,omitzero"`
+	Permissions []string    `json:"permissions"`
+	Post        string      `json:"post,omitempty,omitzero"`
 
 	// Provider The account comes from the identity provider and has no password here.
 	Provider bool `json:"provider,omitempty,omitzero"`
@@ -6240,6 +6311,14 @@ type Origin struct {
 
 	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Country Country `json:"country"`
+}
+
+// OtherNode defines model for OtherNode.
+type OtherNode struct {
+	Name string `json:"name"`
+
+	// Url The address of its API and console.
+	Url string `json:"url"`
 }
 
 // Parents The parents' names as identity papers of the region carry them; a given name alone will do.
@@ -6737,6 +6816,32 @@ type PopulationImpact struct {
 // `replayed`: the counts are measured.
 type PopulationImpactState string
 
+// PostAccount An account or API key of an edge post.
+type PostAccount struct {
+	// Closed The post itself has disabled or revoked it.
+	Closed bool `json:"closed,omitempty,omitzero"`
+
+	// Decides The home has appointed it to the second line.
+	Decides bool `json:"decides"`
+
+	// Disabled The home has shut it out.
+	Disabled bool   `json:"disabled"`
+	Id       string `json:"id"`
+
+	// Key It is an API key.
+	Key bool `json:"key,omitempty,omitzero"`
+
+	// Login The login, or the label of a key.
+	Login string `json:"login"`
+	Role  Role   `json:"role"`
+}
+
+// PostAccountInput defines model for PostAccountInput.
+type PostAccountInput struct {
+	Decides  bool `json:"decides"`
+	Disabled bool `json:"disabled"`
+}
+
 // PostActivity defines model for PostActivity.
 type PostActivity struct {
 	// Hours The 24 hours from `since` on.
@@ -6950,6 +7055,9 @@ type RecognitionRequest struct {
 	Source string `json:"source,omitempty,omitzero"`
 }
 
+// RecordConflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
+type RecordConflict string
+
 // Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
 // ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
 type Reencoding struct {
@@ -6992,8 +7100,11 @@ type Referral struct {
 	Awaits    bool      `json:"awaits"`
 	ChangedAt time.Time `json:"changed_at"`
 
-	// Colleague Another account of this post searched, and the entry has ended or changed its identity since.
+	// Colleague Another account of this post searched.
 	Colleague bool `json:"colleague,omitempty,omitzero"`
+
+	// Conflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
+	Conflict RecordConflict `json:"conflict,omitempty,omitzero"`
 
 	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 	Document ReferredDocument `json:"document,omitempty,omitzero"`
@@ -7007,7 +7118,8 @@ type Referral struct {
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 	Id       EntryId   `json:"id"`
 
-	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Measure What was done after a hit.
@@ -8180,7 +8292,7 @@ type VerdictStep struct {
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
 
-	// Void It does not count, because the entry describes another identity by now.
+	// Void It does not count, because the entry's identity has changed or an opposite decision met it.
 	Void bool `json:"void,omitempty,omitzero"`
 }
 
@@ -8201,10 +8313,11 @@ type VerdictTaken struct {
 	Id       EntryId   `json:"id"`
 	Index    int64     `json:"index,omitempty,omitzero"`
 
-	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
-	// Kept The link is down: this node sends the verdict on later.
+	// Kept The link is down, or this is an edge post: the verdict holds here, and is sent on later.
 	Kept     bool `json:"kept"`
 	Replayed bool `json:"replayed"`
 
@@ -8405,6 +8518,9 @@ type ListAdjudicationsParams struct {
 
 	// Status Only records that stand so; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
+
+	// Post Only the records of this post, whatever the case, accents and spacing of its name.
+	Post string `form:"post,omitempty" json:"post,omitempty,omitzero"`
 
 	// Attention Only records with `attention` that changed in the last 30 days.
 	Attention bool `form:"attention,omitempty" json:"attention,omitempty,omitzero"`
@@ -9398,6 +9514,9 @@ type WithdrawReportJSONRequestBody = ReasonInput
 
 // InviteEdgePostJSONRequestBody defines body for InviteEdgePost for application/json ContentType.
 type InviteEdgePostJSONRequestBody = EdgePostInput
+
+// SetPostAccountJSONRequestBody defines body for SetPostAccount for application/json ContentType.
+type SetPostAccountJSONRequestBody = PostAccountInput
 
 // CreateEntryJSONRequestBody defines body for CreateEntry for application/json ContentType.
 type CreateEntryJSONRequestBody = EntryInput
@@ -10647,6 +10766,26 @@ type ClientInterface interface {
 	//
 	// Corresponds with DELETE /v1/edge-posts/{post} (the `RemoveEdgePost` operationId).
 	RemoveEdgePost(ctx context.Context, post EdgePostName, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// SetPostAccountWithBody Appoint or disable an account of an edge post
+	//
+	// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+	// stops working when the post next has a link, and what it decides until then does not count at home.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+	SetPostAccountWithBody(ctx context.Context, post EdgePostName, account string, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// SetPostAccount Appoint or disable an account of an edge post
+	//
+	// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+	// stops working when the post next has a link, and what it decides until then does not count at home.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+	SetPostAccount(ctx context.Context, post EdgePostName, account string, body SetPostAccountJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListEntries List entries
 	//
@@ -14456,6 +14595,46 @@ func (c *Raw) RemoveEdgePost(ctx context.Context, post EdgePostName, reqEditors 
 	return c.Client.Do(req)
 }
 
+// SetPostAccountWithBody Appoint or disable an account of an edge post
+//
+// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+// stops working when the post next has a link, and what it decides until then does not count at home.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+func (c *Raw) SetPostAccountWithBody(ctx context.Context, post EdgePostName, account string, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSetPostAccountRequestWithBody(c.Server, post, account, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// SetPostAccount Appoint or disable an account of an edge post
+//
+// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+// stops working when the post next has a link, and what it decides until then does not count at home.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+func (c *Raw) SetPostAccount(ctx context.Context, post EdgePostName, account string, body SetPostAccountJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSetPostAccountRequest(c.Server, post, account, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListEntries List entries
 //
 // In the order of their ids, page by page. `POST /v1/entries/search` finds
@@ -18211,6 +18390,14 @@ func NewListAdjudicationsRequest(server string, params *ListAdjudicationsParams)
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "post", params.Post, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "attention", params.Attention, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
 			return nil, err
 		} else {
@@ -20830,6 +21017,60 @@ func NewRemoveEdgePostRequest(server string, post EdgePostName) (*http.Request, 
 	if err != nil {
 		return nil, err
 	}
+
+	return req, nil
+}
+
+// NewSetPostAccountRequest calls the generic SetPostAccount builder with application/json body
+func NewSetPostAccountRequest(server string, post EdgePostName, account string, body SetPostAccountJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewSetPostAccountRequestWithBody(server, post, account, "application/json", bodyReader)
+}
+
+// NewSetPostAccountRequestWithBody constructs an http.Request for the SetPostAccount method, with any body, and a specified content type
+func NewSetPostAccountRequestWithBody(server string, post EdgePostName, account string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "post", post, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	var pathParam1 string
+
+	pathParam1, err = runtime.StyleParamWithOptions("simple", false, "account", account, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/edge-posts/%s/accounts/%s", pathParam0, pathParam1)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPut, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -27490,6 +27731,26 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with DELETE /v1/edge-posts/{post} (the `RemoveEdgePost` operationId).
 	RemoveEdgePostWithResponse(ctx context.Context, post EdgePostName, reqEditors ...RequestEditorFn) (*RemoveEdgePostResponse, error)
 
+	// SetPostAccountWithBodyWithResponse Appoint or disable an account of an edge post
+	//
+	// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+	// stops working when the post next has a link, and what it decides until then does not count at home.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+	SetPostAccountWithBodyWithResponse(ctx context.Context, post EdgePostName, account string, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SetPostAccountResponse, error)
+
+	// SetPostAccountWithResponse Appoint or disable an account of an edge post
+	//
+	// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+	// stops working when the post next has a link, and what it decides until then does not count at home.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+	SetPostAccountWithResponse(ctx context.Context, post EdgePostName, account string, body SetPostAccountJSONRequestBody, reqEditors ...RequestEditorFn) (*SetPostAccountResponse, error)
+
 	// ListEntriesWithResponse List entries
 	//
 	// In the order of their ids, page by page. `POST /v1/entries/search` finds
@@ -31764,6 +32025,40 @@ func (r RemoveEdgePostResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r RemoveEdgePostResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type SetPostAccountResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r SetPostAccountResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r SetPostAccountResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r SetPostAccountResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r SetPostAccountResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -37594,6 +37889,38 @@ func (c *ClientWithResponses) RemoveEdgePostWithResponse(ctx context.Context, po
 	return ParseRemoveEdgePostResponse(rsp)
 }
 
+// SetPostAccountWithBodyWithResponse Appoint or disable an account of an edge post
+//
+// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+// stops working when the post next has a link, and what it decides until then does not count at home.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+func (c *ClientWithResponses) SetPostAccountWithBodyWithResponse(ctx context.Context, post EdgePostName, account string, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SetPostAccountResponse, error) {
+	rsp, err := c.SetPostAccountWithBody(ctx, post, account, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSetPostAccountResponse(rsp)
+}
+
+// SetPostAccountWithResponse Appoint or disable an account of an edge post
+//
+// An edge post reports its accounts to its home. Only those with `decides` count as the second line there. A disabled account
+// stops working when the post next has a link, and what it decides until then does not count at home.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PUT /v1/edge-posts/{post}/accounts/{account} (the `SetPostAccount` operationId).
+func (c *ClientWithResponses) SetPostAccountWithResponse(ctx context.Context, post EdgePostName, account string, body SetPostAccountJSONRequestBody, reqEditors ...RequestEditorFn) (*SetPostAccountResponse, error) {
+	rsp, err := c.SetPostAccount(ctx, post, account, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSetPostAccountResponse(rsp)
+}
+
 // ListEntriesWithResponse List entries
 //
 // In the order of their ids, page by page. `POST /v1/entries/search` finds
@@ -41968,6 +42295,22 @@ func ParseRemoveEdgePostResponse(rsp *http.Response) (*RemoveEdgePostResponse, e
 	}
 
 	response := &RemoveEdgePostResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseSetPostAccountResponse parses an HTTP response from a SetPostAccountWithResponse call
+func ParseSetPostAccountResponse(rsp *http.Response) (*SetPostAccountResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &SetPostAccountResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
 	}

@@ -55,7 +55,9 @@ func (e Action) Valid() bool {
 // Defines values for AdjudicationAttention.
 const (
 	AdjudicationAttentionCallOwner AdjudicationAttention = "call_owner"
+	AdjudicationAttentionConflict  AdjudicationAttention = "conflict"
 	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
+	AdjudicationAttentionHandOver  AdjudicationAttention = "hand_over"
 	AdjudicationAttentionRelease   AdjudicationAttention = "release"
 	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
 )
@@ -65,7 +67,11 @@ func (e AdjudicationAttention) Valid() bool {
 	switch e {
 	case AdjudicationAttentionCallOwner:
 		return true
+	case AdjudicationAttentionConflict:
+		return true
 	case AdjudicationAttentionDismissed:
+		return true
+	case AdjudicationAttentionHandOver:
 		return true
 	case AdjudicationAttentionRelease:
 		return true
@@ -1609,6 +1615,30 @@ func (e Purpose) Valid() bool {
 	}
 }
 
+// Defines values for RecordConflict.
+const (
+	RecordConflictAccountRevoked   RecordConflict = "account_revoked"
+	RecordConflictAlertChanged     RecordConflict = "alert_changed"
+	RecordConflictAlertEnded       RecordConflict = "alert_ended"
+	RecordConflictDecidedOtherwise RecordConflict = "decided_otherwise"
+)
+
+// Valid indicates whether the value is a known member of the RecordConflict enum.
+func (e RecordConflict) Valid() bool {
+	switch e {
+	case RecordConflictAccountRevoked:
+		return true
+	case RecordConflictAlertChanged:
+		return true
+	case RecordConflictAlertEnded:
+		return true
+	case RecordConflictDecidedOtherwise:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for ReencodingState.
 const (
 	ReencodingStateBlocked       ReencodingState = "blocked"
@@ -2553,6 +2583,8 @@ type Adjudication struct {
 	// Attention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 	// `call_owner`: somebody is held, and only the owner can say whether that is still right.
+	// `hand_over`: the alert was executed, and the handover is not recorded yet.
+	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
@@ -2567,8 +2599,11 @@ type Adjudication struct {
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
 
 	// ComparedRevision The revision that was last confirmed, or else referred.
-	ComparedRevision int64     `json:"compared_revision,omitempty,omitzero"`
-	DecidedAt        time.Time `json:"decided_at,omitempty,omitzero"`
+	ComparedRevision int64 `json:"compared_revision,omitempty,omitzero"`
+
+	// Conflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
+	Conflict  RecordConflict `json:"conflict,omitempty,omitzero"`
+	DecidedAt time.Time      `json:"decided_at,omitempty,omitzero"`
 
 	// Discreet The first line was not shown the candidate.
 	Discreet bool `json:"discreet"`
@@ -2588,7 +2623,8 @@ type Adjudication struct {
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
 	Id        EntryId    `json:"id"`
 
-	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// KeepUntil It is deleted then.
@@ -2618,11 +2654,16 @@ type Adjudication struct {
 
 	// StolenMachine The thief of this machine may have made the record, or a verdict in it.
 	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
+
+	// Unsent Some of it is still in this node's outbox, and unknown to the cluster.
+	Unsent bool `json:"unsent,omitempty,omitzero"`
 }
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 // the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 // `call_owner`: somebody is held, and only the owner can say whether that is still right.
+// `hand_over`: the alert was executed, and the handover is not recorded yet.
+// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
@@ -3188,8 +3229,11 @@ type Case struct {
 	Claimant Claimant  `json:"claimant,omitempty,omitzero"`
 	ClosedAt time.Time `json:"closed_at,omitempty,omitzero"`
 	Due      time.Time `json:"due"`
-	Id       string    `json:"id"`
-	Kind     CaseKind  `json:"kind"`
+
+	// EdgePost The edge post that has reported the incident.
+	EdgePost string   `json:"edge_post,omitempty,omitzero"`
+	Id       string   `json:"id"`
+	Kind     CaseKind `json:"kind"`
 
 	// KnownAt When the clock began.
 	KnownAt time.Time `json:"known_at"`
@@ -3345,9 +3389,12 @@ type ClearanceWithdrawal struct {
 
 // ClearanceWritten defines model for ClearanceWritten.
 type ClearanceWritten struct {
-	Id       EntryId `json:"id"`
-	Index    int64   `json:"index"`
-	Replayed bool    `json:"replayed"`
+	Id    EntryId `json:"id"`
+	Index int64   `json:"index"`
+
+	// Kept The measure holds on this node, which sends it on later; `index` is then 0.
+	Kept     bool `json:"kept,omitempty,omitzero"`
+	Replayed bool `json:"replayed"`
 }
 
 // Cleared The traveller, by a document that was shown, was found to be another person before. In a lead or a
@@ -3830,8 +3877,10 @@ type DocumentType string
 
 // EdgePost defines model for EdgePost.
 type EdgePost struct {
-	AddedAt time.Time `json:"added_at"`
-	AddedBy string    `json:"added_by"`
+	// Accounts Absent for a post of an older release.
+	Accounts []PostAccount `json:"accounts,omitempty,omitzero"`
+	AddedAt  time.Time     `json:"added_at"`
+	AddedBy  string        `json:"added_by"`
 
 	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
@@ -4121,7 +4170,10 @@ type EntryNow struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
 	// Advice One short instruction for whoever takes the photo or reads the document.
-	Advice  Advice   `json:"advice,omitempty,omitzero"`
+	Advice Advice `json:"advice,omitempty,omitzero"`
+
+	// Births As a lead shows them, once the entry has changed.
+	Births  []Birth  `json:"births,omitempty,omitzero"`
 	Caveats []string `json:"caveats,omitempty,omitzero"`
 
 	// Changed The entry has changed since the search.
@@ -4812,6 +4864,9 @@ type FollowUp struct {
 	By      string `json:"by"`
 	ByLogin string `json:"by_login,omitempty,omitzero"`
 
+	// Kept It was recorded without the cluster; `at` is that post's clock.
+	Kept bool `json:"kept,omitempty,omitzero"`
+
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
@@ -4991,11 +5046,20 @@ type Home struct {
 	// Linked Whether it answered the last time that it was asked.
 	Linked bool `json:"linked"`
 
+	// PhotosHeld The listed photos of which this post has a small copy.
+	PhotosHeld int `json:"photos_held,omitempty,omitzero"`
+
+	// PhotosMissing Those that it has not fetched yet.
+	PhotosMissing int `json:"photos_missing,omitempty,omitzero"`
+
 	// Post The name of this post there.
 	Post string `json:"post"`
 
 	// Removed It has removed this post, whose list is deleted.
 	Removed bool `json:"removed"`
+
+	// Supervisors How many accounts the home has appointed to decide here.
+	Supervisors int `json:"supervisors,omitempty,omitzero"`
 }
 
 // HomeInput defines model for HomeInput.
@@ -5144,7 +5208,8 @@ type IncidentInput struct {
 	Title string `json:"title"`
 }
 
-// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+// The fields after `advice` come only with an `Adjudication`.
 type Instruction struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -5162,6 +5227,9 @@ type Instruction struct {
 
 	// NeedsOwner Every measure but `released` needs `validity_checked`.
 	NeedsOwner bool `json:"needs_owner,omitempty,omitzero"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice,omitempty,omitzero"`
 
 	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
 	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
@@ -5818,9 +5886,12 @@ type Me struct {
 	Name      string `json:"name"`
 
 	// NodeName The name of the node that answers.
-	NodeName    string   `json:"node_name,omitempty,omitzero"`
-	Permissions []string `json:"permissions"`
-	Post        string   `json:"post,omitempty,omitzero"`
+	NodeName string `json:"node_name,omitempty,omitzero"`
+
+	// OtherNodes The other members, for a client whose node is away.
+	OtherNodes  []OtherNode `json:"other_nodes,omitempty,omitzero"`
+	Permissions []string    `json:"permissions"`
+	Post        string      `json:"post,omitempty,omitzero"`
 
 	// Provider The account comes from the identity provider and has no password here.
 	Provider bool `json:"provider,omitempty,omitzero"`
@@ -6241,6 +6312,14 @@ type Origin struct {
 
 	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Country Country `json:"country"`
+}
+
+// OtherNode defines model for OtherNode.
+type OtherNode struct {
+	Name string `json:"name"`
+
+	// Url The address of its API and console.
+	Url string `json:"url"`
 }
 
 // Parents The parents' names as identity papers of the region carry them; a given name alone will do.
@@ -6738,6 +6817,32 @@ type PopulationImpact struct {
 // `replayed`: the counts are measured.
 type PopulationImpactState string
 
+// PostAccount An account or API key of an edge post.
+type PostAccount struct {
+	// Closed The post itself has disabled or revoked it.
+	Closed bool `json:"closed,omitempty,omitzero"`
+
+	// Decides The home has appointed it to the second line.
+	Decides bool `json:"decides"`
+
+	// Disabled The home has shut it out.
+	Disabled bool   `json:"disabled"`
+	Id       string `json:"id"`
+
+	// Key It is an API key.
+	Key bool `json:"key,omitempty,omitzero"`
+
+	// Login The login, or the label of a key.
+	Login string `json:"login"`
+	Role  Role   `json:"role"`
+}
+
+// PostAccountInput defines model for PostAccountInput.
+type PostAccountInput struct {
+	Decides  bool `json:"decides"`
+	Disabled bool `json:"disabled"`
+}
+
 // PostActivity defines model for PostActivity.
 type PostActivity struct {
 	// Hours The 24 hours from `since` on.
@@ -6951,6 +7056,9 @@ type RecognitionRequest struct {
 	Source string `json:"source,omitempty,omitzero"`
 }
 
+// RecordConflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
+type RecordConflict string
+
 // Reencoding How far this node's second encoder has got with the faces of this country's entries that have not
 // ended; absent at an edge post. Faces that are not `done` keep their templates and are found as before.
 type Reencoding struct {
@@ -6993,8 +7101,11 @@ type Referral struct {
 	Awaits    bool      `json:"awaits"`
 	ChangedAt time.Time `json:"changed_at"`
 
-	// Colleague Another account of this post searched, and the entry has ended or changed its identity since.
+	// Colleague Another account of this post searched.
 	Colleague bool `json:"colleague,omitempty,omitzero"`
+
+	// Conflict What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
+	Conflict RecordConflict `json:"conflict,omitempty,omitzero"`
 
 	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 	Document ReferredDocument `json:"document,omitempty,omitzero"`
@@ -7008,7 +7119,8 @@ type Referral struct {
 	EntryNow *EntryNow `json:"entry_now,omitempty"`
 	Id       EntryId   `json:"id"`
 
-	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Measure What was done after a hit.
@@ -8181,7 +8293,7 @@ type VerdictStep struct {
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
 
-	// Void It does not count, because the entry describes another identity by now.
+	// Void It does not count, because the entry's identity has changed or an opposite decision met it.
 	Void bool `json:"void,omitempty,omitzero"`
 }
 
@@ -8202,10 +8314,11 @@ type VerdictTaken struct {
 	Id       EntryId   `json:"id"`
 	Index    int64     `json:"index,omitempty,omitzero"`
 
-	// Instruction What to do about a record now. Act on `order` alone. The fields after `advice` come only with an `Adjudication`.
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
-	// Kept The link is down: this node sends the verdict on later.
+	// Kept The link is down, or this is an edge post: the verdict holds here, and is sent on later.
 	Kept     bool `json:"kept"`
 	Replayed bool `json:"replayed"`
 
@@ -8406,6 +8519,9 @@ type ListAdjudicationsParams struct {
 
 	// Status Only records that stand so; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
+
+	// Post Only the records of this post, whatever the case, accents and spacing of its name.
+	Post string `form:"post,omitempty" json:"post,omitempty,omitzero"`
 
 	// Attention Only records with `attention` that changed in the last 30 days.
 	Attention bool `form:"attention,omitempty" json:"attention,omitempty,omitzero"`
@@ -9400,6 +9516,9 @@ type WithdrawReportJSONRequestBody = ReasonInput
 // InviteEdgePostJSONRequestBody defines body for InviteEdgePost for application/json ContentType.
 type InviteEdgePostJSONRequestBody = EdgePostInput
 
+// SetPostAccountJSONRequestBody defines body for SetPostAccount for application/json ContentType.
+type SetPostAccountJSONRequestBody = PostAccountInput
+
 // CreateEntryJSONRequestBody defines body for CreateEntry for application/json ContentType.
 type CreateEntryJSONRequestBody = EntryInput
 
@@ -9747,6 +9866,9 @@ type ServerInterface interface {
 	// RemoveEdgePost Remove an edge post
 	// (DELETE /v1/edge-posts/{post})
 	RemoveEdgePost(ctx echo.Context, post EdgePostName) error
+	// SetPostAccount Appoint or disable an account of an edge post
+	// (PUT /v1/edge-posts/{post}/accounts/{account})
+	SetPostAccount(ctx echo.Context, post EdgePostName, account string) error
 	// ListEntries List entries
 	// (GET /v1/entries)
 	ListEntries(ctx echo.Context, params ListEntriesParams) error
@@ -10118,6 +10240,13 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "status", ctx.QueryParams(), &params.Status, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter status: %s", err))
+	}
+
+	// ------------- Optional query parameter "post" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "post", ctx.QueryParams(), &params.Post, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter post: %s", err))
 	}
 
 	// ------------- Optional query parameter "attention" -------------
@@ -11344,6 +11473,30 @@ func (w *ServerInterfaceWrapper) RemoveEdgePost(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.RemoveEdgePost(ctx, post)
+	return err
+}
+
+// SetPostAccount converts echo context to params.
+func (w *ServerInterfaceWrapper) SetPostAccount(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "post" -------------
+	var post EdgePostName
+
+	err = runtime.BindStyledParameterWithOptions("simple", "post", ctx.Param("post"), &post, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter post: %s", err))
+	}
+
+	// ------------- Path parameter "account" -------------
+	var account string
+
+	err = runtime.BindStyledParameterWithOptions("simple", "account", ctx.Param("account"), &account, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter account: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.SetPostAccount(ctx, post, account)
 	return err
 }
 
@@ -14092,6 +14245,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/edge-posts", wrapper.ListEdgePosts, options.OperationMiddlewares["listEdgePosts"]...)
 	router.POST(options.BaseURL+"/v1/edge-posts", wrapper.InviteEdgePost, options.OperationMiddlewares["inviteEdgePost"]...)
 	router.DELETE(options.BaseURL+"/v1/edge-posts/:post", wrapper.RemoveEdgePost, options.OperationMiddlewares["removeEdgePost"]...)
+	router.PUT(options.BaseURL+"/v1/edge-posts/:post/accounts/:account", wrapper.SetPostAccount, options.OperationMiddlewares["setPostAccount"]...)
 	router.GET(options.BaseURL+"/v1/entries", wrapper.ListEntries, options.OperationMiddlewares["listEntries"]...)
 	router.POST(options.BaseURL+"/v1/entries", wrapper.CreateEntry, options.OperationMiddlewares["createEntry"]...)
 	router.GET(options.BaseURL+"/v1/entries/:entry", wrapper.GetEntry, options.OperationMiddlewares["getEntry"]...)
@@ -15451,6 +15605,24 @@ type RemoveEdgePost204Response struct {
 }
 
 func (response RemoveEdgePost204Response) VisitRemoveEdgePostResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type SetPostAccountRequestObject struct {
+	Post    EdgePostName `json:"post"`
+	Account string       `json:"account"`
+	Body    *SetPostAccountJSONRequestBody
+}
+
+type SetPostAccountResponseObject interface {
+	VisitSetPostAccountResponse(w http.ResponseWriter) error
+}
+
+type SetPostAccount204Response struct {
+}
+
+func (response SetPostAccount204Response) VisitSetPostAccountResponse(w http.ResponseWriter) error {
 	w.WriteHeader(204)
 	return nil
 }
@@ -18016,6 +18188,9 @@ type StrictServerInterface interface {
 	// RemoveEdgePost Remove an edge post
 	// (DELETE /v1/edge-posts/{post})
 	RemoveEdgePost(ctx context.Context, request RemoveEdgePostRequestObject) (RemoveEdgePostResponseObject, error)
+	// SetPostAccount Appoint or disable an account of an edge post
+	// (PUT /v1/edge-posts/{post}/accounts/{account})
+	SetPostAccount(ctx context.Context, request SetPostAccountRequestObject) (SetPostAccountResponseObject, error)
 	// ListEntries List entries
 	// (GET /v1/entries)
 	ListEntries(ctx context.Context, request ListEntriesRequestObject) (ListEntriesResponseObject, error)
@@ -20349,6 +20524,55 @@ func (sh *strictHandler) RemoveEdgePost(ctx echo.Context, post EdgePostName) err
 		return err
 	} else if validResponse, ok := response.(RemoveEdgePostResponseObject); ok {
 		return validResponse.VisitRemoveEdgePostResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// SetPostAccount operation middleware
+func (sh *strictHandler) SetPostAccount(ctx echo.Context, post EdgePostName, account string) error {
+	var request SetPostAccountRequestObject
+
+	request.Post = post
+	request.Account = account
+
+	var body SetPostAccountJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SetPostAccount(ctx.Request().Context(), request.(SetPostAccountRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SetPostAccount")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(SetPostAccountResponseObject); ok {
+		return validResponse.VisitSetPostAccountResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -45,6 +45,8 @@ type answer struct {
 	// are there; "" of a partner, and lists also while the home still looks which records
 	// belong into the feed.
 	orders, lists string
+	// records marks an edge post's records at its home.
+	records string
 	// lost: the node's cluster lacks photos of its own entries.
 	lost bool
 	// time is what the clock of an edge post's home says, Unix milliseconds, 0 if it is not
@@ -252,6 +254,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.size, errs[1] = strconv.ParseUint(h.Get("Vigie-Size"), 10, 63)
 	a.proof, errs[2] = base64.StdEncoding.DecodeString(h.Get("Vigie-Proof"))
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
+	a.records = h.Get("Vigie-Records")
 	a.lost = h.Get("Vigie-Lost") != ""
 	a.time, _ = strconv.ParseInt(h.Get("Vigie-Time"), 10, 63)
 	a.next, _ = strconv.ParseUint(h.Get("Vigie-Next"), 10, 63) // 0 without one

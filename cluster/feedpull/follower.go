@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -44,6 +45,8 @@ type follower struct {
 	record *homeRecord
 	// homeTime is Options.HomeTime.
 	homeTime func(time.Time)
+	// records holds the mark that the home last gave to this edge post's records.
+	records *atomic.Pointer[feedserve.RecordsMark]
 	// obeyAt is when orders of the home are looked at again that could not be followed.
 	obeyAt time.Time
 	// clockBad: this post's clock is behind its home's, and the operator was told.
@@ -214,6 +217,9 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		return nil, "", err
 	}
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
+	if f.home {
+		path += "&records=" + f.records.Load().String()
+	}
 	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second, maxSmall)
 	f.lost = err == nil && a.lost
 	if err == nil && f.home {
@@ -221,6 +227,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		if a.time > 0 && f.homeTime != nil {
 			f.homeTime(time.UnixMilli(a.time))
 		}
+		f.records.Store(new(feedserve.ParseRecordsMark(a.records)))
 		f.ages = ages{a.lists, a.epoch, a.size}
 		err = f.obey(ctx, a.orders)
 	}

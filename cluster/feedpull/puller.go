@@ -13,6 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/wait"
 
 	"golang.org/x/time/rate"
@@ -72,6 +73,7 @@ type Puller struct {
 	record  homeRecord
 	heard   rumours
 	dropped droppedRecords
+	records atomic.Pointer[feedserve.RecordsMark]
 }
 
 // New makes a Puller. Run starts it.
@@ -79,7 +81,9 @@ func New(c Cluster, opt Options) *Puller {
 	opt.Pause = cmp.Or(opt.Pause, firstPause)
 	opt.Witness = cmp.Or(opt.Witness, witnessEvery)
 	opt.Idle = cmp.Or(opt.Idle, defaultIdle)
-	return &Puller{c: c, opt: opt}
+	p := &Puller{c: c, opt: opt}
+	p.records.Store(new(feedserve.RecordsMark))
+	return p
 }
 
 // Counts gives how many parts of feeds were refused since the start, and how many
@@ -262,6 +266,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	switch {
 	case err == nil && x.Card.SPKI == h.SPKI:
 		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
+		f.records = &p.records
 		f.c, err = homeClient(&h, &p.opt)
 		return f, err
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):

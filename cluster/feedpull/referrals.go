@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -19,7 +21,7 @@ func SendAttachment(ctx context.Context, h *watchlist.Home, a *watchlist.Attachm
 // AskReferrals asks an edge post's home what became of the referrals of one of the post's accounts.
 func AskReferrals(ctx context.Context, h *watchlist.Home, q watchlist.ReferralQuery, opt Options) ([]watchlist.Referral, error) {
 	// The options travel in the address, where the home of an earlier release ignores them.
-	b, err := postHome(ctx, h, fmt.Sprintf("referrals?details=true&state=true&open=%t", q.Open), q, opt)
+	b, err := postHome(ctx, h, fmt.Sprintf("referrals?details=true&open=%t", q.Open), q, opt)
 	if err != nil {
 		return nil, err
 	}
@@ -28,6 +30,22 @@ func AskReferrals(ctx context.Context, h *watchlist.Home, q watchlist.ReferralQu
 		return nil, fmt.Errorf("read the home's referrals: %w", err)
 	}
 	return list, nil
+}
+
+// RecordsMark returns what this edge post's home last said of the post's records, or the zero value.
+func (p *Puller) RecordsMark() feedserve.RecordsMark { return *p.records.Load() }
+
+// AskRecords asks an edge post's home for the post's records.
+func AskRecords(ctx context.Context, h *watchlist.Home, q feedserve.RecordsQuery, opt Options) (page feedserve.RecordsPage, err error) {
+	b, err := postHome(ctx, h, "records", q, opt)
+	if err != nil {
+		return page, err
+	}
+	// A home of a later release may know more of a record.
+	if err := rpc.Decode(b, &page); err != nil {
+		return page, fmt.Errorf("read the home's records: %w", err)
+	}
+	return page, nil
 }
 
 // postHome posts a value as CBOR to each address of the home in turn, and returns the first good answer.

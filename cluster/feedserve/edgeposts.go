@@ -128,7 +128,7 @@ func (s *Server) serveFindings(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	in.Node, in.Seq = watchlist.NodeID(g.to), 0
-	ofPost(g.post.Name, in.Findings)
+	ofPost(g.post, in.Findings)
 	if g.post.RemovedAt == 0 {
 		s.proposed(w, req, g, in)
 	} else if err := s.setAside(w, req, g, in.Findings); err != nil {
@@ -164,6 +164,9 @@ func (s *Server) setAside(w http.ResponseWriter, req *http.Request, g guest, fin
 		if f.Step != nil {
 			e.Changes = append(e.Changes, "verdict="+string(f.Step.Verdict), "by="+f.Step.By)
 		}
+		if f.Measure != nil {
+			e.Changes = append(e.Changes, "measure="+string(f.Measure.Measure), "by="+f.Measure.By)
+		}
 		if err := s.audit(req.Context(), g.to, e); err != nil {
 			return err
 		}
@@ -183,15 +186,29 @@ func (s *Server) setAside(w http.ResponseWriter, req *http.Request, g guest, fin
 	return err
 }
 
-// ofPost marks findings as those of an edge post. Its accounts are its own: none of them can
-// pass for one of this cluster, nor for the second line, whoever runs the post. So no number
-// of accounts there makes a hit without somebody here.
-func ofPost(name string, list []watchlist.Finding) {
+// ofPost marks findings as those of an edge post. None of its accounts can pass for one of this cluster. An account counts as the
+// second line only if this cluster has appointed it, and its decisions do not count at all if this cluster has disabled it.
+func ofPost(post *watchlist.EdgePost, list []watchlist.Finding) {
 	for i := range list {
 		f := &list[i]
-		f.Encounter.By = accountAtPost(name, f.Encounter.By)
-		if f.Step != nil {
-			f.Step.By, f.Step.Role, f.Step.Kept = accountAtPost(name, f.Step.By), watchlist.RoleOfficer, true
+		f.Encounter.By = accountAtPost(post.Name, f.Encounter.By)
+		isAuthorised := true
+		if step := f.Step; step != nil {
+			account := watchlist.FindPostAccount(post.Accounts, step.By)
+			isAuthorised = !account.Disabled && (account.MayDecide() || !step.Role.SecondLine())
+			if f.Basis == nil || !account.MayDecide() || !step.Role.SecondLine() {
+				step.Role = watchlist.RoleOfficer
+			}
+			step.By, step.Kept, step.Revision = accountAtPost(post.Name, step.By), true, 0
+			step.Late = step.Late || account.Disabled
+			step.Void = step.Void && f.Basis != nil
+		}
+		if m := f.Measure; m != nil {
+			isAuthorised = watchlist.FindPostAccount(post.Accounts, m.By).MayDecide()
+			m.By = accountAtPost(post.Name, m.By)
+		}
+		if f.Basis != nil {
+			f.Basis.Unauthorised = !isAuthorised
 		}
 	}
 }

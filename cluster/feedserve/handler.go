@@ -89,6 +89,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/photos/{entry}/{photo}", s.admitted(true, s.servePhotoBack))
 	mux.HandleFunc("POST /feed/1/join", s.serveJoin)
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
+	mux.HandleFunc("POST /feed/1/records", s.serveRecords)
 	mux.HandleFunc("POST /feed/1/held", s.admitted(true, s.serveHandIn))
 	mux.HandleFunc("POST /feed/1/witness", s.admitted(false, s.serveWitness))
 	if s.cfg.Attach != nil && s.cfg.Referrals != nil {
@@ -133,9 +134,11 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 	}
 	r := &request{guest: g, q: req.URL.Query(), path: req.PathValue}
 	var a answer
+	var epoch uint64
 	err := s.at(g.to, func(n *moment) error {
 		var err error
 		a, err = fn(r, n)
+		epoch = n.f.Epoch
 		h := w.Header()
 		h.Set("Vigie-Feed", string(n.f.ID))
 		h.Set("Vigie-Epoch", strconv.FormatUint(n.f.Epoch, 10))
@@ -161,6 +164,9 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 	if err != nil {
 		s.refuse(w, g.to, err)
 		return
+	}
+	if g.post != nil && r.q.Has("records") {
+		w.Header().Set("Vigie-Records", s.markRecords(g.post, epoch))
 	}
 	if record {
 		if err := s.cfg.Disclosed(req.Context(), watchlist.Country(g.to), part); err != nil {
@@ -316,6 +322,9 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 			return err
 		}
 		if r.post != nil && orders != "" && orders != s.mark(f.BodyVersion()) {
+			return nil
+		}
+		if r.post != nil && r.q.Has("records") && r.q.Get("records") != s.markRecords(r.post, f.Epoch) {
 			return nil
 		}
 		if err := s.cfg.Wait(patient, index+1); err != nil {

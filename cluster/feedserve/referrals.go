@@ -16,11 +16,16 @@ const maxReferralWaits = maxPerHost / 2
 // as delivered, so that the post erases it.
 func (s *Server) serveAttachment(w http.ResponseWriter, req *http.Request) {
 	var in watchlist.Attachment
-	g, ok := s.receivedUpTo(w, req, &in, true, watchlist.MaxAttachment)
+	g, ok := s.receivedUpTo(w, req, &in, true, 2*watchlist.MaxAttachment) // A correction has photos too.
 	if !ok {
 		return
 	}
 	in.By = accountAtPost(g.post.Name, in.By)
+	if c := in.Correction; c != nil && watchlist.FindPostAccount(g.post.Accounts, c.By).MayDecide() {
+		c.By = accountAtPost(g.post.Name, c.By)
+	} else {
+		in.Correction = nil
+	}
 	err := s.cfg.Attach(&in)
 	_, isInvalid := errors.AsType[watchlist.ValidationError](err)
 	switch {
@@ -41,7 +46,7 @@ func (s *Server) serveReferrals(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	q.By = accountAtPost(g.post.Name, q.By)
-	q.Stateless = req.URL.Query().Get("state") != "true"
+	q.Stateless = true
 	wantsDetails := req.URL.Query().Get("details") == "true"
 	if wantsDetails {
 		q.EdgePost, q.Open = g.post.Name, req.URL.Query().Get("open") == "true"

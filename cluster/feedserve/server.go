@@ -104,6 +104,7 @@ type Server struct {
 	began time.Time
 
 	attempts atomic.Uint64
+	tail     recordsTail
 
 	mu    sync.Mutex
 	feeds map[string]*held // by recipient, see feed.ID.To

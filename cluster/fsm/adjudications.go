@@ -16,7 +16,7 @@ func (s *step) adjudicate(c *command.Adjudicate) (command.Result, error) {
 		return refused(command.ForeignOrigin)
 	}
 	if c.Node == "" {
-		if len(c.Findings) != 1 || c.Findings[0].Step == nil || c.Findings[0].Step.Kept {
+		if len(c.Findings) != 1 || c.Findings[0].Step == nil || c.Findings[0].Step.Kept || c.Findings[0].Basis != nil {
 			return invalid("/findings", "required", "without a node there is one verdict, given now")
 		}
 		if c.Findings[0].Step.By != s.env.Actor {
@@ -50,11 +50,15 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	if f.Step == nil && found || f.Step != nil && a.Knows(f.Step.ID) {
+	if found && lifecycle.Knows(&a, f) {
 		return s.adjudicated(&a, true), nil
 	}
 	clearedOn := a.EntryID() // A verdict may move the record to the entry into which this one was merged.
-	if f.Step != nil {
+	if f.Basis != nil {
+		if refusal, err := s.takeKept(&a, f); err != nil || refusal.Code != command.OK {
+			return refusal, err
+		}
+	} else if f.Step != nil {
 		step := *f.Step
 		if code, err := s.signs(&step); err != nil || code != command.OK {
 			return command.Result{Code: code}, err
@@ -147,19 +151,9 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 	if found, err = exists(err); found || err != nil {
 		return a, found, err
 	}
-	a = watchlist.Adjudication{ID: id, Encounter: *e, Status: watchlist.VerdictPossible, OpenedAt: s.now}
-	listed, err := s.tx.Entry(e.Entry)
-	known, err := exists(err)
-	if known {
-		a.Action = listed.Action
-	}
-	if known || err != nil || s.reader < command.ReferralsReader {
-		return a, false, err
-	}
-	// A finding has no field for this, so that members and homes of an earlier release take it too.
-	_, err = s.tx.Report(watchlist.ReportID(e.Entry))
-	if a.Document, err = exists(err); a.Document {
-		a.Action = watchlist.ActionSeizeDocument
+	a, err = s.tx.OpenAdjudication(id, e, s.now)
+	if a.Document && s.reader < command.ReferralsReader {
+		a.Document, a.Action = false, ""
 	}
 	return a, false, err
 }

@@ -124,6 +124,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.edgePostJoin(&body)
 	case command.EdgePostDrop:
 		return s.edgePostDrop(body.Name)
+	case command.PostAccountPut:
+		return s.putPostAccount(body)
 	case command.HomePut:
 		return s.homePut(&body)
 	case command.FeedsLost:

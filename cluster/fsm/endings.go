@@ -56,3 +56,19 @@ func (s *step) takeVerdict(a *watchlist.Adjudication, v watchlist.VerdictStep, r
 	v.Revision, v.Void = revision, false
 	return lifecycle.TakeVerdict(a, alert, v, s.now), nil
 }
+
+// takeKept adds a verdict or a measure that has taken effect at its post. An edge post decides on its own records alone.
+func (s *step) takeKept(a *watchlist.Adjudication, f *watchlist.Finding) (command.Result, error) {
+	sender, _ := watchlist.SplitAccount(f.Encounter.By)
+	if owner, _ := watchlist.SplitAccount(a.Encounter.By); sender != "" && sender != owner {
+		return refused(command.ForeignOrigin)
+	}
+	alert, err := s.tx.Alert(a, s.now)
+	if err != nil {
+		return command.Result{}, err
+	}
+	if !lifecycle.TakeKept(a, alert, f, s.now) {
+		return invalid("/verdict", "too_many", "the record is full")
+	}
+	return command.Result{Code: command.OK}, nil
+}

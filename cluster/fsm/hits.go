@@ -22,7 +22,9 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	}
 	old, err := s.tx.HitReport(a.ID)
 	found, err := exists(err)
-	if err != nil || !found && (a.DecidedAt == 0 || a.Ended != "") {
+	// What a post did while it was cut off is news to the owner, even if the alert has ended or the record is open again.
+	isNews := (a.DecidedAt != 0 && a.Ended == "") || a.Conflict != ""
+	if err != nil || (!found && !isNews) {
 		return err
 	}
 	last := a.Steps[len(a.Steps)-1]

@@ -42,15 +42,10 @@ func (s *step) updateSiblings(a *watchlist.Adjudication) error {
 			all = append(all, &sibling)
 		}
 	}
-	hasOtherLead := func(record *watchlist.Adjudication) bool {
-		return slices.ContainsFunc(all, func(other *watchlist.Adjudication) bool {
-			return other != record && lifecycle.KeepsTraveller(other)
-		})
-	}
-	a.OtherLead = hasOtherLead(a)
+	a.OtherLead = lifecycle.HasOtherLead(a, all)
 	for _, sibling := range all[1:] {
 		before := lifecycle.StateOf(sibling)
-		sibling.OtherLead = hasOtherLead(sibling)
+		sibling.OtherLead = lifecycle.HasOtherLead(sibling, all)
 		if !slices.Contains(sibling.Siblings, a.ID) {
 			sibling.Siblings = append(sibling.Siblings, a.ID)
 		}

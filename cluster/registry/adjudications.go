@@ -37,8 +37,6 @@ func (s *Store) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudi
 
 // Adjudications lists records in the order of their last change, as the query says.
 func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
-	attentionAt := q.AttentionAt
-	q.AttentionAt = 0 // The life cycle decides what calls for attention.
 	bb := v.tx.Bucket([]byte(bucketAdjudications.name))
 	if bb == nil || q.Limit <= 0 {
 		return nil, nil
@@ -63,7 +61,7 @@ func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudic
 		if q.Newest && a.ChangedAt < q.ChangedSince {
 			break
 		}
-		if q.Admits(&a) && (attentionAt == 0 || lifecycle.FindAttention(&a, attentionAt) != "") {
+		if lifecycle.Admits(q, &a) {
 			out = append(out, a)
 		}
 	}

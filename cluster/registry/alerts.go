@@ -58,3 +58,27 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 		return alert, err
 	})
 }
+
+// OpenAdjudication returns a new record of an encounter, without storing it.
+func (s *Store) OpenAdjudication(id watchlist.AdjudicationID, e *watchlist.Encounter, now int64) (watchlist.Adjudication, error) {
+	return read(s, func(v *View) (watchlist.Adjudication, error) { return v.OpenAdjudication(id, e, now) })
+}
+
+// OpenAdjudication returns a new record of an encounter, without storing it.
+func (v *View) OpenAdjudication(id watchlist.AdjudicationID, e *watchlist.Encounter, now int64) (watchlist.Adjudication, error) {
+	a := watchlist.Adjudication{ID: id, Encounter: *e, Status: watchlist.VerdictPossible, OpenedAt: now}
+	listed, err := v.Entry(e.Entry)
+	if err == nil {
+		a.Action = listed.Action
+	}
+	if !errors.Is(err, watchlist.ErrNotFound) {
+		return a, err
+	}
+	// An encounter has no field for this, so that members and homes of an earlier release take it too.
+	_, err = v.Report(watchlist.ReportID(e.Entry))
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return a, nil
+	}
+	a.Document, a.Action = true, watchlist.ActionSeizeDocument
+	return a, err
+}

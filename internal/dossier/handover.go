@@ -91,6 +91,15 @@ func (h *Handover) IsRevisionCertain() bool {
 	return h.Entry.Revision == h.Record.Encounter.Revision || slices.ContainsFunc(h.Record.Confirmations(), namesRevision)
 }
 
+// ListAge returns how old the list is in hours and minutes, or "" if that is not known.
+func (h *Handover) ListAge() string {
+	if h.KnownAt.IsZero() {
+		return ""
+	}
+	minutes := int(h.MadeAt.Sub(h.KnownAt).Minutes())
+	return fmt.Sprintf("%d h %02d min", minutes/60, minutes%60)
+}
+
 // ClockNotice says between which times the page was made, for a node whose clock is in doubt.
 func (h *Handover) ClockNotice() string {
 	a := h.Clock.Notice()

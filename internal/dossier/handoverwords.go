@@ -68,10 +68,11 @@ var handoverWords = map[string][3]string{
 		"This node does not have the alert: ask the issuer.",
 		"Esta máquina não tem a indicação: peça-a ao emissor.",
 	},
+	"list_age": {"âge de la liste", "age of the list", "idade da lista"},
 	"stale": {
-		"Liste non à jour : vérifiez auprès de l'émetteur. Dernier état connu",
-		"The list is not current: check with the issuer. Last known state",
-		"Lista desatualizada: verifique junto do emissor. Último estado conhecido",
+		"Liste non à jour : l'émetteur doit confirmer le signalement par téléphone ou par radio. Dernier état connu",
+		"The list is not current: the issuer must confirm the alert by phone or radio. Last known state",
+		"Lista desatualizada: o emissor tem de confirmar a indicação por telefone ou rádio. Último estado conhecido",
 	},
 	"absent": {
 		"L'identité de la personne contrôlée n'a pas été transmise : à compléter à la main.",

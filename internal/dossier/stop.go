@@ -52,19 +52,33 @@ func NewStop(
 		covered := []any{record.ID, &a.Traveller}
 		if a.Correction != nil {
 			s.Correction = describeCorrection(table, a)
-			covered = append(covered, a.Correction)
+			correction := *a.Correction
+			_, correction.By = watchlist.SplitAccount(correction.By)
+			covered = append(covered, correction)
 		}
 		if s.TravellerDigest, err = computeDigest(covered...); err != nil {
 			return s, err
 		}
 	}
 	s.Comparison = Compare(table, traveller, cmp.Or(e, new(watchlist.Entry)))
+	s.RecordDigest, err = digestRecord(record)
+	return s, err
+}
+
+// digestRecord returns the digest of a record's search and of the verdicts that counted when they were given.
+func digestRecord(record *watchlist.Adjudication) (string, error) {
+	encounter := record.Encounter
 	counted := slices.DeleteFunc(slices.Clone(record.Steps), func(v watchlist.VerdictStep) bool { return v.Late })
 	for i := range counted {
-		counted[i].Void = false // A page that was printed before a change voided the hit must still tie to the file.
+		step := &counted[i]
+		step.Void = false
+		// An edge post prints its accounts without its own name. Verdicts of earlier releases name no revision, and keep their digest.
+		if step.Revision != 0 {
+			_, step.By = watchlist.SplitAccount(step.By)
+			_, encounter.By = watchlist.SplitAccount(encounter.By)
+		}
 	}
-	s.RecordDigest, err = computeDigest(record.ID, record.Encounter, counted)
-	return s, err
+	return computeDigest(record.ID, encounter, counted)
 }
 
 func describeCorrection(table *names.Table, a *watchlist.Attachment) *Correction {

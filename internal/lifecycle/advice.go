@@ -17,6 +17,9 @@ func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
 	}
 	switch state {
 	case Voided:
+		if a.Conflict == watchlist.ConflictDecided {
+			return disputedAdvice
+		}
 		return voidedAdvice
 	case Executed:
 		if !isInCustody(a) {

@@ -75,23 +75,6 @@ func spanBirth(b watchlist.Birth) (first, last int) {
 func keepsWords(now, was string) bool { return keepsAll(splitWords(now), splitWords(was), isEqual) }
 
 func splitWords(text string) []string {
-	plain := strings.Map(dropAccent, frozen.ToLower(text))
+	plain := frozen.Fold(text)
 	return strings.FieldsFunc(plain, func(r rune) bool { return frozen.IsSpace(r) || strings.ContainsRune("-,.", r) })
-}
-
-// dropAccent maps the accented letters of French, Portuguese and Spanish to plain ones, and drops apostrophes and combining accents.
-// Go's own tables change between releases, so the state machine can't use them.
-func dropAccent(r rune) rune {
-	const (
-		accented = "àáâãäçèéêëìíîïñòóôõöùúûüýÿ"
-		plain    = "aaaaaceeeeiiiinooooouuuuyy"
-	)
-	if i := slices.Index([]rune(accented), r); i >= 0 {
-		return rune(plain[i])
-	}
-	isCombining := r >= 0x300 && r <= 0x36f
-	if isCombining || r == '\'' || r == '’' {
-		return -1
-	}
-	return r
 }

@@ -46,6 +46,8 @@ type Instruction struct {
 	Action watchlist.Action
 	// Title is the order in a few words, and Advice in full.
 	Title, Advice watchlist.Advice
+	// Notice says what else the reader must know: of a conflict, of a cut link, or of a right that is missing. It may be zero.
+	Notice watchlist.Advice
 	// Ended and EndKind are those of the record.
 	Ended   watchlist.Ending
 	EndKind watchlist.EndKind
@@ -86,7 +88,22 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Action = findAction(a)
 	}
 	next.Title = titles[next.Order]
+	next.Notice = conflictWords[a.Conflict]
 	return next
+}
+
+// NoteCutOff adapts an instruction to a node whose list may lack the end of the alert.
+func (next *Instruction) NoteCutOff() {
+	next.CanClear = false
+	if next.Ended == "" && next.Order != OrderNone && next.Order != OrderRelease {
+		next.Notice = joinAdvice(next.Notice, cutOffAdvice)
+	}
+}
+
+// NoteNotAppointed adapts an instruction to a supervisor of an edge post whom the home does not let decide.
+func (next *Instruction) NoteNotAppointed() {
+	next.Verdicts, next.Measures = nil, nil
+	next.Notice = joinAdvice(next.Notice, notAppointedAdvice)
 }
 
 // IsExecuted reports whether the case goes on although its alert has ended, because it ended by this very arrest.

@@ -93,7 +93,14 @@ func isInCustody(a *watchlist.Adjudication) bool { return IsCustody(a.LastMeasur
 // hasLeft reports whether the traveller was released or refused after the record's last decision.
 func hasLeft(a *watchlist.Adjudication) bool {
 	last := findLastFollowUp(a)
-	return last.Measure != "" && !IsCustody(last.Measure) && a.DecidedAt != 0 && last.At >= a.DecidedAt
+	if last.Measure == "" || IsCustody(last.Measure) || a.DecidedAt == 0 {
+		return false
+	}
+	if last.ID == "" {
+		return last.At >= a.DecidedAt
+	}
+	// A measure from an outbox has its post's time, which says nothing of the order.
+	return !slices.ContainsFunc(a.Steps[last.AfterSteps:], func(s watchlist.VerdictStep) bool { return !s.Late })
 }
 
 func findLastFollowUp(a *watchlist.Adjudication) watchlist.FollowUp {

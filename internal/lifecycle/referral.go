@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"slices"
+
 	"vigie/watchlist"
 )
 
@@ -22,6 +24,7 @@ func MakeReferral(a *watchlist.Adjudication) (r watchlist.Referral, ok bool) {
 			Names: e.Names[:min(len(e.Names), 1)], Contact: e.Contact, Warnings: e.Warnings,
 		}
 	}
+	r.State.Conflict, r.State.Unsent = a.Conflict, a.Local.Unsent
 	noteState(&r, a)
 	return r, true
 }
@@ -31,8 +34,6 @@ func noteState(r *watchlist.Referral, a *watchlist.Adjudication) {
 	state := StateOf(a)
 	r.State.Name, r.State.EndKind, r.State.Action = string(state), a.EndKind, findAction(a)
 	switch state {
-	case Voided:
-		r.Details.Confirmable = true
 	case Executed, Unsettled, HandedOver:
 		r.Details.Ended, r.Details.Confirmable = a.Ended, false
 	default:
@@ -63,7 +64,7 @@ func InstructReferral(r *watchlist.Referral, alert Alert, now int64) Instruction
 func rebuildRecord(r *watchlist.Referral) *watchlist.Adjudication {
 	a := &watchlist.Adjudication{
 		Status: r.Status, Awaits: r.Awaits, Document: r.Document, Ended: r.Details.Ended, EndKind: r.State.EndKind,
-		ActionNow: r.State.Action, Steps: []watchlist.VerdictStep{{Verdict: r.Status}},
+		ActionNow: r.State.Action, Conflict: r.State.Conflict, Steps: []watchlist.VerdictStep{{Verdict: r.Status}},
 	}
 	if r.Status != watchlist.VerdictPossible {
 		a.DecidedAt = r.ChangedAt
@@ -77,13 +78,18 @@ func rebuildRecord(r *watchlist.Referral) *watchlist.Adjudication {
 	return a
 }
 
-// ConcernsPost reports whether every officer of the post must hear of a referral, since the one who searched may have gone home.
-func ConcernsPost(r *watchlist.Referral) bool {
-	switch State(r.State.Name) {
-	case Ended, Unsettled, Voided:
-		return true
-	}
-	return r.Details.Ended != ""
+// WasPassedOn reports whether a traveller was sent to the second line. Such a record concerns every officer of its post.
+func WasPassedOn(a *watchlist.Adjudication) bool {
+	return slices.ContainsFunc(a.Steps, func(s watchlist.VerdictStep) bool {
+		return s.Void || s.Verdict == watchlist.VerdictPossible || s.Verdict == watchlist.VerdictConfirmed
+	})
+}
+
+// AwaitsAccount reports whether a record waits for a confirmation that an account can give.
+func AwaitsAccount(a *watchlist.Adjudication, account string) bool {
+	hasConfirmed := slices.ContainsFunc(a.Confirmations(), func(s watchlist.VerdictStep) bool { return s.By == account })
+	state := StateOf(a)
+	return (state == Awaiting || state == Voided) && !hasConfirmed
 }
 
 // DropState makes a referral readable for an edge post of an older release. Such a post takes every ending for a release, so ok is

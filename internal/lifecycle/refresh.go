@@ -23,7 +23,7 @@ func followAlert(a *watchlist.Adjudication, alert Alert, now int64) {
 	if alert.Unknown {
 		return
 	}
-	if isFinal(a) {
+	if isFinal(a) || isBehindHome(a, alert) {
 		return
 	}
 	if alert.ID != "" && alert.ID != a.EntryID() {
@@ -53,6 +53,15 @@ func isFinal(a *watchlist.Adjudication) bool {
 	}
 	state := StateOf(a)
 	return state != Unsettled && state != HandedOver
+}
+
+// isBehindHome reports whether an edge post's list lacks a change that the home's copy of a record already knows of.
+func isBehindHome(a *watchlist.Adjudication, alert Alert) bool {
+	if !a.Local.IsCopy || alert.Ended != "" {
+		return false
+	}
+	isOlder := alert.Entry != nil && a.Compared != nil && alert.Entry.Revision < a.Compared.Revision
+	return a.Ended != "" || isOlder
 }
 
 // keepCompared gives a record with verdicts its first extract of the entry. A confirmation from before feature level 10 names no

@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"cmp"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -16,7 +17,7 @@ const (
 	// Referred waits for a decision, and Awaiting for a second confirmation.
 	Referred State = "referred"
 	Awaiting State = "awaiting"
-	// Voided waits for a new comparison, because the entry describes another identity by now.
+	// Voided waits for a new comparison, because the entry describes another identity by now, or two opposite decisions have met.
 	Voided State = "voided"
 	// Dismissed was closed by a person, without a hit.
 	Dismissed State = "dismissed"
@@ -83,7 +84,9 @@ func findHitState(a *watchlist.Adjudication) State {
 
 func findEndedState(a *watchlist.Adjudication) State {
 	last := findLastFollowUp(a)
-	isExecuted := a.EndKind == watchlist.EndExecuted && a.Status == watchlist.VerdictConfirmed && allowsArrest(a)
+	// An alert that had ended before the cluster heard of this hit may have been executed on somebody else.
+	isKnownHit := a.Status == watchlist.VerdictConfirmed && a.Conflict != watchlist.ConflictEnded
+	isExecuted := a.EndKind == watchlist.EndExecuted && isKnownHit && allowsArrest(a)
 	ownerAgreed := last.OwnerAgreed && last.At >= a.EndedAt
 	switch {
 	case freesEverybody(a.EndKind):
@@ -162,12 +165,37 @@ func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
 	case len(a.Steps) == 0: // Nobody is stopped on a skipped lead or a discreet alert.
 	case state == Unsettled && IsWatched(a, now):
 		return watchlist.AttentionCallOwner
+	case state == Executed && now < a.ChangedAt+watchlist.WatchHit:
+		return watchlist.AttentionHandOver
 	case state == Ended && now < max(a.EndedAt, a.ChangedAt)+releaseFor:
 		return watchlist.AttentionRelease
+	case a.Conflict != "" && a.Status != watchlist.VerdictPossible && isLastWordKept(a) && now < a.ChangedAt+releaseHitFor:
+		return watchlist.AttentionConflict
 	case a.DismissedAlone():
 		return watchlist.AttentionDismissed
 	}
 	return ""
+}
+
+// isLastWordKept reports whether a record's last verdict or measure came from an outbox.
+func isLastWordKept(a *watchlist.Adjudication) bool {
+	step, measure := a.Steps[len(a.Steps)-1], findLastFollowUp(a)
+	if measure.At >= step.At {
+		return measure.ID != ""
+	}
+	return step.Kept
+}
+
+// Admits reports whether a record is one that a query asks for.
+func Admits(q watchlist.AdjudicationQuery, a *watchlist.Adjudication) bool {
+	attentionAt := q.AttentionAt
+	q.AttentionAt = 0
+	return q.Admits(a) && (attentionAt == 0 || FindAttention(a, attentionAt) != "")
+}
+
+// HasOtherLead reports whether another of the records of one search keeps the traveller of a.
+func HasOtherLead(a *watchlist.Adjudication, ofSearch []*watchlist.Adjudication) bool {
+	return slices.ContainsFunc(ofSearch, func(other *watchlist.Adjudication) bool { return other.ID != a.ID && KeepsTraveller(other) })
 }
 
 // findAction returns what the record's entry asked for last, or "" if that was never known.

@@ -79,7 +79,49 @@ var kindWords = map[watchlist.EndKind]watchlist.Advice{
 	watchlist.EndExpired: watchlist.EndingExpired.Notice(),
 }
 
+var conflictWords = map[watchlist.Conflict]watchlist.Advice{
+	watchlist.ConflictEnded: {
+		French:     "Le signalement a pris fin avant que la décision du poste ne parvienne au centre.",
+		English:    "The alert ended before the post's decision reached the centre.",
+		Portuguese: "A indicação terminou antes de a decisão do posto chegar ao centro.",
+	},
+	watchlist.ConflictChanged: {
+		French:     "Le signalement a changé avant que la décision du poste ne parvienne au centre.",
+		English:    "The alert changed before the post's decision reached the centre.",
+		Portuguese: "A indicação mudou antes de a decisão do posto chegar ao centro.",
+	},
+	watchlist.ConflictDecided: {
+		French:     "Le poste et le centre ont décidé en sens contraire. Les deux décisions restent au dossier.",
+		English:    "The post and the centre decided in opposite ways. Both decisions stay on record.",
+		Portuguese: "O posto e o centro decidiram em sentidos opostos. Ambas as decisões ficam registadas.",
+	},
+	watchlist.ConflictAccount: {
+		French:     "Un compte du poste a agi alors que le centre lui avait retiré ce droit.",
+		English:    "An account of the post acted although the centre had taken that right from it.",
+		Portuguese: "Uma conta do posto agiu quando o centro já lhe tinha retirado esse direito.",
+	},
+}
+
 var (
+	disputedAdvice = watchlist.Advice{
+		French: "Les avis donnés ne comptent plus. Que le poste et le centre s'appellent sans attendre, puis décidez de nouveau. " +
+			"D'ici là, ne prenez aucune nouvelle mesure.",
+		English: "Earlier verdicts no longer count. The post and the centre must call each other at once, and then decide again. " +
+			"Until then, take no new measure.",
+		Portuguese: "Os veredictos dados já não contam. O posto e o centro devem falar sem demora, e depois decidir de novo. Até lá, " +
+			"não tome novas medidas.",
+	}
+	cutOffAdvice = watchlist.Advice{
+		French: "Liaison coupée : avant toute mesure, le service signalant doit confirmer le signalement par téléphone ou par " +
+			"radio.",
+		English:    "The link is down: before any measure, the owner must confirm the alert by phone or radio.",
+		Portuguese: "Ligação cortada: antes de qualquer medida, o serviço emissor tem de confirmar a indicação por telefone ou rádio.",
+	}
+	notAppointedAdvice = watchlist.Advice{
+		French:     "Le centre ne vous a pas désigné pour décider à ce poste. Demandez-le à un administrateur du centre.",
+		English:    "The centre has not appointed you to decide at this post. Ask one of its administrators.",
+		Portuguese: "O centro não o designou para decidir neste posto. Peça a um administrador do centro.",
+	}
 	voidedAdvice = watchlist.Advice{
 		French: "La fiche a changé depuis la comparaison, et les avis donnés ne comptent plus. Gardez le voyageur au poste, ne " +
 			"prenez aucune nouvelle mesure et comparez de nouveau sans attendre.",

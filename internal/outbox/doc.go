@@ -1,7 +1,7 @@
 // Package outbox delivers the findings in a node's audit log to the cluster. Create an Outbox with New, give it to the
 // API as its auditor, and keep Run running in a goroutine.
 //
-// A finding is a discreet alert, or a verdict that was given while the node was cut off. The audit log is the only
+// A finding is a discreet alert, or a verdict or measure that the node took without the cluster. The audit log is the only
 // queue: a finding is durable before the officer gets an answer, and a restart loses nothing.
 //
 // An officer who watches the raft index must not learn that a search found somebody. So after every search, with or

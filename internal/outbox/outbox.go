@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"slices"
 	"sync"
 	"time"
 
@@ -30,8 +29,6 @@ type Outbox struct {
 	node *cluster.Node
 	log  *slog.Logger
 	wake chan struct{}
-	// lastBeforeStart is the last event of earlier runs.
-	lastBeforeStart uint64
 	// isEdgePost reports that findings go to a home cluster.
 	isEdgePost bool
 	// resend is used by forwardToHome only.
@@ -54,12 +51,14 @@ type item struct {
 	at int64
 }
 
-// New returns the outbox of a node. Call New before this run appends an event to the audit log.
+// New returns the outbox of a node, with the findings that earlier runs left. Call New before this run appends an event to the
+// audit log.
 func New(n *cluster.Node, log *slog.Logger) *Outbox {
-	return &Outbox{
-		Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), lastBeforeStart: n.Audit().Count(), writing: map[uint64]int{},
-		isEdgePost: n.Home() != nil,
+	o := &Outbox{
+		Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), writing: map[uint64]int{}, isEdgePost: n.Home() != nil,
 	}
+	o.queueBacklog()
+	return o
 }
 
 // Append implements api.Auditor.
@@ -79,6 +78,7 @@ func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 	}
 	if len(ev.Findings) > 0 {
 		o.pending = append(o.pending, item{seq: seq, findings: ev.Findings})
+		o.node.LocalRecords().Backlog.Add(ev.Findings)
 	} else if ev.Kind != watchlist.AuditSearch {
 		return seq, nil
 	}
@@ -92,25 +92,10 @@ func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 
 // Run forwards findings until ctx ends, beginning with those that earlier runs left.
 func (o *Outbox) Run(ctx context.Context) {
-	for {
-		backlog, err := o.readBacklog()
-		if err == nil && o.isEdgePost {
-			o.queueBacklog(backlog)
-			var home sync.WaitGroup
-			home.Go(func() { o.forwardToHome(ctx) })
-			defer home.Wait()
-			break
-		}
-		if err == nil {
-			for _, x := range backlog {
-				o.deliver(ctx, x)
-			}
-			break
-		}
-		o.log.Error("the registry does not tell what of the audit log the cluster has got", "error", err)
-		if !sleep(ctx, time.Minute) {
-			return
-		}
+	if o.isEdgePost {
+		var home sync.WaitGroup
+		home.Go(func() { o.forwardToHome(ctx) })
+		defer home.Wait()
 	}
 	for {
 		select {
@@ -131,17 +116,24 @@ func (o *Outbox) Run(ctx context.Context) {
 	}
 }
 
-// queueBacklog puts an edge post's findings of earlier runs at the front of the queue. Every start records how far the
+// queueBacklog queues the findings of earlier runs that the cluster has not received. Each start of an edge post records how far the
 // log was processed, whether or not there are findings.
-func (o *Outbox) queueBacklog(backlog []item) {
-	backlog = slices.DeleteFunc(backlog, func(x item) bool { return len(x.findings) == 0 })
-	o.mu.Lock()
-	o.pending, o.searched = append(backlog, o.pending...), true
-	o.mu.Unlock()
-	select {
-	case o.wake <- struct{}{}:
-	default:
+func (o *Outbox) queueBacklog() {
+	from, err := o.node.Registry().SentOn(o.node.ID())
+	if err != nil {
+		o.log.Error("the registry does not tell what of the audit log the cluster has got, so all is sent again", "error", err)
 	}
+	if from > o.Count() {
+		from = 0 // The log was replaced. The cluster ignores duplicates.
+	}
+	backlog, read := o.readFindings(from+1, o.Count())
+	var findings []watchlist.Finding
+	for _, x := range backlog {
+		findings = append(findings, x.findings...)
+	}
+	o.node.LocalRecords().Backlog.Add(findings)
+	o.pending, o.searched = backlog, o.isEdgePost || read >= checkpointStride
+	o.wake <- struct{}{}
 }
 
 // forwardToHome sends an edge post's findings to its home cluster until ctx ends. Their arrival is recorded only with
@@ -151,8 +143,8 @@ func (o *Outbox) forwardToHome(ctx context.Context) {
 		o.mu.Lock()
 		next, n := takeBatch(o.pending)
 		o.mu.Unlock()
-		if n == 0 {
-			o.resendNext(ctx)
+		// What a restored home has lost is older than what is pending, and goes first.
+		if o.resendNext(ctx) || n == 0 {
 			continue
 		}
 		o.deliver(ctx, next)
@@ -189,22 +181,6 @@ func (o *Outbox) nextProposal() (out item, n int, ok bool) {
 	return out, n, ok
 }
 
-// readBacklog reads the events of earlier runs that the cluster has not received.
-func (o *Outbox) readBacklog() ([]item, error) {
-	from, err := o.node.Registry().SentOn(o.node.ID())
-	if err != nil {
-		return nil, err
-	}
-	if from > o.lastBeforeStart {
-		from = 0 // The log was replaced. The cluster ignores duplicates.
-	}
-	out, read := o.readFindings(from+1, o.lastBeforeStart)
-	if read >= checkpointStride {
-		out = append(out, item{seq: o.lastBeforeStart})
-	}
-	return out, nil
-}
-
 // readFindings returns the events in a range that have findings, and how many events follow the last of them. An
 // unreadable part of the log is reported and skipped, so that it can't hold back later alerts.
 func (o *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
@@ -231,11 +207,13 @@ func (o *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
 
 // deliver brings findings to the cluster, and retries until that succeeds or ctx ends.
 func (o *Outbox) deliver(ctx context.Context, x item) {
-	c := command.Adjudicate{Node: o.node.ID(), Seq: x.seq, Findings: x.findings}
+	backlog := o.node.LocalRecords().Backlog
+	c := command.Adjudicate{Node: o.node.ID(), Seq: x.seq, Findings: backlog.AddExtracts(x.findings)}
 	wait := interval
 	for first := true; ctx.Err() == nil; first = false {
 		r, err := o.send(ctx, c)
 		if err == nil {
+			backlog.Remove(x.findings)
 			for _, it := range r.Items {
 				if it.Code != command.OK {
 					o.log.Error("a verdict that was kept here was refused", "event", "verdict_refused", "audit_event", c.Seq, "code", string(it.Code))
@@ -248,6 +226,7 @@ func (o *Outbox) deliver(ctx context.Context, x item) {
 				o.log.Error("WHAT WAS FOUND AT THIS POST REACHES NOBODY: the home cluster removed the post long ago. "+
 					"It is in this post's audit log alone", "event", "finding_lost", "query", string(f.Encounter.Query))
 			}
+			backlog.Remove(x.findings)
 			return
 		}
 		if n := countVerdicts(c.Findings); first && n > 0 {
@@ -286,12 +265,21 @@ func countVerdicts(findings []watchlist.Finding) (n int) {
 	return n
 }
 
-// send proposes a command. An edge post's findings go to its home cluster instead.
+// send proposes a command; an edge post's findings go to its home cluster instead. send returns once this node's stored records have
+// the findings, so that they are never missing from its view.
 func (o *Outbox) send(ctx context.Context, c command.Adjudicate) (command.Result, error) {
 	if o.isEdgePost && len(c.Findings) > 0 {
-		return o.node.TellHome(ctx, c)
+		r, err := o.node.TellHome(ctx, c)
+		if local := o.node.LocalRecords(); err == nil && local.DecidesAlone() {
+			err = local.Follower.CatchUp(ctx, r.Index)
+		}
+		return r, err
 	}
-	return o.node.Propose(ctx, command.New(string(o.node.ID()), c))
+	r, err := o.node.Propose(ctx, command.New(string(o.node.ID()), c))
+	if err == nil && len(c.Findings) > 0 {
+		err = o.node.WaitIndex(ctx, r.Index)
+	}
+	return r, err
 }
 
 // sleep waits for d, and reports false if ctx ended first.

@@ -26,17 +26,17 @@ type resendState struct {
 
 // resendNext resends the next batch that the home cluster may have lost, if any. Completion is recorded only after the
 // last batch, so a post that stops earlier begins again.
-func (o *Outbox) resendNext(ctx context.Context) {
+func (o *Outbox) resendNext(ctx context.Context) (hasMore bool) {
 	l := &o.resend
 	if l.epoch == 0 && !o.beginResend() {
-		return
+		return false
 	}
 	if next, n := takeBatch(l.pending); n > 0 {
 		if o.deliver(ctx, next); ctx.Err() != nil {
-			return // The batch may not have arrived.
+			return true // The batch may not have arrived.
 		}
 		if l.pending = l.pending[n:]; len(l.pending) > 0 {
-			return
+			return true
 		}
 	}
 	if err := o.node.NoteToldHome(l.epoch); err != nil {
@@ -45,6 +45,7 @@ func (o *Outbox) resendNext(ctx context.Context) {
 	// Always log this, and without a count, so that nobody learns whether there were discreet alerts.
 	o.log.Info("the home may have lost what was found at this post, and has it again", "event", "home_told_again")
 	*l = resendState{confirmed: l.epoch}
+	return false
 }
 
 // beginResend reports whether the home cluster has lost data since it last had everything. If so, beginResend loads

@@ -84,6 +84,7 @@ func (s *server) apiDeps() api.Deps {
 		Holders:      node,
 		Referrals:    node,
 		Corrections:  node,
+		Local:        node.LocalRecords(),
 
 		Entries:       reg,
 		Listing:       &s.listing,

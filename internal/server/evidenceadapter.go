@@ -272,5 +272,5 @@ func (a evidenceAdapter) accountName(id string) string {
 	if k, err := a.node.Registry().APIKey(watchlist.KeyID(id)); err == nil {
 		return k.Label
 	}
-	return id
+	return cmp.Or(a.node.LocalRecords().FindLogin(id), id)
 }

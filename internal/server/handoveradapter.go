@@ -62,7 +62,7 @@ func (a handoverAdapter) addEntryPhoto(ctx context.Context, h *dossier.Handover)
 // noteListAge marks a page whose entry comes from a list that is cut off from its owner.
 func noteListAge(h *dossier.Handover, stamp watchlist.ListStamp) {
 	age := stamp.AgeMillis
-	h.Stale = !stamp.Connected || stamp.Diverged
+	h.Stale = !stamp.Connected || stamp.Diverged || h.Record.Local.Unsent
 	for _, p := range stamp.Partners {
 		if p.Origin == h.Record.Encounter.Entry.Origin() {
 			age, h.Stale = max(age, p.AgeMillis), h.Stale || p.Late || p.Quarantine != ""

@@ -74,7 +74,7 @@ func describeRecord(a *watchlist.Adjudication) change {
 		Type: "adjudication." + event, Timestamp: time.UnixMilli(a.ChangedAt).UTC(),
 		Data: Record{
 			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
-			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Skipped: a.Skipped(),
+			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Conflict: a.Conflict, Skipped: a.Skipped(),
 		},
 	}}
 }

@@ -50,6 +50,8 @@ type Record struct {
 	// Ended and EndKind say that the alert has ended, and how.
 	Ended   watchlist.Ending  `json:"ended,omitempty"`
 	EndKind watchlist.EndKind `json:"end_kind,omitempty"`
+	// Conflict says what a post did not know when it decided alone.
+	Conflict watchlist.Conflict `json:"conflict,omitempty"`
 	// Skipped reports that the officer went on without a verdict.
 	Skipped bool `json:"skipped,omitempty"`
 	// Partner is the country that has sent a hit report.

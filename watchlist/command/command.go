@@ -103,6 +103,8 @@ const (
 	KindRetiredKeyUse Kind = 143
 	KindHomeRekey     Kind = 144
 	KindEdgePostLate  Kind = 145
+
+	KindPostAccountPut Kind = 160
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

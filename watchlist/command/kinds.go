@@ -94,6 +94,7 @@ var kinds = map[Kind]kindInfo{
 	KindTheftReport:         {decodeAs[TheftReport], TheftsReader},
 	KindTheftAdvance:        {decodeAs[TheftAdvance], TheftsReader},
 	KindClockReset:          {decodeAs[ClockReset], ClockResetReader},
+	KindPostAccountPut:      {decodeAs[PostAccountPut], LifecycleReader},
 }
 
 // The Kind methods implement Body. They stand in the order of the table.
@@ -189,3 +190,4 @@ func decodeAs[T Body](raw []byte) (Body, error) {
 	}
 	return v, nil
 }
+func (PostAccountPut) Kind() Kind { return KindPostAccountPut }

@@ -45,6 +45,10 @@ func fieldsReader(b Body) uint16 {
 		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
 	case FeedBodies:
 		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader))
+	case Adjudicate:
+		for _, f := range v.Findings {
+			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader))
+		}
 	case FollowUpAdd:
 		return since(v.OwnerAgreed, LifecycleReader)
 	case Acknowledge:

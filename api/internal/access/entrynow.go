@@ -78,7 +78,7 @@ func (rs *Records) judgeMissing(id watchlist.EntryID, a *watchlist.Adjudication)
 		alert.End, err = rs.Access.Notes.AlertEnd(id)
 	}
 	// An own entry that another node showed may be a provisional one there.
-	wasListed := alert.End.Kind != "" || a.Ended != "" || a.Compared != nil
+	wasListed := alert.End.Kind != "" || a.Ended != ""
 	if !wasListed && id.Origin() == own.Country && a.Encounter.Node != rs.Consistency.Stamp().Node {
 		return lifecycle.Alert{ID: id, Unknown: true}, err
 	}
@@ -128,6 +128,9 @@ func (rs *Records) DescribeAlert(
 	}
 	out.Revision = int64(e.Revision)
 	out.Changed = searched != 0 && e.Revision != searched
+	if out.Changed && v.GroupsOf(e).Has(sharing.Identity) {
+		out.Births = wire.EditableOut(e).Births
+	}
 	if out.Changed {
 		out.Changes = listChanges(c, v, alert.FindRevision(searched), e)
 	}

@@ -21,8 +21,9 @@ type Records struct {
 	Adjudications backend.AdjudicationReader
 	Reports       backend.ReportReader
 	Accounts      auth.Accounts
-	// Thefts may be nil.
+	// Thefts and Local may be nil.
 	Thefts backend.Thefts
+	Local  backend.LocalRecords
 }
 
 // AboutDocumentDetail explains the refusal of an action that needs a record on an entry.
@@ -37,7 +38,13 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out, isDocument := wire.AdjudicationOut(a), a.Document
 	c.RecordSubject(a.EntryID(), isDocument)
 	next := lifecycle.Instruct(&a, alert)
-	next.CanClear = next.CanClear && v.GroupsOf(alert.Entry).Has(GroupsToClear)
+	next.CanClear = next.CanClear && v.GroupsOf(alert.Entry).Has(GroupsToClear) && !rs.IsEdgePost()
+	if rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
+		next.NoteCutOff()
+	}
+	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
+		next.NoteNotAppointed()
+	}
 	out.Instruction = wire.InstructionOut(next)
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
 	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
@@ -59,6 +66,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	for _, f := range a.FollowUps {
 		out.FollowUps = append(out.FollowUps, gen.FollowUp{
 			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: rs.FindLogin(f.By), At: wire.TimeAt(f.At), OwnerAgreed: f.OwnerAgreed,
+			Kept: f.ID != "",
 		})
 	}
 	return out
@@ -104,11 +112,11 @@ func VisibleName(v Visibility, e *watchlist.Entry) string {
 	return e.Names[0].Full
 }
 
-// FindLogin returns the login of an account of this cluster, or "".
+// FindLogin returns the login of an account of this cluster, of its home or of one of its edge posts, or "".
 func (rs *Records) FindLogin(account string) string {
 	u, err := rs.Accounts.User(watchlist.UserID(account))
-	if err != nil {
-		return ""
+	if err != nil && rs.Local != nil {
+		return rs.Local.FindLogin(account)
 	}
 	return u.Login
 }

@@ -187,3 +187,24 @@ type EditionNotes interface {
 	// MergedParts lists the parts of a merged entry, or of all merged entries if into is "".
 	MergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error)
 }
+
+// RecordReader reads records of the second line.
+type RecordReader interface {
+	// Adjudication returns watchlist.ErrNotFound for an unknown id.
+	Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error)
+	Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error)
+}
+
+// LocalRecords reads the records as this node knows them: with the findings of audit events that the cluster has not got yet.
+type LocalRecords interface {
+	RecordReader
+	// FindOrOpen returns the record of an encounter, or a new one that is not stored.
+	FindOrOpen(e *watchlist.Encounter) (watchlist.Adjudication, error)
+	IsEdgePost() bool
+	// DecidesAlone reports whether verdicts and measures may take effect here before the cluster has them.
+	DecidesAlone() bool
+	// IsAppointed reports whether an account with a role of the second line counts as such.
+	IsAppointed(account string) bool
+	// FindLogin returns the login of an account of the home or of an edge post, or "".
+	FindLogin(account string) string
+}

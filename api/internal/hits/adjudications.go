@@ -68,7 +68,7 @@ func (h *Handler) ListAdjudications(
 ) (gen.ListAdjudicationsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
 	q := watchlist.AdjudicationQuery{
-		Newest: p.Since == "", Status: watchlist.Verdict(p.Status),
+		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Post: p.Post,
 		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage),
 	}
 	if p.Attention {

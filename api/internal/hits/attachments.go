@@ -111,6 +111,9 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", "Only a person of the second line corrects a traveller: sign in with an account.")
 	}
+	if err := h.Records.RequireAppointed(c); err != nil {
+		return nil, err
+	}
 	record, err := h.Records.FindLatest(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err

@@ -23,6 +23,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", "Only a person of the second line prints a handover: sign in with an account.")
 	}
+	h.awaitSent(ctx, watchlist.AdjudicationID(req.Adjudication)) // Otherwise the page says that the node is cut off.
 	a, alert, err := h.readRefreshed(ctx, req.Adjudication)
 	switch {
 	case err != nil:

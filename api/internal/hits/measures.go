@@ -18,6 +18,9 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	if c.Caller.Machine {
 		return nil, request.FailWithAdvice("people_only")
 	}
+	if err := h.Records.RequireAppointed(c); err != nil {
+		return nil, err
+	}
 	a, alert, err := h.readRefreshed(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
@@ -35,7 +38,11 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 		c.Event.Changes = append(c.Event.Changes, "validity_checked")
 	}
 	add := command.FollowUpAdd{Adjudication: a.ID, Measure: f.Measure, OwnerAgreed: f.OwnerAgreed && next.State == lifecycle.Unsettled}
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body), add)
+	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
+	r, err := h.proposeInOrder(ctx, a.ID, idem, add)
+	if err != nil && request.IsRetryable(err) && h.Records.DecidesAlone() {
+		return h.keepMeasure(c, a, alert, add, idem)
+	}
 	if request.HasCode(err, "bad_transition") {
 		return nil, h.explainRefusedMeasure(ctx, req.Adjudication, f)
 	}

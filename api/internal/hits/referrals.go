@@ -28,7 +28,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	defer cancel()
 	found, current, err := h.Referrals.Referrals(waiting, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.ColleaguesPost(c), Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
-		Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
+		IsPerson: !c.Caller.Machine, Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
 	})
 	if err != nil {
 		return nil, err
@@ -73,10 +73,13 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 	outline := watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node}, Ended: r.Details.Ended}
 	alert := access.HideDiscreet(c, h.Records.FindAlert(&outline))
 	next := lifecycle.InstructReferral(&r, alert, h.Now().UnixMilli())
+	if h.Records.IsCutOff(r.State.Unsent, r.ChangedAt) {
+		next.NoteCutOff()
+	}
 	out = gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
 		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), Colleague: r.Details.Colleague,
-		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.Advice),
+		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.Advice), Conflict: gen.RecordConflict(r.State.Conflict),
 	}
 	if next.State != lifecycle.Dismissed {
 		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, r.State.Compared, r.Details.Revision)

@@ -39,6 +39,9 @@ func (h *Handler) DecideAdjudication(
 	ctx context.Context, req gen.DecideAdjudicationRequestObject,
 ) (gen.DecideAdjudicationResponseObject, error) {
 	in := req.Body
+	if err := h.Records.RequireAppointed(request.CallOf(ctx)); err != nil {
+		return nil, err
+	}
 	a, err := h.Records.FindLatest(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
@@ -74,6 +77,9 @@ func (h *Handler) recordVerdict(
 		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
 		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(),
 	}
+	if h.Records.RequireAppointed(c) != nil {
+		step.Role = watchlist.RoleOfficer
+	}
 	if step.ID, err = h.DeriveID(c, i, "verdict"); err != nil {
 		return out, err
 	}
@@ -94,7 +100,7 @@ func (h *Handler) recordVerdict(
 		return out, err
 	}
 	h.instructAfterVerdict(c, v, &out, &record)
-	if out.Status == gen.VerdictPossible && record.Status == watchlist.VerdictPossible {
+	if out.Status == gen.VerdictPossible && record.Status == watchlist.VerdictPossible && record.Encounter.By == e.By {
 		out.AttachToken = h.issueAttachToken(c, id, &e)
 	}
 	return out, nil
@@ -106,12 +112,15 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 	a.Encounter.Discreet = false // Whoever gives a verdict knows of the record.
 	r, _ := lifecycle.MakeReferral(a)
 	next := lifecycle.InstructReferral(&r, alert, h.Now().UnixMilli())
+	if h.Records.IsCutOff(false, 0) || (out.Kept && !h.Records.IsEdgePost()) {
+		next.NoteCutOff()
+	}
 	out.Instruction = wire.InstructionOut(next)
 	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
 	if next.Ended != "" {
 		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(next.Ended))
 	}
-	if !out.Kept || next.Ended != "" {
+	if !out.Kept || a.Local.Unsent || next.Ended != "" {
 		out.Status, out.Awaits, out.Advice = gen.Verdict(r.Status), r.Awaits, out.Instruction.Advice
 		return
 	}
@@ -138,7 +147,7 @@ func (h *Handler) replicateVerdict(
 	step := f.Step
 	out.Id = string(id)
 	record = watchlist.Adjudication{ID: id, Encounter: f.Encounter, Status: watchlist.VerdictPossible, Steps: []watchlist.VerdictStep{*step}}
-	r, err := h.ProposeWithin(ctx, verdictTimeout, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
+	r, err := h.proposeInOrder(ctx, id, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
 	switch {
 	case err == nil:
 		out.Index, out.Replayed = int64(r.Index), r.Replayed
@@ -147,6 +156,9 @@ func (h *Handler) replicateVerdict(
 		return out, record, explainVerdictRefusal(err)
 	}
 	step.Kept = true
+	if h.Records.DecidesAlone() {
+		return h.keepVerdict(request.CallOf(ctx), f)
+	}
 	request.CallOf(ctx).Event.Findings = []watchlist.Finding{f}
 	out.Kept, out.Status = true, gen.VerdictPossible
 	out.Advice = wire.AdviceOut(watchlist.KeptAdvice(step.Verdict, request.AsError(err).Code == "at_home"))

@@ -76,7 +76,7 @@ func auditOut(e watchlist.AuditEvent) gen.AuditEvent {
 		}),
 	}
 	for _, f := range e.Findings {
-		if f.Step == nil && f.Encounter.Discreet {
+		if f.Step == nil && f.Measure == nil && f.Encounter.Discreet {
 			out.Withheld = append(out.Withheld, string(f.Encounter.Entry))
 		} else {
 			out.Kept = true

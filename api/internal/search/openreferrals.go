@@ -27,7 +27,9 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []
 	}
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
-	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{By: c.Caller.ID, Post: h.PostOf(c), Within: openWithin, Open: true})
+	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{
+		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true,
+	})
 	if err != nil {
 		h.Logger.Warn("the open referrals could not be read for a lead", "error", err)
 	}

@@ -196,7 +196,7 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node),
 		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
-		DecidedAt: OptionalTime(a.DecidedAt),
+		DecidedAt: OptionalTime(a.DecidedAt), Conflict: gen.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
 	}
 	if a.MergedInto != "" {
 		out.MergedFrom = string(e.Entry)
@@ -211,7 +211,7 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 func InstructionOut(next lifecycle.Instruction) *gen.Instruction {
 	return &gen.Instruction{
 		State: gen.InstructionState(next.State), Order: gen.Order(next.Order), Action: gen.Action(next.Action),
-		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice),
+		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice), Notice: AdviceOut(next.Notice),
 		Measures: CastAll[gen.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[gen.Verdict](next.Verdicts),
 		CanPrint: next.CanPrint, CanClear: next.CanClear,
 	}

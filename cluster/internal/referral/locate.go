@@ -3,7 +3,6 @@ package referral
 import (
 	"context"
 	"errors"
-	"strings"
 
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
@@ -36,8 +35,8 @@ func (l *location) isComplete(record *watchlist.Adjudication) bool {
 	if l.attachment == nil || l.attachment.Traveller.IsZero() {
 		return false
 	}
-	isFromEdgePost := strings.Contains(record.Encounter.By, "/")
-	return !isFromEdgePost || l.attachment.Correction != nil
+	post, _ := watchlist.SplitAccount(record.Encounter.By)
+	return post == "" || l.attachment.Correction != nil
 }
 
 // addPart adds the officer's traveller or a correction to an attachment, and reports whether that changed it. The officer's first
@@ -47,7 +46,7 @@ func addPart(a, part *watchlist.Attachment) (changed bool) {
 		a.Traveller = part.Traveller
 		changed = true
 	}
-	if part.Correction == nil {
+	if part.Correction == nil || (a.Correction != nil && part.Correction.At <= a.Correction.At) {
 		return changed
 	}
 	next := *part.Correction

@@ -2,8 +2,8 @@ package referral
 
 import (
 	"context"
+	"errors"
 	"math"
-	"strings"
 	"time"
 
 	"vigie/cluster/internal/rpc"
@@ -20,9 +20,9 @@ const (
 )
 
 // Referrals returns the referrals of an account, as soon as they differ from those seen, or when the wait or ctx ends.
-// An edge post asks its home. current is false if the answer may lack decisions, because the link is down.
+// An edge post without copies asks its home. current is false if the answer may lack decisions, because the link is down.
 func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error) {
-	if s.IsEdgePost() {
+	if s.IsEdgePost() && !s.Copies.AreServed() {
 		list, err := s.Home.AskReferrals(ctx, q)
 		if err != nil {
 			s.Log.Debug("the home cluster did not tell what became of referrals", "error", err)
@@ -35,22 +35,40 @@ func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (lis
 	for {
 		applied := s.Stamp().AppliedIndex
 		list, err := s.listReferrals(&q, since)
-		if err != nil || watchlist.ReferralsVersion(list) != q.Seen || s.WaitIndex(ctx, applied+1) != nil || !rpc.Pause(ctx, rereadPause) {
+		if err != nil || watchlist.ReferralsVersion(list) != q.Seen || !s.awaitChange(ctx, applied) {
 			return list, s.Stamp().Connected, err
 		}
 	}
 }
 
+// awaitChange waits until a record may have changed since a raft index, and reports false if ctx ends first. The outbox and an
+// edge post's copies change without a command.
+func (s *Service) awaitChange(ctx context.Context, applied uint64) bool {
+	for !s.IsEdgePost() && ctx.Err() == nil && s.Stamp().Connected {
+		waiting, cancel := context.WithTimeout(ctx, time.Second)
+		err := s.WaitIndex(waiting, applied+1)
+		cancel()
+		if !errors.Is(err, context.DeadlineExceeded) {
+			break
+		}
+	}
+	return rpc.Pause(ctx, rereadPause)
+}
+
 // listReferrals reads the referrals of an account that changed since a time. Discreet alerts are left out before the
 // list is cut to its length, so that they can't push anything off it.
 func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list []watchlist.Referral, err error) {
-	records, err := s.Registry.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: since, Limit: math.MaxInt,
+	records, err := s.Records.Adjudications(watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: s.Now().Add(-maxWithin).UnixMilli(),
+		Limit: math.MaxInt,
 	})
 	if err != nil {
 		return nil, err
 	}
 	for i := 0; i < len(records) && len(list) < watchlist.MaxReferrals; i++ {
+		if a := &records[i]; a.ChangedAt < since && (q.Open || a.Status != watchlist.VerdictPossible) {
+			continue // A traveller who still waits stays on the list beyond the shift.
+		}
 		r, ok, err := s.makeReferral(q, &records[i])
 		if err != nil {
 			return nil, err
@@ -66,9 +84,13 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudication) (r watchlist.Referral, ok bool, err error) {
 	e := &a.Encounter
 	isColleague := e.By != q.By
-	samePost := (q.Post != "" && e.Post == q.Post) || (q.EdgePost != "" && strings.HasPrefix(e.By, q.EdgePost+"/"))
+	edgePost, _ := watchlist.SplitAccount(e.By)
+	samePost := (q.Post != "" && watchlist.SameOffice(e.Post, q.Post)) || (edgePost != "" && edgePost == q.EdgePost)
+	if q.Post == "" || e.Post == "" {
+		samePost = samePost || (q.IsPerson && s.IsEdgePost()) // An edge post is one crossing, whether or not its accounts name it.
+	}
 	// A discreet check that a supervisor's own search found is not marked as withheld.
-	if isColleague && (!samePost || a.Action == watchlist.ActionDiscreetCheck) {
+	if isColleague && (!samePost || a.Action == watchlist.ActionDiscreetCheck || !lifecycle.WasPassedOn(a)) {
 		return r, false, nil
 	}
 	if now := s.Now().UnixMilli(); lifecycle.IsWatched(a, now) {
@@ -79,12 +101,10 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 		lifecycle.Refresh(a, alert, now)
 	}
 	r, ok = lifecycle.MakeReferral(a)
-	if isColleague {
-		r.Details.Colleague, r.Details.Confirmable = true, false
-		ok = ok && (q.Open || lifecycle.ConcernsPost(&r))
-	}
+	r.Details.Colleague, r.Details.Confirmable = isColleague, lifecycle.AwaitsAccount(a, q.By)
 	if ok && q.Stateless {
-		ok = lifecycle.DropState(&r)
+		// Such a post takes every referral of a colleague for a release.
+		ok = lifecycle.DropState(&r) && (!isColleague || q.Open || r.Details.Ended != "")
 	}
 	return r, ok && (!q.Open || r.Status == watchlist.VerdictPossible), nil
 }

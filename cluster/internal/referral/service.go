@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
 	"vigie/internal/lifecycle"
@@ -25,10 +26,14 @@ const (
 // fetchTimeout is how long the other members have to send an attachment.
 const fetchTimeout = 15 * time.Second
 
-// Registry is the part of the replicated state that the service reads.
-type Registry interface {
+// Records reads the records as this node knows them, with what is still in its outbox.
+type Records interface {
 	Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error)
 	Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error)
+}
+
+// Registry is the part of the replicated state that the service reads.
+type Registry interface {
 	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
 	Report(id watchlist.ReportID) (*watchlist.ReportedDocument, error)
 	Reader() (uint16, error)
@@ -47,6 +52,10 @@ type Service struct {
 	Log      *slog.Logger
 	Store    *Store
 	Registry Registry
+	Records  Records
+	// IsLoaded reports whether Records has the outbox of earlier runs.
+	IsLoaded func() bool
+	Copies   *localrecords.Copies
 	Net      seam.Callers
 	// Others lists the members except this node, and Reachable reports whether one answered lately.
 	Others    func() []watchlist.Member
@@ -79,16 +88,20 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	if !watchlist.EntryID(a.Record).Valid() {
 		return watchlist.ErrNotFound
 	}
-	if bad := a.Traveller.Validate(); len(bad) > 0 {
+	if bad := a.Traveller.Validate(); len(bad) > 0 && (a.Correction == nil || !a.Traveller.IsZero()) {
 		return bad
+	}
+	if c := a.Correction; c != nil { // An edge post's own second line has corrected the traveller.
+		if bad := c.Traveller.Validate(); len(bad) > 0 {
+			return bad
+		}
 	}
 	if err := s.requireLevel(command.ReferralsReader); err != nil {
 		return err
 	}
-	a.Correction = nil // Only Correct makes one.
 	now := s.Now().UnixMilli()
 	a.At = min(a.At, now)
-	record, err := s.Registry.Adjudication(a.Record)
+	record, err := s.Records.Adjudication(a.Record)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		return s.Store.put(a)
 	} else if err != nil {
@@ -98,7 +111,10 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	if err != nil {
 		return err
 	}
-	if !keeps || record.Encounter.By != a.By || now >= record.ReferredAt()+watchlist.KeepAttachment {
+	// An edge post may have been cut off for longer than an officer has to send the traveller.
+	post, _ := watchlist.SplitAccount(a.By)
+	isLate := post == "" && now >= record.ReferredAt()+watchlist.KeepAttachment
+	if !keeps || record.Encounter.By != a.By || isLate {
 		return watchlist.ErrReferralClosed
 	}
 	return s.Store.put(a)
@@ -130,10 +146,12 @@ func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c
 		return err
 	case found.state == watchlist.AttachmentErased:
 		return watchlist.ErrReferralClosed
-	case found.state == watchlist.AttachmentUnreachable:
+	case found.state == watchlist.AttachmentUnreachable && record.Encounter.Node != s.Stamp().Node:
 		return watchlist.ErrMemberAway
-	case found.state == watchlist.AttachmentAbsent:
+	case found.attachment == nil:
 		found.holder = record.Encounter.Node // The officer's attachment may still arrive there.
+	case found.attachment.Correction != nil:
+		c.At = max(c.At, found.attachment.Correction.At+1) // The later correction counts, whatever the nodes' clocks say.
 	}
 	a := &watchlist.Attachment{Record: record.ID, By: record.Encounter.By, At: c.At, Correction: &c}
 	if !slices.ContainsFunc(s.Others(), func(m watchlist.Member) bool { return m.ID == found.holder }) {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/seal"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -50,6 +51,9 @@ func newPost(t *testing.T) *post {
 	p.Service = &Service{
 		Log:         slog.New(slog.DiscardHandler),
 		Registry:    p,
+		Records:     p,
+		IsLoaded:    func() bool { return true },
+		Copies:      &localrecords.Copies{},
 		Others:      func() []watchlist.Member { return nil },
 		Provisional: func() []watchlist.ProvisionalEntry { return nil },
 		IsEdgePost:  func() bool { return p.Home != nil },

@@ -47,7 +47,7 @@ func (s *Service) sweep() error {
 		return nil
 	}
 	st := s.Stamp()
-	current := st.Connected && !st.Diverged && st.AgeMillis <= maxListAge.Milliseconds()
+	current := s.IsLoaded() && st.Connected && !st.Diverged && st.AgeMillis <= maxListAge.Milliseconds()
 	var errs []error
 	for _, f := range files {
 		// A registry that is being rebuilt shows earlier states, in which a hit was undecided or unknown.
@@ -59,7 +59,7 @@ func (s *Service) sweep() error {
 }
 
 func (s *Service) sweepFile(f file) error {
-	record, err := s.Registry.Adjudication(f.record)
+	record, err := s.Records.Adjudication(f.record)
 	if errors.Is(err, watchlist.ErrNotFound) {
 		if s.Now().UnixMilli() < f.at+watchlist.KeepAttachment {
 			return nil
@@ -72,7 +72,7 @@ func (s *Service) sweepFile(f file) error {
 	if err != nil {
 		return err
 	}
-	if !keeps {
+	if !keeps || s.isDoneAtPost(f, &record) {
 		return s.Store.erase(f.record)
 	}
 	return s.Store.markHit(f.record, record.Status == watchlist.VerdictConfirmed)
@@ -96,41 +96,4 @@ func (s *Service) keepsAttachment(record *watchlist.Adjudication) (bool, error) 
 		return slices.ContainsFunc(s.Provisional(), func(p watchlist.ProvisionalEntry) bool { return p.Entry.ID == id }), nil
 	}
 	return err == nil, err
-}
-
-// runHandOver sends an edge post's attachments home until ctx ends. It runs beside the outbox, so that no verdict waits
-// for a photo.
-func (s *Service) runHandOver(ctx context.Context) {
-	for pause := sweepEvery; rpc.Pause(ctx, pause); {
-		if !s.IsEdgePost() {
-			continue
-		}
-		err := s.handOver(ctx)
-		if err == nil || errors.Is(err, watchlist.ErrNoLeader) || ctx.Err() != nil {
-			pause = sweepEvery
-			continue
-		}
-		pause = min(2*pause, maxHandOverPause)
-		s.Log.Warn("the attachment of a referral has not reached the home cluster; it is tried again", "error", err)
-	}
-}
-
-// handOver sends each attachment home and erases it here. The files come in random order, so that one that always fails
-// does not hold up the others.
-func (s *Service) handOver(ctx context.Context) error {
-	for _, f := range s.Store.list() {
-		a, err := s.Store.get(f.record)
-		if errors.Is(err, watchlist.ErrNotFound) {
-			continue // It was erased meanwhile.
-		} else if err != nil {
-			return err
-		}
-		if err := s.Home.SendAttachment(ctx, a); err != nil {
-			return err
-		}
-		if err := s.Store.erase(f.record); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -65,6 +65,9 @@ func (s *Service) reseal(ctx context.Context) error {
 	if err := s.Provisional.Reseal(); err != nil {
 		return fmt.Errorf("sealing provisional entries anew: %w", err)
 	}
+	if err := s.RecordCopies.Reseal(); err != nil {
+		return fmt.Errorf("sealing the copies of records again: %w", err)
+	}
 	if err := s.Attachments.Reseal(); err != nil {
 		return fmt.Errorf("sealing the attachments of referrals anew: %w", err)
 	}

@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
@@ -63,16 +64,17 @@ type Peer struct {
 
 // Service rotates keys and the authority. Set every exported field first; it is then safe for concurrent use.
 type Service struct {
-	Log         *slog.Logger
-	Dir         datadir.Layout
-	ID          *datadir.Identity
-	Replica     *replica.Replica
-	Proposer    *replica.Proposer
-	Blobs       *blob.Store
-	Audit       *audit.Log
-	Provisional *provisional.Journal
-	Attachments *referral.Store
-	Net         seam.Callers
+	Log          *slog.Logger
+	Dir          datadir.Layout
+	ID           *datadir.Identity
+	Replica      *replica.Replica
+	Proposer     *replica.Proposer
+	Blobs        *blob.Store
+	Audit        *audit.Log
+	Provisional  *provisional.Journal
+	Attachments  *referral.Store
+	RecordCopies *localrecords.Copies
+	Net          seam.Callers
 	// TLS is nil in a simulation.
 	TLS *transport.Transport
 	// The key files and Resealed, which may be nil, are those of cluster.Config.

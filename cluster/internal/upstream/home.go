@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
+	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
@@ -60,6 +61,15 @@ func (s *Service) AskReferrals(ctx context.Context, q watchlist.ReferralQuery) (
 		return nil, watchlist.ErrNoLeader
 	}
 	return feedpull.AskReferrals(ctx, h, q, feedpull.Options{Logger: s.Log})
+}
+
+// AskRecords asks this edge post's home for the post's records. The error is watchlist.ErrNoLeader while the link is down.
+func (s *Service) AskRecords(ctx context.Context, q feedserve.RecordsQuery) (feedserve.RecordsPage, error) {
+	h := s.home()
+	if h == nil || h.Removed || !s.puller.Linked() {
+		return feedserve.RecordsPage{}, watchlist.ErrNoLeader
+	}
+	return feedpull.AskRecords(ctx, h, q, feedpull.Options{Logger: s.Log})
 }
 
 // HomeEpoch returns the epoch of the feed from this edge post's home, or 0. The epoch rises when the home is restored

@@ -178,15 +178,16 @@ func readLead(env *cli.Env, file string) (*client.Lead, error) {
 func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 	w.Field("record", v.Id)
 	switch {
-	case v.Kept:
-		w.Fieldf("status", "KEPT AT THIS NODE, which is cut off")
 	case v.Awaits:
 		w.Fieldf("status", "possible, another person must confirm")
 	default:
 		w.Field("status", w.Word(v.Status)+describeOrder(w.Language, v.Instruction, v.EntryNow))
 	}
+	if v.Kept && (v.EntryNow == nil || !v.EntryNow.Stamp.Connected) {
+		w.Fieldf("", "KEPT AT THIS NODE, which is cut off")
+	}
 	w.Field("next", w.Advice(v.Advice))
-	writeEntryNow(w, v.EntryNow)
+	writeEntryNow(w, v.Instruction, v.EntryNow)
 }
 
 func hitDecideCmd(env *cli.Env) *cobra.Command {

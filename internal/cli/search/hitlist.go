@@ -15,6 +15,7 @@ import (
 const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
+	post := ""
 	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
@@ -26,7 +27,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			params := &client.ListAdjudicationsParams{
-				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit,
+				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
@@ -41,6 +42,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&status, "status", status, strings.Join(verdicts, ", "))
 	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
+	f.StringVar(&post, "post", "", "only the records of this post")
 	f.BoolVar(&all, "all", false, "records of every status")
 	f.BoolVar(&attention, "attention", false, "releases, calls to an owner, skipped leads, and strong leads dismissed alone")
 	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
@@ -66,6 +68,12 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	}
 	if a.StolenMachine != "" {
 		out += l.Text(", FROM A STOLEN MACHINE")
+	}
+	if a.Conflict != "" {
+		out += l.Text(", CONFLICT")
+	}
+	if a.Unsent {
+		out += l.Text(", not sent yet")
 	}
 	switch a.Attention {
 	case client.AdjudicationAttentionSkipped:
@@ -166,7 +174,7 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 	} else if a.EntryNow != nil {
 		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
 	}
-	writeEntryNow(w, a.EntryNow)
+	writeEntryNow(w, a.Instruction, a.EntryNow)
 	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
 	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
 	w.Fieldf("came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),
@@ -179,7 +187,7 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 			how += w.Text(", kept at a post that was cut off")
 		}
 		if s.Void {
-			how += w.Text(", void since the entry has changed")
+			how += w.Text(", void")
 		} else if s.Late {
 			how += w.Text(", too late to count")
 		}

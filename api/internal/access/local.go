@@ -1,0 +1,34 @@
+package access
+
+import (
+	"time"
+
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
+)
+
+// maxSendDelay is how long the outbox may take on a link that works.
+const maxSendDelay = 10 * time.Second
+
+// DecidesAlone reports whether verdicts and measures may take effect on this node before the cluster has them.
+func (rs *Records) DecidesAlone() bool { return rs.Local != nil && rs.Local.DecidesAlone() }
+
+// IsEdgePost reports whether this node's records belong to a home cluster.
+func (rs *Records) IsEdgePost() bool { return rs.Local != nil && rs.Local.IsEdgePost() }
+
+// IsCutOff reports whether the node has no link. A record that has been unsent since changedAt shows that before the stamp does.
+func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {
+	isOverdue := isUnsent && rs.Now().Sub(time.UnixMilli(changedAt)) > maxSendDelay
+	return isOverdue || !rs.Consistency.Stamp().Connected
+}
+
+// RequireAppointed refuses an account of an edge post that the home does not let decide.
+func (rs *Records) RequireAppointed(c *request.Call) error {
+	if rs.Local == nil || rs.Local.IsAppointed(c.Caller.ID) {
+		return nil
+	}
+	var next lifecycle.Instruction
+	next.NoteNotAppointed()
+	return &request.Error{Code: "not_appointed", Advice: wire.AdviceOut(next.Notice)}
+}

@@ -1,0 +1,85 @@
+package hits
+
+import (
+	"context"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// proposeInOrder proposes a verdict or a measure on a record. It fails with watchlist.ErrNoLeader if the command must go through the
+// outbox instead: the node is cut off, or earlier findings on the record are still there.
+func (h *Handler) proposeInOrder(
+	ctx context.Context, id watchlist.AdjudicationID, i request.Idempotency, body command.Body,
+) (command.Result, error) {
+	stamp := h.Consistency.Stamp()
+	if h.Records.DecidesAlone() && !stamp.Diverged && (h.Records.IsEdgePost() || !stamp.Connected || !h.awaitSent(ctx, id)) {
+		return command.Result{}, watchlist.ErrNoLeader
+	}
+	return h.ProposeWithin(ctx, verdictTimeout, i, body)
+}
+
+// awaitSent gives the outbox of a connected node a moment to send the findings on a record, and reports whether it has.
+func (h *Handler) awaitSent(ctx context.Context, id watchlist.AdjudicationID) bool {
+	for deadline := time.Now().Add(verdictTimeout); ; time.Sleep(pollPause) {
+		if a, err := h.Adjudications.Adjudication(id); err != nil || !a.Local.Unsent {
+			return true
+		}
+		if !h.Consistency.Stamp().Connected || ctx.Err() != nil || time.Now().After(deadline) {
+			return false
+		}
+	}
+}
+
+// keepVerdict lets a verdict take effect on this node, and puts it into the audit event, from which the outbox sends it on.
+func (h *Handler) keepVerdict(c *request.Call, f watchlist.Finding) (out gen.VerdictTaken, a watchlist.Adjudication, err error) {
+	a, err = h.Records.Local.FindOrOpen(&f.Encounter)
+	if err != nil {
+		return out, a, err
+	}
+	a.Local.Unsent = true
+	out = gen.VerdictTaken{Id: string(a.ID), Kept: true, Replayed: lifecycle.Knows(&a, &f)}
+	if out.Replayed {
+		return out, a, nil
+	}
+	alert := h.Records.FindAlert(&a)
+	switch lifecycle.PrepareKeptVerdict(a, alert, &f) {
+	case watchlist.VerdictSamePerson:
+		return out, a, request.FailWithAdvice("same_person")
+	case watchlist.VerdictDecided:
+		return out, a, request.FailWithAdvice("bad_transition")
+	case watchlist.VerdictTooMany:
+		return out, a, request.FailField("invalid", "/verdict", "too_many", "the record is full")
+	}
+	lifecycle.TakeKept(&a, alert, &f, f.Step.At)
+	c.Event.Findings = []watchlist.Finding{f}
+	return out, a, nil
+}
+
+// keepMeasure is like keepVerdict, for a measure that a refreshed record allows.
+func (h *Handler) keepMeasure(
+	c *request.Call, a watchlist.Adjudication, alert lifecycle.Alert, add command.FollowUpAdd, i request.Idempotency,
+) (out gen.AddFollowUp200JSONResponse, err error) {
+	m := watchlist.FollowUp{
+		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: h.Now().UnixMilli(), AfterSteps: len(a.Steps),
+	}
+	m.ID, err = h.DeriveID(c, i, "measure")
+	if err != nil {
+		return out, err
+	}
+	f := watchlist.Finding{Encounter: a.Encounter, Measure: &m, Basis: lifecycle.NewBasis(&a, alert)}
+	out = gen.AddFollowUp200JSONResponse{Id: string(a.ID), Kept: true}
+	switch {
+	case lifecycle.Knows(&a, &f) || !lifecycle.TakeMeasure(&a, m):
+		out.Replayed = true
+	case len(a.FollowUps) > watchlist.MaxFollowUps:
+		return out, request.FailField("invalid", "/measure", "too_many", "a hit takes at most 10 measures")
+	default:
+		c.Event.Findings = []watchlist.Finding{f}
+	}
+	return out, nil
+}

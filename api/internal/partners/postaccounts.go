@@ -1,0 +1,20 @@
+package partners
+
+import (
+	"context"
+	"strconv"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/watchlist/command"
+)
+
+// SetPostAccount says whether an account of an edge post decides as the second line, and whether it works at all.
+func (h *Handler) SetPostAccount(ctx context.Context, req gen.SetPostAccountRequestObject) (gen.SetPostAccountResponseObject, error) {
+	c, in := request.CallOf(ctx), req.Body
+	c.Event.Subject = "edge-post:" + req.Post + "/" + req.Account
+	c.Event.Changes = []string{"decides=" + strconv.FormatBool(in.Decides), "disabled=" + strconv.FormatBool(in.Disabled)}
+	put := command.PostAccountPut{Post: req.Post, Account: req.Account, Decides: in.Decides, Disabled: in.Disabled}
+	_, err := h.Propose(ctx, request.Idempotency{}, put)
+	return gen.SetPostAccount204Response{}, err
+}

@@ -1,0 +1,168 @@
+package localrecords
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	"github.com/fxamacker/cbor/v2"
+
+	"vigie/cluster/registry"
+	"vigie/internal/durable"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// copiesLabel ties the sealed file to its format.
+const copiesLabel = "vigie/record-copies/1"
+
+// copiesFile is the content of the sealed file.
+type copiesFile struct {
+	// Served tells that the home sends copies. A home of an older release does not.
+	Served bool `cbor:"1,keyasint,omitempty"`
+	// Epoch is that of the home's feed, and After the home's place up to which the copies are complete.
+	Epoch   uint64                      `cbor:"2,keyasint,omitempty"`
+	After   watchlist.AdjudicationPlace `cbor:"3,keyasint"`
+	Records []watchlist.Adjudication    `cbor:"4,keyasint,omitempty"`
+	// Logins names the home's accounts in those records.
+	Logins map[string]string `cbor:"5,keyasint,omitempty"`
+	// Sent says which version of each record's attachment the home has got.
+	Sent map[watchlist.AdjudicationID]string `cbor:"6,keyasint,omitempty"`
+}
+
+// Copies stores an edge post's copies of its records at home. On other nodes it stays empty. It is safe for concurrent use.
+type Copies struct {
+	path   string
+	sealer registry.Sealer
+
+	mu      sync.Mutex
+	file    copiesFile // file and version are guarded by mu. A change replaces the file's slice and maps.
+	version uint64
+}
+
+// OpenCopies reads the file, which need not exist. A file that can't be read is fetched from the home again.
+func OpenCopies(path string, sealer registry.Sealer, log *slog.Logger) *Copies {
+	c := &Copies{path: path, sealer: sealer}
+	if err := c.read(); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		c.file = copiesFile{}
+		log.Error("this post's copies of its records can't be read; it decides no case until its home has sent them again", "error", err)
+	}
+	return c
+}
+
+func (c *Copies) read() error {
+	sealed, err := os.ReadFile(c.path)
+	if err != nil {
+		return err
+	}
+	plain, err := c.sealer.Open(sealed, []byte(copiesLabel))
+	if err != nil {
+		return err
+	}
+	decoder, err := cbor.DecOptions{MaxArrayElements: math.MaxInt32}.DecMode()
+	if err != nil {
+		return err
+	}
+	return decoder.Unmarshal(plain, &c.file)
+}
+
+// update stores what change makes of the file's content.
+func (c *Copies) update(change func(*copiesFile)) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	next := c.file
+	next.Records = slices.Clone(next.Records)
+	next.Logins, next.Sent = map[string]string{}, map[watchlist.AdjudicationID]string{}
+	maps.Copy(next.Logins, c.file.Logins)
+	maps.Copy(next.Sent, c.file.Sent)
+	change(&next)
+	before, err := command.Marshal(c.file)
+	if err != nil {
+		return err
+	}
+	after, err := command.Marshal(next)
+	if err != nil || bytes.Equal(before, after) {
+		return err
+	}
+	if err := c.write(after); err != nil {
+		return fmt.Errorf("storing the copies of this post's records: %w", err)
+	}
+	c.file = next
+	c.version++
+	return nil
+}
+
+func (c *Copies) write(plain []byte) error {
+	sealed, err := c.sealer.Seal(plain, []byte(copiesLabel))
+	if err != nil {
+		return err
+	}
+	dir := filepath.Dir(c.path)
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return errors.Join(durable.WriteFile(c.path, sealed, 0o600), durable.SyncDir(filepath.Dir(dir)))
+}
+
+// Reseal writes the file again with the sealer's present key, if there is one.
+func (c *Copies) Reseal() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, err := os.Stat(c.path); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	plain, err := command.Marshal(c.file)
+	if err != nil {
+		return err
+	}
+	return c.write(plain)
+}
+
+func (c *Copies) snapshot() copiesFile {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.file
+}
+
+// list returns the copies, which the caller must not change, and a number that changes with them.
+func (c *Copies) list() ([]watchlist.Adjudication, uint64) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.file.Records, c.version
+}
+
+// AreServed reports whether this node is an edge post whose home sends it copies.
+func (c *Copies) AreServed() bool { return c.snapshot().Served }
+
+func (c *Copies) findLogin(account string) string { return c.snapshot().Logins[account] }
+
+// SentVersion returns which version of a record's attachment the home has got, or "".
+func (c *Copies) SentVersion(id watchlist.AdjudicationID) string { return c.snapshot().Sent[id] }
+
+// NoteSent notes that the home has got a version of a record's attachment.
+func (c *Copies) NoteSent(id watchlist.AdjudicationID, version string) error {
+	return c.update(func(f *copiesFile) { f.Sent[id] = version })
+}
+
+// prune drops the copies that have not changed for 30 days, and the extracts whose time is over.
+func (f *copiesFile) prune(now int64) {
+	f.Records = slices.DeleteFunc(f.Records, func(a watchlist.Adjudication) bool { return now >= a.ChangedAt+watchlist.WatchHit })
+	kept := map[watchlist.AdjudicationID]bool{}
+	for i := range f.Records {
+		a := &f.Records[i]
+		kept[a.ID] = true
+		if now >= lifecycle.KeepComparedUntil(a) {
+			a.Compared = nil
+		}
+	}
+	maps.DeleteFunc(f.Sent, func(id watchlist.AdjudicationID, _ string) bool { return !kept[id] })
+}

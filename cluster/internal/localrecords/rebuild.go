@@ -1,0 +1,190 @@
+package localrecords
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"slices"
+
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// placesEpoch is the Unix time from which local places are counted, two a second. They then lie above every replicated place at the
+// same index, and keep rising after a restart.
+const placesEpoch = 1_700_000_000
+
+// sources names the state of everything that the local records follow from. Entries end by their date, so the time is part of it.
+type sources struct {
+	index, backlog, copies uint64
+	second                 int64
+}
+
+type recordSet = map[watchlist.AdjudicationID]*watchlist.Adjudication
+
+// rebuild derives the local records again if any of their sources has changed. The caller holds mu.
+func (v *View) rebuild() error {
+	// The backlog is read first: a finding leaves it only once the stored records have it.
+	findings, backlogVersion := v.Backlog.list()
+	copies, copiesVersion := v.Copies.list()
+	if len(findings)+len(copies) == 0 {
+		v.local, v.builtFrom = nil, sources{}
+		return nil
+	}
+	index, _, _ := v.Registry.Position()
+	now := v.Now()
+	from := sources{index: index, backlog: backlogVersion, copies: copiesVersion, second: now.Unix()}
+	if from == v.builtFrom {
+		return nil
+	}
+	records := recordSet{}
+	for _, a := range copies {
+		a.Local.IsCopy = true
+		records[a.ID] = &a
+	}
+	// On a connected member, a discreet alert or a skipped lead is replicated within a second, and is shown then.
+	showsAll := v.IsEdgePost() || !v.Stamp().Connected
+	for i := range findings {
+		if f := &findings[i]; showsAll || f.Basis != nil {
+			if err := v.applyFinding(records, f); err != nil {
+				return err
+			}
+		}
+	}
+	if err := v.refreshAll(records, now.UnixMilli()); err != nil {
+		return err
+	}
+	v.lastPlace = max(v.lastPlace, uint32(2*max(now.Unix()-placesEpoch, 1<<20)))
+	v.placeAll(records, index, now.UnixMilli())
+	v.local, v.builtFrom = records, from
+	return nil
+}
+
+// applyFinding adds a finding of the outbox to its record, as of the time at which it was made.
+func (v *View) applyFinding(records recordSet, f *watchlist.Finding) error {
+	id := watchlist.NewAdjudicationID(v.Country, f.Encounter.Query, f.Encounter.Entry)
+	a, isNew := records[id], false
+	if a == nil {
+		stored, err := v.Registry.Adjudication(id)
+		isNew = errors.Is(err, watchlist.ErrNotFound)
+		if isNew {
+			stored, err = v.openRecord(id, &f.Encounter)
+		}
+		if err != nil {
+			return err
+		}
+		a = &stored
+	}
+	if !isNew && lifecycle.Knows(a, f) {
+		return nil
+	}
+	at := max(findTime(f), a.ChangedAt)
+	alert, err := v.Registry.Alert(a, at)
+	if err != nil {
+		return err
+	}
+	if f.Basis != nil {
+		lifecycle.TakeKept(a, alert, f, at)
+	} else if f.Step != nil {
+		// The verdict takes effect only in the cluster. Until then it shows that somebody waits, or has been let go.
+		step := *f.Step
+		step.Late = step.Late || step.Verdict == watchlist.VerdictConfirmed
+		a.Steps = slices.Clone(a.Steps)
+		a.Take(step, at)
+	}
+	a.ChangedAt, a.Local.Unsent = at, true
+	records[id] = a
+	return nil
+}
+
+func findTime(f *watchlist.Finding) int64 {
+	switch {
+	case f.Step != nil:
+		return f.Step.At
+	case f.Measure != nil:
+		return f.Measure.At
+	}
+	return f.Encounter.At
+}
+
+// refreshAll brings the records up to date with this node's list, and with the other records of their searches.
+func (v *View) refreshAll(records recordSet, now int64) error {
+	if err := v.addSiblings(records); err != nil {
+		return err
+	}
+	bySearch := map[watchlist.QueryID][]*watchlist.Adjudication{}
+	for _, a := range records {
+		bySearch[a.Encounter.Query] = append(bySearch[a.Encounter.Query], a)
+		if !lifecycle.IsWatched(a, now) {
+			continue
+		}
+		alert, err := v.Registry.Alert(a, now)
+		if err != nil {
+			return err
+		}
+		lifecycle.Refresh(a, alert, now)
+	}
+	for _, a := range records {
+		a.OtherLead = lifecycle.HasOtherLead(a, bySearch[a.Encounter.Query])
+	}
+	return nil
+}
+
+// addSiblings adds the replicated records of the same searches, whose orders depend on the local ones.
+func (v *View) addSiblings(records recordSet) error {
+	for _, a := range slices.Collect(maps.Values(records)) {
+		for _, id := range a.Siblings {
+			if records[id] != nil {
+				continue
+			}
+			sibling, err := v.Registry.Adjudication(id)
+			if err == nil {
+				records[id] = &sibling
+			} else if !errors.Is(err, watchlist.ErrNotFound) {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// placeAll gives each record that has changed a new place, so that whoever follows the queue hears of it. The others stay as they were.
+func (v *View) placeAll(records recordSet, index uint64, now int64) {
+	byAge := func(a, b *watchlist.Adjudication) int {
+		return cmp.Or(cmp.Compare(a.ChangedAt, b.ChangedAt), cmp.Compare(a.ID, b.ID))
+	}
+	for _, a := range slices.SortedFunc(maps.Values(records), byAge) {
+		old := v.local[a.ID]
+		isReplicatedSince := old != nil && !a.Local.IsCopy && a.Index > old.Index
+		if old != nil && summarise(old) == summarise(a) && !isReplicatedSince {
+			a.Index, a.Place, a.ChangedAt = old.Index, old.Place, old.ChangedAt
+			a.EndedAt, a.DecidedAt, a.VoidedAt = old.EndedAt, old.DecidedAt, old.VoidedAt
+			continue
+		}
+		if old != nil {
+			a.ChangedAt = max(now, old.ChangedAt+1)
+		}
+		v.lastPlace++
+		a.Index, a.Place = index, v.lastPlace
+	}
+}
+
+// summary holds all of a record whose change a reader must hear of.
+type summary struct {
+	state           lifecycle.State
+	status          watchlist.Verdict
+	steps, measures int
+	ended           watchlist.Ending
+	kind            watchlist.EndKind
+	action          watchlist.Action
+	entry           watchlist.EntryID
+	conflict        watchlist.Conflict
+	local           watchlist.LocalState
+}
+
+func summarise(a *watchlist.Adjudication) summary {
+	return summary{
+		state: lifecycle.StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), ended: a.Ended, kind: a.EndKind,
+		action: a.ActionNow, entry: a.EntryID(), conflict: a.Conflict, local: a.Local,
+	}
+}

@@ -1,0 +1,160 @@
+package localrecords
+
+import (
+	"errors"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Config is what a View needs of its node.
+type Config struct {
+	Log      *slog.Logger
+	Country  watchlist.Country
+	Registry *registry.Store
+	Copies   *Copies
+	// Provisional lists the entries that match on this node alone.
+	Provisional func() []watchlist.ProvisionalEntry
+	// Home, Stamp and Now are those of cluster.Node.
+	Home  func() *watchlist.Home
+	Stamp func() watchlist.ListStamp
+	Now   func() time.Time
+}
+
+// View reads the records as this node knows them. It is safe for concurrent use.
+type View struct {
+	Config
+	Backlog  *Backlog
+	Follower *Follower
+
+	mu sync.Mutex
+	// local holds the records that differ from the registry's, as of builtFrom. It and the fields below are guarded by mu.
+	local     map[watchlist.AdjudicationID]*watchlist.Adjudication
+	builtFrom sources
+	lastPlace uint32
+}
+
+// NewView returns the view of a node whose outbox has not been read yet.
+func NewView(c Config) *View { return &View{Config: c, Backlog: newBacklog(&c)} }
+
+// Adjudication returns one record, or watchlist.ErrNotFound.
+func (v *View) Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if err := v.rebuild(); err != nil {
+		return watchlist.Adjudication{}, err
+	}
+	if a, ok := v.local[id]; ok {
+		return *a, nil
+	}
+	return v.Registry.Adjudication(id)
+}
+
+// Adjudications lists records in the order of their last change, as the query says.
+func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
+	v.mu.Lock()
+	err := v.rebuild()
+	local := v.local // A rebuild replaces the map and changes none of its records.
+	v.mu.Unlock()
+	if err != nil {
+		return nil, err
+	}
+	wider := q
+	wider.Limit = max(q.Limit, q.Limit+len(local)) // The sum may overflow.
+	list, err := v.Registry.Adjudications(wider)
+	if err != nil || len(local) == 0 {
+		return list, err
+	}
+	list = slices.DeleteFunc(list, func(a watchlist.Adjudication) bool {
+		shadow := local[a.ID]
+		return shadow != nil && a.Index <= shadow.Index
+	})
+	direction := 1
+	if q.Newest {
+		direction = -1
+	}
+	for _, a := range local {
+		isInRange := placeOf(a).Compare(q.From) == direction && (!q.Newest || a.ChangedAt >= q.ChangedSince)
+		isListed := func(stored watchlist.Adjudication) bool { return stored.ID == a.ID }
+		if isInRange && lifecycle.Admits(q, a) && (a.Local.IsCopy || !slices.ContainsFunc(list, isListed)) {
+			list = append(list, *a)
+		}
+	}
+	slices.SortFunc(list, func(a, b watchlist.Adjudication) int { return direction * placeOf(&a).Compare(placeOf(&b)) })
+	return list[:min(len(list), max(q.Limit, 0))], nil
+}
+
+func placeOf(a *watchlist.Adjudication) watchlist.AdjudicationPlace {
+	return watchlist.AdjudicationPlace{Index: a.Index, Place: a.Place}
+}
+
+// FindOrOpen returns the record of an encounter, or a new one that is not stored.
+func (v *View) FindOrOpen(e *watchlist.Encounter) (watchlist.Adjudication, error) {
+	id := watchlist.NewAdjudicationID(v.Country, e.Query, e.Entry)
+	a, err := v.Adjudication(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return v.openRecord(id, e)
+	}
+	return a, err
+}
+
+func (v *View) openRecord(id watchlist.AdjudicationID, e *watchlist.Encounter) (watchlist.Adjudication, error) {
+	a, err := v.Registry.OpenAdjudication(id, e, e.At)
+	if entry := v.findEntry(e.Entry); entry != nil {
+		a.Action = entry.Action
+	}
+	return a, err
+}
+
+// findEntry returns an entry of the list or a provisional one, or nil.
+func (c *Config) findEntry(id watchlist.EntryID) *watchlist.Entry {
+	if e, err := c.Registry.Entry(id); err == nil {
+		return e
+	}
+	for _, p := range c.Provisional() {
+		if p.Entry.ID == id {
+			return p.Entry
+		}
+	}
+	return nil
+}
+
+// IsEdgePost reports whether this node's records belong to a home cluster.
+func (v *View) IsEdgePost() bool { return v.Home() != nil }
+
+// DecidesAlone reports whether this node may let verdicts and measures take effect before the cluster has them. It may not while the
+// cluster that must take them later runs an older release, or after its home has removed it.
+func (v *View) DecidesAlone() bool {
+	if h := v.Home(); h != nil && (h.Removed || !v.Copies.AreServed()) {
+		return false
+	}
+	level, err := v.Registry.Reader()
+	return err == nil && level >= command.LifecycleReader
+}
+
+// IsAppointed reports whether an account with a role of the second line counts as such. At an edge post the home decides that.
+func (v *View) IsAppointed(account string) bool {
+	h := v.Home()
+	return h == nil || (v.DecidesAlone() && watchlist.FindPostAccount(h.Accounts, account).MayDecide())
+}
+
+// FindLogin returns the login of an account of the home or of an edge post, or "".
+func (v *View) FindLogin(account string) string {
+	post, id := watchlist.SplitAccount(account)
+	if post == "" {
+		return v.Copies.findLogin(id)
+	}
+	posts, _ := v.Registry.EdgePosts() // Without the post the account has no login here.
+	for _, p := range posts {
+		if login := watchlist.FindPostAccount(p.Accounts, id).Login; p.Name == post && login != "" {
+			return post + "/" + login
+		}
+	}
+	return ""
+}

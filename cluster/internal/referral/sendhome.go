@@ -1,0 +1,96 @@
+package referral
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"vigie/cluster/internal/rpc"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// runHandOver sends an edge post's attachments home until ctx ends. It runs beside the outbox, so that no verdict waits
+// for a photo.
+func (s *Service) runHandOver(ctx context.Context) {
+	for pause := sweepEvery; rpc.Pause(ctx, pause); {
+		if !s.IsEdgePost() {
+			continue
+		}
+		err := s.handOver(ctx)
+		if err == nil || errors.Is(err, watchlist.ErrNoLeader) || ctx.Err() != nil {
+			pause = sweepEvery
+			continue
+		}
+		pause = min(2*pause, maxHandOverPause)
+		s.Log.Warn("the attachment of a referral has not reached the home cluster; it is tried again", "error", err)
+	}
+}
+
+// handOver sends home each attachment that the home lacks. The files come in random order, so that one that always fails does not
+// hold up the others.
+func (s *Service) handOver(ctx context.Context) error {
+	for _, f := range s.Store.list() {
+		send := s.moveHome
+		if s.Copies.AreServed() {
+			send = s.copyHome
+		}
+		// A file may have been erased meanwhile, and its record may not be here yet.
+		if err := send(ctx, f); err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
+}
+
+// moveHome sends an attachment to a home of an older release, which alone has a second line, and erases it here.
+func (s *Service) moveHome(ctx context.Context, f file) error {
+	a, err := s.Store.get(f.record)
+	if err != nil {
+		return err
+	}
+	if err := s.Home.SendAttachment(ctx, a); err != nil {
+		return err
+	}
+	return s.Store.erase(f.record)
+}
+
+// copyHome sends an attachment once the home has all verdicts on it. Until then the home may take its referral for closed.
+func (s *Service) copyHome(ctx context.Context, f file) error {
+	record, err := s.Records.Adjudication(f.record)
+	if err != nil {
+		return err
+	}
+	version := s.describeVersion(f, &record)
+	if !s.IsLoaded() || record.Local.Unsent || record.AttachmentUntil() == 0 || s.Copies.SentVersion(f.record) == version {
+		return nil
+	}
+	a, err := s.Store.get(f.record)
+	if err != nil {
+		return err
+	}
+	if err := s.Home.SendAttachment(ctx, a); err != nil {
+		return err
+	}
+	return s.Copies.NoteSent(f.record, version)
+}
+
+// describeVersion returns a text that changes when the home needs an attachment again: the file has changed, or the home may have
+// erased its copy before it heard of the post's decision.
+func (s *Service) describeVersion(f file, record *watchlist.Adjudication) string {
+	var written int64
+	if info, err := os.Stat(s.Store.path(f)); err == nil {
+		written = info.ModTime().UnixNano()
+	}
+	wasOverdue := record.DecidedAt >= record.ReferredAt()+watchlist.KeepAttachment
+	return fmt.Sprint(written, " ", record.Conflict, " ", record.Disputes, " ", wasOverdue)
+}
+
+// isDoneAtPost reports whether an edge post needs an attachment no longer: the home has it, and the case has been over for 72 hours.
+func (s *Service) isDoneAtPost(f file, record *watchlist.Adjudication) bool {
+	if !record.Local.IsCopy || record.Local.Unsent || s.Now().UnixMilli() < record.ChangedAt+watchlist.KeepAttachment {
+		return false
+	}
+	return !lifecycle.IsAtPost(record) && s.Copies.SentVersion(f.record) == s.describeVersion(f, record)
+}

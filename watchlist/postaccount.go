@@ -1,0 +1,36 @@
+package watchlist
+
+import (
+	"slices"
+	"strings"
+)
+
+// PostAccount is an account of an edge post, with what the post's home has decided about it.
+type PostAccount struct {
+	// ID, Login and Role are as the post has reported them.
+	ID    string `cbor:"1,keyasint"`
+	Login string `cbor:"2,keyasint,omitempty"`
+	Role  Role   `cbor:"3,keyasint,omitempty"`
+	// Decides tells that the home has appointed the account to the second line, and Disabled that the home has shut it out.
+	Decides  bool `cbor:"4,keyasint,omitempty"`
+	Disabled bool `cbor:"5,keyasint,omitempty"`
+}
+
+// MayDecide reports whether the account's verdicts and measures count as the second line's.
+func (a PostAccount) MayDecide() bool { return a.Decides && !a.Disabled }
+
+// FindPostAccount returns the account with an id, or the zero value.
+func FindPostAccount(accounts []PostAccount, id string) PostAccount {
+	if i := slices.IndexFunc(accounts, func(a PostAccount) bool { return a.ID == id }); i >= 0 {
+		return accounts[i]
+	}
+	return PostAccount{}
+}
+
+// SplitAccount takes apart the name "POST/ID" under which a home knows an edge post's account. For other accounts, post is "".
+func SplitAccount(name string) (post, id string) {
+	if post, id, ok := strings.Cut(name, "/"); ok {
+		return post, id
+	}
+	return "", name
+}
