@@ -51,7 +51,7 @@ func TestPostsConfirmNoHit(t *testing.T) {
 	a := watchlist.Adjudication{Action: watchlist.ActionArrest, Status: watchlist.VerdictPossible}
 	for _, by := range []string{"awa", "binta"} {
 		f := []watchlist.Finding{{Step: &watchlist.VerdictStep{ID: by, By: by, Role: watchlist.RoleSupervisor, Verdict: watchlist.VerdictConfirmed}}}
-		ofPost("kidira", f)
+		ofPost(&watchlist.EdgePost{Name: "kidira"}, f)
 		a.Take(*f[0].Step, 1)
 	}
 	if len(a.Steps) != 2 || a.Steps[0].By != "kidira/awa" || a.DecidedAt != 0 || a.Status != watchlist.VerdictPossible {

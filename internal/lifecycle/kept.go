@@ -82,9 +82,11 @@ func takeKeptVerdict(a *watchlist.Adjudication, alert Alert, f *watchlist.Findin
 		return
 	}
 	adoptBasis(a, alert, f)
-	confirms := v.Verdict == watchlist.VerdictConfirmed && !v.Late
-	if confirms && basis.InForce && (a.Ended != "" || alert.Ended != "") {
-		a.Conflict = watchlist.ConflictEnded
+	pursues := v.Verdict == watchlist.VerdictPossible || v.Verdict == watchlist.VerdictConfirmed
+	if pursues && !v.Late && basis.InForce && (a.Ended != "" || alert.Ended != "") {
+		if v.Verdict == watchlist.VerdictConfirmed {
+			a.Conflict = watchlist.ConflictEnded
+		}
 		undoEnding(a)
 		alert.Ended, alert.End = "", watchlist.AlertEnd{}
 	}

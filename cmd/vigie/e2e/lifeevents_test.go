@@ -26,6 +26,7 @@ func (w *lifeWorld) listPerson(n int) *lifeStory {
 	case 1:
 		s.list = fmt.Sprint("list ", n)
 		s.importEdition(a, "recherché")
+		s.await("the list does not arrive", func() bool { return len(s.search(a).Candidates) > 0 })
 		a.id = s.search(a).Candidates[0].EntryId
 		return s
 	case 2:
@@ -74,11 +75,15 @@ func (s *lifeStory) playEvent() {
 		}
 	}
 	offer(1, s.rng.IntN(8) == 0, s.restart)
+	offer(10, s.edge != nil && !s.isCut && s.alerts[0].ending == "", s.playOutage)
 	hasHit := slices.ContainsFunc(s.cases, (*modelCase).isHit)
 	isListed := slices.ContainsFunc(s.alerts, func(a *modelAlert) bool { return a.listsPassport })
 	for i, a := range s.alerts {
 		inForce, other := a.ending == "", s.alerts[len(s.alerts)-1-i]
 		offer(8, inForce && len(s.listLiveCases(a)) < 2 && len(s.cases) < 6, func() { s.stopTraveller(a) })
+		if s.isCut {
+			continue
+		}
 		offer(2, inForce && s.list == "", func() { s.correctIdentity(a) })
 		offer(2, inForce && !isListed && len(s.cases) > 0, func() { s.addPassport(a) })
 		offer(3, !a.withdrawn && !a.erased && hasHit, func() { s.withdraw(a) })
@@ -92,7 +97,7 @@ func (s *lifeStory) playEvent() {
 		offer(12, c.isOpen(), func() { s.confirm(c) })
 		offer(1, c.lapsed && !c.isHit(), func() { s.confirm(c) })
 		offer(2, c.isOpen(), func() { s.dismiss(c) })
-		offer(5, c.dismissed && !c.cleared && c.alert.ending == "", func() { s.clearTraveller(c) })
+		offer(5, c.dismissed && !c.cleared && c.alert.ending == "" && s.edge == nil, func() { s.clearTraveller(c) })
 		offer(1, !c.hasLeft(), func() { s.takeMeasure(c) })
 		offer(6, c.isHit() && !c.isOver(), func() { s.takeMeasure(c) })
 		offer(2, s.expectOrder(c) == "release", func() { s.release(c) })
@@ -118,8 +123,8 @@ func (s *lifeStory) draw(choices ...string) string { return choices[s.rng.IntN(l
 
 func (s *lifeStory) restart() {
 	s.note("restart", nil)
-	s.home.Kill9(0)
-	must(s.t, s.home.Restart(s.t.Context(), 0))
+	s.desk.Kill9(0)
+	must(s.t, s.desk.Restart(s.t.Context(), 0))
 }
 
 func (s *lifeStory) describeIdentity(a *modelAlert) object {
@@ -144,14 +149,18 @@ func (s *lifeStory) enrol(a *modelAlert) {
 	s.awaitCopy(a)
 }
 
-// awaitCopy waits until the home has a partner's entry as the partner has it.
+// awaitCopy waits until the desk has an entry as its owner has it. While the link is cut, the entry gets only as far as the home.
 func (s *lifeStory) awaitCopy(a *modelAlert) {
-	if s.owner == s.home {
+	at := s.desk
+	if s.isCut {
+		at = s.home
+	}
+	if s.owner == at {
 		return
 	}
 	revision := call(s.t, s.owner, 0, "GET", "/v1/entries/"+a.id, nil).header.Get("ETag")
-	s.await("the partner's change does not arrive", func() bool {
-		r := call(s.t, s.home, 0, "GET", "/v1/entries/"+a.id, nil)
+	s.await("the owner's change does not arrive", func() bool {
+		r := call(s.t, at, 0, "GET", "/v1/entries/"+a.id, nil)
 		if a.ending != "" {
 			return r.status == http.StatusNotFound
 		}
@@ -184,6 +193,9 @@ func (s *lifeStory) importEdition(a *modelAlert, status string) {
 	if code != exitOK && code != exitHeld && !strings.Contains(out, "(withdrawn)") {
 		s.fail("the import exits with %d: %s %s", code, out, errs)
 	}
+	if a.id != "" {
+		s.awaitCopy(a)
+	}
 }
 
 func (s *lifeStory) correctIdentity(a *modelAlert) {
@@ -205,7 +217,7 @@ func (s *lifeStory) addPassport(a *modelAlert) {
 
 func (s *lifeStory) withdraw(a *modelAlert) {
 	kind := s.draw("executed", "executed", "lifted", "mistaken", "expired", "unstated")
-	if a.ending != "" && s.owner == s.partner {
+	if a.ending != "" && s.owner != s.desk {
 		kind = "unstated" // The copy is gone, so nothing shows when a kind has arrived.
 	}
 	status := map[string]string{"executed": "arrêté", "lifted": "acquitté"}[kind]
@@ -228,7 +240,7 @@ func (s *lifeStory) withdraw(a *modelAlert) {
 
 // checkStops checks that whoever ends an own entry sees exactly the travellers who must stay on it.
 func (s *lifeStory) checkStops(a *modelAlert) {
-	if s.owner != s.home {
+	if s.owner != s.home || s.isCut {
 		return
 	}
 	stops := string(call(s.t, s.home, 0, "GET", "/v1/stops?entry_id="+a.id, nil).body)

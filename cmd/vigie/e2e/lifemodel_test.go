@@ -34,6 +34,8 @@ type modelCase struct {
 	cleared     bool
 	// lapsed tells that the alert has ended in a way that frees the traveller, which no later change undoes.
 	lapsed bool
+	// blind tells that a cut-off post confirmed it, and that the alert had ended when the home heard of that.
+	blind bool
 }
 
 func (a *modelAlert) stopsTravellers() bool { return a.action == "arrest" || a.action == "refuse" }
@@ -106,7 +108,7 @@ func (m *lifeModel) merge(duplicate, into *modelAlert) {
 
 // expectOrder returns the order for a case. "wait" stands for every order that asks for a verdict.
 func (m *lifeModel) expectOrder(c *modelCase) string {
-	isExecuted := c.alert.ending == "executed" && c.alert.action == "arrest" && c.isHit()
+	isExecuted := c.alert.ending == "executed" && c.alert.action == "arrest" && c.isHit() && !c.blind
 	switch {
 	case c.hasLeft(), c.dismissed && !c.inCustody():
 		return "none"
@@ -134,7 +136,7 @@ func (c *modelCase) allows(measure string) bool {
 	case measure == "refused":
 		return c.alert.action == "refuse" && c.alert.ending == ""
 	case measure == "handed_over":
-		return c.alert.action == "arrest" && (c.alert.ending == "" || c.alert.ending == "executed")
+		return c.alert.action == "arrest" && (c.alert.ending == "" || (c.alert.ending == "executed" && !c.blind))
 	}
 	return c.mayArrest()
 }

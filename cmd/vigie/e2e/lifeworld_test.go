@@ -21,6 +21,10 @@ import (
 // model after each event.
 func TestE2ELifeCycleModel(t *testing.T) {
 	t.Parallel()
+	newLifeWorld(t).playStories(24, "wait", "act", "hand_over", "call_owner", "release", "other_lead", "none")
+}
+
+func chooseSeed(t *testing.T) uint64 {
 	seed, err := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64)
 	if err != nil {
 		seed = 2026
@@ -28,11 +32,15 @@ func TestE2ELifeCycleModel(t *testing.T) {
 		seed = rand.Uint64()
 	}
 	t.Logf("RAPID_SEED=%d repeats this run", seed)
-	persons, steps := 150, 60
-	if testing.Short() {
-		persons, steps = 24, 30
+	return seed
+}
+
+// playStories plays so many stories, and six times as many long ones without -short. They must reach the given orders and events.
+func (w *lifeWorld) playStories(persons int, mustReach ...string) {
+	steps := 30
+	if !testing.Short() {
+		persons, steps = 6*persons, 2*steps
 	}
-	w := newLifeWorld(t, seed)
 	for n := range persons {
 		s := w.listPerson(n)
 		for step := 0; step < steps && !s.isFinished(); step++ {
@@ -41,10 +49,10 @@ func TestE2ELifeCycleModel(t *testing.T) {
 		}
 		s.finish()
 	}
-	t.Logf("seen: %v", w.seen)
-	for _, order := range []string{"wait", "act", "hand_over", "call_owner", "release", "other_lead", "none"} {
-		if w.seen[order] == 0 {
-			t.Errorf("no sequence has led to the order %s", order)
+	w.t.Logf("seen: %v", w.seen)
+	for _, what := range mustReach {
+		if w.seen[what] == 0 {
+			w.t.Errorf("no sequence has led to %s", what)
 		}
 	}
 }
@@ -54,16 +62,20 @@ type lifeWorld struct {
 	t             *testing.T
 	rng           *rand.Rand
 	home, partner *clustertest.Cluster
-	// tokens holds the sessions at home, by login. seen counts events and orders.
+	// desk is where officer and supervisor work: the home, or the post of edge, whose link may be cut.
+	desk  *clustertest.Cluster
+	edge  *outpost
+	isCut bool
+	// tokens holds the sessions, by login. seen counts events and orders.
 	tokens map[string]string
 	seen   map[string]int
 }
 
 type object = map[string]any
 
-func newLifeWorld(t *testing.T, seed uint64) *lifeWorld {
+func newLifeWorld(t *testing.T) *lifeWorld {
 	set := map[string]string{"listen.partners": freeAddr(t), "watch.stop_at": "0"}
-	w := &lifeWorld{t: t, rng: rand.New(rand.NewPCG(seed, 0)), tokens: map[string]string{}, seen: map[string]int{}}
+	w := &lifeWorld{t: t, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), tokens: map[string]string{}, seen: map[string]int{}}
 	w.home = startNodes(t, clustertest.Options{Nodes: 1, Country: "SEN", Set: set})
 	w.partner = startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": freeAddr(t)}})
 	homeCard, homePrint := countrySetup(t, w.home)
@@ -77,6 +89,8 @@ func newLifeWorld(t *testing.T, seed uint64) *lifeWorld {
 		call(t, w.partner, 0, "GET", "/v1/partners/SEN", nil).decode(t, &p)
 		return p.Sending.BodyVersion >= 4
 	})
+	w.desk = w.home
+	w.signIn(object{"login": "centre", "role": "supervisor"})
 	w.signIn(object{"login": "officer", "role": "officer"})
 	w.signIn(object{"login": "supervisor", "role": "supervisor"})
 	w.signIn(object{"login": "customs", "role": "supervisor", "authority": "Douanes"})
@@ -86,22 +100,26 @@ func newLifeWorld(t *testing.T, seed uint64) *lifeWorld {
 func (w *lifeWorld) signIn(user object) {
 	const password = "a long secret sentence"
 	user["password"], user["must_change"] = password, false
-	if r := call(w.t, w.home, 0, "POST", "/v1/users", mustJSON(w.t, user)); r.status != http.StatusCreated {
+	if r := call(w.t, w.desk, 0, "POST", "/v1/users", mustJSON(w.t, user)); r.status != http.StatusCreated {
 		w.t.Fatalf("%d %s", r.status, r.body)
 	}
 	var session struct{ Token string }
 	login := mustJSON(w.t, object{"login": user["login"], "password": password})
-	call(w.t, w.home, 0, "POST", "/v1/sessions", login, "Authorization", "").decode(w.t, &session)
+	call(w.t, w.desk, 0, "POST", "/v1/sessions", login, "Authorization", "").decode(w.t, &session)
 	w.tokens[user["login"].(string)] = session.Token
 }
 
-// send makes a request at home as a person.
+// send makes a request as a person. The centre is a supervisor at home.
 func (w *lifeWorld) send(login, method, path string, body any) reply {
 	var encoded []byte
 	if body != nil {
 		encoded = mustJSON(w.t, body)
 	}
-	return call(w.t, w.home, 0, method, path, encoded, "Authorization", "Bearer "+w.tokens[login])
+	at := w.desk
+	if login == "centre" {
+		at = w.home
+	}
+	return call(w.t, at, 0, method, path, encoded, "Authorization", "Bearer "+w.tokens[login])
 }
 
 func (w *lifeWorld) drawIdentity() (name, birth string) {
@@ -169,7 +187,7 @@ func (s *lifeStory) checkCase(c *modelCase) {
 		if r := s.findReferral(c); r != nil {
 			agrees = s.checkOrder(c, r.Instruction, r.EntryName) == want && agrees
 		}
-		return agrees && s.isStored(c, &record)
+		return agrees && s.isStored("supervisor", c, &record) && s.homeAgrees(c, &record)
 	})
 	if c.isHit() && !c.hasLeft() && c.receipt != "" {
 		s.checkHandover(c)
@@ -191,9 +209,9 @@ func (s *lifeStory) findReferral(c *modelCase) *client.Referral {
 }
 
 // isStored reports whether the cluster has stored what a node shows, which is what tells the queue and the webhooks.
-func (s *lifeStory) isStored(c *modelCase, shown *client.Adjudication) bool {
+func (s *lifeStory) isStored(login string, c *modelCase, shown *client.Adjudication) bool {
 	path := fmt.Sprintf("/v1/adjudications?entry_id=%s&status=%s&attention=%t", c.alert.id, shown.Status, shown.Attention != "")
-	return strings.Contains(string(s.send("supervisor", "GET", path, nil).body), c.id)
+	return strings.Contains(string(s.send(login, "GET", path, nil).body), c.id)
 }
 
 // checkOrder fails on an instruction that does either harm, and returns its order in the model's terms.
@@ -257,7 +275,7 @@ func (s *lifeStory) checkSearch(a *modelAlert) {
 		s.fail("a listed person gets %s: %+v", lead.Outcome, a)
 	case !isWanted && i >= 0, !isOnAnyList && lead.Outcome != "none":
 		s.fail("somebody who is not wanted gets %s: %+v", lead.Outcome, a)
-	case isWanted && isArrested == lead.Candidates[i].Arrest.At.IsZero():
+	case isWanted && s.edge == nil && isArrested == lead.Candidates[i].Arrest.At.IsZero():
 		s.fail("arrested: %t, but the lead says %+v", isArrested, lead.Candidates[i].Arrest)
 	}
 }

@@ -69,7 +69,7 @@ func (d *desk) awaitTraveller(record string) {
 // countAttachments counts the files of attachments on all nodes.
 func countAttachments(t *testing.T, c *clustertest.Cluster) (n int) {
 	for i := range c.Len() {
-		files, err := filepath.Glob(filepath.Join(c.Dir(i), "data", "referrals", "*"))
+		files, err := filepath.Glob(filepath.Join(c.Dir(i), "data", "referrals", "*.*.*"))
 		must(t, err)
 		n += len(files)
 	}
@@ -241,12 +241,13 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 	o.link = linkAt(t, o.link.addr())
 	o.link.to(o.served)
 	d.awaitTraveller(record)
-	awaitAttachments(t, o.post, 0)
+	awaitAttachments(t, o.post, 1) // The link may fail again before the decision.
 
 	told := d.awaitInBackground(record)
 	d.second.ok("hit", "decide", record, "--verdict", "inconclusive", "--ground", "interview")
 	d.officer.has(told(), "inconclusive")
 	awaitAttachments(t, o.home, 0)
+	awaitAttachments(t, o.post, 0)
 }
 
 // TestE2EReferralBesideTheRelease: while a member runs the released program, a person and a document are referred and

@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"sync"
 	"testing"
@@ -126,12 +125,10 @@ func TestE2EEndedEntry(t *testing.T) {
 	if out := d.officer.ok("hit", "shift", "--json"); !strings.Contains(out, "armed") || strings.Contains(out, "facts") {
 		t.Errorf("the officer must learn of the warning, and nothing of the case:\n%s", out)
 	}
-	if out := colleague.ok("hit", "shift"); strings.Contains(out, hit) {
-		t.Errorf("a colleague sees a hit that stands:\n%s", out)
-	}
+	colleague.has(colleague.ok("hit", "shift"), hit)
 	withdraw(entry)
 	awaitWebhook(hit)
-	colleague.has(colleague.ok("hit", "await", hit), releaseWords)
+	colleague.until([]string{releaseWords}, "hit", "await", hit)
 	d.second.fails(exitFailure, releaseWords, "hit", "follow-up", hit, "--measure", "handed_over")
 	d.second.ok("hit", "follow-up", hit, "--measure", "released")
 	if a := d.readRecord(hit); a.Status != client.VerdictConfirmed || a.Attention != "" {
@@ -166,20 +163,23 @@ func TestE2EEndedEntryAtEdgePost(t *testing.T) {
 	until(t, patience, "a second scan finds no record", func() bool {
 		return strings.Contains(o.matchPapers(colleague, referredName), open.Id)
 	})
+	d.second.until([]string{open.Id}, "hit", "list")
 	d.decide(open.Id, "confirmed")
+	d.officer.ok("hit", "await", open.Id)
 
 	o.link.close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	o.homeV.ok("entry", "withdraw", o.entries[referredName], "--kind", "lifted", "--reason", "the warrant was lifted")
 	got := d.report(d.officer, lead, "confirmed")
-	if got.Status != "possible" || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
+	if !strings.Contains(got.Instruction.Notice.En, "phone or radio") || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
 		t.Errorf("a post that is cut off must say so: %s, %+v", got.Status, got.EntryNow)
 	}
 	o.link = linkAt(t, o.link.addr())
 	o.link.to(o.served)
 	o.until("the withdrawal and the verdict", func() bool { return !o.finds(referredName) && len(d.readRecord(open.Id).Steps) == 3 })
-	d.checkReleased(lead, open.Id, "withdrawn")
-	colleague.has(colleague.ok("hit", "await", hit), releaseWords)
+	d.officer.until([]string{releaseWords, "ended before"}, "hit", "await", open.Id)
+	d.second.until([]string{open.Id, "CONFLICT, RELEASE"}, "hit", "list", "--attention")
+	colleague.until([]string{releaseWords}, "hit", "await", hit)
 }
 
 func TestE2EEndedEntryOfAPartner(t *testing.T) {
@@ -248,7 +248,7 @@ func TestE2EHandover(t *testing.T) {
 		d.second.has(d.printHandover(hit, language), warning, plantedName, referredName, "12/03/1984", "Loi 2005-06", "Rosso", "first.line",
 			"second.line", "data:image/jpeg")
 	}
-	digests := regexp.MustCompile(`(?:[0-9a-f]{4} ){9}[0-9a-f]{4}`).FindAllString(d.printHandover(hit, "fr"), -1)
+	digests := digestRE.FindAllString(d.printHandover(hit, "fr"), -1)
 	if len(digests) != 2 {
 		t.Fatalf("digests: %q", digests)
 	}

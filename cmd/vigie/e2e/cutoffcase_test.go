@@ -1,0 +1,124 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"net/http"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+	"vigie/watchlist"
+)
+
+var digestRE = regexp.MustCompile(`(?:[0-9a-f]{4} ){9}[0-9a-f]{4}`)
+
+// finishCaseAlone takes a lead to its handover page without a link, across a power cut and a change of shift.
+func (d *desk) finishCaseAlone(lead string, nextShift *cli) (hit, page string) {
+	taken, _ := d.refer(lead)
+	hit = taken.Id
+	d.second.has(d.second.ok("hit", "list"), hit, referredName, "not sent yet")
+	d.decide(hit, "confirmed")
+	d.second.fails(exitFailure, "same_person", "hit", "decide", hit, "--verdict", "confirmed", "--ground", "interview")
+	d.c.Kill9(0)
+	must(d.t, d.c.Restart(d.t.Context(), 0))
+	nextShift.has(nextShift.ok("hit", "answer", hit, "--verdict", "confirmed", "--ground", "face_compared"), "Confirmed", "phone or radio")
+	d.second.ok("hit", "correct", hit, "--father", "Ansoumana")
+	d.second.ok("hit", "follow-up", hit, "--measure", "arrested")
+	page = d.printHandover(hit, "en")
+	d.second.has(page, plantedName, referredName, "Ansoumana", "next.shift", "phone or radio", "age of the list")
+	return hit, page
+}
+
+// checkCourtFile checks that the cluster has the case once, and that its file bears the digests of the page that the post printed.
+func checkCourtFile(t *testing.T, admin *cli, ca, hit, page string) {
+	admin.until([]string{hit, "arrested"}, "hit", "list", "--all")
+	admin.until([]string{plantedName, "Ansoumana"}, "hit", "traveller", hit)
+	if a := newDesk(t, nil, nil, admin).readRecord(hit); len(a.Steps) != 3 || len(a.FollowUps) != 1 {
+		t.Errorf("verdicts %+v, measures %+v", a.Steps, a.FollowUps)
+	}
+	file := filepath.Join(t.TempDir(), "dossier.zip")
+	admin.ok("hit", "export", hit, "--to", file, "--recipient", "Parquet", "--reason", "requisition 112/2026")
+	digests := digestRE.FindAllString(page, -1)
+	admin.has(admin.ok("audit", "verify", file, "--ca", ca), digests[0], digests[1])
+}
+
+// TestE2ECutOffVoterFinishesACase: meanwhile the majority lifts the alert, and confirms a traveller whom the post lets go.
+func TestE2ECutOffVoterFinishesACase(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"node.post": "Rosso"}})
+	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
+	nextShift, admin := newAccount(t, c, "next.shift", "officer", 0), newAccount(t, c, "list.keeper", "administrator", 1)
+	entry, watched := d.enrols(referredName, watchlist.ActionArrest), d.enrols("Quirinella Wxowatch", watchlist.ActionDiscreetCheck)
+	d.enrols("Pantaleone Wxoother", watchlist.ActionArrest)
+	disputed, _ := d.refer(d.match(d.officer, "Pantaleone Wxoother"))
+	must(t, c.Stop(1))
+	must(t, c.Stop(2))
+	until(t, patience, "the node does not notice", func() bool { return !d.readRecord(disputed.Id).EntryNow.Stamp.Connected })
+
+	d.match(d.officer, "Quirinella Wxowatch")
+	d.second.has(d.second.ok("hit", "list", "--post", "ROSSO"), watched, "DISCREET")
+	if out := d.second.ok("hit", "list", "--post", "Diama") + nextShift.ok("hit", "shift", "--json"); strings.Contains(out, watched) {
+		t.Errorf("a discreet alert shows at another post, or to an officer:\n%s", out)
+	}
+	d.decide(disputed.Id, "not_same_person")
+	hit, page := d.finishCaseAlone(d.match(d.officer, referredName), nextShift)
+
+	must(t, c.Stop(0))
+	must(t, c.Restart(t.Context(), 1))
+	must(t, c.Restart(t.Context(), 2))
+	_, err := c.Leader(t.Context())
+	must(t, err)
+	admin.ok("entry", "withdraw", entry, "--kind", "lifted", "--reason", "the warrant was lifted")
+	admin.ok("hit", "decide", disputed.Id, "--verdict", "confirmed", "--ground", "face_compared")
+	must(t, c.Restart(t.Context(), 0))
+
+	checkCourtFile(t, admin, c.Admin.CAFile, hit, page)
+	for _, side := range []*cli{admin, d.second} {
+		side.until([]string{releaseWords, "ended before"}, "hit", "show", hit)
+		side.until([]string{"opposite ways", "not_same_person", "confirmed", "COMPARE AGAIN"}, "hit", "show", disputed.Id)
+	}
+	nextShift.has(nextShift.ok("hit", "await", hit), releaseWords)
+}
+
+// TestE2EEdgePostFinishesACase: only an appointed supervisor decides, and the partner that owns the entry hears of the arrest.
+func TestE2EEdgePostFinishesACase(t *testing.T) {
+	t.Parallel()
+	w := newLifeWorld(t)
+	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: newLink(t)}
+	o.link.to(o.served)
+	o.join()
+	owner := newDesk(t, w.partner, nil, nil)
+	entry := owner.enrols(referredName, watchlist.ActionArrest)
+	owner.patchEntry(entry, `{"releasable_to":["SEN"]}`)
+	o.entries = map[string]string{referredName: entry}
+	o.until("the list", func() bool { return o.finds(referredName) })
+	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.post, "second.line", "supervisor", 0))
+	o.appointSupervisor("second.line")
+	o.link.close()
+	o.untilSays(o.postV, "NO LINK", "status")
+
+	hit, page := d.finishCaseAlone(d.match(d.officer, referredName), newAccount(t, o.post, "next.shift", "officer", 0))
+	selfMade := newAccount(t, o.post, "self.made", "supervisor", 0)
+	selfMade.fails(exitFailure, "not_appointed", "hit", "follow-up", hit, "--measure", "released")
+	lead := d.match(d.officer, referredName)
+	d.report(d.officer, lead, "confirmed")
+	if got := d.report(selfMade, lead, "confirmed"); got.Status != client.VerdictPossible {
+		t.Errorf("two accounts that the home has not appointed make the status %s", got.Status)
+	}
+	newCLI(t, w.partner).ok("entry", "withdraw", entry, "--kind", "executed", "--reason", "arrested at another border")
+	until(t, patience, "the withdrawal does not arrive", func() bool {
+		return call(t, w.home, 0, "GET", "/v1/entries/"+entry, nil).status == http.StatusNotFound
+	})
+	o.link = linkAt(t, o.link.addr())
+	o.link.to(o.served)
+
+	admin := newAccount(t, w.home, "list.keeper", "administrator", 0)
+	checkCourtFile(t, admin, w.home.Admin.CAFile, hit, page)
+	admin.until([]string{"CALL THE OWNER", referredName, "kidira/second.line"}, "hit", "show", hit)
+	d.second.until([]string{"CALL THE OWNER", referredName}, "hit", "show", hit)
+	newCLI(t, w.partner).until([]string{hit, "confirmed, arrested"}, "hit", "reports")
+}
