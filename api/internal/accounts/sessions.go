@@ -200,11 +200,16 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 	if err != nil {
 		return nil, err
 	}
+	status := h.Cluster.Status()
+	others, err := h.listOtherNodes(&status, request.CallOf(ctx).IP)
+	if err != nil {
+		return nil, err
+	}
 	age, provider := h.providerSessionAge(&who)
 	return gen.GetMe200JSONResponse{
 		Country: gen.Country(service.Country),
 		Id:      who.ID, Name: who.Name, Kind: kind, Role: gen.Role(who.Role), Post: who.Post, Authority: service.Authority,
-		MustChange: who.MustChange, MustEnrol: owes, NodeName: h.Cluster.Status().Node.Name,
+		MustChange: who.MustChange, MustEnrol: owes, NodeName: status.Node.Name, OtherNodes: others,
 		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
 		UsualPurpose: gen.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
 	}, nil
