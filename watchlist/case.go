@@ -123,6 +123,8 @@ type Case struct {
 	Export *ExportNotice `json:"export,omitempty" cbor:"12,keyasint,omitempty"`
 	// Theft is set in the incident of a stolen machine.
 	Theft *Theft `json:"theft,omitempty" cbor:"13,keyasint,omitempty"`
+	// EdgePost names the edge post that has reported the incident to this cluster.
+	EdgePost string `json:"edge_post,omitempty" cbor:"14,keyasint,omitempty"`
 }
 
 // KeepUntil is when the case is deleted: never while it is open.

@@ -97,6 +97,8 @@ type FamilyChange struct {
 	ReviewedAt    int64  `json:"reviewed_at,omitempty" cbor:"16,keyasint,omitempty"`
 	ReviewedIndex uint64 `json:"reviewed_index,omitempty" cbor:"17,keyasint,omitempty"`
 	Reason        string `json:"reason,omitempty" cbor:"18,keyasint,omitempty"`
+	// HomeNumber is, at an edge post, the number of the home's change that this one repeats. It is 0 for the post's own changes.
+	HomeNumber uint64 `json:"-" cbor:"30,keyasint,omitempty"`
 	// Version is the version that the table had from the acceptance on, 0 without
 	// one. The table of the release alone has version 0.
 	Version uint64 `json:"version,omitempty" cbor:"19,keyasint,omitempty"`

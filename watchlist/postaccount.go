@@ -14,6 +14,24 @@ type PostAccount struct {
 	// Decides tells that the home has appointed the account to the second line, and Disabled that the home has shut it out.
 	Decides  bool `cbor:"4,keyasint,omitempty"`
 	Disabled bool `cbor:"5,keyasint,omitempty"`
+	// Key tells that it is an API key, whose label is in Login. Closed tells that the post itself has disabled, revoked or deleted it.
+	Key    bool `cbor:"6,keyasint,omitempty"`
+	Closed bool `cbor:"7,keyasint,omitempty"`
+}
+
+// MaxPostAccounts bounds the accounts that a post reports, and also those that its home appoints or disables.
+const MaxPostAccounts = 250
+
+// HasOrder reports whether the home has appointed or disabled the account.
+func (a PostAccount) HasOrder() bool { return a.Decides || a.Disabled }
+
+// Validate lists what is wrong with an account that a post reports.
+func (a PostAccount) Validate() ValidationError {
+	k := &checker{}
+	k.text("/id", a.ID, MaxShort, true)
+	k.text("/login", a.Login, MaxShort, false)
+	oneOf(k, "/role", a.Role, RoleOfficer, RoleSupervisor, RoleAdministrator, RolePartner, RoleAuditor, RoleNode)
+	return k.errs
 }
 
 // MayDecide reports whether the account's verdicts and measures count as the second line's.

@@ -19,6 +19,12 @@ type Accounts interface {
 	APIKey(id watchlist.KeyID) (watchlist.APIKey, error)
 }
 
+// HomeOrders is implemented by Accounts that may be those of an edge post.
+type HomeOrders interface {
+	// IsShutOut reports whether the post's home has disabled an account or a key. Unlike a revocation, that can be taken back.
+	IsShutOut(id string) bool
+}
+
 // maxAhead is how far beyond the node's applied index a session may have been
 // stored to be waited for. A token proves nothing until its session is found, so
 // an index that no cluster reaches within a second is not believed.
@@ -96,7 +102,9 @@ func (a *Authenticator) key(k APIKeyToken, now time.Time) (Identity, error) {
 	} else if err != nil {
 		return Identity{}, fmt.Errorf("read the key: %w", err)
 	}
-	if !k.Matches(rec.SecretHash) || rec.Revoked {
+	orders, hasHome := a.Accounts.(HomeOrders)
+	isShutOut := hasHome && orders.IsShutOut(string(rec.ID))
+	if !k.Matches(rec.SecretHash) || rec.Revoked || isShutOut {
 		return Identity{}, fmt.Errorf("key refused: %w", ErrUnauthenticated)
 	}
 	if rec.ExpiresAt != 0 && now.UnixMilli() >= rec.ExpiresAt {

@@ -47,6 +47,8 @@ type answer struct {
 	orders, lists string
 	// records marks an edge post's records at its home.
 	records string
+	// notes marks the notes that an edge post copies from its home.
+	notes string
 	// lost: the node's cluster lacks photos of its own entries.
 	lost bool
 	// time is what the clock of an edge post's home says, Unix milliseconds, 0 if it is not
@@ -255,6 +257,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.proof, errs[2] = base64.StdEncoding.DecodeString(h.Get("Vigie-Proof"))
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
 	a.records = h.Get("Vigie-Records")
+	a.notes = h.Get("Vigie-Notes")
 	a.lost = h.Get("Vigie-Lost") != ""
 	a.time, _ = strconv.ParseInt(h.Get("Vigie-Time"), 10, 63)
 	a.next, _ = strconv.ParseUint(h.Get("Vigie-Next"), 10, 63) // 0 without one

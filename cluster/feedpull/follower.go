@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net/url"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -47,6 +48,8 @@ type follower struct {
 	homeTime func(time.Time)
 	// records holds the mark that the home last gave to this edge post's records.
 	records *atomic.Pointer[feedserve.RecordsMark]
+	// news is where the rest of this edge post learns what the home has announced.
+	news *homeNews
 	// obeyAt is when orders of the home are looked at again that could not be followed.
 	obeyAt time.Time
 	// clockBad: this post's clock is behind its home's, and the operator was told.
@@ -218,7 +221,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	}
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
 	if f.home {
-		path += "&records=" + f.records.Load().String()
+		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes)
 	}
 	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second, maxSmall)
 	f.lost = err == nil && a.lost
@@ -228,6 +231,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 			f.homeTime(time.UnixMilli(a.time))
 		}
 		f.records.Store(new(feedserve.ParseRecordsMark(a.records)))
+		f.news.note(HomeNews{Notes: a.notes, Epoch: a.epoch, Size: a.size, address: f.c.at})
 		f.ages = ages{a.lists, a.epoch, a.size}
 		err = f.obey(ctx, a.orders)
 	}

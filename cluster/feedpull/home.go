@@ -84,7 +84,7 @@ func (f *follower) describePost(k *kept) (query string) {
 }
 
 // obey makes hold here what holds at home: the switch for face search, the search rules, the
-// rules between services, and the calibrations in force, whose files the node then fetches.
+// rules between services, the orders about accounts, and the calibrations in force, whose files the node then fetches.
 func (f *follower) obey(ctx context.Context, mark string) error {
 	own, err := feedserve.OrdersOf(f.in.c.Registry(), f.in.actor)
 	if err != nil || own.Mark() == mark || time.Now().Before(f.obeyAt) {
@@ -92,6 +92,9 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 	}
 	f.obeyAt = time.Now().Add(time.Minute)
 	b, err := f.c.fetch(ctx, "orders", maxSmall)
+	if !answered(err) {
+		f.obeyAt = time.Time{} // The orders are due as soon as the link is back.
+	}
 	if err != nil {
 		return err
 	}
@@ -104,8 +107,10 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 			return err
 		}
 	}
-	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !bytes.Equal(own.Between, want.Between) {
+	hasSameAccess := bytes.Equal(own.Between, want.Between) && slices.Equal(own.Accounts, want.Accounts)
+	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !hasSameAccess {
 		err := f.change(ctx, func(h *watchlist.Home) {
+			h.Accounts = want.Accounts
 			h.Rules, h.Between, h.FaceSearch = want.Rules, want.Between, watchlist.FaceSearch{}
 			if want.FacesOff {
 				h.FaceSearch = watchlist.FaceSearch{Off: true, By: f.in.actor, Reason: cmp.Or(want.Reason, "as at home")}
@@ -131,7 +136,7 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 			return err
 		}
 	}
-	if own, err = feedserve.OrdersOf(f.in.c.Registry(), f.in.actor); err == nil && own.Mark() == mark {
+	if own, err = feedserve.OrdersOf(f.in.c.Registry(), f.in.actor); err == nil && own.Mark() == want.Mark() {
 		f.obeyAt = time.Time{}
 	}
 	return err

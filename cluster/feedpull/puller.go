@@ -73,6 +73,7 @@ type Puller struct {
 	record  homeRecord
 	heard   rumours
 	dropped droppedRecords
+	news    homeNews
 	records atomic.Pointer[feedserve.RecordsMark]
 }
 
@@ -266,7 +267,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	switch {
 	case err == nil && x.Card.SPKI == h.SPKI:
 		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
-		f.records = &p.records
+		f.records, f.news = &p.records, &p.news
 		f.c, err = homeClient(&h, &p.opt)
 		return f, err
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):

@@ -90,6 +90,9 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/join", s.serveJoin)
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
 	mux.HandleFunc("POST /feed/1/records", s.serveRecords)
+	mux.HandleFunc("POST /feed/1/accounts", s.serveAccounts)
+	mux.HandleFunc("POST /feed/1/incidents", s.serveIncidents)
+	mux.HandleFunc("POST /feed/1/notes", s.serveNotes)
 	mux.HandleFunc("POST /feed/1/held", s.admitted(true, s.serveHandIn))
 	mux.HandleFunc("POST /feed/1/witness", s.admitted(false, s.serveWitness))
 	if s.cfg.Attach != nil && s.cfg.Referrals != nil {
@@ -150,7 +153,7 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 			h.Set("Vigie-Lost", "1")
 		}
 		if g.post != nil {
-			h.Set("Vigie-Orders", s.mark(n.f.BodyVersion()))
+			h.Set("Vigie-Orders", s.mark(g.post.Name, n.f.BodyVersion()))
 			s.tellTime(h)
 			if n.f.Walk == "" {
 				h.Set("Vigie-Lists", s.lists(n.v))
@@ -167,6 +170,9 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 	}
 	if g.post != nil && r.q.Has("records") {
 		w.Header().Set("Vigie-Records", s.markRecords(g.post, epoch))
+	}
+	if g.post != nil && r.q.Has("notes") {
+		w.Header().Set("Vigie-Notes", s.markNotes())
 	}
 	if record {
 		if err := s.cfg.Disclosed(req.Context(), watchlist.Country(g.to), part); err != nil {
@@ -321,10 +327,13 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		if err != nil || f.Size > from || f.Epoch != epoch || patience <= 0 {
 			return err
 		}
-		if r.post != nil && orders != "" && orders != s.mark(f.BodyVersion()) {
+		if r.post != nil && orders != "" && orders != s.mark(r.post.Name, f.BodyVersion()) {
 			return nil
 		}
 		if r.post != nil && r.q.Has("records") && r.q.Get("records") != s.markRecords(r.post, f.Epoch) {
+			return nil
+		}
+		if r.post != nil && r.q.Has("notes") && r.q.Get("notes") != s.markNotes() {
 			return nil
 		}
 		if err := s.cfg.Wait(patient, index+1); err != nil {

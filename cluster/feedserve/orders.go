@@ -30,6 +30,9 @@ type Orders struct {
 	Rules watchlist.SearchRules `cbor:"4,keyasint"`
 	// Between is the encoded sharing policy that stands between the services of the country.
 	Between []byte `cbor:"5,keyasint,omitempty"`
+	// Accounts are those of the post's accounts that the home has appointed or disabled. A post that would refuse this field has
+	// reported no accounts, and so never gets it.
+	Accounts []watchlist.PostAccount `cbor:"6,keyasint,omitempty"`
 }
 
 // OrderedCalibration names a calibration; its file is fetched like a photo.
@@ -55,7 +58,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	case !errors.Is(err, watchlist.ErrNotFound):
 		return Orders{}, err
 	}
-	var o Orders
+	o := Orders{Accounts: h.Accounts}
 	if f.Off {
 		o.FacesOff, o.Reason = true, f.Reason
 	}
@@ -118,8 +121,13 @@ func (o Orders) Mark() string {
 
 // readOrders gives the orders for a post that reads a version of the bodies. A post that gets no objects would refuse rules
 // that name them.
-func (s *Server) readOrders(bodies uint8) (Orders, error) {
+func (s *Server) readOrders(post string, bodies uint8) (Orders, error) {
+	p, err := s.cfg.Registry.EdgePost(post)
+	if err != nil {
+		return Orders{}, err
+	}
 	o, err := OrdersOf(s.cfg.Registry, "")
+	o.Accounts = registry.ListAccountOrders(p.Accounts)
 	if err != nil || bodies >= feed.BodiesV3 || len(o.Between) == 0 {
 		return o, err
 	}
@@ -131,8 +139,8 @@ func (s *Server) readOrders(bodies uint8) (Orders, error) {
 }
 
 // mark is that of this cluster's orders, "" where they can't be read.
-func (s *Server) mark(bodies uint8) string {
-	o, err := s.readOrders(bodies)
+func (s *Server) mark(post string, bodies uint8) string {
+	o, err := s.readOrders(post, bodies)
 	if err != nil {
 		s.cfg.Logger.Warn("what holds for edge posts can't be read", "error", err)
 		return ""
@@ -190,7 +198,7 @@ func (s *Server) serveOrders(w http.ResponseWriter, req *http.Request) {
 		if err != nil {
 			return nil, err
 		}
-		o, err := s.readOrders(f.BodyVersion())
+		o, err := s.readOrders(g.post.Name, f.BodyVersion())
 		if err != nil {
 			return nil, err
 		}

@@ -22,6 +22,11 @@ func (s *step) caseOpen(c *watchlist.Case) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
+	if c.EdgePost != "" {
+		if p, err := s.tx.EdgePost(c.EdgePost); err != nil || p.RemovedAt > 0 {
+			return refuseMissing(err)
+		}
+	}
 	if c.Watch != "" {
 		if s.reader >= command.WitnessReader {
 			c.KnownAt = min(c.KnownAt, s.now)
@@ -152,6 +157,10 @@ func (s *step) expireCase(id watchlist.CaseID) error {
 // canaryPut marks an entry of this country as one that nobody has business with, or no more.
 func (s *step) canaryPut(c *command.CanaryPut) (command.Result, error) {
 	x := c.Canary
+	known, _, err := optional(s.tx.Canary(x.Entry))
+	if err != nil || known.By == watchlist.ByHome {
+		return command.Result{Code: command.OK, Entry: x.Entry}, err // An edge post cannot change a decoy of its home.
+	}
 	e, found, err := optional(s.tx.Entry(x.Entry))
 	switch {
 	case err != nil:

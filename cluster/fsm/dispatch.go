@@ -21,7 +21,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.BatchUndo:
 		return s.batchUndo(&body)
 	case command.UserPut:
-		return s.userPut(body.User, body.Create)
+		return s.putUserUnlessShutOut(body)
 	case command.SessionPut:
 		return s.signIn(&body)
 	case command.SessionDrop:
@@ -126,6 +126,10 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.edgePostDrop(body.Name)
 	case command.PostAccountPut:
 		return s.putPostAccount(body)
+	case command.PostAccountsReport:
+		return s.recordPostAccounts(body)
+	case command.HomeNotes:
+		return s.copyHomeNotes(body)
 	case command.HomePut:
 		return s.homePut(&body)
 	case command.FeedsLost:

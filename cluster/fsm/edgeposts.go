@@ -165,6 +165,10 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		if err := s.ruledAtHome(h.Rules); err != nil {
 			return command.Result{}, err
 		}
+		if err := s.endShutOutSessions(old.Accounts, h.Accounts); err != nil {
+			return command.Result{}, err
+		}
+		old.Accounts = h.Accounts
 		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true

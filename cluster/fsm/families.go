@@ -152,6 +152,8 @@ func possible(list []watchlist.FamilyChange, c *watchlist.FamilyChange) command.
 		switch {
 		case c.Kind == watchlist.FamilyExtend && to.Kind != watchlist.FamilyAdd:
 			return no("not_allowed", "that change added no family; name the family itself")
+		case c.Kind == watchlist.FamilyWithdraw && to.HomeNumber > 0:
+			return no("not_allowed", "that change comes from the home cluster: withdraw it there")
 		case !to.InForce():
 			return no("not_in_force", "that change is not in force")
 		}

@@ -3,6 +3,8 @@ package fsm
 import (
 	"slices"
 
+	"vigie/cluster/feed"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -15,9 +17,73 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 		return refuseMissing(err)
 	}
 	account := &p.Accounts[i]
-	if c.Decides && !account.Role.SecondLine() {
+	isAppointment := c.Decides && !account.Decides
+	if isAppointment && account.Key {
+		return invalid("/decides", "not_allowed", "an API key never decides: appoint a person's account")
+	}
+	if isAppointment && !account.Role.SecondLine() {
 		return invalid("/decides", "not_allowed", "only a supervisor or an administrator decides: change the account's role at the post first")
 	}
 	account.Decides, account.Disabled = c.Decides, c.Disabled
+	if len(registry.ListAccountOrders(p.Accounts)) > watchlist.MaxPostAccounts {
+		return invalid("/account", "too_many", "at most 250 accounts of a post are appointed or disabled: take that back for closed ones")
+	}
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
+}
+
+// recordPostAccounts replaces the accounts of an edge post by those that it reports. An account that the home has appointed or
+// disabled stays even if the report leaves it out, so that no sequence of reports undoes the home's decision.
+func (s *step) recordPostAccounts(c command.PostAccountsReport) (command.Result, error) {
+	p, err := s.tx.EdgePost(feed.ID(c.Feed).Post())
+	if err != nil || p.RemovedAt > 0 || p.Feed != c.Feed {
+		return refuseMissing(err)
+	}
+	if len(c.Accounts) > watchlist.MaxPostAccounts {
+		return invalid("/accounts", "too_many", "at most 250 accounts")
+	}
+	var accounts []watchlist.PostAccount
+	isReported := map[string]bool{}
+	for _, a := range c.Accounts {
+		if len(a.Validate()) > 0 || isReported[a.ID] {
+			return invalid("/accounts", "malformed", "each account has an id of its own, a short login and a known role")
+		}
+		isReported[a.ID] = true
+		known := watchlist.FindPostAccount(p.Accounts, a.ID)
+		a.Decides, a.Disabled = known.Decides, known.Disabled
+		accounts = append(accounts, a)
+	}
+	for _, a := range p.Accounts {
+		if a.HasOrder() && !isReported[a.ID] {
+			a.Closed = true
+			accounts = append(accounts, a)
+		}
+	}
+	p.Accounts = accounts
+	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
+}
+
+// endShutOutSessions ends the sessions of the accounts that this edge post's home has newly disabled.
+func (s *step) endShutOutSessions(before, after []watchlist.PostAccount) error {
+	for _, a := range after {
+		if !a.Disabled || watchlist.FindPostAccount(before, a.ID).Disabled {
+			continue
+		}
+		if err := s.dropSessions(watchlist.UserID(a.ID)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// putUserUnlessShutOut is userPut, except that an edge post cannot change an account that its home has disabled.
+func (s *step) putUserUnlessShutOut(c command.UserPut) (command.Result, error) {
+	h, _, err := optional(s.tx.Home())
+	if err != nil {
+		return command.Result{}, err
+	}
+	if watchlist.FindPostAccount(h.Accounts, string(c.User.ID)).Disabled {
+		return invalid("/disabled", "not_allowed", "the home cluster has disabled this account: an administrator there opens it again "+
+			"with 'vigie cluster post account POST LOGIN --disabled=false'")
+	}
+	return s.userPut(c.User, c.Create)
 }

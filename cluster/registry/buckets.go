@@ -22,6 +22,8 @@ type bucket struct {
 	derived bool
 	// account: records are remembered in memory, see accounts.
 	account bool
+	// note: edge posts copy the records, see PostNotes.
+	note bool
 	// since is the format that brought the bucket, 0 for the first one.
 	since uint16
 }
@@ -48,7 +50,7 @@ var (
 	bucketCalibrations = bucket{name: "calibrations", since: 2}
 	bucketReports      = bucket{name: "reports", since: 3}
 	bucketReportUndo   = bucket{name: "report_undo", hidden: true, since: 3}
-	bucketFamilies     = bucket{name: "families", since: 4}
+	bucketFamilies     = bucket{name: "families", note: true, since: 4}
 
 	// What this country is to its partners, and the feeds to them. Ids of feeds are
 	// numbers drawn by chance.
@@ -70,7 +72,7 @@ var (
 	bucketAdjudicationIDs = bucket{name: "adjudication_ids", since: 8}
 	bucketSentOn          = bucket{name: "sent_on", hidden: true, since: 8}
 	// Travellers who are known to be others than the person of an entry.
-	bucketClearances = bucket{name: "clearances", since: 9}
+	bucketClearances = bucket{name: "clearances", note: true, since: 9}
 	// Reports on encounters with a partner's entries, from here and from there.
 	bucketHitReports = bucket{name: WalkHits, since: 10}
 	// Decisions on the search rules.
@@ -82,7 +84,7 @@ var (
 	bucketCheckpoints = bucket{name: "checkpoints", since: 11}
 	bucketTallies     = bucket{name: "tallies", hidden: true, since: 11}
 	bucketCases       = bucket{name: "cases", since: 11}
-	bucketCanaries    = bucket{name: "canaries", hidden: true, since: 11}
+	bucketCanaries    = bucket{name: "canaries", note: true, hidden: true, since: 11}
 	bucketExhibits    = bucket{name: "exhibits", since: 11}
 	// Edge posts, and the home of a cluster that is one.
 	bucketEdge = bucket{name: "edge", hidden: true, since: 12}
@@ -108,7 +110,7 @@ var (
 	bucketDisclosed   = bucket{name: "disclosed", since: 15}
 	// How entries ended that have left the registry, and who is in custody on which entry.
 	bucketEndNotes = bucket{name: "end_notes", since: 20}
-	bucketArrests  = bucket{name: "arrests", since: 20}
+	bucketArrests  = bucket{name: "arrests", note: true, since: 20}
 	// What later editions of a list must know: who was taken off, and what merged entries were made of.
 	bucketDigestKey   = bucket{name: "digest_key", since: 20}
 	bucketTakenOff    = bucket{name: "taken_off", since: 20}

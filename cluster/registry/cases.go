@@ -37,6 +37,11 @@ func (s *Store) Canaries() ([]watchlist.Canary, error) {
 	return read(s, func(v *View) ([]watchlist.Canary, error) { return allAs[watchlist.Canary](v, bucketCanaries) })
 }
 
+// Canary returns the mark on an entry, or watchlist.ErrNotFound.
+func (v *View) Canary(id watchlist.EntryID) (watchlist.Canary, error) {
+	return getAs[watchlist.Canary](v, bucketCanaries, []byte(id))
+}
+
 // PutCanary marks an entry.
 func (t *Tx) PutCanary(c watchlist.Canary) error { return t.putAs(bucketCanaries, []byte(c.Entry), c) }
 

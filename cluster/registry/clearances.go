@@ -36,7 +36,7 @@ func (t *Tx) PutClearance(c watchlist.Clearance) error {
 	return t.putAs(bucketClearances, ClearanceKey(c.Entry, c.Adjudication), c)
 }
 
-// DropClearance deletes a clearance; there must be one.
+// DropClearance deletes a clearance, if there is one.
 func (t *Tx) DropClearance(c watchlist.Clearance) error {
-	return t.drop(bucketClearances, ClearanceKey(c.Entry, c.Adjudication))
+	return t.dropAny(bucketClearances, ClearanceKey(c.Entry, c.Adjudication))
 }

@@ -45,6 +45,11 @@ func (v *View) Home() (watchlist.Home, error) { return getAs[watchlist.Home](v, 
 func (t *Tx) PutHome(h watchlist.Home) error { return t.putAs(bucketEdge, keyHome, h) }
 
 // EdgePost gives the record of an edge post, or watchlist.ErrNotFound.
+func (s *Store) EdgePost(name string) (watchlist.EdgePost, error) {
+	return read(s, func(v *View) (watchlist.EdgePost, error) { return v.EdgePost(name) })
+}
+
+// EdgePost gives the record of an edge post, or watchlist.ErrNotFound.
 func (v *View) EdgePost(name string) (watchlist.EdgePost, error) {
 	return getAs[watchlist.EdgePost](v, bucketEdge, edgePostKey(name))
 }
@@ -102,4 +107,15 @@ func decodeEdge(b bucket, r Record) (key []byte, err error) {
 		return edgePostKey(x.Name), err
 	}
 	return nil, errors.New("unknown record")
+}
+
+// ListAccountOrders returns what a home has decided about a post's accounts, by id, without what the post has said of them.
+func ListAccountOrders(accounts []watchlist.PostAccount) (orders []watchlist.PostAccount) {
+	for _, a := range accounts {
+		if a.HasOrder() {
+			orders = append(orders, watchlist.PostAccount{ID: a.ID, Decides: a.Decides, Disabled: a.Disabled})
+		}
+	}
+	slices.SortFunc(orders, func(a, b watchlist.PostAccount) int { return strings.Compare(a.ID, b.ID) })
+	return orders
 }

@@ -137,6 +137,7 @@ type generation struct {
 	batch    atomic.Pointer[hiddenBatch] // that was hidden last
 	state    atomic.Pointer[State]
 	accounts accounts
+	notes    notesCache
 	// torn: the lines of the touched bucket were found damaged.
 	torn atomic.Bool
 	// users counts the readers, and one for being current. At 0 the file is

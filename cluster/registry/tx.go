@@ -31,6 +31,8 @@ type Tx struct {
 	touched touched
 	// accounts counts what was written to buckets that are remembered, see Accounts.
 	accounts int
+	// changesNotes tells that a bucket was written whose records edge posts copy.
+	changesNotes bool
 }
 
 // Update runs fn and makes its changes, the raft position and the state hash
@@ -84,6 +86,9 @@ func (s *Store) Update(index, term uint64, fn func(*Tx) error) (err error) {
 	if tx.accounts > 0 {
 		g.accounts.version.Add(1)
 	}
+	if tx.changesNotes {
+		g.notes.version.Add(1)
+	}
 	done := tx.state
 	g.state.Store(&done)
 	return nil
@@ -94,6 +99,7 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 	if b.account {
 		t.accounts++
 	}
+	t.changesNotes = t.changesNotes || b.note
 	fk, err := t.g.fileKey(b, key)
 	if err != nil {
 		return err
@@ -144,6 +150,7 @@ func (t *Tx) drop(b bucket, key []byte) error {
 	if b.account {
 		t.accounts++
 	}
+	t.changesNotes = t.changesNotes || b.note
 	fk, err := t.g.fileKey(b, key)
 	if err != nil {
 		return err

@@ -76,6 +76,7 @@ func (s *server) apiDeps() api.Deps {
 	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile)}
 	calendar.registerMetrics(s.metrics)
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
+	ordered := postAdapter{reg, node.Home}
 	return api.Deps{
 		Writer:       node,
 		Consistency:  node,
@@ -89,13 +90,13 @@ func (s *server) apiDeps() api.Deps {
 		Entries:       reg,
 		Listing:       &s.listing,
 		Reports:       reg,
-		Accounts:      reg,
-		AccountList:   reg,
+		Accounts:      ordered,
+		AccountList:   ordered,
 		Passkeys:      reg,
 		Adjudications: reg,
 		Editions:      reg,
 		Notes:         reg,
-		Cases:         reg,
+		Cases:         ordered,
 		SearchRules:   reg,
 
 		Matcher:      s.galleries.First,

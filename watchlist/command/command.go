@@ -104,7 +104,9 @@ const (
 	KindHomeRekey     Kind = 144
 	KindEdgePostLate  Kind = 145
 
-	KindPostAccountPut Kind = 160
+	KindPostAccountPut     Kind = 160
+	KindPostAccountsReport Kind = 165
+	KindHomeNotes          Kind = 166
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -95,6 +95,8 @@ var kinds = map[Kind]kindInfo{
 	KindTheftAdvance:        {decodeAs[TheftAdvance], TheftsReader},
 	KindClockReset:          {decodeAs[ClockReset], ClockResetReader},
 	KindPostAccountPut:      {decodeAs[PostAccountPut], LifecycleReader},
+	KindPostAccountsReport:  {decodeAs[PostAccountsReport], LifecycleReader},
+	KindHomeNotes:           {decodeAs[HomeNotes], LifecycleReader},
 }
 
 // The Kind methods implement Body. They stand in the order of the table.
@@ -191,3 +193,9 @@ func decodeAs[T Body](raw []byte) (Body, error) {
 	return v, nil
 }
 func (PostAccountPut) Kind() Kind { return KindPostAccountPut }
+
+// Kind implements Body.
+func (PostAccountsReport) Kind() Kind { return KindPostAccountsReport }
+
+// Kind implements Body.
+func (HomeNotes) Kind() Kind { return KindHomeNotes }

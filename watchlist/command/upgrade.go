@@ -24,7 +24,7 @@ func fieldsReader(b Body) uint16 {
 		return v.Version
 	case HomePut:
 		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader),
-			since(v.Home.Stolen, TheftsReader))
+			since(v.Home.Stolen, TheftsReader), since(len(v.Home.Accounts) > 0, LifecycleReader))
 	case KeySwitch:
 		return since(len(v.Replaces) > 0, AuthorityReader)
 	case UserPut:
@@ -40,7 +40,8 @@ func fieldsReader(b Body) uint16 {
 	case APIKeyPut:
 		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
 	case CaseOpen:
-		return max(since(v.Case.Export != nil, ExportsReader), since(v.Case.Theft != nil, TheftsReader))
+		return max(since(v.Case.Export != nil, ExportsReader), since(v.Case.Theft != nil, TheftsReader),
+			since(v.Case.EdgePost != "", LifecycleReader))
 	case SharingPut:
 		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
 	case FeedBodies:

@@ -191,6 +191,10 @@ type HomeStatus struct {
 	Addresses []string
 	// Linked is true if the home answered the last request.
 	Linked, Removed bool
+	// Supervisors counts the accounts that may decide here.
+	Supervisors int
+	// PhotosHeld and PhotosMissing count the listed photos of which the post has, and still lacks, a small copy.
+	PhotosHeld, PhotosMissing int
 }
 
 // Losses lists the records that were backfilled after a loss.

@@ -348,7 +348,10 @@ func homeOut(h *backend.HomeStatus) gen.Home {
 	if h == nil {
 		return gen.Home{}
 	}
-	return gen.Home{Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed}
+	return gen.Home{
+		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed,
+		Supervisors: h.Supervisors, PhotosHeld: h.PhotosHeld, PhotosMissing: h.PhotosMissing,
+	}
 }
 
 // listRunningIncidents returns the incidents of which the data protection authority must still be notified.

@@ -150,7 +150,7 @@ func (h *Handler) AddSubjectRequestStep(
 func caseOut(c *watchlist.Case, now int64) gen.Case {
 	out := gen.Case{
 		Id: string(c.ID), Kind: gen.CaseKind(c.Kind), Title: c.Title, KnownAt: wire.TimeAt(c.KnownAt),
-		Due: wire.TimeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch,
+		Due: wire.TimeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch, EdgePost: c.EdgePost,
 		Steps: wire.Map(c.Steps, func(x watchlist.CaseStep) gen.CaseStep {
 			return gen.CaseStep{
 				Act: gen.CaseAct(x.Act), Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: gen.CaseReply(x.Reply),

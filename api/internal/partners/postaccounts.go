@@ -6,6 +6,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
@@ -17,4 +18,10 @@ func (h *Handler) SetPostAccount(ctx context.Context, req gen.SetPostAccountRequ
 	put := command.PostAccountPut{Post: req.Post, Account: req.Account, Decides: in.Decides, Disabled: in.Disabled}
 	_, err := h.Propose(ctx, request.Idempotency{}, put)
 	return gen.SetPostAccount204Response{}, err
+}
+
+func postAccountOut(a watchlist.PostAccount) gen.PostAccount {
+	return gen.PostAccount{
+		Id: a.ID, Login: a.Login, Role: gen.Role(a.Role), Key: a.Key, Closed: a.Closed, Decides: a.Decides, Disabled: a.Disabled,
+	}
 }

@@ -55,9 +55,12 @@ func (s *Service) Init() {
 
 // Run pulls the feeds whenever this node leads, until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	var hearing sync.WaitGroup
-	defer hearing.Wait()
-	hearing.Go(func() { s.hearPartners(ctx) })
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	tasks.Go(func() { s.hearPartners(ctx) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "report accounts", (&accountReporter{s: s}).report) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "report incidents", (&incidentReporter{s: s}).report) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
 	s.puller.Run(ctx, s.Leads)
 }
 

@@ -27,7 +27,7 @@ The address is that of 'listen.partners' on nodes of this cluster.`
 
 func edgePostCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("post", "Posts on poor links, which follow the list at a tenth of the traffic", edgePostLong,
-		edgePostAddCmd(env), edgePostListCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
+		edgePostAddCmd(env), edgePostListCmd(env), postAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
 }
 
 func edgePostAddCmd(env *cli.Env) *cobra.Command {
@@ -60,7 +60,7 @@ joined, and the earlier word is worth nothing.`,
 
 func edgePostListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show how far each post has got", Args: cli.NoArgs,
+		Use: "list", Short: "Show how far each post has got, and its accounts", Args: cli.NoArgs,
 		Long: "A post that has the whole list asks every minute. ASKED is what the node that\nanswers here knows: a post asks one node.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
@@ -76,6 +76,7 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 					}
 					cli.Row(w, x.Name, string(x.State), fmt.Sprint(x.Records), behind, asked)
 				}
+				writePostAccounts(w, list.Items)
 				writePostAdvice(w, list.Items)
 			})
 		},
@@ -85,6 +86,7 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 // writePostAdvice prints what needs a person's attention.
 func writePostAdvice(w io.Writer, posts []client.EdgePost) {
 	for _, p := range posts {
+		warnOfNoSupervisor(w, p)
 		if p.LacksKeys {
 			cli.Rowf(w, "%s has not taken the new keys. It does when it next asks; on an older release, upgrade it first. "+
 				"If it has a link and this stays, remove it and set it up anew.", p.Name)

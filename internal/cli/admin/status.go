@@ -81,7 +81,8 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Row(w, m.Name, role, cli.Dash(state), m.ApiAddr, m.ClusterAddr, lag, listAge(&m),
 			reach, cli.Dash(string(m.Disk)), cli.Dash(m.Calibration))
 	}
-	cli.Lines(w, cli.StampLine(st.Stamp), homeLine(st.Home), galleryLine(st.Gallery), diskLine(st.Disk))
+	cli.Lines(w, cli.StampLine(st.Stamp), homeLine(st.Home), supervisorsLine(st.Home), heldPhotosLine(st.Home))
+	cli.Lines(w, galleryLine(st.Gallery), diskLine(st.Disk))
 	cli.Lines(w, replicationLines(&st.Replication, time.Now())...)
 	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)

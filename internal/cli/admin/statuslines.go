@@ -91,6 +91,25 @@ func homeLine(h client.Home) string {
 	return fmt.Sprintf("Edge post %s: linked to the home cluster (%s).", h.Post, strings.Join(h.Addresses, ", "))
 }
 
+// supervisorsLine says whether an edge post has a second line.
+func supervisorsLine(h client.Home) string {
+	switch {
+	case h.Post == "" || h.Removed:
+		return ""
+	case h.Supervisors == 0:
+		return fmt.Sprintf("Nobody may decide at this post. At the home cluster: 'vigie cluster post account %s LOGIN --decides'.", h.Post)
+	}
+	return fmt.Sprintf("Accounts that decide at this post: %d.", h.Supervisors)
+}
+
+// heldPhotosLine says how many listed photos an edge post can show without its link.
+func heldPhotosLine(h client.Home) string {
+	if h.PhotosHeld+h.PhotosMissing == 0 {
+		return ""
+	}
+	return fmt.Sprintf("Listed photos held for use without a link: %d of %d.", h.PhotosHeld, h.PhotosHeld+h.PhotosMissing)
+}
+
 // textLine describes the node's text index.
 func textLine(t client.TextIndex) string {
 	line := fmt.Sprintf("Text index: %s, %d entries as of index %d, %d behind", t.State, t.Entries, t.AppliedIndex, t.Lag)

@@ -1,0 +1,121 @@
+package upstream
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/replica"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// noteCopier keeps this post's copies of its home's notes up to date.
+type noteCopier struct {
+	s *Service
+	// home and own are the marks that were last compared. If that changed nothing, as when a clearance has ended by this post's clock
+	// alone, the home is not asked again until one of them changes.
+	home, own string
+}
+
+func (c *noteCopier) update(ctx context.Context, h *watchlist.Home) error {
+	held, err := c.s.Replica.Registry.PostNotes()
+	if err != nil {
+		return err
+	}
+	if h.Removed {
+		return c.apply(ctx, command.HomeNotes{Drop: slices.Concat(held.Groups[:]...)})
+	}
+	puller := c.s.puller
+	home, own := puller.HomeNews().Notes, feedserve.MarkNotes(held)
+	switch {
+	case home == "" || !puller.Linked():
+		return nil
+	case home == own:
+		c.home, c.own = home, own
+		return nil
+	case home == c.home && own == c.own:
+		return nil
+	case home == c.home && !puller.HasWholeList(h):
+		return nil // An entry that arrives ends its clearances here. Those that still hold are fetched once all entries are in.
+	}
+	change, mark, err := fetchNotes(held, func(q feedserve.NotesQuery) (feedserve.NotesPage, error) { return puller.AskNotes(ctx, h, q) })
+	if err != nil {
+		return err
+	}
+	if err := c.apply(ctx, change); err != nil {
+		return err
+	}
+	c.home, c.own = mark, own
+	if after, err := c.s.Replica.Registry.PostNotes(); err != nil || after.Sum != held.Sum {
+		c.own = "" // The copies may fall back to the same mark before the next look.
+		return err
+	}
+	if mark != puller.HomeNews().Notes {
+		return errors.New("the home has answered with other notes than it has announced")
+	}
+	return nil
+}
+
+// fetchNotes returns the change that turns the held notes into the home's, and the home's mark when it began to answer.
+func fetchNotes(
+	held *registry.PostNotes, ask func(feedserve.NotesQuery) (feedserve.NotesPage, error),
+) (change command.HomeNotes, mark string, err error) {
+	q := feedserve.NotesQuery{Sums: held.Sums}
+	stale := map[string]watchlist.PostNote{}
+	for isLast := false; !isLast; {
+		page, err := ask(q)
+		if err != nil {
+			return change, "", err
+		}
+		if q.From == 0 {
+			mark = page.Mark
+		}
+		for _, group := range page.Groups {
+			for _, n := range held.Groups[group] {
+				stale[n.Key()] = n
+			}
+		}
+		for _, n := range page.Notes {
+			if !reflect.DeepEqual(n, stale[n.Key()]) {
+				change.Put = append(change.Put, n)
+			}
+			delete(stale, n.Key())
+		}
+		isLast = page.Next <= q.From
+		q.From = page.Next
+	}
+	for _, n := range stale {
+		change.Drop = append(change.Drop, n)
+	}
+	// A family comes before the spellings that join it.
+	slices.SortFunc(change.Put, func(a, b watchlist.PostNote) int { return strings.Compare(a.Key(), b.Key()) })
+	return change, mark, nil
+}
+
+// apply stores a change in as many commands as it takes. Revocations come first.
+func (c *noteCopier) apply(ctx context.Context, rest command.HomeNotes) error {
+	for len(rest.Drop)+len(rest.Put) > 0 {
+		part := command.HomeNotes{Drop: rest.Drop[:countFitting(rest.Drop)]}
+		if len(part.Drop) == 0 {
+			part.Put = rest.Put[:countFitting(rest.Put)]
+		}
+		r, err := c.s.Cluster.Propose(ctx, command.New(replica.NodeActor, part))
+		if err != nil {
+			return err
+		}
+		if r.Code != command.OK {
+			return fmt.Errorf("the home's notes were refused: %s", r.Code)
+		}
+		if err := c.s.Cluster.WaitIndex(ctx, r.Index); err != nil {
+			return err
+		}
+		rest.Drop, rest.Put = rest.Drop[len(part.Drop):], rest.Put[len(part.Put):]
+	}
+	return nil
+}

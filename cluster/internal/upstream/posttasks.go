@@ -1,0 +1,53 @@
+package upstream
+
+import (
+	"context"
+	"time"
+
+	"vigie/cluster/internal/wait"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+const (
+	// taskEvery is how often an edge post's tasks look, in memory, whether they have something to do.
+	taskEvery = 250 * time.Millisecond
+	// maxTaskPause bounds the pause after a failure. Each try costs the link a connection.
+	maxTaskPause = 2 * time.Minute
+	// maxBatchBytes is how much of a list goes into one request or command.
+	maxBatchBytes = command.MaxEncoded - 4<<10
+)
+
+// repeatAtPost runs a task again and again while this node leads an edge post, until ctx ends.
+func (s *Service) repeatAtPost(ctx context.Context, name string, task func(context.Context, *watchlist.Home) error) {
+	for pause := taskEvery; wait.Sleep(ctx, pause) == nil; {
+		h := s.home()
+		if h == nil || !s.Leads() {
+			pause = time.Second
+			continue
+		}
+		level, err := s.Replica.Registry.Reader()
+		if err == nil && level >= command.LifecycleReader {
+			err = task(ctx, h)
+		}
+		if err == nil || ctx.Err() != nil {
+			pause = taskEvery
+			continue
+		}
+		pause = min(2*pause, maxTaskPause)
+		s.Log.Warn("an exchange with this post's home failed; it is tried again", "task", name, "error", err)
+	}
+}
+
+// countFitting returns how many of the first items go into one request or command. That is at least one, if there is one.
+func countFitting[T any](items []T) int {
+	size := 0
+	for i, item := range items {
+		encoded, _ := command.Marshal(item) // An item that does not encode fails when it is sent.
+		size += len(encoded)
+		if size > maxBatchBytes || i == command.MaxItems {
+			return max(i, 1)
+		}
+	}
+	return len(items)
+}

@@ -1,0 +1,31 @@
+package watchlist
+
+import "fmt"
+
+// ByHome stands, at an edge post, for whoever has decided something at the post's home.
+const ByHome = "home"
+
+// PostNote is something beside the list that an edge post copies from its home, so that a search ends there as it does at home.
+// Exactly one field is set.
+type PostNote struct {
+	Clearance *Clearance `cbor:"1,keyasint,omitempty"`
+	Arrest    *Arrest    `cbor:"2,keyasint,omitempty"`
+	// Family is a change that is in force, under the home's numbers.
+	Family *FamilyChange `cbor:"3,keyasint,omitempty"`
+	Decoy  EntryID       `cbor:"4,keyasint,omitempty"`
+}
+
+// Key names the note among all others, or is "" for a kind that this release does not know. Families sort by their numbers.
+func (n PostNote) Key() string {
+	switch {
+	case n.Clearance != nil:
+		return fmt.Sprintf("clearance/%s/%s", n.Clearance.Entry, n.Clearance.Adjudication)
+	case n.Arrest != nil:
+		return fmt.Sprintf("arrest/%s/%s", n.Arrest.Entry, n.Arrest.Record)
+	case n.Family != nil:
+		return fmt.Sprintf("family/%020d", n.Family.Number)
+	case n.Decoy != "":
+		return "decoy/" + string(n.Decoy)
+	}
+	return ""
+}
