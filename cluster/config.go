@@ -138,6 +138,8 @@ type Config struct {
 	// AuditKept is for how long the events of the audit log are kept at least (0: for
 	// ever).
 	AuditKept time.Duration
+	// NoPhotoCopies has an edge post hold no small copies of the listed photos, and delete those that it has.
+	NoPhotoCopies bool
 	// Forget has the derived indexes drop, from memory and files, what was gone by a raft
 	// index; nil when they keep nothing of the past.
 	Forget func(ctx context.Context, index uint64) error

@@ -7,6 +7,7 @@ import (
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
@@ -137,10 +138,13 @@ func (n *Node) ImportFeed(ctx context.Context, origin watchlist.Country, actor s
 // PartnerLists describes the lists held of partners, by country. It reads only memory.
 func (n *Node) PartnerLists() []watchlist.PartnerList { return n.upstream.PartnerLists() }
 
-// Photo returns a photo of an entry from wherever it is kept; see [upstream.Service.Photo].
+// Photo returns a photo of an entry from wherever it is kept; see [upstream.Service.PhotoOrCopy].
 func (n *Node) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
-	return n.upstream.Photo(ctx, e, id)
+	return n.upstream.PhotoOrCopy(ctx, e, id)
 }
+
+// PhotoCopies returns an edge post's small copies of the listed photos. Other nodes have none.
+func (n *Node) PhotoCopies() *photocopies.Keeper { return n.upstream.PhotoCopies }
 
 // HeldPhoto returns a photo that a member holds; see [upstream.Service.HeldPhoto].
 func (n *Node) HeldPhoto(ctx context.Context, id watchlist.BlobID) ([]byte, error) {

@@ -1,15 +1,19 @@
 package cluster
 
 import (
+	"math"
 	"net/http"
 	"path/filepath"
+	"slices"
 
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -50,8 +54,34 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 		OnHomeTime: n.hearHome,
 		Clock:      n.trusted,
 	}
+	n.upstream.KeepsCopies = !n.cfg.NoPhotoCopies
+	n.upstream.PhotoCopies = &photocopies.Keeper{
+		Store:      &photocopies.Store{Dir: n.dir.PhotoCopies(), Sealer: n.id.NodeKey},
+		Registry:   n.rep.Registry,
+		Country:    n.id.Setup.Origin.Country,
+		MayFetch:   func() bool { return n.hasSpareRoom() && n.upstream.MayFetchCopies() },
+		Connect:    n.upstream.ConnectForCopies,
+		ListAtPost: n.listAtPost,
+	}
 	n.upstream.Init()
 	n.upstream.Register(control)
+}
+
+// hasSpareRoom reports whether a gibibyte, or a quarter of a small disk, is free. Copies of photos leave that to the list and the logs.
+func (n *Node) hasSpareRoom() bool {
+	st := n.disk.Status()
+	return st.Free >= min(1<<30, st.Size/4)
+}
+
+// listAtPost returns the records whose travellers are still at this edge post, or false while they are not known. A stolen post
+// holds nobody.
+func (n *Node) listAtPost() ([]watchlist.Adjudication, bool) {
+	if h := n.Home(); h == nil || h.Stolen {
+		return nil, true
+	}
+	isLoaded := n.records.Backlog.IsLoaded()
+	records, err := n.records.Adjudications(watchlist.AdjudicationQuery{Limit: math.MaxInt32})
+	return slices.DeleteFunc(records, func(a watchlist.Adjudication) bool { return !lifecycle.IsAtPost(&a) }), isLoaded && err == nil
 }
 
 func (n *Node) wireRetention() {
@@ -123,6 +153,7 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Audit:          n.audit,
 		Provisional:    n.provisional,
 		Attachments:    n.referrals.Store,
+		PhotoCopies:    n.upstream.PhotoCopies.Store,
 		RecordCopies:   n.records.Copies,
 		Net:            n.net,
 		TLS:            n.tls,

@@ -85,6 +85,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("GET /feed/1/checkpoint", s.serveCheckpoint)
 	mux.HandleFunc("GET /feed/1/orders", s.serveOrders)
 	mux.HandleFunc("GET /feed/1/files/{file}", s.serveFile)
+	mux.HandleFunc("GET /feed/1/small/{entry}/{photo}", s.serveSmallPhoto)
 	mux.HandleFunc("GET /feed/1/photos/{entry}/{photo}", s.admitted(false, s.servePhoto))
 	mux.HandleFunc("POST /feed/1/photos/{entry}/{photo}", s.admitted(true, s.servePhotoBack))
 	mux.HandleFunc("POST /feed/1/join", s.serveJoin)

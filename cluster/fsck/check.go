@@ -94,7 +94,9 @@ func Run(ctx context.Context, opt Options) (rep *Report, err error) {
 			err = errors.Join(err, c.store.Close())
 		}
 	}()
-	for _, step := range []func(context.Context) error{c.folder, c.identity, c.registry, c.log, c.blobs, c.auditLog, c.provisional, c.extras} {
+	for _, step := range []func(context.Context) error{
+		c.folder, c.identity, c.registry, c.log, c.blobs, c.checkPhotoCopies, c.auditLog, c.provisional, c.extras,
+	} {
 		if err := step(ctx); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrCannot, err)
 		}

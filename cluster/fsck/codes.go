@@ -54,6 +54,7 @@ const (
 	BlobMissing Code = "blob-missing"
 	BlobAbsent  Code = "blob-absent"
 	BlobOrphan  Code = "blob-orphan"
+	CopyDamaged Code = "photo-copy-damaged"
 
 	AuditDamaged Code = "audit-damaged"
 	AuditMissing Code = "audit-missing"
@@ -124,6 +125,7 @@ var catalogue = map[Code]kind{
 	BlobDamaged: {Damage, "A photo or calibration file is damaged. A running node fetches it from another one when it is asked for.", "If the node is alone, restore the file from a backup. Check the disk."},
 	BlobMissing: {Damage, "A file that the registry refers to is not here, and there is no other node to fetch it from.", "Restore it from a backup of blobs/, or enrol the photo again."},
 	BlobAbsent:  {Note, "Files that the registry refers to are not here yet; the node fetches them from other members, an edge post from its home when somebody wants to see them.", doNothing},
+	CopyDamaged: {Note, "Small copies of listed photos are damaged. The edge post fetches them again after its start.", "Check the disk."},
 	BlobOrphan:  {Note, "Files that nothing refers to any more. Photos are stored before their entry is, and are not deleted.", doNothing},
 
 	AuditDamaged: {Damage, "The audit chain is broken: events were changed, dropped, repeated or moved, or the disk damaged them.", "Keep the folder as it is: it is evidence. Other members hold the last count and hash of this node's log ('vigie status')."},

@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/seal"
 )
 
@@ -62,7 +63,7 @@ func (c *checker) folder(context.Context) error {
 	p := c.paths
 	known := []string{
 		p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Referrals, p.Transfer, p.Damaged, p.Lock,
-		filepath.Join(p.Root, "lost+found"),
+		filepath.Join(p.Root, "lost+found"), datadir.Layout(p.Root).PhotoCopies(),
 	}
 	for _, name := range disk.Files() {
 		known = append(known, filepath.Join(p.Root, name))

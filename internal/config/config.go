@@ -141,6 +141,8 @@ type Faces struct {
 	// million. A photo whose decoding would take more than 160 MB is refused
 	// below this limit too.
 	MaxPixels int `yaml:"max_pixels"`
+	// PostCopies has an edge post hold small copies of all listed photos, default true. With false it deletes them when it starts.
+	PostCopies bool `yaml:"post_copies"`
 	// Second adds a second face encoder; off by default.
 	Second Second `yaml:"second"`
 }
@@ -239,7 +241,7 @@ func Default() Config {
 			Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)},
 		},
 		Link:  Link{Profile: "lan"},
-		Faces: Faces{Engine: "on", MaxQueue: 32, MaxBytes: 30 << 20, MaxPixels: 110_000_000},
+		Faces: Faces{Engine: "on", MaxQueue: 32, MaxBytes: 30 << 20, MaxPixels: 110_000_000, PostCopies: true},
 		Match: Match{
 			TargetFPIR: 0.01, TargetAskRate: 0.1, BaseRate: 0.0001, Travellers: 1000, Kernel: "auto", MaxWaiting: 64, History: 100_000,
 		},

@@ -146,6 +146,9 @@ faces:
   # that takes more than 160 MB to decode is refused all the same.
   max_bytes: 31457280
   max_pixels: 110000000
+  # An edge post holds a small sealed copy of every listed photo, to compare with while
+  # its link is down. With false it deletes them, and a thief of the machine gets none.
+  post_copies: true
   # A second face encoder beside dlib: an ONNX model that a recipe describes. A node
   # that is asked for one and can't run it does not start.
   second:

@@ -169,6 +169,11 @@ func (a photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchli
 	return a.node.Photo(ctx, e, id)
 }
 
+// ReadSmallCopy returns an edge post's small copy of a photo, or nil.
+func (a photoAdapter) ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte {
+	return a.node.PhotoCopies().Read(e, id)
+}
+
 // auditAdapter implements api.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
 // or watchlist.ErrNotFound.
 type auditAdapter struct {

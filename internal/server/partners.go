@@ -11,6 +11,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/feedserve"
 	"vigie/internal/hint"
+	"vigie/internal/smallphoto"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -19,6 +20,7 @@ import (
 // openFeeds creates the server of the feeds to partner countries and edge posts. openPartners makes it listen.
 func (s *server) openFeeds(context.Context) (err error) {
 	blobs, audit := s.node.Blobs(), feedAuditor{s.node}
+	small := &smallphoto.Maker{Photo: s.node.Photo, Examiner: &s.examiner}
 	s.partners, err = feedserve.New(feedserve.Config{
 		Registry:    s.node.Registry(),
 		Wait:        s.node.WaitIndex,
@@ -29,6 +31,7 @@ func (s *server) openFeeds(context.Context) (err error) {
 		File:        blobs.Piece,
 		Keep:        blobs.Put,
 		Lost:        blobs.Lost,
+		SmallPhoto:  small.Make,
 		Attach:      s.node.Attach,
 		Referrals:   s.node.Referrals,
 		Disclosed:   audit.recordFetch,

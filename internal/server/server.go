@@ -183,6 +183,7 @@ func (s *server) openNode(ctx context.Context) (err error) {
 		MaxClockJump:     c.Node.MaxClockJump.Std(),
 		Retention:        c.Retention.Ended.Std(),
 		Traces:           c.Retention.Traces.Std(),
+		NoPhotoCopies:    !c.Faces.PostCopies,
 		AuditKept:        c.Retention.Audit.Std(),
 		Calibration:      s.galleries.First.Used,
 		OnBlobs:          s.setCalibrationFiles,

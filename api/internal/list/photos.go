@@ -45,7 +45,7 @@ func (h *Reader) ListThumbnails(ctx context.Context, req gen.ListThumbnailsReque
 	var readers errgroup.Group
 	readers.SetLimit(max(1, runtime.GOMAXPROCS(0)/2))
 	for i, e := range entries {
-		readers.Go(func() error { images[i] = h.readThumbnail(ctx, firstPhoto(e)); return nil })
+		readers.Go(func() error { images[i] = h.readThumbnail(ctx, e); return nil })
 	}
 	_ = readers.Wait() // A photo that can't be read is left out.
 	out := gen.ListThumbnails200JSONResponse{Items: []gen.Thumbnail{}}
@@ -92,14 +92,29 @@ func firstPhoto(e *watchlist.Entry) watchlist.BlobID {
 	return ""
 }
 
-// readThumbnail returns a photo as a small JPEG, or nil if the photo is not at hand or can't be decoded.
-func (h *Reader) readThumbnail(ctx context.Context, id watchlist.BlobID) []byte {
+// smallCopies is implemented by the Blobs of a node that may be an edge post.
+type smallCopies interface {
+	ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte
+}
+
+// readFirstPhoto prefers an edge post's small copy, which costs its link nothing.
+func (h *Reader) readFirstPhoto(ctx context.Context, e *watchlist.Entry) ([]byte, error) {
+	if copies, ok := h.Blobs.(smallCopies); ok {
+		if small := copies.ReadSmallCopy(e.ID, firstPhoto(e)); small != nil {
+			return small, nil
+		}
+	}
+	return h.Blobs.Get(ctx, firstPhoto(e))
+}
+
+// readThumbnail returns an entry's first photo as a small JPEG, or nil if the photo is not at hand or can't be decoded.
+func (h *Reader) readThumbnail(ctx context.Context, e *watchlist.Entry) []byte {
 	if ctx.Err() != nil {
 		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, thumbnailTimeout)
 	defer cancel()
-	photo, err := h.Blobs.Get(ctx, id)
+	photo, err := h.readFirstPhoto(ctx, e)
 	if err != nil {
 		return nil
 	}

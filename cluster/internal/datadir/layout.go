@@ -36,6 +36,9 @@ func (l Layout) Registry() string { return l.join("registry.db") }
 // Blobs holds photos and calibration files.
 func (l Layout) Blobs() string { return l.join("blobs") }
 
+// PhotoCopies holds an edge post's small copies of the listed photos.
+func (l Layout) PhotoCopies() string { return l.join("photo-copies") }
+
 // Audit holds the audit log.
 func (l Layout) Audit() string { return l.join("audit") }
 

@@ -68,6 +68,9 @@ func (s *Service) reseal(ctx context.Context) error {
 	if err := s.RecordCopies.Reseal(); err != nil {
 		return fmt.Errorf("sealing the copies of records again: %w", err)
 	}
+	if err := s.PhotoCopies.Reseal(ctx); err != nil {
+		return fmt.Errorf("sealing the small copies of photos again: %w", err)
+	}
 	if err := s.Attachments.Reseal(); err != nil {
 		return fmt.Errorf("sealing the attachments of referrals anew: %w", err)
 	}

@@ -12,6 +12,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
@@ -73,6 +74,7 @@ type Service struct {
 	Audit        *audit.Log
 	Provisional  *provisional.Journal
 	Attachments  *referral.Store
+	PhotoCopies  *photocopies.Store
 	RecordCopies *localrecords.Copies
 	Net          seam.Callers
 	// TLS is nil in a simulation.

@@ -10,6 +10,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/wallclock"
@@ -40,6 +41,9 @@ type Service struct {
 	Clock *wallclock.Trusted
 	// OnHomeTime gets the time that an edge post's home reports.
 	OnHomeTime func(time.Time)
+	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
+	PhotoCopies *photocopies.Keeper
+	KeepsCopies bool
 
 	puller  *feedpull.Puller
 	ages    listAges
@@ -61,6 +65,7 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.repeatAtPost(ctx, "report accounts", (&accountReporter{s: s}).report) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "report incidents", (&incidentReporter{s: s}).report) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
+	tasks.Go(func() { s.keepPhotoCopies(ctx) })
 	s.puller.Run(ctx, s.Leads)
 }
 
