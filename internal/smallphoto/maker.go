@@ -2,7 +2,6 @@ package smallphoto
 
 import (
 	"context"
-	"errors"
 	"sync"
 	"time"
 
@@ -24,15 +23,16 @@ type Maker struct {
 
 	mu sync.Mutex
 	// boxes spares the face engine a second look when the next post asks for the same photo.
-	boxes map[faceKey]watchlist.Box
+	boxes map[photoKey][]watchlist.Box
 }
 
-type faceKey struct {
-	id    string
+type photoKey struct {
+	entry watchlist.EntryID
 	photo watchlist.BlobID
 }
 
-// Make returns the small copy of an enrolled face's photo.
+// Make returns the small copy of an enrolled face's photo. That of a group keeps all faces: posts do not fetch it again if
+// another of them turns out to be the listed person's.
 func (m *Maker) Make(ctx context.Context, e watchlist.EntryID, f watchlist.Face) ([]byte, error) {
 	fetching, cancel := context.WithTimeout(ctx, photoTimeout)
 	defer cancel()
@@ -42,29 +42,16 @@ func (m *Maker) Make(ctx context.Context, e watchlist.EntryID, f watchlist.Face)
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	box, err := m.locateFace(ctx, f)
-	if err != nil {
-		return nil, err
+	key := photoKey{e, f.Photo}
+	faces, isKnown := m.boxes[key]
+	if !isKnown {
+		if faces, err = m.Examiner.LocateFaces(ctx, f, photo); err != nil {
+			return nil, err
+		}
+		if m.boxes == nil || len(m.boxes) >= maxBoxes {
+			m.boxes = map[photoKey][]watchlist.Box{}
+		}
+		m.boxes[key] = faces
 	}
-	return shrink(photo, box)
-}
-
-// locateFace returns where the enrolled face is, or the zero value unless that is certain: a wrong cut would show a bystander.
-func (m *Maker) locateFace(ctx context.Context, f watchlist.Face) (watchlist.Box, error) {
-	key := faceKey{f.ID, f.Photo}
-	if box, isKnown := m.boxes[key]; isKnown {
-		return box, ctx.Err()
-	}
-	found, err := m.Examiner.Examine(ctx, f)
-	if refusal, ok := errors.AsType[*watchlist.FaceError](err); ok && refusal.Code == watchlist.FaceEngineAbsent {
-		return watchlist.Box{}, nil
-	}
-	if err != nil || found.Problem != "" {
-		return watchlist.Box{}, err
-	}
-	if m.boxes == nil || len(m.boxes) >= maxBoxes {
-		m.boxes = map[faceKey]watchlist.Box{}
-	}
-	m.boxes[key] = found.Sample.Box
-	return found.Sample.Box, nil
+	return shrink(photo, faces...)
 }

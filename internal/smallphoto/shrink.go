@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	// maxBytes leaves room for the request, the headers and TLS within 15 kB on the link.
-	maxBytes = 14_000
+	// maxBytes leaves room for the request, the headers, TLS and TCP within 15 kB on the link.
+	maxBytes = 13_000
 	// maxSide is the long side of a copy in pixels. It is lowered where the JPEG quality would fall below minQuality.
 	maxSide     = 400
 	maxQuality  = 85
@@ -25,8 +25,8 @@ const (
 
 var errUnreadable = errors.New("the photo is no JPEG of at most 4 megapixels")
 
-// shrink returns a JPEG of at most maxBytes with the head around a face, or with the whole photo if face is the zero value.
-func shrink(photo []byte, face watchlist.Box) ([]byte, error) {
+// shrink returns a JPEG of at most maxBytes with the heads around some faces, or with the whole photo if there are none.
+func shrink(photo []byte, faces ...watchlist.Box) ([]byte, error) {
 	size, err := jpeg.DecodeConfig(bytes.NewReader(photo))
 	if err != nil || size.Width*size.Height > maxPixels {
 		return nil, errUnreadable
@@ -35,7 +35,10 @@ func shrink(photo []byte, face watchlist.Box) ([]byte, error) {
 	if err != nil || source.Bounds().Empty() {
 		return nil, errUnreadable
 	}
-	part := frameHead(face).Intersect(source.Bounds())
+	var part image.Rectangle
+	for _, face := range faces {
+		part = part.Union(frameHead(face).Intersect(source.Bounds()))
+	}
 	if part.Empty() {
 		part = source.Bounds()
 	}

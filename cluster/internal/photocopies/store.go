@@ -17,7 +17,7 @@ import (
 // ErrDamaged tells that a copy's seal does not open.
 var ErrDamaged = errors.New("the small copy of a photo is damaged")
 
-// Key names the copy of one photo of one entry. Two entries that share a group photo have different copies.
+// Key names the copy of one photo of one entry.
 type Key struct {
 	Entry watchlist.EntryID
 	Photo watchlist.BlobID
