@@ -6,6 +6,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -91,6 +92,7 @@ func samples() map[string]command.Envelope {
 	}
 	bodies["retired_key_use"] = command.RetiredKeyUse{Partner: "MLI", Address: "192.0.2.1"}
 	bodies["home_rekey"] = command.HomeRekey{IfSPKI: "a", SPKI: "b", Key: "c"}
+	maps.Copy(bodies, postSamples())
 	bodies["edge_post_late"] = command.EdgePostLate{Feed: "SEN/post/kidira/0123456789abcdef", Findings: 2}
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,
