@@ -1,7 +1,7 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
 .PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
-.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-names soak bench-thin-link
+.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-names soak bench-thin-link bench-post
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
@@ -65,6 +65,11 @@ var/bench/vigie-0060e6d0 var/bench/vigie-53427f55 var/bench/vigie-$(RELEASE): va
 
 bench-lists: ## export and reading of 100,000 rows against 10,000, and the export's memory
 	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/listbench
+
+VIGIE_LAST_RELEASE ?= var/bench/vigie-$(RELEASE)
+bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
+	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
+	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/postbench
 
 bench-fusion: bench-desk
 bench-desk: build bench-encoder var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
