@@ -3,6 +3,8 @@
 package e2e
 
 import (
+	"context"
+	"errors"
 	"net/http"
 	"path/filepath"
 	"regexp"
@@ -16,6 +18,19 @@ import (
 
 var digestRE = regexp.MustCompile(`(?:[0-9a-f]{4} ){9}[0-9a-f]{4}`)
 
+// restartAlone starts a node, and does not wait for it to find a leader.
+func restartAlone(t *testing.T, c *clustertest.Cluster, i int) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := c.Restart(ctx, i); !errors.Is(err, context.Canceled) {
+		t.Fatal(err)
+	}
+	until(t, patience, "the node does not answer", func() bool {
+		r, err := request(t.Context(), c, i, "GET", "/health/ready", nil)
+		return err == nil && r.status == http.StatusOK
+	})
+}
+
 // finishCaseAlone takes a lead to its handover page without a link, across a power cut and a change of shift.
 func (d *desk) finishCaseAlone(lead string, nextShift *cli) (hit, page string) {
 	taken, _ := d.refer(lead)
@@ -24,7 +39,7 @@ func (d *desk) finishCaseAlone(lead string, nextShift *cli) (hit, page string) {
 	d.decide(hit, "confirmed")
 	d.second.fails(exitFailure, "same_person", "hit", "decide", hit, "--verdict", "confirmed", "--ground", "interview")
 	d.c.Kill9(0)
-	must(d.t, d.c.Restart(d.t.Context(), 0))
+	restartAlone(d.t, d.c, 0)
 	nextShift.has(nextShift.ok("hit", "answer", hit, "--verdict", "confirmed", "--ground", "face_compared"), "Confirmed", "phone or radio")
 	d.second.ok("hit", "correct", hit, "--father", "Ansoumana")
 	d.second.ok("hit", "follow-up", hit, "--measure", "arrested")
@@ -68,7 +83,7 @@ func TestE2ECutOffVoterFinishesACase(t *testing.T) {
 	hit, page := d.finishCaseAlone(d.match(d.officer, referredName), nextShift)
 
 	must(t, c.Stop(0))
-	must(t, c.Restart(t.Context(), 1))
+	restartAlone(t, c, 1)
 	must(t, c.Restart(t.Context(), 2))
 	_, err := c.Leader(t.Context())
 	must(t, err)
