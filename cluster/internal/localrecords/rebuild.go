@@ -165,6 +165,9 @@ func (v *View) placeAll(records recordSet, index uint64, now int64) {
 			a.ChangedAt = max(now, old.ChangedAt+1)
 		}
 		v.lastPlace++
+		if !a.Local.IsCopy {
+			index = max(index, a.Index) // The record may have been replicated while this rebuild ran.
+		}
 		a.Index, a.Place = index, v.lastPlace
 	}
 }

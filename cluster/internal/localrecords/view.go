@@ -71,18 +71,17 @@ func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudic
 	if err != nil || len(local) == 0 {
 		return list, err
 	}
-	list = slices.DeleteFunc(list, func(a watchlist.Adjudication) bool {
-		shadow := local[a.ID]
-		return shadow != nil && a.Index <= shadow.Index
-	})
+	if slices.ContainsFunc(list, func(a watchlist.Adjudication) bool { return local[a.ID] != nil && a.Index > local[a.ID].Index }) {
+		return v.Adjudications(q) // A record was replicated between the two reads.
+	}
+	list = slices.DeleteFunc(list, func(a watchlist.Adjudication) bool { return local[a.ID] != nil })
 	direction := 1
 	if q.Newest {
 		direction = -1
 	}
 	for _, a := range local {
 		isInRange := placeOf(a).Compare(q.From) == direction && (!q.Newest || a.ChangedAt >= q.ChangedSince)
-		isListed := func(stored watchlist.Adjudication) bool { return stored.ID == a.ID }
-		if isInRange && lifecycle.Admits(q, a) && (a.Local.IsCopy || !slices.ContainsFunc(list, isListed)) {
+		if isInRange && lifecycle.Admits(q, a) {
 			list = append(list, *a)
 		}
 	}
