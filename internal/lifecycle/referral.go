@@ -17,8 +17,7 @@ func MakeReferral(a *watchlist.Adjudication) (r watchlist.Referral, ok bool) {
 	if a.MergedInto != "" {
 		r.Entry, r.State.MergedFrom = a.MergedInto, a.Encounter.Entry
 	}
-	// To an officer, an entry that has become a discreet check must look like one that has ended.
-	if e := a.Compared; e != nil && (a.Ended != "" || a.ActionNow == watchlist.ActionDiscreetCheck) {
+	if e := a.Compared; e != nil {
 		r.State.Compared = &watchlist.Entry{
 			ID: e.ID, Origin: e.Origin, Status: e.Status, Category: e.Category, Caveats: e.Caveats,
 			Names: e.Names[:min(len(e.Names), 1)], Contact: e.Contact, Warnings: e.Warnings,
