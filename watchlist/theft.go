@@ -36,6 +36,8 @@ type Theft struct {
 	Accounts []UserID `json:"accounts,omitempty" cbor:"8,keyasint,omitempty"`
 	// Authority names the certificate authority whose key the thief has.
 	Authority string `json:"authority,omitempty" cbor:"9,keyasint,omitempty"`
+	// Posts are those that the machine served. Their keys are revoked.
+	Posts []string `json:"posts,omitempty" cbor:"10,keyasint,omitempty"`
 }
 
 // Steps lists what the cluster must do.

@@ -31,6 +31,9 @@ func (s *step) checkpoint(c *command.Checkpoint) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+	if err := s.noteServedPosts(c); err != nil {
+		return command.Result{}, err
+	}
 	key, err := s.tx.PutCheckpoint(p)
 	if err != nil {
 		return command.Result{}, err

@@ -24,7 +24,7 @@ func (s *step) mergeEntries(c command.EntryMerge) (command.Result, error) {
 	switch {
 	case err != nil:
 		return command.Result{}, err
-	case theirs || into.Origin != duplicate.Origin || into.Origin.Country != s.setup.origin.Country:
+	case theirs || !s.sameOwner(into.Origin, duplicate.Origin) || into.Origin.Country != s.setup.origin.Country:
 		return refused(command.ForeignOrigin)
 	case into.ID == duplicate.ID:
 		return invalid("/into", "not_allowed", "an entry can't be merged into itself: name the other entry")

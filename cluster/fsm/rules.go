@@ -69,7 +69,8 @@ func (s *step) twice(e, old *watchlist.Entry) (watchlist.EntryID, watchlist.Vali
 			o, err := s.tx.Entry(id)
 			if found, err := exists(err); err != nil {
 				return "", nil, err
-			} else if !found || o.Origin != e.Origin || o.Ended(s.now) || e.DistinctFrom(o) || !slices.ContainsFunc(o.Documents, d.Same) {
+			} else if !found || !s.sameOwner(o.Origin, e.Origin) || o.Ended(s.now) || e.DistinctFrom(o) ||
+				!slices.ContainsFunc(o.Documents, d.Same) {
 				continue
 			}
 			return id, watchlist.ValidationError{{

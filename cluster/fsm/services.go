@@ -66,7 +66,12 @@ func (s *step) foreign(o watchlist.Origin) (bool, error) {
 		return false, nil // copies of partners' records have a rule of their own
 	}
 	by, err := s.from()
-	return by.known && by.service != o.Authority, err
+	return by.known && !s.sameOwner(watchlist.Origin{Country: o.Country, Authority: by.service}, o), err
+}
+
+// sameOwner reports whether two origins are one service. Before feature level 10 they must be written alike.
+func (s *step) sameOwner(a, b watchlist.Origin) bool {
+	return a == b || (s.hasLifecycle() && s.inForce().SameOwner(a, b, s.setup.origin.Authority))
 }
 
 // guest reports whether the sender works for another service than the one that runs the

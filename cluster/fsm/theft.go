@@ -141,9 +141,16 @@ func (s *step) revokeKeys(t *watchlist.Theft) error {
 	if err != nil {
 		return err
 	}
+	if s.hasLifecycle() {
+		served, err := s.listServedPosts(t, keys)
+		if err != nil {
+			return err
+		}
+		t.Posts = watchlist.AddOffices(t.Posts, served...)
+	}
 	for _, k := range keys {
 		isExposed := k.Role != watchlist.RoleOfficer || frozen.ToLower(k.Post) == frozen.ToLower(t.Machine) ||
-			slices.Contains(t.Accounts, watchlist.UserID(k.By))
+			watchlist.HasOffice(t.Posts, k.Post) || slices.Contains(t.Accounts, watchlist.UserID(k.By))
 		if k.Revoked || !isExposed {
 			continue
 		}

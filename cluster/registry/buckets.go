@@ -115,6 +115,8 @@ var (
 	bucketDigestKey   = bucket{name: "digest_key", since: 20}
 	bucketTakenOff    = bucket{name: "taken_off", since: 20}
 	bucketMergedParts = bucket{name: "merged_parts", since: 20}
+	// The posts that each node serves.
+	bucketNodePosts = bucket{name: "node_posts", since: 20}
 )
 
 // buckets lists all of them in the order of a snapshot.
@@ -130,7 +132,7 @@ func buckets() []bucket {
 		bucketCheckpoints, bucketTallies, bucketCases, bucketCanaries, bucketExhibits, bucketEdge,
 		bucketSearchRules, bucketWebhooks,
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
-		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts,
+		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts,
 	}
 }
 

@@ -59,6 +59,7 @@ var decoders = map[string]decoder{
 	bucketFeedTrims.name:     keyedBy(func(x FeedTrim) []byte { return (&Feed{ID: x.Feed}).key() }),
 	bucketBorder.name:        keyedBy(func(watchlist.Border) []byte { return keyBorder }),
 	bucketEndNotes.name:      keyedBy(func(x endNote) []byte { return []byte(x.Entry) }),
+	bucketNodePosts.name:     keyedBy(func(x NodePosts) []byte { return []byte(x.Node) }),
 	bucketArrests.name:       keyedBy(func(x watchlist.Arrest) []byte { return arrestKey(x.Entry, x.Record) }),
 	bucketDigestKey.name:     keyedBy(func([]byte) []byte { return keyDigestKey }),
 	bucketTakenOff.name:      keyedBy(func(x watchlist.TakenOff) []byte { return []byte(x.Entry) }),

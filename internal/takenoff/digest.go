@@ -75,6 +75,6 @@ func nameLists(versions []*watchlist.Entry) (lists []string) {
 
 func digestMark(key []byte, owner watchlist.Origin, list, mark string) uint64 {
 	mac := hmac.New(sha256.New, key)
-	mac.Write([]byte(strings.Join([]string{string(owner.Country), owner.Authority, list, mark}, "\x00")))
+	mac.Write([]byte(strings.Join([]string{string(owner.Country), watchlist.OfficeKey(owner.Authority), list, mark}, "\x00")))
 	return binary.BigEndian.Uint64(mac.Sum(nil))
 }

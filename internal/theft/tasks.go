@@ -29,6 +29,8 @@ var instructions = map[string]string{
 		"and report such a node as stolen too: %s.",
 	"other_secrets": "Revoke officers' API keys that were used at %s, and replace the identity provider's client secret and any password " +
 		"in a webhook's address. Look through 'vigie audit list' for changes and passkeys that nobody of yours made.",
+	"other_posts": "The API keys of these posts still search: %s. Did the machine serve one of them? Then revoke its keys: " +
+		"'vigie key revoke ID'.",
 	"post_accounts": "Whoever had an account at %s must change that password wherever else they use it.",
 	"notify": "The thief can read the list. Tell the partners, and within 72 hours the data protection authority: " +
 		"'vigie incident add %s notified TEXT'.",
@@ -61,6 +63,9 @@ func (r *Responder) ListTasks(c *watchlist.Case) ([]watchlist.Task, error) {
 	}
 	if c.ClosedAt > 0 {
 		return tasks, nil
+	}
+	if err := r.addPostsTask(&tasks, t); err != nil {
+		return nil, err
 	}
 	if t.Since == 0 {
 		tasks.add("since", t.Machine)

@@ -26,8 +26,7 @@ func (p *Policy) Between() *Policy {
 	return &out
 }
 
-// SameService reports whether two names are of one service: case and outer spaces don't
-// count.
+// SameService reports whether two names are written alike, but for case and outer spaces. Policy.SameOwner also joins other spellings.
 func SameService(a, b string) bool { return fold(a) == fold(b) }
 
 // Encoded reports whether b is what Encode gives.
@@ -51,11 +50,12 @@ func (p *Policy) between(r Recipient, owner watchlist.Origin, active bool, cavea
 	if r.Country != p.Owner || r.Authority == "" {
 		return refused(CodeRecipient)
 	}
-	if r.Country == owner.Country && fold(r.Authority) == fold(owner.Authority) {
+	isOwnerAsWritten := r.Country == owner.Country && SameService(r.Authority, owner.Authority)
+	if isOwnerAsWritten || p.SameOwner(watchlist.Origin{Country: r.Country, Authority: r.Authority}, owner, r.Host) {
 		return whole(CodeOwner)
 	}
 	withheld, _ := p.withheld(r, caveats)
-	ruled := slices.ContainsFunc(p.Grants, func(g Grant) bool { return g.To.covers(r) && g.about(owner, p.Owner) })
+	ruled := slices.ContainsFunc(p.Grants, func(g Grant) bool { return p.applies(g, r, owner) })
 	if !ruled && withheld == [6]int{-1, -1, -1, -1, -1, -1} {
 		return whole(CodeNoRule)
 	}
@@ -66,7 +66,7 @@ func (p *Policy) between(r Recipient, owner watchlist.Origin, active bool, cavea
 	for k, one := range Each() {
 		l := Line{Group: one, Code: CodeNotGranted, Rule: -1}
 		at := slices.IndexFunc(p.Grants, func(g Grant) bool {
-			return g.To.covers(r) && g.about(owner, p.Owner) && what(g).Has(one)
+			return what(g).Has(one) && p.applies(g, r, owner)
 		})
 		switch {
 		case withheld[k] >= 0:

@@ -18,7 +18,7 @@ func (p *Policy) decideObjects(r Recipient, e *watchlist.Entry, v View) Line {
 			slices.ContainsFunc(e.Caveats, func(c string) bool { return fold(c) == fold(rule.Caveat) })
 	})
 	grant := slices.IndexFunc(p.Grants, func(g Grant) bool {
-		return g.Groups.Has(Objects) && g.To.covers(r) && g.about(e.Origin, p.Owner) &&
+		return g.Groups.Has(Objects) && p.applies(g, r, e.Origin) &&
 			(len(g.Categories) == 0 || slices.Contains(g.Categories, e.Category))
 	})
 	switch {

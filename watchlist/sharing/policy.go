@@ -39,6 +39,8 @@ type Recipient struct {
 	Country   watchlist.Country `cbor:"2,keyasint,omitempty"`
 	Authority string            `cbor:"3,keyasint,omitempty"`
 	Post      string            `cbor:"4,keyasint,omitempty"`
+	// Host names the service that runs the cluster, when a decision is about a service. A grant has none.
+	Host string `cbor:"-" json:"-"`
 }
 
 // covers reports whether the selector s means r.
@@ -88,7 +90,7 @@ type Policy struct {
 	Caveats []CaveatRule      `cbor:"5,keyasint,omitempty"`
 }
 
-// fold is how caveats and names of services are compared.
+// fold is how caveats are compared, and names of services as they are written.
 func fold(s string) string { return frozen.ToLower(frozen.TrimSpace(s)) }
 
 // Validate checks what Encode and Decode demand. The error names the place, never

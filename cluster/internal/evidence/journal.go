@@ -29,7 +29,7 @@ type JournalQuery struct {
 func (q *JournalQuery) matches(e *watchlist.AuditEvent) bool {
 	return e.Time >= q.From && e.Time < q.Until &&
 		(q.Account == "" || e.Principal == q.Account) &&
-		(q.Post == "" || e.Post == q.Post) &&
+		(q.Post == "" || watchlist.SameOffice(e.Post, q.Post)) &&
 		(q.Entry == "" || Concerns(e, q.Entry))
 }
 

@@ -1,0 +1,43 @@
+package theft
+
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// ListNodePosts returns the posts that the members' configurations name.
+func (r *Responder) ListNodePosts() (posts []string, _ error) {
+	members, err := r.Node.Registry().Members()
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range members {
+		node, err := r.Node.Registry().NodePosts(m.ID)
+		if err != nil {
+			return nil, err
+		}
+		posts = watchlist.AddOffices(posts, node.Post)
+	}
+	return posts, nil
+}
+
+// addPostsTask asks about the posts whose keys have outlived a node's theft. The cluster can't know that the thief lacks them, because
+// the node's last searches are counted only on the node.
+func (r *Responder) addPostsTask(tasks *taskList, t *watchlist.Theft) error {
+	keys, err := r.Node.Registry().APIKeys()
+	if err != nil {
+		return err
+	}
+	var posts []string
+	now := r.Node.Now().UnixMilli()
+	for _, k := range keys {
+		hasExpired := k.ExpiresAt > 0 && k.ExpiresAt <= now
+		if !k.Revoked && !hasExpired && k.CreatedAt <= t.Done[watchlist.TheftCredentials] {
+			posts = watchlist.AddOffices(posts, k.Post)
+		}
+	}
+	slices.Sort(posts)
+	tasks.add("other_posts", posts...)
+	return nil
+}
