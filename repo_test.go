@@ -42,11 +42,12 @@ var apiArrows = map[string][]string{
 	"edition":  {},
 	"request":  {"backend", "wire"},
 	"access":   {"backend", "wire", "request"},
+	"offices":  {"backend", "request"},
 	"accounts": apiShared, "search": apiShared, "list": append([]string{"edition"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
 }
 
-var apiShared = []string{"backend", "wire", "request", "access"}
+var apiShared = []string{"backend", "wire", "request", "access", "offices"}
 
 // soleImporters says which folders alone may import a package, and why.
 var soleImporters = []struct {

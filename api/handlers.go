@@ -6,9 +6,11 @@ import (
 	"vigie/api/auth"
 	"vigie/api/internal/access"
 	"vigie/api/internal/accounts"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/hits"
 	"vigie/api/internal/list"
 	"vigie/api/internal/nodes"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/oversight"
 	"vigie/api/internal/partners"
 	"vigie/api/internal/policy"
@@ -50,10 +52,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	if err != nil {
 		return nil, nil, err
 	}
-	env := &request.Env{
-		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
-		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
-	}
+	env := newEnv(d, opt, metrics)
 	audit := &request.Recorder{Env: env, Auditor: d.Auditor}
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	slots := &request.Slots{Metrics: metrics, Free: semaphore.NewWeighted(int64(opt.MaxMatches)), Timeout: opt.MatchPatience}
@@ -75,12 +74,13 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Applied: func() uint64 { return d.Consistency.Stamp().AppliedIndex },
 	}
 
+	directory := newDirectory(d, env)
 	h := new(handlers)
 	if h.accountsHandler, err = accounts.New(accounts.Config{
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
-		Thefts: d.Thefts,
+		Thefts: d.Thefts, Offices: directory,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -126,6 +126,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
+		Offices: directory,
 	}
 
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
@@ -134,6 +135,20 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}
+
+func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
+	return &request.Env{
+		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
+		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
+	}
+}
+
+func newDirectory(d *Deps, env *request.Env) *offices.Directory {
+	served, _ := d.Thefts.(backend.ServedPosts)
+	return &offices.Directory{
+		Env: env, Accounts: d.AccountList, Cluster: d.Cluster, EdgePosts: d.EdgePosts, Services: d.Services, Served: served,
+	}
 }
 
 // localReader reads records with this node's outbox applied, and everything else as it is replicated.

@@ -95,6 +95,7 @@ var matrix = map[string][]watchlist.Role{
 	"listThumbnails": {watchlist.RoleSupervisor, admin},
 	"getFirstSteps":  {admin},
 
+	"listOffices":   {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getToday":      {watchlist.RoleSupervisor, admin},
 	"getStatistics": {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getMetrics":    {admin, watchlist.RoleAuditor, watchlist.RoleNode},

@@ -783,6 +783,31 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/offices:
+    get:
+      operationId: listOffices
+      tags: [accounts]
+      summary: List the known posts and services
+      description: |
+        The names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's copy. Names
+        compare without case, accents, spaces and separators. `services` and `warnings` are empty without `accounts.manage`.
+      x-permission: statistics.read
+      x-audit: none
+      responses:
+        '200':
+          description: The names.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Offices'}
+              example: {posts: [Diama, Rosso], services: [DPAF, Douanes], warnings: []}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
   /v1/keys:
     get:
       operationId: listKeys
@@ -3140,8 +3165,8 @@ paths:
       summary: Report a node or an edge post as stolen
       description: |
         Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-        revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-        these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+        revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+        these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
         tasks until they are done.
       x-permission: cluster.manage
       x-audit: cluster
@@ -4926,8 +4951,10 @@ paths:
         Server-sent events: each change of a record as the `data` of a message, with its
         `place` as the event's `id`, oldest change first. A client that was away sends the
         last one as `Last-Event-ID`, as browsers do by themselves, or as `since`, and
-        misses nothing. An event `still` says every 15 seconds that the link holds. The
-        answer ends after a minute: come again from the last place. The records are this
+        misses nothing. An event `still` says every 15 seconds that the link holds; one
+        also opens the stream, and its `id` is the place reached. A record may come twice. The
+        answer ends after a minute: come again from the last place. It ends at once when the
+        session or key ends, or the account's role, post or service changes. The records are this
         node's copy; each message is in the audit log before it leaves.
       x-permission: verdicts.read
       x-audit: read
@@ -6988,6 +7015,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         authority: {type: string, description: 'The service of the country that the person works for; absent for the one that runs the cluster.'}
+        service_flagged: {type: boolean, description: 'In the list: its service is among the cluster''s `service_flags`.'}
         disabled: {type: boolean}
         must_change: {type: boolean}
         provider: {type: string, description: 'The identity provider that the account comes from and that says what it is; absent for one that was made here.'}
@@ -7024,6 +7052,29 @@ components:
         disabled: {type: boolean}
         password: {$ref: '#/components/schemas/NewPassword'}
         must_change: {type: boolean}
+    Offices:
+      type: object
+      additionalProperties: false
+      required: [posts, services, warnings]
+      properties:
+        posts: {type: array, items: {type: string}}
+        services: {type: array, description: 'The first runs the cluster.', items: {type: string}}
+        warnings: {type: array, description: 'The flagged services, and the doubtful names in the sharing rules.', items: {$ref: '#/components/schemas/OfficeWarning'}}
+    OfficeWarning:
+      description: A doubt about the name of a post or service. It refuses nothing.
+      type: object
+      additionalProperties: false
+      required: [code, name, advice]
+      properties:
+        code:
+          type: string
+          description: |
+            `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
+            `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
+            `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+        name: {type: string}
+        nearest: {type: string, description: 'The known name that was probably meant; absent if none is near.'}
+        advice: {$ref: '#/components/schemas/Advice'}
     UserWritten:
       type: object
       additionalProperties: false
@@ -7031,6 +7082,7 @@ components:
       properties:
         user: {$ref: '#/components/schemas/User'}
         index: {type: integer, format: int64}
+        office_warnings: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OfficeWarning'}}
     APIKey:
       type: object
       additionalProperties: false
@@ -7041,6 +7093,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         authority: {type: string, description: 'The service that the machine works for; absent for the one that runs the cluster.'}
+        service_flagged: {type: boolean, description: 'In the list: its service is among the cluster''s `service_flags`.'}
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
         revoked: {type: boolean}
@@ -7071,6 +7124,7 @@ components:
         key: {$ref: '#/components/schemas/APIKey'}
         secret: {type: string, description: '`vk_<id>_<secret>`; absent in a replayed answer.'}
         index: {type: integer, format: int64}
+        office_warnings: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OfficeWarning'}}
 
     MatchRequest:
       type: object
@@ -7371,7 +7425,7 @@ components:
     CandidateBand: {type: string, enum: [weak, possible, strong]}
     Verdict: {type: string, description: 'What became of a candidate; a confirmed one is a hit.', enum: [possible, confirmed, not_same_person, inconclusive]}
     Ground: {type: string, description: 'What a verdict rests on. The face is compared by a person.', enum: [face_compared, document_examined, interview, fingerprints, owner_consulted]}
-    ChangePlace: {type: string, description: 'A place in the order of changes.', pattern: '^[0-9]{1,19}\.[0-9]{1,9}$'}
+    ChangePlace: {type: string, description: 'A place in the order of changes.', pattern: '^[0-9]{1,19}\.[0-9]{1,10}$'}
     VerdictInput:
       type: object
       additionalProperties: false
@@ -7997,6 +8051,7 @@ components:
         machine: {type: string, minLength: 1, maxLength: 128, description: 'The name of a node or post, the id of a node, or that of an earlier report''s incident.'}
         since: {type: string, format: date-time, description: 'When it was last in the right hands. What it sent later is marked.'}
         removed: {type: boolean, description: 'It is a node that is no member any more, as after a recovery or restore.'}
+        posts: {type: array, x-go-type-skip-optional-pointer: false, maxItems: 64, description: 'Further posts whose keys the thief may have.', items: {type: string, minLength: 1, maxLength: 200}}
     Theft:
       type: object
       additionalProperties: false
@@ -8007,6 +8062,7 @@ components:
         since: {type: string, format: date-time}
         done: {type: array, description: 'Of `removal`, `credentials`, `country_keys`, `cluster_key` and `authority`.', items: {type: string}}
         revoked_keys: {type: array, items: {type: string}}
+        posts: {type: array, description: 'The posts that the machine served, whose keys are revoked.', items: {type: string}}
         disabled_accounts: {type: array, description: 'Logins of administrators who were made since then.', items: {type: string}}
         tasks: {type: array, items: {$ref: '#/components/schemas/TheftTask'}}
     TheftTask:
@@ -8087,8 +8143,8 @@ components:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         verdict: {$ref: '#/components/schemas/Verdict'}
         post: {type: string}
-        at: {type: string, format: date-time, description: 'When the verdict was given.'}
-        officer: {type: string, description: 'A pseudonym, the same for one officer and one partner.'}
+        at: {type: string, format: date-time, description: 'The time of its last verdict, measure or clearance.'}
+        officer: {type: string, description: 'Who gave its last verdict, measure or clearance: a pseudonym, the same for one officer and one partner.'}
         created_at: {type: string, format: date-time, description: 'When the report was written, or arrived.'}
         due: {type: string, format: date-time, description: 'When the owner should have acknowledged it.'}
         late: {type: boolean}
@@ -8989,6 +9045,7 @@ components:
       properties:
         index: {type: integer, format: int64}
         replayed: {type: boolean}
+        office_warnings: {type: array, x-go-type-skip-optional-pointer: false, description: 'Only after a change of the sharing policy.', items: {$ref: '#/components/schemas/OfficeWarning'}}
     PartnerRemoved:
       type: object
       additionalProperties: false
@@ -10235,6 +10292,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ExportNotice'}
         thefts: {type: array, description: 'For administrators: the stolen machines with open tasks.', items: {$ref: '#/components/schemas/Theft'}}
+        service_flags: {type: array, description: 'For administrators: the services on which somebody must decide.', items: {$ref: '#/components/schemas/OfficeWarning'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}

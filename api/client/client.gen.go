@@ -2553,6 +2553,9 @@ type APIKey struct {
 	Revoked bool   `json:"revoked"`
 	Role    Role   `json:"role"`
 
+	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
+	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
+
 	// Templates The key of an officer's machine may search by face templates that it computed. Absent otherwise.
 	Templates bool `json:"templates,omitempty,omitzero"`
 }
@@ -3506,6 +3509,9 @@ type ClusterStatus struct {
 
 	// SecondEncoder The second face encoder of this node; absent when it runs with one. Its gallery holds the photos that both encoders have seen, `gallery` all others.
 	SecondEncoder SecondEncoder `json:"second_encoder,omitempty,omitzero"`
+
+	// ServiceFlags For administrators: the services on which somebody must decide.
+	ServiceFlags []OfficeWarning `json:"service_flags,omitempty,omitzero"`
 
 	// Settings What the configuration of the node that is asked means for people. Durations are seconds.
 	Settings Settings `json:"settings,omitempty,omitzero"`
@@ -4997,7 +5003,7 @@ type HitReport struct {
 	// AnsweredBy The account, or the partner's pseudonym of it.
 	AnsweredBy string `json:"answered_by,omitempty,omitzero"`
 
-	// At When the verdict was given.
+	// At The time of its last verdict, measure or clearance.
 	At time.Time `json:"at"`
 
 	// ClearedUntil The traveller has a clearance in the reporting country until then.
@@ -5016,7 +5022,7 @@ type HitReport struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
 
-	// Officer A pseudonym, the same for one officer and one partner.
+	// Officer Who gave its last verdict, measure or clearance: a pseudonym, the same for one officer and one partner.
 	Officer string `json:"officer"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
@@ -5264,8 +5270,9 @@ type KeyCreate struct {
 
 // KeyCreated defines model for KeyCreated.
 type KeyCreated struct {
-	Index int64  `json:"index"`
-	Key   APIKey `json:"key"`
+	Index          int64            `json:"index"`
+	Key            APIKey           `json:"key"`
+	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
 
 	// Secret `vk_<id>_<secret>`; absent in a replayed answer.
 	Secret string `json:"secret,omitempty,omitzero"`
@@ -6272,6 +6279,32 @@ type ObjectFinding struct {
 
 // ObjectKind defines model for ObjectKind.
 type ObjectKind string
+
+// OfficeWarning A doubt about the name of a post or service. It refuses nothing.
+type OfficeWarning struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Code `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
+	// `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
+	// `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+	Code string `json:"code"`
+	Name string `json:"name"`
+
+	// Nearest The known name that was probably meant; absent if none is near.
+	Nearest string `json:"nearest,omitempty,omitzero"`
+}
+
+// Offices defines model for Offices.
+type Offices struct {
+	Posts []string `json:"posts"`
+
+	// Services The first runs the cluster.
+	Services []string `json:"services"`
+
+	// Warnings The flagged services, and the doubtful names in the sharing rules.
+	Warnings []OfficeWarning `json:"warnings"`
+}
 
 // OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
 type OpenReferral struct {
@@ -7992,9 +8025,12 @@ type Theft struct {
 	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
 
 	// Done Of `removal`, `credentials`, `country_keys`, `cluster_key` and `authority`.
-	Done        []string    `json:"done"`
-	Incident    string      `json:"incident"`
-	Machine     string      `json:"machine"`
+	Done     []string `json:"done"`
+	Incident string   `json:"incident"`
+	Machine  string   `json:"machine"`
+
+	// Posts The posts that the machine served, whose keys are revoked.
+	Posts       []string    `json:"posts,omitempty,omitzero"`
 	RevokedKeys []string    `json:"revoked_keys,omitempty,omitzero"`
 	Since       time.Time   `json:"since,omitempty,omitzero"`
 	Tasks       []TheftTask `json:"tasks"`
@@ -8004,6 +8040,9 @@ type Theft struct {
 type TheftReport struct {
 	// Machine The name of a node or post, the id of a node, or that of an earlier report's incident.
 	Machine string `json:"machine"`
+
+	// Posts Further posts whose keys the thief may have.
+	Posts *[]string `json:"posts,omitempty"`
 
 	// Removed It is a node that is no member any more, as after a recovery or restore.
 	Removed bool `json:"removed,omitempty,omitzero"`
@@ -8178,6 +8217,9 @@ type User struct {
 	Provider string `json:"provider,omitempty,omitzero"`
 	Role     Role   `json:"role"`
 
+	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
+	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
+
 	// StopLiftedAt When an administrator last lifted a stop.
 	StopLiftedAt time.Time `json:"stop_lifted_at,omitempty,omitzero"`
 
@@ -8223,8 +8265,9 @@ type UserPatch struct {
 
 // UserWritten defines model for UserWritten.
 type UserWritten struct {
-	Index int64 `json:"index"`
-	User  User  `json:"user"`
+	Index          int64            `json:"index"`
+	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
+	User           User             `json:"user"`
 }
 
 // Uuid defines model for Uuid.
@@ -8411,8 +8454,11 @@ type WebhookWritten struct {
 
 // Written defines model for Written.
 type Written struct {
-	Index    int64 `json:"index"`
-	Replayed bool  `json:"replayed"`
+	Index int64 `json:"index"`
+
+	// OfficeWarnings Only after a change of the sharing policy.
+	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
+	Replayed       bool             `json:"replayed"`
 }
 
 // AdjudicationId defines model for AdjudicationId.
@@ -9867,8 +9913,10 @@ type ClientInterface interface {
 	// Server-sent events: each change of a record as the `data` of a message, with its
 	// `place` as the event's `id`, oldest change first. A client that was away sends the
 	// last one as `Last-Event-ID`, as browsers do by themselves, or as `since`, and
-	// misses nothing. An event `still` says every 15 seconds that the link holds. The
-	// answer ends after a minute: come again from the last place. The records are this
+	// misses nothing. An event `still` says every 15 seconds that the link holds; one
+	// also opens the stream, and its `id` is the place reached. A record may come twice. The
+	// answer ends after a minute: come again from the last place. It ends at once when the
+	// session or key ends, or the account's role, post or service changes. The records are this
 	// node's copy; each message is in the audit log before it leaves.
 	//
 	// Corresponds with GET /v1/adjudications/stream (the `FollowAdjudications` operationId).
@@ -10461,8 +10509,8 @@ type ClientInterface interface {
 	// ReportTheftWithBody Report a node or an edge post as stolen
 	//
 	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 	// tasks until they are done.
 	//
 	// Takes any type of body and a specified content type.
@@ -10473,8 +10521,8 @@ type ClientInterface interface {
 	// ReportTheft Report a node or an edge post as stolen
 	//
 	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 	// tasks until they are done.
 	//
 	// Takes a body of the `application/json` content type.
@@ -12002,6 +12050,14 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/name-families/changes/{change}/review (the `ReviewFamilyChange` operationId).
 	ReviewFamilyChange(ctx context.Context, change FamilyChangeNumber, params *ReviewFamilyChangeParams, body ReviewFamilyChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// ListOffices List the known posts and services
+	//
+	// The names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's copy. Names
+	// compare without case, accents, spaces and separators. `services` and `warnings` are empty without `accounts.manage`.
+	//
+	// Corresponds with GET /v1/offices (the `ListOffices` operationId).
+	ListOffices(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListPartners The partner countries
 	//
 	// What is sent to each, and how far it has got.
@@ -12915,8 +12971,10 @@ func (c *Raw) GiveVerdict(ctx context.Context, params *GiveVerdictParams, body G
 // Server-sent events: each change of a record as the `data` of a message, with its
 // `place` as the event's `id`, oldest change first. A client that was away sends the
 // last one as `Last-Event-ID`, as browsers do by themselves, or as `since`, and
-// misses nothing. An event `still` says every 15 seconds that the link holds. The
-// answer ends after a minute: come again from the last place. The records are this
+// misses nothing. An event `still` says every 15 seconds that the link holds; one
+// also opens the stream, and its `id` is the place reached. A record may come twice. The
+// answer ends after a minute: come again from the last place. It ends at once when the
+// session or key ends, or the account's role, post or service changes. The records are this
 // node's copy; each message is in the audit log before it leaves.
 //
 // Corresponds with GET /v1/adjudications/stream (the `FollowAdjudications` operationId).
@@ -13959,8 +14017,8 @@ func (c *Raw) PromoteMember(ctx context.Context, member MemberId, reqEditors ...
 // ReportTheftWithBody Report a node or an edge post as stolen
 //
 // Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 // tasks until they are done.
 //
 // Takes any type of body and a specified content type.
@@ -13981,8 +14039,8 @@ func (c *Raw) ReportTheftWithBody(ctx context.Context, contentType string, body 
 // ReportTheft Report a node or an edge post as stolen
 //
 // Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 // tasks until they are done.
 //
 // Takes a body of the `application/json` content type.
@@ -16740,6 +16798,24 @@ func (c *Raw) ReviewFamilyChangeWithBody(ctx context.Context, change FamilyChang
 // Corresponds with POST /v1/name-families/changes/{change}/review (the `ReviewFamilyChange` operationId).
 func (c *Raw) ReviewFamilyChange(ctx context.Context, change FamilyChangeNumber, params *ReviewFamilyChangeParams, body ReviewFamilyChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReviewFamilyChangeRequest(c.Server, change, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListOffices List the known posts and services
+//
+// The names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's copy. Names
+// compare without case, accents, spaces and separators. `services` and `warnings` are empty without `accounts.manage`.
+//
+// Corresponds with GET /v1/offices (the `ListOffices` operationId).
+func (c *Raw) ListOffices(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListOfficesRequest(c.Server)
 	if err != nil {
 		return nil, err
 	}
@@ -24159,6 +24235,33 @@ func NewReviewFamilyChangeRequestWithBody(server string, change FamilyChangeNumb
 	return req, nil
 }
 
+// NewListOfficesRequest constructs an http.Request for the ListOffices method
+func NewListOfficesRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/offices")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListPartnersRequest constructs an http.Request for the ListPartners method
 func NewListPartnersRequest(server string, params *ListPartnersParams) (*http.Request, error) {
 	var err error
@@ -26787,8 +26890,10 @@ type ClientWithResponsesInterface interface {
 	// Server-sent events: each change of a record as the `data` of a message, with its
 	// `place` as the event's `id`, oldest change first. A client that was away sends the
 	// last one as `Last-Event-ID`, as browsers do by themselves, or as `since`, and
-	// misses nothing. An event `still` says every 15 seconds that the link holds. The
-	// answer ends after a minute: come again from the last place. The records are this
+	// misses nothing. An event `still` says every 15 seconds that the link holds; one
+	// also opens the stream, and its `id` is the place reached. A record may come twice. The
+	// answer ends after a minute: come again from the last place. It ends at once when the
+	// session or key ends, or the account's role, post or service changes. The records are this
 	// node's copy; each message is in the audit log before it leaves.
 	//
 	// Returns a wrapper object for the known response body format(s).
@@ -27411,8 +27516,8 @@ type ClientWithResponsesInterface interface {
 	// ReportTheftWithBodyWithResponse Report a node or an edge post as stolen
 	//
 	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 	// tasks until they are done.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -27423,8 +27528,8 @@ type ClientWithResponsesInterface interface {
 	// ReportTheftWithResponse Report a node or an edge post as stolen
 	//
 	// Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-	// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-	// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+	// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+	// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 	// tasks until they are done.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -29009,6 +29114,16 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/name-families/changes/{change}/review (the `ReviewFamilyChange` operationId).
 	ReviewFamilyChangeWithResponse(ctx context.Context, change FamilyChangeNumber, params *ReviewFamilyChangeParams, body ReviewFamilyChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*ReviewFamilyChangeResponse, error)
+
+	// ListOfficesWithResponse List the known posts and services
+	//
+	// The names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's copy. Names
+	// compare without case, accents, spaces and separators. `services` and `warnings` are empty without `accounts.manage`.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/offices (the `ListOffices` operationId).
+	ListOfficesWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*ListOfficesResponse, error)
 
 	// ListPartnersWithResponse The partner countries
 	//
@@ -34312,6 +34427,47 @@ func (r ReviewFamilyChangeResponse) ContentType() string {
 	return ""
 }
 
+type ListOfficesResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Offices
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListOfficesResponse) GetJSON200() *Offices {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListOfficesResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListOfficesResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListOfficesResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListOfficesResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListPartnersResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -36477,8 +36633,10 @@ func (c *ClientWithResponses) GiveVerdictWithResponse(ctx context.Context, param
 // Server-sent events: each change of a record as the `data` of a message, with its
 // `place` as the event's `id`, oldest change first. A client that was away sends the
 // last one as `Last-Event-ID`, as browsers do by themselves, or as `since`, and
-// misses nothing. An event `still` says every 15 seconds that the link holds. The
-// answer ends after a minute: come again from the last place. The records are this
+// misses nothing. An event `still` says every 15 seconds that the link holds; one
+// also opens the stream, and its `id` is the place reached. A record may come twice. The
+// answer ends after a minute: come again from the last place. It ends at once when the
+// session or key ends, or the account's role, post or service changes. The records are this
 // node's copy; each message is in the audit log before it leaves.
 //
 // Returns a wrapper object for the known response body format(s).
@@ -37371,8 +37529,8 @@ func (c *ClientWithResponses) PromoteMemberWithResponse(ctx context.Context, mem
 // ReportTheftWithBodyWithResponse Report a node or an edge post as stolen
 //
 // Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 // tasks until they are done.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -37389,8 +37547,8 @@ func (c *ClientWithResponses) ReportTheftWithBodyWithResponse(ctx context.Contex
 // ReportTheftWithResponse Report a node or an edge post as stolen
 //
 // Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-// revokes every API key except officers' keys of other posts, the caller's too. The answer waits up to 15 seconds for
-// these steps; the leader goes on with them afterwards. A second report only sets `since`. `GET /v1/cluster` lists the
+// revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
+// these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
 // tasks until they are done.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -39718,6 +39876,22 @@ func (c *ClientWithResponses) ReviewFamilyChangeWithResponse(ctx context.Context
 		return nil, err
 	}
 	return ParseReviewFamilyChangeResponse(rsp)
+}
+
+// ListOfficesWithResponse List the known posts and services
+//
+// The names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's copy. Names
+// compare without case, accents, spaces and separators. `services` and `warnings` are empty without `accounts.manage`.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/offices (the `ListOffices` operationId).
+func (c *ClientWithResponses) ListOfficesWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*ListOfficesResponse, error) {
+	rsp, err := c.ListOffices(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListOfficesResponse(rsp)
 }
 
 // ListPartnersWithResponse The partner countries
@@ -43697,6 +43871,32 @@ func ParseReviewFamilyChangeResponse(rsp *http.Response) (*ReviewFamilyChangeRes
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest FamilyReviewed
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListOfficesResponse parses an HTTP response from a ListOfficesWithResponse call
+func ParseListOfficesResponse(rsp *http.Response) (*ListOfficesResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListOfficesResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Offices
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

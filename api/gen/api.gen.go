@@ -2554,6 +2554,9 @@ type APIKey struct {
 	Revoked bool   `json:"revoked"`
 	Role    Role   `json:"role"`
 
+	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
+	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
+
 	// Templates The key of an officer's machine may search by face templates that it computed. Absent otherwise.
 	Templates bool `json:"templates,omitempty,omitzero"`
 }
@@ -3507,6 +3510,9 @@ type ClusterStatus struct {
 
 	// SecondEncoder The second face encoder of this node; absent when it runs with one. Its gallery holds the photos that both encoders have seen, `gallery` all others.
 	SecondEncoder SecondEncoder `json:"second_encoder,omitempty,omitzero"`
+
+	// ServiceFlags For administrators: the services on which somebody must decide.
+	ServiceFlags []OfficeWarning `json:"service_flags,omitempty,omitzero"`
 
 	// Settings What the configuration of the node that is asked means for people. Durations are seconds.
 	Settings Settings `json:"settings,omitempty,omitzero"`
@@ -4998,7 +5004,7 @@ type HitReport struct {
 	// AnsweredBy The account, or the partner's pseudonym of it.
 	AnsweredBy string `json:"answered_by,omitempty,omitzero"`
 
-	// At When the verdict was given.
+	// At The time of its last verdict, measure or clearance.
 	At time.Time `json:"at"`
 
 	// ClearedUntil The traveller has a clearance in the reporting country until then.
@@ -5017,7 +5023,7 @@ type HitReport struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
 
-	// Officer A pseudonym, the same for one officer and one partner.
+	// Officer Who gave its last verdict, measure or clearance: a pseudonym, the same for one officer and one partner.
 	Officer string `json:"officer"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
@@ -5265,8 +5271,9 @@ type KeyCreate struct {
 
 // KeyCreated defines model for KeyCreated.
 type KeyCreated struct {
-	Index int64  `json:"index"`
-	Key   APIKey `json:"key"`
+	Index          int64            `json:"index"`
+	Key            APIKey           `json:"key"`
+	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
 
 	// Secret `vk_<id>_<secret>`; absent in a replayed answer.
 	Secret string `json:"secret,omitempty,omitzero"`
@@ -6273,6 +6280,32 @@ type ObjectFinding struct {
 
 // ObjectKind defines model for ObjectKind.
 type ObjectKind string
+
+// OfficeWarning A doubt about the name of a post or service. It refuses nothing.
+type OfficeWarning struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice"`
+
+	// Code `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
+	// `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
+	// `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+	Code string `json:"code"`
+	Name string `json:"name"`
+
+	// Nearest The known name that was probably meant; absent if none is near.
+	Nearest string `json:"nearest,omitempty,omitzero"`
+}
+
+// Offices defines model for Offices.
+type Offices struct {
+	Posts []string `json:"posts"`
+
+	// Services The first runs the cluster.
+	Services []string `json:"services"`
+
+	// Warnings The flagged services, and the doubtful names in the sharing rules.
+	Warnings []OfficeWarning `json:"warnings"`
+}
 
 // OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
 type OpenReferral struct {
@@ -7993,9 +8026,12 @@ type Theft struct {
 	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
 
 	// Done Of `removal`, `credentials`, `country_keys`, `cluster_key` and `authority`.
-	Done        []string    `json:"done"`
-	Incident    string      `json:"incident"`
-	Machine     string      `json:"machine"`
+	Done     []string `json:"done"`
+	Incident string   `json:"incident"`
+	Machine  string   `json:"machine"`
+
+	// Posts The posts that the machine served, whose keys are revoked.
+	Posts       []string    `json:"posts,omitempty,omitzero"`
 	RevokedKeys []string    `json:"revoked_keys,omitempty,omitzero"`
 	Since       time.Time   `json:"since,omitempty,omitzero"`
 	Tasks       []TheftTask `json:"tasks"`
@@ -8005,6 +8041,9 @@ type Theft struct {
 type TheftReport struct {
 	// Machine The name of a node or post, the id of a node, or that of an earlier report's incident.
 	Machine string `json:"machine"`
+
+	// Posts Further posts whose keys the thief may have.
+	Posts *[]string `json:"posts,omitempty"`
 
 	// Removed It is a node that is no member any more, as after a recovery or restore.
 	Removed bool `json:"removed,omitempty,omitzero"`
@@ -8179,6 +8218,9 @@ type User struct {
 	Provider string `json:"provider,omitempty,omitzero"`
 	Role     Role   `json:"role"`
 
+	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
+	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
+
 	// StopLiftedAt When an administrator last lifted a stop.
 	StopLiftedAt time.Time `json:"stop_lifted_at,omitempty,omitzero"`
 
@@ -8224,8 +8266,9 @@ type UserPatch struct {
 
 // UserWritten defines model for UserWritten.
 type UserWritten struct {
-	Index int64 `json:"index"`
-	User  User  `json:"user"`
+	Index          int64            `json:"index"`
+	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
+	User           User             `json:"user"`
 }
 
 // Uuid defines model for Uuid.
@@ -8412,8 +8455,11 @@ type WebhookWritten struct {
 
 // Written defines model for Written.
 type Written struct {
-	Index    int64 `json:"index"`
-	Replayed bool  `json:"replayed"`
+	Index int64 `json:"index"`
+
+	// OfficeWarnings Only after a change of the sharing policy.
+	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
+	Replayed       bool             `json:"replayed"`
 }
 
 // AdjudicationId defines model for AdjudicationId.
@@ -10037,6 +10083,9 @@ type ServerInterface interface {
 	// ReviewFamilyChange Accept or refuse a proposed change
 	// (POST /v1/name-families/changes/{change}/review)
 	ReviewFamilyChange(ctx echo.Context, change FamilyChangeNumber, params ReviewFamilyChangeParams) error
+	// ListOffices List the known posts and services
+	// (GET /v1/offices)
+	ListOffices(ctx echo.Context) error
 	// ListPartners The partner countries
 	// (GET /v1/partners)
 	ListPartners(ctx echo.Context, params ListPartnersParams) error
@@ -12984,6 +13033,15 @@ func (w *ServerInterfaceWrapper) ReviewFamilyChange(ctx echo.Context) error {
 	return err
 }
 
+// ListOffices converts echo context to params.
+func (w *ServerInterfaceWrapper) ListOffices(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListOffices(ctx)
+	return err
+}
+
 // ListPartners converts echo context to params.
 func (w *ServerInterfaceWrapper) ListPartners(ctx echo.Context) error {
 	var err error
@@ -14302,6 +14360,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/name-families/changes", wrapper.ProposeFamilyChange, options.OperationMiddlewares["proposeFamilyChange"]...)
 	router.GET(options.BaseURL+"/v1/name-families/changes/:change", wrapper.GetFamilyChange, options.OperationMiddlewares["getFamilyChange"]...)
 	router.POST(options.BaseURL+"/v1/name-families/changes/:change/review", wrapper.ReviewFamilyChange, options.OperationMiddlewares["reviewFamilyChange"]...)
+	router.GET(options.BaseURL+"/v1/offices", wrapper.ListOffices, options.OperationMiddlewares["listOffices"]...)
 	router.GET(options.BaseURL+"/v1/partners", wrapper.ListPartners, options.OperationMiddlewares["listPartners"]...)
 	router.POST(options.BaseURL+"/v1/partners", wrapper.AddPartner, options.OperationMiddlewares["addPartner"]...)
 	router.DELETE(options.BaseURL+"/v1/partners/:country", wrapper.RemovePartner, options.OperationMiddlewares["removePartner"]...)
@@ -16925,6 +16984,27 @@ func (response ReviewFamilyChange200JSONResponse) VisitReviewFamilyChangeRespons
 	return err
 }
 
+type ListOfficesRequestObject struct {
+}
+
+type ListOfficesResponseObject interface {
+	VisitListOfficesResponse(w http.ResponseWriter) error
+}
+
+type ListOffices200JSONResponse Offices
+
+func (response ListOffices200JSONResponse) VisitListOfficesResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListPartnersRequestObject struct {
 	Params ListPartnersParams
 }
@@ -18359,6 +18439,9 @@ type StrictServerInterface interface {
 	// ReviewFamilyChange Accept or refuse a proposed change
 	// (POST /v1/name-families/changes/{change}/review)
 	ReviewFamilyChange(ctx context.Context, request ReviewFamilyChangeRequestObject) (ReviewFamilyChangeResponseObject, error)
+	// ListOffices List the known posts and services
+	// (GET /v1/offices)
+	ListOffices(ctx context.Context, request ListOfficesRequestObject) (ListOfficesResponseObject, error)
 	// ListPartners The partner countries
 	// (GET /v1/partners)
 	ListPartners(ctx context.Context, request ListPartnersRequestObject) (ListPartnersResponseObject, error)
@@ -22778,6 +22861,29 @@ func (sh *strictHandler) ReviewFamilyChange(ctx echo.Context, change FamilyChang
 		return err
 	} else if validResponse, ok := response.(ReviewFamilyChangeResponseObject); ok {
 		return validResponse.VisitReviewFamilyChangeResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListOffices operation middleware
+func (sh *strictHandler) ListOffices(ctx echo.Context) error {
+	var request ListOfficesRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListOffices(ctx.Request().Context(), request.(ListOfficesRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListOffices")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListOfficesResponseObject); ok {
+		return validResponse.VisitListOfficesResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -44,8 +44,24 @@ func (fl *Filter) VisibilityOf(c *request.Call) (Visibility, error) {
 	if rules == nil {
 		return Visibility{}, nil
 	}
-	own, err := fl.Owner(c)
-	return Visibility{rules, sharing.Recipient{Kind: sharing.Authority, Country: own.Country, Authority: own.Authority}}, err
+	to, err := fl.RecipientOf(c.Caller.Authority)
+	return Visibility{rules, to}, err
+}
+
+// RecipientOf returns a service of this country as the sharing rules take it. The empty name is the service that runs the cluster.
+func (fl *Filter) RecipientOf(service string) (sharing.Recipient, error) {
+	host, err := fl.Cluster.Origin()
+	service = cmp.Or(service, host.Authority)
+	return sharing.Recipient{Kind: sharing.Authority, Country: host.Country, Authority: service, Host: host.Authority}, err
+}
+
+// SameOwner reports whether two origins are one service, however each is spelled; see sharing.Policy.SameOwner.
+func (fl *Filter) SameOwner(a, b watchlist.Origin) bool {
+	if a == b {
+		return true
+	}
+	host, err := fl.Cluster.Origin()
+	return err == nil && fl.Services.Between().SameOwner(a, b, host.Authority)
 }
 
 // GroupsOf returns the field groups of an entry that are visible, or 0 for none.
@@ -373,7 +389,7 @@ func (fl *Filter) CheckOwner(c *request.Call, o watchlist.Origin) error {
 		return request.FailDetail("foreign_origin",
 			"This is a read-only copy of an entry of "+string(o.Country)+": only that country changes it.")
 	}
-	if o != own {
+	if !fl.SameOwner(o, own) {
 		return request.FailDetail("foreign_origin", "It belongs to "+o.Authority+": only that service changes it.")
 	}
 	return nil

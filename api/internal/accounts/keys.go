@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -28,9 +29,17 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	if err != nil {
 		return nil, err
 	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
 	keys = slices.Clone(keys)
 	slices.SortStableFunc(keys, func(a, b watchlist.APIKey) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
-	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) gen.APIKey { return keyOut(&k) })}, nil
+	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) gen.APIKey {
+		out := keyOut(&k)
+		out.ServiceFlagged = !k.Revoked && known.IsFlagged(k.Authority)
+		return out
+	})}, nil
 }
 
 // CreateKey creates an API key and shows its secret, once.
@@ -73,11 +82,16 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		}
 		k.ExpiresAt = end.UnixMilli()
 	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
 	r, err := h.Propose(ctx, idem, command.APIKeyPut{Key: k})
 	if err != nil {
 		return nil, err
 	}
 	out := gen.CreateKey201JSONResponse{Key: keyOut(&k), Index: int64(r.Index), Secret: token.String()}
+	out.OfficeWarnings = offices.OmitEmpty(known.WarnOfAccount(post, service))
 	if r.Replayed {
 		// The first answer's secret is gone: only its hash was kept.
 		if err := h.WaitIndex(ctx, r.Index); err != nil {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
 	"vigie/watchlist"
@@ -43,7 +44,7 @@ func isUsableAddress(address, clientIP string) bool {
 	}
 	ip, _ := netip.ParseAddr(host) // A host name gives the zero address, which passes every test below.
 	if ip.IsLoopback() || strings.EqualFold(host, "localhost") {
-		return net.ParseIP(clientIP).IsLoopback()
+		return net.ParseIP(clientIP).IsLoopback() || clientIP == auth.AddressGroup("::1")
 	}
 	return !ip.Unmap().IsUnspecified() && !ip.IsMulticast() && ip.Zone() == ""
 }

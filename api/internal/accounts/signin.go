@@ -13,6 +13,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -23,6 +24,7 @@ import (
 type Config struct {
 	*request.Env
 	Access        *access.Filter
+	Offices       *offices.Directory
 	Budget        *access.Budget
 	Audit         *request.Recorder
 	Authenticator *auth.Authenticator

@@ -9,11 +9,11 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-	"vigie/watchlist/sharing"
 )
 
 // ListUsers lists the accounts by login.
@@ -25,11 +25,16 @@ func (h *Handler) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 	if err != nil {
 		return nil, err
 	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
 	users = slices.Clone(users)
 	slices.SortFunc(users, func(a, b watchlist.User) int { return strings.Compare(a.Login, b.Login) })
 	out := gen.ListUsers200JSONResponse{Items: make([]gen.User, len(users))}
 	for i := range users {
 		out.Items[i] = userOut(&users[i])
+		out.Items[i].ServiceFlagged = !users[i].Disabled && known.IsFlagged(users[i].Authority)
 		out.Items[i].Stopped = h.Budget.IsStopped(string(users[i].ID), users[i].Role)
 	}
 	return out, nil
@@ -75,6 +80,10 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	if err := h.refuseLookAlike(&u); err != nil {
 		return nil, err
 	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
 	r, err := h.Propose(ctx, idem, command.UserPut{User: u, Create: true})
 	if err != nil {
 		return nil, err
@@ -83,7 +92,8 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 		return nil, err
 	}
 	c.Headers["Location"] = "/v1/users/" + string(u.ID)
-	return gen.CreateUser201JSONResponse{User: userOut(&u), Index: int64(r.Index)}, nil
+	warnings := offices.OmitEmpty(known.WarnOfAccount(u.Post, u.Authority))
+	return gen.CreateUser201JSONResponse{User: userOut(&u), Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
 
 // loadReplayedUser replaces u by the stored account if the write was a replay.
@@ -113,6 +123,10 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 		e.Detail = "Change your own password with PUT /v1/me/password."
 		return nil, e
 	}
+	service, err := h.normaliseService(decodePatchText(in.Authority))
+	if err != nil {
+		return nil, err
+	}
 	hash, err := h.resetPassword(ctx, watchlist.UserID(req.User), &in)
 	if err != nil {
 		return nil, err
@@ -121,6 +135,10 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 		User  string
 		Patch gen.UserPatch
 	}{req.User, in}}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
 	u, r, err := h.changeUser(ctx, idem, watchlist.UserID(req.User), func(u *watchlist.User) error {
 		if u.Provider != "" && (hash != "" || in.Role != "" || in.Post != nil || in.Authority != nil || in.MustChange != nil) {
 			return request.Fail("of_provider")
@@ -133,15 +151,16 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 				return err
 			}
 		}
-		if u.Authority, err = h.normaliseService(u.Authority); err != nil {
-			return err
+		if in.Authority != nil {
+			u.Authority = service
 		}
 		return h.checkUpdate(c, &before, u)
 	})
 	if err != nil {
 		return nil, err
 	}
-	return gen.UpdateUser200JSONResponse{User: userOut(&u), Index: int64(r.Index)}, nil
+	warnings := offices.OmitEmpty(known.WarnOfAccount(decodePatchText(in.Post), service))
+	return gen.UpdateUser200JSONResponse{User: userOut(&u), Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
 
 // maxChangeTries bounds how often a change of an account starts again because another one was faster.
@@ -270,9 +289,6 @@ func patchUser(u *watchlist.User, in *gen.UserPatch, hash string) {
 	if in.Post != nil {
 		u.Post = decodePatchText(in.Post)
 	}
-	if in.Authority != nil {
-		u.Authority = decodePatchText(in.Authority)
-	}
 	if in.Disabled != nil {
 		u.Disabled = *in.Disabled
 	}
@@ -327,15 +343,6 @@ func (h *Handler) refuseLookAlike(u *watchlist.User) error {
 			"another account has this login but for accents: add an initial or a digit")
 	}
 	return nil
-}
-
-// normaliseService returns a service's name as accounts store it, which is "" for the service that runs the cluster.
-func (h *Handler) normaliseService(name string) (string, error) {
-	own, err := h.Cluster.Origin()
-	if sharing.SameService(name, own.Authority) {
-		name = ""
-	}
-	return name, err
 }
 
 // LiftStop lets a stopped account go on, at every node.

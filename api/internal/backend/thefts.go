@@ -13,3 +13,9 @@ type Thefts interface {
 	// IsExpelled reports whether this machine itself was taken out.
 	IsExpelled() bool
 }
+
+// ServedPosts knows where the members stand. A Thefts may implement it.
+type ServedPosts interface {
+	// ListNodePosts returns the posts that the members' configurations name.
+	ListNodePosts() ([]string, error)
+}

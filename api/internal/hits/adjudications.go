@@ -85,11 +85,10 @@ func (h *Handler) ListAdjudications(
 			return nil, request.Fail("cursor_invalid")
 		}
 	}
-	v, err := h.Access.BeginRead(ctx, false, p.MinIndex)
-	if err != nil {
+	if err := h.PrepareRead(ctx, false, p.MinIndex); err != nil {
 		return nil, err
 	}
-	found, err := h.awaitRecords(ctx, v, q, time.Duration(p.Wait)*time.Second)
+	found, v, err := h.awaitRecords(ctx, q, time.Duration(p.Wait)*time.Second)
 	if err != nil {
 		return nil, err
 	}
@@ -107,16 +106,28 @@ func (h *Handler) ListAdjudications(
 	return gen.ListAdjudications200JSONResponse(out), nil
 }
 
-// awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over.
+// awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over. It also returns what the caller may
+// see by then, and fails as soon as the caller may not read any more.
 func (h *Handler) awaitRecords(
-	ctx context.Context, v access.Visibility, q watchlist.AdjudicationQuery, wait time.Duration,
-) ([]watchlist.Adjudication, error) {
+	ctx context.Context, q watchlist.AdjudicationQuery, wait time.Duration,
+) ([]watchlist.Adjudication, access.Visibility, error) {
+	c := request.CallOf(ctx)
 	for until := time.Now().Add(wait); ; {
 		seen := h.Consistency.Stamp().AppliedIndex
+		v, err := h.Access.VisibilityOf(c)
+		if err != nil {
+			return nil, v, err
+		}
 		found, err := h.readVisibleRecords(v, q)
+		if err != nil {
+			return nil, v, err
+		}
+		if err := c.RecheckCaller(ctx); err != nil {
+			return nil, v, err
+		}
 		left := time.Until(until)
-		if err != nil || len(found) > 0 || left <= 0 || h.Stopping.Load() || ctx.Err() != nil {
-			return found, err
+		if len(found) > 0 || left <= 0 || h.Stopping.Load() || ctx.Err() != nil {
+			return found, v, nil
 		}
 		wctx, cancel := context.WithTimeout(ctx, min(left, pollInterval))
 		_ = h.Consistency.WaitIndex(wctx, seen+1) // looking for nothing does no harm

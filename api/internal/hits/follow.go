@@ -34,37 +34,62 @@ func (h *Handler) FollowAdjudications(
 	if last := req.Params.LastEventID; last != "" {
 		from = last
 	}
-	q := watchlist.AdjudicationQuery{Limit: request.DefaultPage}
-	if from == "" {
-		newest, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
-			Newest: true, From: watchlist.AdjudicationPlace{Index: ^uint64(0)}, Limit: 1,
-		})
-		if err != nil {
-			return nil, err
-		}
-		if len(newest) > 0 {
-			q.From = watchlist.AdjudicationPlace{Index: newest[0].Index, Place: newest[0].Place}
-		}
-	} else {
-		var ok bool
-		if q.From, ok = wire.PlaceIn(from); !ok {
-			return nil, request.Fail("cursor_invalid")
-		}
+	start, err := h.findStart(c, from)
+	if err != nil {
+		return nil, err
 	}
+	q := watchlist.AdjudicationQuery{From: start, Limit: request.DefaultPage}
 	c.SetStamp(h.Consistency.Stamp())
 	c.Event.Kind = "" // nothing is disclosed yet; each part has an event of its own
 	return adjudicationStream(func(w http.ResponseWriter) error { return h.streamChanges(ctx, w, q) }), nil
 }
 
-// streamChanges writes the changes after a position until the stream's time is up, the node stops or the client leaves.
+// findStart returns the place after which a stream begins. from is the client's last place, or "" to begin now.
+func (h *Handler) findStart(c *request.Call, from string) (watchlist.AdjudicationPlace, error) {
+	newest, err := h.findNewestPlace(c)
+	if err != nil || from == "" {
+		return newest, err
+	}
+	place, ok := wire.PlaceIn(from)
+	if !ok {
+		return place, request.Fail("cursor_invalid")
+	}
+	// A node puts the records of its outbox at its applied index. A later place, which another node or an earlier run of this one has
+	// given out, would hide them. Only a connected node that lags will still reach such a place.
+	stamp := h.Consistency.Stamp()
+	isCutOffBehind := place.Index > stamp.AppliedIndex && !stamp.Connected
+	isUnknownHere := place.Index == stamp.AppliedIndex && place.Compare(newest) > 0
+	if isCutOffBehind || isUnknownHere {
+		return watchlist.AdjudicationPlace{Index: stamp.AppliedIndex}, nil
+	}
+	return place, nil
+}
+
+// findNewestPlace returns the place of the last change that the caller may learn of, or the zero place.
+func (h *Handler) findNewestPlace(c *request.Call) (place watchlist.AdjudicationPlace, _ error) {
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return place, err
+	}
+	end := watchlist.AdjudicationPlace{Index: ^uint64(0)}
+	newest, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{Newest: true, From: end, Limit: 1})
+	if len(newest) > 0 {
+		place = watchlist.AdjudicationPlace{Index: newest[0].Index, Place: newest[0].Place}
+	}
+	return place, err
+}
+
+// streamChanges writes the changes after a position until the stream's time is up, the node stops, the client leaves or its
+// right to read ends.
 func (h *Handler) streamChanges(ctx context.Context, w http.ResponseWriter, q watchlist.AdjudicationQuery) error {
 	w.Header().Set("Content-Type", request.MediaEvents)
 	w.Header().Set(gzhttp.HeaderNoCompression, "1") // it would hold events back
+	w.Header().Set("X-Accel-Buffering", "no")       // So would nginx.
 	w.WriteHeader(http.StatusOK)
 	until := time.Now().Add(h.StreamLife)
 	var found []watchlist.Adjudication
 	for {
-		if err := h.writeEvents(ctx, w, found); err != nil {
+		if err := h.writeEvents(ctx, w, q.From, found); err != nil {
 			return err
 		}
 		if n := len(found); n > 0 {
@@ -74,19 +99,23 @@ func (h *Handler) streamChanges(ctx context.Context, w http.ResponseWriter, q wa
 		if left <= 0 || h.Stopping.Load() || ctx.Err() != nil {
 			return nil
 		}
-		v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-		if err != nil {
-			return err
+		var err error
+		found, _, err = h.awaitRecords(ctx, q, min(left, keepAliveInterval))
+		if request.HasCode(err, "unauthenticated") || request.HasCode(err, "forbidden") {
+			return nil // The client learns why when it comes again.
 		}
-		if found, err = h.awaitRecords(ctx, v, q, min(left, keepAliveInterval)); err != nil {
+		if err != nil {
 			return err
 		}
 	}
 }
 
-// writeEvents audits the disclosure of records and then writes them as events. Without records it writes a keep-alive event.
-func (h *Handler) writeEvents(ctx context.Context, w http.ResponseWriter, found []watchlist.Adjudication) error {
-	out := []byte("event: still\ndata: {}\n\n")
+// writeEvents audits the disclosure of records and then writes them as events. Without records it writes a keep-alive event with
+// the place reached, because a standard client resumes only from an id that it has seen.
+func (h *Handler) writeEvents(
+	ctx context.Context, w http.ResponseWriter, reached watchlist.AdjudicationPlace, found []watchlist.Adjudication,
+) error {
+	out := fmt.Appendf(nil, "event: still\ndata: {}\nid: %s\n\n", wire.PlaceOut(reached.Index, reached.Place))
 	if len(found) > 0 {
 		c, now := request.CallOf(ctx), h.Consistency.Stamp()
 		c.Event.Index, c.Event.StateHash = now.AppliedIndex, now.StateHash

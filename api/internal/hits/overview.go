@@ -43,7 +43,7 @@ func (h *Overview) ListStops(ctx context.Context, req gen.ListStopsRequestObject
 	out := gen.ListStops200JSONResponse{Items: []gen.Stop{}}
 	for _, stop := range stops {
 		e := h.Records.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: watchlist.EntryID(stop.EntryId)}}).Entry
-		if e == nil || e.Origin != owner || e.Status == watchlist.StatusWithdrawn || !isAskedFor(e, req.Params.EntryId) {
+		if e == nil || !h.Access.SameOwner(e.Origin, owner) || e.Status == watchlist.StatusWithdrawn || !isAskedFor(e, req.Params.EntryId) {
 			continue
 		}
 		if country := watchlist.AdjudicationID(stop.Id).Origin(); country != owner.Country {

@@ -33,6 +33,9 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	if err != nil {
 		return nil, err
 	}
+	if err := c.RecheckCaller(ctx); err != nil {
+		return nil, err
+	}
 	v, err := h.Access.VisibilityOf(c)
 	if err != nil {
 		return nil, err

@@ -236,7 +236,7 @@ func (h *Documents) prepareReport(c *request.Call, line *gen.ReportImportLine) (
 	it.put.Op = command.OpCreate
 	old, err := h.Reports.Report(r.ID)
 	switch {
-	case err == nil && old.Origin != r.Origin:
+	case err == nil && !h.Access.SameOwner(old.Origin, r.Origin):
 		return it, h.Access.CheckOwner(c, old.Origin)
 	case err == nil && old.Withdrawn:
 		return it, request.Fail("bad_transition")

@@ -94,7 +94,8 @@ func (h *Reader) filterByDueDate(
 	}
 	now := h.Now().UnixMilli()
 	return func(e *watchlist.Entry) bool {
-		return e.Origin == origin && keep(e) && (ending == 0 || e.EndsWithin(ending, now)) && (review == 0 || e.ReviewWithin(review, now))
+		return h.Access.SameOwner(e.Origin, origin) && keep(e) &&
+			(ending == 0 || e.EndsWithin(ending, now)) && (review == 0 || e.ReviewWithin(review, now))
 	}, nil
 }
 
@@ -328,7 +329,7 @@ func (h *Reader) filterBySource(c *request.Call, keep func(*watchlist.Entry) boo
 	}
 	origin, err := h.Access.Owner(c)
 	return func(e *watchlist.Entry) bool {
-		return e.Source.Format == format && e.Origin == origin && e.Status != watchlist.StatusWithdrawn && keep(e)
+		return e.Source.Format == format && h.Access.SameOwner(e.Origin, origin) && e.Status != watchlist.StatusWithdrawn && keep(e)
 	}, err
 }
 

@@ -112,7 +112,7 @@ func (h *Reader) filterForExport(c *request.Call, in *gen.ListExport) (func(*wat
 	}
 	now := h.Now().UnixMilli()
 	return access.NewForecasts(h.Forecasts, access.Visibility{}, h.Now()).NarrowFilter(func(e *watchlist.Entry) bool {
-		return e.Origin == origin && (in.Status != "" || !e.Ended(now)) && keep(e)
+		return h.Access.SameOwner(e.Origin, origin) && (in.Status != "" || !e.Ended(now)) && keep(e)
 	}, in.Indistinct, in.Displaced), err
 }
 

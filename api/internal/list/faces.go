@@ -226,7 +226,7 @@ func (h *Editor) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObject
 	}
 	out, began := gen.FaceCheck{Items: []gen.FaceFinding{}}, time.Now()
 	for i, e := range entries {
-		if e.Origin == own && !e.Ended(h.Now().UnixMilli()) {
+		if h.Access.SameOwner(e.Origin, own) && !e.Ended(h.Now().UnixMilli()) {
 			if err := h.checkEntryFaces(ctx, e, &out); err != nil {
 				return nil, err
 			}

@@ -92,7 +92,7 @@ func (h *Importer) prepareEntry(
 		old, err = h.Entries.Entry(id)
 	}
 	switch {
-	case err == nil && old.Origin != origin:
+	case err == nil && !h.Access.SameOwner(old.Origin, origin):
 		return it, h.Access.CheckOwner(request.CallOf(ctx), old.Origin)
 	case err == nil && old.Status == watchlist.StatusWithdrawn: // not "unchanged": nobody is found by it
 		return it, request.Fail("bad_transition")
@@ -265,7 +265,7 @@ func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error
 		}
 		for _, id := range h.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number)) {
 			other, err := h.Entries.Entry(id)
-			if err != nil || id == e.ID || other.Origin != e.Origin || other.Ended(now) || e.DistinctFrom(other) ||
+			if err != nil || id == e.ID || !h.Access.SameOwner(other.Origin, e.Origin) || other.Ended(now) || e.DistinctFrom(other) ||
 				!slices.ContainsFunc(other.Documents, d.Same) {
 				continue
 			}
@@ -352,7 +352,7 @@ func (h *Importer) findSet(c *request.Call, in *gen.SetChange) ([]*watchlist.Ent
 	}
 	filter := listFilter{f.Status, f.Category, f.EndingWithin, f.ReviewWithin}
 	return h.Reader.readPage(watchlist.EntryID(in.After), setChangePage, filter, func(e *watchlist.Entry) bool {
-		return e.Origin == origin && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
+		return h.Access.SameOwner(e.Origin, origin) && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
 	})
 }
 

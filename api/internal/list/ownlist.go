@@ -37,7 +37,7 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 	}
 	var withdrawn []*watchlist.Entry
 	now := h.Now().UnixMilli()
-	for e, err := range request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return e.Origin == origin }) {
+	for e, err := range request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return h.Access.SameOwner(e.Origin, origin) }) {
 		switch {
 		case err != nil:
 			return own, err

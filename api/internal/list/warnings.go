@@ -124,7 +124,8 @@ func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []ge
 			continue
 		}
 		o, err := h.Entries.Entry(hit.Entry)
-		if err != nil || o.Origin != e.Origin || o.Ended(now) || e.DistinctFrom(o) || !slices.ContainsFunc(o.Births, shared) {
+		if err != nil || !h.Access.SameOwner(o.Origin, e.Origin) || o.Ended(now) || e.DistinctFrom(o) ||
+			!slices.ContainsFunc(o.Births, shared) {
 			continue
 		}
 		request.CallOf(ctx).RecordDisclosed(o.ID)

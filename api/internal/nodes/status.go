@@ -10,6 +10,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -19,6 +20,7 @@ import (
 type Handler struct {
 	*request.Env
 	Access       *access.Filter
+	Offices      *offices.Directory
 	Cluster      backend.ClusterInfo
 	ClusterAdmin backend.ClusterAdmin
 	Rotation     backend.Rotation
@@ -53,6 +55,10 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		return nil, err
 	}
 	thefts, err := h.listOpenThefts(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	flags, err := h.listServiceFlags(request.CallOf(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -91,8 +97,20 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
 		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
-		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal),
+		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags,
 	}, nil
+}
+
+// listServiceFlags returns, for an administrator, the services on which somebody must decide.
+func (h *Handler) listServiceFlags(c *request.Call) ([]gen.OfficeWarning, error) {
+	if !auth.Allowed(c.Caller.Principal, auth.AccountsManage) {
+		return nil, nil
+	}
+	known, err := h.Offices.Read()
+	if err != nil {
+		return nil, err
+	}
+	return known.ListFlags(), nil
 }
 
 // backupOut returns the zero value for no backup, which the answer leaves out.
@@ -332,7 +350,7 @@ func (h *Handler) listRecentExports(who watchlist.Principal) (out []gen.ExportNo
 	}
 	all, err := h.Cases.Cases()
 	for _, c := range all {
-		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || n.Authority == who.Authority) {
+		if n := c.Export; n != nil && c.KeepUntil() > h.Now().UnixMilli() && (seesAll || h.isOwnExport(n.Authority, who)) {
 			out = append(out, gen.ExportNotice{
 				At: wire.TimeAt(c.KnownAt), By: n.By, Authority: n.Authority, Reason: n.Reason, Format: n.Format, Entries: n.Entries,
 				Photos: n.Photos, Encrypted: n.Encrypted,
@@ -368,4 +386,12 @@ func (h *Handler) listRunningIncidents() ([]gen.RunningCase, error) {
 		}
 	}
 	return out, nil
+}
+
+// isOwnExport reports whether an export was made by the reader's service. The empty name is the service that runs the cluster.
+func (h *Handler) isOwnExport(service string, reader watchlist.Principal) bool {
+	if service == "" {
+		return reader.Authority == ""
+	}
+	return h.Access.SameOwner(watchlist.Origin{Authority: service}, watchlist.Origin{Authority: reader.Authority})
 }

@@ -137,7 +137,7 @@ func (h *Handler) describeTheft(c *watchlist.Case) (gen.Theft, error) {
 	users, errUsers := h.AccountList.Users()
 	out := gen.Theft{
 		Incident: string(c.ID), Machine: t.Machine, Since: wire.OptionalTime(t.Since), RevokedKeys: wire.CastAll[string](t.Keys),
-		Done: []string{}, Tasks: wire.Map(tasks, func(task watchlist.Task) gen.TheftTask { return gen.TheftTask(task) }),
+		Posts: t.Posts, Done: []string{}, Tasks: wire.Map(tasks, func(task watchlist.Task) gen.TheftTask { return gen.TheftTask(task) }),
 	}
 	for _, step := range t.Steps() {
 		if t.Done[step] > 0 {

@@ -2,7 +2,6 @@ package oversight
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -20,6 +19,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
 
@@ -202,9 +202,9 @@ func (h *Handler) resolveAccount(account string) (string, error) {
 }
 
 // checkPost refuses a post that differs only in spelling from one that accounts have, for the same reason as resolveAccount. A post
-// that nobody has now passes, because it may be in the log.
+// that nobody has now passes, because it may be in the log. From feature level 10 on, every node finds a post in all its spellings.
 func (h *Handler) checkPost(post string) error {
-	if post == "" || post == h.Post {
+	if post == "" || post == h.Post || h.Cluster.Status().Reader >= int(command.LifecycleReader) {
 		return nil
 	}
 	users, err := h.AccountList.Users()
@@ -225,8 +225,7 @@ func (h *Handler) checkPost(post string) error {
 	if slices.Contains(known, post) {
 		return nil
 	}
-	stored, _ := auth.ParsePost(post) // The post of a node's configuration may be any text.
-	if i := slices.IndexFunc(known, func(x string) bool { return strings.EqualFold(x, cmp.Or(stored, post)) }); i >= 0 {
+	if i := slices.IndexFunc(known, func(x string) bool { return watchlist.SameOffice(x, post) }); i >= 0 {
 		return request.FailField("invalid", "/post", "unknown_value", "the post is written "+strconv.Quote(known[i]))
 	}
 	return nil

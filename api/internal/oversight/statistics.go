@@ -73,12 +73,13 @@ const allPosts = "\x7f"
 func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]watchlist.Tally, error) {
 	type place struct{ period, post string }
 	sums := map[place]*watchlist.Tally{}
+	names := postNames{}
 	add := func(t watchlist.Tally) {
 		period := t.Month[:min(digits, len(t.Month))]
 		if period < since {
 			return
 		}
-		for _, post := range []string{t.Post, allPosts} {
+		for _, post := range []string{names.unifySpelling(t.Post), allPosts} {
 			at := place{period, post}
 			if sums[at] == nil {
 				sums[at] = &watchlist.Tally{Month: period, Post: post}

@@ -22,7 +22,7 @@ const (
 // GetToday counts searches, leads, referrals and hits by post and hour, in the running hour and the 23 before it.
 func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (gen.GetTodayResponseObject, error) {
 	now, status := h.Now().UTC(), h.Cluster.Status()
-	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}}
+	day := &dayCounts{since: now.Truncate(time.Hour).Add(-(dayHours - 1) * time.Hour), posts: map[string]*postCounts{}, names: postNames{}}
 	out := gen.Today{Since: day.since, CountedAt: now, Posts: []gen.PostActivity{}}
 	members := map[watchlist.NodeID]string{}
 	for _, m := range status.Members {
@@ -46,7 +46,8 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		return nil, err
 	}
 	for _, edge := range edges {
-		day.ensurePost(edge.Name).missing = []gen.MissingActivity{edge}
+		post := day.ensurePost(edge.Name)
+		post.missing = append(post.missing, edge)
 	}
 	if err := h.addVerdicts(day, members, edges); err != nil {
 		return nil, err
@@ -145,10 +146,12 @@ type postCounts struct {
 type dayCounts struct {
 	since time.Time
 	posts map[string]*postCounts
+	names postNames
 	all   postCounts
 }
 
 func (d *dayCounts) ensurePost(name string) *postCounts {
+	name = d.names.unifySpelling(name)
 	if d.posts[name] == nil {
 		d.posts[name] = &postCounts{}
 	}

@@ -34,6 +34,9 @@ type Call struct {
 	Operation *Operation
 	// Caller is zero until the guard has let the request in.
 	Caller auth.Identity
+	// guard has let Caller in with credential. It is nil for a public operation.
+	guard      *Guard
+	credential string
 	// IP is the peer's address, for limits only.
 	IP string
 	// Event is the audit event as far as it is known; the handler fills in what it alone knows.

@@ -106,7 +106,7 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		c.RecordDenial()
 		return Fail("unauthenticated")
 	}
-	c.Caller = who
+	c.Caller, c.guard, c.credential = who, g, credential
 	if end := wire.KeyExpiryOut(who.KeyExpiresAt, g.Now()); end != nil {
 		c.Headers["X-Vigie-Key-Expires"] = end.At.Format(time.RFC3339)
 	}
@@ -138,6 +138,24 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		err = Fail("passkey_due")
 	}
 	return err
+}
+
+// RecheckCaller fails if the caller's session or key has ended since the request came in, or the account's role, post or service has
+// changed. A request that waits calls it after it has read what it is about to disclose.
+func (c *Call) RecheckCaller(ctx context.Context) error {
+	g := c.guard
+	who, err := g.Authenticator.Authenticate(ctx, c.credential, g.Now(), func() bool { return false })
+	switch {
+	case errors.Is(err, auth.ErrUnauthenticated):
+		return Fail("unauthenticated")
+	case err != nil:
+		return err
+	case who.Local && !g.SyncSession(ctx, &who):
+		return Fail("unauthenticated")
+	case who.Principal != c.Caller.Principal || who.MustChange:
+		return FailDetail("forbidden", "Your account was changed while this request waited. Ask again.")
+	}
+	return nil
 }
 
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.

@@ -51,6 +51,7 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "secret", k.Secret)
 				cli.Row(w, "role", k.Key.Role)
 				cli.Row(w, "use", "VIGIE_KEY=… vigie status, or the header Authorization: Bearer …")
+				cli.WriteOfficeWarnings(w, k.OfficeWarnings)
 			})
 		},
 	}
@@ -74,6 +75,11 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 				for _, k := range list.Items {
 					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt),
 						k.Revoked, cli.Dash(k.MadeBy))
+				}
+				for _, k := range list.Items {
+					if k.ServiceFlagged {
+						writeServiceFlag(w, k.Id, k.Authority)
+					}
 				}
 			})
 		},

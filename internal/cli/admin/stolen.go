@@ -22,6 +22,9 @@ For a node it also replaces the cluster key, the authority, the country's keys a
 webhooks' secrets. It revokes all API keys but those of officers at other posts, and ends
 the sessions that the node may know. Sign in at another node first, to keep your own.
 
+A node serves the post that it is named after (rosso-1: rosso), and those for which it has
+lately answered a tenth of the searches. The other posts with live keys are listed for you.
+
 The cluster goes on by itself if you are interrupted, and running it again does no harm.
 It ends with what people must still do; 'vigie status' shows that until it is done.`,
 		Example: "  vigie cluster stolen rosso-1 --since 12h\n  vigie cluster stolen kidira --since 2026-11-22T18:00:00Z",
@@ -62,6 +65,9 @@ var theftSteps = map[string]string{
 func writeTheft(w io.Writer, t *client.Theft) {
 	for _, step := range t.Done {
 		cli.Rowf(w, "Done: %s.", theftSteps[step])
+	}
+	if len(t.Posts) > 0 {
+		cli.Rowf(w, "It served these posts, whose API keys are revoked: %s.", strings.Join(t.Posts, ", "))
 	}
 	if len(t.RevokedKeys) > 0 {
 		cli.Rowf(w, "Revoked API keys: %s. If yours is among them, go on with 'vigie login'.", strings.Join(t.RevokedKeys, ", "))

@@ -21,8 +21,9 @@ var roles = []string{"officer", "supervisor", "administrator", "partner", "audit
 
 // UserCmd returns the command 'vigie user'. Its subcommand resetPassword belongs with those that open a node's files.
 func UserCmd(env *cli.Env, resetPassword *cobra.Command) *cobra.Command {
-	return env.NodeGroup("user", "Add, list, renew and disable the accounts of people", "",
-		userAddCmd(env), userListCmd(env), userDisableCmd(env), userRenewCmd(env), userLiftStopCmd(env), passkeyCmd(env), resetPassword)
+	return env.NodeGroup("user", "Add, list, correct, renew and disable the accounts of people", "",
+		userAddCmd(env), userListCmd(env), userEditCmd(env), userOfficesCmd(env), userDisableCmd(env), userRenewCmd(env),
+		userLiftStopCmd(env), passkeyCmd(env), resetPassword)
 }
 
 func userAddCmd(env *cli.Env) *cobra.Command {
@@ -56,6 +57,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 				cli.Row(w, "role", u.User.Role)
 				cli.OptionalField(w, "service", u.User.Authority)
 				cli.Row(w, "one-time password", password)
+				cli.WriteOfficeWarnings(w, u.OfficeWarnings)
 			})
 		},
 	}
@@ -77,6 +79,9 @@ func userListCmd(env *cli.Env) *cobra.Command {
 					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id)
 				}
 				for _, u := range list.Items {
+					if u.ServiceFlagged {
+						writeServiceFlag(w, u.Login, u.Authority)
+					}
 					if u.Stopped {
 						cli.Rowf(w, "STOPPED at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login)
 					}

@@ -46,6 +46,9 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 			"the configuration says %s, %q, but the cluster belongs to %s, %q",
 			own.Country, own.Authority, st.Origin.Country, st.Origin.Authority)
 	}
+	for _, flag := range st.ServiceFlags {
+		d.warn("services", "'vigie user edit LOGIN --service NAME', or 'vigie partner policy set'", "%s", flag.Advice.En)
+	}
 	d.checkCalibration(ctx, c)
 	d.checkCalendar(st)
 	d.checkDisks(st)

@@ -28,6 +28,7 @@ Where a node could not be counted, ">=12" means at least 12 and "?" means unknow
 				writeTasks(cmd.Context(), w, env.Client())
 				if st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context())); err == nil {
 					cli.Lines(w, cli.DescribeCalendar(st)...)
+					cli.WriteOfficeWarnings(w, &st.ServiceFlags)
 				}
 			}
 			return cli.Receive[client.Today](env.Client().GetToday(cmd.Context())).Emit(env, write)

@@ -8,14 +8,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 	"go.yaml.in/yaml/v3"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
-	"vigie/watchlist/sharing"
 )
 
 func partnerPolicyCmd(env *cli.Env) *cobra.Command {
@@ -157,33 +155,21 @@ func policySetCmd(env *cli.Env) *cobra.Command {
 	}
 }
 
-// warnOfUnknownServices warns of rules for services that have no account: a mistyped name restricts nobody.
+// warnOfUnknownServices warns of rules for services that have no account, and the reverse: a mistyped name restricts nobody.
 func warnOfUnknownServices(ctx context.Context, env *cli.Env, c *client.Client, rules []client.ServiceRule) error {
 	if len(rules) == 0 {
 		return nil
 	}
-	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	known, err := cli.Answer[client.Offices](c.ListOffices(ctx))
 	if err != nil {
-		return err
+		env.Note("the names of the services were not checked: %v", err)
+		return nil
 	}
-	users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
-	if err != nil {
-		return err
-	}
-	known := []string{st.Origin.Authority}
-	for _, u := range users.Items {
-		if u.Authority != "" && !slices.Contains(known, u.Authority) {
-			known = append(known, u.Authority)
-		}
-	}
-	for _, r := range rules {
-		for _, name := range []string{r.Service, r.Of} {
-			if name != "" && !slices.ContainsFunc(known, func(k string) bool { return sharing.SameService(k, name) }) {
-				if err := env.Say("Nobody works for %q yet: is it spelled as in the accounts? They know %s.",
-					name, strings.Join(known, ", ")); err != nil {
-					return err
-				}
-			}
+	for _, warning := range known.Warnings {
+		if env.JSON {
+			env.Note("WARNING: %s", warning.Advice.En) // Standard output holds one JSON document.
+		} else if err := env.Say("WARNING: %s", warning.Advice.En); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -1,0 +1,3 @@
+// Package offices knows the names of posts and services. Call Directory.Read, and ask the result for lists, flags and warnings.
+// Nothing is stored: a name is known while an account, a key, a node, an edge post or a sharing rule uses it.
+package offices
