@@ -10,19 +10,28 @@
   import Table from '../parts/Table.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
+  import { readOffices } from '../services'
   import { day, t } from '../words'
   import Keys from './Keys.svelte'
+  import OfficeWarnings from './OfficeWarnings.svelte'
   import Webhooks from './Webhooks.svelte'
   import User from './User.svelte'
+  import { t as officeWords } from './words'
 
   const users = new Reading<Schemas['UserList']>((consistency) => answer(api.GET('/v1/users', { params: { query: { consistency } } })))
   let editing = $state.raw<Schemas['User'] | 'new' | null>(null)
   let lifting = $state.raw<Schemas['User'] | null>(null)
   const sending = new Sending()
+  const offices = new Reading(readOffices)
+  /** The warnings of the last change, without those that stand until somebody decides. */
+  let newNames = $state.raw<Schemas['OfficeWarning'][]>([])
   onMount(() => users.look())
+  onMount(() => offices.look())
 
-  function done(login: string, password?: string) {
-    if (password) once.password = { login, password }
+  function done({ user, office_warnings: warnings = [] }: Schemas['UserWritten'], password?: string) {
+    if (password) once.password = { login: user.login, password }
+    newNames = warnings.filter(({ code }) => code === 'new_post' || code === 'new_service')
+    void offices.look()
     void users.look()
   }
   async function lift(reason: string) {
@@ -43,6 +52,7 @@
     <h1>{t('accounts.title')}</h1>
     <button type="button" class="main" onclick={() => (editing = 'new')}>{t('account.add')}</button>
   </header>
+  <OfficeWarnings warnings={[...newNames, ...(offices.value?.warnings ?? [])]} />
   <Shown of={users}>
     {#snippet children(l)}
       <Table label={t('accounts.title')} heads={[t('account.login'), t('account.role'), t('account.post'), t('entry.status'), t('account.since'), t('actions')]} rows={l.items} key={(u) => u.id} none={t('accounts.none')}>
@@ -52,6 +62,7 @@
           <td>{u.post || '–'}{#if u.authority}<span class="note"><bdi>{u.authority}</bdi></span>{/if}</td>
           <td>
             <span class="tag" class:active={!u.disabled} class:withdrawn={u.disabled}>{standing(u)}</span>
+            {#if u.service_flagged}<span class="tag suspended">{officeWords('offices.flagged')}</span>{/if}
             {#if u.stopped}<span class="tag suspended">{t('account.stopped')}</span>
             {:else if u.stop_lifted_at}<span class="note">{t('account.lifted', { day: day(u.stop_lifted_at) })}</span>{/if}
           </td>
@@ -68,7 +79,7 @@
       </Table>
     {/snippet}
   </Shown>
-  <Keys />
+  <Keys changed={() => offices.look()} />
   <Webhooks />
 </main>
 {#if editing}<User user={editing === 'new' ? null : editing} {done} close={() => (editing = null)} />

@@ -10,33 +10,47 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { day, t } from '../words'
+  import OfficeWarnings from './OfficeWarnings.svelte'
+  import Post from './Post.svelte'
   import Service from './Service.svelte'
+  import { t as officeWords } from './words'
 
+  let { changed }: { changed: () => unknown } = $props()
+  let warnings = $state.raw<Schemas['OfficeWarning'][]>([])
   const keys = new Reading<Schemas['KeyList']>((consistency) => answer(api.GET('/v1/keys', { params: { query: { consistency } } })))
   const sending = new Sending()
   let adding = $state(false)
   let revoking = $state.raw<Schemas['APIKey'] | null>(null)
   let label = $state('')
   let role = $state('officer')
+  let post = $state('')
   let authority = $state('')
   let expires = $state('')
   onMount(() => keys.look())
   const roles = (['officer', 'supervisor', 'administrator', 'auditor', 'node'] as const).map((r) => [r, t(`role.${r}`)] as const)
 
   async function add() {
-    const body = { label: label.trim(), role: role as Schemas['Role'], ...(authority.trim() && { authority: authority.trim() }), ...(expires && { expires_at: `${expires}T23:59:59Z` }) }
+    const body = {
+      label: label.trim(), role: role as Schemas['Role'], ...(post.trim() && { post: post.trim() }),
+      ...(authority.trim() && { authority: authority.trim() }), ...(expires && { expires_at: `${expires}T23:59:59Z` }),
+    }
     const got = await sending.run(body, (key, signal) => answer(api.POST('/v1/keys', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
     if (!got) return false
     // Absent when the first answer was lost: that key is revoked, and another one made.
     once.key = got.secret ?? t('key.lost')
     label = ''
-    void keys.look()
+    refresh(got.office_warnings)
     return true
+  }
+  function refresh(newWarnings: Schemas['OfficeWarning'][] = []) {
+    warnings = newWarnings
+    changed()
+    void keys.look()
   }
   async function revoke() {
     const key = revoking!.id
     const got = await sending.run(key, async (_, signal) => (await answer(api.DELETE('/v1/keys/{key}', { params: { path: { key } }, signal }))) ?? true)
-    if (got) void keys.look()
+    if (got) refresh()
     return !!got
   }
 </script>
@@ -46,13 +60,17 @@
   <button type="button" onclick={() => (adding = true)}>{t('key.add')}</button>
 </header>
 <p>{t('keys.help')}</p>
+<OfficeWarnings {warnings} />
 <Shown of={keys}>
   {#snippet children(l)}
     <Table label={t('keys.title')} heads={[t('key.label'), t('account.role'), t('entry.status'), t('account.since'), t('key.until'), t('actions')]} rows={l.items} key={(k) => k.id} none={t('keys.none')}>
       {#snippet row(k)}
         <th scope="row">{k.label}{#if k.authority}<span class="note"><bdi>{k.authority}</bdi></span>{/if}</th>
-        <td>{t(`role.${k.role}`)}</td>
-        <td><span class="tag" class:active={!k.revoked} class:withdrawn={k.revoked}>{t(k.revoked ? 'key.revoked' : 'account.active')}</span></td>
+        <td>{t(`role.${k.role}`)}{#if k.post}<span class="note"><bdi>{k.post}</bdi></span>{/if}</td>
+        <td>
+          <span class="tag" class:active={!k.revoked} class:withdrawn={k.revoked}>{t(k.revoked ? 'key.revoked' : 'account.active')}</span>
+          {#if k.service_flagged}<span class="tag suspended">{officeWords('offices.flagged')}</span>{/if}
+        </td>
         <td>{day(k.created_at)}</td>
         <td>{k.expires_at ? day(k.expires_at) : '–'}</td>
         <td class="act">{#if !k.revoked}<button type="button" class="quiet" aria-label={t('key.revoke.of', { label: k.label })} onclick={() => (revoking = k)}>{t('key.revoke')}</button>{/if}</td>
@@ -64,6 +82,7 @@
   <Ask title={t('key.add')} go={t('key.add.go')} {sending} submit={add} close={() => (adding = false)}>
     <Input label={t('key.label')} at="/label" bind:value={label} maxlength={100} hint={t('key.label.hint')} />
     <Input label={t('account.role')} at="/role" bind:value={role} options={roles} />
+    <Post label={t('account.post')} bind:value={post} />
     <Service bind:value={authority} />
     <Input label={t('key.until')} at="/expires_at" type="date" bind:value={expires} hint={t('key.until.hint')} />
   </Ask>

@@ -7,10 +7,11 @@
   import { Sending } from '../send.svelte'
   import { t } from '../words'
   import { drawPassword } from './password'
+  import Post from './Post.svelte'
   import Service from './Service.svelte'
 
   /** The account to change, null for a new one; done is told the password that was drawn. */
-  type Props = { user: Schemas['User'] | null; done: (login: string, password?: string) => void; close: () => void }
+  type Props = { user: Schemas['User'] | null; done: (written: Schemas['UserWritten'], password?: string) => void; close: () => void }
   let { user, done, close }: Props = $props()
   const sending = new Sending()
   // The dialog is made anew for each account.
@@ -44,7 +45,7 @@
   async function save() {
     if (was && !Object.keys(changes(was)).length) return true
     const got = await sending.run([was?.id, login, role, post, authority, disabled, renew], (key, signal) => (was ? change(was, key, signal) : add(key, signal)))
-    if (got) done(got.user.login, !was || renew ? password : undefined)
+    if (got) done(got, !was || renew ? password : undefined)
     return !!got
   }
 </script>
@@ -53,7 +54,7 @@
   {#if !was}<Input label={t('account.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false" hint={t('account.login.hint')} />{/if}
   {#if own}<p class="hint">{t('account.own')}</p>
   {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={roles} hint={t(`role.${role as 'officer'}.can`)} />{/if}
-  <Input label={t('account.post')} at="/post" bind:value={post} maxlength={64} hint={t('account.post.hint')} />
+  <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />
   {#if !own}<Service bind:value={authority} />{/if}
   {#if was && !own}
     <label class="check"><input type="checkbox" bind:checked={renew} /> {t('account.renew')}</label>

@@ -2,10 +2,12 @@
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { country, listed, moment, t as common } from '../../words.svelte'
+  import OfficeWarnings from '../accounts/OfficeWarnings.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import { who } from '../people.svelte'
   import { Reading } from '../read.svelte'
+  import { readOffices } from '../services'
   import { t } from '../words'
   import Between from './Between.svelte'
   import Caveat from './Caveat.svelte'
@@ -21,10 +23,12 @@
   /** The place of a rule between services, -1 for a new one. */
   let rule = $state<number | null>(null)
   let disclosed = $state(false)
+  const offices = new Reading(readOffices)
   onMount(() => policy.look())
+  onMount(() => offices.look())
   /** A change of the policy also changes why nothing flows. */
   async function refresh() {
-    await Promise.all([policy.look(), changed()])
+    await Promise.all([policy.look(), offices.look(), changed()])
   }
 
   /** All grants with their places, and a line for each partner that has none. */
@@ -66,6 +70,7 @@
     {/if}
     <h3>{t('policy.services')}</h3>
     <p class="hint">{t('policy.services.help')}</p>
+    <OfficeWarnings warnings={offices.value?.warnings} />
     <Table label={t('policy.services')} heads={[t('policy.service'), t('policy.of'), t('policy.groups'), t('policy.categories'), t('documents.title'), t('actions')]} rows={(p.services ?? []).map((g, at) => ({ ...g, at }))} key={(g) => `${g.at}`} none={t('policy.services.none')}>
       {#snippet row(g)}
         <th scope="row"><bdi>{g.service || t('policy.others')}</bdi></th>
@@ -80,6 +85,6 @@
     {#if p.decided_at}<p class="hint">{t('policy.decided', { revision: p.revision, at: moment(p.decided_at), by: who(p.decided_by ?? '') })}</p>{/if}
     {#if granting}<Grant policy={p} {...granting} done={refresh} close={() => (granting = null)} />
     {:else if caveat !== null}<Caveat policy={p} {caveat} done={refresh} close={() => (caveat = null)} />
-    {:else if rule !== null}<Between policy={p} at={rule} done={() => policy.look()} close={() => (rule = null)} />{/if}
+    {:else if rule !== null}<Between policy={p} at={rule} done={refresh} close={() => (rule = null)} />{/if}
   {/snippet}
 </Shown>

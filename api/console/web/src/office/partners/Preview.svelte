@@ -5,7 +5,7 @@
   import Fault from '../parts/Fault.svelte'
   import Lines from '../parts/Lines.svelte'
   import { Sending } from '../send.svelte'
-  import { services } from '../services'
+  import { isSameOffice, services } from '../services'
   import { t } from '../words'
   import Disclose from './Disclose.svelte'
   import Disclosed from './Disclosed.svelte'
@@ -21,7 +21,7 @@
   let disclosing = $state(false)
   let disclosed = $state(0)
   void answer(api.GET('/v1/partners', { params: { query: { consistency: 'local' } } })).then((l) => (partners = l.items.map((p) => p.country)), () => {})
-  void services().then((all) => (others = all.filter((name) => name !== entry.origin.authority)), () => {})
+  void services().then((all) => (others = all.filter((name) => !isSameOffice(name, entry.origin.authority))), () => {})
   const service = $derived(viewer.startsWith('/') ? viewer.slice(1) : '')
   const why = (code = '', detail = '') => word(service ? 'between' : 'share', code, word('share', code, detail))
   // Objects go by the policy alone, and can't be disclosed for one entry.
