@@ -6,6 +6,7 @@
   import LeaveQuestion from './parts/LeaveQuestion.svelte'
   import Navigation from './parts/Navigation.svelte'
   import Notice from './parts/Notice.svelte'
+  import OtherNodes from './parts/OtherNodes.svelte'
   import StatusBar from './parts/StatusBar.svelte'
   import { referrals } from './referrals.svelte'
   import { begin, route } from './route.svelte'
@@ -14,6 +15,7 @@
   import SignIn from './screens/SignIn.svelte'
   import { session } from './session.svelte'
   import { traveller } from './traveller.svelte'
+  import { listUnsent } from './unsent'
   import { age, t } from './words.svelte'
 
   const where = $derived(session.phase === 'in' && route.screen ? `${t(route.screen.title)} · ` : '')
@@ -45,7 +47,8 @@
   <main class="narrow"><p role="status">{t('app.starting')}</p></main>
 {:else if session.phase === 'out' || (session.phase === 'locked' && session.next)}
   {#if !session.reachable}
-    <p class="problem" role="status">✕ {t('status.lost', { age: age(session.now - session.heard) })}. {t('form.meanwhile')}</p>
+    <p class="problem" role="status">✕ {t('status.lost', { age: age(session.now - session.heard) })}.</p>
+    <OtherNodes withRadio />
   {/if}
   <SignIn />
 {:else if session.phase === 'change'}
@@ -55,6 +58,7 @@
 {:else if session.phase === 'locked'}
   {#if desk.held}<aside class="problem"><p role="status">{t('scan.locked')}</p></aside>{/if}
   {#if officer}<Notice locked />{/if}
+  {#if !session.reachable}<OtherNodes withRadio />{/if}
   <Lock />
 {:else}
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>
@@ -67,6 +71,11 @@
   {#if session.may('accounts.manage')}
     {#await import('./office/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}
+  {#if listUnsent().length}
+    {#await come(() => import('./shift/Stranded.svelte')) then part}<part.default />{/await}
+  {/if}
+  <!-- The search form makes this offer beside its button. -->
+  {#if !session.reachable && (route.screen?.at !== 'search' || traveller.state === 'answered')}<OtherNodes />{/if}
   <Current />
 {/if}
 {#if session.asksToLeave}<LeaveQuestion />{/if}

@@ -1,6 +1,6 @@
 import { readFacts } from './facts'
 import { session } from './session.svelte'
-import { isDismissal, readStage, type Standing } from './standing'
+import { findOverride, isDismissal, readStage, type Standing } from './standing'
 
 // The device remembers what each officer has acknowledged, so that a reload neither loses a notice nor repeats one.
 // It stores pairs of checksums: one of the account and the record, and one of what was shown.
@@ -29,6 +29,7 @@ function makePair(record: Standing): Pair {
   const orders: unknown[] = []
   if (stage !== 'release' && !isDismissal(stage)) orders.push(now?.action, now?.warnings, now?.unknown, record.measure === 'released')
   if (stage === 'compare_again') orders.push(now?.revision)
+  if (record.conflict) orders.push(record.conflict)
   return [hashValues(session.me?.id, record.id), hashValues(stage, orders)]
 }
 
@@ -43,6 +44,9 @@ export function acknowledge(record: Standing) {
 export function isUnacknowledged(record: Standing): boolean {
   const [key, shown] = makePair(record)
   const known = pairs.find(([other]) => other === key)
+  if (record.conflict) return known?.[1] !== shown
+  // A colleague's record that the officer has not taken over is news only while it asks something of the whole post.
+  if (record.colleague && !known) return Boolean(findOverride(record) || record.receipt)
   if (readStage(record) === 'closed' && !(known && record.measure === 'released')) return false
   // A dismissal of which this device never knew may be the officer's own, given on another device.
   return known ? known[1] !== shown : !isDismissal(readStage(record))

@@ -1,4 +1,5 @@
 import { referrals } from './referrals.svelte'
+import { session } from './session.svelte'
 import { findOverride, readStage, type Standing } from './standing'
 import { nameVerdict } from './verdict.svelte'
 import { advice, t } from './words.svelte'
@@ -24,6 +25,12 @@ export function wordInstruction(record: Standing, stage = readStage(record)): { 
   if (status !== 'confirmed') return { heading, text: caution || t(`decision.do.${status}`) }
   if (measure && instruction?.order === 'act') return { heading: `${heading} · ${t(`measure.${measure}`)}`, text: '' }
   return { heading, text: instruction?.action ? t(`action.${instruction.action}`) : text }
+}
+
+/** Says where the decision on a referral will come from. */
+export function wordOutlook() {
+  if (!session.reachable) return t('decision.cut')
+  return t(referrals.current ? 'decision.coming' : 'decision.local')
 }
 
 /** Names the entry or the reported document of a record. */

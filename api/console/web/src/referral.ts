@@ -3,7 +3,8 @@ import { listPassing } from './outcome'
 import type { Photo } from './photo'
 import { session } from './session.svelte'
 import { reportSkip } from './skipped'
-import { readStage, stages, type Standing } from './standing'
+import { isDismissal, readStage, stages, type Standing } from './standing'
+import { dropUnsent, keepUnsent } from './unsent'
 import { VerdictForm } from './verdict.svelte'
 
 /** What a lead was searched with. It is held apart from the form, which may show the next traveller when a referral leaves. */
@@ -70,8 +71,17 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
   const [account, receipt] = [session.me?.id ?? '', lead.receipt ?? '']
   const referable = lead.outcome === 'refer' && session.may('verdicts.give') ? listReferable(lead) : []
   function create(id: string) {
-    const form: VerdictForm = createVerdict(id, listReports(lead).includes(id), receipt, (taken) => void refer(form, taken))
-    form.revision = lead.candidates.find((c) => c.entry_id === id)?.revision
+    const candidate = lead.candidates.find((c) => c.entry_id === id)
+    const referral = { login: session.me?.name ?? '', at: Date.now(), query: lead.query_id, receipt, entry_id: id }
+    const form: VerdictForm = createVerdict(id, listReports(lead).includes(id), receipt, (taken) => {
+      dropUnsent(referral)
+      void refer(form, taken)
+    })
+    form.onsend = (verdict) => {
+      // The next person at this device may be an officer, who must not learn of a discreet check.
+      if (!form.treated && !isDismissal(verdict) && candidate?.action !== 'discreet_check') keepUnsent(referral)
+    }
+    form.revision = candidate?.revision
     if (referable.includes(id)) due.set(form, () => reportSkip(account, { receipt, entry_ids: [id] }))
     return [id, form] as const
   }

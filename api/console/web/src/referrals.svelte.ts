@@ -7,15 +7,18 @@ import { readStage, stages } from './standing'
 /** How long the node holds an answer back, in seconds, and how long the console waits for it, in milliseconds. */
 const wait = 25
 const patience = 40_000
-/** The pause after an answer without news, and after one that says that the post is cut off, in milliseconds. */
+/** The pause after an answer without news, in milliseconds. */
 const pause = 2000
-const cutOffPause = 8000
 
-/** What became of the leads of whoever is signed in. Once started, it follows them until the sign-out. */
+/** Reports whether a record only waits. That is no news, unless its entry has changed or a conflict has arisen. */
+const isOnlyWaiting = (r: Schemas['Referral']) =>
+  readStage(r) === 'possible' && !r.conflict && !readFacts(r)?.changed && !readFacts(r)?.unknown
+
+/** What became of the account's leads and of its post's referrals. Once started, it follows them until the sign-out. */
 class Referrals {
   /** The last change first; undefined until the first answer. */
   items = $state.raw<Schemas['Referral'][]>()
-  /** False while decisions may be missing, because a link is down. */
+  /** False while decisions taken elsewhere may be missing, because a link is down. */
   current = $state(true)
   /** When the items came, in Unix milliseconds. */
   heard = $state(0)
@@ -38,6 +41,12 @@ class Referrals {
     if (this.call) this.start()
   }
 
+  /** Takes over a colleague's record that waits, so that its decision is announced to this officer too. */
+  adoptRecord(id: string) {
+    const record = this.items?.find((r) => r.id === id)
+    if (record?.colleague && readStage(record) === 'possible' && !isUnacknowledged(record)) acknowledge(record)
+  }
+
   wipe() {
     this.stop()
     this.items = undefined
@@ -52,7 +61,7 @@ class Referrals {
     const call = (this.call = new AbortController())
     for (let seen = ''; this.call === call; ) {
       const version = await this.ask(seen, call.signal)
-      if (!version || version === seen) await new Promise((ok) => setTimeout(ok, version && !this.current ? cutOffPause : pause))
+      if (!version || version === seen) await new Promise((ok) => setTimeout(ok, pause))
       seen = version
     }
   }
@@ -75,15 +84,17 @@ class Referrals {
 
   private take({ items, current }: Schemas['ReferralList']) {
     this.current = current
-    // An edge post without its link lists nothing, and what was known stays true.
+    // Without its link, the edge post of an older home lists nothing, and what was known stays true.
     if (!current && !items.length && this.items) return
+    const isNewShift = !this.items
     this.items = items
     this.heard = Date.now()
-    // That a record waits is no news, unless its entry has changed.
-    for (const r of this.unseen) if (readStage(r) === 'possible' && !readFacts(r)?.changed && !readFacts(r)?.unknown) acknowledge(r)
+    if (isNewShift) for (const r of items) this.adoptRecord(r.id)
+    this.unseen.filter(isOnlyWaiting).forEach(acknowledge)
   }
 }
 
 export const referrals = new Referrals()
+session.countOpenReferrals = () => referrals.items?.filter((r) => r.status === 'possible' && !r.colleague).length ?? 0
 session.onwipe.add(() => referrals.wipe())
 session.onback.add(() => referrals.resume())

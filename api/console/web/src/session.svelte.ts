@@ -1,4 +1,5 @@
 import { answer, api, patiently, Refused, type Schemas, Unreachable } from './api'
+import { rememberOtherNodes } from './othernodes'
 
 export type Phase = 'starting' | 'out' | 'change' | 'enrol' | 'in' | 'locked'
 
@@ -64,7 +65,9 @@ class Session {
   readonly onwipe = new Set<() => void>()
   /** Reports whether signing out would leave a lead without a verdict. */
   hasUntreatedLead = () => false
-  /** Whoever wants to sign out is being asked about such a lead. */
+  /** Counts the account's own referrals that wait for a decision. */
+  countOpenReferrals = () => 0
+  /** Whoever wants to sign out is being told what becomes of such leads and referrals, and of unsent writes. */
   asksToLeave = $state(false)
   /** Sends what needs the session, before the session is ended. */
   beforeLeaving = async () => {}
@@ -131,6 +134,7 @@ class Session {
       if (this.phase === 'in') this.phase = 'starting'
     }
     this.me = me
+    rememberOtherNodes(me.other_nodes)
     if (location.search === '?provider=in') {
       if (beganAtProvider(me)) this.open(me.id)
       history.replaceState(null, '', location.pathname + location.hash)
@@ -148,7 +152,7 @@ class Session {
       else sessionStorage.removeItem('open')
     }
     this.answered()
-    if (this.phase === 'locked' && this.reason === 'leaving' && me.stamp.connected && !this.unsent && !this.entering) void this.leave()
+    if (this.phase === 'locked' && this.reason === 'leaving' && me.stamp.connected && !this.unsent && !this.entering) void this.leave(true)
   }
 
   /** The time by which the node stamps records. While its clock is in doubt, that may be months from this device's. */
@@ -255,7 +259,7 @@ class Session {
    * the screen stays locked until then.
    */
   async leave(confirmed = false) {
-    this.asksToLeave = !confirmed && this.hasUntreatedLead()
+    this.asksToLeave = !confirmed && (this.hasUntreatedLead() || this.unsent > 0 || this.countOpenReferrals() > 0)
     if (this.asksToLeave) return
     this.wipe()
     if (this.unsent) return this.lock('leaving')

@@ -43,6 +43,8 @@ export class VerdictForm {
   revision: number | undefined
   /** The record of an earlier search of this traveller, which the form follows in place of making another. */
   joined = $state.raw<Schemas['OpenReferral'] | null>(null)
+  /** Called before a verdict is sent. */
+  onsend?: (verdict: Verdict) => void
   /** Called when a verdict has been taken or refused. */
   onsettled?: () => void
   /** The referrals as they were known when the last verdict was taken. Its answer is newer than they are. */
@@ -84,8 +86,8 @@ export class VerdictForm {
   /** How the record stands as far as this device knows; undefined before a verdict. */
   get status(): Verdict | undefined {
     if (this.answer) return this.answer.status
-    // The node calls every verdict that it keeps possible, but one that rules a candidate out is acted on at once.
-    if (this.last?.kept && !this.last.attach_token && this.said) return this.said
+    // In a cluster of an older release, a node calls every verdict that it keeps possible. A dismissal is still acted on at once.
+    if (this.last?.kept && this.last.instruction?.state === 'dismissed' && this.said) return this.said
     return this.last?.status ?? (this.joined ? 'possible' : undefined)
   }
 
@@ -125,6 +127,7 @@ export class VerdictForm {
       }
     }
     try {
+      this.onsend?.(verdict)
       this.taken = this.last = await surely((key, signal) => this.send(said, key, signal))
       this.said = verdict
       this.followRecord()

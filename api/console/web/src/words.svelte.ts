@@ -84,6 +84,10 @@ export function age(ms: number): string {
 /** Writes a partial date (YYYY, YYYY-MM or YYYY-MM-DD) with the day first. */
 export const date = (d: string) => d.split('-').reverse().join('/')
 
+/** Writes an entry's births, each with its place. */
+export const wordBirths = (births: Schemas['Birth'][] = []) =>
+  births.map((b) => [date(b.date) + (b.to ? `–${date(b.to)}` : ''), b.place].filter(Boolean).join(', '))
+
 /** Writes the day and time of something that happened, on the device's clock. */
 export function moment(at: string | number): string {
   const time = new Date(at)

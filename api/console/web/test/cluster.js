@@ -15,6 +15,7 @@ export const binary = join(root, 'bin/vigie')
 export const patience = 120_000
 /** With VIGIE_FACES=off, tests that show no photo run with a program that has no face engine. */
 const faces = process.env.VIGIE_FACES ?? 'on'
+const faceSettings = [`faces.engine=${faces}`, `faces.models_dir=${join(root, 'var/models')}`, 'faces.workers=1']
 export const portraits = [1, 2, 3, 4, 5, 6].map((n) => join(root, `var/demo-faces/profile-picture-${n}.jpg`))
 
 const given = new Set()
@@ -46,11 +47,13 @@ async function checkListening(address) {
 /** Nodes, accounts and entries. Close ends every process that was started. */
 export class Cluster {
   nodes = []
+  /** The post of new accounts. */
+  post = 'Rosso'
 
   /** Senegal with one node, which compares faces. */
   static start() {
     return Cluster.make('SEN', async (c) => {
-      await c.add('rosso-1', ['init'], [`faces.engine=${faces}`, `faces.models_dir=${join(root, 'var/models')}`, 'faces.workers=1', 'node.post=Rosso', 'node.reason=Contrôle au bac'])
+      await c.add('rosso-1', ['init'], [...faceSettings, 'node.post=Rosso', 'node.reason=Contrôle au bac'])
     })
   }
 
@@ -68,6 +71,15 @@ export class Cluster {
   /** A neighbour with one node. */
   static neighbour(country, post) {
     return Cluster.make(country, (c) => c.add(`${country.toLowerCase()}-1`, ['init'], ['faces.engine=off', `node.post=${post}`]))
+  }
+
+  /** An edge post that compares faces, and reaches its home at an address. */
+  static async joinAsPost(home, name, address) {
+    const { invitation } = await home.vigie('cluster', 'post', 'add', name, '--address', address)
+    return Cluster.make(home.country, (c) => {
+      c.post = name
+      return c.add(name, ['join', '--feed', invitation], [...faceSettings, `node.post=${name}`])
+    })
   }
 
   static async make(country, nodes) {
@@ -170,8 +182,8 @@ export class Cluster {
     return this.vigie('entry', 'add', file, ...(photo && faces === 'on' ? ['--photo', photo] : []))
   }
 
-  async user(login, role = 'officer') {
-    return (await this.vigie('user', 'add', login, '--role', role, '--post', 'Rosso')).one_time_password
+  async user(login, role = 'officer', post = this.post) {
+    return (await this.vigie('user', 'add', login, '--role', role, '--post', post)).one_time_password
   }
 
   async close() {

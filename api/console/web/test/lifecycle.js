@@ -174,6 +174,7 @@ test('a corrected identity voids the confirmation, and both lines must look at t
   await inspect(office, 'compare-again')
   await desk.getByRole('link', { name: 'Comparer avec la fiche actuelle' }).click()
   await desk.getByRole('heading', { name: 'Xambou Fodé' }).waitFor()
+  await desk.locator('.card').getByText('1998').waitFor()
   await desk.getByRole('link', { name: 'Retour au guichet' }).click()
   await findOrder(desk, 'compare_again', 'Xambou Fodé').waitFor()
   await desk.getByRole('link', { name: 'Comparer' }).click()

@@ -246,7 +246,7 @@ test('a verdict outlives a lost node and a post that is cut off, and the queue m
   // Others may have come meanwhile: the newest of a priority is last.
   await until(async () => {
     await supervisor.page.locator('[data-group=waiting]', { hasText: wanted }).last().click()
-    return supervisor.page.getByText('Donné à un poste coupé du réseau').waitFor({ timeout: 5000 }).then(() => true, () => false)
+    return supervisor.page.getByText('Enregistré d’abord au poste').waitFor({ timeout: 5000 }).then(() => true, () => false)
   }, 'the verdict that was kept is not in the queue')
   await officer.context.close()
   await supervisor.context.close()

@@ -119,7 +119,7 @@ test('the console opens while its node is away, and keeps nothing about anybody'
   await page.getByRole('heading', { name: fr.title }).waitFor()
   assert.deepEqual((await kept()).filter((path) => !/^\/(assets\/.*|icon\.svg)?$/.test(path)), [])
   const rest = await page.evaluate(async () => ({ local: Object.keys(localStorage).sort(), session: sessionStorage.length, databases: (await indexedDB.databases()).length }))
-  assert.deepEqual(rest, { local: ['lang'], session: 0, databases: 0 })
+  assert.deepEqual(rest, { local: ['lang', 'nodes'], session: 0, databases: 0 })
   assert.deepEqual(await context.cookies(), [])
   await enter(page, 'moussa')
   assert.equal(await page.getByLabel('Nom et prénoms').inputValue(), '', 'the next officer begins with nothing')

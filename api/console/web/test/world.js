@@ -39,7 +39,9 @@ export const wanted = 'Zerbinetta Wxohalt'
 await cluster.entry({ action: 'arrest', caveats: ['Peut être armé'], births: [{ date: '1984', place: 'Labé' }], nationalities: ['GIN'],
   names: [{ kind: 'primary', full: 'Mamadou DIALLO', surname: 'DIALLO', given: 'Mamadou' }, { kind: 'alias', full: 'مامادو ديالو' }] }, await printed(portraits[0]))
 await cluster.entry({ names: [{ kind: 'primary', full: 'Aminata KEITA-SPECIMEN' }], births: [{ date: '1991-03-02' }] }, portraits[1])
-await cluster.entry({ action: 'arrest', names: [{ kind: 'primary', full: wanted }], caveats: ['Peut être armée'], births: [{ date: '1974-08-12' }] }, portraits[2])
+export const wantedEntry = await cluster.entry({
+  action: 'arrest', names: [{ kind: 'primary', full: wanted }], caveats: ['Peut être armée'], births: [{ date: '1974-08-12' }],
+}, portraits[2])
 await cluster.entry({ action: 'discreet_check', names: [{ kind: 'primary', full: 'Quirinella Wxowatch' }] })
 export const world = { cluster, browser, url: cluster.url() }
 

@@ -2,7 +2,7 @@
   import type { Schemas } from '../api'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
-  import { advice, country, date, t, word } from '../words.svelte'
+  import { advice, country, t, word, wordBirths } from '../words.svelte'
   import type { VerdictForm } from '../verdict.svelte'
   import Action from './Action.svelte'
   import Photos from './Photos.svelte'
@@ -19,7 +19,7 @@
 
   const first = $derived(c.names[0])
   const others = $derived(c.names.slice(1))
-  const births = $derived(c.births.map((b) => [date(b.date) + (b.to ? `–${date(b.to)}` : ''), b.place].filter(Boolean).join(', ')))
+  const births = $derived(wordBirths(c.births))
   const lines = $derived(c.evidence.map((e) => ({ e, side: e.side === 'undecided' ? 'neutral' : e.side }) as const))
   const signs = { for: '+', against: '−', neutral: '=' }
 

@@ -19,7 +19,7 @@
   // The name is left out only where the one card below has it.
   const needsName = $derived(findOverride(answer) || readFacts(answer)?.changed || (lead?.candidates.length ?? 0) > 1)
   const name = $derived(lead && needsName ? (answer.entry_name ?? candidate?.names[0]?.full) : '')
-  const news = $derived([kind, wordInstruction(answer, kind).text, readFacts(answer)?.warnings].join())
+  const news = $derived([kind, wordInstruction(answer, kind).text, readFacts(answer)?.warnings, answer.conflict].join())
 
   $effect(() => {
     void news

@@ -7,6 +7,7 @@
   import { advice, age, colon, country, t, word } from '../words.svelte'
 
   // Says what has changed in a record's entry since the search, and why the node's knowledge of it may be out of date.
+  // The node's notice of a cut link or a conflict comes first.
   // before is the entry as the lead showed it. It reveals changes in a partner's entry, which the node does not list.
   let { record, before }: { record: Standing; before?: Schemas['Candidate'] } = $props()
 
@@ -22,14 +23,17 @@
 
   const lines = $derived.by(() => {
     const now = readFacts(record)
-    if (!now || readEnding(record)) return []
+    const notice = record.instruction?.notice && advice(record.instruction.notice)
+    if (!now || readEnding(record)) return notice ? [notice] : []
     const silence = referrals.items?.some((r) => r === record) ? Math.max(0, session.now - referrals.heard) : 0
     const owner = now.stamp.partners?.find((p) => record.entry_id.startsWith(p.origin) && (p.late || p.quarantine))
     const isInDoubt = now.unknown || now.may_have_expired
+    const isCut = !(now.stamp.connected && referrals.current && session.reachable)
+    const listAge = isCut && t(notice ? 'now.age' : 'now.cut', { age: age(now.stamp.age_ms + silence) })
     return [
+      [notice, listAge].filter(Boolean).join(' '),
       isInDoubt && record.status === 'possible' && record.instruction && advice(record.instruction.advice),
       now.changed && wordChanges(now),
-      !(now.stamp.connected && referrals.current && session.reachable) && t('now.cut', { age: age(now.stamp.age_ms + silence) }),
       owner && t('now.late', { country: country(owner.origin), age: age(owner.age_ms + silence) }),
     ].filter(Boolean)
   })

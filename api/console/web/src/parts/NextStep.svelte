@@ -25,7 +25,10 @@
 
   /** Follows the records of an earlier search of this traveller. */
   async function joinSearch(time: string) {
-    for (const referral of earlier.filter((r) => r.searched_at === time)) traveller.verdicts[referral.entry_id]!.joined = referral
+    for (const referral of earlier.filter((r) => r.searched_at === time)) {
+      traveller.verdicts[referral.entry_id]!.joined = referral
+      referrals.adoptRecord(referral.id)
+    }
     referrals.start()
     await tick()
     showAnswer()

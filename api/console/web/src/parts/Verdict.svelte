@@ -1,7 +1,6 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import { wordInstruction } from '../instruction'
-  import { referrals } from '../referrals.svelte'
+  import { wordInstruction, wordOutlook } from '../instruction'
   import { toComparison } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findOverride } from '../standing'
@@ -81,13 +80,13 @@
       <p class="fine">
         <span aria-hidden="true">✓</span> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
       </p>
-      {#if taken.kept && !referrals.items?.some((r) => r.id === taken.id)}<p class="mark">{t('verdict.kept')}</p>{/if}
+      {#if taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
       <!-- The advice to wait for a second person is over once the record is decided. -->
       {#if !(decided && taken.awaits)}<p class="action">{advice(taken.advice)}</p>{/if}
       {#if !second && taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
-          {t(referrals.current ? 'decision.coming' : 'decision.cut')}
+          {wordOutlook()}
         </p>
         {#if form.attachment === 'failed'}
           <button type="button" onclick={() => form.ontaken?.(taken)}>{t('attachment.again')}</button>
@@ -100,7 +99,7 @@
   {:else if form.joined && !offering}
     <div class="taken" tabindex="-1">
       <p class="fine"><span aria-hidden="true">✓</span> {t('again.joined')}</p>
-      <p class="hint">{t(form.joined.colleague ? 'again.colleague' : referrals.current ? 'decision.coming' : 'decision.cut')}</p>
+      <p class="hint">{wordOutlook()}</p>
     </div>
     <button type="button" class="quiet" onclick={() => (form.joined = null)}>{t('again.undo')}</button>
   {:else}

@@ -8,6 +8,7 @@
   import HeldScan from '../parts/HeldScan.svelte'
   import Lead from '../parts/Lead.svelte'
   import LossQuestion from '../parts/LossQuestion.svelte'
+  import OtherNodes from '../parts/OtherNodes.svelte'
   import Papers from '../parts/Papers.svelte'
   import Person from '../parts/Person.svelte'
   import Picture from '../parts/Picture.svelte'
@@ -85,9 +86,10 @@
     <div class="go">
       {#if traveller.state !== 'answered'}<HeldScan />{/if}
       {#if traveller.state === 'waiting'}
-        <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')} {t('form.meanwhile')}</p>
+        <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('form.waiting')}</p>
+        <OtherNodes withRadio />
       {:else if !session.reachable}
-        <p class="problem">{t('form.meanwhile')}</p>
+        <OtherNodes withRadio />
       {:else if busy && traveller.upload}
         {@const seconds = Math.max(0, Math.round((session.now - traveller.upload.since) / 1000))}
         <label class="upload">{t('form.upload', { size: Math.ceil(traveller.upload.bytes / 1000), seconds })}<progress></progress></label>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { Unreachable } from '../api'
   import Languages from '../parts/Languages.svelte'
   import Password from '../parts/Password.svelte'
   import Problem from '../parts/Problem.svelte'
@@ -21,6 +22,7 @@
     } catch (e) {
       failure = e
       password = ''
+      if (e instanceof Unreachable) void session.look()
     }
     busy = false
   }
@@ -30,7 +32,11 @@
   <p class="brand"><img src="/icon.svg" alt="" width="44" height="44" /> {t('app.title')}</p>
   <h1>{t('signin.title')}</h1>
   {#if session.me && !traveller.empty}<p>{t('signin.kept')}</p>{/if}
-  {#if session.me && session.unsent}<p class="problem"><span aria-hidden="true">▲</span> {t('signin.unsent', { n: session.unsent, name: session.me.name })}</p>{/if}
+  {#if session.me && session.unsent}
+    <p class="problem">
+      <span aria-hidden="true">▲</span> {t('signin.unsent', { n: session.unsent, name: session.me.name })} {t('leave.unsent')}
+    </p>
+  {/if}
   {#if session.renewed}<p class="fine" role="status"><span aria-hidden="true">✓</span> {t('signin.changed')}</p>{/if}
   <form onsubmit={go}>
     <div class="field">

@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { session } from '../session.svelte'
-  import { advice, colon, country, date, t } from '../words.svelte'
+  import { advice, colon, country, t, wordBirths } from '../words.svelte'
   import CaseFacts from './CaseFacts.svelte'
   import { t as more } from './words'
 
   // brief leaves out the caveats, the identity and the case, which a record shows elsewhere. An ended record orders nothing.
   let { entry: e, ended = false, brief = false }: { entry: Schemas['Entry']; ended?: boolean; brief?: boolean } = $props()
   const doubt = $derived(session.me?.stamp.clock_doubt)
-  const births = $derived((e.births ?? []).map((b) => [date(b.date) + (b.to ? `–${date(b.to)}` : ''), b.place].filter(Boolean).join(', ')))
+  const births = $derived(wordBirths(e.births))
   const documents = $derived((e.documents ?? []).map((d) => [d.number, d.issuer && country(d.issuer)].filter(Boolean).join(', ')))
 </script>
 

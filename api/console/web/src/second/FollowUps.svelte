@@ -47,6 +47,7 @@
       <p>
         <strong>{t(`measure.${done.measure}`)}</strong>
         <span class="hint">{nameAccount(done.by, done.by_login)}, {moment(done.at)}</span>
+        {#if done.kept}<span class="mark">{t('record.kept')}</span>{/if}
         {#if done.owner_agreed}<span class="mark">{t('follow.agreed')}</span>{/if}
       </p>
     {/each}

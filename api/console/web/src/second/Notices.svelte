@@ -22,6 +22,9 @@
   const sibling = $derived((order === 'other_lead' || order === 'release') && queue.findSibling(record))
   const isHitWithoutAction = $derived(record.instruction?.state === 'hit' && !record.instruction.action)
   const needsAdvice = $derived(now?.unknown || now?.may_have_expired || isHitWithoutAction)
+  const notice = $derived(record.instruction?.notice)
+  // On a node that is cut off, the notice already says to ask the owner.
+  const asksOwner = $derived(!ending && now?.stamp.connected)
   const reveal = (element: HTMLElement) => element.scrollIntoView({ block: 'center' })
 </script>
 
@@ -45,6 +48,7 @@
 {:else if record.instruction && needsAdvice}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
 {/if}
+{#if notice}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(notice)}</p>{/if}
 {#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
 {#if warnings.length || contact}
   <div class="warnings">
@@ -57,7 +61,7 @@
 {/if}
 {#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t('record.discreet')}</p>{/if}
 {#each describeListAge(record) as text (text)}
-  <p class="problem"><span aria-hidden="true">▲</span> {text}. {ending ? '' : t('stale.check')}</p>
+  <p class="problem"><span aria-hidden="true">▲</span> {text}. {asksOwner ? t('stale.check') : ''}</p>
 {/each}
 {#if now?.changed || one.mustLookAgain}
   <div class="problem entry-changes">

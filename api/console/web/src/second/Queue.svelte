@@ -1,8 +1,11 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
+  import { age } from '../words.svelte'
   import { chime } from './chime.svelte'
+  import PostChoice from './PostChoice.svelte'
+  import { postFilter } from './postfilter.svelte'
   import { queue } from './queue.svelte'
   import Record from './Record.svelte'
   import Row from './Row.svelte'
@@ -13,8 +16,16 @@
   let { id }: { id: string } = $props()
   const refreshEvery = 60_000
 
+  const isCutOff = $derived(session.me?.stamp.connected === false)
+  const isLive = $derived(queue.live && session.reachable)
+  const listShown = (group: Group) => queue.list(group, (a) => postFilter.admits(a))
+
+  // What the cards say of the link changes with it.
+  $effect(() => {
+    void isCutOff
+    untrack(() => void queue.refresh())
+  })
   onMount(() => {
-    void queue.refresh()
     void queue.start()
     const timer = setInterval(() => document.hidden || queue.refresh(), refreshEvery)
     return () => clearInterval(timer)
@@ -24,7 +35,7 @@
 </script>
 
 {#snippet rows(group: Group)}
-  {@const records = queue.list(group)}
+  {@const records = listShown(group)}
   {#if records.length}
     <h2>{t(`queue.group.${group}`, { n: records.length })}</h2>
     <ul class="rows {group}">
@@ -35,18 +46,24 @@
 
 <main id="content" class="wide queue" class:opened={id}>
   <section class="list">
-    <h1>{queue.records ? t('queue.waiting', { n: queue.list('waiting').length }) : t('nav.second')}</h1>
+    <h1>{queue.records ? t('queue.waiting', { n: listShown('waiting').length }) : t('nav.second')}</h1>
     <div class="liveness">
-      <p class="hint" role="status">{t(queue.live && session.reachable ? 'queue.live' : queue.records ? 'queue.lost' : 'app.starting')}</p>
+      {#if isLive && isCutOff}
+        <p class="problem" role="status">{t('queue.cut', { age: age(session.me?.stamp.age_ms ?? 0) })}</p>
+      {:else}
+        <p class="hint" role="status">{t(isLive ? 'queue.live' : queue.records ? 'queue.lost' : 'app.starting')}</p>
+      {/if}
       {#if session.may('verdicts.decide')}
         <label class="check">
           <input type="checkbox" checked={chime.on} onchange={(e) => chime.choose(e.currentTarget.checked)} /> {t('queue.sound')}
         </label>
       {/if}
     </div>
+    <PostChoice />
     {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
     <div aria-live="assertive">{@render rows('call_owner')}{@render rows('release')}</div>
     {@render rows('waiting')}
+    {@render rows('conflict')}
     {@render rows('hand_over')}
     {@render rows('review')}
     {@render rows('decided')}

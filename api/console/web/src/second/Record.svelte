@@ -46,7 +46,7 @@
     const timer = setInterval(() => session.reachable && !document.hidden && one.read(), rereadEvery)
     return () => clearInterval(timer)
   })
-  const version = $derived(session.reachable && (place ?? id))
+  const version = $derived(session.reachable && `${place ?? id} ${session.me?.stamp.connected}`)
   $effect(() => {
     if (version) void one.read() // also what could not be read while the link was down
   })
@@ -65,6 +65,7 @@
         · {t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}
         {#if findGroup(a) === 'waiting' && !a.discreet}· {t('queue.since', { age: age(session.nodeNow - Date.parse(a.searched_at)) })}{/if}
       </span>
+      {#if a.unsent}<span class="mark">{t('queue.unsent')}</span>{/if}
     </p>
     {#if a.attention === 'skipped'}<p>{t('attention.skipped.help')}</p>{/if}
     {#if decides && isReviewed}<Review {one} record={a} />{/if}

@@ -2,6 +2,7 @@
   import type { Schemas } from '../api'
   import { readEnding } from '../facts'
   import Problem from '../parts/Problem.svelte'
+  import { session } from '../session.svelte'
   import { grounds, nameVerdict } from '../verdict.svelte'
   import { listed } from '../words.svelte'
   import type { Opened } from './record.svelte'
@@ -20,7 +21,7 @@
     shown.grounds = on
     shown.note = ''
     await shown.give()
-    if (verdict === 'possible' && !shown.taken?.kept) shown.taken = null
+    if (verdict === 'possible') shown.taken = null
   }
 </script>
 
@@ -54,6 +55,6 @@
       </details>
     {/if}
   {/if}
-  {#if form.taken?.kept}<p class="mark" role="status">{t('verdict.kept')}</p>{/if}
+  {#if form.last?.kept && !session.me?.stamp.connected}<p class="mark" role="status">{t('verdict.kept')}</p>{/if}
   <Problem of={form.problem} />
 </div>

@@ -30,6 +30,8 @@
   const evidence = $derived(a.carried_by.length ? colon() + listed(a.carried_by.map((k) => t(`kind.${k}`))) : '')
   const marks = $derived([
     !order && ending && t(`ending.${ending}`),
+    a.conflict && t(`conflict.${a.conflict}`),
+    a.unsent && t('queue.unsent'),
     now?.may_have_expired && t('card.doubt'),
     group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),

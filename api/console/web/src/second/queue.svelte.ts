@@ -24,8 +24,8 @@ class Queue {
   private call: AbortController | undefined
 
   /** The records of a group: those that wait by urgency, the others with the newest first. */
-  list(group: Group) {
-    const found = (this.records ?? []).filter((a) => findGroup(a) === group)
+  list(group: Group, admits: (record: Adjudication) => boolean = () => true) {
+    const found = (this.records ?? []).filter((a) => findGroup(a) === group && admits(a))
     if (group === 'waiting') return found.sort(compareUrgency)
     return group === 'decided' ? found.slice(0, 30) : found
   }
@@ -151,7 +151,7 @@ class Queue {
 /** Sounds for records that have entered a group. One's own search is silent: the traveller of a discreet check would hear it. */
 function announce(moved: Adjudication[]) {
   if (moved.some((a) => findGroup(a) === 'release')) chime.play('release')
-  else if (moved.some((a) => findGroup(a) === 'call_owner')) chime.play('waiting')
+  else if (moved.some((a) => ['call_owner', 'conflict'].includes(findGroup(a)))) chime.play('waiting')
   else if (moved.some((a) => findGroup(a) === 'waiting' && a.searched_by !== session.me?.id)) chime.play('waiting')
 }
 

@@ -3,10 +3,10 @@ import type { Schemas } from '../api'
 import { readFacts } from '../facts'
 
 type Adjudication = Schemas['Adjudication']
-export type Group = 'call_owner' | 'release' | 'waiting' | 'hand_over' | 'review' | 'decided'
+export type Group = 'call_owner' | 'release' | 'waiting' | 'conflict' | 'hand_over' | 'review' | 'decided'
 
 export function findGroup({ attention, instruction }: Adjudication): Group {
-  if (attention === 'release' || attention === 'call_owner') return attention
+  if (attention === 'release' || attention === 'call_owner' || attention === 'conflict') return attention
   const order = instruction?.order
   if (order === 'hand_over') return order
   if (attention) return 'review'

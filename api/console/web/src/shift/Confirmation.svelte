@@ -9,7 +9,7 @@
   import Warnings from '../parts/Warnings.svelte'
   import { createVerdict } from '../referral'
   import { to } from '../route.svelte'
-  import { moment } from '../words.svelte'
+  import { moment, wordBirths } from '../words.svelte'
   import { t } from './words'
 
   // Lets the officer confirm or decline a referral whose lead has left the screen.
@@ -27,10 +27,11 @@
   })
 </script>
 
-<p class="action">{t('notice.earlier')} · {moment(referral.searched_at)}</p>
+<p class="action">{t(referral.colleague ? 'notice.colleague' : 'notice.earlier')} · {moment(referral.searched_at)}</p>
 {#if form.answer}<Decision answer={form.answer} />{:else}<h1>{wordInstruction(form.record ?? referral).heading}</h1>{/if}
 <article class="card">
   <h2><bdi>{nameSubject(form.status === 'possible' ? opened : referral)}</bdi></h2>
+  {#if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
   <Warnings record={form.record} />
   {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
     <Photos entry={opened.entry_id} faces={shown.faces} {receipt} />

@@ -1,13 +1,16 @@
 <script lang="ts">
+  import { isUnacknowledged } from '../acknowledged.svelte'
   import { answer, api, type Schemas } from '../api'
+  import { wordOutlook } from '../instruction'
   import Problem from '../parts/Problem.svelte'
   import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
+  import { findOverride } from '../standing'
   import Confirmation from './Confirmation.svelte'
   import ReferralRow from './ReferralRow.svelte'
   import { t } from './words'
 
-  // An officer's last twelve hours: what was checked, and what became of each lead.
+  // An officer's last twelve hours: what was checked, and what became of each lead and of the post's other referrals.
   // id is that of the referral that is open, or empty for the whole shift.
   let { id }: { id: string } = $props()
   const open = $derived(referrals.items?.find((r) => r.id === id))
@@ -15,11 +18,17 @@
   let shift = $state.raw<Schemas['Shift']>()
   let problem = $state.raw<unknown>(null)
   const waiting = $derived(referrals.items?.filter((r) => r.status === 'possible'))
-  const decided = $derived(referrals.items?.filter((r) => r.status !== 'possible'))
+  const decided = $derived(referrals.items?.filter((r) => r.status !== 'possible' && !isFinishedByColleague(r)))
+  const finished = $derived(referrals.items?.filter(isFinishedByColleague) ?? [])
   const counts = $derived([
     ['searches', shift?.searches], ['alerts', shift?.alerts], ['waiting', waiting?.length],
-    ['confirmed', decided?.filter((r) => r.status === 'confirmed').length],
+    ['confirmed', decided?.filter((r) => r.status === 'confirmed' && !r.colleague).length],
   ] as const)
+
+  function isFinishedByColleague(r: Schemas['Referral']) {
+    const awaitsMeasure = r.instruction?.order === 'act' && !r.measure
+    return r.colleague && r.status !== 'possible' && !awaitsMeasure && !findOverride(r) && !isUnacknowledged(r)
+  }
 
   async function readCounts() {
     try {
@@ -44,7 +53,7 @@
     <dl>
       {#each counts as [name, count] (name)}<div><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
     </dl>
-    {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {t('decision.cut')}</p>{/if}
+    {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {wordOutlook()}</p>{/if}
     <div aria-live="polite">
       {#each [['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
         {#if list?.length}
@@ -54,6 +63,12 @@
       {/each}
       {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
     </div>
+    {#if finished.length}
+      <details>
+        <summary>{t('shift.list.colleagues', { n: finished.length })}</summary>
+        <ul>{#each finished as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
+      </details>
+    {/if}
   {/if}
 </main>
 

@@ -12,7 +12,7 @@ const fr = {
   'signin.show': 'Afficher le mot de passe',
   'signin.go': 'Se connecter',
   'signin.kept': 'Votre saisie est gardée. Reconnectez-vous pour continuer.',
-  'signin.unsent': '{n, plural, one {# verdict de {name} n’est pas encore parti} other {# verdicts de {name} ne sont pas encore partis}}. Si quelqu’un d’autre se connecte ici, cela se perd.',
+  'signin.unsent': '{n, plural, one {# verdict de {name} n’est pas encore parti} other {# verdicts de {name} ne sont pas encore partis}}.',
   'signin.changed': 'Votre mot de passe est changé. Connectez-vous avec le nouveau.',
 
   'change.title': 'Choisissez votre mot de passe',
@@ -101,6 +101,8 @@ const fr = {
   'form.empty': 'Il faut une photo, un document, un nom ou un numéro.',
   'form.waiting': 'Poste injoignable. La recherche partira d’elle-même, une fois, au retour du lien.',
   'form.meanwhile': 'En attendant, faites chercher le voyageur par un autre poste, par téléphone ou radio. Sinon, voyez le chef de poste.',
+  'away.nodes': 'Continuez sur un autre nœud :',
+  'away.radio': 'Sinon, appelez un autre poste par téléphone ou radio.',
   'form.upload': 'Envoi de la photo ({size} ko) : {seconds} s',
   'form.cancel': 'Ne pas envoyer',
   'form.garbled':
@@ -124,6 +126,10 @@ const fr = {
   'loss.back': 'Revenir',
   'loss.next': 'Continuer quand même',
   'loss.edit': 'Corriger quand même',
+  'leave.title': 'Avant de partir',
+  'leave.open':
+    '{n, plural, one {# piste attend} other {# pistes attendent}} la deuxième ligne. Vos collègues du poste prendront la suite.',
+  'leave.unsent': 'Si un collègue se connecte ici avant, il pourra envoyer les pistes en deuxième ligne ; le reste sera perdu.',
 
   'photo.title': 'Photo du voyageur',
   'photo.open': 'Photographier',
@@ -326,6 +332,7 @@ const fr = {
   'attachment.again': 'Renvoyer ses données',
   'decision.coming': 'La décision s’affichera ici et dans « Mon service ».',
   'decision.cut': 'Liaison coupée : demandez la décision de vive voix.',
+  'decision.local': 'Liaison coupée : seule la deuxième ligne de ce poste peut répondre ici. Prévenez-la.',
   'decision.from': 'Réponse de la deuxième ligne',
   'decision.taken': 'Décision : {verdict}',
   'decision.awaits': 'À vous de comparer',
@@ -335,6 +342,7 @@ const fr = {
   'decision.sibling': 'Une autre piste du même contrôle reste valable : voyez-la d’abord.',
   'now.changed': 'Fiche modifiée depuis la recherche',
   'now.cut': 'Liaison coupée : la liste date de {age}. La fiche a pu changer.',
+  'now.age': 'La liste date de {age}.',
   'now.late': '{country} : la liste date de {age}. La fiche a pu changer.',
   'now.field.action': 'conduite à tenir',
   'now.field.warnings': 'mises en garde',
@@ -358,7 +366,6 @@ const fr = {
   'again.same': 'Oui, celui de {time}',
   'again.other': 'Non : envoyer en deuxième ligne',
   'again.joined': 'Déjà en deuxième ligne : reconduisez-y le voyageur.',
-  'again.colleague': 'La décision ira au collègue qui l’a envoyé.',
   'again.undo': 'C’est un autre voyageur',
   'measure.arrested': 'Arrestation',
   'measure.refused': 'Entrée refusée',

@@ -47,6 +47,7 @@
 
 <dialog bind:this={dialog} onclose={close} aria-labelledby="case-title" class="office large">
   <h2 id="case-title">{c.id} · <bdi>{c.title}</bdi></h2>
+  {#if c.edge_post}<p>{t('cases.edge_post', { name: c.edge_post })}</p>{/if}
   {#if c.claimant}
     <dl class="told">
       <dt>{t('entry.names')}</dt><dd>{#each c.claimant.names as n, i (i)}<bdi class="line">{n.full}</bdi>{/each}</dd>

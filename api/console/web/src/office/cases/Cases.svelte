@@ -20,7 +20,11 @@
     <Table {label} heads={[t('cases.number'), t('cases.what'), t('cases.since'), t('cases.due'), t('entry.status')]} rows={l.items} key={(c) => c.id} {none}>
       {#snippet row(c)}
         <th scope="row"><button type="button" class="link" onclick={() => (open = c.id)}>{c.id}</button></th>
-        <td><bdi>{c.watch ? word('watch', c.watch.split(':')[0]!, c.title) : c.title}</bdi>{#if c.watch}<span class="note">{t('cases.noticed')}</span>{/if}</td>
+        <td>
+          <bdi>{c.watch ? word('watch', c.watch.split(':')[0]!, c.title) : c.title}</bdi>
+          {#if c.watch}<span class="note">{t('cases.noticed')}</span>{/if}
+          {#if c.edge_post}<span class="note">{t('cases.edge_post', { name: c.edge_post })}</span>{/if}
+        </td>
         <td>{moment(c.known_at)}</td>
         <td class:bad={c.late} class:warn={!c.met_at && !c.late && left(c) < soon}>
           {#if c.met_at}{t('cases.met', { at: moment(c.met_at) })}{:else if c.late}✕ {t('cases.late', { age: age(-left(c)) })}{:else}{left(c) < soon ? '▲ ' : ''}{t('cases.left', { age: age(left(c)) })}{/if}

@@ -13,6 +13,7 @@
   import StoredPhotos from '../stored/StoredPhotos.svelte'
   import { number, size, t } from '../words'
   import FaceSearch from './FaceSearch.svelte'
+  import Home from './Home.svelte'
   import { maxListAge } from './limits'
   import Map from './Map.svelte'
   import Member from './Member.svelte'
@@ -57,6 +58,7 @@
       {/if}
       {#if c.divergence}<p class="problem">▲ {t('cluster.diverged')}</p>{/if}
       {#if c.clock}<p class="problem">▲ {t('cluster.clock')}</p>{/if}
+      {#if c.home}<Home home={c.home} />{/if}
       <Map {c} {old} />
       <Table label={t('cluster.title')} heads={[t('node.name'), t('node.role'), t('node.link'), t('node.lag'), t('node.age'), t('node.disk'), t('actions')]} rows={c.members} key={(m) => m.id} none={t('cluster.none')}>
         {#snippet row(m)}
@@ -101,5 +103,5 @@
       {/if}
     {/snippet}
   </Shown>
-  {#if session.may('cluster.manage')}<Posts />{/if}
+  {#if session.may('cluster.manage') && !cluster.value?.home}<Posts />{/if}
 </main>

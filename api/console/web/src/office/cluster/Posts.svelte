@@ -11,6 +11,7 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'
+  import PostAccounts from './PostAccounts.svelte'
   import Stolen from './Stolen.svelte'
 
   /** Posts on a link too poor for a node: they follow the cluster's signed feed. */
@@ -65,6 +66,7 @@
         </td>
       {/snippet}
     </Table>
+    {#each l.items.filter((p) => p.state === 'joined') as post (post.name)}<PostAccounts {post} changed={() => posts.look()} />{/each}
   {/snippet}
 </Shown>
 {#if inviting}

@@ -7,12 +7,12 @@
   import { age, moment } from '../../words.svelte'
   import '../office.css'
   import Activity from './Activity.svelte'
-  import { checkBackup, checkCalendar, checkEntries, checkLinks } from './checks'
+  import { checkBackup, checkCalendar, checkEntries, checkLinks, checkSupervisors } from './checks'
   import Items from './Items.svelte'
   import Loaded from './Loaded.svelte'
   import Posts from './Posts.svelte'
   import { listAttention, listWaiting } from './records'
-  import { makeSource } from './source'
+  import { makeSource, type Source } from './source'
   import { listArrests, listClearances } from './tasks'
   import './today.css'
   import { t } from './words'
@@ -25,10 +25,14 @@
   const isOwner = session.may('entries.write')
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
   const clearances = makeSource<Schemas['ClearanceList']>((signal) => api.GET('/v1/clearances', { signal }), closed.signal)
-  const sources = [cluster, ...(mayCount ? [day] : []), ...(isOwner ? [stops, clearances] : [])]
+  const params = { query: { consistency: 'local' as const } }
+  const edgePosts = makeSource<Schemas['EdgePostList']>((signal) => api.GET('/v1/edge-posts', { params, signal }), closed.signal)
+  const sources: Source<unknown>[] = [cluster, ...(mayCount ? [day] : []), ...(isOwner ? [stops, clearances] : [])]
+  if (session.may('cluster.manage')) sources.push(edgePosts)
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
   const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
+  const unsupervised = $derived(checkSupervisors(cluster.value?.data.home, edgePosts.value?.data.items))
   let post = $state<string | null>(null)
 
   function readSources() {
@@ -70,16 +74,18 @@
       <Items items={calendar} />
     </section>
   {/if}
+  {#if unsupervised.length}
+    <section class="panel" aria-labelledby="today-supervisors">
+      <h2 id="today-supervisors">{t('today.supervisors')}</h2>
+      <Items items={unsupervised} />
+    </section>
+  {/if}
   <div class="panels">
     {#each [['waiting', listWaiting], ['attention', listAttention]] as const as [name, list] (name)}
       <section class="panel" aria-labelledby="today-{name}">
         <h2 id="today-{name}">{t(`today.${name}`)}</h2>
-        {#if cluster.value?.data.home}
-          <p>{t('today.at_home')}</p>
-        {:else}
-          {#if !live}<p class="problem">▲ {t('today.waiting.stale')}</p>{/if}
-          {#if queue.records}<Items items={list(queue.records)} />{/if}
-        {/if}
+        {#if !live}<p class="problem">▲ {t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</p>{/if}
+        {#if queue.records}<Items items={list(queue.records)} />{/if}
       </section>
     {/each}
   </div>

@@ -3,6 +3,7 @@ import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
 import { session } from '../../session.svelte'
 import { advice, age, country, moment } from '../../words.svelte'
+import { lacksSupervisor } from '../cluster/appointments'
 import { maxBackupAge, maxListAge } from '../cluster/limits'
 import type { Item } from './item'
 import { t } from './words'
@@ -50,6 +51,14 @@ function checkPartners({ partners = [] }: Status): Item[] {
 /** Names the nodes, edge posts and partners that are cut off or stale. */
 export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
   return [checkNodes(status, day), checkEdgePosts(day), checkPartners(status)].flat()
+}
+
+/** Names the edge posts at which nobody may decide: this node if it has a home, or else those that follow it. */
+export function checkSupervisors(home?: Schemas['Home'], posts: Schemas['EdgePost'][] = []): Item[] {
+  if (home) return home.supervisors ? [] : [{ level: 'warn', text: t('today.supervisors.here'), note: t('today.supervisors.ask') }]
+  return posts.filter(lacksSupervisor).map(({ name }) => ({
+    level: 'warn', text: t('today.supervisors.none', { name }), note: t('today.supervisors.appoint'), href: to('nodes'),
+  }))
 }
 
 /** Counts the own entries that are due for review, about to end or unable to alert. */

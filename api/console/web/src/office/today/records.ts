@@ -2,6 +2,7 @@ import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
 import { nameSubject } from '../../second/names'
 import { findGroup } from '../../second/triage'
+import { t as second } from '../../second/words'
 import { session } from '../../session.svelte'
 import { findOverride } from '../../standing'
 import { advice, age, moment } from '../../words.svelte'
@@ -32,16 +33,17 @@ export function listWaiting(records: Adjudication[]): Item[] {
 }
 
 function describeAttention(record: Adjudication): Item[] {
-  const { attention, instruction } = record
+  const { attention, conflict, instruction } = record
   const order = findOverride(record)
   const link = { href: to('second', record.id), note: `${namePost(record)}, ${moment(record.searched_at)}. ${nameLead(record)}` }
   if (attention === 'dismissed' || attention === 'skipped') return [{ ...link, level: 'warn', text: t(`today.attention.${attention}`) }]
-  return order && instruction ? [{ ...link, level: 'bad', order, text: advice(instruction.title) }] : []
+  const text = [order && instruction && advice(instruction.title), conflict && second(`conflict.${conflict}`)].filter(Boolean).join(' · ')
+  return text ? [{ ...link, level: 'bad', order, text }] : []
 }
 
 /** Lists the records that call for attention, those with an order first. */
 export function listAttention(records: Adjudication[]): Item[] {
-  const groups = ['call_owner', 'release', 'waiting', 'hand_over', 'review'] as const
+  const groups = ['call_owner', 'release', 'waiting', 'conflict', 'hand_over', 'review'] as const
   const items = groups.flatMap((group) => records.filter((r) => findGroup(r) === group).flatMap(describeAttention))
   return shortenList(items, t('today.attention.none'))
 }

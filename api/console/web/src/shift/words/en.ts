@@ -12,6 +12,13 @@ const en: Words = {
   'shift.compare': 'Compare with the traveller who waits at the second line.',
   'shift.back': 'Back to the desk',
   'shift.new': 'New',
+  'shift.list.colleagues': 'Finished by your colleagues ({n})',
+  'stranded.title': 'Lead of {name}, {time}',
+  'stranded.waits': 'This device could not send it to the second line. The traveller may still be waiting.',
+  'stranded.send': 'Send it now',
+  'stranded.sent': 'Sent, without the traveller’s photo and data: tell the supervisor who it is.',
+  'stranded.known': 'The second line had already received it.',
+  'stranded.refused': 'It can no longer be sent. Tell the supervisor, and search the traveller again.',
 }
 
 export default en

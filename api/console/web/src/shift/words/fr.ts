@@ -10,6 +10,13 @@ const fr = {
   'shift.compare': 'Comparez avec le voyageur qui attend en deuxième ligne.',
   'shift.back': 'Retour au guichet',
   'shift.new': 'Nouveau',
+  'shift.list.colleagues': 'Terminées par vos collègues ({n})',
+  'stranded.title': 'Piste de {name}, {time}',
+  'stranded.waits': 'Cet appareil n’a pas pu l’envoyer en deuxième ligne. Le voyageur attend peut-être encore.',
+  'stranded.send': 'L’envoyer maintenant',
+  'stranded.sent': 'Envoyée, sans la photo ni les données du voyageur : dites au superviseur de qui il s’agit.',
+  'stranded.known': 'La deuxième ligne l’avait déjà reçue.',
+  'stranded.refused': 'Elle ne peut plus être envoyée. Prévenez le superviseur, et cherchez de nouveau le voyageur.',
 }
 
 export default fr

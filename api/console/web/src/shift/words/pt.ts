@@ -12,6 +12,13 @@ const pt: Words = {
   'shift.compare': 'Compare com o viajante que espera na segunda linha.',
   'shift.back': 'Voltar ao balcão',
   'shift.new': 'Novo',
+  'shift.list.colleagues': 'Concluídas pelos colegas ({n})',
+  'stranded.title': 'Pista de {name}, {time}',
+  'stranded.waits': 'Este aparelho não a conseguiu enviar à segunda linha. O viajante pode estar ainda à espera.',
+  'stranded.send': 'Enviar agora',
+  'stranded.sent': 'Enviada, sem a foto nem os dados do viajante: diga ao supervisor de quem se trata.',
+  'stranded.known': 'A segunda linha já a tinha recebido.',
+  'stranded.refused': 'Já não pode ser enviada. Avise o supervisor e pesquise de novo o viajante.',
 }
 
 export default pt

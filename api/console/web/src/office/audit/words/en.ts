@@ -67,6 +67,7 @@ const en: Words = {
   'operation.transferLeadership': 'Leadership moved to another node',
   'operation.inviteEdgePost': 'Post invited',
   'operation.removeEdgePost': 'Post removed',
+  'operation.setPostAccount': 'Rights of a post’s account changed',
   'operation.moveHome': 'Home cluster address changed',
   'operation.switchFaceSearch': 'Face search suspended or resumed',
   'operation.proposeSearchRules': 'Search rule proposed',

@@ -67,6 +67,7 @@ const fr = {
   'operation.transferLeadership': 'Un autre nœud dirige',
   'operation.inviteEdgePost': 'Invitation d’un poste',
   'operation.removeEdgePost': 'Exclusion d’un poste',
+  'operation.setPostAccount': 'Droits d’un compte de poste modifiés',
   'operation.moveHome': 'Nouvelle adresse du centre',
   'operation.switchFaceSearch': 'Recherche par visage suspendue ou reprise',
   'operation.proposeSearchRules': 'Proposition d’une règle de recherche',

@@ -67,6 +67,7 @@ const pt: Words = {
   'operation.transferLeadership': 'Liderança transferida para outro nó',
   'operation.inviteEdgePost': 'Posto convidado',
   'operation.removeEdgePost': 'Posto removido',
+  'operation.setPostAccount': 'Direitos de uma conta de posto alterados',
   'operation.moveHome': 'Novo endereço do centro',
   'operation.switchFaceSearch': 'Pesquisa por rosto suspensa ou retomada',
   'operation.proposeSearchRules': 'Regra de pesquisa proposta',

@@ -493,6 +493,7 @@ const en: Words = {
   'courier.taken': '{name}: {n} entries are now held here.',
 
   'fault.same_person': 'Someone else has to accept it.',
+  'fault.not_appointed': 'The centre has not appointed you to decide at this post.',
   'fault.people_only': 'This needs a personal account, not an API key.',
   'fault.families_conflict': 'The spellings have changed in the meantime. Preview the effect again.',
   'fault.family_conflict': 'One of these spellings already belongs to another name.',
@@ -530,6 +531,7 @@ const en: Words = {
   'cases.since': 'Opened',
   'cases.due': 'Deadline',
   'cases.noticed': 'detected by a node',
+  'cases.edge_post': 'Reported by the post {name}',
   'watch.entries': 'An account viewed an unusual number of entries',
   'watch.searches': 'An account made an unusual number of searches',
   'watch.again': 'An account’s searches keep finding the same entry',

@@ -475,6 +475,7 @@ const fr = {
   'courier.taken': '{name} : {n} fiches tenues ici.',
 
   'fault.same_person': 'Une autre personne doit l’accepter.',
+  'fault.not_appointed': 'Le centre ne vous a pas désigné pour décider à ce poste.',
   'fault.people_only': 'Seule une personne peut le faire.',
   'fault.families_conflict': 'La table a changé entre-temps : regardez l’effet de nouveau.',
   'fault.family_conflict': 'Une orthographe appartient déjà à un autre nom.',
@@ -509,6 +510,7 @@ const fr = {
   'cases.since': 'Depuis',
   'cases.due': 'Échéance',
   'cases.noticed': 'remarqué par un nœud',
+  'cases.edge_post': 'Signalé par le poste {name}',
   'watch.entries': 'Un compte a vu beaucoup de fiches',
   'watch.searches': 'Un compte a fait beaucoup de recherches',
   'watch.again': 'Un compte retombe sans cesse sur une même fiche',

@@ -489,6 +489,7 @@ const pt: Words = {
   'courier.taken': '{name}: {n} fichas mantidas aqui.',
 
   'fault.same_person': 'Outra pessoa tem de o aceitar.',
+  'fault.not_appointed': 'O centro não o designou para decidir neste posto.',
   'fault.people_only': 'É necessária uma conta pessoal, não uma chave de API.',
   'fault.families_conflict': 'A tabela mudou entretanto: veja o efeito de novo.',
   'fault.family_conflict': 'Uma grafia já pertence a outro nome.',
@@ -524,6 +525,7 @@ const pt: Words = {
   'cases.since': 'Desde',
   'cases.due': 'Prazo',
   'cases.noticed': 'detetado por um nó',
+  'cases.edge_post': 'Comunicado pelo posto {name}',
   'watch.entries': 'Uma conta consultou um número invulgar de fichas',
   'watch.searches': 'Uma conta fez um número invulgar de pesquisas',
   'watch.again': 'As pesquisas de uma conta encontram repetidamente a mesma ficha',

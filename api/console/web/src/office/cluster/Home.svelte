@@ -1,0 +1,20 @@
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { t } from './words'
+
+  // What an edge post has of its home, and so what it can do alone.
+  let { home }: { home: Schemas['Home'] } = $props()
+  const link = $derived(home.linked ? 'home.linked' : 'home.cut')
+</script>
+
+<section class="panel" aria-labelledby="home-title">
+  <h2 id="home-title">{t('home.title')}</h2>
+  {#if home.removed}
+    <p class="problem">{t('home.removed')}</p>
+  {:else}
+    <p class:problem={!home.linked}>{t(link)}</p>
+    {#if home.supervisors}<p>{t('home.supervisors', { n: home.supervisors })}</p>{:else}<p class="problem">{t('home.nobody')}</p>{/if}
+    <p>{t('home.photos', { n: home.photos_held ?? 0 })}</p>
+    {#if home.photos_missing}<p class="problem">{t('home.photos.missing', { n: home.photos_missing })}</p>{/if}
+  {/if}
+</section>

@@ -1,0 +1,48 @@
+<script lang="ts">
+  import { answer, api, type Schemas } from '../../api'
+  import { session } from '../../session.svelte'
+  import { word } from '../../words.svelte'
+  import Fault from '../parts/Fault.svelte'
+  import Table from '../parts/Table.svelte'
+  import { Sending } from '../send.svelte'
+  import { canBeAppointed, lacksSupervisor } from './appointments'
+  import { t } from './words'
+
+  // The accounts that an edge post has reported, and what its home allows them.
+  let { post, changed }: { post: Schemas['EdgePost']; changed: () => Promise<void> } = $props()
+  type Setting = keyof Schemas['PostAccountInput']
+  const sending = new Sending()
+  const title = $derived(t('edge.accounts', { name: post.name }))
+  const heads = $derived([t('edge.account'), t('edge.decides'), t('edge.disabled')])
+
+  /** A box changes only once the cluster has taken the change. */
+  async function toggleSetting(e: Event, account: Schemas['PostAccount'], setting: Setting) {
+    e.preventDefault()
+    const path = { post: post.name, account: account.id }
+    const body = { decides: account.decides, disabled: account.disabled, [setting]: !account[setting] }
+    await sending.run([path, body], async (_, signal) => {
+      await answer(api.PUT('/v1/edge-posts/{post}/accounts/{account}', { params: { path }, body, signal }))
+      await changed()
+    })
+  }
+</script>
+
+{#snippet box(account: Schemas['PostAccount'], setting: Setting)}
+  <label class="check">
+    <input type="checkbox" checked={account[setting]} disabled={!session.may('accounts.manage')} aria-disabled={sending.busy}
+      aria-label="{t(`edge.${setting}`)}, {account.login}" onclick={(e) => toggleSetting(e, account, setting)} />
+  </label>
+{/snippet}
+
+<h3>{title}</h3>
+{#if lacksSupervisor(post)}<p class="problem"><span aria-hidden="true">▲</span> {t('edge.nobody', { name: post.name })}</p>{/if}
+<Table label={title} {heads} rows={post.accounts ?? []} key={(account) => account.id} none={t('edge.accounts.none')}>
+  {#snippet row(account)}
+    {@const notes = [word('role', account.role), account.key && t('edge.key'), account.closed && t('edge.closed')]}
+    <th scope="row"><bdi>{account.login}</bdi><span class="note">{notes.filter(Boolean).join(' · ')}</span></th>
+    <td>{#if canBeAppointed(account) || account.decides}{@render box(account, 'decides')}{:else}–{/if}</td>
+    <td>{@render box(account, 'disabled')}</td>
+  {/snippet}
+</Table>
+<Fault of={sending.problem} />
+{#if post.accounts?.length}<p class="hint">{t('edge.accounts.help')}</p>{/if}

@@ -1,0 +1,4 @@
+// Edge posts and cut-off voters, changes of shift, and a node that is away.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./cutoff.js')

@@ -1,0 +1,27 @@
+// A link on loopback that a test can cut.
+import { once } from 'node:events'
+import { connect, createServer } from 'node:net'
+import { pipeline } from 'node:stream'
+
+/** Relays connections to an address. While it is cut, it drops them. */
+export async function openLink(target) {
+  const [host, port] = target.split(':')
+  const sockets = new Set()
+  let isCut = false
+  const server = createServer((socket) => {
+    if (isCut) return socket.destroy()
+    sockets.add(socket)
+    pipeline(socket, connect({ host, port }), socket, () => sockets.delete(socket))
+  })
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening')
+  return {
+    address: `127.0.0.1:${server.address().port}`,
+    cut() {
+      isCut = true
+      for (const socket of sockets) socket.destroy()
+    },
+    mend() {
+      isCut = false
+    },
+  }
+}
