@@ -16,7 +16,9 @@ func TestPostCopiesNotes(t *testing.T) {
 	o := newOne(t)
 	o.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
 	entry := feedtest.Person("SEN", 1).ID
-	clearance := watchlist.PostNote{Clearance: &watchlist.Clearance{Entry: entry, By: watchlist.ByHome, Until: o.now + 60_000, ByOwner: true}}
+	clearance := watchlist.PostNote{Clearance: &watchlist.Clearance{
+		Entry: entry, By: watchlist.ByHome, Until: o.now + 60_000, ByOwner: true,
+	}}
 	decoy := watchlist.PostNote{Decoy: entry}
 	family := watchlist.PostNote{Family: &watchlist.FamilyChange{Number: 4, Kind: watchlist.FamilyAdd, Spellings: []string{"Wx", "Qu"}}}
 	joined := watchlist.PostNote{Family: &watchlist.FamilyChange{Number: 9, Kind: watchlist.FamilyExtend, Change: 4}}

@@ -41,6 +41,7 @@ func TestE2EEdgePostPhoto(t *testing.T) {
 		r.decode(t, &w)
 		ids = append(ids, w)
 	}
+	o.opt.Set = map[string]string{"faces.post_copies": "false"} // A small copy must not stand in for the full photo here.
 	o.join()
 	o.until("the face", func() bool {
 		r := call(t, o.post, 0, "POST", "/v1/match", mustJSON(t, client.MatchRequest{Photos: []client.PhotoInput{{Image: photo("1")}}, Purpose: "test", Reason: "end-to-end test"}))

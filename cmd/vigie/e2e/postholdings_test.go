@@ -58,7 +58,8 @@ func TestE2EPostHoldsNotes(t *testing.T) {
 	isCleared := func() bool { return o.finds(referredName) && len(searchClearedPassport(t, o.post).Candidates) == 0 }
 	o.until("the clearance", isCleared)
 
-	addFamily(newAccount(t, o.post, "post.one", "administrator", 0), newAccount(t, o.post, "post.two", "administrator", 0), "Vlurp", "Gnozz")
+	proposer := newAccount(t, o.post, "post.one", "administrator", 0)
+	addFamily(proposer, newAccount(t, o.post, "post.two", "administrator", 0), "Vlurp", "Gnozz")
 	if o.finds("Pantaleone Quozzi") {
 		t.Fatal("the other spelling is found without its family")
 	}
@@ -211,7 +212,7 @@ func TestE2EPostHoldsPartnersPhotos(t *testing.T) {
 	partnerCard, partnerPrint := countrySetup(t, partner)
 	newCLI(t, partner).ok("partner", "add", homeCard, "--fingerprint", homePrint)
 	o.homeV.ok("partner", "add", partnerCard, "--fingerprint", partnerPrint)
-	setPolicy(t, partner, "grants:\n  - partner: SEN\n    groups: [identity, photo]\ncaveats: []\n")
+	setPolicy(t, partner, "grants:\n  - partner: SEN\n    groups: [identity, templates, photo]\ncaveats: []\n")
 	entry := enrolPortrait(t, partner, referredName, filepath.Join(portraits, "profile-picture-1.jpg"))
 	newDesk(t, partner, nil, nil).patchEntry(entry, `{"releasable_to":["SEN"]}`)
 	o.join()
@@ -220,6 +221,6 @@ func TestE2EPostHoldsPartnersPhotos(t *testing.T) {
 	must(t, syscall.Kill(o.home.PID(0), syscall.SIGSTOP))
 	o.openSmallPhoto(entry)
 	must(t, syscall.Kill(o.home.PID(0), syscall.SIGCONT))
-	setPolicy(t, partner, "grants:\n  - partner: SEN\n    groups: [identity]\ncaveats: []\n")
+	setPolicy(t, partner, "grants:\n  - partner: SEN\n    groups: [identity, templates]\ncaveats: []\n")
 	o.awaitPhotoCopies(0)
 }

@@ -147,7 +147,8 @@ func TestE2EPostBesideTheLastRelease(t *testing.T) {
 			o.until("the list", func() bool { return o.finds(referredName) })
 			awaitReader(t, o.post)
 
-			d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.home, "second.line", "supervisor", 0))
+			officer := newAccount(t, o.post, "first.line", "officer", 0)
+			d := newDesk(t, o.post, officer, newAccount(t, o.home, "second.line", "supervisor", 0))
 			taken, note := d.refer(o.matchPapers(d.officer, referredName))
 			d.officer.has(note, "is attached")
 			d.awaitTraveller(taken.Id)
