@@ -101,12 +101,15 @@ func (p *pair) examineCopies(entries []client.Entry) {
 		var lead client.Lead
 		err := harness.CallPatiently(p.b.Context(), p.post, 0, "POST", "/v1/match", probe, &lead)
 		if isRefusedPhoto(err) {
+			p.b.Logf("%s, enrolled with flags %v: %v", e.Names[0].Full, e.Faces[0].Quality.Flags, err)
 			continue
 		}
 		must(p.b, err)
 		eyesCopied = append(eyesCopied, float64(lead.Faces[0].Quality.InterEyePx))
 		if len(lead.Candidates) > 0 && lead.Candidates[0].EntryId == e.Id {
 			found++
+		} else {
+			p.b.Logf("%s is not the first of %d candidates", e.Names[0].Full, len(lead.Candidates))
 		}
 	}
 	median := func(values []float64) float64 { return slices.Sorted(slices.Values(values))[len(values)/2] }
