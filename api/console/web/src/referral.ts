@@ -90,8 +90,10 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
     if (!token || form.joined) return
     if (form.attachment && form.attachment !== 'failed') return
     form.attachment = 'sending'
+    session.attaching++
     const { sendAttachment } = await come(() => import('./attachment'))
     form.attachment = (await sendAttachment(id, token, lead, searched)) ? 'sent' : 'failed'
+    session.attaching--
   }
   const people = lead.candidates.map((c) => create(c.entry_id))
   for (const [, form] of people) form.others = people.map(([, other]) => other).filter((other) => other !== form)

@@ -41,6 +41,8 @@ class Session {
   next = $state(false)
   /** How many writes wait for the node to take them. */
   unsent = $state(0)
+  /** How many travellers are on their way after their referrals. A sign-out that has waited for the link waits for them too. */
+  attaching = 0
   /** How many leads wait for the second line, to whom it may be told. */
   waiting = $state(0)
   /** A password that was just typed at the sign-in, for the change that it demands. */
@@ -152,7 +154,8 @@ class Session {
       else sessionStorage.removeItem('open')
     }
     this.answered()
-    if (this.phase === 'locked' && this.reason === 'leaving' && me.stamp.connected && !this.unsent && !this.entering) void this.leave(true)
+    const isBusy = this.unsent || this.attaching || this.entering
+    if (this.phase === 'locked' && this.reason === 'leaving' && me.stamp.connected && !isBusy) void this.leave(true)
   }
 
   /** The time by which the node stamps records. While its clock is in doubt, that may be months from this device's. */

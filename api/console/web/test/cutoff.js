@@ -5,7 +5,7 @@ import { after, afterEach, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { openLink } from './link.js'
-import { enter, fr, seated, until, wanted, wantedEntry, world } from './world.js'
+import { enter, fr, held, seated, until, wanted, wantedEntry, world } from './world.js'
 
 const home = world.cluster
 const phone = { viewport: { width: 360, height: 640 } }
@@ -117,6 +117,8 @@ async function finishCaseAlone({ at, name, desk, office }, person) {
   await waitForPhotos(desk, 1)
   await giveVerdict(desk, 'Même personne')
   await desk.locator('.decision', { hasText: /Interpeller[^]*téléphone ou par radio[^]*La liste date de/ }).waitFor()
+  await desk.waitForFunction(() => document.activeElement.matches('.taken'))
+  assert.equal(await desk.evaluate(() => scrollY), 0, 'the order and its notice are in view')
   await inspect(desk, `${name}-5-hit`)
 
   await press(office, 'Arrestation')
@@ -159,7 +161,7 @@ test('the home appoints an edge post’s supervisor, disables an account there, 
   await searchName(desk, disputed)
   await referLead(desk)
   await desk.getByText('La décision s’affichera ici').waitFor()
-  assert.doesNotMatch(await desk.locator('body').innerText(), /coupé|pas encore transmis/i)
+  assert.doesNotMatch(await desk.locator('body').innerText(), /coupé|Gardé à ce poste/i)
   await openScreen(office, 'today')
   await office.getByText('Personne ne peut décider à ce poste').waitFor()
   await office.getByRole('link', { name: disputed.name }).click()
@@ -247,6 +249,28 @@ test('a referral that could not leave is offered to the next shift, and a collea
   await giveVerdict(office, 'Autre personne')
   for (const page of [desk, otherDesk]) await findNotice(page, /Autre personne[^]*Qwarzimbe/).waitFor()
   assert.deepEqual((await listRecords(office, person)).map((a) => a.steps.map((step) => step.by_login)), [['demba', 'rosso.chef']])
+})
+
+test('a referral that waits at the sign-out leaves with its traveller when the node is back', async () => {
+  const person = await listPerson('Anastasio Pruxhelm')
+  const desk = await openSeat('awa', phone)
+  await searchName(desk, person)
+  await desk.route('**/v1/adjudications', (route) => route.abort())
+  await press(desk, 'Envoyer en deuxième ligne')
+  await askToLeave(desk)
+  await press(desk.getByRole('dialog'), 'Se déconnecter')
+  const sendTraveller = await held(desk, '**/attachment')
+  await Promise.all([desk.waitForRequest('**/attachment'), desk.unroute('**/v1/adjudications')])
+  await desk.waitForResponse('**/v1/me')
+  sendTraveller()
+  await desk.getByRole('heading', { name: fr.title }).waitFor()
+  const office = await openSeat('rosso.chef', { role: 'supervisor', ...desktop })
+  await openScreen(office, 'second')
+  await findRow(office, person).click()
+  const [{ id }] = await listRecords(office, person)
+  assert.equal((await readJSON(office, `/v1/adjudications/${id}/attachment`)).state, 'present')
+  await giveVerdict(office, 'Autre personne')
+  await office.getByText('ne sont pas conservées').waitFor()
 })
 
 test('the queue shows one post in all its spellings, remembers it, and says what it hides', async () => {

@@ -171,7 +171,8 @@ test('every way past a lead is reported, also when the node is away', async () =
   await goOn()
   await page.getByRole('heading', { name: fr.title }).waitFor()
   await expectSkips(6)
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ['lang'])
+  // This officer has taken over the referral that a colleague left open.
+  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage).sort()), ['acknowledged', 'lang'])
 })
 
 test('a hit says when its list is old, and gives no order on an entry that the node does not know', async () => {

@@ -40,7 +40,8 @@
     e?.preventDefault()
     await form.give()
     await tick()
-    if (form.taken) result?.focus()
+    // An order heads the screen with its notice, and must stay in view.
+    if (form.taken) result?.focus({ preventScroll: Boolean(answer) })
   }
 
   let read = 0

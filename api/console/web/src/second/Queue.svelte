@@ -47,7 +47,7 @@
 <main id="content" class="wide queue" class:opened={id}>
   <section class="list">
     <h1>{queue.records ? t('queue.waiting', { n: listShown('waiting').length }) : t('nav.second')}</h1>
-    <div class="liveness">
+    <div class="liveness" class:cut={isCutOff}>
       {#if isLive && isCutOff}
         <p class="problem" role="status">{t('queue.cut', { age: age(session.me?.stamp.age_ms ?? 0) })}</p>
       {:else}

@@ -320,7 +320,7 @@ const en: Words = {
   'verdict.sending': 'Sending…',
   'verdict.waiting': 'The node can’t be reached. The verdict goes out by itself, once, when the link is back.',
   'verdict.taken': 'Saved: {verdict}',
-  'verdict.kept': 'Kept at this post, not sent on yet',
+  'verdict.kept': 'Kept at this post: the centre will get it later',
   'verdict.again': 'Change the verdict',
   'verdict.reopen': 'Open again',
   'verdict.document.confirmed': 'Same document',

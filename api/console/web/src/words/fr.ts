@@ -321,7 +321,7 @@ const fr = {
   'verdict.sending': 'Envoi…',
   'verdict.waiting': 'Poste injoignable. Le verdict partira de lui-même, une fois, au retour du lien.',
   'verdict.taken': 'Enregistré : {verdict}',
-  'verdict.kept': 'Gardé à ce poste, pas encore transmis',
+  'verdict.kept': 'Gardé à ce poste : le centre le recevra plus tard',
   'verdict.again': 'Changer de verdict',
   'verdict.reopen': 'Rouvrir',
   'verdict.document.confirmed': 'Même document',

@@ -320,7 +320,7 @@ const pt: Words = {
   'verdict.sending': 'A enviar…',
   'verdict.waiting': 'O posto não responde. O veredicto seguirá por si, uma vez, quando a ligação voltar.',
   'verdict.taken': 'Guardado: {verdict}',
-  'verdict.kept': 'Guardado neste posto, ainda não transmitido',
+  'verdict.kept': 'Guardado neste posto: o centro recebe-o mais tarde',
   'verdict.again': 'Mudar de veredicto',
   'verdict.reopen': 'Reabrir',
   'verdict.document.confirmed': 'Mesmo documento',
