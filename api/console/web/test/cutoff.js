@@ -201,6 +201,8 @@ test('an edge post goes from a face to the printed page without its link', async
 
 test('a decision that met a changed alert reaches the queue, Today and the officer as a conflict', async () => {
   const desk = await openSeat('kidira.nuit', { at: post, ...phone })
+  await openScreen(desk, 'shift')
+  await desk.locator('main li', { hasText: disputed.name }).waitFor()
   const office = await openSeat('kidira.chef', { at: post, role: 'supervisor', ...desktop })
   await openScreen(office, 'second')
   await findRow(office, disputed).click()

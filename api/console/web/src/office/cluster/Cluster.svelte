@@ -52,7 +52,7 @@
     {#snippet children(c)}
       <Thefts thefts={c.thefts} changed={() => cluster.look()} />
       <Notices notices={c.exports} />
-      {#if c.quorum}
+      {#if c.quorum && !c.home}
         <p class={c.quorum.answering > c.quorum.needed ? 'fine' : 'problem'}><span aria-hidden="true">{c.quorum.answering > c.quorum.needed ? '✓' : '▲'}</span>
           {t(c.quorum.answering < c.quorum.needed ? 'quorum.lost' : c.quorum.answering === c.quorum.needed ? 'quorum.edge' : 'quorum.good', { answering: c.quorum.answering, voters: c.quorum.voters })}</p>
       {/if}
