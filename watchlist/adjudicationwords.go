@@ -46,18 +46,9 @@ func NextStep(status Verdict, awaits, single bool) Advice {
 // or, with home, an edge post, where none is decided. Whoever is not the listed person does
 // not wait for it to arrive.
 func KeptAdvice(given Verdict, home bool) Advice {
-	kept := Advice{
-		"La liaison est coupée : le verdict est gardé sur ce poste et partira dès qu'elle revient.",
-		"The link is down: the verdict is kept at this post and is sent as soon as it is back.",
-		"A ligação está cortada: o veredicto fica guardado neste posto e segue logo que ela volte.",
-	}
+	kept := KeptNotice(home)
 	tell := Advice{"Prévenez la deuxième ligne de vive voix.", "Tell the second line in person.", "Avise a segunda linha de viva voz."}
 	if home {
-		kept = Advice{
-			"Le verdict est gardé sur ce poste et part vers le centre, où la deuxième ligne le voit.",
-			"The verdict is kept at this post and goes to the centre, where the second line sees it.",
-			"O veredicto fica guardado neste posto e segue para o centro, onde a segunda linha o vê.",
-		}
 		tell = Advice{
 			"Si la liaison est coupée, prévenez-la de vive voix.", "If the link is down, tell them in person.",
 			"Se a ligação estiver cortada, avise-a de viva voz.",
@@ -67,6 +58,22 @@ func KeptAdvice(given Verdict, home bool) Advice {
 		return NextStep(given, false, false).and(kept)
 	}
 	return kept.and(tell)
+}
+
+// KeptNotice says that a verdict is kept at a post that is cut off or, with home, at an edge post.
+func KeptNotice(home bool) Advice {
+	if home {
+		return Advice{
+			"Le verdict est gardé sur ce poste et part vers le centre, où la deuxième ligne le voit.",
+			"The verdict is kept at this post and goes to the centre, where the second line sees it.",
+			"O veredicto fica guardado neste posto e segue para o centro, onde a segunda linha o vê.",
+		}
+	}
+	return Advice{
+		"La liaison est coupée : le verdict est gardé sur ce poste et partira dès qu'elle revient.",
+		"The link is down: the verdict is kept at this post and is sent as soon as it is back.",
+		"A ligação está cortada: o veredicto fica guardado neste posto e segue logo que ela volte.",
+	}
 }
 
 // and puts another advice behind.

@@ -92,6 +92,11 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 	return next
 }
 
+// JoinWords returns advice, notice and any further words as one text, for programs that show nothing else.
+func (next *Instruction) JoinWords(more ...watchlist.Advice) watchlist.Advice {
+	return joinAdvice(next.Advice, next.Notice, joinAdvice(more...))
+}
+
 // NoteCutOff adapts an instruction to a node whose list may lack the end of the alert.
 func (next *Instruction) NoteCutOff() {
 	next.CanClear = false

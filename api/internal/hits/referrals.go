@@ -82,7 +82,7 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 	out = gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
 		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), Colleague: r.Details.Colleague,
-		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.Advice), Conflict: gen.RecordConflict(r.State.Conflict),
+		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.JoinWords()), Conflict: gen.RecordConflict(r.State.Conflict),
 	}
 	if next.State != lifecycle.Dismissed {
 		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, r.State.Compared, r.Details.Revision)

@@ -121,7 +121,10 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(next.Ended))
 	}
 	if !out.Kept || a.Local.Unsent || next.Ended != "" {
-		out.Status, out.Awaits, out.Advice = gen.Verdict(r.Status), r.Awaits, out.Instruction.Advice
+		out.Status, out.Awaits, out.Advice = gen.Verdict(r.Status), r.Awaits, wire.AdviceOut(next.JoinWords())
+		if out.Kept {
+			out.Advice = wire.AdviceOut(next.JoinWords(watchlist.KeptNotice(h.Records.IsEdgePost())))
+		}
 		return
 	}
 	if out.EntryNow.MayHaveExpired {

@@ -187,7 +187,7 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 		w.Fieldf("", "KEPT AT THIS NODE, which is cut off")
 	}
 	w.Field("next", w.Advice(v.Advice))
-	writeEntryNow(w, v.Instruction, v.EntryNow)
+	writeEntryNow(w, v.EntryNow)
 }
 
 func hitDecideCmd(env *cli.Env) *cobra.Command {

@@ -11,10 +11,7 @@ import (
 )
 
 // writeEntryNow prints what a person must know of the entry before acting. A node of an earlier release sends none.
-func writeEntryNow(w *cli.Printer, next *client.Instruction, now *client.EntryNow) {
-	if next != nil {
-		w.OptionalField("WARNING", w.Advice(next.Notice))
-	}
+func writeEntryNow(w *cli.Printer, now *client.EntryNow) {
 	if now == nil {
 		return
 	}

@@ -170,11 +170,12 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 	w.Field("status", hitStatus(w.Language, a))
 	if next := a.Instruction; next != nil {
 		w.Field("next", w.Advice(next.Advice))
+		w.OptionalField("WARNING", w.Advice(next.Notice))
 		w.OptionalField("may follow", cli.Words(w.Language, next.Measures))
 	} else if a.EntryNow != nil {
 		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
 	}
-	writeEntryNow(w, a.Instruction, a.EntryNow)
+	writeEntryNow(w, a.EntryNow)
 	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
 	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
 	w.Fieldf("came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),

@@ -116,7 +116,7 @@ func printAnswer(env *cli.Env, r *client.Referral) error {
 		w.Field("record", r.Id)
 		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow))
 		w.Field("next", w.Advice(r.Advice))
-		writeEntryNow(w, r.Instruction, r.EntryNow)
+		writeEntryNow(w, r.EntryNow)
 	})
 }
 
