@@ -141,7 +141,7 @@ func (a *Adjudication) AttachmentUntil() int64 {
 	switch {
 	case slices.ContainsFunc(a.Steps, ends), a.Status == VerdictInconclusive:
 		return 0
-	case a.Status == VerdictConfirmed, a.VoidedAt != 0 && len(a.FollowUps) > 0:
+	case a.Status == VerdictConfirmed, (a.VoidedAt != 0 || a.Conflict != "") && len(a.FollowUps) > 0:
 		return a.KeepUntil()
 	case a.Round > 0:
 		return max(a.Steps[a.Round].At, a.VoidedAt) + KeepAttachment

@@ -57,7 +57,7 @@ type ReferralState struct {
 	Action Action
 	// MergedFrom is the entry that the lead showed, if that was merged into the referral's entry.
 	MergedFrom EntryID
-	// Compared holds the name and the owner of an alert that has ended, because the entry may be gone.
+	// Compared holds the name and the owner of the alert, because the entry may be gone.
 	Compared *Entry
 	// Conflict and Unsent are those of the record.
 	Conflict Conflict

@@ -47,12 +47,13 @@ func keepsDocument(now, was watchlist.Document) bool {
 	return issuerStands && docnum.Normalise(now.Number) == docnum.Normalise(was.Number)
 }
 
-// keepsFace goes by the photo where it can, because a partner's faces are numbered by their place.
+// keepsFace goes by the photo where it can, because the faces of a copy are numbered by their place. A face without a photo was
+// compared by nobody.
 func keepsFace(now, was watchlist.Face) bool {
-	if now.Photo != "" && was.Photo != "" {
+	if (now.Photo == "") == (was.Photo == "") {
 		return now.Photo == was.Photo
 	}
-	return now.ID == was.ID
+	return now.ID == was.ID // The history keeps only the ids of faces.
 }
 
 // keepsBirth reports whether a birth lies within the earlier one, at the same place.

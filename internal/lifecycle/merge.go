@@ -62,7 +62,9 @@ func addDetails(into, other *watchlist.Entry) *watchlist.Entry {
 		x.Expiry, x.Status = cmp.Or(x.Expiry, have.Expiry), cmp.Or(x.Status, have.Status)
 		return keepsDocument(have, x) && have.Type == x.Type && have.Expiry == x.Expiry && have.Status == x.Status
 	})
-	e.Faces = addMissing(e.Faces, d.Faces, func(have, f watchlist.Face) bool { return keepsFace(have, f) && have.Model == f.Model })
+	e.Faces = addMissing(e.Faces, d.Faces, func(have, f watchlist.Face) bool {
+		return f.Photo != "" && have.Photo == f.Photo && have.Model == f.Model
+	})
 	e.Objects = addMissing(e.Objects, d.Objects, isEqual)
 	e.Warnings = addMissing(e.Warnings, d.Warnings, isEqual)
 	e.Caveats = addMissing(e.Caveats, d.Caveats, isEqual)
