@@ -4905,8 +4905,8 @@ paths:
         document, `not_same_person` that it is another.
 
         A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-        the link is back, with the time at which it was given. Others may
-        have decided by then: it is recorded all the same, and changes nothing.
+        the link is back, with the time at which it was given. It counts at that post at once.
+        If others have decided the opposite by then, the record opens again with a `conflict`.
       x-permission: verdicts.give
       x-audit: write
       x-max-body: 32768
@@ -5276,8 +5276,9 @@ paths:
       tags: [adjudications]
       summary: What became of the leads of one's own searches
       description: |
-        The records that verdicts on one's own leads opened, at any node, the last change
-        first, 200 at most. An edge post asks its home. To follow them live, send the last
+        The records that verdicts on one's own leads opened, and for a person those that colleagues at the post referred.
+        The last change comes first, 200 at most. Open ones stay for 72 hours, whatever `hours` says.
+        To follow them live, send the last
         answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
         change neither `version` nor when the answer comes.
       x-permission: verdicts.give
@@ -7398,7 +7399,7 @@ components:
         receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.'}
         outcome: {$ref: '#/components/schemas/LeadOutcome'}
         decision: {$ref: '#/components/schemas/LeadDecision'}
-        open_referrals: {type: array, description: 'Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.', items: {$ref: '#/components/schemas/OpenReferral'}}
+        open_referrals: {type: array, description: 'Those of the last 12 hours on these candidates or documents.', items: {$ref: '#/components/schemas/OpenReferral'}}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         cleared: {$ref: '#/components/schemas/Cleared'}
 
@@ -7579,7 +7580,7 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Referral'}}
         version: {type: string}
-        current: {type: boolean, description: 'False while the link is down: decisions may be missing, and an edge post lists nothing.'}
+        current: {type: boolean, description: 'False while the link is down: decisions that were made elsewhere may be missing.'}
     Shift:
       type: object
       additionalProperties: false
@@ -7597,7 +7598,7 @@ components:
         grounds: {type: array, items: {$ref: '#/components/schemas/Ground'}}
         note: {type: string}
         by: {type: string, description: 'The account.'}
-        by_login: {type: string, description: 'Absent for an account of an edge post, or one that was deleted.'}
+        by_login: {type: string, description: 'POST/LOGIN for an account of an edge post. Absent for one that is not known here.'}
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         at: {type: string, format: date-time}
@@ -7634,7 +7635,7 @@ components:
         place: {$ref: '#/components/schemas/ChangePlace'}
         clearance: {$ref: '#/components/schemas/Clearance'}
         entry_name: {type: string, description: 'The entry''s first name as it is now, for readers who may see it.'}
-        searched_by_login: {type: string, description: 'Absent for an API key, an account of an edge post, or one that was deleted.'}
+        searched_by_login: {type: string, description: 'Absent for an API key, or an account that is not known here.'}
         document: {$ref: '#/components/schemas/ReferredDocument'}
         follow_ups: {type: array, description: 'What was done after the hit, oldest first.', items: {$ref: '#/components/schemas/FollowUp'}}
         entry_now: {$ref: '#/components/schemas/EntryNow'}
@@ -7801,7 +7802,7 @@ components:
         end_kind: {$ref: '#/components/schemas/EndKind'}
         revision: {type: integer, format: int64, description: 'Name it in a decision, as the revision that was compared.'}
         owner: {type: string, description: 'The service and country that own the alert.'}
-        births: {type: array, description: 'As a lead shows them, once the entry has changed.', items: {$ref: '#/components/schemas/Birth'}}
+        births: {type: array, description: 'As a lead shows them.', items: {$ref: '#/components/schemas/Birth'}}
 
     OpenReferral:
       description: A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
@@ -10370,7 +10371,11 @@ components:
         late_findings: {type: integer, description: 'Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.'}
         clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock when it last asked this node.'}
         asked_at: {type: string, format: date-time, description: 'When it last asked this node since the node started. A post that has all steps asks every minute.'}
-        accounts: {type: array, description: 'Absent for a post of an older release.', items: {$ref: '#/components/schemas/PostAccount'}}
+        accounts:
+          type: array
+          description: Absent for a post of an older release.
+          x-go-type-skip-optional-pointer: false
+          items: {$ref: '#/components/schemas/PostAccount'}
     HomeInput:
       type: object
       additionalProperties: false

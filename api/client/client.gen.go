@@ -2647,7 +2647,7 @@ type Adjudication struct {
 	SearchedAt time.Time `json:"searched_at"`
 	SearchedBy string    `json:"searched_by"`
 
-	// SearchedByLogin Absent for an API key, an account of an edge post, or one that was deleted.
+	// SearchedByLogin Absent for an API key, or an account that is not known here.
 	SearchedByLogin string `json:"searched_by_login,omitempty,omitzero"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
@@ -3883,9 +3883,9 @@ type DocumentType string
 // EdgePost defines model for EdgePost.
 type EdgePost struct {
 	// Accounts Absent for a post of an older release.
-	Accounts []PostAccount `json:"accounts,omitempty,omitzero"`
-	AddedAt  time.Time     `json:"added_at"`
-	AddedBy  string        `json:"added_by"`
+	Accounts *[]PostAccount `json:"accounts,omitempty"`
+	AddedAt  time.Time      `json:"added_at"`
+	AddedBy  string         `json:"added_by"`
 
 	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
@@ -4177,7 +4177,7 @@ type EntryNow struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice,omitempty,omitzero"`
 
-	// Births As a lead shows them, once the entry has changed.
+	// Births As a lead shows them.
 	Births  []Birth  `json:"births,omitempty,omitzero"`
 	Caveats []string `json:"caveats,omitempty,omitzero"`
 
@@ -5340,7 +5340,7 @@ type Lead struct {
 	// Objects The probe's objects that are linked to listed persons.
 	Objects []ObjectFinding `json:"objects,omitempty,omitzero"`
 
-	// OpenReferrals Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.
+	// OpenReferrals Those of the last 12 hours on these candidates or documents.
 	OpenReferrals  []OpenReferral `json:"open_referrals,omitempty,omitzero"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
 
@@ -7168,7 +7168,7 @@ type Referral struct {
 
 // ReferralList defines model for ReferralList.
 type ReferralList struct {
-	// Current False while the link is down: decisions may be missing, and an edge post lists nothing.
+	// Current False while the link is down: decisions that were made elsewhere may be missing.
 	Current bool       `json:"current"`
 	Items   []Referral `json:"items"`
 	Version string     `json:"version"`
@@ -8316,7 +8316,7 @@ type VerdictStep struct {
 	// By The account.
 	By string `json:"by"`
 
-	// ByLogin Absent for an account of an edge post, or one that was deleted.
+	// ByLogin POST/LOGIN for an account of an edge post. Absent for one that is not known here.
 	ByLogin string   `json:"by_login,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
@@ -9878,8 +9878,8 @@ type ClientInterface interface {
 	// document, `not_same_person` that it is another.
 	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-	// the link is back, with the time at which it was given. Others may
-	// have decided by then: it is recorded all the same, and changes nothing.
+	// the link is back, with the time at which it was given. It counts at that post at once.
+	// If others have decided the opposite by then, the record opens again with a `conflict`.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -9900,8 +9900,8 @@ type ClientInterface interface {
 	// document, `not_same_person` that it is another.
 	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-	// the link is back, with the time at which it was given. Others may
-	// have decided by then: it is recorded all the same, and changes nothing.
+	// the link is back, with the time at which it was given. It counts at that post at once.
+	// If others have decided the opposite by then, the record opens again with a `conflict`.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -11879,8 +11879,9 @@ type ClientInterface interface {
 
 	// ListMyReferrals What became of the leads of one's own searches
 	//
-	// The records that verdicts on one's own leads opened, at any node, the last change
-	// first, 200 at most. An edge post asks its home. To follow them live, send the last
+	// The records that verdicts on one's own leads opened, and for a person those that colleagues at the post referred.
+	// The last change comes first, 200 at most. Open ones stay for 72 hours, whatever `hours` says.
+	// To follow them live, send the last
 	// answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
 	// change neither `version` nor when the answer comes.
 	//
@@ -12916,8 +12917,8 @@ func (c *Raw) ListAdjudications(ctx context.Context, params *ListAdjudicationsPa
 // document, `not_same_person` that it is another.
 //
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-// the link is back, with the time at which it was given. Others may
-// have decided by then: it is recorded all the same, and changes nothing.
+// the link is back, with the time at which it was given. It counts at that post at once.
+// If others have decided the opposite by then, the record opens again with a `conflict`.
 //
 // Takes any type of body and a specified content type.
 //
@@ -12948,8 +12949,8 @@ func (c *Raw) GiveVerdictWithBody(ctx context.Context, params *GiveVerdictParams
 // document, `not_same_person` that it is another.
 //
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-// the link is back, with the time at which it was given. Others may
-// have decided by then: it is recorded all the same, and changes nothing.
+// the link is back, with the time at which it was given. It counts at that post at once.
+// If others have decided the opposite by then, the record opens again with a `conflict`.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -16507,8 +16508,9 @@ func (c *Raw) ConfirmPresence(ctx context.Context, body ConfirmPresenceJSONReque
 
 // ListMyReferrals What became of the leads of one's own searches
 //
-// The records that verdicts on one's own leads opened, at any node, the last change
-// first, 200 at most. An edge post asks its home. To follow them live, send the last
+// The records that verdicts on one's own leads opened, and for a person those that colleagues at the post referred.
+// The last change comes first, 200 at most. Open ones stay for 72 hours, whatever `hours` says.
+// To follow them live, send the last
 // answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
 // change neither `version` nor when the answer comes.
 //
@@ -26855,8 +26857,8 @@ type ClientWithResponsesInterface interface {
 	// document, `not_same_person` that it is another.
 	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-	// the link is back, with the time at which it was given. Others may
-	// have decided by then: it is recorded all the same, and changes nothing.
+	// the link is back, with the time at which it was given. It counts at that post at once.
+	// If others have decided the opposite by then, the record opens again with a `conflict`.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -26877,8 +26879,8 @@ type ClientWithResponsesInterface interface {
 	// document, `not_same_person` that it is another.
 	//
 	// A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-	// the link is back, with the time at which it was given. Others may
-	// have decided by then: it is recorded all the same, and changes nothing.
+	// the link is back, with the time at which it was given. It counts at that post at once.
+	// If others have decided the opposite by then, the record opens again with a `conflict`.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -28934,8 +28936,9 @@ type ClientWithResponsesInterface interface {
 
 	// ListMyReferralsWithResponse What became of the leads of one's own searches
 	//
-	// The records that verdicts on one's own leads opened, at any node, the last change
-	// first, 200 at most. An edge post asks its home. To follow them live, send the last
+	// The records that verdicts on one's own leads opened, and for a person those that colleagues at the post referred.
+	// The last change comes first, 200 at most. Open ones stay for 72 hours, whatever `hours` says.
+	// To follow them live, send the last
 	// answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
 	// change neither `version` nor when the answer comes.
 	//
@@ -36586,8 +36589,8 @@ func (c *ClientWithResponses) ListAdjudicationsWithResponse(ctx context.Context,
 // document, `not_same_person` that it is another.
 //
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-// the link is back, with the time at which it was given. Others may
-// have decided by then: it is recorded all the same, and changes nothing.
+// the link is back, with the time at which it was given. It counts at that post at once.
+// If others have decided the opposite by then, the record opens again with a `conflict`.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -36614,8 +36617,8 @@ func (c *ClientWithResponses) GiveVerdictWithBodyWithResponse(ctx context.Contex
 // document, `not_same_person` that it is another.
 //
 // A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
-// the link is back, with the time at which it was given. Others may
-// have decided by then: it is recorded all the same, and changes nothing.
+// the link is back, with the time at which it was given. It counts at that post at once.
+// If others have decided the opposite by then, the record opens again with a `conflict`.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -39619,8 +39622,9 @@ func (c *ClientWithResponses) ConfirmPresenceWithResponse(ctx context.Context, b
 
 // ListMyReferralsWithResponse What became of the leads of one's own searches
 //
-// The records that verdicts on one's own leads opened, at any node, the last change
-// first, 200 at most. An edge post asks its home. To follow them live, send the last
+// The records that verdicts on one's own leads opened, and for a person those that colleagues at the post referred.
+// The last change comes first, 200 at most. Open ones stay for 72 hours, whatever `hours` says.
+// To follow them live, send the last
 // answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
 // change neither `version` nor when the answer comes.
 //

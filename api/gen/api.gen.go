@@ -2648,7 +2648,7 @@ type Adjudication struct {
 	SearchedAt time.Time `json:"searched_at"`
 	SearchedBy string    `json:"searched_by"`
 
-	// SearchedByLogin Absent for an API key, an account of an edge post, or one that was deleted.
+	// SearchedByLogin Absent for an API key, or an account that is not known here.
 	SearchedByLogin string `json:"searched_by_login,omitempty,omitzero"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
@@ -3884,9 +3884,9 @@ type DocumentType string
 // EdgePost defines model for EdgePost.
 type EdgePost struct {
 	// Accounts Absent for a post of an older release.
-	Accounts []PostAccount `json:"accounts,omitempty,omitzero"`
-	AddedAt  time.Time     `json:"added_at"`
-	AddedBy  string        `json:"added_by"`
+	Accounts *[]PostAccount `json:"accounts,omitempty"`
+	AddedAt  time.Time      `json:"added_at"`
+	AddedBy  string         `json:"added_by"`
 
 	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
@@ -4178,7 +4178,7 @@ type EntryNow struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice,omitempty,omitzero"`
 
-	// Births As a lead shows them, once the entry has changed.
+	// Births As a lead shows them.
 	Births  []Birth  `json:"births,omitempty,omitzero"`
 	Caveats []string `json:"caveats,omitempty,omitzero"`
 
@@ -5341,7 +5341,7 @@ type Lead struct {
 	// Objects The probe's objects that are linked to listed persons.
 	Objects []ObjectFinding `json:"objects,omitempty,omitzero"`
 
-	// OpenReferrals Those of the last 12 hours on these candidates or documents. An edge post needs its link for them.
+	// OpenReferrals Those of the last 12 hours on these candidates or documents.
 	OpenReferrals  []OpenReferral `json:"open_referrals,omitempty,omitzero"`
 	OperatingPoint OperatingPoint `json:"operating_point"`
 
@@ -7169,7 +7169,7 @@ type Referral struct {
 
 // ReferralList defines model for ReferralList.
 type ReferralList struct {
-	// Current False while the link is down: decisions may be missing, and an edge post lists nothing.
+	// Current False while the link is down: decisions that were made elsewhere may be missing.
 	Current bool       `json:"current"`
 	Items   []Referral `json:"items"`
 	Version string     `json:"version"`
@@ -8317,7 +8317,7 @@ type VerdictStep struct {
 	// By The account.
 	By string `json:"by"`
 
-	// ByLogin Absent for an account of an edge post, or one that was deleted.
+	// ByLogin POST/LOGIN for an account of an edge post. Absent for one that is not known here.
 	ByLogin string   `json:"by_login,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 

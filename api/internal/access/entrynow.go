@@ -128,7 +128,7 @@ func (rs *Records) DescribeAlert(
 	}
 	out.Revision = int64(e.Revision)
 	out.Changed = searched != 0 && e.Revision != searched
-	if out.Changed && v.GroupsOf(e).Has(sharing.Identity) {
+	if v.GroupsOf(e).Has(sharing.Identity) {
 		out.Births = wire.EditableOut(e).Births
 	}
 	if out.Changed {

@@ -29,7 +29,9 @@ func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		Name: p.Name, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt),
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
 		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
-		Accounts: wire.MapOrNil(p.Accounts, postAccountOut),
+	}
+	if len(p.Accounts) > 0 {
+		out.Accounts = new(wire.Map(p.Accounts, postAccountOut))
 	}
 	if p.JoinedAt > 0 {
 		out.State, out.JoinedAt = gen.EdgePostStateJoined, wire.TimeAt(p.JoinedAt)

@@ -57,7 +57,7 @@ func findPostAccount(posts []client.EdgePost, post, name string) (none client.Po
 		return none, cli.Usagef("no post named %s has joined this cluster: see 'vigie cluster post list' at the home cluster", post)
 	}
 	var named []client.PostAccount
-	for _, a := range posts[i].Accounts {
+	for _, a := range listAccounts(posts[i].Accounts) {
 		if a.Id == name {
 			return a, nil
 		}
@@ -94,12 +94,12 @@ func describePostAccount(a client.PostAccount) string {
 // writePostAccounts prints the accounts of the posts that are in service.
 func writePostAccounts(w io.Writer, posts []client.EdgePost) {
 	for _, p := range posts {
-		if p.State != client.EdgePostStateJoined || len(p.Accounts) == 0 {
+		if p.State != client.EdgePostStateJoined || p.Accounts == nil {
 			continue
 		}
 		cli.Row(w)
 		cli.Row(w, "ACCOUNT AT "+p.Name, "ROLE", "STATE", "ID")
-		for _, a := range p.Accounts {
+		for _, a := range *p.Accounts {
 			role := string(a.Role)
 			if a.Key {
 				role += " (key)"
@@ -111,11 +111,19 @@ func writePostAccounts(w io.Writer, posts []client.EdgePost) {
 
 func warnOfNoSupervisor(w io.Writer, p client.EdgePost) {
 	switch {
-	case p.State != client.EdgePostStateJoined || slices.ContainsFunc(p.Accounts, canDecide):
-	case len(p.Accounts) == 0:
+	case p.State != client.EdgePostStateJoined || slices.ContainsFunc(listAccounts(p.Accounts), canDecide):
+	case p.Accounts == nil:
 		cli.Rowf(w, "Nobody may decide at %s, which has reported no accounts. Start it, or upgrade it if it runs an older release.", p.Name)
 	default:
 		cli.Rowf(w, "Nobody may decide at %s, so its referrals wait while it is cut off. "+
 			"Appoint a supervisor: 'vigie cluster post account %s LOGIN --decides'.", p.Name, p.Name)
 	}
+}
+
+// listAccounts returns the accounts of a post. A post of an older release reports none.
+func listAccounts(accounts *[]client.PostAccount) []client.PostAccount {
+	if accounts == nil {
+		return nil
+	}
+	return *accounts
 }
