@@ -101,6 +101,8 @@ type Config struct {
 	ClusterListen, ClusterAdvertise string
 	// APIAdvertise is the host:port of this node's REST API, as shown to others.
 	APIAdvertise string
+	// Post is the border post at which this node stands, or "".
+	Post string
 	// Name is shown to people; "" keeps the one given at Init or Join.
 	Name    string
 	Profile Profile

@@ -21,6 +21,7 @@ import (
 
 func (n *Node) wireEvidence(control *http.ServeMux) {
 	n.evidence = &evidence.Service{
+		Post:         n.cfg.Post,
 		Self:         n.id.Node,
 		Log:          n.log,
 		Replica:      n.rep,

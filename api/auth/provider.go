@@ -207,7 +207,7 @@ func (p *Provider) account(subject string, claims map[string]any) (watchlist.Use
 	}
 	if p.cfg.Authority != "" {
 		known := false
-		if u.Authority, known = p.cfg.Authorities[first(claims, p.cfg.Authority)]; !known {
+		if u.Authority, known = findService(p.cfg.Authorities, first(claims, p.cfg.Authority)); !known {
 			return unmapped(p.cfg.Authority)
 		}
 	}
@@ -268,4 +268,22 @@ func (p *Provider) Ended(ctx context.Context, token string) (watchlist.UserID, e
 		return "", fmt.Errorf("%w: it names a session and no person", ErrProviderRefused)
 	}
 	return p.Account(t.Subject), nil
+}
+
+// findService returns the service to which a claim is mapped. Another spelling of a mapped value counts too, unless it could mean two
+// services or the one that runs the cluster, whose name is empty.
+func findService(services map[string]string, claim string) (found string, ok bool) {
+	if service, isMapped := services[claim]; isMapped {
+		return service, true
+	}
+	for value, service := range services {
+		if !watchlist.SameOffice(value, claim) {
+			continue
+		}
+		if service == "" || (ok && service != found) {
+			return "", false
+		}
+		found, ok = service, true
+	}
+	return found, ok
 }

@@ -74,7 +74,7 @@ func (s *step) checkClearance(a *watchlist.Adjudication, c *watchlist.Clearance,
 		return command.Result{}, err
 	}
 	service := watchlist.Origin{Country: s.setup.origin.Country, Authority: by.service}
-	c.ByOwner = role == watchlist.RoleAdministrator && service == alert.Entry.Origin
+	c.ByOwner = role == watchlist.RoleAdministrator && s.sameOwner(service, alert.Entry.Origin)
 	if lifecycle.IsBarred(c, alert.Entry, s.now) {
 		return invalid("/documents", "listed_document", "the entry lists this document: ask its owner to correct the entry; "+
 			"if the wanted person misuses the traveller's identity, an administrator of the owner clears it as a misused identity")

@@ -32,6 +32,7 @@ func (s *step) noteServedPosts(c *command.Checkpoint) error {
 		return err
 	}
 	node.Name = cmp.Or(member.Name, node.Name)
+	node.Post = c.Post
 	for _, t := range c.Tallies {
 		if at := findTally(node.Searches, t); at >= 0 {
 			node.Searches[at].Searches += t.Searches
@@ -94,4 +95,29 @@ func sumSearches(nodes []registry.NodePosts, t watchlist.Tally) (sum uint64) {
 		}
 	}
 	return sum
+}
+
+// revokeNamedPosts revokes the keys of the posts that a report names. A post that the theft has already is skipped, so that repeating
+// the report spares the keys that have replaced the stolen ones.
+func (s *step) revokeNamedPosts(id watchlist.CaseID, posts []string) error {
+	c, err := s.tx.Case(id)
+	if err != nil {
+		return err
+	}
+	keys, err := s.tx.APIKeys()
+	if err != nil {
+		return err
+	}
+	t := c.Theft
+	for _, k := range keys {
+		if k.Revoked || !watchlist.HasOffice(posts, k.Post) || watchlist.HasOffice(t.Posts, k.Post) {
+			continue
+		}
+		k.Revoked, t.Keys = true, append(t.Keys, k.ID)
+		if _, err := s.apiKeyPut(k); err != nil {
+			return err
+		}
+	}
+	t.Posts = watchlist.AddOffices(t.Posts, posts...)
+	return s.tx.PutCase(c)
 }

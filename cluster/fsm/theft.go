@@ -11,8 +11,17 @@ import (
 	"vigie/watchlist/frozen"
 )
 
-// reportTheft opens the incident of a stolen machine, or corrects the time of one that is still followed up.
+// reportTheft records a theft, and revokes the keys of the posts that the report names.
 func (s *step) reportTheft(r command.TheftReport) (command.Result, error) {
+	result, err := s.openTheft(r)
+	if err != nil || result.Code != command.OK || r.Posts == nil {
+		return result, err
+	}
+	return result, s.revokeNamedPosts(result.Case, *r.Posts)
+}
+
+// openTheft opens the incident of a stolen machine, or corrects the time of one that is still followed up.
+func (s *step) openTheft(r command.TheftReport) (command.Result, error) {
 	if r.Since < 0 || r.Since > s.now {
 		return invalid("/since", "out_of_range", "when the machine was last in the right hands, which is not later than now")
 	}

@@ -177,6 +177,7 @@ func (s *server) openNode(ctx context.Context) (err error) {
 		ClusterListen:    c.Listen.Cluster,
 		ClusterAdvertise: c.Advertise.Cluster,
 		APIAdvertise:     c.Advertise.API,
+		Post:             c.Node.Post,
 		Profile:          cluster.Profile(c.Link.Profile),
 		Moved:            c.Link.Moved,
 		MaxDowntime:      c.Node.MaxDowntime.Std(),

@@ -30,7 +30,7 @@ var instructions = map[string]string{
 	"other_secrets": "Revoke officers' API keys that were used at %s, and replace the identity provider's client secret and any password " +
 		"in a webhook's address. Look through 'vigie audit list' for changes and passkeys that nobody of yours made.",
 	"other_posts": "The API keys of these posts still search: %s. Did the machine serve one of them? Then revoke its keys: " +
-		"'vigie key revoke ID'.",
+		"'vigie cluster stolen NAME --post POST'.",
 	"post_accounts": "Whoever had an account at %s must change that password wherever else they use it.",
 	"notify": "The thief can read the list. Tell the partners, and within 72 hours the data protection authority: " +
 		"'vigie incident add %s notified TEXT'.",

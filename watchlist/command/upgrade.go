@@ -50,6 +50,10 @@ func fieldsReader(b Body) uint16 {
 		for _, f := range v.Findings {
 			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader))
 		}
+	case Checkpoint:
+		return since(v.Post != "", LifecycleReader)
+	case TheftReport:
+		return since(v.Posts != nil, LifecycleReader)
 	case FollowUpAdd:
 		return since(v.OwnerAgreed, LifecycleReader)
 	case Acknowledge:

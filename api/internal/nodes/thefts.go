@@ -1,9 +1,12 @@
 package nodes
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"vigie/api/auth"
@@ -35,6 +38,12 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 	if c.Event.Subject = report.Machine; !req.Body.Since.IsZero() {
 		report.Since, c.Event.Changes = req.Body.Since.UnixMilli(), []string{"from=" + req.Body.Since.UTC().Format(time.RFC3339)}
 	}
+	if posts := req.Body.Posts; posts != nil && len(*posts) > 0 {
+		if err := h.checkPosts(*posts); err != nil {
+			return nil, err
+		}
+		report.Posts = posts
+	}
 	result, err := h.Propose(ctx, request.Idempotency{}, report)
 	if err != nil {
 		return nil, err
@@ -45,6 +54,22 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 	}
 	out, err := h.describeTheft(incident)
 	return gen.ReportTheft200JSONResponse(out), err
+}
+
+// checkPosts refuses a post that has never had a key, because a mistyped name would revoke nothing.
+func (h *Handler) checkPosts(posts []string) error {
+	keys, err := h.AccountList.APIKeys()
+	if err != nil {
+		return err
+	}
+	known := watchlist.AddOffices(nil, wire.Map(keys, func(k watchlist.APIKey) string { return k.Post })...)
+	for i, post := range posts {
+		if !watchlist.HasOffice(known, post) {
+			return request.FailField("invalid", "/posts/"+strconv.Itoa(i), "unknown_value",
+				"no API key has this post, so nothing was done; leave it out, or name one of: "+cmp.Or(strings.Join(known, ", "), "none"))
+		}
+	}
+	return nil
 }
 
 // awaitSteps returns a report's incident once the cluster's steps are done, or as it is after stepsTimeout.

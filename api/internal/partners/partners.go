@@ -15,6 +15,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -25,6 +26,7 @@ import (
 type Handler struct {
 	*request.Env
 	Access        *access.Filter
+	Offices       *offices.Directory
 	Partners      backend.Partners
 	PartnerKeys   backend.PartnerKeys
 	Feeds         backend.PartnerFeeds

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -73,7 +74,14 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in),
 		command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
-	return gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(r)), err
+	if err != nil {
+		return nil, err
+	}
+	out := gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(r))
+	if known, err := h.Offices.Read(); err == nil { // The policy is in force even if its names can't be checked.
+		out.OfficeWarnings = offices.OmitEmpty(known.WarnOfRules())
+	}
+	return out, nil
 }
 
 // PreviewPartnerEntry returns what a partner would see of an entry.
@@ -269,7 +277,11 @@ func (h *Handler) PreviewServiceEntry(
 	if err != nil {
 		return nil, err
 	}
-	v := sharing.Decide(&p.Policy, sharing.Recipient{Kind: sharing.Authority, Country: p.Owner, Authority: req.Service}, e)
+	to, err := h.Access.RecipientOf(req.Service)
+	if err != nil {
+		return nil, err
+	}
+	v := sharing.Decide(&p.Policy, to, e)
 	mine, err := h.Access.VisibilityOf(request.CallOf(ctx))
 	if err != nil {
 		return nil, err

@@ -55,6 +55,9 @@ type CheckpointReply struct {
 
 // Run checkpoints the audit log periodically until ctx ends.
 func (s *Service) Run(ctx context.Context) {
+	var announcing sync.WaitGroup
+	defer announcing.Wait()
+	announcing.Go(func() { s.announcePost(ctx) })
 	for wait := firstCheckpoint; rpc.Pause(ctx, wait); wait = checkpointEvery {
 		if _, err := s.Checkpoint(ctx, true); err != nil && ctx.Err() == nil {
 			s.Log.Warn("the other nodes could not be told how far the audit log is; it is tried again", "error", err)
@@ -108,6 +111,9 @@ func (s *Service) nextCheckpoint(upTo uint64) (*command.Checkpoint, error) {
 		return nil, err
 	}
 	c := &command.Checkpoint{}
+	if s.canTellPost() {
+		c.Post = s.Post
+	}
 	from := func(first uint64) ([]watchlist.AuditEvent, error) {
 		return s.Audit.Read(first, int(min(checkpointPage, max(upTo+1, first)-first)))
 	}

@@ -31,6 +31,8 @@ type Service struct {
 	Replica *replica.Replica
 	Audit   *audit.Log
 	Net     seam.Callers
+	// Post is the post in the node's configuration, or "".
+	Post string
 	// Earlier holds the logs that restores have left on this node, the newest first.
 	Earlier []audit.Earlier
 	// Others lists the members except this node.

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"bytes"
 	"encoding/json"
 	"net/http"
 	"path/filepath"
@@ -42,8 +43,10 @@ func TestE2EKnownNames(t *testing.T) {
 
 	v.has(v.ok("user", "add", "m.sow", "--service", "Douane"), `"Douane" is new. Did you mean "Douanes"?`)
 	v.has(v.ok("key", "create", "gate", "--post", "St Louis"), `"St Louis" is new. Did you mean "Saint-Louis"?`)
+	rules := []byte(`{"revision":2,"grants":[],"caveats":[],"services":[{"service":"Douanes","groups":["core"]}]}`)
+	v.has(string(call(t, c, 0, "PUT", "/v1/sharing-policy", rules).body), `"code":"no_rule"`, `"nearest":"Douanes"`)
 	v.has(v.ok("user", "list"), "FLAGGED: m.sow")
-	for _, command := range []string{"today", "doctor"} {
+	for _, command := range []string{"status", "today", "doctor"} {
 		_, out, _ := v.run(t.Context(), "", command) // The doctor also finds fault with a test machine.
 		v.has(out, `"Douane" has no sharing rule`)
 	}
@@ -78,7 +81,7 @@ func TestE2EKnownNames(t *testing.T) {
 
 func TestE2EStolenNodeEndsItsPostsKeys(t *testing.T) {
 	t.Parallel()
-	c := startNodes(t, clustertest.Options{Nodes: 3})
+	c := startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"node.post": "Rosso"}})
 	admin := newAccount(t, c, "list.keeper", "administrator", 0)
 	named, served := newKeyHolder(t, c, "--post", "Node"), newKeyHolder(t, c, "--post", "Podor")
 	other := newKeyHolder(t, c, "--post", "Diama")
@@ -93,7 +96,7 @@ func TestE2EStolenNodeEndsItsPostsKeys(t *testing.T) {
 	_, err := c.Leader(t.Context())
 	must(t, err)
 
-	admin.until([]string{"keys are revoked: Node, Podor.", "still search: Diama."}, "cluster", "stolen", c.Name(2))
+	admin.until([]string{"keys are revoked: Node, Rosso, Podor.", "still search: Diama."}, "cluster", "stolen", c.Name(2))
 	if readMe(named).status != http.StatusUnauthorized || readMe(served).status != http.StatusUnauthorized {
 		t.Error("a key of the stolen node's posts still works")
 	}
@@ -102,4 +105,25 @@ func TestE2EStolenNodeEndsItsPostsKeys(t *testing.T) {
 	if len(me.OtherNodes) != 1 || me.OtherNodes[0].Url != c.URL(1) {
 		t.Errorf("other nodes %+v", me.OtherNodes)
 	}
+
+	admin.fails(exitFailure, "no API key has this post", "cluster", "stolen", c.Name(2), "--post", "Diamma")
+	admin.has(admin.ok("cluster", "stolen", c.Name(2), "--post", "diama"), "Podor, diama.")
+	var replacement client.KeyCreated
+	must(t, json.Unmarshal([]byte(admin.ok("key", "create", "new gate", "--post", "Diama", "--json")), &replacement))
+	again := admin.ok("cluster", "stolen", c.Name(2), "--post", "Diama")
+	if readMe(other).status != http.StatusUnauthorized || strings.Contains(again, replacement.Key.Id) {
+		t.Errorf("only the named post's old key should be revoked:\n%s", again)
+	}
+}
+
+func TestE2ENodeTellsItsPost(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"node.post": "Rosso"}})
+	must(t, c.Stop(2))
+	config := filepath.Join(c.Dir(2), "vigie.yaml")
+	writeFile(t, config, bytes.ReplaceAll(readFile(t, config), []byte("Rosso"), []byte("Podor")))
+	must(t, c.Restart(t.Context(), 2))
+	v := newCLI(t, c)
+	v.ok("user", "list", "--server", c.URL(2)) // A checkpoint needs an audit event.
+	v.until([]string{"Podor"}, "user", "offices", "--server", c.URL(0))
 }

@@ -137,14 +137,7 @@ func TestE2EStreamOnACutOffVoter(t *testing.T) {
 	stream.checkResumes(d, func() {})
 	stream.checkResumes(d, func() {
 		c.Kill9(0)
-		// Restart would wait for a leader, so it gets no time to wait.
-		ended, cancel := context.WithCancel(t.Context())
-		cancel()
-		_ = c.Restart(ended, 0)
-		until(t, patience, "the node does not start", func() bool {
-			ready, err := request(t.Context(), c, 0, "GET", "/health/ready", nil)
-			return err == nil && ready.status == http.StatusOK
-		})
+		restartAlone(t, c, 0)
 	})
 	stream.checkResumes(d, func() { stream.lastID = "99999.1" }) // The client comes from a node that is ahead.
 }

@@ -106,6 +106,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	for i := range st.Thefts {
 		writeTheftTasks(w, &st.Thefts[i])
 	}
+	cli.WriteOfficeWarnings(w, &st.ServiceFlags)
 	cli.Lines(w, incidentLines(st.Incidents, time.Now())...)
 	cli.Lines(w, describeExports(st.Exports)...)
 	cli.Lines(w, deadlinesLine(&st.Deadlines))

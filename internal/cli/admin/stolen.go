@@ -14,6 +14,7 @@ import (
 
 func stolenCmd(env *cli.Env) *cobra.Command {
 	var report client.TheftReport
+	var posts []string
 	since := ""
 	cmd := &cobra.Command{
 		Use: "stolen NAME", Short: "Shut a stolen node or post out, and replace every secret that it held",
@@ -22,7 +23,7 @@ For a node it also replaces the cluster key, the authority, the country's keys a
 webhooks' secrets. It revokes all API keys but those of officers at other posts, and ends
 the sessions that the node may know. Sign in at another node first, to keep your own.
 
-A node serves the post that it is named after (rosso-1: rosso), and those for which it has
+A node serves its node.post, the post in its name (rosso-1: rosso), and those for which it has
 lately answered a tenth of the searches. The other posts with live keys are listed for you.
 
 The cluster goes on by itself if you are interrupted, and running it again does no harm.
@@ -37,10 +38,15 @@ It ends with what people must still do; 'vigie status' shows that until it is do
 				return typed.Err
 			}
 			report.Machine = args[0]
+			if len(posts) > 0 {
+				report.Posts = &posts
+			}
 			theft, err := cli.Answer[client.Theft](env.Client().ReportTheft(cmd.Context(), report))
 			switch code := cli.ProblemCode(err); {
 			case code == "no_leader":
 				return hint.Wrap(err, "If too few voters are left, run 'vigie recover' first, then this command with --removed.")
+			case code == "upgrade_unfinished" && len(posts) > 0:
+				return hint.Wrap(err, "Run this without --post, and revoke that post's keys with 'vigie key revoke'.")
 			case code == "upgrade_unfinished":
 				return hint.Wrap(err, "Remove the machine now ('vigie cluster remove'), finish the upgrade, then run this with --removed.")
 			case err != nil:
@@ -51,6 +57,7 @@ It ends with what people must still do; 'vigie status' shows that until it is do
 	}
 	cmd.Flags().StringVar(&since, "since", "", "when it was last in your hands: a day, an RFC 3339 time, or how long ago, such as 12h")
 	cmd.Flags().BoolVar(&report.Removed, "removed", false, "it is a node that is no member any more, as after a recovery or restore")
+	cmd.Flags().StringArrayVar(&posts, "post", nil, "a further post that it served, whose API keys are revoked; may be repeated")
 	return cmd
 }
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { answer, api } from '../../api'
   import { to } from '../../route.svelte'
+  import Post from '../accounts/Post.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
@@ -41,7 +42,7 @@
     <Input label={t('journal.until')} at="/until" type="date" bind:value={until} max={today} />
     <Input label={t('journal.entry')} at="/entry_id" bind:value={entry} maxlength={60} hint={t('journal.entry.hint')} />
     <Input label={t('journal.account')} at="/account" bind:value={account} maxlength={200} />
-    <Input label={t('journal.post')} at="/post" bind:value={post} maxlength={200} />
+    <Post label={t('journal.post')} bind:value={post} maxlength={200} />
     <Input label={t('dossier.recipient')} at="/recipient" bind:value={recipient} maxlength={200} hint={t('dossier.recipient.hint')} />
     <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={300} hint={t('dossier.reason.hint')} />
   </Form>

@@ -10,6 +10,8 @@ export default {
   'theft.since': 'Nothing that it sent is marked yet.',
   'theft.records': 'Check these marked records at the second line: {subject}.',
   'theft.newcomers': 'Made since the theft; remove those you don’t know: {subject}.',
+  'theft.posts': 'It served these posts, whose keys are revoked: {subject}.',
+  'theft.other_posts': 'The keys of these posts still search: {subject}. If the machine served one, revoke its keys.',
   'theft.other_secrets': 'Revoke officers’ keys used at {subject}, replace the identity provider’s secret, and read the audit log.',
   'theft.post_accounts': 'Whoever had an account at {subject} must change that password wherever else they use it.',
   'theft.notify': 'Tell the partners, and within 72 hours the data protection authority.',

@@ -10,6 +10,8 @@ export default {
   'theft.since': 'Rien de ce qu’elle a envoyé n’est encore marqué.',
   'theft.records': 'Vérifiez ces dossiers marqués en deuxième ligne : {subject}.',
   'theft.newcomers': 'Créés depuis le vol ; retirez ceux que vous ne connaissez pas : {subject}.',
+  'theft.posts': 'Postes servis, dont les clés sont révoquées : {subject}.',
+  'theft.other_posts': 'Les clés de ces postes restent valides : {subject}. Si la machine en servait un, révoquez ses clés.',
   'theft.other_secrets': 'Révoquez les clés d’agents utilisées à {subject}, changez le secret du fournisseur d’identité, lisez le journal.',
   'theft.post_accounts': 'Qui avait un compte à {subject} doit changer ce mot de passe partout où il sert.',
   'theft.notify': 'Prévenez les partenaires et, sous 72 heures, l’autorité de protection des données.',

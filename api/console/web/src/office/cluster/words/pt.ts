@@ -10,6 +10,8 @@ export default {
   'theft.since': 'Nada do que enviou está ainda marcado.',
   'theft.records': 'Verifique estes registos marcados na segunda linha: {subject}.',
   'theft.newcomers': 'Criados desde o roubo; retire os que não conhece: {subject}.',
+  'theft.posts': 'Postos servidos, cujas chaves foram revogadas: {subject}.',
+  'theft.other_posts': 'As chaves destes postos continuam válidas: {subject}. Se a máquina servia um deles, revogue as suas chaves.',
   'theft.other_secrets': 'Revogue as chaves de agentes usadas em {subject}, mude o segredo do fornecedor de identidade e leia o registo.',
   'theft.post_accounts': 'Quem tinha conta em {subject} tem de mudar essa palavra-passe onde mais a use.',
   'theft.notify': 'Avise os parceiros e, em 72 horas, a autoridade de proteção de dados.',

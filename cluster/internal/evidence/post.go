@@ -1,0 +1,36 @@
+package evidence
+
+import (
+	"context"
+	"time"
+
+	"vigie/cluster/internal/rpc"
+	"vigie/watchlist/command"
+)
+
+// announceInterval is how often a node tries to tell the cluster its post.
+const announceInterval = 3 * time.Second
+
+// announcePost writes an early checkpoint if the cluster does not know this node's configured post, which it needs once the node is
+// stolen. It returns when the cluster knows the post, or ctx ends.
+func (s *Service) announcePost(ctx context.Context) {
+	for rpc.Pause(ctx, announceInterval) {
+		known, err := s.Replica.Registry.NodePosts(s.Self)
+		if err == nil && known.Post == s.Post {
+			return
+		}
+		// A node that is cut off must not read its log again and again.
+		if !s.canTellPost() || s.Linearizable(ctx) != nil {
+			continue
+		}
+		if _, err := s.Checkpoint(ctx, true); err != nil {
+			s.Log.Debug("the cluster does not know this node's post yet", "error", err)
+		}
+	}
+}
+
+// canTellPost reports whether every member reads a checkpoint that names a post.
+func (s *Service) canTellPost() bool {
+	level, err := s.Replica.Registry.Reader()
+	return err == nil && level >= command.LifecycleReader
+}
