@@ -1953,7 +1953,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/Withdrawal'}
+            schema: {$ref: '#/components/schemas/ReasonInput'}
             example: {kind: lifted, reason: warrant lifted by the court}
       responses:
         '200': {$ref: '#/components/responses/EntryWritten'}
@@ -7696,13 +7696,6 @@ components:
         verdicts: {type: array, description: 'The second line''s verdicts that would count.', items: {$ref: '#/components/schemas/Verdict'}}
         can_print: {type: boolean, description: 'There is a handover page.'}
         can_clear: {type: boolean, description: 'The reader can give the traveller a clearance.'}
-    Withdrawal:
-      type: object
-      additionalProperties: false
-      required: [reason]
-      properties:
-        kind: {$ref: '#/components/schemas/EndKind'}
-        reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
     MergeInput:
       type: object
       additionalProperties: false
@@ -9832,11 +9825,13 @@ components:
         face: {$ref: '#/components/schemas/Face'}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
     ReasonInput:
+      description: Only the withdrawal of an entry reads `kind`.
       type: object
       additionalProperties: false
       required: [reason]
       properties:
         reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+        kind: {$ref: '#/components/schemas/EndKind'}
 
     DateOrder: {type: string, description: 'Whether 03/04/1984 has the day or the month first.', enum: [day_first, month_first]}
 

@@ -7054,7 +7054,7 @@ type Quorum struct {
 	Voters int `json:"voters"`
 }
 
-// ReasonInput defines model for ReasonInput.
+// ReasonInput Only the withdrawal of an entry reads `kind`.
 type ReasonInput struct {
 	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
 	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.

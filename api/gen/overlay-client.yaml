@@ -34,8 +34,3 @@ actions:
   - {target: "$.components.schemas.ReplayRequest.properties.fmr", update: {x-go-type-skip-optional-pointer: false}}
   # A patch is applied as JSON.
   - {target: "$.components.schemas.EntryPatch", update: {x-go-type: "map[string]any"}}
-  # The body of a withdrawal keeps its released Go type.
-  - {target: "$.components.schemas.ReasonInput.properties", update: {kind: {$ref: '#/components/schemas/EndKind'}}}
-  - target: "$.paths['/v1/entries/{entry}/withdraw'].post.requestBody.content['application/json'].schema"
-    update: {$ref: '#/components/schemas/ReasonInput'}
-  - {target: "$.components.schemas.Withdrawal", remove: true}

@@ -47,8 +47,3 @@ actions:
   - {target: "$.components.schemas.Member.properties.last_contact_ms", update: {x-go-type-skip-optional-pointer: false}}
   - {target: "$.components.schemas.Health.properties.connected", update: {x-go-type-skip-optional-pointer: false}}
   - {target: "$.components.schemas.Health.properties.calibration_current", update: {x-go-type-skip-optional-pointer: false}}
-  # The body of a withdrawal keeps its released Go type.
-  - {target: "$.components.schemas.ReasonInput.properties", update: {kind: {$ref: '#/components/schemas/EndKind'}}}
-  - target: "$.paths['/v1/entries/{entry}/withdraw'].post.requestBody.content['application/json'].schema"
-    update: {$ref: '#/components/schemas/ReasonInput'}
-  - {target: "$.components.schemas.Withdrawal", remove: true}
