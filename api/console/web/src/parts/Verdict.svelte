@@ -83,7 +83,7 @@
       </p>
       {#if taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
       <!-- The advice to wait for a second person is over once the record is decided. -->
-      {#if !(decided && taken.awaits)}<p class="action">{advice(taken.advice)}</p>{/if}
+      {#if !(decided && taken.awaits)}<p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>{/if}
       {#if !second && taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
