@@ -59,9 +59,10 @@ type ReferralState struct {
 	MergedFrom EntryID
 	// Compared holds the name and the owner of the alert, because the entry may be gone.
 	Compared *Entry
-	// Conflict and Unsent are those of the record.
-	Conflict Conflict
-	Unsent   bool
+	// OtherLead, Conflict and Unsent are those of the record.
+	OtherLead bool
+	Conflict  Conflict
+	Unsent    bool
 }
 
 // Referral returns what the account that searched may know of the record. ok is false for a discreet alert, of which

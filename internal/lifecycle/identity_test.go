@@ -53,7 +53,8 @@ func TestContradicts(t *testing.T) {
 func TestMergeContradictsNeitherEntry(t *testing.T) {
 	into, duplicate := newEntry(), newEntry()
 	duplicate.ID, duplicate.Names[0].Full, duplicate.Births[0].From.Year = "SEN-2", "Fodey NJIE", 1973
-	duplicate.Documents[0].Number, duplicate.Faces[0], duplicate.Parents.Father = "B7654321", watchlist.Face{ID: "2", Photo: "bb"}, "Ansou NJIE"
+	duplicate.Documents[0].Number, duplicate.Parents.Father = "B7654321", "Ansou NJIE"
+	duplicate.Faces[0] = watchlist.Face{ID: "2", Photo: "bb"}
 	merged, conflicts := Merge(into, duplicate)
 	if len(conflicts) > 0 {
 		t.Fatal(conflicts)

@@ -23,7 +23,7 @@ func MakeReferral(a *watchlist.Adjudication) (r watchlist.Referral, ok bool) {
 			Names: e.Names[:min(len(e.Names), 1)], Contact: e.Contact, Warnings: e.Warnings,
 		}
 	}
-	r.State.Conflict, r.State.Unsent = a.Conflict, a.Local.Unsent
+	r.State.OtherLead, r.State.Conflict, r.State.Unsent = a.OtherLead, a.Conflict, a.Local.Unsent
 	noteState(&r, a)
 	return r, true
 }
@@ -63,7 +63,8 @@ func InstructReferral(r *watchlist.Referral, alert Alert, now int64) Instruction
 func rebuildRecord(r *watchlist.Referral) *watchlist.Adjudication {
 	a := &watchlist.Adjudication{
 		Status: r.Status, Awaits: r.Awaits, Document: r.Document, Ended: r.Details.Ended, EndKind: r.State.EndKind,
-		ActionNow: r.State.Action, Conflict: r.State.Conflict, Steps: []watchlist.VerdictStep{{Verdict: r.Status}},
+		ActionNow: r.State.Action, OtherLead: r.State.OtherLead, Conflict: r.State.Conflict,
+		Steps: []watchlist.VerdictStep{{Verdict: r.Status}},
 	}
 	if r.Status != watchlist.VerdictPossible {
 		a.DecidedAt = r.ChangedAt

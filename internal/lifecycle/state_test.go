@@ -154,6 +154,19 @@ func TestSkippedLeadOrdersNoRelease(t *testing.T) {
 	s.expect(OrderNone)
 }
 
+func TestOfficerHearsOfADismissedPrisonerAsTheSecondLineDoes(t *testing.T) {
+	s := newArrest(t)
+	s.rename()
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictNotSamePerson, 2)
+	s.record.OtherLead = true
+	s.end(watchlist.EndLifted)
+	s.expect(OrderOtherLead)
+	r, _ := MakeReferral(&s.record)
+	if got := InstructReferral(&r, s.alert, s.now).Order; got != OrderOtherLead || r.State.Compared == nil {
+		t.Errorf("the order is %s, on %+v", got, r.State.Compared)
+	}
+}
+
 func TestManualShowsEveryState(t *testing.T) {
 	page, err := os.ReadFile("../../docs/guide/lifecycle.md")
 	if err != nil {
