@@ -19,15 +19,29 @@ func (s *step) recheck(c command.Recheck) (command.Result, error) {
 		if !found {
 			continue
 		}
+		old := a
 		changed, err := s.refreshRecord(&a)
 		if err == nil && changed {
-			_, err = s.storeAdjudication(&a)
+			err = s.storeRefreshed(&a, &old)
 		}
 		if err != nil {
 			return command.Result{}, err
 		}
 	}
 	return command.Result{Code: command.OK}, nil
+}
+
+// storeRefreshed stores a record that a recheck has changed. After an upgrade each older record gains its extract. It then keeps its
+// place, so that no webhook announces an old hit again.
+func (s *step) storeRefreshed(a, old *watchlist.Adjudication) error {
+	if lifecycle.IsNews(a, old) {
+		_, err := s.storeAdjudication(a)
+		return err
+	}
+	if err := s.updateDependents(a); err != nil {
+		return err
+	}
+	return s.tx.PutAdjudication(*a)
 }
 
 func (s *step) refreshRecord(a *watchlist.Adjudication) (changed bool, err error) {

@@ -77,3 +77,15 @@ func TestMistakenHitIsCorrectedAfterTheEntryEnded(t *testing.T) {
 		t.Errorf("by the second line: %+v", r)
 	}
 }
+
+func TestUpgradeAnnouncesNoHitAgain(t *testing.T) {
+	o := newPost(t)
+	o.want(command.OK, command.ReaderPut{Version: command.EndingsReader})
+	o.verdict(1, "o1", watchlist.VerdictConfirmed)
+	hit := o.verdict(1, "s1", watchlist.VerdictConfirmed)
+	o.want(command.OK, command.ReaderPut{Version: command.LifecycleReader})
+	o.want(command.OK, command.Recheck{Records: []watchlist.AdjudicationID{hit.Adjudication}})
+	if a, err := o.reg.Adjudication(hit.Adjudication); err != nil || a.Compared == nil || a.Index != hit.Index {
+		t.Errorf("the hit of index %d is now %+v, %v", hit.Index, a, err)
+	}
+}

@@ -15,8 +15,13 @@ func Refresh(a *watchlist.Adjudication, alert Alert, now int64) bool {
 	}
 	old := *a
 	followAlert(a, alert, now)
+	return IsNews(a, &old) || a.Compared != old.Compared
+}
+
+// IsNews reports whether a post must hear of what Refresh has made of an old record. It need not hear of a new extract.
+func IsNews(a, old *watchlist.Adjudication) bool {
 	return a.Ended != old.Ended || a.EndKind != old.EndKind || a.MergedInto != old.MergedInto || a.ActionNow != old.ActionNow ||
-		a.VoidedAt != old.VoidedAt || a.Status != old.Status || a.Awaits != old.Awaits || a.Compared != old.Compared
+		a.VoidedAt != old.VoidedAt || a.Status != old.Status || a.Awaits != old.Awaits
 }
 
 func followAlert(a *watchlist.Adjudication, alert Alert, now int64) {
