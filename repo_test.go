@@ -104,7 +104,12 @@ var bannedCalls = []struct {
 	names   []string
 	why     string
 }{
-	{[]string{"cluster/feed", "cluster/fsm", "internal/lifecycle", "matcher/score", "watchlist"}, nil, "time", []string{"Now", "Since", "Until"}, "the clock would differ between nodes"},
+	{
+		[]string{"cluster/feed", "cluster/fsm", "internal/lifecycle", "internal/takenoff", "matcher/score", "watchlist"},
+		nil, "time",
+		[]string{"Now", "Since", "Until"},
+		"the clock would differ between nodes",
+	},
 	{[]string{""}, []string{"cmd", "benchmarks/cmd", "models/cmd"}, "os", []string{"Exit"}, "only main may end the process"},
 	{[]string{""}, []string{"cmd", "benchmarks/cmd"}, "fmt", []string{"Print", "Printf", "Println"}, "libraries don't talk to the terminal"},
 }

@@ -169,7 +169,9 @@ func (h *Overview) collectClearances(
 	reports, err := h.listReceivedReports()
 	for _, r := range reports {
 		if r.ClearedUntil != 0 {
-			clearances = append(clearances, watchlist.Clearance{Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil})
+			clearances = append(clearances, watchlist.Clearance{
+				Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil,
+			})
 			posts[r.ID] = r.Post
 		}
 	}
