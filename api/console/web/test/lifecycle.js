@@ -151,7 +151,8 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
   assert.doesNotMatch(text, /relâch/i)
   assert.equal(await office.locator('#printed img').count(), 2)
   await office.emulateMedia({ media: 'print' })
-  await shot(office, 'life-printed', { element: office.locator('#printed main'), mask: [office.locator('#printed img')], maskColor: '#ccc' })
+  await shot(office, 'life-printed',
+    { element: office.locator('#printed main'), mask: [office.locator('#printed img')], maskColor: '#ccc' })
   await office.emulateMedia({ media: null })
 })
 

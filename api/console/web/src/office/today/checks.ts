@@ -3,6 +3,7 @@ import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
 import { session } from '../../session.svelte'
 import { advice, age, country, moment } from '../../words.svelte'
+import { listServiceFlags } from '../accounts/flags'
 import { lacksSupervisor } from '../cluster/appointments'
 import { maxBackupAge, maxListAge } from '../cluster/limits'
 import type { Item } from './item'
@@ -50,7 +51,7 @@ function checkPartners({ partners = [] }: Status): Item[] {
 
 /** Names the nodes, edge posts and partners that are cut off or stale. */
 export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
-  return [checkNodes(status, day), checkEdgePosts(day), checkPartners(status)].flat()
+  return [checkNodes(status, day), checkEdgePosts(day), checkPartners(status), listServiceFlags(status)].flat()
 }
 
 /** Names the edge posts at which nobody may decide: this node if it has a home, or else those that follow it. */
