@@ -99,7 +99,7 @@ var problemKinds = map[string]problemKind{
 		403, "The home cluster has not appointed this account",
 		"An administrator at home says who decides at an edge post: 'vigie cluster post account'. The home needs this release.", 0,
 	},
-	"attachment_away": {503, "The node that holds the traveller does not answer", "Send the correction again when it is back.", 0},
+	"attachment_away": {503, "The node that holds the traveller does not answer", "Send the correction again when it is back.", 5},
 	"not_confirmed": {409, "Nobody has confirmed it", "The record is no hit, and the file holds a listed person's data. " +
 		"Ask for it with unconfirmed if a court looks into a mistake.", 0},
 	"bad_transition":    {409, "The lifecycle doesn't allow it", "What is withdrawn stays withdrawn; an entry can't go back to draft.", 0},
