@@ -58,16 +58,20 @@ func (s *Service) awaitChange(ctx context.Context, applied uint64) bool {
 // listReferrals reads the referrals of an account that changed since a time. Discreet alerts are left out before the
 // list is cut to its length, so that they can't push anything off it.
 func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list []watchlist.Referral, err error) {
+	// A traveller who still waits stays on the list beyond the shift.
+	oldest := s.Now().Add(-maxWithin).UnixMilli()
+	if q.Open {
+		oldest = since
+	}
 	records, err := s.Records.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: s.Now().Add(-maxWithin).UnixMilli(),
-		Limit: math.MaxInt,
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt,
 	})
 	if err != nil {
 		return nil, err
 	}
 	for i := 0; i < len(records) && len(list) < watchlist.MaxReferrals; i++ {
-		if a := &records[i]; a.ChangedAt < since && (q.Open || a.Status != watchlist.VerdictPossible) {
-			continue // A traveller who still waits stays on the list beyond the shift.
+		if a := &records[i]; a.ChangedAt < since && a.Status != watchlist.VerdictPossible {
+			continue
 		}
 		r, ok, err := s.makeReferral(q, &records[i])
 		if err != nil {
@@ -99,6 +103,10 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 			return r, false, err
 		}
 		lifecycle.Refresh(a, alert, now)
+	}
+	// The second line's own searches also find minors and serve investigations, which are no business of the desk.
+	if isColleague && a.Steps[0].Role.SecondLine() && a.Steps[0].By == e.By && !q.Open && a.Ended == "" {
+		return r, false, nil
 	}
 	r, ok = lifecycle.MakeReferral(a)
 	r.Details.Colleague, r.Details.Confirmable = isColleague, lifecycle.AwaitsAccount(a, q.By)

@@ -271,3 +271,13 @@ func TestE2EHandover(t *testing.T) {
 		t.Error("a traveller who is not confirmed is disclosed")
 	}
 }
+
+func TestE2EDeskDoesNotSeeTheSecondLinesOwnSearch(t *testing.T) {
+	t.Parallel()
+	d, colleague, _ := newRosso(t)
+	d.enrols(referredName, watchlist.ActionArrest)
+	own, referred := d.report(d.second, d.match(d.second, referredName), "possible").Id, d.referName()
+	if out := colleague.ok("hit", "shift"); strings.Contains(out, own) || !strings.Contains(out, referred) {
+		t.Error(out)
+	}
+}
