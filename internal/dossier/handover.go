@@ -85,10 +85,17 @@ func (h *Handover) IsExecuted() bool {
 	return next.IsExecuted()
 }
 
-// IsRevisionCertain reports whether Entry is known to be the revision that was compared. Before feature level 10 a verdict named none.
+// IsRevisionCertain reports whether Entry is known to be the revision that was compared. Before feature level 10 a verdict named none,
+// and the revision that a cut-off post confirmed may be gone.
 func (h *Handover) IsRevisionCertain() bool {
-	namesRevision := func(s watchlist.VerdictStep) bool { return s.Revision != 0 }
-	return h.Entry.Revision == h.Record.Encounter.Revision || slices.ContainsFunc(h.Record.Confirmations(), namesRevision)
+	var confirmed uint64
+	for _, step := range h.Record.Confirmations() {
+		confirmed = max(confirmed, step.Revision)
+	}
+	if confirmed == 0 {
+		return h.Entry.Revision == h.Record.Encounter.Revision
+	}
+	return confirmed <= h.Entry.Revision
 }
 
 // ListAge returns how old the list is in hours and minutes, or "" if that is not known.

@@ -55,9 +55,9 @@ var handoverWords = map[string][3]string{
 	},
 	"revision": {"révision", "revision", "revisão"},
 	"revision_unknown": {
-		"Cette révision est postérieure au contrôle, et rien ne prouve qu'elle a été comparée.",
-		"This revision is later than the check, and nothing proves that it was compared.",
-		"Esta revisão é posterior ao controlo, e nada prova que foi comparada.",
+		"Le signalement a changé, et rien ne prouve que cette révision est celle qui a été comparée.",
+		"The alert was edited, and nothing proves that this is the revision that was compared.",
+		"A indicação mudou, e nada prova que esta é a revisão que foi comparada.",
 	},
 	"corrected":    {"Corrigé ou complété par", "Corrected or completed by", "Corrigido ou completado por"},
 	"original":     {"Saisi au contrôle", "Entered at the check", "Registado no controlo"},

@@ -81,7 +81,7 @@ func takeKeptVerdict(a *watchlist.Adjudication, alert Alert, f *watchlist.Findin
 		noteLate(a, v)
 		return
 	}
-	adoptBasis(a, alert, f)
+	adoptBasis(a, alert, f, now)
 	pursues := v.Verdict == watchlist.VerdictPossible || v.Verdict == watchlist.VerdictConfirmed
 	if pursues && !v.Late && basis.InForce && (a.Ended != "" || alert.Ended != "") {
 		if v.Verdict == watchlist.VerdictConfirmed {
@@ -114,15 +114,25 @@ func noteLate(a *watchlist.Adjudication, v watchlist.VerdictStep) {
 }
 
 // adoptBasis takes the post's word for what the entry said, where this node can't know.
-func adoptBasis(a *watchlist.Adjudication, alert Alert, f *watchlist.Finding) {
+func adoptBasis(a *watchlist.Adjudication, alert Alert, f *watchlist.Finding, now int64) {
 	if alert.Entry == nil {
 		a.Action = cmp.Or(a.Action, f.Basis.Action)
 	}
 	seen := f.Basis.Compared
-	if seen == nil || seen.ID != a.EntryID() || a.Compared != nil || alert.FindRevision(f.Encounter.Revision) != nil {
+	if seen == nil || seen.ID != a.EntryID() || alert.FindRevision(f.Encounter.Revision) != nil {
 		return
 	}
-	a.Compared, a.ComparedSince = Extract(seen), seen.Revision
+	confirms := f.Step.Verdict == watchlist.VerdictConfirmed && !f.Step.Late && a.Status != watchlist.VerdictConfirmed
+	switch {
+	case a.Compared == nil:
+		a.ComparedSince = seen.Revision
+	case !confirms || isDismissed(a) || seen.Revision <= a.Compared.Revision:
+		return
+	case Contradicts(seen, a.Compared):
+		voidConfirmations(a, now)
+		a.ComparedSince = seen.Revision
+	}
+	a.Compared = Extract(seen)
 }
 
 // isOpposed reports whether somebody has said the opposite of a post's decision, without the post's knowledge.

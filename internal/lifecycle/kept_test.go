@@ -23,9 +23,11 @@ func (p *cutOff) keepVerdict(role watchlist.Role, verdict watchlist.Verdict) {
 	p.now++
 	step := &watchlist.VerdictStep{ID: fmt.Sprint(p.now), Verdict: verdict, By: "post/" + string(role), Role: role, At: p.now, Kept: true}
 	f := watchlist.Finding{Encounter: p.record.Encounter, Step: step}
+	f.Encounter.Revision = p.alert.Entry.Revision
 	if refusal := PrepareKeptVerdict(p.record, p.alert, &f); refusal != "" {
 		p.t.Fatal(refusal)
 	}
+	f.Basis.Compared = Extract(p.alert.Entry)
 	TakeKept(&p.record, p.alert, &f, p.now)
 	p.outbox = append(p.outbox, f)
 }
@@ -95,4 +97,17 @@ func TestPostWithAnOlderListResumesNothing(t *testing.T) {
 	s.expect(OrderCallOwner)
 	s.record.Local.IsCopy, s.alert = true, older
 	s.expect(OrderCallOwner)
+}
+
+func TestHitKeepsWhatThePostCompared(t *testing.T) {
+	home := newArrest(t)
+	home.rename()
+	home.expect(OrderCompareAgain)
+	post := home.cutOff()
+	post.keepHit(watchlist.MeasureHandedOver)
+	home.end(watchlist.EndExpired)
+	home.receive(post)
+	if a := home.record; a.Status != watchlist.VerdictConfirmed || a.Compared.Revision != 2 {
+		t.Errorf("%s on revision %d", a.Status, a.Compared.Revision)
+	}
 }
