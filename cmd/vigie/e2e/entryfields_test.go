@@ -23,7 +23,7 @@ var (
 	// untypedFields are the fields of watchlist.Entry that nobody types: the node sets them, or they come from photos.
 	untypedFields = []string{
 		"ID", "Origin", "Revision", "Faces", "CreatedAt", "UpdatedAt", "WithdrawnReason", "Extensions", "Creation", "AlertOverride",
-		"Source",
+		"Source", "End",
 	}
 	// homeFields are the typed fields that no partner is told.
 	homeFields = []string{"releasable_to", "distinct_from"}

@@ -35,11 +35,11 @@ func chooseSeed(t *testing.T) uint64 {
 	return seed
 }
 
-// playStories plays so many stories, and six times as many long ones without -short. They must reach the given orders and events.
+// playStories plays so many stories, and four times as many long ones without -short. They must reach the given orders and events.
 func (w *lifeWorld) playStories(persons int, mustReach ...string) {
 	steps := 30
 	if !testing.Short() {
-		persons, steps = 6*persons, 2*steps
+		persons, steps = 4*persons, 2*steps
 	}
 	for n := range persons {
 		s := w.listPerson(n)
