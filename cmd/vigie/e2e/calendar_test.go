@@ -21,7 +21,7 @@ func enrolUntil(t *testing.T, c *clustertest.Cluster, name string, days int) str
 	t.Helper()
 	e := specimen.Person(days+100, name, time.Now().AddDate(0, -1, 0))
 	end := time.Now().AddDate(0, 0, days).UnixMilli()
-	e.Action, e.ReviewBy, e.ExpiresAt = watchlist.ActionLocate, end, end
+	e.Action, e.ReviewBy, e.ExpiresAt = watchlist.ActionRefuse, end, end
 	r, err := patiently(t, c, 0, "POST", "/v1/entries", mustJSON(t, importer.EntryInput(&e)))
 	if must(t, err); r.status != 201 {
 		t.Fatalf("enrol: %d %s", r.status, r.body)
@@ -54,7 +54,9 @@ func TestE2EDoubtUntilConfirmed(t *testing.T) {
 	}
 	admin.has(search("Nobody Atall"), "No candidate", "CLOCK IN DOUBT")
 	admin.has(search(referredName), check)
-	hit := h.report(h.second, h.match(h.second, referredName), "confirmed")
+	lead := h.match(h.second, referredName)
+	h.report(newAccount(t, c, "third.line", "supervisor", 0), lead, "confirmed")
+	hit := h.report(h.second, lead, "confirmed")
 	if !hit.EntryNow.MayHaveExpired || hit.EntryNow.Action != "" || !strings.Contains(hit.Advice.En, check) {
 		t.Errorf("the hit orders a measure: %+v, %s", hit.EntryNow, hit.Advice.En)
 	}
