@@ -143,7 +143,7 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
   await open(page, 'Fiches')
   const row = page.getByRole('row', { name: wanted })
   await row.locator('img').evaluate((photo) => photo.decode())
-  assert.match(await row.innerText(), /12\/08\/1974\s+Interpeller[^]*01\/01\/\d{4}/)
+  assert.match(await row.innerText(), /12\/08\/1974\s+Interpeller[^]*01\/02\/\d{4}/)
   for (const width of [600, 736, 1024, 1280, 800]) {
     await page.setViewportSize({ width, height: 1000 })
     assert.deepEqual(await listHidden(), [], `at ${width} px`)
