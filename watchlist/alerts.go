@@ -24,6 +24,9 @@ type AlertForecast struct {
 	// Displaced tells that an entry of the country's own would alert under a better condition if
 	// partners' entries and public lists took none of the budgets.
 	Displaced bool
+	// ReliesOnWord tells that the entry alerts after a question that no photo settles. Its person goes free by naming
+	// other parents or another place of birth, like an honest namesake.
+	ReliesOnWord bool
 	// ToAdd names what would make an indistinct entry alert, the most telling first. It is empty for any other entry.
 	ToAdd []Settle
 }

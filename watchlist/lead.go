@@ -80,6 +80,9 @@ type Candidate struct {
 	Band    Band
 	// AboveThreshold tells that the candidate passes Lead.Decision.
 	AboveThreshold bool
+	// Unsettled tells that the candidate is below the threshold, and is referred because the traveller could not answer
+	// what would have settled it. The first line is shown no warning and no measure for it.
+	Unsettled bool
 	// CarriedBy are the kinds of evidence that support the candidate, the strongest
 	// first; ContradictedBy those that speak against.
 	CarriedBy, ContradictedBy []EvidenceKind

@@ -7,10 +7,13 @@ type LeadOutcome string
 const (
 	// OutcomeNone: no candidate passes the threshold and no document is reported.
 	OutcomeNone LeadOutcome = "none"
-	// OutcomeRefer: a candidate passes the threshold, or a document is reported.
+	// OutcomeRefer: a candidate passes the threshold or is unsettled, or a document is reported.
 	OutcomeRefer LeadOutcome = "refer"
 	// OutcomeNeedMore: namesakes are listed, and the probe lacks what would tell them apart.
 	OutcomeNeedMore LeadOutcome = "need_more"
+	// OutcomeNotChecked: namesakes are listed, and the traveller has no papers that would tell them apart. That is no
+	// ground for a referral. Only a probe with CannotAnswer gets this outcome.
+	OutcomeNotChecked LeadOutcome = "not_checked"
 )
 
 // LeadDecision is the threshold that a search held its candidates to.

@@ -56,6 +56,11 @@ type Probe struct {
 	Nationality Country
 	Parents     Parents
 	Documents   []Document
+	// FromDocument lists EvidenceParents and EvidenceBirthPlace as far as they were read from a document. Otherwise they
+	// are the traveller's word, which never undoes a referral.
+	FromDocument []EvidenceKind
+	// CannotAnswer lists the questions that the traveller cannot answer, by their codes in Lead.AskFor.
+	CannotAnswer []string
 	// Checked are the places in Documents of those whose number has a check digit that
 	// holds: a single character that is misread would show.
 	Checked []int
