@@ -14,7 +14,7 @@ var lock []byte
 
 // Package is an npm package that the console's pages are made of.
 type Package struct {
-	// Name is as npm has it, such as @formatjs/fast-memoize.
+	// Name is as npm has it, such as @jridgewell/remapping.
 	Name, Version string
 	// SHA512 is the digest of its archive, 64 bytes.
 	SHA512 []byte

@@ -14,7 +14,7 @@ func TestLocked(t *testing.T) {
 	has := func(name string) bool {
 		return slices.ContainsFunc(list, func(p Package) bool { return p.Name == name && p.Version != "" && len(p.SHA512) == 64 })
 	}
-	if !has("svelte") || !has("@formatjs/fast-memoize") || has("playwright-core") {
+	if !has("svelte") || !has("@jridgewell/remapping") || has("playwright-core") {
 		t.Errorf("%+v", list)
 	}
 	if _, err := locked([]byte(`{"packages":{"node_modules/x":{"version":"1"}}}`)); err == nil {

@@ -1,5 +1,5 @@
-import { IntlMessageFormat } from 'intl-messageformat'
 import type { Schemas } from './api'
+import { formatMessage } from './message'
 import fr, { type Key } from './words/fr'
 
 export type { Key } from './words/fr'
@@ -13,7 +13,6 @@ export type Catalogue<K extends string> = Record<Lang, () => Promise<{ default: 
 const catalogues: Catalogue<string>[] = [{ fr: async () => ({ default: fr }), en: () => import('./words/en'), pt: () => import('./words/pt') }]
 
 let now = $state.raw<{ lang: Lang; words: Record<string, string> }>({ lang: 'fr', words: fr })
-const formats = new Map<string, IntlMessageFormat>()
 
 /** The language in use. */
 export const lang = () => now.lang
@@ -52,11 +51,7 @@ export const colon = () => spaced(now.lang === 'fr' ? ' : ' : ': ')
 /** Words of the catalogue in the language in use. */
 export function t(key: Key, values?: Record<string, string | number>): string {
   const text = now.words[key] ?? key
-  if (!values) return spaced(text)
-  const id = now.lang + key
-  let format = formats.get(id)
-  if (!format) formats.set(id, (format = new IntlMessageFormat(text, now.lang)))
-  return spaced(String(format.format(values)))
+  return spaced(values ? formatMessage(text, values, now.lang) : text)
 }
 
 /** Words for a code of the node, or what the node says itself. */

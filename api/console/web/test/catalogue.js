@@ -5,10 +5,14 @@ import ts from 'typescript'
 
 const src = resolve(import.meta.dirname, '../src')
 
-async function words(dir, lang) {
-  const { outputText } = ts.transpileModule(await readFile(join(dir, `${lang}.ts`), 'utf8'), { compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 } })
-  return (await import(`data:text/javascript;base64,${Buffer.from(outputText).toString('base64')}`)).default
+/** Imports a TypeScript file that itself imports nothing but types. */
+export async function importSource(file) {
+  const compilerOptions = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 }
+  const { outputText } = ts.transpileModule(await readFile(file, 'utf8'), { compilerOptions })
+  return import(`data:text/javascript;base64,${Buffer.from(outputText).toString('base64')}`)
 }
+
+const words = async (dir, lang) => (await importSource(join(dir, `${lang}.ts`))).default
 // Each part of the console has a folder of words.
 const folders = (await readdir(src, { withFileTypes: true, recursive: true })).filter((d) => d.isDirectory() && d.name === 'words').map((d) => join(d.parentPath ?? d.path, d.name))
 

@@ -4,7 +4,8 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { test } from 'node:test'
 import { gzipSync } from 'node:zlib'
-import { catalogues, fr } from './catalogue.js'
+import { IntlMessageFormat } from 'intl-messageformat'
+import { catalogues, en, fr, importSource, pt } from './catalogue.js'
 
 const web = resolve(import.meta.dirname, '..')
 const root = resolve(web, '../../..')
@@ -21,6 +22,21 @@ test('every text is there in three languages, with the same values to fill in', 
     }
   }
   assert.equal(Object.keys(fr).length, catalogues.reduce((sum, [fr]) => sum + Object.keys(fr).length, 0), 'two parts use the same key')
+})
+
+test('every text is filled in as intl-messageformat would do it', async () => {
+  const { formatMessage } = await importSource(join(web, 'src/message.ts'))
+  for (const [lang, words] of Object.entries({ fr, en, pt })) {
+    for (const [key, text] of Object.entries(words).filter(([, text]) => text.includes('{'))) {
+      const reference = new IntlMessageFormat(text, lang)
+      const names = [...text.matchAll(/\{(\w+)/g)].map((m) => m[1])
+      for (const count of [0, 1, 1.5, 2, 12_345, 1_000_000]) {
+        const chooseValue = (name, i) => (count === 2 && !text.includes(`{${name},`) ? '{n} # $&' : count + i)
+        const values = Object.fromEntries(names.map((name, i) => [name, chooseValue(name, i)]))
+        assert.equal(formatMessage(text, values, lang), reference.format(values), `${lang} ${key} ${count}`)
+      }
+    }
+  }
 })
 
 test('no text states an identity, a share or a clearance', () => {
