@@ -5239,9 +5239,10 @@ paths:
     post:
       operationId: skipLead
       tags: [adjudications]
-      summary: Say that a lead was left without a verdict
+      summary: Say that a lead was left without a verdict, or a question without an answer
       description: |
         Opens a record with `attention: skipped` for each candidate or reported document that has none.
+        For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
         It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
         request changes nothing.
       x-permission: verdicts.give
@@ -7152,6 +7153,8 @@ components:
         explain: {type: boolean, default: false, description: 'Ask for the token pairings of name comparisons.'}
         min_index: {type: integer, format: int64, minimum: 0, description: 'Wait until the node has applied this index.'}
         parents: {$ref: '#/components/schemas/Parents'}
+        from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word, which undoes no referral.', items: {$ref: '#/components/schemas/StatedField'}}
+        cannot_answer: {type: array, maxItems: 6, description: 'Every question of `ask_for` so far that the traveller cannot answer.', items: {$ref: '#/components/schemas/Question'}}
     PhotoInput:
       type: object
       additionalProperties: false
@@ -7402,6 +7405,7 @@ components:
         open_referrals: {type: array, description: 'Those of the last 12 hours on these candidates or documents.', items: {$ref: '#/components/schemas/OpenReferral'}}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         cleared: {$ref: '#/components/schemas/Cleared'}
+        question_receipt: {type: string, description: 'With a question about a namesake. If the officer moves on, send it as `receipt` to `POST /v1/skipped-leads`, without `entry_ids`.'}
 
     LeadOutcome:
       type: string
@@ -7411,7 +7415,10 @@ components:
         tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
         and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
         `need_more`, unless something else refers the traveller.
-      enum: [none, refer, need_more]
+
+        After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
+        `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
+      enum: [none, refer, need_more, not_checked]
 
     LeadDecision:
       description: The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
@@ -7474,6 +7481,7 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         documents: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/TravellerDocument'}}
         photos: {type: array, maxItems: 2, items: {$ref: '#/components/schemas/TravellerPhoto'}}
+        from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word, which undoes no referral.', items: {$ref: '#/components/schemas/StatedField'}}
     TravellerDocument:
       type: object
       additionalProperties: false
@@ -7573,6 +7581,7 @@ components:
         colleague: {type: boolean, description: 'Another account of this post searched.'}
         instruction: {$ref: '#/components/schemas/Instruction'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
+        unsettled: {type: boolean, description: 'A mere namesake. Until the second line confirms, officers get no `entry_name`, and nothing of the entry in `entry_now`.'}
     ReferralList:
       type: object
       additionalProperties: false
@@ -7589,6 +7598,7 @@ components:
         since: {type: string, format: date-time}
         searches: {type: integer, description: 'Searches of the account that this node answered.'}
         alerts: {type: integer, description: 'Those with the outcome `refer`.'}
+        skipped: {type: integer, description: 'Those whose lead or question the account left open.'}
     VerdictStep:
       type: object
       additionalProperties: false
@@ -7655,6 +7665,7 @@ components:
         compared_revision: {type: integer, format: int64, description: 'The revision that was last confirmed, or else referred.'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
         unsent: {type: boolean, description: 'Some of it is still in this node''s outbox, and unknown to the cluster.'}
+        unsettled: {type: boolean, description: 'A mere namesake: the traveller could not answer or, with `attention: skipped`, the officer left the question open.'}
 
     EndKind:
       type: string
@@ -7811,7 +7822,7 @@ components:
     SkipInput:
       type: object
       additionalProperties: false
-      required: [receipt, entry_ids]
+      required: [receipt]
       properties:
         receipt: {type: string, minLength: 1, maxLength: 24000}
         entry_ids: {type: array, minItems: 1, maxItems: 50, items: {$ref: '#/components/schemas/EntryId'}}
@@ -7826,6 +7837,7 @@ components:
         traveller: {type: array, items: {type: string}}
         entry: {type: array, items: {type: string}}
         agreement: {type: string, enum: [same, similar, different, unknown], description: '`unknown`: one side has nothing to compare.'}
+        stated: {type: boolean, description: 'The parent or birthplace is the traveller''s word, and was not read from a document.'}
     ClearanceInput:
       type: object
       additionalProperties: false
@@ -8568,8 +8580,8 @@ components:
           allOf: [{$ref: '#/components/schemas/Origin'}]
         revision: {type: integer, format: int64}
         status: {$ref: '#/components/schemas/EntryStatus'}
-        category: {$ref: '#/components/schemas/Category'}
-        action: {$ref: '#/components/schemas/Action'}
+        category: {type: string, x-go-type: Category, enum: [smuggler, trafficker, document_fraud, facilitator, withheld]}
+        action: {type: string, x-go-type: Action, enum: [arrest, refuse, locate, discreet_check, inquiry_check, specific_check, seize_document, withheld]}
         caveats: {type: array, items: {type: string}}
         specimen: {type: boolean, description: 'Demonstration data.'}
         names: {type: array, items: {$ref: '#/components/schemas/Name'}}
@@ -8589,9 +8601,14 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
-        threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.'}
+        threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
         arrest: {$ref: '#/components/schemas/Arrest'}
+        unsettled:
+          type: boolean
+          description: |
+            A namesake below the threshold, referred because the traveller could not answer. Officers get only its id and
+            revision: the lists are empty, and `category` and `action` read `withheld`. Their only verdict is `possible`.
     Limited:
       description: |
         There when the entry belongs to another service of the country, and the sharing policy
@@ -8603,6 +8620,10 @@ components:
       properties:
         groups: {type: array, description: 'What is shown.', items: {$ref: '#/components/schemas/FieldGroup'}}
         notice: {$ref: '#/components/schemas/Advice'}
+    StatedField: {type: string, enum: [parents, birth_place]}
+    Question:
+      type: string
+      enum: [name_of_traveller, birth_of_traveller, document_of_traveller, photo_of_traveller, parents_of_traveller, birthplace_of_traveller]
     EvidenceKind: {type: string, enum: [face, name, birth, sex, nationality, document, parents, birth_place, object]}
     Adjustment:
       type: object
@@ -9414,6 +9435,7 @@ components:
         alert_override: {$ref: '#/components/schemas/AlertOverride'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest namesake.'}
         to_add: {type: array, description: 'Of an indistinct entry: what would make it alert, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         source: {$ref: '#/components/schemas/EntrySource'}
         parents: {$ref: '#/components/schemas/Parents'}
@@ -9549,6 +9571,7 @@ components:
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest namesake.'}
     AlertCounts:
       description: |
         The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
@@ -9744,6 +9767,7 @@ components:
         truncated: {type: boolean, description: 'There are more entries like it.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest namesake.'}
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
         to_add: {type: array, description: 'With `indistinct`: what would single the person out, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         name_alerts_per_day: {type: number, format: double, description: 'Strangers a day who are expected to bear the entry''s name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.'}

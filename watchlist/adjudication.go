@@ -63,7 +63,7 @@ type Encounter struct {
 	Entry    EntryID `json:"entry" cbor:"2,keyasint"`
 	Revision uint64  `json:"revision" cbor:"3,keyasint"`
 	Band     Band    `json:"band" cbor:"4,keyasint"`
-	// CarriedBy are the kinds of evidence that supported the candidate.
+	// CarriedBy are the kinds of evidence that supported the candidate. Read them with Kinds; see MarkUnsettled.
 	CarriedBy []EvidenceKind `json:"carried_by,omitempty" cbor:"5,keyasint,omitempty"`
 	At        int64          `json:"at" cbor:"6,keyasint"`
 	Node      NodeID         `json:"node" cbor:"7,keyasint"`

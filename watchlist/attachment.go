@@ -86,6 +86,8 @@ type Traveller struct {
 	Parents     Parents             `cbor:"6,keyasint,omitzero"`
 	Documents   []TravellerDocument `cbor:"7,keyasint,omitempty"`
 	Photos      []TravellerPhoto    `cbor:"8,keyasint,omitempty"`
+	// FromDocument is as in Probe.
+	FromDocument []EvidenceKind `cbor:"9,keyasint,omitempty"`
 }
 
 // TravellerDocument is a document that a referred traveller showed.

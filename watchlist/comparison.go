@@ -19,4 +19,6 @@ type FieldComparison struct {
 	Traveller []string  `json:"traveller,omitempty"`
 	Entry     []string  `json:"entry,omitempty"`
 	Agreement Agreement `json:"agreement"`
+	// Stated tells that the parent or birthplace is the traveller's word, and was not read from a document.
+	Stated bool `json:"stated,omitempty"`
 }

@@ -192,6 +192,9 @@ type Lead struct {
 	// themselves: the rest of the lead is as if they were not on the list. Empty unless
 	// Probe.FirstLine or Probe.Hidden is set.
 	Withheld []Candidate
+	// Questioned are the namesakes that AskFor is about, the likeliest first. They are never shown: the second line
+	// learns of them if the officer skips the question.
+	Questioned []Candidate
 	// Suppressed are entries that came up and are left out: the traveller had been ruled
 	// out before (Clearance), and the face is another's.
 	Suppressed []EntryID

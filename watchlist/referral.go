@@ -63,6 +63,8 @@ type ReferralState struct {
 	OtherLead bool
 	Conflict  Conflict
 	Unsent    bool
+	// Namesake is Encounter.IsUnsettled, and Concealed is Adjudication.IsConcealed.
+	Namesake, Concealed bool
 }
 
 // Referral returns what the account that searched may know of the record. ok is false for a discreet alert, of which

@@ -119,7 +119,7 @@ func (f *Finding) Validate() ValidationError {
 		k.add("/entry_id", "malformed", "an entry id is ORIGIN-uuid")
 	}
 	oneOf(k, "/band", e.Band, BandWeak, BandPossible, BandStrong)
-	k.count("/carried_by", len(e.CarriedBy), 6)
+	k.count("/carried_by", len(e.CarriedBy), maxCarriedBy)
 	for _, x := range e.CarriedBy {
 		oneOf(k, "/carried_by", x,
 			EvidenceFace, EvidenceName, EvidenceBirth, EvidenceSex, EvidenceNationality, EvidenceDocument, EvidenceObject)

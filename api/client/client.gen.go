@@ -1169,9 +1169,10 @@ func (e KeyRotationKey) Valid() bool {
 
 // Defines values for LeadOutcome.
 const (
-	LeadOutcomeNeedMore LeadOutcome = "need_more"
-	LeadOutcomeNone     LeadOutcome = "none"
-	LeadOutcomeRefer    LeadOutcome = "refer"
+	LeadOutcomeNeedMore   LeadOutcome = "need_more"
+	LeadOutcomeNone       LeadOutcome = "none"
+	LeadOutcomeNotChecked LeadOutcome = "not_checked"
+	LeadOutcomeRefer      LeadOutcome = "refer"
 )
 
 // Valid indicates whether the value is a known member of the LeadOutcome enum.
@@ -1180,6 +1181,8 @@ func (e LeadOutcome) Valid() bool {
 	case LeadOutcomeNeedMore:
 		return true
 	case LeadOutcomeNone:
+		return true
+	case LeadOutcomeNotChecked:
 		return true
 	case LeadOutcomeRefer:
 		return true
@@ -1614,6 +1617,36 @@ func (e Purpose) Valid() bool {
 	}
 }
 
+// Defines values for Question.
+const (
+	QuestionBirthOfTraveller      Question = "birth_of_traveller"
+	QuestionBirthplaceOfTraveller Question = "birthplace_of_traveller"
+	QuestionDocumentOfTraveller   Question = "document_of_traveller"
+	QuestionNameOfTraveller       Question = "name_of_traveller"
+	QuestionParentsOfTraveller    Question = "parents_of_traveller"
+	QuestionPhotoOfTraveller      Question = "photo_of_traveller"
+)
+
+// Valid indicates whether the value is a known member of the Question enum.
+func (e Question) Valid() bool {
+	switch e {
+	case QuestionBirthOfTraveller:
+		return true
+	case QuestionBirthplaceOfTraveller:
+		return true
+	case QuestionDocumentOfTraveller:
+		return true
+	case QuestionNameOfTraveller:
+		return true
+	case QuestionParentsOfTraveller:
+		return true
+	case QuestionPhotoOfTraveller:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for RecordConflict.
 const (
 	RecordConflictAccountRevoked   RecordConflict = "account_revoked"
@@ -1968,6 +2001,24 @@ func (e Sex) Valid() bool {
 	case SexM:
 		return true
 	case SexX:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for StatedField.
+const (
+	StatedFieldBirthPlace StatedField = "birth_place"
+	StatedFieldParents    StatedField = "parents"
+)
+
+// Valid indicates whether the value is a known member of the StatedField enum.
+func (e StatedField) Valid() bool {
+	switch e {
+	case StatedFieldBirthPlace:
+		return true
+	case StatedFieldParents:
 		return true
 	default:
 		return false
@@ -2659,6 +2710,9 @@ type Adjudication struct {
 
 	// Unsent Some of it is still in this node's outbox, and unknown to the cluster.
 	Unsent bool `json:"unsent,omitempty,omitzero"`
+
+	// Unsettled A mere namesake: the traveller could not answer or, with `attention: skipped`, the officer left the question open.
+	Unsettled bool `json:"unsettled,omitempty,omitzero"`
 }
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
@@ -2849,6 +2903,9 @@ type AuditEvent struct {
 	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
 	// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
 	// `need_more`, unless something else refers the traveller.
+	//
+	// After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
+	// `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
@@ -3210,8 +3267,12 @@ type Candidate struct {
 	Specimen bool        `json:"specimen"`
 	Status   EntryStatus `json:"status"`
 
-	// Threshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.
+	// Threshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.
 	Threshold CandidateThreshold `json:"threshold"`
+
+	// Unsettled A namesake below the threshold, referred because the traveller could not answer. Officers get only its id and
+	// revision: the lists are empty, and `category` and `action` read `withheld`. Their only verdict is `possible`.
+	Unsettled bool `json:"unsettled,omitempty,omitzero"`
 
 	// Warnings What the officer must know before approaching the person.
 	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
@@ -3220,7 +3281,7 @@ type Candidate struct {
 	WouldSettle []Settle `json:"would_settle"`
 }
 
-// CandidateThreshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more` and in the wide list of `second_line_check` and `investigation`.
+// CandidateThreshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.
 type CandidateThreshold string
 
 // CandidateBand defines model for CandidateBand.
@@ -4008,6 +4069,9 @@ type Entry struct {
 
 	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
+
+	// ReliesOnWord The person goes free by naming other parents or another birthplace, like an honest namesake.
+	ReliesOnWord bool      `json:"relies_on_word,omitempty,omitzero"`
 	ReviewBy     time.Time `json:"review_by"`
 	Revision     int64     `json:"revision"`
 
@@ -4291,11 +4355,14 @@ type EntrySummary struct {
 	Limited Limited `json:"limited,omitempty,omitzero"`
 
 	// Matched The fields in which the words of a search by text were found, the most telling first.
-	Matched  []string  `json:"matched,omitempty,omitzero"`
-	Names    []Name    `json:"names"`
-	Origin   Origin    `json:"origin,omitempty,omitzero"`
-	ReviewBy time.Time `json:"review_by"`
-	Revision int64     `json:"revision"`
+	Matched []string `json:"matched,omitempty,omitzero"`
+	Names   []Name   `json:"names"`
+	Origin  Origin   `json:"origin,omitempty,omitzero"`
+
+	// ReliesOnWord The person goes free by naming other parents or another birthplace, like an honest namesake.
+	ReliesOnWord bool      `json:"relies_on_word,omitempty,omitzero"`
+	ReviewBy     time.Time `json:"review_by"`
+	Revision     int64     `json:"revision"`
 
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
@@ -4823,7 +4890,10 @@ type FieldComparison struct {
 	Agreement FieldComparisonAgreement `json:"agreement"`
 	Entry     []string                 `json:"entry,omitempty,omitzero"`
 	Field     FieldComparisonField     `json:"field"`
-	Traveller []string                 `json:"traveller,omitempty,omitzero"`
+
+	// Stated The parent or birthplace is the traveller's word, and was not read from a document.
+	Stated    bool     `json:"stated,omitempty,omitzero"`
+	Traveller []string `json:"traveller,omitempty,omitzero"`
 }
 
 // FieldComparisonAgreement `unknown`: one side has nothing to compare.
@@ -5109,8 +5179,11 @@ type Impact struct {
 	Population PopulationImpact `json:"population"`
 
 	// QueryId Ties the answer to its audit event.
-	QueryId  string `json:"query_id"`
-	Revision int64  `json:"revision"`
+	QueryId string `json:"query_id"`
+
+	// ReliesOnWord The person goes free by naming other parents or another birthplace, like an honest namesake.
+	ReliesOnWord bool  `json:"relies_on_word,omitempty,omitzero"`
+	Revision     int64 `json:"revision"`
 
 	// SecondOperatingPoint The operating point of the second encoder's scores; absent where the node
 	// has none. Target, size and false match rate are those of the first one's:
@@ -5349,10 +5422,16 @@ type Lead struct {
 	// tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
 	// and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
 	// `need_more`, unless something else refers the traveller.
+	//
+	// After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
+	// `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
 	Outcome LeadOutcome `json:"outcome"`
 
 	// QueryId Ties the lead to its audit event.
 	QueryId string `json:"query_id"`
+
+	// QuestionReceipt With a question about a namesake. If the officer moves on, send it as `receipt` to `POST /v1/skipped-leads`, without `entry_ids`.
+	QuestionReceipt string `json:"question_receipt,omitempty,omitzero"`
 
 	// Receipt To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.
 	Receipt string `json:"receipt,omitempty,omitzero"`
@@ -5389,6 +5468,9 @@ type LeadDecision struct {
 // tell the traveller from a listed namesake; ask for what `ask_for` names, add it to the same probe
 // and search again. Nearly everybody who is asked is innocent. A finding in `objects` also gives
 // `need_more`, unless something else refers the traveller.
+//
+// After `cannot_answer`, the next question follows. After the last, the outcome is `refer` with an
+// `unsettled` candidate, or `not_checked` if the traveller merely has no papers, which is no ground for a referral.
 type LeadOutcome string
 
 // Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -5833,6 +5915,9 @@ type ManifestWarning struct {
 type MatchRequest struct {
 	Birth ProbeBirth `json:"birth,omitempty,omitzero"`
 
+	// CannotAnswer Every question of `ask_for` so far that the traveller cannot answer.
+	CannotAnswer []Question `json:"cannot_answer,omitempty,omitzero"`
+
 	// Chip Files of a document's chip (ICAO Doc 9303-10) as a desk reader delivers them; at least one. In a search, DG1
 	// takes the place of `mrz.lines` and DG2 counts as one of the four photos. The chip's signature is not verified.
 	Chip      ChipInput       `json:"chip,omitempty,omitzero"`
@@ -5840,7 +5925,10 @@ type MatchRequest struct {
 
 	// Explain Ask for the token pairings of name comparisons.
 	Explain bool `json:"explain,omitempty,omitzero"`
-	Limit   int  `json:"limit,omitempty,omitzero"`
+
+	// FromDocument What was read from a document. Otherwise it is the traveller's word, which undoes no referral.
+	FromDocument []StatedField `json:"from_document,omitempty,omitzero"`
+	Limit        int           `json:"limit,omitempty,omitzero"`
 
 	// MinIndex Wait until the node has applied this index.
 	MinIndex int64       `json:"min_index,omitempty,omitzero"`
@@ -7033,6 +7121,9 @@ type QualityRequest struct {
 	Photo PhotoInput `json:"photo"`
 }
 
+// Question defines model for Question.
+type Question string
+
 // Quorum How many voters the cluster can still lose, as this node sees it. No node is ever removed by itself, since one behind a cut link looks like a dead one.
 type Quorum struct {
 	// Advice What endangers the quorum, and what a person may do; absent when nothing does.
@@ -7164,6 +7255,9 @@ type Referral struct {
 
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict `json:"status"`
+
+	// Unsettled A mere namesake. Until the second line confirms, officers get no `entry_name`, and nothing of the entry in `entry_now`.
+	Unsettled bool `json:"unsettled,omitempty,omitzero"`
 }
 
 // ReferralList defines model for ReferralList.
@@ -7822,6 +7916,9 @@ type Shift struct {
 	// Searches Searches of the account that this node answered.
 	Searches int       `json:"searches"`
 	Since    time.Time `json:"since"`
+
+	// Skipped Those whose lead or question the account left open.
+	Skipped int `json:"skipped,omitempty,omitzero"`
 }
 
 // SignInWays defines model for SignInWays.
@@ -7834,7 +7931,7 @@ type SignInWays struct {
 
 // SkipInput defines model for SkipInput.
 type SkipInput struct {
-	EntryIds []EntryId `json:"entry_ids"`
+	EntryIds []EntryId `json:"entry_ids,omitempty,omitzero"`
 	Receipt  string    `json:"receipt"`
 }
 
@@ -7898,6 +7995,9 @@ type Stamp struct {
 	// faces are those of a later index.
 	StateHash string `json:"state_hash"`
 }
+
+// StatedField defines model for StatedField.
+type StatedField string
 
 // Statistics defines model for Statistics.
 type Statistics struct {
@@ -8128,7 +8228,10 @@ type Traveller struct {
 	Birth      PartialDate         `json:"birth,omitempty,omitzero"`
 	BirthPlace string              `json:"birth_place,omitempty,omitzero"`
 	Documents  []TravellerDocument `json:"documents,omitempty,omitzero"`
-	Names      []string            `json:"names,omitempty,omitzero"`
+
+	// FromDocument What was read from a document. Otherwise it is the traveller's word, which undoes no referral.
+	FromDocument []StatedField `json:"from_document,omitempty,omitzero"`
+	Names        []string      `json:"names,omitempty,omitzero"`
 
 	// Nationality ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Nationality Country `json:"nationality,omitempty,omitzero"`
@@ -12479,9 +12582,10 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/sign-in (the `GetSignIn` operationId).
 	GetSignIn(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// SkipLeadWithBody Say that a lead was left without a verdict
+	// SkipLeadWithBody Say that a lead was left without a verdict, or a question without an answer
 	//
 	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 	// request changes nothing.
 	//
@@ -12490,9 +12594,10 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
 	SkipLeadWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// SkipLead Say that a lead was left without a verdict
+	// SkipLead Say that a lead was left without a verdict, or a question without an answer
 	//
 	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 	// request changes nothing.
 	//
@@ -17678,9 +17783,10 @@ func (c *Raw) GetSignIn(ctx context.Context, reqEditors ...RequestEditorFn) (*ht
 	return c.Client.Do(req)
 }
 
-// SkipLeadWithBody Say that a lead was left without a verdict
+// SkipLeadWithBody Say that a lead was left without a verdict, or a question without an answer
 //
 // Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 // It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 // request changes nothing.
 //
@@ -17699,9 +17805,10 @@ func (c *Raw) SkipLeadWithBody(ctx context.Context, contentType string, body io.
 	return c.Client.Do(req)
 }
 
-// SkipLead Say that a lead was left without a verdict
+// SkipLead Say that a lead was left without a verdict, or a question without an answer
 //
 // Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 // It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 // request changes nothing.
 //
@@ -29582,9 +29689,10 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/sign-in (the `GetSignIn` operationId).
 	GetSignInWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetSignInResponse, error)
 
-	// SkipLeadWithBodyWithResponse Say that a lead was left without a verdict
+	// SkipLeadWithBodyWithResponse Say that a lead was left without a verdict, or a question without an answer
 	//
 	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 	// request changes nothing.
 	//
@@ -29593,9 +29701,10 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
 	SkipLeadWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SkipLeadResponse, error)
 
-	// SkipLeadWithResponse Say that a lead was left without a verdict
+	// SkipLeadWithResponse Say that a lead was left without a verdict, or a question without an answer
 	//
 	// Opens a record with `attention: skipped` for each candidate or reported document that has none.
+	// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 	// It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 	// request changes nothing.
 	//
@@ -40610,9 +40719,10 @@ func (c *ClientWithResponses) GetSignInWithResponse(ctx context.Context, reqEdit
 	return ParseGetSignInResponse(rsp)
 }
 
-// SkipLeadWithBodyWithResponse Say that a lead was left without a verdict
+// SkipLeadWithBodyWithResponse Say that a lead was left without a verdict, or a question without an answer
 //
 // Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 // It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 // request changes nothing.
 //
@@ -40627,9 +40737,10 @@ func (c *ClientWithResponses) SkipLeadWithBodyWithResponse(ctx context.Context, 
 	return ParseSkipLeadResponse(rsp)
 }
 
-// SkipLeadWithResponse Say that a lead was left without a verdict
+// SkipLeadWithResponse Say that a lead was left without a verdict, or a question without an answer
 //
 // Opens a record with `attention: skipped` for each candidate or reported document that has none.
+// For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
 // It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
 // request changes nothing.
 //

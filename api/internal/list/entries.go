@@ -109,6 +109,7 @@ func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*wa
 		out[i].Limited, out[i].Source = limited, wire.SourceOut(part.Source)
 		f := forecasts.ForEntry(e)
 		out[i].Alerts, out[i].Indistinct, out[i].Displaced = gen.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
+		out[i].ReliesOnWord = f.ReliesOnWord
 		c.Event.Entries = append(c.Event.Entries, e.ID)
 	}
 	return out
@@ -199,6 +200,7 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	out := wire.EntryOut(part, h.Now())
 	f := access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
 	out.Limited, out.Alerts, out.Displaced = limited, gen.AlertCondition(f.When), f.Displaced
+	out.ReliesOnWord = f.ReliesOnWord
 	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
 	if out.Disclosed, err = h.listDisclosed(e, v.GroupsOf(e)); err != nil {
 		return nil, err

@@ -156,6 +156,7 @@ func (h *Handler) buildProbe(in *gen.MatchRequest) (*watchlist.Probe, *gen.MrzRe
 	p := &watchlist.Probe{
 		Sex: watchlist.Sex(in.Sex), Nationality: watchlist.Country(in.Nationality),
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Limit: in.Limit, Explain: in.Explain,
+		FromDocument: wire.CastAll[watchlist.EvidenceKind](in.FromDocument), CannotAnswer: wire.CastAll[string](in.CannotAnswer),
 	}
 	p.Limit = cmp.Or(p.Limit, DefaultLimit)
 	var errs watchlist.ValidationError

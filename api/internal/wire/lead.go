@@ -98,8 +98,8 @@ func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candid
 		Faces:    Map(e.Faces, func(f watchlist.Face) string { return f.ID }),
 		Evidence: Map(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
 		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
-		Adjustments: Map(c.Adjustments, adjustmentOut),
-		CarriedBy:   Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
+		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled,
+		CarriedBy: Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
 		WouldSettle: Map(c.Settles, SettleOut), Cleared: clearedOut(c.Cleared), Links: linksOut(c.Links),
 	}
 }
@@ -192,8 +192,8 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 	out := gen.Adjudication{
 		Id: string(a.ID), EntryId: string(a.EntryID()), Revision: int64(e.Revision),
 		Action: gen.Action(a.Action), Status: gen.Verdict(a.Status), Awaits: a.Awaits,
-		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.CarriedBy, kindOut),
-		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node),
+		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.Kinds(), kindOut),
+		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node), Unsettled: e.IsUnsettled(),
 		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
 		DecidedAt: OptionalTime(a.DecidedAt), Conflict: gen.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
