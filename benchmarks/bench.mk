@@ -71,12 +71,15 @@ bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: 
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
 	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/postbench
 
+# Without photos, or with DESK_PHOTOS= on the command line, bench-desk runs on names alone.
+DESK_PHOTOS = $(wildcard $(VIGIE_TESTDATA)/faces)
+# Templates and calibrations are kept until the code that makes them changes.
+DESK_SOURCES = models matcher/face benchmarks/evalfaces benchmarks/desk/faces.go go.mod
+DESK_CACHE = var/bench/desk-$(shell git ls-files -z $(DESK_SOURCES) | xargs -0 cat | sha256sum | cut -c1-12)
 bench-fusion: bench-desk
-bench-desk: build bench-encoder var/bench/vigie-$(RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
-	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ] || [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-desk: no photos or names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
-	$(LAY_OUT_FACES) && \
-	$(GO) run ./benchmarks/cmd/bench -area desk -binary bin/vigie -release var/bench/vigie-$(RELEASE) \
-	  -faces var/faces -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) $(VIGIE_LAST_RELEASE) ## travellers at a real node: innocents alerted on, listed persons found, time of a search
+	$(GO) run -trimpath ./benchmarks/cmd/bench -area desk -binary bin/vigie -release $(VIGIE_LAST_RELEASE) \
+	  $(if $(DESK_PHOTOS),-faces var/faces -templates $(DESK_CACHE)) $(BENCH)
 
 bench-manifest: build ## a manifest of 500 travellers against 500 single requests, at 100,000 entries
 	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-manifest: no names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \

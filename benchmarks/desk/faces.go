@@ -2,9 +2,13 @@ package desk
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"vigie/benchmarks/evalfaces"
@@ -30,9 +34,9 @@ type fold struct {
 }
 
 // makeFolds divides the group's persons in two at random, evenly by who has two photos.
-func makeFolds(set *evalfaces.Set, e encoders, r *rand.Rand) ([2]fold, error) {
+func (o Options) makeFolds(e encoders, r *rand.Rand) ([2]fold, error) {
 	var folds [2]fold
-	people := subjectsOf(set)
+	people := subjectsOf(o.Faces)
 	if len(people) < 8 {
 		return folds, errors.New("desk: fewer than 8 usable persons in the group " + group)
 	}
@@ -44,17 +48,21 @@ func makeFolds(set *evalfaces.Set, e encoders, r *rand.Rand) ([2]fold, error) {
 	}
 	for i := range folds {
 		var err error
-		if folds[i].calibration, err = calibrateWithout(set, e, slices.Concat(folds[i].halves[:]...)); err != nil {
+		if folds[i].calibration, err = o.loadCalibration(e, slices.Concat(folds[i].halves[:]...)); err != nil {
 			return folds, err
 		}
 	}
 	return folds, nil
 }
 
-// makeSplits divides the persons anew for every split, and returns the folds of all.
-func (o Options) makeSplits(e encoders, r *rand.Rand) (folds []fold, err error) {
+// makeSplits divides the persons anew for every split, and returns the folds of all. Without photos the folds are empty.
+func (o Options) makeSplits(e encoders) (folds []fold, err error) {
+	if o.Faces == nil {
+		return make([]fold, 2*o.Splits), nil
+	}
+	r := o.makeRandom(splitsStream)
 	for range o.Splits {
-		two, err := makeFolds(o.Faces, e, r)
+		two, err := o.makeFolds(e, r)
 		if err != nil {
 			return nil, err
 		}
@@ -83,6 +91,26 @@ func subjectsOf(set *evalfaces.Set) (out []subject) {
 		}
 	}
 	return out
+}
+
+// loadCalibration returns the calibration without some persons from Options.Cache, or fits it and keeps it there.
+func (o Options) loadCalibration(e encoders, unseen []subject) ([]byte, error) {
+	if o.Cache == "" {
+		return calibrateWithout(o.Faces, e, unseen)
+	}
+	inputs := []string{e.model, o.Faces.InputSHA256}
+	for _, s := range unseen {
+		inputs = append(inputs, s.name)
+	}
+	path := filepath.Join(o.Cache, fmt.Sprintf("calibration-%x.json", sha256.Sum256(harness.EncodeJSON(inputs))))
+	if file, err := os.ReadFile(path); err == nil && json.Valid(file) {
+		return file, nil
+	}
+	file, err := calibrateWithout(o.Faces, e, unseen)
+	if err != nil {
+		return nil, err
+	}
+	return file, os.WriteFile(path, file, 0o600)
 }
 
 // calibrateWithout fits a face calibration on all photos but those of some persons, and gives its file.

@@ -3,7 +3,9 @@ package desk
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 	"time"
 
@@ -23,13 +25,16 @@ type node struct {
 	faces   encoders
 	// index is that of the last write; searches wait for it.
 	index uint64
+	// takesCannotAnswer is false for a release that refuses the field cannot_answer.
+	takesCannotAnswer bool
 }
 
 // lead is what the benchmark reads of an answer.
 type lead struct {
-	Outcome    string `json:"outcome"`
+	Outcome    watchlist.LeadOutcome `json:"outcome"`
 	Candidates []struct {
-		Entry string `json:"entry_id"`
+		Entry     string `json:"entry_id"`
+		Unsettled bool   `json:"unsettled"`
 	} `json:"candidates"`
 	AskFor []struct {
 		Code string `json:"code"`
@@ -39,11 +44,24 @@ type lead struct {
 // alerts reports whether the officer has to do anything.
 func (l lead) alerts() bool { return l.Outcome != "none" }
 
+// isReferral reports whether the traveller goes to the second line.
+func (l lead) isReferral() bool { return l.Outcome == watchlist.OutcomeRefer }
+
+// isUnsettled reports whether the traveller goes to the second line only for want of an answer.
+func (l lead) isUnsettled() bool {
+	for _, c := range l.Candidates {
+		if !c.Unsettled {
+			return false
+		}
+	}
+	return l.isReferral() && len(l.Candidates) > 0
+}
+
 // refers reports whether the traveller is referred for an entry.
 func (l lead) refers(entry string) bool {
 	for _, c := range l.Candidates {
 		if c.Entry == entry {
-			return l.Outcome == "refer"
+			return l.isReferral()
 		}
 	}
 	return false
@@ -103,6 +121,21 @@ func (n *node) adoptCalibration(ctx context.Context, file []byte) error {
 	}
 }
 
+// detectCannotAnswer finds out whether the node takes the field cannot_answer.
+func (n *node) detectCannotAnswer(ctx context.Context) error {
+	probe := object{
+		"names": []object{{"full": "Specimen"}}, "purpose": "test", "reason": "benchmark",
+		"cannot_answer": []string{watchlist.SettleParentsOfTraveller},
+	}
+	err := n.call(ctx, n.cluster.Admin.Key, "POST", "/v1/match", probe, nil)
+	n.takesCannotAnswer = err == nil
+	var refusal *harness.Refusal
+	if errors.As(err, &refusal) && (refusal.Status == http.StatusBadRequest || refusal.Status == http.StatusUnprocessableEntity) {
+		return nil
+	}
+	return err
+}
+
 // makeKey makes an API key of a role.
 func (n *node) makeKey(ctx context.Context, role string) (string, error) {
 	var made struct {
@@ -149,6 +182,9 @@ func (n *node) entryOf(p listedPerson) object {
 	if !p.listedBirth.IsZero() {
 		e["births"] = []object{birthOf(p.listedBirth, p.place, p.hasPlace)}
 	}
+	if p.isWoman {
+		e["sex"] = watchlist.SexFemale
+	}
 	if p.hasParents {
 		e["parents"] = object{"father": p.father, "mother": p.mother.Recorded()}
 	}
@@ -188,6 +224,12 @@ func (n *node) search(ctx context.Context, key string, p papers) (l lead, err er
 		"purpose": "border_check", "reason": "benchmark", "min_index": n.index,
 		"names": []object{{"full": p.written}}, "birth": birthOf(p.birth, p.place, p.tellsPlace),
 		"nationality": p.nationality, "documents": p.documents(),
+	}
+	if p.isWoman {
+		probe["sex"] = watchlist.SexFemale
+	}
+	if len(p.cannotAnswer) > 0 {
+		probe["cannot_answer"] = p.cannotAnswer
 	}
 	if p.tellsParents {
 		probe["parents"] = object{"father": p.father, "mother": p.mothersName}

@@ -3,6 +3,7 @@ package desk
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"vigie/benchmarks/internal/harness"
 	"vigie/watchlist"
@@ -12,45 +13,83 @@ import (
 // so one desk would leave the node idle.
 const desks = 24
 
+// manner is how a traveller deals with questions.
+type manner int
+
+const (
+	// answering travellers answer each question once.
+	answering manner = iota
+	// unable travellers cannot answer any question.
+	unable
+	// evasive travellers give a non-answer, and cannot answer when the question comes again.
+	evasive
+	// protesting travellers state their parents and birthplace once their papers have referred them.
+	protesting
+)
+
 // visit is one traveller's turn at a desk.
 type visit struct {
 	papers
+	manner manner
 	// ownFace is what the officer photographs when asked to.
 	ownFace []float32
-	// first is the answer to the papers, last that after every question was answered.
+	// first is the answer to the papers, last that after every question was dealt with.
 	first, last lead
 }
 
-func (v *visit) wasAsked() bool { return v.first.Outcome == "need_more" }
+func (v *visit) wasAsked() bool { return v.first.Outcome == watchlist.OutcomeNeedMore }
 
-// answer adds to the probe the first thing that a lead asks for.
+// answer adds to the probe the first thing that a lead asks for, or that the traveller cannot give it.
 func (v *visit) answer(l lead) error {
 	if len(l.AskFor) == 0 {
 		return fmt.Errorf("the outcome is %s, and nothing is asked for", l.Outcome)
 	}
 	switch code := l.AskFor[0].Code; {
-	case code == watchlist.SettlePhotoOfTraveller && v.face == nil:
+	case slices.Contains(v.cannotAnswer, code):
+		return fmt.Errorf("the node asks again for %s, which the traveller cannot answer", code)
+	case v.manner == unable:
+		v.cannotAnswer = append(v.cannotAnswer, code)
+	case code == watchlist.SettlePhotoOfTraveller && v.face == nil && v.ownFace != nil:
 		v.face = v.ownFace
 	case code == watchlist.SettleParentsOfTraveller && !v.tellsParents:
 		v.tellsParents = true
 	case code == watchlist.SettleBirthPlaceOfTraveller && !v.tellsPlace:
 		v.tellsPlace = true
+	case v.manner == evasive:
+		v.cannotAnswer = append(v.cannotAnswer, code)
 	default:
-		return fmt.Errorf("the node asks for %s, which it was given", code)
+		return fmt.Errorf("the node asks for %s, which it was given or has no use for", code)
 	}
 	return nil
 }
 
-// checkAll plays the officers of several desks that share one key. Each searches and answers until the node asks no more.
-func (n *node) checkAll(ctx context.Context, key string, visits []*visit) error {
-	return harness.RunQueue(desks, len(visits), func(i int) (err error) {
-		v := visits[i]
-		v.first, err = n.search(ctx, key, v.papers)
-		for v.last = v.first; err == nil && v.last.Outcome == "need_more"; {
-			if err = v.answer(v.last); err == nil {
-				v.last, err = n.search(ctx, key, v.papers)
-			}
-		}
+// check plays the officer, who searches and answers until the node asks no more. A node that does not take cannot_answer
+// leaves such a question open.
+func (n *node) check(ctx context.Context, key string, v *visit) (err error) {
+	if v.first, err = n.search(ctx, key, v.papers); err != nil {
 		return err
-	})
+	}
+	v.last = v.first
+	if v.manner == protesting {
+		if !v.first.isReferral() {
+			return nil
+		}
+		v.tellsParents, v.tellsPlace = true, true
+		v.last, err = n.search(ctx, key, v.papers)
+	}
+	for err == nil && v.last.Outcome == watchlist.OutcomeNeedMore {
+		if err := v.answer(v.last); err != nil {
+			return err
+		}
+		if len(v.cannotAnswer) > 0 && !n.takesCannotAnswer {
+			return nil
+		}
+		v.last, err = n.search(ctx, key, v.papers)
+	}
+	return err
+}
+
+// checkAll plays the officers of several desks that share one key.
+func (n *node) checkAll(ctx context.Context, key string, visits []*visit) error {
+	return harness.RunQueue(desks, len(visits), func(i int) error { return n.check(ctx, key, visits[i]) })
 }

@@ -3,7 +3,6 @@ package desk
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/fitnames"
@@ -29,7 +28,7 @@ func RunPair(ctx context.Context, o Options) (*PairReport, error) {
 	if o.Faces.Model != pair.model {
 		return nil, fmt.Errorf("desk: the templates are of %s, not of %s", o.Faces.Model, pair.model)
 	}
-	folds, err := o.makeSplits(pair, rand.New(rand.NewPCG(o.Seed, 0)))
+	folds, err := o.makeSplits(pair)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +36,7 @@ func RunPair(ctx context.Context, o Options) (*PairReport, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &PairReport{Report{Seed: o.Seed, Splits: o.Splits, Rows: rows}}, nil
+	return &PairReport{Report{Seed: o.Seed, Splits: o.Splits, Rounds: o.countRounds(), Rows: rows}}, nil
 }
 
 // Goals judges the bounds that depend on faces, each by the worst length of the list.

@@ -2,6 +2,8 @@ package desk
 
 import (
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 
 	"vigie/benchmarks"
@@ -12,6 +14,7 @@ type Report struct {
 	Seed uint64 `json:"seed"`
 	// Splits is as in Options. Each face, and each person with two photos, takes part once in each.
 	Splits int   `json:"splits"`
+	Rounds int   `json:"rounds"`
 	Rows   []Row `json:"rows"`
 	Speed  Speed `json:"speed"`
 }
@@ -41,6 +44,9 @@ type Row struct {
 	Innocent          Count `json:"innocent"`
 	InnocentWithPhoto Count `json:"innocent_with_photo"`
 	StrangerFaces     int   `json:"stranger_faces"`
+	// Unsettled are those of Innocent who were referred only for want of an answer. LeftOpen were neither cleared nor referred.
+	Unsettled Count `json:"unsettled"`
+	LeftOpen  Count `json:"left_open"`
 	// Listed persons who came with their own papers and were referred in the end, by what their entry has besides the
 	// name. Those of NoBirth have nothing else, or a passport that half of them have renewed.
 	FullDate  Count `json:"full_date"`
@@ -56,6 +62,13 @@ type Row struct {
 	Flagged         Count `json:"flagged"`
 	PassedUnflagged Count `json:"passed_unflagged"`
 	Hidden          Count `json:"hidden"`
+	// Cases are counted on the usual lists only.
+	Cases [len(hardCases)]CaseCount `json:"cases,omitzero"`
+}
+
+// isUsual reports whether the row is of a list that most goals hold for.
+func (r *Row) isUsual() bool {
+	return r.Entries == usualSize && r.Target == 0 && (r.Names == namesOfficials || r.Names == namesUnfitted)
 }
 
 // countFor gives the count of the listed persons whose entries are of the same kind.
@@ -94,6 +107,9 @@ func (c Count) interval(trials int) [2]float64 {
 }
 
 func (c Count) cell(trials int) string {
+	if c.Of == 0 {
+		return "not measured"
+	}
 	within := c.interval(trials)
 	return fmt.Sprintf("%.1f (%.1f–%.1f) %d/%d", 100*c.rate(), 100*within[0], 100*within[1], c.N, c.Of)
 }
@@ -103,9 +119,7 @@ func (r *Report) persons(count int) int { return count / max(1, r.Splits) }
 
 // Goals judges each bound by the worst row that it holds for.
 func (r *Report) Goals() []benchmarks.Goal {
-	usual := func(row Row) bool {
-		return row.Entries == usualSize && row.Target == 0 && (row.Names == namesOfficials || row.Names == namesUnfitted)
-	}
+	usual := func(row Row) bool { return row.isUsual() }
 	minority := func(row Row) bool { return row.Names == namesMinority }
 	all := func(Row) bool { return true }
 	each := func(pick func(Row) Count) func(Row) (Count, int) {
@@ -122,12 +136,15 @@ func (r *Report) Goals() []benchmarks.Goal {
 		return benchmarks.Goal{What: what, Want: want, Unit: benchmarks.Share}
 	}
 	slower := func(what string, now, release float64) benchmarks.Goal {
-		return benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}.
-			Judge(now / release)
+		g := benchmarks.Goal{What: "time of a search by papers over the earlier release, " + what, Want: 1.2, AtMost: true}
+		if release == 0 {
+			return g
+		}
+		return g.Judge(now / release)
 	}
-	return []benchmarks.Goal{
+	goals := []benchmarks.Goal{
 		r.judge(atMost("innocents asked", 0.10), usual, each(func(row Row) Count { return row.Asked })),
-		r.judge(atMost("innocents referred, by papers", 0.012), usual, innocent),
+		r.judge(atMost("innocents referred, by papers", 0.01), usual, innocent),
 		r.judge(atMost("innocents referred, with a photo too", 0.012), usual, withPhoto),
 		r.judge(atLeast("found, entry with a full date", 0.98), usual, each(func(row Row) Count { return row.FullDate })),
 		r.judge(atLeast("found, entry with a year", 0.95), usual, each(func(row Row) Count { return row.Year })),
@@ -140,14 +157,23 @@ func (r *Report) Goals() []benchmarks.Goal {
 		r.judge(atLeast("found, a minority's dated entries", 0.97), minority, dated),
 		slower("p50", r.Speed.Now.P50, r.Speed.Release.P50),
 		slower("p99", r.Speed.Now.P99, r.Speed.Release.P99),
+		slower("an officer's mean", r.Speed.OfficerNow, r.Speed.OfficerRelease),
 	}
+	for i, c := range hardCases {
+		if c.bound != nil {
+			g := *c.bound
+			g.What, g.Unit = c.traveller+": "+c.end.name, benchmarks.Share
+			goals = append(goals, r.judge(g, usual, each(func(row Row) Count { return row.Cases[i].Ended })))
+		}
+	}
+	return goals
 }
 
 // judge fills a goal with the worst of the rows that keep accepts.
 func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (Count, int)) benchmarks.Goal {
 	for _, row := range r.Rows {
 		count, trials := pick(row)
-		if !keep(row) || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
+		if !keep(row) || count.Of == 0 || g.Value != nil && (count.rate() > *g.Value) != g.AtMost {
 			continue
 		}
 		g = g.Judge(count.rate())
@@ -169,8 +195,11 @@ func (r *Report) tables(byPapers bool) string {
 	byFace := func(c Count) string { return c.cell(r.persons(c.Of)) }
 	plain := func(c Count) string { return fmt.Sprintf("%d/%d", c.N, c.Of) }
 	b.WriteString("Per cent, the 95 % interval, and the counts.\n")
-	table([]string{"innocents asked", "referred in the end", "referred, with a photo from the start"}, func(row Row) []string {
-		return []string{each(row.Asked), each(row.Innocent), row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces))}
+	table([]string{
+		"innocents asked", "referred in the end", "of these, unsettled", "left open", "referred, with a photo from the start",
+	}, func(row Row) []string {
+		withPhoto := row.InnocentWithPhoto.cell(r.persons(row.StrangerFaces))
+		return []string{each(row.Asked), each(row.Innocent), strconv.Itoa(row.Unsettled.N), plain(row.LeftOpen), withPhoto}
 	})
 	if byPapers {
 		table([]string{"found: entry has a name and a full date", "a year", "parents", "at most a passport"}, func(row Row) []string {
@@ -187,9 +216,39 @@ func (r *Report) tables(byPapers bool) string {
 	return b.String()
 }
 
-// Markdown gives the tables and the time of a search.
-func (r *Report) Markdown() string {
-	s := r.Speed
-	return r.tables(true) + fmt.Sprintf("\nA supervisor's search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99), "+
-		"over %d searches. Seed %d, %d rounds.\n", s.Entries, s.Now.P50, s.Now.P99, s.Now.Count, r.Seed, 4*r.Splits)
+// formatCases returns the table of the hard cases, with two columns for each list that they were sent to.
+func (r *Report) formatCases() string {
+	rows := slices.DeleteFunc(slices.Clone(r.Rows), func(row Row) bool { return !row.isUsual() })
+	if len(rows) == 0 {
+		return ""
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "\n| traveller, at %d entries | end |", usualSize)
+	for _, row := range rows {
+		fmt.Fprintf(&b, " %s | asked, %% |", row.series)
+	}
+	fmt.Fprintf(&b, "\n|%s\n", strings.Repeat("---|", 2+2*len(rows)))
+	for i, c := range hardCases {
+		fmt.Fprintf(&b, "| %s | %s |", c.traveller, c.end.name)
+		for _, row := range rows {
+			count := row.Cases[i]
+			fmt.Fprintf(&b, " %s | %.0f |", count.Ended.cell(count.Ended.Of), 100*count.Asked.rate())
+		}
+		b.WriteString("\n")
+	}
+	return b.String()
+}
+
+// Markdown gives the tables and the time of a search, as far as they were measured.
+func (r *Report) Markdown() (text string) {
+	if len(r.Rows) > 0 {
+		text = r.tables(true) + r.formatCases() + fmt.Sprintf("\nSeed %d, %d rounds.\n", r.Seed, r.Rounds)
+	}
+	if s := r.Speed; s.Entries > 0 {
+		text += fmt.Sprintf("\nA supervisor's search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99), over %d searches: "+
+			"%.2f and %.2f times as long as in the last release. An officer's padded search takes %.1f ms on average, %.2f times as long.\n",
+			s.Entries, s.Now.P50, s.Now.P99, s.Now.Count, s.Now.P50/s.Release.P50, s.Now.P99/s.Release.P99,
+			s.OfficerNow, s.OfficerNow/s.OfficerRelease)
+	}
+	return text
 }

@@ -10,6 +10,7 @@ import (
 type round struct {
 	Options
 	stream
+	number      int
 	settings    map[string]string
 	faces       encoders
 	calibration []byte
@@ -29,7 +30,12 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, r.node.close()) }()
-	if err := r.node.adoptCalibration(ctx, r.calibration); err != nil {
+	if r.Faces != nil {
+		if err := r.node.adoptCalibration(ctx, r.calibration); err != nil {
+			return err
+		}
+	}
+	if err := r.node.detectCannotAnswer(ctx); err != nil {
 		return err
 	}
 	for i := range rows {
@@ -45,6 +51,11 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 				return err
 			}
 		}
+		if rows[i].isUsual() && !r.faces.isPair() {
+			if err := r.countCases(ctx, &rows[i]); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }
@@ -53,7 +64,7 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 func (r *round) growList(ctx context.Context, size int) error {
 	before := len(r.list)
 	for i := before; i < size; i++ {
-		p := r.drawListed()
+		p := r.renameSome(r.drawListed())
 		p.face = r.lendFace(p, i)
 		r.list = append(r.list, p)
 	}
@@ -65,6 +76,8 @@ func (r *round) growList(ctx context.Context, size int) error {
 func (r *round) lendFace(p listedPerson, place int) *subject {
 	half := len(r.enrolled) / 2
 	switch {
+	case r.Faces == nil:
+		return nil
 	case p.byPhoto:
 		at := r.undatedPhotos
 		r.undatedPhotos++
@@ -79,9 +92,17 @@ func (r *round) lendFace(p listedPerson, place int) *subject {
 	return nil
 }
 
+// borrowFace returns the face of the stranger with any number, or nil in a run without photos.
+func (r *round) borrowFace(number int) []float32 {
+	if r.Faces == nil {
+		return nil
+	}
+	return r.strangers[number%len(r.strangers)].probe
+}
+
 // arrive makes the visit of somebody whose face, if the officer is asked for it, is that of a stranger.
 func (r *round) arrive(p papers) *visit {
-	return &visit{papers: p, ownFace: r.strangers[r.r.IntN(len(r.strangers))].probe}
+	return &visit{papers: p, ownFace: r.borrowFace(r.r.Int())}
 }
 
 // photographed gives the same visit with a photo from the start.
@@ -92,30 +113,41 @@ func photographed(v visit) *visit {
 
 // countStrangers sends innocent travellers, each without and with a photo.
 func (r *round) countStrangers(ctx context.Context, row *Row) error {
-	var visits []*visit
+	var visits, withPhoto []*visit
 	for i := range r.Strangers {
-		v := &visit{papers: r.strangerPapers(), ownFace: r.strangers[i%len(r.strangers)].probe}
-		visits = append(visits, v, photographed(*v))
+		v := &visit{papers: r.strangerPapers(), ownFace: r.borrowFace(i)}
+		if i%unableEvery == 0 {
+			v.manner = unable
+		}
+		visits = append(visits, v)
+		if r.Faces != nil {
+			withPhoto = append(withPhoto, photographed(*v))
+		}
 	}
-	if err := r.node.checkAll(ctx, r.key, visits); err != nil {
+	if err := r.node.checkAll(ctx, r.key, slices.Concat(visits, withPhoto)); err != nil {
 		return err
 	}
 	row.StrangerFaces += min(len(r.strangers), r.Strangers)
-	for pair := range slices.Chunk(visits, 2) {
-		row.Asked.add(pair[0].wasAsked())
-		row.Innocent.add(pair[0].last.alerts())
-		row.InnocentWithPhoto.add(pair[1].last.alerts())
+	for _, v := range visits {
+		row.Asked.add(v.wasAsked())
+		row.Innocent.add(v.last.isReferral())
+		row.Unsettled.add(v.last.isUnsettled())
+		row.LeftOpen.add(v.last.alerts() && !v.last.isReferral())
+	}
+	for _, v := range withPhoto {
+		row.InnocentWithPhoto.add(v.last.isReferral())
 	}
 	return nil
 }
 
 // sampleListed gives listed persons in random order: all with a second photo, and others up to Options.Listed. It leaves
 // out those whose entry has a photo and who have no second one, since they could not answer a request for it.
+// It also leaves out those who were renamed, whose rare names would flatter the counts.
 func (r *round) sampleListed() (out []listedPerson) {
 	others := 0
 	for _, at := range r.r.Perm(len(r.list)) {
 		switch p := r.list[at]; {
-		case p.id == "", r.minority && p.nationality != minorityCountry:
+		case p.id == "", p.isRenamed(), p.byPhoto && p.face == nil, r.minority && p.nationality != minorityCountry:
 		case p.face == nil && others < r.Listed:
 			others++
 			out = append(out, p)
@@ -147,7 +179,10 @@ func (r *round) countListed(ctx context.Context, row *Row) error {
 	}
 	for _, p := range r.sampleListed() {
 		v := r.arriveListed(p, r.ownPapers(p.person))
-		send(p, v, row.countFor(p))
+		// The other entries are counted with dlib alone.
+		if p.byPhoto || !r.faces.isPair() {
+			send(p, v, row.countFor(p))
+		}
 		if p.face != nil {
 			send(p, photographed(*v), &row.Photo)
 			send(p, photographed(*r.arriveListed(p, r.strangerPapers())), &row.FalsePapers)

@@ -1,9 +1,11 @@
 package desk
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 
 	"vigie/benchmarks/evalfaces"
@@ -14,7 +16,7 @@ import (
 type Options struct {
 	// Binary is the program to measure, Release the earlier one that its speed is held against.
 	Binary, Release string
-	// Names is the folder of labelled names, Faces the templates of the test photos.
+	// Names is the folder of labelled names, Faces the templates of the test photos, or nil for a run on names alone.
 	Names string
 	Faces *evalfaces.Set
 	// ModelsDir is the absolute path of the models and the runtime, for RunPair.
@@ -24,6 +26,12 @@ type Options struct {
 	// Splits is how often the persons of the photos are divided anew; each division gives four rounds.
 	// One division alone decides by chance whether a few look-alikes meet.
 	Splits int
+	// Rounds, unless it is 0, ends each series after so many rounds.
+	Rounds int
+	// Parts names what Run measures, of ListParts. It is empty for everything.
+	Parts []string
+	// Cache is an existing folder that keeps face calibrations between runs, or "".
+	Cache string
 	// Strangers and Listed are the travellers of each kind in each round.
 	Strangers, Listed int
 	// SpeedEntries and SpeedSearches are the list's length and the searches for the time of a search.
@@ -48,37 +56,74 @@ const (
 	strictTarget = 0.001
 )
 
-// Run measures everything with dlib alone.
+// These parts of a run are not named after a set of names.
+const (
+	partStrict = "strict"
+	partSpeed  = "speed"
+)
+
+// ListParts returns the parts of a run: the series, and the time of a search.
+func ListParts() []string {
+	return []string{namesOfficials, partStrict, namesUnfitted, namesConcentrated, namesMinority, partSpeed}
+}
+
+func (o Options) includes(part string) bool {
+	return len(o.Parts) == 0 || slices.Contains(o.Parts, part)
+}
+
+func (o Options) countRounds() int { return min(cmp.Or(o.Rounds, 4*o.Splits), 4*o.Splits) }
+
+// Each use has its own stream of random numbers, so that leaving one part out does not change another.
+// The round's number is added to roundsStream and casesStream.
+const (
+	splitsStream   = 0
+	roundsStream   = 1
+	casesStream    = 1 << 20
+	unfittedStream = 2 << 20
+	speedStream    = 3 << 20
+)
+
+func (o Options) makeRandom(stream int) *rand.Rand {
+	return rand.New(rand.NewPCG(o.Seed, uint64(stream)))
+}
+
+// Run measures with dlib alone, or on names alone.
 func Run(ctx context.Context, o Options) (*Report, error) {
 	officials, err := fitnames.ReadOfficials(o.Names)
 	if err != nil {
 		return nil, err
 	}
-	r := rand.New(rand.NewPCG(o.Seed, 0))
-	folds, err := o.makeSplits(dlibAlone(), r)
+	folds, err := o.makeSplits(dlibAlone())
 	if err != nil {
 		return nil, err
 	}
-	report := &Report{Seed: o.Seed, Splits: o.Splits}
+	report := &Report{Seed: o.Seed, Splits: o.Splits, Rounds: o.countRounds()}
 	for _, run := range []struct {
+		part   string
 		series series
 		names  *fitnames.Region
 		sizes  []int
 	}{
-		{series{Names: namesOfficials}, officials, o.Sizes},
-		{series{Names: namesOfficials, Target: strictTarget}, officials, []int{usualSize}},
-		{series{Names: namesUnfitted}, officials.Unfitted(r), []int{usualSize}},
-		{series{Names: namesConcentrated}, officials.Concentrated(), []int{usualSize}},
-		{series{Names: namesMinority}, officials, []int{usualSize}},
+		{namesOfficials, series{Names: namesOfficials}, officials, o.Sizes},
+		{partStrict, series{Names: namesOfficials, Target: strictTarget}, officials, []int{usualSize}},
+		{namesUnfitted, series{Names: namesUnfitted}, officials.Unfitted(o.makeRandom(unfittedStream)), []int{usualSize}},
+		{namesConcentrated, series{Names: namesConcentrated}, officials.Concentrated(), []int{usualSize}},
+		{namesMinority, series{Names: namesMinority}, officials, []int{usualSize}},
 	} {
+		if !o.includes(run.part) {
+			continue
+		}
 		rows, err := o.measureSeries(ctx, run.series, run.names, run.sizes, dlibAlone(), folds)
 		if err != nil {
 			return nil, err
 		}
 		report.Rows = append(report.Rows, rows...)
 	}
+	if !o.includes(partSpeed) {
+		return report, nil
+	}
 	o.Progress("the time of a search")
-	if report.Speed, err = measureSpeed(ctx, o, &stream{r: r, names: officials}); err != nil {
+	if report.Speed, err = measureSpeed(ctx, o, &stream{r: o.makeRandom(speedStream), names: officials}); err != nil {
 		return nil, fmt.Errorf("desk: speed: %w", err)
 	}
 	return report, nil
@@ -96,13 +141,13 @@ func (o Options) measureSeries(
 	for i, size := range sizes {
 		rows[i] = Row{series: s, Entries: size}
 	}
-	for number := range 2 * len(folds) {
-		o.Progress(fmt.Sprintf("%s, round %d of %d", s, number+1, 2*len(folds)))
+	for number := range o.countRounds() {
+		o.Progress(fmt.Sprintf("%s, round %d of %d", s, number+1, o.countRounds()))
 		fold := folds[number/2]
 		// All settings and encoders meet the same list and travellers, since the seed is the round's.
 		round := round{
-			Options: o, settings: settings, faces: faces, calibration: fold.calibration,
-			stream:   stream{rand.New(rand.NewPCG(o.Seed, uint64(1+number))), names, s.Names == namesMinority},
+			Options: o, number: number, settings: settings, faces: faces, calibration: fold.calibration,
+			stream:   stream{o.makeRandom(roundsStream + number), names, s.Names == namesMinority},
 			enrolled: fold.halves[number%2], strangers: fold.halves[1-number%2],
 		}
 		if err := round.measure(ctx, rows); err != nil {

@@ -25,8 +25,12 @@ const (
 	minorityShare = 0.10
 	// renewed is the share of listed persons whose passport is not the one that the list may have.
 	renewed = 0.50
-	// registerDefault is the share of people whose papers give 1 January for an unknown day.
-	registerDefault = 0.06
+	// registerDefault is the share of people whose papers give 1 January or 31 December for an unknown day.
+	registerDefault = 0.20
+	// womenShare is the share of people whose entries and papers say that they are women. The others state no sex.
+	womenShare = 0.25
+	// unableEvery says that one in so many innocent travellers cannot answer any question.
+	unableEvery = 20
 )
 
 var countries = []struct {
@@ -55,6 +59,7 @@ type person struct {
 	birth       watchlist.PartialDate
 	nationality watchlist.Country
 	passport    string
+	isWoman     bool
 	// father has the child's surname.
 	father string
 	mother fitnames.Written
@@ -70,6 +75,10 @@ type listedPerson struct {
 	// byPhoto tells that the person is listed by name and photo alone.
 	byPhoto bool
 	face    *subject // nil without a photo
+	// twin is the given name of the person's twin, if there is one.
+	twin string
+	// isInvented tells that no table holds the person's names.
+	isInvented bool
 	// id is the entry's id on the node that is being measured.
 	id string
 }
@@ -83,6 +92,8 @@ type papers struct {
 	// mothersName is how the traveller gives it when asked; tellsParents and tellsPlace say what the probe holds.
 	mothersName              string
 	tellsParents, tellsPlace bool
+	// cannotAnswer holds the codes of the questions that the traveller could not answer.
+	cannotAnswer []string
 }
 
 // stream draws lists and travellers.
@@ -105,16 +116,24 @@ func (s *stream) drawName(minority bool) fitnames.Written {
 	}
 }
 
-func (s *stream) drawPerson(minority bool) person {
-	day := time.Date(1960+s.r.IntN(25)+s.r.IntN(22), time.January, 1+s.r.IntN(365), 0, 0, 0, 0, time.UTC)
-	p := person{name: s.drawName(minority), mother: s.drawName(minority), passport: s.drawPassport(), nationality: countries[0].code}
-	own := strings.Fields(p.name.Recorded())
-	p.father = strings.Fields(s.drawName(minority).Recorded())[0] + " " + own[len(own)-1]
-	p.place = places[s.r.IntN(len(places))]
-	p.birth = watchlist.PartialDate{Year: day.Year(), Month: int(day.Month()), Day: day.Day()}
-	if s.r.Float64() < registerDefault {
-		p.birth.Month, p.birth.Day = 1, 1
+// drawBirth draws a full date in a year.
+func (s *stream) drawBirth(year int) watchlist.PartialDate {
+	switch x := s.r.Float64(); {
+	case x < registerDefault/2:
+		return watchlist.PartialDate{Year: year, Month: 1, Day: 1}
+	case x < registerDefault:
+		return watchlist.PartialDate{Year: year, Month: 12, Day: 31}
 	}
+	day := time.Date(year, time.January, 2+s.r.IntN(363), 0, 0, 0, 0, time.UTC)
+	return watchlist.PartialDate{Year: year, Month: int(day.Month()), Day: day.Day()}
+}
+
+func (s *stream) drawPerson(minority bool) person {
+	p := person{name: s.drawName(minority), mother: s.drawName(minority), passport: s.drawPassport(), nationality: countries[0].code}
+	p.father = s.drawFather(p.name, minority)
+	p.place = places[s.r.IntN(len(places))]
+	p.birth = s.drawBirth(1960 + s.r.IntN(25) + s.r.IntN(22))
+	p.isWoman = s.r.Float64() < womenShare
 	if minority {
 		p.nationality = minorityCountry
 	}

@@ -1,8 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"vigie/benchmarks"
@@ -10,24 +14,61 @@ import (
 	"vigie/models"
 )
 
-// measureDesk measures false alerts and misses through running nodes.
-func measureDesk(ctx context.Context, f flags) error {
-	if f.faces == "" || f.names == "" || f.release == "" {
-		return errors.New("give -faces DIR, -names DIR and the earlier program with -release FILE (make bench-desk does)")
-	}
-	set, err := encodeWithInstalled(ctx, f)
-	if err != nil {
-		return err
-	}
+// deskNames is the folder of the project's own name tables.
+const deskNames = "benchmarks/testdata/names"
+
+// makeDeskOptions returns what the flags ask of the desk's benchmark, without the faces.
+func makeDeskOptions(f flags) (desk.Options, error) {
 	o := desk.Options{
-		Binary: f.binary, Release: f.release, Names: f.names, Faces: set, ModelsDir: f.models, Seed: f.seed,
+		Binary: f.binary, Release: f.release, Names: cmp.Or(f.names, deskNames), ModelsDir: f.models, Cache: f.templates, Seed: f.seed,
 		Sizes: []int{200, 2000, 20_000}, Splits: 3, Strangers: 840, Listed: 340, SpeedEntries: 100_000, SpeedSearches: 2000,
-		Progress: printProgress,
+		Parts: desk.ListParts(), Progress: printProgress,
 	}
 	if f.quick {
 		o.Sizes, o.Splits, o.Strangers, o.Listed, o.SpeedEntries, o.SpeedSearches = []int{200, 2000}, 1, 250, 100, 2000, 100
 	}
-	if set.Model != models.DlibModel && f.only != "dlib" {
+	if f.entries < 0 || f.rounds < 0 {
+		return o, errors.New("-entries or -rounds is negative: give a positive number, or leave the flag out")
+	}
+	if f.entries > 0 {
+		o.Sizes, o.SpeedEntries = []int{f.entries}, f.entries
+	}
+	if f.rounds > 0 {
+		o.Rounds, o.Splits = f.rounds, (f.rounds+3)/4
+	}
+	if f.parts != "" {
+		o.Parts = strings.Split(f.parts, ",")
+	}
+	for _, part := range o.Parts {
+		if !slices.Contains(desk.ListParts(), part) {
+			return o, fmt.Errorf("-parts: there is no part %q: choose from %s", part, strings.Join(desk.ListParts(), ", "))
+		}
+	}
+	if f.release == "" && slices.Contains(o.Parts, "speed") {
+		return o, errors.New("give the earlier program with -release FILE (make bench-desk does), or -parts without speed")
+	}
+	return o, nil
+}
+
+// isWholeDesk reports whether the run measures all that the desk's page shows, and so may replace its figures.
+func (f flags) isWholeDesk() bool {
+	return f.faces != "" && !f.quick && f.parts == "" && f.entries == 0 && f.rounds == 0
+}
+
+// measureDesk measures false alerts and misses through running nodes.
+func measureDesk(ctx context.Context, f flags) error {
+	o, err := makeDeskOptions(f)
+	if err != nil {
+		return err
+	}
+	title := "dlib alone"
+	if f.faces == "" || f.parts == "speed" {
+		title = "Names alone"
+		printProgress("no photos: measuring on names alone; the documented figures stay as they are")
+	} else if o.Faces, err = encodeWithInstalled(ctx, f); err != nil {
+		return err
+	}
+	if o.Faces != nil && o.Faces.Model != models.DlibModel && f.only != "dlib" && slices.Contains(o.Parts, "officials") {
 		if err := measureDeskPair(ctx, f, o); err != nil {
 			return err
 		}
@@ -39,9 +80,9 @@ func measureDesk(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	text := f.machine.Heading("dlib alone", "make bench-desk") + report.Markdown() +
+	text := f.machine.Heading(title, "make bench-desk") + report.Markdown() +
 		benchmarks.Details + benchmarks.GoalTable(report.Goals())
-	return f.publish("desk", report, text, !f.quick)
+	return f.publish("desk", report, text, f.isWholeDesk())
 }
 
 // measureDeskPair measures the desk with dlib and the recommended second encoder.
@@ -52,7 +93,7 @@ func measureDeskPair(ctx context.Context, f flags, o desk.Options) error {
 	}
 	heading := f.machine.Heading("dlib and "+models.RecommendedRecipe+", as recommended", "make bench-desk")
 	text := heading + report.Markdown() + benchmarks.Details + benchmarks.GoalTable(report.Goals())
-	return f.publish("desk-second", report, text, !f.quick)
+	return f.publish("desk-second", report, text, f.isWholeDesk())
 }
 
 // measureManifest times a manifest against single requests through a running node.
