@@ -140,6 +140,9 @@ func otherArticle(r Raw) string {
 	return ""
 }
 
+// IsGivenName reports whether the table knows the word as a given name and not as a surname.
+func (t *Token) IsGivenName() bool { return t.givenOnly }
+
 // SharesFamily reports whether the two words belong to one spelling family.
 func (t *Token) SharesFamily(u *Token) bool {
 	for i, j := 0, 0; i < len(t.Families) && j < len(u.Families); {
