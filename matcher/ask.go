@@ -5,13 +5,16 @@ import (
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
-// questionOrder lists what a traveller can be asked for: first what completes the papers, then the most telling.
-var questionOrder = []string{
-	watchlist.SettleNameOfTraveller, watchlist.SettleBirthOfTraveller, watchlist.SettleDocumentOfTraveller,
+// paperQuestions ask for what completes the papers.
+var paperQuestions = []string{watchlist.SettleNameOfTraveller, watchlist.SettleBirthOfTraveller, watchlist.SettleDocumentOfTraveller}
+
+// questionOrder lists what a traveller can be asked for: first the papers, then the photo, which no lie changes.
+var questionOrder = slices.Concat(paperQuestions, []string{
 	watchlist.SettlePhotoOfTraveller, watchlist.SettleParentsOfTraveller, watchlist.SettleBirthPlaceOfTraveller,
-}
+})
 
 // askFor names what the officer should add to the probe: what would settle one of the candidates, and the
 // document's number again when it is close to a reported one.
@@ -29,7 +32,7 @@ func (q *query) askFor(candidates []scored) (out []watchlist.Settle) {
 // only what the entry can be compared with. What incomplete papers lack is always asked for, all else within the budget.
 func (q *query) questions(c *scored) (out []string) {
 	p, e := q.probe, c.Entry
-	worthAsking := q.isWorthAsking(c)
+	worthPhoto, worthAsking := q.isWorthAsking(c)
 	unresolved := q.isUnresolved(c)
 	if unresolved && len(p.Names) == 0 && len(e.Names) > 0 {
 		out = append(out, watchlist.SettleNameOfTraveller)
@@ -42,26 +45,45 @@ func (q *query) questions(c *scored) (out []string) {
 	if misread || (unresolved || worthAsking) && len(p.Documents) == 0 && slices.ContainsFunc(e.Documents, identifies) {
 		out = append(out, watchlist.SettleDocumentOfTraveller)
 	}
-	if !worthAsking {
-		return out
-	}
-	if q.photoWouldTell(e) {
+	if worthPhoto && q.photoWouldTell(e) {
 		out = append(out, watchlist.SettlePhotoOfTraveller)
 	}
-	return append(out, q.descentQuestions(c)...)
+	if worthAsking && !hasOtherParents(c.Evidence) {
+		out = append(out, q.descentQuestions(c)...)
+	}
+	return out
 }
 
-// isWorthAsking reports whether the name brought an entry up, everything compared agrees with it, and the papers are
-// rare enough for the budget of questions. Answers do not count towards that, so giving one never ends a doubt by itself.
-func (q *query) isWorthAsking(c *scored) bool {
-	disagrees := func(ev watchlist.Evidence) bool { return ev.LLR <= -undecided }
-	if q.m.c.TargetAskRate == 0 || !c.by.Name && !c.by.Birth || slices.ContainsFunc(c.deciding, disagrees) {
-		return false
+// isWorthAsking reports whether a namesake is worth a photo, and whether he is worth the other questions. The papers must
+// be rare enough for the budget of questions, and disagree in nothing but nationality and date of birth. Answers do not
+// count towards that, so giving one never ends a doubt by itself.
+//
+// Dates are forged too, so a date that is far off is still worth a photo. It is worth other questions only where the
+// name is rare.
+func (q *query) isWorthAsking(c *scored) (photo, others bool) {
+	e := c.Entry
+	canCompare := len(e.Faces)+len(e.Documents) > 0 || e.Parents != (watchlist.Parents{}) || birthPlaceOf(e) != ""
+	isNamesake := c.by.Name || c.by.Birth
+	if q.m.c.TargetAskRate == 0 || !isNamesake || !canCompare || slices.ContainsFunc(c.deciding, rulesOutQuestions) {
+		return false, false
 	}
-	if e := c.Entry; len(e.Faces)+len(e.Documents) == 0 && e.Parents == (watchlist.Parents{}) && birthPlaceOf(e) == "" {
-		return false
+	papers, limits := withoutLines(c.deciding, isAnswer), q.limitsFor(e)
+	gap := findLine(papers, watchlist.EvidenceBirth).Params[score.ParamGap]
+	isFarOff := gap == score.GapPlain || gap == score.GapWide
+	excess := excessOfName(papers)
+	if isFarOff && len(e.Faces) == 0 && excess == 0 {
+		return false, false
 	}
-	return q.reaches(c, slices.DeleteFunc(slices.Clone(c.deciding), isAnswer), q.limitsFor(c.Entry).ask)
+	photo = q.reaches(c, papers, limits.ask-excess)
+	if isFarOff {
+		return photo, photo && excess > 0 && q.reaches(c, papers, leastThreshold-excess)
+	}
+	return photo, photo
+}
+
+// rulesOutQuestions reports whether a line disagrees in a way that no second passport and no estimated or forged date explains.
+func rulesOutQuestions(ev watchlist.Evidence) bool {
+	return ev.LLR <= -undecided && ev.Kind != watchlist.EvidenceNationality && ev.Kind != watchlist.EvidenceBirth
 }
 
 // photoWouldTell reports whether the probe lacks a photo of the person present, and one would count for the entry.
@@ -75,18 +97,21 @@ func (q *query) descentQuestions(c *scored) []string {
 	e := c.Entry
 	var codes []string
 	var lines []watchlist.Evidence
-	if q.lacksParents(e) {
+	if lacksParents(e, c.Evidence) {
 		if ev, ok := score.CompareParents(q.table, e.Parents, e.Parents, e.Names); ok {
 			codes, lines = append(codes, watchlist.SettleParentsOfTraveller), append(lines, ev)
 		}
 	}
-	if place := birthPlaceOf(e); place != "" && q.probe.Birth.Place == "" {
+	// A probe can give a place of birth only beside a date.
+	lacksPlace := precision(q.probe.Birth) > 0 && findLine(c.Evidence, watchlist.EvidenceBirthPlace).Code == ""
+	if place := birthPlaceOf(e); place != "" && lacksPlace {
 		if ev, ok := score.CompareBirthPlace(q.table, place, e.Births); ok {
 			codes, lines = append(codes, watchlist.SettleBirthPlaceOfTraveller), append(lines, ev)
 		}
 	}
 	carries := func(more ...watchlist.Evidence) bool {
-		return q.reaches(c, slices.Concat(c.deciding, more), q.limitsFor(e).refer)
+		all := slices.Concat(c.deciding, more)
+		return !lacksProofOfMarriedName(all) && q.reaches(c, all, q.limitsFor(e).refer)
 	}
 	if len(lines) == 0 || !carries(lines...) {
 		return nil
@@ -103,10 +128,25 @@ func (q *query) descentQuestions(c *scored) []string {
 	return codes
 }
 
+// lacksOneParent reports whether the only parent that the traveller named agrees, and both would carry the entry over the
+// threshold. He has answered, but withholding the other name must not clear him.
+func (q *query) lacksOneParent(c *scored) bool {
+	code := findLine(c.deciding, watchlist.EvidenceParents).Code
+	if code != score.CodeFatherSame && code != score.CodeMotherSame {
+		return false
+	}
+	both, _ := score.CompareParents(q.table, c.Entry.Parents, c.Entry.Parents, c.Entry.Names)
+	if _, worthAsking := q.isWorthAsking(c); !worthAsking || both.Code != score.CodeParentsSame {
+		return false
+	}
+	others := withoutLines(c.deciding, func(ev watchlist.Evidence) bool { return ev.Kind == watchlist.EvidenceParents })
+	return q.reaches(c, append(others, both), q.limitsFor(c.Entry).refer)
+}
+
 // birthPlaceOf gives an entry's first place of birth, or "".
 func birthPlaceOf(e *watchlist.Entry) string {
 	for _, b := range e.Births {
-		if b.Place != "" {
+		if !names.IsPlaceholder(b.Place) {
 			return b.Place
 		}
 	}

@@ -11,31 +11,12 @@ import (
 type scored struct {
 	watchlist.Candidate
 	by Admission
-	// deciding are the lines of Evidence that the decision goes by; see decidingEvidence.
+	// deciding are the lines of Evidence that the decision goes by; see withoutDenials and withoutDoubts.
 	deciding []watchlist.Evidence
 	// questions are the codes of what the traveller could add to settle a candidate that does not pass.
 	questions []string
-}
-
-// isAnswer reports whether a line compares something that a traveller adds to the papers.
-func isAnswer(ev watchlist.Evidence) bool {
-	return ev.Kind == watchlist.EvidenceFace || ev.Kind == watchlist.EvidenceParents || ev.Kind == watchlist.EvidenceBirthPlace
-}
-
-// decidingEvidence leaves out the answers that speak against an entry without contradicting it, so that true
-// information hides nobody: a poor photo, one parent of two, or the district in place of the village. What
-// contradicts is a face that is clearly another person's, or parents of whom none agrees.
-func (q *query) decidingEvidence(evidence []watchlist.Evidence, face *faceHit) []watchlist.Evidence {
-	isDoubt := func(ev watchlist.Evidence) bool {
-		if ev.Kind == watchlist.EvidenceFace {
-			return ev.LLR < 0 && !clearlyAnother(q.spaces[face.space].calibration, face.Score)
-		}
-		return isAnswer(ev) && ev.LLR < 0 && ev.Code != score.CodeParentsDiffer
-	}
-	if !slices.ContainsFunc(evidence, isDoubt) {
-		return evidence
-	}
-	return slices.DeleteFunc(slices.Clone(evidence), isDoubt)
+	// lacksOneParent tells that one parent agrees, and that it takes the other, whom the traveller did not name, to pass.
+	lacksOneParent bool
 }
 
 // passes reports whether a candidate reaches the first line. Three things pass whatever the rest
@@ -50,6 +31,8 @@ func (q *query) passes(c *scored, face *faceHit) bool {
 		return true
 	case c.by.Name && c.Entry.AlertsAnyway() && !isContradicted(c.deciding):
 		return true
+	case lacksProofOfMarriedName(c.deciding):
+		return false
 	case !c.by.Name && !c.by.Birth && !c.by.Document && supportOf(c.Evidence) < 2:
 		// A face that no paper supports has had its share of the budget above.
 		return false
@@ -72,22 +55,26 @@ func isSameDocument(ev watchlist.Evidence) bool {
 	return ev.Code == score.CodeDocumentExact || ev.Code == score.CodeDocumentConfusable
 }
 
-// selectCandidates picks what a lead lists of some scored entries: those that pass and, if there are none and
-// namesakes is set, the namesakes that incomplete papers can't rule out. A wide list has all.
-func (q *query) selectCandidates(list []scored, namesakes bool) (out []watchlist.Candidate) {
-	namesakes = namesakes && !slices.ContainsFunc(list, func(c scored) bool { return c.AboveThreshold })
-	var below []watchlist.Candidate
+// selectCandidates picks what a lead lists of some scored entries: those that pass or are unsettled and, if there are
+// none and namesakes is set, the namesakes that incomplete papers can't rule out. A wide list has all.
+func (q *query) selectCandidates(list []scored, namesakes bool) []watchlist.Candidate {
+	namesakes = namesakes && !slices.ContainsFunc(list, isReferred)
+	var above, unsettled, below []watchlist.Candidate
 	for _, c := range list {
 		switch {
 		case c.AboveThreshold:
-			out = append(out, c.Candidate)
+			above = append(above, c.Candidate)
+		case c.Unsettled:
+			unsettled = append(unsettled, c.Candidate)
 		case namesakes && q.isUnresolved(&c), q.wide && c.by.any():
 			below = append(below, c.Candidate)
 		}
 	}
 	// Those that pass come first, so that the limit never cuts one off for an entry that does not.
-	return append(out, below...)
+	return slices.Concat(above, unsettled, below)
 }
+
+func isReferred(c scored) bool { return c.AboveThreshold || c.Unsettled }
 
 // isUnresolved reports whether a name or a document number brought an entry up, nothing rules it
 // out, and the papers are incomplete.
@@ -113,22 +100,38 @@ func (q *query) decide(list []scored) {
 			continue
 		}
 		visible = append(visible, c)
-		if !c.AboveThreshold {
-			q.lead.Decision.RuledOut++
-		}
 	}
+	q.setOutcome(visible)
 	q.lead.Withheld = ranked(q.selectCandidates(hidden, true), q.probe.Limit)
 
 	// An officer is told nothing of a person whom the traveller almost certainly is not. Programs rely on the namesakes.
 	shown := q.selectCandidates(visible, !q.probe.FirstLine || q.probe.Program)
 	q.lead.Truncated = q.found.more || len(shown) > q.probe.Limit
 	q.lead.Candidates = ranked(shown, q.probe.Limit)
+}
 
-	switch ask := q.askFor(visible); {
-	case q.lead.Decision.RuledOut < len(visible) || slices.ContainsFunc(q.lead.Documents, isReported):
+// setOutcome says what the officer does next, and marks the unsettled namesakes once no question is left to ask.
+func (q *query) setOutcome(list []scored) {
+	questions := q.askFor(list)
+	open := slices.DeleteFunc(slices.Clone(questions), func(s watchlist.Settle) bool { return q.cannotAnswer(s.Code) })
+	refer := slices.ContainsFunc(list, isReferred) || slices.ContainsFunc(q.lead.Documents, isReported)
+	isFinal := refer || len(open) == 0
+	for i := range list {
+		c := &list[i]
+		c.Unsettled = isFinal && q.isUnsettled(c)
+		if !isReferred(*c) {
+			q.lead.Decision.RuledOut++
+		}
+	}
+	switch {
+	case refer || slices.ContainsFunc(list, isReferred):
 		q.lead.Outcome = watchlist.OutcomeRefer
-	case len(ask) > 0 || len(q.lead.Documents) > 0:
-		q.lead.Outcome, q.lead.AskFor = watchlist.OutcomeNeedMore, ask
+	case len(open) > 0:
+		q.lead.Outcome, q.lead.AskFor = watchlist.OutcomeNeedMore, open
+	case slices.ContainsFunc(questions, func(s watchlist.Settle) bool { return slices.Contains(paperQuestions, s.Code) }):
+		q.lead.Outcome = watchlist.OutcomeNotChecked
+	case len(q.lead.Documents) > 0:
+		q.lead.Outcome = watchlist.OutcomeNeedMore
 	default:
 		q.lead.Outcome = watchlist.OutcomeNone
 	}

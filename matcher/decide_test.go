@@ -217,7 +217,7 @@ func TestParentsAndPlaceTellNamesakesApart(t *testing.T) {
 		})
 	}
 	says := func(father, mother, place string) *watchlist.Lead {
-		return d.check("Mamadou Diallo", "1984-05-17", func(p *watchlist.Probe) {
+		return d.check("Mamadou Diallo", "1984-05-17", readFromDocument, func(p *watchlist.Probe) {
 			p.Parents, p.Birth.Place = watchlist.Parents{Father: father, Mother: mother}, place
 		})
 	}

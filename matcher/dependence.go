@@ -37,6 +37,7 @@ const (
 //
 //   - A fitting nationality counts less when the name fits too: by the share that is
 //     left among strangers of like names (score.Calibration.NationalityKept).
+//   - What a namesake or a relative shares with the listed person counts less; see relatives.go.
 //   - Name, birth, sex, nationality and number come from one document. Who shows
 //     another's papers differs in all of them, and that is one fact, not five: their
 //     sum s, where it is below 0, becomes log10((10^s + r)/(1 + r)) for the odds r of
@@ -79,6 +80,10 @@ func adjust(evidence []watchlist.Evidence, prior float64) []watchlist.Adjustment
 			Code: CodeNationalityFollowsName, LLR: twice,
 			Reason: "Le nom laisse déjà attendre cette nationalité : elle compte moins.",
 		})
+	}
+	for _, a := range adjustForRelatives(evidence) {
+		papers += a.LLR
+		out = append(out, a)
 	}
 	// By rounding, a sum of nearly 0 may have nothing to give back.
 	if shared := math.Log10((math.Pow(10, papers)+othersPapers)/(1+othersPapers)) - papers; papers < 0 && shared > 0 {

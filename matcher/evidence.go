@@ -82,16 +82,21 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	if ev, weak, ok := q.compareNames(e); ok {
 		by.Name = !weak && ev.Score >= NameThreshold
 		by.Birth = (s.byBirth || s.unindexed) && !weak && ev.LLR >= 0 && ev.Code != score.CodeNameDifferent
+		if !by.Name && !by.Birth {
+			if part, found := q.compareNamesInPart(e); found {
+				ev, by.Birth = part, true
+			}
+		}
 		add(ev, true)
 	}
 	if p.Birth != (watchlist.Birth{}) && len(e.Births) > 0 {
 		add(compare.birth(p.Birth, e.Births))
 	}
 	if p.Birth.Place != "" {
-		add(score.CompareBirthPlace(q.table, p.Birth.Place, e.Births))
+		add(q.markStated(score.CompareBirthPlace(q.table, p.Birth.Place, e.Births)))
 	}
 	if p.Parents != (watchlist.Parents{}) && e.Parents != (watchlist.Parents{}) {
-		add(score.CompareParents(q.table, p.Parents, e.Parents, e.Names))
+		add(q.markStated(score.CompareParents(q.table, p.Parents, e.Parents, e.Names)))
 	}
 	if p.Sex != "" && e.Sex != "" {
 		add(compare.sex(p.Sex, e.Sex))

@@ -2,7 +2,6 @@ package matcher
 
 import (
 	"math"
-	"slices"
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
@@ -90,14 +89,14 @@ func answersOf(e watchlist.EntryProfile, faces bool) (a answers) {
 
 // prediction holds the histograms of what strangers' papers are worth against some entries, by the answers that these can use.
 type prediction struct {
-	// all is for all strangers, agreeing for those whose papers disagree in nothing: only they can be asked a question.
-	all, agreeing [answerSets]*histogram
+	// all is for all strangers, askable for those whose date of birth allows a question.
+	all, askable [answerSets]*histogram
 }
 
-// nameCounts are histograms of names in units of shareUnit, for strangers whose nationality fits the entry and for the others.
-type nameCounts struct{ fitting, foreign [llrBins]int64 }
+// nameCounts is a histogram of names in units of shareUnit.
+type nameCounts [llrBins]int64
 
-func histogramOf(counts *[llrBins]int64) *histogram {
+func histogramOf(counts *nameCounts) *histogram {
 	h := new(histogram)
 	for bin, n := range counts {
 		h[bin] = float64(n) * shareUnit
@@ -131,14 +130,16 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 				continue
 			}
 			if p.all[a] == nil {
-				p.all[a], p.agreeing[a] = new(histogram), new(histogram)
+				p.all[a], p.askable[a] = new(histogram), new(histogram)
 			}
-			births := cal.BirthChances(watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit)
-			fitting := histogramOf(&counts.fitting)
-			p.all[a].add(fitting.combine(births), lowestLLR, math.Inf(1))
-			p.all[a].add(histogramOf(&counts.foreign).combine(births), lowestLLR, math.Inf(1))
-			births = slices.DeleteFunc(births, func(c score.Chance) bool { return c.LLR <= -undecided })
-			p.agreeing[a].add(fitting.combine(births), lowestLLR, math.Inf(1))
+			precision, yearShare := watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit
+			namesakes := histogramOf(counts)
+			papers := namesakes.combine(cal.BirthChances(precision, yearShare))
+			p.all[a].add(papers, lowestLLR, math.Inf(1))
+			if answers(a)&answerPhoto == 0 {
+				papers = namesakes.combine(cal.CloseBirthChances(precision, yearShare))
+			}
+			p.askable[a].add(papers, lowestLLR, math.Inf(1))
 		}
 	}
 	return p
@@ -148,34 +149,32 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
 	cal := score.Shipped()
 	var compatriot, foreigner float64
-	othersCounts := &counts.fitting
 	if shape.nationality && e.HasNationality {
-		othersCounts = &counts.foreign
 		same, differs := cal.NationalityChances(e.Nationality)
 		compatriot, foreigner = same.LLR, differs.LLR
 		if shape.document && e.HasDocument {
 			compatriot += score.OtherDocumentLLR
 		}
 	}
-	add := func(to *[llrBins]int64, chances []score.Chance, llr float64) {
+	add := func(chances []score.Chance, llr float64) {
 		if e.HasSex {
 			llr += score.SexChance().LLR
 		}
 		for _, c := range chances {
-			to[binOf(c.LLR+llr)] += int64(c.Share * max(1, e.Weight) / shareUnit)
+			counts[binOf(c.LLR+llr)] += int64(c.Share * max(1, e.Weight) / shareUnit)
 		}
 	}
 	for _, words := range e.Names {
 		if !e.HasNationality {
-			add(&counts.fitting, cal.NameChances(words, short), 0)
+			add(cal.NameChances(words, short), 0)
 			continue
 		}
 		if !shape.nationality {
 			words = withoutNationality(words, e.Nationality)
 		}
 		same, others := cal.NameChancesByNationality(words, short, e.Nationality)
-		add(&counts.fitting, same, compatriot)
-		add(othersCounts, others, foreigner)
+		add(same, compatriot)
+		add(others, foreigner)
 	}
 }
 
@@ -203,7 +202,7 @@ func (p prediction) alerts(faces []score.Chance) *histogram {
 // questions gives the histogram of the papers that fall short of a threshold by no more than an answer can add.
 func (p prediction) questions(threshold float64) *histogram {
 	total := new(histogram)
-	for a, h := range p.agreeing {
+	for a, h := range p.askable {
 		switch {
 		case h == nil, a == 0:
 		case answers(a) == answerBirthPlace:

@@ -6,6 +6,7 @@ import (
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 // ForecastAlerts returns a function that says when an entry alerts, on the list as it is at this call.
@@ -70,7 +71,20 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 	case out.When != watchlist.AlertsAlways && f.alone != f.budgets:
 		out.Displaced = isWorse(out.When, f.condition(&plain, f.alone))
 	}
+	if out.When == watchlist.AlertsAfterQuestion {
+		out.ReliesOnWord = f.condition(withoutDescent(plain), f.budgets).Indistinct()
+	}
 	return out
+}
+
+// withoutDescent gives an entry without what a traveller can lie about: parents and places of birth.
+func withoutDescent(e watchlist.Entry) *watchlist.Entry {
+	e.Parents = watchlist.Parents{}
+	e.Births = slices.Clone(e.Births)
+	for i := range e.Births {
+		e.Births[i].Place = ""
+	}
+	return &e
 }
 
 // condition is the worst that becomes of the papers that an entry's person may hold.
@@ -150,7 +164,7 @@ func (f *forecaster) toAdd(e *watchlist.Entry) (out []watchlist.Settle) {
 	if len(out) == 0 || asked && !slices.ContainsFunc(e.Faces, f.m.comparable) {
 		out = appendSettle(out, watchlist.SettlePhotoOfListed)
 	}
-	if asked && (e.Parents.Father == "" || e.Parents.Mother == "") {
+	if asked && (names.IsPlaceholder(e.Parents.Father) || names.IsPlaceholder(e.Parents.Mother)) {
 		out = appendSettle(out, watchlist.SettleParentsOfListed)
 	}
 	return out

@@ -96,9 +96,16 @@ func (q *query) weigh(s *suspect) (c scored, ok bool) {
 	c = scored{Candidate: watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by: by}
 	fused := q.m.c.Fuser.Fuse(evidence, by, c.Prior)
 	c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
-	c.deciding = q.decidingEvidence(evidence, s.face)
-	if c.AboveThreshold = q.passes(&c, s.face); !c.AboveThreshold {
-		c.Band, c.questions = watchlist.BandWeak, q.questions(&c)
+	undenied := withoutDenials(evidence)
+	c.deciding = q.withoutDoubts(undenied, s.face)
+	c.AboveThreshold = q.passes(&c, s.face)
+	switch {
+	case !c.AboveThreshold:
+		c.Band = watchlist.BandWeak
+		c.questions = q.questions(&c)
+		c.lacksOneParent = q.lacksOneParent(&c)
+	case len(undenied) < len(evidence):
+		c.Band = q.m.c.Fuser.Fuse(undenied, by, c.Prior).Band
 	}
 	return c, true
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 // unsettled is the |LLR| of a face up to which another photo may change the
@@ -34,7 +35,7 @@ func (q *query) settles(e *watchlist.Entry, evidence []watchlist.Evidence) []wat
 	add(watchlist.SettleDocumentOfTraveller, len(q.probe.Documents) == 0 && len(e.Documents) > 0)
 	add(watchlist.SettleBirthOfTraveller, mine < theirs)
 	add(watchlist.SettleNameOfTraveller, len(q.probe.Names) == 0 && len(e.Names) > 0)
-	add(watchlist.SettleParentsOfTraveller, q.lacksParents(e))
+	add(watchlist.SettleParentsOfTraveller, lacksParents(e, evidence))
 	add(watchlist.SettlePhotoOfListed, !comparable)
 	add(watchlist.SettleBirthOfListed, theirs < fullDate && mine >= theirs)
 	return out
@@ -45,9 +46,10 @@ func (q *query) comparesFaceOf(e *watchlist.Entry) bool {
 	return slices.ContainsFunc(e.Faces, q.m.comparable) && (q.m.c.FacesOff == nil || !q.m.c.FacesOff())
 }
 
-// lacksParents reports whether the entry names parents and the probe does not.
-func (q *query) lacksParents(e *watchlist.Entry) bool {
-	return q.probe.Parents == (watchlist.Parents{}) && e.Parents != (watchlist.Parents{})
+// lacksParents reports whether the entry names a parent, and the probe none that could be compared.
+func lacksParents(e *watchlist.Entry, evidence []watchlist.Evidence) bool {
+	namesParent := !names.IsPlaceholder(e.Parents.Father) || !names.IsPlaceholder(e.Parents.Mother)
+	return namesParent && findLine(evidence, watchlist.EvidenceParents).Code == ""
 }
 
 func appendSettle(list []watchlist.Settle, code string) []watchlist.Settle {

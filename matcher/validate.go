@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -88,6 +89,7 @@ func check(p *watchlist.Probe) error {
 	if len(p.Photos)+len(p.Templates)+len(p.Names)+len(p.Documents)+len(p.Objects) == 0 {
 		add("", "nothing_to_search", "give at least a photo, a name or a document; birth, sex and nationality alone find nobody")
 	}
+	checkAnswers(p, add)
 	checkCircumstances(p, add)
 	if len(errs) == 0 {
 		return nil
@@ -135,6 +137,20 @@ func checkSamples(p *watchlist.Probe, add func(ptr, code, detail string)) {
 		}
 		if t.Model == "" {
 			add(ptr+"/model", "required", "a template names its model")
+		}
+	}
+}
+
+// checkAnswers checks what a probe says about the traveller's answers.
+func checkAnswers(p *watchlist.Probe, add func(ptr, code, detail string)) {
+	for i, code := range p.CannotAnswer {
+		if !slices.Contains(questionOrder, code) {
+			add(fmt.Sprintf("/cannot_answer/%d", i), "unknown_value", "give one of "+strings.Join(questionOrder, ", "))
+		}
+	}
+	for i, kind := range p.FromDocument {
+		if kind != watchlist.EvidenceParents && kind != watchlist.EvidenceBirthPlace {
+			add(fmt.Sprintf("/from_document/%d", i), "unknown_value", "give parents or birth_place")
 		}
 	}
 }

@@ -2,6 +2,7 @@ package biographic
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 
@@ -36,6 +37,10 @@ func TestBornAlike(t *testing.T) {
 	put(t, x, "day", "Ibrahima TANDIAN", birth(t, "1982-06-07", ""), "SEN")
 	put(t, x, "range", "Ibrahima TANDIAN", birth(t, "1980", "1984"), "SEN")
 	put(t, x, "default", "Moussa DIOP", birth(t, "1982-01-01", ""), "SEN")
+	put(t, x, "rare", "Tunde AKINWOLE", birth(t, "1982", ""), "NGA")
+	for i := range mostHoldersOfRare {
+		put(t, x, watchlist.EntryID(fmt.Sprint("older", i)), "Ibrahima Diop TANDIAN", birth(t, "1950", ""), "SEN")
+	}
 	for _, c := range []struct {
 		name, date string
 		want       []watchlist.EntryID
@@ -49,6 +54,7 @@ func TestBornAlike(t *testing.T) {
 		{"Papa Ibrahima Tandian", "1985", nil},
 		{"Papa Ibrahima Tandian", "", nil},
 		{"Awa Diop", "1982-01-01", nil},
+		{"Babatunde Akinwole", "1982-08-17", []watchlist.EntryID{"rare"}},
 	} {
 		if got := x.BornAlike([]watchlist.Name{{Full: c.name}}, birth(t, c.date, "")); !slices.Equal(got, c.want) {
 			t.Errorf("%s, %s: %v, want %v", c.name, c.date, got, c.want)

@@ -50,6 +50,7 @@ type record struct {
 	births      []watchlist.Birth
 	nationality watchlist.Country
 	public      bool
+	isMale      bool
 	// The entry has a photo, a sex, a parent, a place of birth, a document.
 	hasFace, hasSex, hasParents, hasBirthPlace, hasDocument bool
 }
@@ -113,10 +114,11 @@ func (l *list) take(id watchlist.EntryID) *record {
 func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	r := &record{
 		id: e.ID, public: e.Source.IsPublic(),
-		hasFace: len(e.Faces) > 0, hasSex: e.Sex != "", hasParents: e.Parents != watchlist.Parents{}, hasDocument: len(e.Documents) > 0,
+		hasFace: len(e.Faces) > 0, hasSex: e.Sex != "", isMale: e.Sex == watchlist.SexMale, hasDocument: len(e.Documents) > 0,
+		hasParents: !names.IsPlaceholder(e.Parents.Father) || !names.IsPlaceholder(e.Parents.Mother),
 	}
 	for _, b := range e.Births {
-		r.hasBirthPlace = r.hasBirthPlace || b.Place != ""
+		r.hasBirthPlace = r.hasBirthPlace || !names.IsPlaceholder(b.Place)
 		r.births = append(r.births, watchlist.Birth{From: b.From, To: b.To})
 	}
 	if len(e.Nationalities) > 0 {

@@ -6,8 +6,12 @@ import (
 	"vigie/watchlist"
 )
 
+// mostHoldersOfRare is the number of entries up to which a word finds its holders by the year alone. That finds a rare
+// surname beside a clipped given name.
+const mostHoldersOfRare = 10
+
 // BornAlike lists, in the order of their ids, the entries that share the full date of birth and
-// one word of a name with a probe, or the year of birth and two words. Day and month may have
+// one word of a name with a probe, or the year of birth and two words or a rare one. Day and month may have
 // changed places.
 func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watchlist.EntryID {
 	x.mu.RLock()
@@ -21,8 +25,10 @@ func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watch
 	for _, year := range birthYears(birth) {
 		shared := map[*record]int{}
 		for _, w := range words {
+			isRare := w.holders <= mostHoldersOfRare
 			for _, r := range x.list.postings[posting{w, year}] {
-				if shared[r]++; shared[r] == 2 || shared[r] == 1 && r.bornOn(birth) {
+				shared[r]++
+				if isRare || shared[r] == 2 || r.bornOn(birth) {
 					found = append(found, r.id)
 				}
 			}
@@ -32,10 +38,16 @@ func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watch
 	return slices.Compact(found)
 }
 
-// bornOn reports whether the record has the same full date of birth.
+// bornOn reports whether the record has the same full date of birth. A register's default day is shared by so many that it
+// counts only for a woman who may have married, and whom her parents or her photo can tell from the others.
 func (r *record) bornOn(birth watchlist.Birth) bool {
+	mayBeWife := !r.isMale && (r.hasParents || r.hasFace)
+	countsDefault := mayBeWife && birth.From.IsRegisterDefault()
+	if birth.Precision() != watchlist.BirthByDay && !countsDefault {
+		return false
+	}
 	swapped := watchlist.PartialDate{Year: birth.From.Year, Month: birth.From.Day, Day: birth.From.Month}
-	return birth.Precision() == watchlist.BirthByDay && slices.ContainsFunc(r.births, func(b watchlist.Birth) bool {
+	return slices.ContainsFunc(r.births, func(b watchlist.Birth) bool {
 		return b.To.IsZero() && (b.From == birth.From || b.From == swapped)
 	})
 }

@@ -24,6 +24,23 @@ const (
 	CodeBirthDiffers     = "birth_different"
 )
 
+// ParamGap says of a line on dates of birth in different years how much that difference means. It is absent where a slip
+// of the pen or a good estimate explains it.
+const ParamGap = "gap"
+
+// The values of ParamGap.
+const (
+	// GapPlain: two full dates differ in year and day, or any two dates by more than ten years.
+	GapPlain = "plain"
+	// GapWide: an estimate is off by more than usual.
+	GapWide = "wide"
+	// GapRegistered: two registered dates are a few years apart, and one has a register's default day.
+	GapRegistered = "registered"
+)
+
+// mostYearsOff is the number of years by which an estimated age is often wrong.
+const mostYearsOff = 5
+
 // The outcomes of a comparison of two dates of birth, in the calibration file.
 // Whether the dates are full or default decides what they can show.
 const (
@@ -132,7 +149,7 @@ func apartOutcome(years int, precise bool) string {
 
 // CompareBirth holds the probe's date of birth against each of the entry's and
 // reports the most telling one. Params are "years" (whole years apart, when not
-// 0). It returns false when either side has no date.
+// 0) and ParamGap. It returns false when either side has no date.
 func CompareBirth(probe watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool) {
 	return Shipped().CompareBirth(probe, entry)
 }
@@ -155,13 +172,13 @@ func (c *Calibration) CompareBirth(probe watchlist.Birth, entry []watchlist.Birt
 
 func (c *Calibration) births(p, e watchlist.Birth) watchlist.Evidence {
 	if p.To.IsZero() && e.To.IsZero() {
-		return c.birthEvidence(BirthOutcome(p.From, e.From), p.From.Year-e.From.Year)
+		return c.birthEvidence(BirthOutcome(p.From, e.From), p.From.Year-e.From.Year, full(p.From) && full(e.From))
 	}
 	loP, hiP := span(p)
 	loE, hiE := span(e)
 	if loP <= hiE && loE <= hiP {
 		if day(last(p), 99) < day(e.From, 0) || day(last(e), 99) < day(p.From, 0) {
-			return c.birthEvidence(birthYearOnly, 0)
+			return c.birthEvidence(birthYearOnly, 0, false)
 		}
 		// Inside a range the evidence shrinks with the width of the years that would
 		// have fitted.
@@ -174,14 +191,26 @@ func (c *Calibration) births(p, e watchlist.Birth) watchlist.Evidence {
 	if hiP < loE {
 		years = loE - hiP
 	}
-	return c.birthEvidence(apartOutcome(years, false), years)
+	return c.birthEvidence(apartOutcome(years, false), years, false)
 }
 
-func (c *Calibration) birthEvidence(outcome string, years int) watchlist.Evidence {
+// birthEvidence words an outcome; registered tells that both dates have a day.
+func (c *Calibration) birthEvidence(outcome string, years int, registered bool) watchlist.Evidence {
 	w := birthWords[outcome]
 	ev := watchlist.Evidence{Kind: watchlist.EvidenceBirth, Score: w.score, LLR: c.birth[outcome], Code: w.code, Reason: w.reason}
-	if years != 0 {
-		ev.Params = map[string]string{"years": strconv.Itoa(max(years, -years))}
+	if years == 0 {
+		return ev
+	}
+	years = max(years, -years)
+	ev.Params = map[string]string{"years": strconv.Itoa(years)}
+	switch {
+	case outcome == birthDayMonth:
+	case outcome != birthNear && outcome != birthFar:
+		ev.Params[ParamGap] = GapPlain
+	case years > mostYearsOff:
+		ev.Params[ParamGap] = GapWide
+	case registered:
+		ev.Params[ParamGap] = GapRegistered
 	}
 	return ev
 }

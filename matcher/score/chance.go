@@ -2,6 +2,7 @@ package score
 
 import (
 	"math"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -98,6 +99,16 @@ func (c *Calibration) BirthChances(precision watchlist.BirthPrecision, sameYear 
 	return out
 }
 
+// CloseBirthChances is BirthChances for the dates that may well be the listed person's: all but GapPlain and GapWide.
+func (c *Calibration) CloseBirthChances(precision watchlist.BirthPrecision, sameYear float64) []Chance {
+	out := slices.DeleteFunc(c.BirthChances(precision, sameYear), func(chance Chance) bool { return chance.LLR < 0 })
+	if precision == watchlist.BirthByYear {
+		// The outcome birthFar begins at three years, on either side.
+		out = append(out, Chance{2 * (mostYearsOff - 2) * sameYear, c.birth[birthFar]})
+	}
+	return out
+}
+
 // SameYear is the share of pairs of strangers who were born in one year, as calibrated.
 func (c *Calibration) SameYear() float64 { return c.data.Births.YearShare }
 
@@ -112,11 +123,11 @@ func (c *Calibration) birthShare(outcome string) float64 {
 }
 
 // NationalityChances lists how a stranger's nationality compares with a listed one: it is the same, or it
-// differs. nationals is EntryProfile.Nationality.
+// differs as a neighbour's does. nationals is EntryProfile.Nationality.
 func (c *Calibration) NationalityChances(nationals watchlist.Proportion) (same, differs Chance) {
 	share := c.nationalShare(nationals)
 	same = Chance{share, min(maxNationalityLLR, max(0, math.Log10(ownNationality/share)))}
-	return same, Chance{1 - share, min(nationalityDiffers, math.Log10((1-ownNationality)/(1-share)))}
+	return same, Chance{1 - share, nationalityOfNeighbour}
 }
 
 // nationalShare estimates the share of travellers who have a nationality.

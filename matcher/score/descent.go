@@ -78,9 +78,11 @@ func compareParent(table *names.Table, probe, entry string, own []*names.Token) 
 }
 
 // withoutOwn drops the last and the first word of a parent's name where the child bears it, since
-// the surname is written at either end. A name of one word is a given name and stays.
+// the surname is written at either end. A name of one word stays, unless it is that surname alone.
 func withoutOwn(words, own []*names.Token) []*names.Token {
 	switch last := len(words) - 1; {
+	case last == 0 && !words[0].IsGivenName() && holdsWord(own, words[0]):
+		return nil
 	case last < 1:
 		return words
 	case holdsWord(own, words[last]):
@@ -110,13 +112,13 @@ func CompareBirthPlace(table *names.Table, probe string, entry []watchlist.Birth
 	return ev, ok
 }
 
-// fillerWords stand in a register's field without naming anybody or any place: "unknown" and "the late".
-var fillerWords = []string{"inconnu", "inconnue", "unknown", "desconhecido", "desconhecida", "neant", "xxx", "feu", "feue", "late"}
-
 // nameWords gives the words of a text that name somebody or a place.
 func nameWords(table *names.Table, text string) []*names.Token {
+	if names.IsPlaceholder(text) {
+		return nil
+	}
 	return slices.DeleteFunc(table.Parse(watchlist.Name{Full: text}).Tokens, func(t *names.Token) bool {
-		return t.Class == names.Particle || t.Class == names.Initial || slices.Contains(fillerWords, t.Text)
+		return !isWholeWord(t) || names.IsFiller(t.Text)
 	})
 }
 

@@ -1,6 +1,8 @@
 package score
 
 import (
+	"math"
+
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -116,9 +118,12 @@ const ParamAmongNamesakes = "among_namesakes"
 // compatriots; nationals is their share of the list.
 func (c *Calibration) WeighAmongNamesakes(ev watchlist.Evidence, nationals watchlist.Proportion) watchlist.Evidence {
 	same, differs := c.NationalityChances(nationals)
-	ev.LLR, ev.Params = same.LLR, map[string]string{ParamAmongNamesakes: "true"}
-	if ev.Code == CodeNationalityDiffers {
-		ev.LLR = differs.LLR
+	switch {
+	case ev.Code == CodeNationalitySame:
+		ev.LLR = same.LLR
+	case ev.LLR < nationalityOfNeighbour:
+		ev.LLR = min(ev.LLR, math.Log10((1-ownNationality)/differs.Share))
 	}
+	ev.Params = map[string]string{ParamAmongNamesakes: "true"}
 	return ev
 }

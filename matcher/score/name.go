@@ -54,6 +54,7 @@ func (m nameMatch) evidence(explain bool) watchlist.Evidence {
 		ev.Params["common"] = "true"
 		ev.Reason += " Ce nom est répandu dans la région."
 	}
+	m.noteRelatives(&ev, llrs)
 	if m.reordered() {
 		ev.Params["order"] = "changed"
 	}

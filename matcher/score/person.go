@@ -2,6 +2,7 @@ package score
 
 import (
 	"slices"
+	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/country"
@@ -33,6 +34,15 @@ func CompareSex(probe, entry watchlist.Sex) (watchlist.Evidence, bool) {
 // issue laissez-passer to people of any nationality.
 var stateless = []watchlist.Country{"XXA", "XXB", "XXC", "XXX", "UNO", "UNA", "UNK", "XPO", "XEC", "XOM", "XBA", "XIM", "XCC", "XCE", "XCO", "XMP", "XES", "XDC", "XAF", "XAU", "EUE"}
 
+// region lists West Africa and its neighbours on the routes to the north, where a second passport is easily had.
+var region = strings.Fields("BEN BFA CIV CPV GHA GIN GMB GNB LBR MLI MRT NER NGA SEN SLE TGO CMR TCD DZA ESH LBY MAR TUN")
+
+func isOfRegion(c watchlist.Country) bool { return slices.Contains(region, string(c)) }
+
+// nationalityOfNeighbour is the LLR of another nationality of the region. Second passports are ordinary among smugglers,
+// so it counts for nothing.
+const nationalityOfNeighbour = 0.0
+
 // CompareNationality compares the probe's nationality with the entry's. It
 // returns false when either is unknown, or is a code that names none.
 func CompareNationality(probe watchlist.Country, entry []watchlist.Country) (watchlist.Evidence, bool) {
@@ -42,6 +52,12 @@ func CompareNationality(probe watchlist.Country, entry []watchlist.Country) (wat
 	}
 	if slices.ContainsFunc(known, func(c watchlist.Country) bool { return country.Same(c, probe) }) {
 		return watchlist.Evidence{Kind: watchlist.EvidenceNationality, Score: 1, LLR: nationalitySame, Code: CodeNationalitySame, Reason: "Même nationalité."}, true
+	}
+	if isOfRegion(probe) && slices.ContainsFunc(known, isOfRegion) {
+		return watchlist.Evidence{
+			Kind: watchlist.EvidenceNationality, LLR: nationalityOfNeighbour, Code: CodeNationalityDiffers,
+			Reason: "Autre nationalité de la région ; un second passeport est courant.",
+		}, true
 	}
 	return watchlist.Evidence{Kind: watchlist.EvidenceNationality, LLR: nationalityDiffers, Code: CodeNationalityDiffers, Reason: "Nationalité différente de celles connues."}, true
 }

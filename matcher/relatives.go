@@ -1,0 +1,132 @@
+package matcher
+
+import (
+	"slices"
+
+	"vigie/matcher/score"
+	"vigie/watchlist"
+)
+
+// The codes of the adjustments that allow for namesakes and relatives.
+const (
+	// CodeFamilyCountsOnce: surname, parents and place of birth are one piece of evidence, which brothers and sisters share.
+	CodeFamilyCountsOnce = "family_counts_once"
+	// CodeBirthTellsApart: the date of birth is plainly another, so the name is not taken for as rare as the tables say.
+	CodeBirthTellsApart = "birth_date_tells_apart"
+)
+
+const (
+	// namesakeLLR is the most that a name of two words and its nationality are worth beside another date of birth. A name
+	// that the tables lack may be an everyday name in its own country.
+	namesakeLLR = leastThreshold
+	// furtherWordLLR is what each further word adds to that, if the whole name agrees.
+	furtherWordLLR = 1.5
+)
+
+// findLine gives the line of a kind, or the zero value.
+func findLine(evidence []watchlist.Evidence, kind watchlist.EvidenceKind) watchlist.Evidence {
+	at := slices.IndexFunc(evidence, func(ev watchlist.Evidence) bool { return ev.Kind == kind })
+	if at < 0 {
+		return watchlist.Evidence{}
+	}
+	return evidence[at]
+}
+
+// looksLikeSibling reports whether given names and dates of birth differ as those of two brothers do. Two children of
+// the same parents never have the same whole name: that is one person with a forged date.
+func looksLikeSibling(name, birth watchlist.Evidence) bool {
+	unmatched, gap := name.Params[score.ParamUnmatched], birth.Params[score.ParamGap]
+	switch {
+	case name.Code == score.CodeNameOfTwin:
+		return true
+	case gap == score.GapPlain:
+		return unmatched != "" || name.Code == score.CodeNameNear
+	case gap == score.GapWide, gap == score.GapRegistered:
+		return unmatched == score.UnmatchedInProbe || unmatched == score.UnmatchedInBoth
+	}
+	return false
+}
+
+// excessOfName gives what name and nationality are worth beyond a namesake's, where the dates of birth tell two persons apart.
+func excessOfName(evidence []watchlist.Evidence) float64 {
+	name, birth := findLine(evidence, watchlist.EvidenceName), findLine(evidence, watchlist.EvidenceBirth)
+	limit := namesakeLLR
+	switch {
+	case looksLikeSibling(name, birth):
+	case birth.Params[score.ParamGap] == score.GapPlain:
+		limit += furtherWordLLR * float64(max(0, countAgreeingWords(name)-2))
+	default:
+		return 0
+	}
+	return max(0, name.LLR+max(0, findLine(evidence, watchlist.EvidenceNationality).LLR)-limit)
+}
+
+func countAgreeingWords(name watchlist.Evidence) (words int) {
+	for _, pair := range name.Pairs {
+		if pair.LLR > 0 {
+			words++
+		}
+	}
+	return words
+}
+
+// excessOfFamily gives what parents and place of birth say that tells nobody apart: all of it for somebody who looks like
+// a sibling, and otherwise the place, once both parents have named the family.
+func excessOfFamily(evidence []watchlist.Evidence) float64 {
+	parents := findLine(evidence, watchlist.EvidenceParents)
+	place := max(0, findLine(evidence, watchlist.EvidenceBirthPlace).LLR)
+	switch {
+	case parents.LLR <= 0 && place == 0:
+		return 0
+	case looksLikeSibling(findLine(evidence, watchlist.EvidenceName), findLine(evidence, watchlist.EvidenceBirth)):
+		return max(0, parents.LLR) + place
+	case parents.Code == score.CodeParentsSame:
+		return place
+	}
+	return 0
+}
+
+// adjustForRelatives takes off the sum what a namesake or a relative has in common with the listed person.
+func adjustForRelatives(evidence []watchlist.Evidence) (out []watchlist.Adjustment) {
+	if excess := excessOfName(evidence); excess > 0 {
+		out = append(out, watchlist.Adjustment{
+			Code: CodeBirthTellsApart, LLR: -excess,
+			Reason: "La date de naissance est une autre : ce nom peut être celui d'un homonyme ou d'un parent, et compte moins.",
+		})
+	}
+	if excess := excessOfFamily(evidence); excess > 0 {
+		out = append(out, watchlist.Adjustment{
+			Code: CodeFamilyCountsOnce, LLR: -excess,
+			Reason: "Frères et sœurs partagent nom de famille, parents et lieu de naissance : cela ne compte qu'une fois.",
+		})
+	}
+	return out
+}
+
+// compareNamesInPart gives the line on names for an entry of the traveller's year of birth that its whole name did not
+// admit. A person who is listed by one name, and a woman under her husband's surname, must have the same full date.
+func (q *query) compareNamesInPart(e *watchlist.Entry) (watchlist.Evidence, bool) {
+	p := q.probe
+	if !slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return b.From.Year == p.Birth.From.Year }) {
+		return watchlist.Evidence{}, false
+	}
+	count := q.counts.among(q.nationalityOf(e), p.Nationality != "")
+	ev, ok := score.NewNamesBy(q.table, p.Names).CompareInPart(e.Names, count)
+	isSameDate := slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return precision(b) == fullDate && b.From == p.Birth.From })
+	switch ev.Code {
+	case score.CodeNameSingle:
+		return ev, isSameDate
+	case score.CodeNameOtherSurname:
+		return ev, isSameDate && p.Sex != watchlist.SexMale && e.Sex != watchlist.SexMale
+	}
+	return ev, ok
+}
+
+// lacksProofOfMarriedName reports whether the surname differs, and neither parents nor face say that the person is the same.
+// A given name and a birthday are shared by too many to refer anybody.
+func lacksProofOfMarriedName(evidence []watchlist.Evidence) bool {
+	if findLine(evidence, watchlist.EvidenceName).Code != score.CodeNameOtherSurname {
+		return false
+	}
+	return !slices.ContainsFunc(evidence, func(ev watchlist.Evidence) bool { return isAnswer(ev) && ev.LLR >= corroborates })
+}
