@@ -86,7 +86,8 @@ func run(ctx context.Context) (err error) {
 	flag.DurationVar(&f.within, "within", 2*time.Minute, "for -area security and its parts: how long events may be written, "+
 		"and requests or photos sent; they are judged as far as they came")
 	flag.StringVar(&f.release, "release", "", "for -area desk: the earlier program that -binary is held against")
-	flag.StringVar(&f.parts, "parts", "", "for -area desk: only these, with commas, nothing is written: "+strings.Join(desk.ListParts(), ", "))
+	flag.StringVar(&f.parts, "parts", "", "for -area desk: only these, with commas, nothing is written: "+
+		strings.Join(desk.ListParts(), ", "))
 	flag.IntVar(&f.entries, "entries", 0, "for -area desk: the one length of the officials' list and of the timed one, nothing is written")
 	flag.IntVar(&f.rounds, "rounds", 0, "for -area desk: so many rounds in place of 12, nothing is written")
 	flag.Uint64Var(&f.seed, "seed", 2026, "for -area desk and manifest: the seed of lists and travellers")
