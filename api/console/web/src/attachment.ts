@@ -36,6 +36,7 @@ async function describeTraveller({ mrz }: Schemas['Lead'], { request, photo, fac
     sex: request.sex ?? mrz?.sex,
     nationality: request.nationality ?? mrz?.nationality,
     parents: request.parents,
+    from_document: request.from_document,
     documents: documents.flatMap((d) => (d?.number ? [{ number: d.number, issuer: d.issuer }] : [])),
     photos: [
       ...(photo ? [{ image: await encodePhoto(photo, face) }] : []),

@@ -64,8 +64,9 @@ class Desk {
     if (!traveller.goodBirth) document.getElementById('year')?.focus()
     if (this.obstacle || !traveller.goodBirth || traveller.busy) return
     await traveller.search(usualReason())
-    // A scan that came meanwhile has its turn, unless the answer asks for more about this traveller.
-    if (this.held && !this.question && !traveller.hasOpenQuestion) await this.receiveScan(this.held)
+    // A scan that came meanwhile has its turn, unless this traveller is not checked yet.
+    const isUnchecked = traveller.hasOpenQuestion || traveller.lead?.outcome === 'not_checked'
+    if (this.held && !this.question && !isUnchecked) await this.receiveScan(this.held)
   }
 
   /**
@@ -125,6 +126,15 @@ class Desk {
     await tick()
     scrollTo({ top: 0 })
     document.getElementById(answerFields[question][0] ?? 'form-title')?.focus({ preventScroll: true })
+  }
+
+  /** Searches again without an answer to these questions. Part of an answer stays, such as a year. */
+  async decline(questions: Question[]) {
+    if (traveller.busy) return
+    // A poor photo or half of a document's lines would have the search refused.
+    if (traveller.answering === 'photo' || traveller.answering === 'document') traveller.cancelAnswer()
+    for (const question of questions) traveller.decline(question)
+    await this.search()
   }
 
   /** Takes the scan that is held as the document that was asked for. */

@@ -34,5 +34,5 @@ export function wordOutlook() {
 }
 
 /** Names the entry or the reported document of a record. */
-export const nameSubject = ({ document, entry_name: name }: Standing) =>
-  document ? `${t('finding.title')} ${document.number ?? ''}` : (name ?? t('notice.unnamed'))
+export const nameSubject = ({ document, entry_name: name, unsettled }: Standing) =>
+  document ? `${t('finding.title')} ${document.number ?? ''}` : (name ?? t(unsettled ? 'lead.title.unsettled' : 'notice.unnamed'))

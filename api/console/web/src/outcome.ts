@@ -1,11 +1,22 @@
 import type { Schemas } from './api'
 
-/** What the officer is told. It is the lead's outcome, with a referral for the document alone set apart. */
-export type Outcome = Schemas['LeadOutcome'] | 'document'
+/** What the officer is told. It is the lead's outcome, with referrals for a document or for a mere namesake set apart. */
+export type Outcome = Schemas['LeadOutcome'] | 'document' | 'unsettled'
 
 /** Gives the candidates that pass the threshold. */
 export const listPassing = (lead: Schemas['Lead']) => lead.candidates.filter((c) => c.threshold !== 'below')
 
+/** Gives the namesakes that are referred because the traveller could not answer. */
+export const listUnsettled = (lead: Schemas['Lead']) => lead.candidates.filter((c) => c.unsettled)
+
+/** Reports whether the node tells this account nothing of a candidate's entry. */
+export const isConcealed = (candidate: Schemas['Candidate']) => candidate.action === 'withheld'
+
+/** Gives the ids of the reports on the traveller's documents. A number that is only near a reported one is none. */
+export const listReports = (lead: Schemas['Lead']) => [...new Set(lead.documents?.filter((d) => d.kind !== 'near').map((d) => d.report_id))]
+
 /** Gives the outcome that the officer is told. */
-export const readOutcome = (lead: Schemas['Lead']): Outcome =>
-  lead.outcome === 'refer' && !listPassing(lead).length ? 'document' : lead.outcome
+export function readOutcome(lead: Schemas['Lead']): Outcome {
+  if (lead.outcome !== 'refer' || listPassing(lead).length) return lead.outcome
+  return listUnsettled(lead).length && !listReports(lead).length ? 'unsettled' : 'document'
+}

@@ -31,7 +31,7 @@ export function listQuestions(lead: Schemas['Lead'], failedPhotos = 0): Question
   return failedPhotos >= maxFailedPhotos && all.includes('photo') ? [...all.filter((question) => question !== 'photo'), 'photo'] : all
 }
 
-/** Gives what the officer is told to do about a lead's questions: answer one, take the photo again, or call the second line. */
+/** Gives what the officer is told to do about a lead's questions: answer one, take the photo again, or give it up. */
 export function chooseRequest(lead: Schemas['Lead'], failedPhotos = 0): Question | 'photo.again' | 'photo.failed' | undefined {
   const [first] = listQuestions(lead, failedPhotos)
   if (first !== 'photo' || !failedPhotos) return first

@@ -1,5 +1,5 @@
 import { api, come, type Schemas } from './api'
-import { listPassing } from './outcome'
+import { isConcealed, listPassing, listReports, listUnsettled } from './outcome'
 import type { Photo } from './photo'
 import { session } from './session.svelte'
 import { reportSkip } from './skipped'
@@ -16,11 +16,9 @@ export type Searched = {
   portrait: Photo | null
 }
 
-/** Gives the ids of the reports on the traveller's documents. A number that is only near a reported one is none. */
-const listReports = (lead: Schemas['Lead']) => [...new Set(lead.documents?.filter((d) => d.kind !== 'near').map((d) => d.report_id))]
-
 /** Gives the ids of the entries and reports for which a lead asks for a verdict. */
-export const listReferable = (lead: Schemas['Lead']) => [...listPassing(lead).map((c) => c.entry_id), ...listReports(lead)]
+export const listReferable = (lead: Schemas['Lead']) =>
+  [...listPassing(lead).concat(listUnsettled(lead)).map((c) => c.entry_id), ...listReports(lead)]
 
 /** The forms of the leads that call for a referral, at the desk and in a manifest, each with the function that reports it as skipped. */
 const due = new Map<VerdictForm, () => void>()
@@ -96,6 +94,7 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
     session.attaching--
   }
   const people = lead.candidates.map((c) => create(c.entry_id))
-  for (const [, form] of people) form.others = people.map(([, other]) => other).filter((other) => other !== form)
+  const visible = people.filter((_, i) => !isConcealed(lead.candidates[i]!)).map(([, form]) => form)
+  for (const form of visible) form.others = visible.filter((other) => other !== form)
   return Object.fromEntries([...people, ...listReports(lead).map(create)])
 }

@@ -1,8 +1,8 @@
 import { answer, api, Refused, type Schemas } from './api'
 import { session } from './session.svelte'
 
-// The outbox of leads that were left without a verdict. A report stays on the device until the node has taken it, so that it
-// outlives the page. It holds the lead's receipt and an entry's id, and nothing of the traveller.
+// The outbox of leads and questions that were left open. A report stays on the device until the node has taken it, so that it
+// outlives the page. It holds a receipt and at most an entry's id, and nothing of the traveller.
 
 /** How long one try may take, and the pause between tries, in milliseconds. */
 const timeout = 8000
@@ -16,6 +16,20 @@ export function reportSkip(account: string, skip: Schemas['SkipInput']) {
   localStorage.setItem(`skip:${account}:${crypto.randomUUID()}`, JSON.stringify(skip))
   // If a change of account is what drops the lead, the session must name the new account first.
   queueMicrotask(flushSkips)
+}
+
+/** The question that is open at the desk. */
+let question: { account: string; receipt: string } | null = null
+
+/** Notes a lead's question, if it has one, in place of the one before. */
+export function noteQuestion({ question_receipt: receipt }: Schemas['Lead']) {
+  question = receipt && session.me && session.may('verdicts.give') ? { account: session.me.id, receipt } : null
+}
+
+/** Reports the open question as skipped, if there is one. */
+export function skipQuestion() {
+  if (question) reportSkip(question.account, { receipt: question.receipt })
+  question = null
 }
 
 async function sendSkip(key: string) {
@@ -37,5 +51,6 @@ async function flushSkips() {
   await Promise.all(underWay.values())
 }
 
+addEventListener('pagehide', skipQuestion)
 setInterval(flushSkips, pause)
 session.beforeLeaving = flushSkips

@@ -1,7 +1,9 @@
 import type { Outcome } from './outcome'
 
 /** The notes of each outcome, in hertz. */
-const tunes: Record<Outcome, number[]> = { none: [660], need_more: [520, 660], document: [880, 440], refer: [880, 880, 880] }
+const tunes: Record<Outcome, number[]> = {
+  none: [660], need_more: [520, 660], unsettled: [520, 660, 520], not_checked: [520, 520], document: [880, 440], refer: [880, 880, 880],
+}
 /** The time from one note to the next, in seconds. */
 const beat = 0.18
 let audio: AudioContext | undefined

@@ -7,6 +7,7 @@ import { answerFields, listQuestions, type Question } from './question'
 import { findZone } from './reader/lines'
 import { createVerdicts, leaveForms, listReferable } from './referral'
 import { session } from './session.svelte'
+import { noteQuestion, skipQuestion } from './skipped'
 import { playOutcome } from './sound'
 import type { VerdictForm } from './verdict.svelte'
 
@@ -47,6 +48,10 @@ class Traveller {
   mother = $state('')
   /** The place of birth. */
   place = $state('')
+  /** What the officer read from a document, and did not merely hear. */
+  fromDocument = $state.raw<Schemas['StatedField'][]>([])
+  /** The questions that the traveller could not answer, each with what the form held for it then. */
+  private declined = $state.raw<{ question: Question; held: string }[]>([])
   /** Empty stands for the post's usual one. */
   purpose = $state<Schemas['Purpose'] | ''>('')
   /** Empty stands for the usual reason. */
@@ -70,8 +75,8 @@ class Traveller {
   failedPhotos = $state(0)
   /** For each answer about this traveller, the latest first, the function that takes it out of the form again. */
   private undoAnswers: (() => void)[] = []
-  /** The lines that the lead was searched with. */
-  private leadZone = ''
+  /** Whom the lead was searched for. */
+  private leadIdentity = { name: '', number: '', zone: '' }
   private call: AbortController | null = null
   /** A photo that is being made, which takes a cheap tablet a moment. */
   coming: Promise<Photo> | null = null
@@ -88,10 +93,21 @@ class Traveller {
     return this.lead?.outcome === 'need_more'
   }
 
+  /** The questions that the traveller could not answer, and has not answered since. */
+  get unanswerable(): Question[] {
+    return this.declined.filter(({ question, held }) => [held, ''].includes(this.readAnswer(question))).map(({ question }) => question)
+  }
+
+  /** Whether the lead's name or document was replaced without being asked for, so that the form may hold somebody else. */
+  private get isTypedOver() {
+    const fields = ['name', 'number', 'zone'] as const
+    return !this.answering && fields.some((field) => !this[field].includes(this.leadIdentity[field].trim()))
+  }
+
   /** The date that a place of birth is sent with: the typed one, or else the one that the node read in the lines. */
   get knownBirth(): Schemas['ProbeBirth'] | undefined {
     if (this.birth) return { date: this.birth }
-    return this.zone === this.leadZone && this.lead?.mrz?.birth?.date ? this.lead.mrz.birth : undefined
+    return this.zone === this.leadIdentity.zone && this.lead?.mrz?.birth?.date ? this.lead.mrz.birth : undefined
   }
 
   /** The reading that the lines in the form came from; null once they have been changed by hand. */
@@ -210,10 +226,26 @@ class Traveller {
     this.problem = null
   }
 
+  /** Gives what the form holds for a question, as one text. */
+  readAnswer(question: Question): string {
+    const parts = {
+      photo: [this.photo?.url], parents: [this.father, this.mother], birthplace: [this.place],
+      birth: [this.birth, this.zone], name: [this.name, this.zone], document: [this.number, this.zone],
+    }
+    return parts[question].join('\n').trim()
+  }
+
+  /** Notes that the traveller cannot answer a question any better than the form does. */
+  decline(question: Question) {
+    const others = this.declined.filter((other) => other.question !== question)
+    this.declined = [...others, { question, held: this.readAnswer(question) }]
+  }
+
   /** Opens the camera or the fields for a question. All else that was scanned or typed stays. */
   beginAnswer(question: Question) {
     const before = Object.fromEntries(answerFields[question].map((field) => [field, this[field]]))
-    this.undoAnswers.unshift(() => (question === 'photo' ? this.dropPhoto() : Object.assign(this, before)))
+    const { fromDocument } = this
+    this.undoAnswers.unshift(() => (question === 'photo' ? this.dropPhoto() : Object.assign(this, before, { fromDocument })))
     if (question === 'photo') this.dropPhoto()
     this.answering = question
     this.state = 'form'
@@ -231,6 +263,8 @@ class Traveller {
     const text = this[changed]
     for (const undo of this.undoAnswers.splice(0)) undo()
     this[changed] = text
+    this.declined = []
+    if (this.searched) this.fromDocument = []
     this.failedPhotos = 0
   }
 
@@ -250,7 +284,7 @@ class Traveller {
   takeScan(zone: string) {
     const isAnswer = this.answering === 'document'
     // A photo that was taken while a question was open is the last traveller's, also if it was never searched.
-    if (this.hasOpenQuestion && !isAnswer) this.clear()
+    if ((this.hasOpenQuestion || this.answering) && !isAnswer) this.clear()
     // The portrait of a document that was read before may be another person's.
     if (this.portrait && this.portrait === this.reading?.portrait) this.showPortrait(null)
     this.reading = this.readingComing = null
@@ -284,6 +318,9 @@ class Traveller {
     this.anyway = false
     this.lead = this.answering = null
     this.undoAnswers = []
+    this.declined = []
+    this.fromDocument = []
+    skipQuestion()
     this.failedPhotos = 0
     this.asked = []
     leaveForms(Object.values(this.verdicts))
@@ -310,6 +347,7 @@ class Traveller {
   private request(usual: string): Schemas['MatchRequest'] {
     const [father, mother, place] = [this.father.trim(), this.mother.trim(), this.place.trim()]
     const [issuer, nationality] = [this.issuer, this.nationality].map((code) => code.trim().toUpperCase())
+    const fromDocument = this.fromDocument.filter((field) => (field === 'parents' ? father || mother : place && this.knownBirth))
     return {
       purpose: this.purpose || usualPurpose(), reason: this.reason.trim() || usual, limit: 10, explain: false,
       ...this.requestZone(),
@@ -319,6 +357,8 @@ class Traveller {
       ...(this.number.trim() && { documents: [{ number: this.number.trim(), ...(issuer && { issuer }) }] }),
       ...(nationality && { nationality }),
       ...(this.sex && { sex: this.sex }),
+      ...(fromDocument.length && { from_document: fromDocument }),
+      ...(this.unanswerable.length && { cannot_answer: this.unanswerable.map((question) => `${question}_of_traveller` as const) }),
     }
   }
 
@@ -348,8 +388,10 @@ class Traveller {
       this.asked = this.kinds(request, lead)
       this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
       this.countFailedPhoto(lead)
+      if (this.isTypedOver) skipQuestion()
+      noteQuestion(lead)
       this.lead = lead
-      this.leadZone = this.zone
+      this.leadIdentity = { name: this.name, number: this.number, zone: this.zone }
       this.answering = null
       this.state = 'answered'
       playOutcome(readOutcome(lead))
@@ -405,7 +447,8 @@ class Traveller {
       ['face', (this.photo || this.portrait) && !skippedFaces],
       ['name', this.name.trim() || zone?.surname || zone?.given],
       ['birth', this.birth || zone?.birth?.date], ['document', this.number.trim() || zone?.number],
-      ['parents', this.father.trim() || this.mother.trim()], ['birth_place', request.birth?.place],
+      ['parents', request.parents && !this.unanswerable.includes('parents')],
+      ['birth_place', request.birth?.place && !this.unanswerable.includes('birthplace')],
       ['sex', this.sex], ['nationality', this.nationality.trim()],
     ]
     return has.filter(([, is]) => is).map(([kind]) => kind)

@@ -90,7 +90,7 @@ test('a namesake of an entry with a photo is asked for one, sees nothing of the 
   await context.close()
 })
 
-test('a photo without a face leaves the question open, and the second one sends the officer to the second line', async () => {
+test('a photo without a face leaves the question open, and after the second one the officer may give it up', async () => {
   const { page, context, wrong } = await openDesk()
   await chooseFacelessPhoto(page)
   await scanPassport(page, 'QUINTRELL<<XAVIER', 'K40718265')
@@ -99,7 +99,7 @@ test('a photo without a face leaves the question open, and the second one sends 
 
   await scanPassport(page, 'DIOP<<AMADOU', 'K51120374')
   await page.getByText('Prenez le voyageur en photo.').waitFor()
-  for (const instruction of ['Reprenez la photo', 'Aucune photo n’est utilisable. Appelez la deuxième ligne']) {
+  for (const instruction of ['Reprenez la photo', /Aucune photo n’est utilisable.*Photo impossible/]) {
     await openPhotoChoice(page)
     await chooseFacelessPhoto(page)
     await page.locator('.outcome.need_more').getByText(instruction).waitFor()

@@ -43,7 +43,7 @@ test('one button opens the camera, an unusable photo is asked for again, and the
   await press(page, fr.take)
 
   await page.getByText('Reprenez la photo').waitFor()
-  await page.getByText('Sans photo utilisable, appelez la deuxième ligne').waitFor()
+  await page.getByRole('button', { name: 'Photo impossible' }).waitFor()
   await inspect(page, 'photo-again')
   await press(page, fr.open)
   await press(page, 'Fermer')
@@ -118,7 +118,7 @@ test('parents and a place of birth join the scanned lines, and leave with their 
 test('an open question is left only on purpose, and what was entered for it is not searched with the next scan', async () => {
   const { page, context, wrong, searches } = await openScriptedDesk([ask('parents'), ask('photo')], { viewport: sizes.desktop })
   await scan(page, passports.clean)
-  await page.getByText('Si le voyageur ne peut pas répondre, appelez la deuxième ligne').waitFor()
+  await page.getByRole('button', { name: 'Ne peut pas répondre' }).waitFor()
   await press(page, 'Voyageur suivant')
   await waitForQuestion(page)
   await page.keyboard.press('Escape')

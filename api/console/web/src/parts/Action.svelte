@@ -3,7 +3,7 @@
   import { readFacts } from '../facts'
   import { referrals } from '../referrals.svelte'
   import type { Standing } from '../standing'
-  import { colon, t } from '../words.svelte'
+  import { colon, t, word } from '../words.svelte'
   import EntryNow from './EntryNow.svelte'
 
   // What an entry asks for. The lead's action counts only until the candidate has a record.
@@ -18,10 +18,10 @@
 
 {#if !record && candidate.may_have_expired}
   <p class="action"><span aria-hidden="true">▲</span> {t('card.doubt')}</p>
-{:else if action}
+{:else if action && action !== 'withheld'}
   <p>
     {t('card.action')}{colon()}<span class="action">{t(`action.${action}`)}</span>
-    <span class="category">({t(`category.${candidate.category}`)})</span>
+    <span class="category">({word('category', candidate.category)})</span>
   </p>
 {/if}
 {#if record && record.id !== referrals.displayed}<EntryNow {record} before={candidate} />{/if}

@@ -4,20 +4,26 @@
   import { chooseRequest, listQuestions } from '../question'
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
+  import CannotAnswer from './CannotAnswer.svelte'
 
-  // What the officer can do when the first question gets no answer.
+  // What the officer can do when the first question gets no answer. A question that got none before can still be answered.
   let { lead }: { lead: Schemas['Lead'] } = $props()
   const questions = $derived(listQuestions(lead, traveller.failedPhotos))
-  const callsSecondLine = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
-  const others = $derived(callsSecondLine ? questions : questions.slice(1))
+  const first = $derived(questions[0])
+  const photoFailed = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
+  const others = $derived(new Set([...questions.slice(photoFailed ? 0 : 1), ...traveller.unanswerable]))
+  const cameBack = $derived((first === 'parents' || first === 'birthplace') && traveller.readAnswer(first))
 </script>
 
-<div class="otherwise">
-  {#if others.length && !desk.unfinished}
-    <p class="hint">{t('ask.instead')}</p>
-    {#each others as question (question)}
-      <button type="button" class="quiet" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
-    {/each}
+{#if !desk.unfinished}
+  {#if cameBack}<p class="problem" role="status">{t('ask.no_answer', { button: t('ask.unable') })}</p>{/if}
+  {#if first}<CannotAnswer {lead} question={first} />{/if}
+  {#if others.size}
+    <div class="otherwise">
+      <p class="hint">{t(first ? 'ask.instead' : 'ask.later')}</p>
+      {#each others as question (question)}
+        <button type="button" class="quiet" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
+      {/each}
+    </div>
   {/if}
-  {#if !callsSecondLine}<p class="hint">{t(questions[0] === 'photo' ? 'ask.unable.photo' : 'ask.unable')}</p>{/if}
-</div>
+{/if}

@@ -6,7 +6,9 @@
   import { t } from '../words.svelte'
   import BirthFields from './BirthFields.svelte'
   import Camera from './Camera.svelte'
+  import CannotAnswer from './CannotAnswer.svelte'
   import DocumentFields from './DocumentFields.svelte'
+  import FromDocument from './FromDocument.svelte'
   import Picture from './Picture.svelte'
   import TextField from './TextField.svelte'
 
@@ -31,8 +33,10 @@
   <TextField field="father" />
   <TextField field="mother" />
   <p class="hint">{t('ask.parents.hint')}</p>
+  <FromDocument field="parents" bind:marked={traveller.fromDocument} />
 {:else if question === 'birthplace'}
   <TextField field="place" />
+  <FromDocument field="birth_place" bind:marked={traveller.fromDocument} />
   {#if lacksDate}<BirthFields hint={t('person.birth.hint')} required />{/if}
 {:else if question === 'birth'}
   <BirthFields hint={t('ask.birth.hint')} />
@@ -42,4 +46,4 @@
   <DocumentFields />
   <TextField field="number" />
 {/if}
-<p class="hint otherwise">{t(question === 'photo' ? 'ask.unable.photo' : 'ask.unable')}</p>
+{#if traveller.lead}<CannotAnswer lead={traveller.lead} {question} />{/if}

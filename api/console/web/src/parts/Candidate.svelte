@@ -32,7 +32,7 @@
     const p = e.params ?? {}
     return [
       word('evidence', e.code, e.reason), p.common && t('more.common'), p.kind === 'weak' && t('more.weak'), p.photos === 'differ' && t('more.differ'),
-      (p.status === 'lost' || p.status === 'stolen') && e.side === 'for' && t('more.lost'),
+      (p.status === 'lost' || p.status === 'stolen') && e.side === 'for' && t('more.lost'), p.stated && t('more.stated'),
     ].filter(Boolean).join(' ')
   }
 </script>
@@ -45,8 +45,9 @@
         <span aria-hidden="true">{dots[c.band]}</span> {t(`card.band.${c.band}`)}{c.threshold === 'below' ? `, ${t('card.below')}` : ''}
       </span>
     </p>
+    {#if c.unsettled}<p class="mark">{t('lead.title.unsettled')}</p>{/if}
     {#if c.provisional}<p class="mark">{t('card.provisional')}</p>{/if}
-    <h2 id="c{c.rank}"><bdi lang={rtl[first?.script ?? 'Latn']}>{first?.full ?? t(`category.${c.category}`)}</bdi></h2>
+    <h2 id="c{c.rank}"><bdi lang={rtl[first?.script ?? 'Latn']}>{first?.full ?? word('category', c.category)}</bdi></h2>
     {#if births.length}<p>{t('card.born', { dates: births.join(' ; ') })}</p>{/if}
     <Warnings candidate={c} record={verdict?.record} />
   </header>
@@ -70,7 +71,7 @@
       {/each}
     </ul>
     {#each c.adjustments as a (a.code)}
-      {#if a.code.startsWith('papers')}<p class="hint">{word('adjust', a.code, a.reason)}</p>{/if}
+      {#if word('adjust', a.code, '')}<p class="hint">{word('adjust', a.code, a.reason)}</p>{/if}
     {/each}
     {#if others.length}
       <p>

@@ -2,6 +2,7 @@
   import type { Schemas } from '../api'
   import { readFacts } from '../facts'
   import { wordInstruction } from '../instruction'
+  import { isConcealed } from '../outcome'
   import { referrals } from '../referrals.svelte'
   import { toComparison } from '../route.svelte'
   import { playOutcome } from '../sound'
@@ -15,7 +16,7 @@
   let { answer, lead }: { answer: Standing; lead?: Schemas['Lead'] } = $props()
   const kind = $derived(readStage(answer) === 'possible' ? 'awaits' : readStage(answer))
   const signs: Record<string, string> = { awaits: '2', confirmed: '=', not_same_person: '≠', inconclusive: '?', closed: '✓' }
-  const candidate = $derived(lead?.candidates.find((c) => c.entry_id === answer.entry_id))
+  const candidate = $derived(lead?.candidates.find((c) => c.entry_id === answer.entry_id && !isConcealed(c)))
   // The name is left out only where the one card below has it.
   const needsName = $derived(findOverride(answer) || readFacts(answer)?.changed || (lead?.candidates.length ?? 0) > 1)
   const name = $derived(lead && needsName ? (answer.entry_name ?? candidate?.names[0]?.full) : '')

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readEnding } from '../facts'
-  import { readOutcome } from '../outcome'
+  import { isConcealed, readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
   import { chooseAnswer } from '../referral'
   import { addRootClass } from '../rootclass'
@@ -12,6 +12,7 @@
   import Basis from './Basis.svelte'
   import Candidate from './Candidate.svelte'
   import Decision from './Decision.svelte'
+  import Namesakes from './Namesakes.svelte'
   import NextStep from './NextStep.svelte'
   import Outcome from './Outcome.svelte'
   import Searched from './Searched.svelte'
@@ -26,6 +27,8 @@
   // A scan does not stop at the form, so what is odd about its lines is said here. The expiry has a cue of its own.
   const oddities = $derived(lead.mrz?.advice?.filter((a) => a.code !== 'document_expired') ?? [])
   const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
+  const visible = $derived(lead.candidates.filter((c) => !isConcealed(c)))
+  const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
   let barHeight = $state(0)
 
   function wordCue({ code, reason }: Schemas['Cue']): string[] {
@@ -44,9 +47,9 @@
 <section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
   <Searched {lead} />
   {#if answer}<Decision {answer} {lead} />{:else}<Outcome {lead} failedPhotos={traveller.failedPhotos} />{/if}
-  {#if lead.outcome === 'need_more' && !answer}<Alternatives {lead} />{/if}
+  {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
-  {#each lead.candidates.slice(1) as candidate (candidate.entry_id)}
+  {#each visible.slice(1) as candidate (candidate.entry_id)}
     {@const record = traveller.verdicts[candidate.entry_id]?.record}
     {#if candidate.threshold !== 'below'}<Warnings {candidate} {record} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
   {/each}
@@ -70,9 +73,9 @@
     </div>
   {/if}
 
-  {#if lead.candidates.length}
+  {#if visible.length}
     <ol class="cards">
-      {#each lead.candidates as candidate (candidate.entry_id)}
+      {#each visible as candidate (candidate.entry_id)}
         {@const verdict = session.may('verdicts.give') ? traveller.verdicts[candidate.entry_id] : undefined}
         <li><Candidate {candidate} {verdict} probe={traveller.photo?.url} folded /></li>
       {/each}
@@ -80,6 +83,7 @@
     {#if lead.truncated}<p>{t('lead.more')}</p>{/if}
     <p>{t('lead.notice')} {t('lead.polite')}</p>
   {/if}
+  <Namesakes forms={namesakes} />
   {#if lead.outcome !== 'need_more'}
     <p class="compared">
       {t('lead.used', { what: names(traveller.asked) })}

@@ -25,7 +25,10 @@
 <dialog class="question" aria-labelledby="question-title" aria-describedby="question-more" bind:this={dialog} oncancel={goBack}
   {@attach (element) => element.showModal()}>
   <h2 id="question-title">{t(`loss.${loss}`)}</h2>
-  <p id="question-more">{t(`loss.${loss}.more`)} {skips ? t('loss.skipped') : ''}</p>
+  <p id="question-more">
+    {t(`loss.${loss}.more`)} {skips ? t('loss.skipped') : ''}
+    {loss === 'unanswered' && traveller.lead?.question_receipt ? t('loss.unanswered.noted') : ''}
+  </p>
   <HeldScan />
   <button type="button" class="main" onclick={goBack}>{t('loss.back')}</button>
   {#if mayBeAnswer}<button type="button" onclick={() => desk.answerWithHeldScan()}>{t('loss.unanswered.same')}</button>{/if}

@@ -2,8 +2,10 @@
   import { tick } from 'svelte'
   import type { Schemas } from '../api'
   import { desk } from '../desk.svelte'
+  import { readOutcome } from '../outcome'
   import { chooseRequest, listQuestions } from '../question'
   import { referrals } from '../referrals.svelte'
+  import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
   import { moment, t } from '../words.svelte'
   import HeldScan from './HeldScan.svelte'
@@ -13,7 +15,8 @@
   let { lead, height = $bindable() }: { lead: Schemas['Lead']; height: number } = $props()
   const asksMore = $derived(lead.outcome === 'need_more' && !desk.unfinished)
   const question = $derived(listQuestions(lead, traveller.failedPhotos)[0])
-  const callsSecondLine = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
+  const photoFailed = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
+  const referLabel = $derived(readOutcome(lead) === 'unsettled' && session.may('verdicts.decide') ? 'lead.open' : 'lead.send')
   // The button stays in place while it sends, so that a second touch does not go on to the next traveller.
   let sending = $state(false)
   // While the second line waits for this officer's confirmation, going on is not the thing to do.
@@ -73,9 +76,9 @@
     <button type="button" class:main={done} class:quiet={asksMore} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
     {#if sending || desk.unfinished === 'lead' || desk.unfinished === 'document'}
       <button type="button" class="main" aria-disabled={sending} onclick={refer}>
-        {t(sending ? 'verdict.sending' : times.length ? 'again.other' : 'lead.send')}
+        {t(sending ? 'verdict.sending' : times.length ? 'again.other' : referLabel)}
       </button>
-    {:else if asksMore && question && !callsSecondLine}
+    {:else if asksMore && question && !photoFailed}
       <button type="button" class="main" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
     {/if}
   </div>

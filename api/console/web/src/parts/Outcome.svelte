@@ -3,6 +3,7 @@
   import type { Schemas } from '../api'
   import { listPassing, readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
+  import { session } from '../session.svelte'
   import { advice, t } from '../words.svelte'
 
   // The outcome and what to do about it. Each has its own words, icon and colour.
@@ -11,14 +12,17 @@
   const icons = {
     none: 'M3 12h18M14 5l7 7-7 7',
     need_more: 'M3 3h18v15H9l-6 4zM9.500 8.500a2.500 2.500 0 1 1 2.500 2.500v1M12 15v.010',
+    unsettled: 'M4 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0M14 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0M2 20a5 5 0 0 1 10 0 5 5 0 0 1 10 0',
+    not_checked: 'M2 12a10 10 0 1 0 20 0 10 10 0 1 0-20 0M8 12h.010M12 12h.010M16 12h.010',
     refer: 'M12 2 1 21h22zM12 9v5M12 17.500v.010',
     document: 'M5 2h14v20H5zM9 7l6 6M15 7l-6 6M9 18h6',
   }
   const heading = $derived.by(() => {
     if (outcome === 'need_more') return t('lead.title.more')
-    return outcome === 'document' ? t('lead.title.document') : t('lead.title', { n: listPassing(lead).length })
+    return outcome === 'none' || outcome === 'refer' ? t('lead.title', { n: listPassing(lead).length }) : t(`lead.title.${outcome}`)
   })
   const instruction = $derived.by(() => {
+    if (lead.outcome === 'refer' && session.may('verdicts.decide')) return t('lead.do.yourself')
     const request = outcome === 'need_more' && chooseRequest(lead, failedPhotos)
     return t(request ? `ask.${request}` : `lead.do.${outcome}`)
   })
@@ -36,6 +40,7 @@
     <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
     <p id="instruction">{instruction}</p>
     {#if outcome === 'need_more'}<p class="aside">{t('ask.routine')}</p>{/if}
+    {#if outcome === 'unsettled' || outcome === 'not_checked'}<p class="aside">{t(`lead.why.${outcome}`)}</p>{/if}
     {#if outcome === 'none' && lead.cleared}<p class="aside">{advice(lead.cleared.advice)}</p>{/if}
   </div>
 </div>

@@ -2,6 +2,7 @@
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
   import BirthFields from './BirthFields.svelte'
+  import FromDocument from './FromDocument.svelte'
   import TextField from './TextField.svelte'
 
   let open = $state(Boolean(traveller.father || traveller.mother || traveller.place))
@@ -12,6 +13,10 @@
 <TextField field="number" />
 <details bind:open>
   <summary>{t('person.more')}</summary>
-  {#each ['father', 'mother', 'place'] as const as field (field)}<TextField {field} />{/each}
+  <TextField field="father" />
+  <TextField field="mother" />
+  <FromDocument field="parents" bind:marked={traveller.fromDocument} />
+  <TextField field="place" />
   <p class="hint">{t('person.place.hint')}</p>
+  <FromDocument field="birth_place" bind:marked={traveller.fromDocument} />
 </details>

@@ -11,15 +11,16 @@
   // second: for the second line, which decides, notes more, and may open a decided record again.
   // onDocument: the verdict is on a reported document.
   // compare: shows the entry as it is now, on the screen that is itself the comparison.
-  type Props = { form: VerdictForm; second?: boolean; decided?: boolean; onDocument?: boolean; compare?: () => void }
-  let { form, second = false, decided = false, onDocument = false, compare }: Props = $props()
+  // concealed: the screen shows nothing of the entry, so no verdict is offered on it.
+  type Props = { form: VerdictForm; second?: boolean; decided?: boolean; onDocument?: boolean; concealed?: boolean; compare?: () => void }
+  let { form, second = false, decided = false, onDocument = false, concealed = false, compare }: Props = $props()
   const id = $props.id()
   const signs = { possible: '→', confirmed: '=', not_same_person: '≠', inconclusive: '?' }
   const offered = $derived(decided ? verdicts.slice(0, 1) : second || form.answer ? verdicts.slice(1) : verdicts)
   const answer = $derived(form.answer)
   const settled = $derived(answer && !['confirm', 'compare_again'].includes(answer.instruction?.order ?? ''))
   // The buttons come back by themselves when the second line has confirmed and needs a second person.
-  const offering = $derived(answer ? !settled && !form.isOutdated : !(form.taken || form.joined))
+  const offering = $derived(!concealed && (answer ? !settled && !form.isOutdated : !(form.taken || form.joined)))
   let section: HTMLElement
   let result = $state<HTMLElement>()
   let why = $state<HTMLFieldSetElement>()
@@ -73,7 +74,7 @@
         {#if answer.instruction}<p class="action">{advice(answer.instruction.advice)}</p>{/if}
       {/if}
     </div>
-  {:else if answer && form.isOutdated}
+  {:else if answer && (form.isOutdated || concealed)}
     <div class="offer"><a class="button" href={toComparison(answer.id)} onclick={compare}>{t('notice.current')}</a></div>
   {:else if form.taken && !offering}
     {@const taken = form.taken}
@@ -94,7 +95,7 @@
         {/if}
       {/if}
     </div>
-    {#if second || (taken.status === 'possible' && !form.joined)}
+    {#if second || (taken.status === 'possible' && !form.joined && !concealed)}
       <button type="button" class="quiet" onclick={again}>{t(decided ? 'verdict.reopen' : 'verdict.again')}</button>
     {/if}
   {:else if form.joined && !offering}
@@ -105,7 +106,7 @@
     <button type="button" class="quiet" onclick={() => (form.joined = null)}>{t('again.undo')}</button>
   {:else}
     <div class="offer">
-      {#each offered as v (v)}
+      {#each concealed ? [] : offered as v (v)}
         <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
           <span class="sign {v}" aria-hidden="true">{signs[v]}</span>
           <span>

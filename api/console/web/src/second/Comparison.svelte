@@ -24,7 +24,10 @@
           {/if}
         </th>
         {#each sides as side (side)}
-          <td>{#each row[side] ?? [] as value, i (i)}<div><bdi>{formatValue(row.field, value)}</bdi></div>{:else}–{/each}</td>
+          <td>
+            {#each row[side] ?? [] as value, i (i)}<div><bdi>{formatValue(row.field, value)}</bdi></div>{:else}–{/each}
+            {#if side === 'traveller' && row.stated}<div class="stated">{t('sides.stated')}</div>{/if}
+          </td>
         {/each}
       </tr>
     {/each}
@@ -35,7 +38,7 @@
   table { width: 100%; border-collapse: collapse; table-layout: fixed; font-size: .92rem; line-height: 1.2; }
   th, td { padding: .25rem .3rem; border-bottom: 1px solid var(--line); text-align: start; vertical-align: top; overflow-wrap: anywhere; }
   td { font-weight: 600; }
-  tbody th { font-size: .9em; font-weight: 400; color: var(--soft); }
+  tbody th, .stated { font-size: .9em; font-weight: 400; color: var(--soft); }
   .agreement { display: block; }
   [data-agreement='same'] .agreement { color: var(--good); font-weight: 700; }
   [data-agreement='similar'] .agreement { color: var(--warn); font-weight: 700; }

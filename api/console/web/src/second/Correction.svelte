@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import FromDocument from '../parts/FromDocument.svelte'
   import Problem from '../parts/Problem.svelte'
   import { readBirth, readFields } from './correction.svelte'
   import type { Opened } from './record.svelte'
@@ -42,6 +43,7 @@
         <label>{t('papers.issuer')}<input bind:value={paper.issuer} maxlength="3" /></label>
       {/each}
     </div>
+    {#each ['parents', 'birth_place'] as const as field (field)}<FromDocument {field} bind:marked={typed.fromDocument} />{/each}
     <Problem of={form.problem} />
     <div class="row">
       <button type="button" onclick={() => (form.typed = null)}>{t('clear.cancel')}</button>

@@ -67,7 +67,8 @@
       </span>
       {#if a.unsent}<span class="mark">{t('queue.unsent')}</span>{/if}
     </p>
-    {#if a.attention === 'skipped'}<p>{t('attention.skipped.help')}</p>{/if}
+    {#if a.attention === 'skipped'}<p>{t(a.unsettled ? 'attention.question.help' : 'attention.skipped.help')}</p>
+    {:else if a.unsettled && isOpen}<p><strong>{t('lead.title.unsettled')}.</strong> {t('record.unsettled')}</p>{/if}
     {#if decides && isReviewed}<Review {one} record={a} />{/if}
 
     {#if a.document}<ReportedDocument report={a.document} />

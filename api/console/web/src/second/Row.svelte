@@ -24,6 +24,7 @@
     if (order && a.instruction) return advice(a.instruction.title)
     if (!waits) return nameStatus(a)
     if (a.discreet) return t('queue.discreet.short')
+    if (a.unsettled && !a.awaits) return t('lead.title.unsettled')
     const action = findAction(a)
     return action && !a.document ? t('card.action') + colon() + t(`action.${action}`) : t('queue.examine')
   })

@@ -40,11 +40,14 @@ export function formatValue(field: Row['field'], value: string): string {
 export function listChecks(rows: Row[], hasEntryPhoto: boolean, hasTravellerPhoto: boolean): string[] {
   const nameFields = (test: (row: Row) => boolean) => listed(rows.filter(test).map((row) => t(labels[row.field]).toLowerCase()))
   const missing = nameFields((row) => !row.traveller?.length && row.field !== 'sex')
-  const differing = nameFields((row) => row.agreement === 'different' || row.agreement === 'similar')
+  const differs = (row: Row) => row.agreement === 'different' || row.agreement === 'similar'
+  const differing = nameFields((row) => differs(row) && !row.stated)
+  const stated = nameFields((row) => differs(row) && !!row.stated)
   return [
     t(!hasEntryPhoto ? 'doubt.no_photo' : hasTravellerPhoto ? 'doubt.faces' : 'doubt.photo'),
     missing && t('doubt.ask', { fields: missing }),
     differing && t('doubt.differs', { fields: differing }),
+    stated && t('doubt.stated', { fields: stated }),
     t('doubt.owner'),
   ].filter(Boolean)
 }

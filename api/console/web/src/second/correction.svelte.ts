@@ -18,6 +18,7 @@ function writeFields(person: Traveller) {
     nationality: person.nationality ?? '',
     father: person.parents?.father ?? '',
     mother: person.parents?.mother ?? '',
+    fromDocument: person.from_document ?? [],
     documents: documents.length ? documents : [{ number: '', issuer: '' }],
   }
 }
@@ -41,6 +42,7 @@ export function readFields(typed: Fields): Traveller {
     sex: typed.sex || undefined,
     nationality: trim(typed.nationality.toUpperCase()),
     parents: parents.father || parents.mother ? parents : undefined,
+    from_document: typed.fromDocument.length ? typed.fromDocument : undefined,
     documents: documents.map((d) => ({ number: d.number.trim(), issuer: trim(d.issuer.toUpperCase()) })),
   }
 }

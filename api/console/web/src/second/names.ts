@@ -14,7 +14,7 @@ export function nameSubject({ document, entry_name }: Schemas['Adjudication']): 
 
 /** Says how a record stands, with the last thing that followed a hit. */
 export function nameStatus(record: Schemas['Adjudication']): string {
-  if (record.attention === 'skipped') return t('attention.skipped')
+  if (record.attention === 'skipped') return t(record.unsettled ? 'attention.question' : 'attention.skipped')
   const last = record.follow_ups?.at(-1)
   return nameVerdict(record.status, !!record.document) + (last ? ` · ${t(`measure.${last.measure}`)}` : '')
 }

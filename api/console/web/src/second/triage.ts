@@ -24,7 +24,7 @@ const priorities = ['urgent', 'high', 'normal'] as const
 
 export function findPriority(a: Adjudication): (typeof priorities)[number] {
   if (readFacts(a)?.warnings?.length || a.instruction?.order === 'compare_again') return 'urgent'
-  return a.awaits || findAction(a) === 'arrest' ? 'high' : 'normal'
+  return a.awaits || (findAction(a) === 'arrest' && !a.unsettled) ? 'high' : 'normal'
 }
 
 /** Orders by priority, and then by who has waited longest. */

@@ -23,6 +23,7 @@
   const counts = $derived([
     ['searches', shift?.searches], ['alerts', shift?.alerts], ['waiting', waiting?.length],
     ['confirmed', decided?.filter((r) => r.status === 'confirmed' && !r.colleague).length],
+    ...(shift?.skipped ? [['skipped', shift.skipped] as const] : []),
   ] as const)
 
   function isFinishedByColleague(r: Schemas['Referral']) {

@@ -12,4 +12,5 @@
   {:else if missesNewPassport(entry.alerts)}<span class="warn">▲&nbsp;{t(`alerts.${entry.alerts}`)}</span>
   {:else}{t(`alerts.${entry.alerts}`)}{#if entry.indistinct}<span class="note">{t('alerts.anyway')}</span>{/if}{/if}
   {#if entry.displaced}<span class="note">{t('alerts.displaced')}</span>{/if}
+  {#if entry.relies_on_word}<span class="note">{t('alerts.word')}</span>{/if}
 </td>

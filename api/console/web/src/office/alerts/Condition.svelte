@@ -5,7 +5,7 @@
   import { missesNewPassport } from './counts'
   import { t } from './words'
 
-  let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'displaced' | 'to_add'> } = $props()
+  let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'displaced' | 'relies_on_word' | 'to_add'> } = $props()
   const misses = $derived(missesNewPassport(entry.alerts))
 </script>
 
@@ -16,4 +16,5 @@
     {entry.to_add?.length ? t('alerts.add') : ''}
   </p>
   {#if entry.to_add?.length}<ul>{#each entry.to_add as s (s.code)}<li>{advice(s.advice)}</li>{/each}</ul>{/if}
+  {#if entry.relies_on_word}<p class="problem">▲ {t('alerts.word.help')}</p>{/if}
 {/if}

@@ -13,7 +13,7 @@ type Adjudication = Schemas['Adjudication']
 
 const mostShown = 3
 const namePost = (record: Adjudication) => record.post || t('status.nopost')
-const nameLead = (record: Adjudication) => t('today.lead', { name: nameSubject(record) || '–' })
+const nameLead = (record: Adjudication) => t(record.unsettled ? 'today.namesake' : 'today.lead', { name: nameSubject(record) || '–' })
 
 /** Keeps the first items and every urgent one, and links to the queue for the rest. */
 function shortenList(items: Item[], none: string): Item[] {
@@ -36,6 +36,7 @@ function describeAttention(record: Adjudication): Item[] {
   const { attention, conflict, instruction } = record
   const order = findOverride(record)
   const link = { href: to('second', record.id), note: `${namePost(record)}, ${moment(record.searched_at)}. ${nameLead(record)}` }
+  if (attention === 'skipped' && record.unsettled) return [{ ...link, level: 'warn', text: second('attention.question') }]
   if (attention === 'dismissed' || attention === 'skipped') return [{ ...link, level: 'warn', text: t(`today.attention.${attention}`) }]
   const text = [order && instruction && advice(instruction.title), conflict && second(`conflict.${conflict}`)].filter(Boolean).join(' · ')
   return text ? [{ ...link, level: 'bad', order, text }] : []

@@ -6,6 +6,7 @@ const en: Words = {
   'shift.alerts': 'With an alert',
   'shift.waiting': 'Waiting',
   'shift.confirmed': 'Confirmed',
+  'shift.skipped': 'Skipped leads and questions',
   'shift.list.waiting': 'At the second line',
   'shift.list.decided': 'Decided',
   'shift.none': 'You have given no verdict.',

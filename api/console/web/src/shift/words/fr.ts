@@ -4,6 +4,7 @@ const fr = {
   'shift.alerts': 'Avec une alerte',
   'shift.waiting': 'En attente',
   'shift.confirmed': 'Confirmées',
+  'shift.skipped': 'Pistes et questions laissées',
   'shift.list.waiting': 'En deuxième ligne',
   'shift.list.decided': 'Décidées',
   'shift.none': 'Vous n’avez donné aucun verdict.',

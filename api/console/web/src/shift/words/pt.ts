@@ -6,6 +6,7 @@ const pt: Words = {
   'shift.alerts': 'Com um alerta',
   'shift.waiting': 'Em espera',
   'shift.confirmed': 'Confirmadas',
+  'shift.skipped': 'Pistas e perguntas deixadas',
   'shift.list.waiting': 'Na segunda linha',
   'shift.list.decided': 'Decididas',
   'shift.none': 'Não deu nenhum veredicto.',

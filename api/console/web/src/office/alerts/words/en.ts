@@ -12,6 +12,8 @@ export default {
   'alerts.add': 'If you can, add:',
   'alerts.anyway': 'Made to alert anyway',
   'alerts.displaced': 'Would alert more readily without partners’ entries and public lists.',
+  'alerts.word': 'Would go free by lying.',
+  'alerts.word.help': 'By lying about parents or place of birth, the person would go free. A photo or a full date of birth would help.',
   'alerts.remedy': 'Add a date of birth, a photo or the parents’ names.',
   'alerts.filter.indistinct': 'To complete: miss a new passport',
   'alerts.filter.displaced': 'To complete: displaced by other lists',

@@ -13,6 +13,9 @@ export default {
   'alerts.add': 'Ajoutez si possible :',
   'alerts.anyway': 'Alerte quand même, par décision',
   'alerts.displaced': 'Alerterait plus facilement sans les fiches des partenaires et les listes publiques.',
+  'alerts.word': 'Passerait en mentant.',
+  'alerts.word.help':
+    'En mentant sur ses parents ou son lieu de naissance, la personne passerait. Une photo ou une date de naissance complète aiderait.',
   'alerts.remedy': 'Ajoutez une date de naissance, une photo ou les noms des parents.',
   'alerts.filter.indistinct': 'À compléter : manquent un nouveau passeport',
   'alerts.filter.displaced': 'À compléter : évincées par d’autres listes',

@@ -12,6 +12,9 @@ export default {
   'alerts.add': 'Acrescente, se puder:',
   'alerts.anyway': 'Alerta mesmo assim, por decisão',
   'alerts.displaced': 'Alertaria mais facilmente sem as fichas dos parceiros e as listas públicas.',
+  'alerts.word': 'Passaria se mentisse.',
+  'alerts.word.help':
+    'Mentindo sobre os pais ou o local de nascimento, a pessoa passaria. Uma foto ou uma data de nascimento completa ajudaria.',
   'alerts.remedy': 'Acrescente uma data de nascimento, uma foto ou os nomes dos pais.',
   'alerts.filter.indistinct': 'A completar: falham um passaporte novo',
   'alerts.filter.displaced': 'A completar: preteridas por outras listas',

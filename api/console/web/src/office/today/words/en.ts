@@ -16,6 +16,7 @@ export default {
   'today.supervisors.here': 'Nobody may decide at this post',
   'today.supervisors.ask': 'Its leads are handled at the centre. Ask it to appoint a supervisor.',
   'today.lead': 'Lead: {name}',
+  'today.namesake': 'Namesake of {name}',
   'today.more': '{n} more in the queue',
   'today.attention': 'Needs attention',
   'today.attention.none': 'Nothing to look at.',

@@ -16,6 +16,7 @@ export default {
   'today.supervisors.here': 'Personne ne peut décider à ce poste',
   'today.supervisors.ask': 'Ses pistes se traitent au centre. Demandez-lui de désigner un superviseur.',
   'today.lead': 'Piste : {name}',
+  'today.namesake': 'Homonyme de {name}',
   'today.more': '{n, plural, one {# autre} other {# autres}} dans la file',
   'today.attention': 'À examiner',
   'today.attention.none': 'Rien à examiner.',

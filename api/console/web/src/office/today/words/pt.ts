@@ -16,6 +16,7 @@ export default {
   'today.supervisors.here': 'Ninguém pode decidir neste posto',
   'today.supervisors.ask': 'As suas pistas são tratadas no centro. Peça-lhe que designe um supervisor.',
   'today.lead': 'Pista: {name}',
+  'today.namesake': 'Homónimo de {name}',
   'today.more': 'Mais {n} na fila',
   'today.attention': 'A examinar',
   'today.attention.none': 'Nada a examinar.',
