@@ -4,7 +4,7 @@
   import Warnings from '../parts/Warnings.svelte'
   import { to } from '../route.svelte'
   import { findOverride } from '../standing'
-  import { advice, colon } from '../words.svelte'
+  import { advice, colon, word } from '../words.svelte'
   import Remarks from './Remarks.svelte'
   import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
@@ -45,7 +45,7 @@
   </p>
   {#if traveller.outcome === 'refer'}
     {#each traveller.candidates as candidate (candidate.entry_id)}
-      <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? t(`category.${candidate.category}`)}</bdi></p>
+      <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
       {@render decision(candidate.entry_id)}
       <Action {candidate} record={forms[candidate.entry_id]?.record} />
       <Warnings {candidate} record={forms[candidate.entry_id]?.record} />

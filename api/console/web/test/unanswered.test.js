@@ -1,0 +1,4 @@
+// Travellers who cannot answer, or who lie. The questions need a list that no other test changes.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./unanswered.js')
