@@ -78,6 +78,9 @@ func (l Language) ShowCode(format string, code any) string {
 	return fmt.Sprintf(format, code)
 }
 
+// QuestionSuffix ends the code of every question. --cannot-answer takes the code with or without it.
+const QuestionSuffix = "_of_traveller"
+
 // answerFlags names the flags of 'vigie match' that answer a question. It is only read.
 var answerFlags = map[client.SettleCode]string{
 	client.SettleCodePhotoOfTraveller:      "(--photo)",
@@ -90,7 +93,13 @@ var answerFlags = map[client.SettleCode]string{
 
 // writeOutcome says what to do with the traveller. A node of an earlier release sends no outcome.
 func (p *Printer) writeOutcome(lead *client.Lead) {
+	passes := func(c client.Candidate) bool { return c.Threshold == client.CandidateThresholdAbove }
+	isUnsettled := func(c client.Candidate) bool { return c.Unsettled }
 	switch {
+	case slices.ContainsFunc(lead.Candidates, isUnsettled) && !slices.ContainsFunc(lead.Candidates, passes):
+		p.Rowf("REFER to the second line: a namesake could not be ruled out. The traveller is not a suspect.")
+	case lead.Outcome == client.LeadOutcomeNotChecked:
+		p.Rowf("COULD NOT BE CHECKED: too little is known of the traveller. That is no ground for a referral.")
 	case lead.Outcome == client.LeadOutcomeRefer:
 		p.Rowf("REFER to the second line.")
 	case len(lead.Objects) > 0 && len(lead.Candidates) == 0:
@@ -99,6 +108,9 @@ func (p *Printer) writeOutcome(lead *client.Lead) {
 		p.Rowf("NEED MORE: a routine question, not a lead. Repeat the same search and add:")
 		for _, s := range lead.AskFor {
 			Row(p, strings.TrimRight("  "+p.Advice(s.Advice)+" "+answerFlags[s.Code], " "))
+			if question := client.Question(s.Code); question.Valid() {
+				Row(p, "    "+p.Text("if the traveller cannot answer: %s", "--cannot-answer "+strings.TrimSuffix(string(question), QuestionSuffix)))
+			}
 		}
 	case lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0:
 		p.Rowf("No candidate at this operating point. That does not mean that the person is not wanted.")
@@ -122,6 +134,10 @@ func (l Language) OperatingPointLines(first, second client.OperatingPoint, encod
 // WriteCandidate writes a candidate with its evidence. partners lists the countries whose lists the node has copies
 // of.
 func (p *Printer) WriteCandidate(c client.Candidate, partners []client.PartnerAge) {
+	if c.Unsettled && !c.Action.Valid() { // The entry is withheld from officers.
+		p.Rowf("%d. Unsettled namesake: only the second line sees the entry.", c.Rank)
+		return
+	}
 	figures := c.Prior != 0 || c.LogOdds != 0
 	action := p.Word(c.Action)
 	if c.MayHaveExpired {
@@ -133,6 +149,9 @@ func (p *Printer) WriteCandidate(c client.Candidate, partners []client.PartnerAg
 	for _, e := range c.Evidence {
 		Row(p, "", p.Text("  %s: %s", p.Word(e.Kind), p.describeEvidence(e)), p.formatIf(figures, "similarity %.3f", e.Score),
 			cmp.Or(p.formatIf(figures, "LLR %+.1f", e.Llr), p.Word(e.Side)), p.ShowCode("%s", e.Code))
+		if e.Params["stated"] != "" {
+			p.writeDetail("  stated by the traveller")
+		}
 		if by := e.Params["encoder"]; by != "" {
 			p.writeDetail("  compared by %s, calibration %s", by, e.Params["calibration"])
 		}
@@ -207,6 +226,9 @@ func (p *Printer) writeCandidateNotes(c client.Candidate) {
 	}
 	for _, caveat := range c.Caveats {
 		p.writeDetail("%s: %s", p.Word("caveat"), caveat)
+	}
+	if c.Unsettled {
+		p.writeDetail("unsettled namesake")
 	}
 	if c.Threshold == client.CandidateThresholdBelow {
 		p.writeDetail("below the threshold")

@@ -14,7 +14,10 @@ func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (ou
 	add := func(field string, traveller, entry []string, agreement watchlist.Agreement) {
 		traveller, entry = dropEmpty(traveller), dropEmpty(entry)
 		if len(traveller)+len(entry) > 0 {
-			out = append(out, watchlist.FieldComparison{Field: field, Traveller: traveller, Entry: entry, Agreement: agreement})
+			out = append(out, watchlist.FieldComparison{
+				Field: field, Traveller: traveller, Entry: entry, Agreement: agreement,
+				Stated: len(traveller) > 0 && isStated(t, field),
+			})
 		}
 	}
 	shownNames := mapAll(t.Names, func(n string) watchlist.Name { return watchlist.Name{Kind: watchlist.NamePrimary, Full: n} })
@@ -42,6 +45,17 @@ func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (ou
 	})
 	add("document", mapAll(shown, formatDocument), mapAll(e.Documents, formatDocument), judge(score.CompareDocument(shown, e.Documents)))
 	return out
+}
+
+// isStated reports whether a field rests on the traveller's word.
+func isStated(t *watchlist.Traveller, field string) bool {
+	switch field {
+	case "father", "mother":
+		return !slices.Contains(t.FromDocument, watchlist.EvidenceParents)
+	case "birth_place":
+		return !slices.Contains(t.FromDocument, watchlist.EvidenceBirthPlace)
+	}
+	return false
 }
 
 // judge reduces a comparator's result to an agreement.

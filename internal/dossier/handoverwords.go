@@ -21,6 +21,8 @@ var handoverWords = map[string][3]string{
 	"of_document":   {"photo du document", "from the document", "do documento"},
 	"no_photo":      {"aucune photo", "no photo", "sem fotografia"},
 	"photo_missing": {"photo indisponible pour l'instant", "photo not available at present", "fotografia indisponível de momento"},
+	"stated":        {"déclaré", "stated", "declarado"},
+	"namesake":      {"Homonyme, question sans réponse.", "A namesake, question unanswered.", "Homónimo, pergunta sem resposta."},
 	"carried":       {"La piste de la machine reposait sur", "The machine's lead rested on", "A pista da máquina assentava em"},
 	"alert":         {"Le signalement", "The alert", "A indicação"},
 	"owner":         {"Émis par", "Issued by", "Emitida por"},

@@ -24,6 +24,7 @@ func MakeReferral(a *watchlist.Adjudication) (r watchlist.Referral, ok bool) {
 		}
 	}
 	r.State.OtherLead, r.State.Conflict, r.State.Unsent = a.OtherLead, a.Conflict, a.Local.Unsent
+	r.State.Namesake, r.State.Concealed = a.Encounter.IsUnsettled(), a.IsConcealed()
 	noteState(&r, a)
 	return r, true
 }
@@ -45,6 +46,11 @@ func noteState(r *watchlist.Referral, a *watchlist.Adjudication) {
 func InstructReferral(r *watchlist.Referral, alert Alert, now int64) Instruction {
 	a := rebuildRecord(r)
 	_, hasState := orders[State(r.State.Name)]
+	if !hasState {
+		// An older home tells only the band, and the only weak candidates that officers refer are unsettled namesakes.
+		r.State.Namesake = r.Details.Band == watchlist.BandWeak
+		r.State.Concealed = r.State.Namesake && !r.Awaits && r.Status != watchlist.VerdictConfirmed && r.Measure == ""
+	}
 	if !hasState || (a.Ended == "" && alert.Ended != "") {
 		if alert.Entry != nil {
 			a.ActionNow = alert.Entry.Action
@@ -89,7 +95,14 @@ func WasPassedOn(a *watchlist.Adjudication) bool {
 func AwaitsAccount(a *watchlist.Adjudication, account string) bool {
 	hasConfirmed := slices.ContainsFunc(a.Confirmations(), func(s watchlist.VerdictStep) bool { return s.By == account })
 	state := StateOf(a)
-	return (state == Awaiting || state == Voided) && !hasConfirmed
+	return (state == Awaiting || state == Voided) && !hasConfirmed && !NeedsSecondLine(a)
+}
+
+// NeedsSecondLine reports whether a record is about an unsettled namesake, and no confirmation by the second line stands. An officer
+// can then neither confirm nor dismiss it.
+func NeedsSecondLine(a *watchlist.Adjudication) bool {
+	isOfSecondLine := func(s watchlist.VerdictStep) bool { return s.Role.SecondLine() }
+	return a.Encounter.IsUnsettled() && !slices.ContainsFunc(a.Confirmations(), isOfSecondLine)
 }
 
 // DropState makes a referral readable for an edge post of an older release. Such a post takes every ending for a release, so ok is

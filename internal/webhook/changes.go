@@ -75,6 +75,7 @@ func describeRecord(a *watchlist.Adjudication) change {
 		Data: Record{
 			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
 			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Conflict: a.Conflict, Skipped: a.Skipped(),
+			Unsettled: a.Encounter.IsUnsettled(),
 		},
 	}}
 }

@@ -65,6 +65,9 @@ func makeCandidateItem(c watchlist.Candidate) receiptItem {
 			kinds = append(kinds, kind)
 		}
 	}
+	if c.Unsettled {
+		kinds = watchlist.MarkUnsettled(kinds)
+	}
 	return receiptItem{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds}
 }
 
@@ -178,5 +181,8 @@ const CompareWindow = 15 * time.Minute
 // ShowedEntry reports whether a receipt proves that a lead showed the entry to the caller, a person, a short while ago.
 func (rc *Receipts) ShowedEntry(c *request.Call, receipt string, entry watchlist.EntryID) bool {
 	e, err := rc.Open(receipt, entry)
-	return err == nil && !c.Caller.Machine && e.By == c.Caller.ID && rc.Now().UnixMilli()-e.At <= CompareWindow.Milliseconds()
+	if err != nil || e.IsUnsettled() {
+		return false
+	}
+	return !c.Caller.Machine && e.By == c.Caller.ID && rc.Now().UnixMilli()-e.At <= CompareWindow.Milliseconds()
 }

@@ -149,6 +149,7 @@ func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
 	return watchlist.Traveller{
 		Names: in.Names, Birth: in.Birth, BirthPlace: in.BirthPlace, Sex: watchlist.Sex(in.Sex),
 		Nationality: watchlist.Country(in.Nationality), Parents: wire.ParentsIn(in.Parents),
+		FromDocument: wire.CastAll[watchlist.EvidenceKind](in.FromDocument),
 		Documents: wire.MapOrNil(in.Documents, func(d gen.TravellerDocument) watchlist.TravellerDocument {
 			return watchlist.TravellerDocument{Number: d.Number, Issuer: watchlist.Country(d.Issuer)}
 		}),
@@ -164,7 +165,7 @@ func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
 func attachedTravellerOut(t *watchlist.Traveller) gen.Traveller {
 	return gen.Traveller{
 		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: gen.Sex(t.Sex),
-		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents),
+		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents), FromDocument: wire.CastAll[gen.StatedField](t.FromDocument),
 		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
 			return gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
 		}),

@@ -73,6 +73,7 @@ func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *w
 	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) gen.FieldComparison {
 		return gen.FieldComparison{
 			Field: gen.FieldComparisonField(f.Field), Traveller: f.Traveller, Entry: f.Entry, Agreement: gen.FieldComparisonAgreement(f.Agreement),
+			Stated: f.Stated,
 		}
 	}), nil
 }

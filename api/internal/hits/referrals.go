@@ -83,9 +83,11 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
 		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), Colleague: r.Details.Colleague,
 		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.JoinWords()), Conflict: gen.RecordConflict(r.State.Conflict),
+		Unsettled: r.State.Namesake,
 	}
+	alert, compared := access.ConcealAlert(c, &r, alert)
 	if next.State != lifecycle.Dismissed {
-		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, r.State.Compared, r.Details.Revision)
+		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, r.Details.Revision)
 	}
 	if next.State == lifecycle.Hit && !r.Document {
 		out.EntryNow.Action = gen.Action(next.Action)
@@ -93,7 +95,7 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 	if r.Document {
 		out.Document = h.Records.DescribeDocument(r.Entry)
 	} else if out.EntryNow != nil || alert.Ended == "" {
-		out.EntryName = access.NameAlert(v, alert, r.State.Compared)
+		out.EntryName = access.NameAlert(v, alert, compared)
 	}
 	if r.Details.Confirmable && out.EntryNow != nil {
 		out.Receipt, err = h.Receipts.Reissue(c, &r, cmp.Or(uint64(out.EntryNow.Revision), r.Details.Revision))
@@ -106,6 +108,7 @@ func (h *Handler) GetMyShift(ctx context.Context, req gen.GetMyShiftRequestObjec
 	account := request.CallOf(ctx).Caller.ID
 	since := h.Now().Add(-time.Duration(cmp.Or(req.Params.Hours, shiftHours)) * time.Hour).UnixMilli()
 	out := gen.GetMyShift200JSONResponse{Since: wire.TimeAt(since)}
+	skipped := map[watchlist.QueryID]bool{} // A console may report one skip several times.
 	for last := h.AuditReader.Count(); last > 0 && ctx.Err() == nil; {
 		first := last - min(last, ShiftPage) + 1
 		events, err := h.AuditReader.Read(first, int(last-first+1))
@@ -117,7 +120,14 @@ func (h *Handler) GetMyShift(ctx context.Context, req gen.GetMyShiftRequestObjec
 				return out, nil
 			}
 			// A page begins later than asked if old events were dropped, and then reaches into the page after it.
-			if e.Seq > last || e.Principal != account || e.Kind != watchlist.AuditSearch || e.Outcome != "ok" || e.LeadOutcome == "" {
+			if e.Seq > last || e.Principal != account || e.Outcome != "ok" {
+				continue
+			}
+			if e.Operation == "skipLead" {
+				skipped[e.Query] = true
+				out.Skipped = len(skipped)
+			}
+			if e.Kind != watchlist.AuditSearch || e.LeadOutcome == "" {
 				continue
 			}
 			if out.Searches++; e.LeadOutcome == watchlist.OutcomeRefer {

@@ -92,6 +92,9 @@ func (h *Handler) recordVerdict(
 		return out, err
 	}
 	h.catchUp(ctx)
+	if err := h.checkNamesakeVerdict(id, &f); err != nil {
+		return out, err
+	}
 	// A late verdict changes nothing in any release, so no hit is made during an upgrade or by a verdict that is sent on later.
 	alert := h.Records.FindAlert(&watchlist.Adjudication{Encounter: e})
 	step.Late = alert.Ended != "" && step.Verdict == watchlist.VerdictConfirmed
@@ -106,6 +109,29 @@ func (h *Handler) recordVerdict(
 	return out, nil
 }
 
+var secondLineDecides = gen.Advice{
+	Fr: "Seule la deuxième ligne se prononce sur un homonyme non départagé : transmettez-le-lui.",
+	En: "Only the second line decides on an unsettled namesake: pass the traveller on.",
+	Pt: "Só a segunda linha decide sobre um homónimo por esclarecer: encaminhe o viajante.",
+}
+
+// checkNamesakeVerdict refuses an officer's decision on an unsettled namesake that the second line has not confirmed.
+func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist.Finding) error {
+	if f.Step.Role.SecondLine() || f.Step.Verdict == watchlist.VerdictPossible {
+		return nil
+	}
+	record, err := h.Adjudications.Adjudication(id)
+	if err != nil {
+		record = watchlist.Adjudication{Encounter: f.Encounter} // Without the record, the receipt decides.
+	}
+	if !lifecycle.NeedsSecondLine(&record) {
+		return nil
+	}
+	refusal := request.FailField("invalid", "/verdict", "not_allowed", "the second line decides on an unsettled namesake: give possible")
+	refusal.Advice = secondLineDecides
+	return refusal
+}
+
 // instructAfterVerdict completes the answer to a verdict by what its record and its entry say now.
 func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out *gen.VerdictTaken, a *watchlist.Adjudication) {
 	alert := access.HideDiscreet(c, h.Records.Refresh(a))
@@ -116,7 +142,8 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 		next.NoteCutOff()
 	}
 	out.Instruction = wire.InstructionOut(next)
-	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
+	alert, compared := access.ConcealAlert(c, &r, alert)
+	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, a.Encounter.Revision)
 	if next.Ended != "" {
 		c.Event.Changes = append(c.Event.Changes, "entry_ended="+string(next.Ended))
 	}
@@ -189,15 +216,15 @@ func (h *Handler) readAfterVerdict(ctx context.Context, outline watchlist.Adjudi
 	return outline
 }
 
-// SkipLead notes that a lead was left without a verdict. The findings go through the outbox, so the officer waits for no link.
+// SkipLead notes that a lead or a question was left open. The findings go through the outbox, so the officer waits for no link.
 func (h *Handler) SkipLead(ctx context.Context, req gen.SkipLeadRequestObject) (gen.SkipLeadResponseObject, error) {
 	c := request.CallOf(ctx)
+	encounters, err := h.openSkipped(req.Body)
+	if err != nil {
+		return nil, err
+	}
 	var findings []watchlist.Finding
-	for _, id := range req.Body.EntryIds {
-		e, err := h.Receipts.Open(req.Body.Receipt, watchlist.EntryID(id))
-		if err != nil {
-			return nil, err
-		}
+	for _, e := range encounters {
 		if e.By != c.Caller.ID {
 			return nil, request.FailField("invalid", "/receipt", "not_genuine", "the lead of another account: only who searched skips it")
 		}
@@ -207,6 +234,21 @@ func (h *Handler) SkipLead(ctx context.Context, req gen.SkipLeadRequestObject) (
 	}
 	c.Event.Findings = findings
 	return gen.SkipLead204Response{}, nil
+}
+
+// openSkipped returns the candidates that a request names or, if it names none, the namesakes of its question.
+func (h *Handler) openSkipped(in *gen.SkipInput) (encounters []watchlist.Encounter, err error) {
+	if len(in.EntryIds) == 0 {
+		return h.Receipts.OpenQuestion(in.Receipt)
+	}
+	for _, id := range in.EntryIds {
+		e, err := h.Receipts.Open(in.Receipt, watchlist.EntryID(id))
+		if err != nil {
+			return nil, err
+		}
+		encounters = append(encounters, e)
+	}
+	return encounters, nil
 }
 
 func explainVerdictRefusal(err error) error {

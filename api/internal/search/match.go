@@ -55,6 +55,9 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 		return nil, err
 	}
 	c.Event.Evidence = listEvidenceKinds(p)
+	for _, question := range p.CannotAnswer {
+		c.Event.Changes = append(c.Event.Changes, "cannot_answer="+question)
+	}
 	if c.Caller.Role == watchlist.RoleOfficer && len(in.Templates) > 0 && !c.Caller.Templates {
 		e := request.FailField("forbidden", "/templates", "not_allowed", "send photos, or have an administrator make a key with templates")
 		e.Detail = "Whoever chooses templates can work out a listed person's: it takes an API key that was made for it."
@@ -103,7 +106,11 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 		lead.Query = watchlist.QueryID(id)
 	}
 	if needsName {
-		askForName(lead)
+		askForName(lead, p)
+	}
+	// A program gets namesakes in order to ask about them, which is over once the questions are.
+	if p.FirstLine && len(p.CannotAnswer) > 0 && lead.Outcome != watchlist.OutcomeNeedMore {
+		lead.Candidates = slices.DeleteFunc(lead.Candidates, func(x watchlist.Candidate) bool { return !x.AboveThreshold && !x.Unsettled })
 	}
 	h.auditLead(c, lead)
 	h.Metrics.ObserveLead(lead)
@@ -113,16 +120,24 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 	out := h.Access.LimitLead(c, v, lead, p.Explain)
 	if p.FirstLine {
 		access.RemoveFigures(&out)
+		access.ConcealCandidates(&out)
 	}
 	if out.Receipt, err = h.Receipts.Issue(c, lead); err != nil {
+		return nil, err
+	}
+	if out.QuestionReceipt, err = h.Receipts.IssueQuestion(c, lead); err != nil {
 		return nil, err
 	}
 	return &out, nil
 }
 
-// askForName turns the outcome none into a request for the traveller's name.
-func askForName(lead *watchlist.Lead) {
-	if cmp.Or(lead.Outcome, watchlist.OutcomeNone) == watchlist.OutcomeNone {
+// askForName turns the outcome none into a request for the traveller's name. A traveller who can't give it is not checked.
+func askForName(lead *watchlist.Lead, p *watchlist.Probe) {
+	switch {
+	case lead.Outcome == watchlist.OutcomeRefer || lead.Outcome == watchlist.OutcomeNeedMore:
+	case slices.Contains(p.CannotAnswer, watchlist.SettleNameOfTraveller):
+		lead.Outcome = watchlist.OutcomeNotChecked
+	default:
 		advice, _ := watchlist.SettleAdvice(watchlist.SettleNameOfTraveller)
 		lead.Outcome, lead.AskFor = watchlist.OutcomeNeedMore, []watchlist.Settle{{Code: watchlist.SettleNameOfTraveller, Advice: advice}}
 	}

@@ -108,6 +108,10 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 	if isColleague && a.Steps[0].Role.SecondLine() && a.Steps[0].By == e.By && !q.Open && a.Ended == "" {
 		return r, false, nil
 	}
+	// The second line's look at a skipped question must not tell the officer which entry it was about.
+	if a.IsConcealed() && len(a.Steps) > 0 && a.Steps[0].Role.SecondLine() && a.Steps[0].By != e.By {
+		return r, false, nil
+	}
 	r, ok = lifecycle.MakeReferral(a)
 	r.Details.Colleague, r.Details.Confirmable = isColleague, lifecycle.AwaitsAccount(a, q.By)
 	if ok && q.Stateless {

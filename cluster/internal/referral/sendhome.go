@@ -50,6 +50,7 @@ func (s *Service) moveHome(ctx context.Context, f file) error {
 	if err != nil {
 		return err
 	}
+	a.Traveller.FromDocument = nil // Such a home refuses unknown fields.
 	if err := s.Home.SendAttachment(ctx, a); err != nil {
 		return err
 	}

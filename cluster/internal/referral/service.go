@@ -99,6 +99,9 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	if err := s.requireLevel(command.ReferralsReader); err != nil {
 		return err
 	}
+	if s.requireLevel(command.LifecycleReader) != nil {
+		a.Traveller.FromDocument = nil // A member of an earlier release could not read the attachment.
+	}
 	now := s.Now().UnixMilli()
 	a.At = min(a.At, now)
 	record, err := s.Records.Adjudication(a.Record)

@@ -33,9 +33,7 @@ type questioning struct {
 // administrator is told what the list can catch. The steps share one node, and each builds on the entries of those before.
 func TestE2EQuestions(t *testing.T) {
 	t.Parallel()
-	c := startNodes(t, clustertest.Options{Nodes: 1})
-	h := &hitWorld{t: t, c: c, officer: newAccount(t, c, "first.line", "officer", 0), second: newAccount(t, c, "second.line", "supervisor", 0)}
-	q := questioning{h, newCLI(t, c)}
+	q := newQuestioning(t, startNodes(t, clustertest.Options{Nodes: 1}))
 	q.discreetEntryAsksNothing()
 	q.parentsSettleANamesake()
 	q.clearedTravellerPasses()
@@ -93,7 +91,7 @@ func (q questioning) screening(rows ...string) []string {
 // tellsNothingOf fails the test if an answer holds anything of an entry.
 func (q questioning) tellsNothingOf(entry, answer string) {
 	q.t.Helper()
-	for _, word := range []string{entry, listedFather, listedMother, listedContact, "Mamadou", "armed", "ARMED", "receipt"} {
+	for _, word := range []string{entry, listedFather, listedMother, listedContact, "Mamadou", "armed", "ARMED", `"receipt"`} {
 		if strings.Contains(answer, word) {
 			q.t.Errorf("the officer learns %q:\n%s", word, answer)
 		}

@@ -210,7 +210,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if o := e.AlertOverride; o.State != "" {
 		w.Fieldf("alerts anyway", "%s: %s", w.Word(o.State), o.Reason)
 	}
-	writeAlerts(w, e.Alerts, e.Displaced, e.ToAdd)
+	writeAlerts(w, e.Alerts, e.Displaced, e.ReliesOnWord, e.ToAdd)
 	for _, n := range e.Names {
 		w.Field(string(n.Kind)+" name", n.Full)
 	}
@@ -263,9 +263,12 @@ var conditionTexts = map[client.AlertCondition]string{
 }
 
 // writeAlerts says when an entry alerts and what would improve that. It writes nothing if the node did not say.
-func writeAlerts(w *cli.Printer, when client.AlertCondition, displaced bool, toAdd []client.Settle) {
+func writeAlerts(w *cli.Printer, when client.AlertCondition, displaced, reliesOnWord bool, toAdd []client.Settle) {
 	if when != "" {
 		w.Field("alerts", w.Word(cmp.Or(conditionTexts[when], string(when))))
+	}
+	if reliesOnWord {
+		w.Fieldf("", "the person goes free by lying about parents or birthplace: add a photo or a full date of birth")
 	}
 	if displaced {
 		w.Fieldf("", "displaced: it would alert more readily without partners' entries and public lists")

@@ -118,6 +118,9 @@ func formatEnd(l cli.Language, e *client.EntrySummary) string {
 // formatAlerts says in a few words when an entry alerts.
 func formatAlerts(l cli.Language, e *client.EntrySummary) string {
 	text := cli.Dash(l.Word(e.Alerts))
+	if e.ReliesOnWord {
+		text += l.Text(" (a liar passes)")
+	}
 	switch {
 	case e.Displaced:
 		text += l.Text(" (displaced)")

@@ -75,8 +75,8 @@ verdict and sends it on when the link is back. Reported documents are ranked aft
 candidates: confirmed says that it is the reported document, not_same_person that it is
 another.
 
-A referral carries what the lead's MRZ says of the traveller, and what --photo,
---document-photo, --name, --birth and --number add. It stands if they can't be sent.`,
+A referral carries what the lead's MRZ says of the traveller, and what --photo, --name,
+--father and the like add. It stands if they can't be sent.`,
 		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json
   vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined
   vigie hit report --lead lead.json --verdict possible --photo probe.jpg`,
@@ -119,13 +119,17 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo,
 func hitSkipCmd(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
-		Use: "skip --lead FILE", Short: "Tell the second line that a lead was left without a verdict", Args: cli.NoArgs,
+		Use: "skip --lead FILE", Short: "Tell the second line that a lead or a question was left open", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			lead, err := readLead(env, file)
 			if err != nil {
 				return err
 			}
-			err = cli.Check(env.Client().SkipLead(cmd.Context(), client.SkipInput{Receipt: lead.Receipt, EntryIds: listRanked(lead)}))
+			in := client.SkipInput{Receipt: lead.Receipt, EntryIds: listRanked(lead)}
+			if lead.QuestionReceipt != "" {
+				in = client.SkipInput{Receipt: lead.QuestionReceipt}
+			}
+			err = cli.Check(env.Client().SkipLead(cmd.Context(), in))
 			return env.Confirm(err, "%s", env.Language().Text("The second line will see that this lead was skipped."))
 		},
 	}
@@ -169,7 +173,7 @@ func readLead(env *cli.Env, file string) (*client.Lead, error) {
 	if json.Unmarshal(b, &lead) != nil || lead.QueryId == "" {
 		return nil, fmt.Errorf("%s is not a lead as 'vigie match … --json' prints it", file)
 	}
-	if lead.Receipt == "" {
+	if lead.Receipt == "" && lead.QuestionReceipt == "" {
 		return nil, fmt.Errorf("the lead in %s has no candidate to report on", file)
 	}
 	return &lead, nil

@@ -20,6 +20,7 @@ import (
 // travellerFlags holds what 'vigie hit report' attaches to a referral beside the lead's MRZ.
 type travellerFlags struct {
 	photo, documentPhoto, name, birth, number string
+	birthPlace, father, mother, fromDocument  string
 }
 
 func (f *travellerFlags) add(cmd *cobra.Command) {
@@ -28,11 +29,23 @@ func (f *travellerFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.name, "name", "", "the traveller's name, for the second line")
 	cmd.Flags().StringVar(&f.birth, "birth", "", "the traveller's date of birth, YYYY[-MM[-DD]], for the second line")
 	cmd.Flags().StringVar(&f.number, "number", "", "number of the traveller's document, for the second line")
+	cmd.Flags().StringVar(&f.birthPlace, "birth-place", "", "the traveller's place of birth")
+	cmd.Flags().StringVar(&f.father, "father", "", "the name of the traveller's father")
+	cmd.Flags().StringVar(&f.mother, "mother", "", "the name of the traveller's mother")
+	cmd.Flags().StringVar(&f.fromDocument, "from-document", "", fromDocumentUsage)
 }
 
 // readTraveller joins the flags and the lead's MRZ, and reads the photos.
 func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, zone *client.MrzResult) (client.Traveller, error) {
 	t := client.Traveller{Birth: cmp.Or(f.birth, zone.Birth.Date), Sex: zone.Sex, Nationality: zone.Nationality}
+	t.BirthPlace, t.Parents = f.birthPlace, client.Parents{Father: f.father, Mother: f.mother}
+	if f.fromDocument != "" {
+		fields, err := parseStatedFields(strings.Split(f.fromDocument, ","))
+		if err != nil {
+			return t, err
+		}
+		t.FromDocument = fields
+	}
 	for _, name := range []string{zone.Surname + " " + zone.Given, f.name} {
 		if name = strings.TrimSpace(name); name != "" {
 			t.Names = append(t.Names, name)
@@ -154,7 +167,11 @@ func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 	}
 	w.Field("kept until", cli.FormatTime(a.KeepUntil))
 	for _, c := range a.Comparison {
-		w.Fieldf("compared", "%s: %s; the entry has %s", w.Word(c.Field), w.Word(c.Agreement), cli.Dash(strings.Join(c.Entry, "; ")))
+		field := w.Word(c.Field)
+		if c.Stated {
+			field += w.Text(" (stated)")
+		}
+		w.Fieldf("compared", "%s: %s; the entry has %s", field, w.Word(c.Agreement), cli.Dash(strings.Join(c.Entry, "; ")))
 	}
 	if !a.CorrectedAt.IsZero() {
 		w.Fieldf("corrected", "%s by %s; the officer had sent:", cli.FormatTime(a.CorrectedAt), a.CorrectedBy)

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,7 +14,7 @@ import (
 // correctionFlags holds the flags of 'vigie hit correct'.
 type correctionFlags struct {
 	travellerFlags
-	birthPlace, father, mother, sex, nationality string
+	sex, nationality string
 }
 
 func hitCorrectCmd(env *cli.Env) *cobra.Command {
@@ -42,9 +43,6 @@ officer sent is kept, and the handover page shows both.`,
 		},
 	}
 	f.add(cmd)
-	cmd.Flags().StringVar(&f.birthPlace, "birth-place", "", "the traveller's place of birth")
-	cmd.Flags().StringVar(&f.father, "father", "", "the name of the traveller's father")
-	cmd.Flags().StringVar(&f.mother, "mother", "", "the name of the traveller's mother")
 	cmd.Flags().StringVar(&f.sex, "sex", "", "M, F or X")
 	cmd.Flags().StringVar(&f.nationality, "nationality", "", "three letters, such as SEN")
 	return cmd
@@ -65,6 +63,14 @@ func (f *correctionFlags) correct(t, given client.Traveller) client.Traveller {
 	t.BirthPlace = cmp.Or(f.birthPlace, t.BirthPlace)
 	t.Parents.Father = cmp.Or(f.father, t.Parents.Father)
 	t.Parents.Mother = cmp.Or(f.mother, t.Parents.Mother)
+	// A new value is the traveller's word again, unless --from-document names it.
+	isReplaced := map[client.StatedField]bool{
+		client.StatedFieldParents: given.Parents != client.Parents{}, client.StatedFieldBirthPlace: given.BirthPlace != "",
+	}
+	t.FromDocument = slices.DeleteFunc(t.FromDocument, func(field client.StatedField) bool {
+		return isReplaced[field] || slices.Contains(given.FromDocument, field)
+	})
+	t.FromDocument = append(t.FromDocument, given.FromDocument...)
 	t.Sex = cmp.Or(client.Sex(strings.ToUpper(f.sex)), t.Sex)
 	t.Nationality = cmp.Or(strings.ToUpper(f.nationality), t.Nationality)
 	return t

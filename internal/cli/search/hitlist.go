@@ -63,6 +63,9 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 		last = a.FollowUps[n-1].Measure
 	}
 	out := describeStatus(l, a.Status, a.Awaits, last)
+	if a.Unsettled && a.Status == client.VerdictPossible {
+		out += ", " + l.Text("unsettled namesake")
+	}
 	if a.Discreet {
 		out += l.Text(", DISCREET")
 	}

@@ -54,6 +54,9 @@ func hitShiftCmd(env *cli.Env) *cobra.Command {
 
 func writeShift(w *cli.Printer, s *shiftOutput) {
 	w.Rowf("Since %s: %d searches at this node, %d with an alert.", cli.FormatTime(s.Since), s.Searches, s.Alerts)
+	if s.Skipped > 0 {
+		w.Rowf("Leads and questions skipped: %d.", s.Skipped)
+	}
 	if !s.Current {
 		w.Rowf(linkDown)
 	}
@@ -61,9 +64,13 @@ func writeShift(w *cli.Printer, s *shiftOutput) {
 		w.Head("SEARCHED", "STATUS", "ABOUT", "RECORD")
 	}
 	for _, r := range s.Referrals {
+		subject := describeSubject(w.Language, r.EntryName, &r.Document)
+		if r.Unsettled && r.EntryName == "" {
+			subject = w.Text("unsettled namesake")
+		}
 		cli.Row(w, cli.FormatTime(r.SearchedAt),
 			describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow),
-			describeSubject(w.Language, r.EntryName, &r.Document), r.Id)
+			subject, r.Id)
 	}
 }
 

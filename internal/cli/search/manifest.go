@@ -67,7 +67,10 @@ The exit code is 1 if the node broke off before it had searched everybody.`,
 
 // manifestRequest builds a request without its file.
 func (f *probeFlags) manifestRequest(cmd *cobra.Command, dateOrder string) (client.ManifestRequest, error) {
-	for _, flag := range []string{"birth", "birth-to", "birth-place", "father", "mother", "sex", "nationality"} {
+	for _, flag := range []string{
+		"birth", "birth-to", "birth-place", "father", "mother", "sex", "nationality",
+		"cannot-answer", "from-document",
+	} {
 		if cmd.Flags().Changed(flag) {
 			return client.ManifestRequest{}, cli.Usagef("--%s describes one traveller: leave it out, the file has each traveller's data", flag)
 		}

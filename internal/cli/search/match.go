@@ -19,6 +19,7 @@ type probeFlags struct {
 	document                                          string
 	birthPlace, father, mother                        string
 	names, photos                                     []string
+	cannotAnswer, fromDocument                        []string
 	limit                                             int
 	explain, acceptErrors                             bool
 	minIndex                                          int64
@@ -28,9 +29,9 @@ type probeFlags struct {
 func MatchCmd(env *cli.Env) *cobra.Command {
 	f := &probeFlags{env: env}
 	cmd := cli.Group("match", "Ask who a traveller may be",
-		`Sends a probe to a node and prints the lead: its outcome (none, refer, or need more) and
-the candidates with the evidence for and against each. A border check lists those whose
-evidence passes the threshold; second_line_check and investigation list the others too.
+		`Sends a probe to a node and prints the lead: its outcome (none, refer, need more or not
+checked) and the candidates with the evidence for and against each. A border check lists
+those that pass the threshold; second_line_check and investigation list the others too.
 Need more is a routine question: repeat the search with the flags that it names.
 An empty list is not a clearance, and a first rank is not an identification; a person
 decides. Every search is audited with purpose and reason.`,
@@ -45,6 +46,8 @@ decides. Every search is audited with purpose and reason.`,
 	pf.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
 	pf.StringVar(&f.father, "father", "", "the father's name; the given name will do")
 	pf.StringVar(&f.mother, "mother", "", "the mother's name")
+	pf.StringSliceVar(&f.fromDocument, "from-document", nil, fromDocumentUsage)
+	pf.StringSliceVar(&f.cannotAnswer, "cannot-answer", nil, "what the traveller cannot give: "+strings.Join(questions, ", "))
 	pf.StringVar(&f.sex, "sex", "", "M, F or X")
 	pf.StringVar(&f.nationality, "nationality", "", "a country's code, name or demonym")
 	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
@@ -53,6 +56,8 @@ decides. Every search is audited with purpose and reason.`,
 	pf.BoolVar(&f.explain, "explain", false, "show how names were compared, word by word")
 	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
 	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
+	cli.CompleteFlag(cmd, "from-document", statedFields)
+	cli.CompleteFlag(cmd, "cannot-answer", questions)
 	return env.WithLinkFlags(cmd)
 }
 
@@ -171,9 +176,17 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 	if f.birthPlace != "" && f.birth == "" {
 		return client.MatchRequest{}, cli.Usagef("--birth-place goes with --birth: give the year at least")
 	}
+	cannotAnswer, err := parseQuestions(f.cannotAnswer)
+	if err != nil {
+		return client.MatchRequest{}, err
+	}
+	fromDocument, err := parseStatedFields(f.fromDocument)
+	if err != nil {
+		return client.MatchRequest{}, err
+	}
 	typed := f.env.Typed()
 	req := client.MatchRequest{
-		Parents: client.Parents{Father: f.father, Mother: f.mother},
+		Parents: client.Parents{Father: f.father, Mother: f.mother}, CannotAnswer: cannotAnswer, FromDocument: fromDocument,
 		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.explain, MinIndex: f.minIndex,
 		Sex: typed.Sex("--sex", f.sex), Nationality: typed.Country("--nationality", f.nationality),
 	}
