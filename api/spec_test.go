@@ -161,12 +161,13 @@ func TestL6L9LeadHasNoVerdict(t *testing.T) {
 	t.Parallel()
 	doc := contractDoc(t)
 	bad := regexp.MustCompile(`(?i)percent|probab|confiden|similarity|is_match|matched|identified|verdict|certain`)
+	flags := []string{"specimen", "provisional", "may_have_expired", "truncated", "unsettled"} // None says who the traveller is.
 	for _, name := range []string{"Lead", "Candidate", "Evidence", "OperatingPoint"} {
 		for field, p := range doc.Components.Schemas[name].Value.Properties {
 			if bad.MatchString(field) {
 				t.Errorf("%s.%s reads like a verdict", name, field)
 			}
-			if p.Value.Type.Is("boolean") && !slices.Contains([]string{"specimen", "provisional", "may_have_expired", "truncated"}, field) {
+			if p.Value.Type.Is("boolean") && !slices.Contains(flags, field) {
 				t.Errorf("%s.%s is a yes or no", name, field)
 			}
 		}

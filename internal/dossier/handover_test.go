@@ -34,6 +34,20 @@ func TestCompareMarksEachField(t *testing.T) {
 	}
 }
 
+func TestPlaceholdersAreNotCompared(t *testing.T) {
+	for _, nothing := range []string{"inconnu", "X", "NSP", "-"} {
+		for _, pair := range [][2]string{{nothing, nothing}, {nothing, "Kolda"}, {"Kolda", nothing}} {
+			traveller := &watchlist.Traveller{BirthPlace: pair[0], Parents: watchlist.Parents{Father: pair[0], Mother: pair[0]}}
+			entry := &watchlist.Entry{Births: []watchlist.Birth{{Place: pair[1]}}, Parents: watchlist.Parents{Father: pair[1], Mother: pair[1]}}
+			for _, f := range Compare(names.Shipped(), traveller, entry) {
+				if f.Agreement != watchlist.AgreementUnknown {
+					t.Errorf("%q: %s is %s", pair, f.Field, f.Agreement)
+				}
+			}
+		}
+	}
+}
+
 func TestDigestsCoverVerdictsAndTravellerButNotMeasures(t *testing.T) {
 	record := &watchlist.Adjudication{Steps: []watchlist.VerdictStep{{By: "a"}}}
 	attached := &watchlist.Attachment{Traveller: watchlist.Traveller{Photos: []watchlist.TravellerPhoto{{Image: []byte{1}}}}}

@@ -23,8 +23,8 @@ func Contradicts(now, was *watchlist.Entry) bool {
 		keepsAll(now.Nationalities, was.Nationalities, isEqual) &&
 		keepsAll(now.Documents, was.Documents, keepsDocument) &&
 		keepsAll(now.Faces, was.Faces, keepsFace) &&
-		keepsWords(now.Parents.Father, was.Parents.Father) &&
-		keepsWords(now.Parents.Mother, was.Parents.Mother)
+		keepsAnswer(now.Parents.Father, was.Parents.Father) &&
+		keepsAnswer(now.Parents.Mother, was.Parents.Mother)
 	return !stands
 }
 
@@ -61,7 +61,7 @@ func keepsBirth(now, was watchlist.Birth) bool {
 	first, last := spanBirth(now)
 	wasFirst, wasLast := spanBirth(was)
 	liesWithin := wasFirst <= first && last <= wasLast
-	return (was.From.IsZero() || liesWithin) && keepsWords(now.Place, was.Place)
+	return (was.From.IsZero() || liesWithin) && keepsAnswer(now.Place, was.Place)
 }
 
 // spanBirth returns the first and the last day that a birth allows, as numbers of the form YYYYMMDD.

@@ -68,3 +68,19 @@ func TestMergeContradictsNeitherEntry(t *testing.T) {
 		t.Errorf("conflicts: %v", conflicts)
 	}
 }
+
+func TestPlaceholderYieldsToAName(t *testing.T) {
+	for _, nothing := range []string{"Inconnu", "X", "NSP", "-", "Père inconnu", "Néant"} {
+		named, blank := newEntry(), newEntry()
+		blank.ID, blank.Parents.Father = "SEN-2", nothing
+		for _, pair := range [][2]*watchlist.Entry{{named, blank}, {blank, named}} {
+			merged, conflicts := Merge(pair[0], pair[1])
+			if merged == nil || merged.Parents != named.Parents {
+				t.Errorf("%q: merged into %+v, conflicts %v", nothing, merged, conflicts)
+			}
+		}
+		if Contradicts(named, blank) || !Contradicts(blank, named) {
+			t.Errorf("%q: only losing the name contradicts", nothing)
+		}
+	}
+}

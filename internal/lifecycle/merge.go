@@ -92,8 +92,8 @@ func listConflicts(into, d *watchlist.Entry) (conflicts watchlist.ValidationErro
 			})
 		}
 	}
-	fit := func(a, b string) bool { return keepsWords(a, b) || keepsWords(b, a) }
-	require("/sex", fit(string(into.Sex), string(d.Sex)))
+	fit := func(a, b string) bool { return keepsAnswer(a, b) || keepsAnswer(b, a) }
+	require("/sex", into.Sex == d.Sex || into.Sex == watchlist.SexUnknown || d.Sex == watchlist.SexUnknown)
 	require("/parents/father", fit(into.Parents.Father, d.Parents.Father))
 	require("/parents/mother", fit(into.Parents.Mother, d.Parents.Mother))
 	require("/action", into.Action == d.Action)
@@ -115,7 +115,7 @@ func addMissing[T any](list, more []T, covers func(have, x T) bool) []T {
 }
 
 func pickFuller(a, b string) string {
-	if keepsWords(a, b) || !keepsWords(b, a) {
+	if keepsAnswer(a, b) || !keepsAnswer(b, a) {
 		return a
 	}
 	return b
