@@ -77,7 +77,7 @@ func (q questioning) skipQuestion(entry string) {
 	q.second.fails(exitFailure, "another account", skip...)
 	q.officer.ok(skip...)
 	q.officer.ok(skip...)
-	q.second.until([]string{entry, "unsettled namesake, SKIPPED"}, "hit", "list", "--attention")
+	q.second.until([]string{entry, "unsettled namesake", "SKIPPED"}, "hit", "list", "--attention")
 	var queue client.AdjudicationList
 	call(q.t, q.c, 0, "GET", "/v1/adjudications", nil).decode(q.t, &queue)
 	if len(queue.Items) != 1 {
