@@ -30,7 +30,8 @@ const ParamGap = "gap"
 
 // The values of ParamGap.
 const (
-	// GapPlain: two full dates differ in year and day, or any two dates by more than ten years.
+	// GapPlain: two full dates differ in year and day, by more than an estimate would if one has a default day; or any
+	// two dates differ by more than ten years.
 	GapPlain = "plain"
 	// GapWide: an estimate is off by more than usual.
 	GapWide = "wide"
@@ -38,8 +39,12 @@ const (
 	GapRegistered = "registered"
 )
 
-// mostYearsOff is the number of years by which an estimated age is often wrong.
-const mostYearsOff = 5
+const (
+	// fewYearsOff is the number of years up to which a bare year, which is often an estimate, counts as near.
+	fewYearsOff = 3
+	// mostYearsOff is the number of years by which an estimated age is often wrong.
+	mostYearsOff = 5
+)
 
 // The outcomes of a comparison of two dates of birth, in the calibration file.
 // Whether the dates are full or default decides what they can show.
@@ -196,16 +201,19 @@ func (c *Calibration) births(p, e watchlist.Birth) watchlist.Evidence {
 
 // birthEvidence words an outcome; registered tells that both dates have a day.
 func (c *Calibration) birthEvidence(outcome string, years int, registered bool) watchlist.Evidence {
+	years = max(years, -years)
+	if outcome == birthFar && !registered && years <= fewYearsOff {
+		outcome = birthNear
+	}
 	w := birthWords[outcome]
 	ev := watchlist.Evidence{Kind: watchlist.EvidenceBirth, Score: w.score, LLR: c.birth[outcome], Code: w.code, Reason: w.reason}
 	if years == 0 {
 		return ev
 	}
-	years = max(years, -years)
 	ev.Params = map[string]string{"years": strconv.Itoa(years)}
 	switch {
 	case outcome == birthDayMonth:
-	case outcome != birthNear && outcome != birthFar:
+	case outcome != birthNear && outcome != birthFar, registered && years > mostYearsOff:
 		ev.Params[ParamGap] = GapPlain
 	case years > mostYearsOff:
 		ev.Params[ParamGap] = GapWide

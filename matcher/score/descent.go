@@ -68,6 +68,9 @@ func compareParent(table *names.Table, probe, entry string, own []*names.Token) 
 	}
 	shared, ok := containedWords(a, b)
 	if !ok {
+		shared = agreeButForSlip(a, b)
+	}
+	if len(shared) == 0 {
 		return parentDiffers
 	}
 	llr := 0.0
@@ -75,6 +78,25 @@ func compareParent(table *names.Table, probe, entry string, own []*names.Token) 
 		llr += Shipped().equal(t.Frequency)
 	}
 	return min(maxParentLLR, llr)
+}
+
+// agreeButForSlip gives the words that two names share if the rest is merely misheard or mistyped, and otherwise nil.
+// An officer types a parent's name from speech.
+func agreeButForSlip(a, b []*names.Token) (shared []*names.Token) {
+	paired := 0
+	for _, p := range names.Compare(a, b).Pairs {
+		if p.Rule == names.RuleMissing || p.Rule == names.RuleTwoNames {
+			continue
+		}
+		paired++
+		if p.Score >= sameWord {
+			shared = append(shared, a[p.Probe])
+		}
+	}
+	if paired < min(len(a), len(b)) {
+		return nil
+	}
+	return shared
 }
 
 // withoutOwn drops the last and the first word of a parent's name where the child bears it, since

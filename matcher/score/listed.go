@@ -103,10 +103,10 @@ func (m nameMatch) weighPair(p names.Pair) float64 {
 func (c *Calibration) nameLLR(sum, highest float64, listed bool) float64 {
 	llr := max(MinNameLLR, min(highest, c.data.Names.At(sum)))
 	switch {
-	case !listed || highest < MaxPartialNameLLR || sum <= MaxPartialNameLLR:
+	case !listed || highest < MaxPartialNameLLR || sum <= partialCost:
 		return llr
 	case highest == MaxPartialNameLLR:
-		sum -= partialCost
+		return min(MaxListedNameLLR, sum-partialCost)
 	}
 	return max(llr, min(MaxListedNameLLR, sum))
 }
