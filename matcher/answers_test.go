@@ -58,7 +58,7 @@ func TestNoAnswerClearsNobody(t *testing.T) {
 func TestWithheldParentLeavesANamesakeUnsettled(t *testing.T) {
 	d := newDesk(t)
 	d.list("Mamadou DIALLO", "1980", childOf("Mamadou", "Kadiatou BARRY"))
-	lead := d.check("Mamadou Diallo", "1983-05-17", namesParents("Mamadou", "inconnue"))
+	lead := d.check("Mamadou Diallo", "1984-05-17", namesParents("Mamadou", "inconnue"))
 	d.wantAsked("the father's common name alone", lead, "refer 1:weak")
 }
 

@@ -239,7 +239,7 @@ func TestOwnEntriesKeepHalfOfEachBudget(t *testing.T) {
 		"a partner":     func(e *watchlist.Entry) { e.ID = "MLI" + e.ID[3:] },
 	} {
 		r := rand.New(rand.NewPCG(6, 6))
-		d := newDesk(t)
+		d := newDesk(t, func(c *Config) { c.TargetAskRate /= predictedQuestions })
 		parents := childOf("Alpha", "Kadiatou BARRY")
 		var own []*watchlist.Entry
 		for range 40 {

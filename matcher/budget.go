@@ -20,6 +20,9 @@ const (
 	enoughFMR    = 1e-4
 	// ownShare is the share of each budget that a country's own entries keep.
 	ownShare = 0.5
+	// predictedQuestions is the share of the budget for questions that the prediction spends. The rest is left for what
+	// it omits: merely similar names, and married names.
+	predictedQuestions = 0.95
 )
 
 // limits are the least LLRs at which the fused evidence refers a traveller, and at which papers raise a question.
@@ -70,7 +73,8 @@ func (m *Matcher) isOwn(owner watchlist.Country, public bool) bool {
 // budgetsFor is spendBudgets, computed once for each make-up and shape.
 func (m *Matcher) budgetsFor(list *watchlist.ListMakeup, shape probeShape) budgets {
 	target, templates := m.target(), size(m.spaces)
-	key := budgetKey{shape: shape, alerts: target - min(mostForFaces*target, enoughFMR*float64(templates)), questions: m.c.TargetAskRate}
+	key := budgetKey{shape: shape, alerts: target - min(mostForFaces*target, enoughFMR*float64(templates))}
+	key.questions = predictedQuestions * m.c.TargetAskRate
 	if templates > 0 {
 		key.calibration = m.spaces[0].calibration.Version()
 	}

@@ -128,6 +128,11 @@ func (q *query) setOutcome(list []scored) {
 		q.lead.Outcome = watchlist.OutcomeRefer
 	case len(open) > 0:
 		q.lead.Outcome, q.lead.AskFor = watchlist.OutcomeNeedMore, open
+		for _, c := range list {
+			if len(c.questions) > 0 {
+				q.lead.Questioned = append(q.lead.Questioned, c.Candidate)
+			}
+		}
 	case slices.ContainsFunc(questions, func(s watchlist.Settle) bool { return slices.Contains(paperQuestions, s.Code) }):
 		q.lead.Outcome = watchlist.OutcomeNotChecked
 	case len(q.lead.Documents) > 0:

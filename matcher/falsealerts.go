@@ -88,10 +88,7 @@ func answersOf(e watchlist.EntryProfile, faces bool) (a answers) {
 }
 
 // prediction holds the histograms of what strangers' papers are worth against some entries, by the answers that these can use.
-type prediction struct {
-	// all is for all strangers, askable for those whose date of birth allows a question.
-	all, askable [answerSets]*histogram
-}
+type prediction [answerSets]*histogram
 
 // nameCounts is a histogram of names in units of shareUnit.
 type nameCounts [llrBins]int64
@@ -129,17 +126,16 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 			if counts == nil {
 				continue
 			}
-			if p.all[a] == nil {
-				p.all[a], p.askable[a] = new(histogram), new(histogram)
+			if p[a] == nil {
+				p[a] = new(histogram)
 			}
-			precision, yearShare := watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit
-			namesakes := histogramOf(counts)
-			papers := namesakes.combine(cal.BirthChances(precision, yearShare))
-			p.all[a].add(papers, lowestLLR, math.Inf(1))
-			if answers(a)&answerPhoto == 0 {
-				papers = namesakes.combine(cal.CloseBirthChances(precision, yearShare))
+			// Beside a date that is far off, it takes a photo to ask about a name or to refer it.
+			birthChances := cal.CloseBirthChances
+			if answers(a)&answerPhoto != 0 {
+				birthChances = cal.BirthChances
 			}
-			p.askable[a].add(papers, lowestLLR, math.Inf(1))
+			births := birthChances(watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit)
+			p[a].add(histogramOf(counts).combine(births), lowestLLR, math.Inf(1))
 		}
 	}
 	return p
@@ -181,7 +177,7 @@ func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeSha
 // alerts gives the histogram of the fused evidence when strangers give every answer. faces are the chances of a face comparison.
 func (p prediction) alerts(faces []score.Chance) *histogram {
 	total := new(histogram)
-	for a, h := range p.all {
+	for a, h := range p {
 		if h == nil {
 			continue
 		}
@@ -202,7 +198,7 @@ func (p prediction) alerts(faces []score.Chance) *histogram {
 // questions gives the histogram of the papers that fall short of a threshold by no more than an answer can add.
 func (p prediction) questions(threshold float64) *histogram {
 	total := new(histogram)
-	for a, h := range p.askable {
+	for a, h := range p {
 		switch {
 		case h == nil, a == 0:
 		case answers(a) == answerBirthPlace:

@@ -42,6 +42,8 @@ const (
 const (
 	// fewYearsOff is the number of years up to which a bare year, which is often an estimate, counts as near.
 	fewYearsOff = 3
+	// fewYearsOffLLR lies between the calibration's values for up to two years and for three to ten. It is an estimate.
+	fewYearsOffLLR = -0.1
 	// mostYearsOff is the number of years by which an estimated age is often wrong.
 	mostYearsOff = 5
 )
@@ -202,9 +204,6 @@ func (c *Calibration) births(p, e watchlist.Birth) watchlist.Evidence {
 // birthEvidence words an outcome; registered tells that both dates have a day.
 func (c *Calibration) birthEvidence(outcome string, years int, registered bool) watchlist.Evidence {
 	years = max(years, -years)
-	if outcome == birthFar && !registered && years <= fewYearsOff {
-		outcome = birthNear
-	}
 	w := birthWords[outcome]
 	ev := watchlist.Evidence{Kind: watchlist.EvidenceBirth, Score: w.score, LLR: c.birth[outcome], Code: w.code, Reason: w.reason}
 	if years == 0 {
@@ -219,6 +218,9 @@ func (c *Calibration) birthEvidence(outcome string, years int, registered bool) 
 		ev.Params[ParamGap] = GapWide
 	case registered:
 		ev.Params[ParamGap] = GapRegistered
+	case years == fewYearsOff:
+		near := birthWords[birthNear]
+		ev.Score, ev.LLR, ev.Code, ev.Reason = near.score, fewYearsOffLLR, near.code, near.reason
 	}
 	return ev
 }

@@ -17,6 +17,9 @@ const (
 	oneGivenName = 0.65
 	// soleWord is the share of those who hold the only word of a name that are retrieved for it.
 	soleWord = 0.01
+	// defaultDates is the share of travellers whose default day is counted against entries with a full date. More have such
+	// a day, but they meet those entries at the higher threshold for papers with a year.
+	defaultDates = 0.06
 	// ownNationality is the share of listed persons who travel under a nationality that their entry has.
 	ownNationality = 0.75
 	// maxNationalityLLR caps a fitting nationality: one that is rare on the list may be common at the post.
@@ -85,10 +88,10 @@ func (c *Calibration) BirthChances(precision watchlist.BirthPrecision, sameYear 
 	case watchlist.BirthUnknown:
 		return []Chance{{1, 0}}
 	case watchlist.BirthByYear:
-		// The calibration's near years end at two, on either side.
-		out = append(out, Chance{2 * (fewYearsOff - 2) * sameYear, c.birth[birthNear]})
+		out = append(out, Chance{2 * sameYear, fewYearsOffLLR})
 	case watchlist.BirthByDay:
 		near, far = []string{birthExact, birthSwapped, birthYearOnly, birthDayMonth, birthNearFull}, []string{birthFarFull, birthVeryFar}
+		out = append(out, Chance{sameYear * defaultDates, c.birth[birthYearDefault]})
 	}
 	for _, line := range near {
 		out = append(out, Chance{c.birthShare(line) * sameYear / c.birthShare(birthYear), c.birth[line]})
@@ -101,7 +104,7 @@ func (c *Calibration) BirthChances(precision watchlist.BirthPrecision, sameYear 
 
 // CloseBirthChances is BirthChances for the dates that may well be the listed person's: all but GapPlain and GapWide.
 func (c *Calibration) CloseBirthChances(precision watchlist.BirthPrecision, sameYear float64) []Chance {
-	out := slices.DeleteFunc(c.BirthChances(precision, sameYear), func(chance Chance) bool { return chance.LLR < 0 })
+	out := slices.DeleteFunc(c.BirthChances(precision, sameYear), func(chance Chance) bool { return chance.LLR < fewYearsOffLLR })
 	if precision == watchlist.BirthByYear {
 		out = append(out, Chance{2 * (mostYearsOff - fewYearsOff) * sameYear, c.birth[birthFar]})
 	}
