@@ -89,7 +89,8 @@ test('a namesake who can answer nothing is referred calmly, and the officer sees
 })
 
 test('a traveller with only a year is not checked after one tap, and a later answer replaces its code', async () => {
-  await fillFields({ name: 'Mamadou BA', year: '1988' })
+  // On so short a list, the entry's very year would refer him.
+  await fillFields({ name: 'Mamadou BA', year: '1990' })
   await press(desk, fr.search)
   await waitForRequest('Demandez sa date de naissance.')
   await expectLastSearch()
@@ -140,7 +141,7 @@ test('false parents undo no referral, and the second line sees that they were on
   await press(desk, fr.search)
   await press(desk, 'Envoyer en deuxième ligne')
   await desk.getByText(/jointes/).waitFor()
-  assert.match(await desk.locator('.evidence').textContent(), /parents[^.]*\. Déclaré par le voyageur/)
+  assert.match(await desk.locator('.evidence').textContent(), /La filiation diffère\. Déclaré par le voyageur.*Même lieu de naissance\.$/)
   await press(desk, 'Voyageur suivant')
   await openScreen(office, 'second')
   await findRows('XORBANE').click()

@@ -10,7 +10,16 @@
 </script>
 
 {#each shown as form (form)}
-  {#if form.record?.entry_name}<h2><bdi>{form.record.entry_name}</bdi></h2>{/if}
-  <Warnings record={form.record} />
-  {#if form.treated || form.sending || form.problem}<Verdict {form} concealed />{/if}
+  {#if form.treated || form.sending || form.problem}
+    <div class="card">
+      {#if form.record?.entry_name}<h2><bdi>{form.record.entry_name}</bdi></h2>{/if}
+      <Warnings record={form.record} />
+      <Verdict {form} concealed />
+    </div>
+  {/if}
 {/each}
+
+<style>
+  .card { margin-top: .5rem; }
+  .card > :global(.verdict:first-child) { margin-top: 0; border-top: 0; }
+</style>
