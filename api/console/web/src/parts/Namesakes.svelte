@@ -11,15 +11,10 @@
 
 {#each shown as form (form)}
   {#if form.treated || form.sending || form.problem}
-    <div class="card">
+    <div class="card namesake">
       {#if form.record?.entry_name}<h2><bdi>{form.record.entry_name}</bdi></h2>{/if}
       <Warnings record={form.record} />
       <Verdict {form} concealed />
     </div>
   {/if}
 {/each}
-
-<style>
-  .card { margin-top: .5rem; }
-  .card > :global(.verdict:first-child) { margin-top: 0; border-top: 0; }
-</style>
