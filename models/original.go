@@ -102,11 +102,15 @@ func InstallOriginal(r Recipe, from Source, dir string) error {
 	if sum := digestOf(model); sum != r.File.SHA256 || int64(len(model)) != r.File.Size {
 		return fmt.Errorf("the converted model has %d bytes and SHA-256 %s, not the recipe's file.size and file.sha256", len(model), sum)
 	}
+	return writeModel(dir, r.File.Name, model)
+}
+
+func writeModel(dir, name string, model []byte) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("install %s: %w", r.File.Name, err)
+		return fmt.Errorf("install %s: %w", name, err)
 	}
-	if err := durable.WriteFile(filepath.Join(dir, r.File.Name), model, 0o644); err != nil {
-		return fmt.Errorf("install %s: %w", r.File.Name, err)
+	if err := durable.WriteFile(filepath.Join(dir, name), model, 0o644); err != nil {
+		return fmt.Errorf("install %s: %w", name, err)
 	}
 	return nil
 }

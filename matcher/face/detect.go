@@ -12,8 +12,11 @@ func (j *job) detect(worker encoder, p dlib.Pixels, foregroundOnly bool) ([]dlib
 	return j.engine.detect(worker, p)
 }
 
-// detect finds all faces of a picture, the surest first.
+// detect finds all faces of a picture, by YuNet where the engine has it.
 func (e *Engine) detect(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
+	if e.yunet != nil {
+		return e.detectWithYuNet(rgb{p})
+	}
 	return e.detectFrom(worker, p, 0)
 }
 

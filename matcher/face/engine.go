@@ -51,6 +51,8 @@ type Options struct {
 	Second *onnx.Options
 	// GoFace has go-face detect and encode, in place of the fast path.
 	GoFace bool
+	// HOG has dlib's detector find the faces even where YuNet lies beside the second encoder.
+	HOG    bool
 	Logger *slog.Logger
 }
 
@@ -63,6 +65,7 @@ type Engine struct {
 	room    int64 // workers plus queue
 	inside  atomic.Int64
 	second  *second         // nil without a second encoder
+	yunet   *onnx.Detector  // nil where dlib detects
 	goFace  *dlib.Reference // nil on the fast path
 	closing chan struct{}
 	once    sync.Once
@@ -111,7 +114,20 @@ func NewEngine(o Options) (*Engine, error) {
 			return nil, errors.Join(fmt.Errorf("face engine: %w", err), e.Close())
 		}
 	}
+	if path := o.findDetector(); path != "" {
+		if e.yunet, err = onnx.OpenDetector(path); err != nil {
+			return nil, errors.Join(fmt.Errorf("face engine: %w; remove the file, or run 'vigie models add %s'", err, models.DetectorName), e.Close())
+		}
+	}
 	return e, nil
+}
+
+// findDetector returns the path of YuNet, or "" if dlib is to detect.
+func (o Options) findDetector() string {
+	if o.Second == nil || o.GoFace || o.HOG {
+		return ""
+	}
+	return o.Second.FindDetector()
 }
 
 // openPool loads the models once, for all workers.
@@ -172,6 +188,22 @@ func (e *Engine) Model() string {
 		return e.second.recipe.CompositeModel()
 	}
 	return models.DlibModel
+}
+
+// Detector names what finds the faces: models.DetectorName or "hog".
+func (e *Engine) Detector() string {
+	if e.yunet != nil {
+		return models.DetectorName
+	}
+	return "hog"
+}
+
+// Pipeline is Model with the detector, for caches. Two pipelines of one model make comparable templates, but not the same.
+func (e *Engine) Pipeline() string {
+	if e.yunet != nil {
+		return e.Model() + " " + e.Detector()
+	}
+	return e.Model()
 }
 
 // Workers is the number of photos worked on at once.
@@ -237,6 +269,9 @@ func (e *Engine) Close() error {
 		}
 		if e.second != nil {
 			e.second.close()
+		}
+		if e.yunet != nil {
+			e.yunet.Close()
 		}
 		if e.goFace != nil {
 			e.goFace.Close()

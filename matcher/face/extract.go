@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"image"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -149,6 +150,9 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 		return err
 	}
 	if p.Face == nil {
+		if j.engine.yunet != nil {
+			found = j.dropBystanders(found, seen)
+		}
 		if found, err = j.dropGhosts(worker, found, seen, fine); err != nil {
 			return err
 		}
@@ -209,10 +213,10 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 		return err
 	}
 	box = fine.between(box, near)
-	face, err := worker.Align(near.Pixels, box)
+	face, err := j.engine.align(worker, near.rgb, box)
 	j.lap(StageAlign)
 	if err != nil {
-		return err // our own pixels: not the sender's fault
+		return err
 	}
 	w, h := j.head.upright()
 	j.sample.Quality = qualityOf(poseOf(face.Points, near, w, h), lightOf(face.Chip))
@@ -224,7 +228,7 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 	if err != nil || j.template == asVerdict {
 		return err
 	}
-	if err := j.embedWithAll(worker, &aligned{Aligned: face, seen: near.Pixels, box: box}); err != nil {
+	if err := j.embedWithAll(worker, face); err != nil {
 		return err
 	}
 	if err := watchlist.CheckTemplate(j.sample.Template); err != nil {
@@ -242,11 +246,14 @@ func (j *job) embed(worker encoder, face *aligned) error {
 	which := probeCrops
 	if j.template == asReference {
 		which = referenceCrops
+	} else if j.engine.yunet != nil {
+		which = yunetProbeCrops
 	}
 	err := j.engine.embed(worker, face, which, &found)
 	j.lap(StageEmbed)
 	if err == nil && j.template == asBoth {
-		err = j.engine.embed(worker, face, otherCrops, &found)
+		others := slices.DeleteFunc(slices.Clone(referenceCrops), func(c crop) bool { return slices.Contains(which, c) })
+		err = j.engine.embed(worker, face, others, &found)
 		j.reference = found.join(referenceCrops)
 		j.lap(StageReference)
 	}

@@ -73,6 +73,12 @@ func (j *job) search(ctx context.Context, worker encoder) (found []dlib.Detectio
 	if fine, err = j.look(ctx, fineSize); err != nil {
 		return nil, seen, fine, err
 	}
+	if j.engine.yunet != nil {
+		j.lap(StageDecode)
+		found, err = j.engine.detectWithYuNet(fine.rgb)
+		j.lap(StageDetect)
+		return found, fine, fine, err
+	}
 	seen = fine
 	seen.rgb = fine.scaled(searchSize, false)
 	j.lap(StageDecode)

@@ -93,6 +93,9 @@ func (e *Engine) embed(worker encoder, f *aligned, which []crop, out *encodings)
 		}
 		return nil
 	}
+	if len(which) == 1 {
+		return some(worker, which[0].steady())
+	}
 	helper, ok := e.idle()
 	if !ok {
 		if err := some(worker, false); err != nil {

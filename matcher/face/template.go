@@ -25,7 +25,8 @@ const (
 var (
 	referenceCrops = []crop{cropChip, cropChipMirror, cropSteady, cropSteadyMirror}
 	probeCrops     = []crop{cropChipMirror, cropSteady}
-	otherCrops     = []crop{cropChip, cropSteadyMirror} // of a reference, not of a probe
+	// With YuNet and the recommended second encoder, a probe's second crop finds nobody more.
+	yunetProbeCrops = []crop{cropSteady}
 )
 
 func (c crop) steady() bool { return c == cropSteady || c == cropSteadyMirror }

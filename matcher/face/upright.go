@@ -37,6 +37,9 @@ func findBestScore(found []dlib.Detection) (best float64) {
 // findTurn returns the turn that sets the faces of a photo upright. found are the faces in the view as it was sent,
 // the largest first.
 func (j *job) findTurn(worker encoder, seen view, found []dlib.Detection) (int, error) {
+	if j.engine.yunet != nil {
+		return j.findTurnWithYuNet(seen, found)
+	}
 	chosen, best := noTurn, findBestScore(found)
 	if best >= surelyUpright {
 		return noTurn, nil

@@ -82,7 +82,7 @@ func (f flags) measure(ctx context.Context, engine evalfaces.Engine, name, title
 		}
 	}}
 	if f.templates != "" {
-		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Model()); err != nil {
+		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Pipeline()); err != nil {
 			return err
 		}
 		defer func() { _ = o.Cache.Close(true) }()
@@ -133,7 +133,7 @@ func encodeWithInstalled(ctx context.Context, f flags) (*evalfaces.Set, error) {
 	defer func() { _ = engine.Close() }()
 	var o evalfaces.Options
 	if f.templates != "" {
-		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Model()); err != nil {
+		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Pipeline()); err != nil {
 			return nil, err
 		}
 		defer func() { _ = o.Cache.Close(true) }()

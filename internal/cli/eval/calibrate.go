@@ -83,7 +83,7 @@ func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f calibrateFl
 	}
 	defer encoder.Close()
 	options := progressOptions(env)
-	if options.Cache, err = f.cache.open(encoder.Model()); err != nil {
+	if options.Cache, err = f.cache.open(encoder.Pipeline()); err != nil {
 		return err
 	}
 	defer func() { err = closeCache(env, f.cache, options.Cache, err) }()

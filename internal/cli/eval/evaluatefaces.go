@@ -110,7 +110,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlag
 	}
 	options := progressOptions(env)
 	options.Degrade = f.degrade
-	if options.Cache, err = f.cache.open(encoder.Model()); err != nil {
+	if options.Cache, err = f.cache.open(encoder.Pipeline()); err != nil {
 		return err
 	}
 	defer func() { err = closeCache(env, f.cache, options.Cache, err) }()

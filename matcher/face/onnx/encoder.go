@@ -103,20 +103,27 @@ func newEncoder(model []byte, r models.Recipe) (_ *Encoder, err error) {
 	if e.output, err = ort.NewEmptyTensor[float32](out.Dimensions); err != nil {
 		return nil, err
 	}
-	options, err := ort.NewSessionOptions()
+	options, err := newSessionOptions()
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, options.Destroy()) }()
-	// One thread: the workers fill the cores already, and sums keep their order.
-	if err := errors.Join(options.SetIntraOpNumThreads(1), options.SetInterOpNumThreads(1), options.SetExecutionMode(ort.ExecutionModeSequential)); err != nil {
-		return nil, err
-	}
-	if err := options.AddSessionConfigEntry("session.set_denormal_as_zero", "1"); err != nil {
-		return nil, err
-	}
 	e.session, err = ort.NewAdvancedSessionWithONNXData(model, []string{in.Name}, []string{out.Name}, []ort.Value{e.input}, []ort.Value{e.output}, options)
 	return e, err
+}
+
+// newSessionOptions asks for one thread: the workers fill the cores already, and sums keep their order.
+func newSessionOptions() (*ort.SessionOptions, error) {
+	options, err := ort.NewSessionOptions()
+	if err != nil {
+		return nil, err
+	}
+	err = errors.Join(options.SetIntraOpNumThreads(1), options.SetInterOpNumThreads(1),
+		options.SetExecutionMode(ort.ExecutionModeSequential), options.AddSessionConfigEntry("session.set_denormal_as_zero", "1"))
+	if err != nil {
+		return nil, errors.Join(err, options.Destroy())
+	}
+	return options, nil
 }
 
 // shapes finds the recipe's input and output in the model and gives them with

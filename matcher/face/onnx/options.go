@@ -8,6 +8,7 @@ import (
 	"io"
 	"math"
 	"os"
+	"path/filepath"
 	"runtime"
 
 	"vigie/models"
@@ -28,6 +29,20 @@ type Options struct {
 	// Model is the path of the model file, which must be the recipe's.
 	Model  string
 	Recipe models.Recipe
+}
+
+// FindDetector returns the path of the face detector if it lies beside the model and that is the recommended encoder's,
+// the only one that it was measured with. Otherwise it returns "".
+func (o Options) FindDetector() string {
+	recommended, err := models.OpenRecipe(models.RecommendedRecipe)
+	if err != nil || recommended.CompositeModel() != o.Recipe.CompositeModel() {
+		return ""
+	}
+	path := filepath.Join(filepath.Dir(o.Model), models.Detector().Name)
+	if _, err := os.Stat(path); errors.Is(err, os.ErrNotExist) {
+		return ""
+	}
+	return path
 }
 
 // check verifies recipe and library, and gives the verified bytes of the model.

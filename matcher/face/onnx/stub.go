@@ -16,3 +16,15 @@ func (*Encoder) Embed(*Chip) ([]float32, error) { return nil, ErrAbsent }
 
 // Close does nothing.
 func (*Encoder) Close() {}
+
+// Detector is absent from this build; there is never one.
+type Detector struct{}
+
+// OpenDetector fails with ErrAbsent.
+func OpenDetector(string) (*Detector, error) { return nil, ErrAbsent }
+
+// Detect fails with ErrAbsent.
+func (*Detector) Detect(Picture, float64) ([]Face, error) { return nil, ErrAbsent }
+
+// Close does nothing.
+func (*Detector) Close() {}
