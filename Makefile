@@ -50,15 +50,19 @@ install: check-prefix build install-data try-recommended ## program, models, por
 	install -D -m 0755 -t "$(ROOT)/bin" bin/vigie bin/vigie-decode
 	find $(ENCODERS) -name '*.onnx' -exec install -m 0644 -t "$(ROOT)/share/vigie/models" {} +
 
-# FROM=DIR or URL=ADDRESS names another source of the second encoder's files; DOWNLOAD=no leaves the network alone.
-ADD_RECOMMENDED = models add reid-0095 --to $(ENCODERS) $(if $(FROM),--from "$(patsubst ~/%,$(HOME)/%,$(FROM))",$(if $(URL),--url "$(URL)"))
+# FROM=DIR or URL=ADDRESS names another source of the recommended models; DOWNLOAD=no leaves the network alone.
+MODEL_PLACES = --to $(ENCODERS) $(if $(FROM),--from "$(patsubst ~/%,$(HOME)/%,$(FROM))",$(if $(URL),--url "$(URL)"))
+NO_DETECTOR = echo "*** Going on without the detector that finds covered faces. To add it later, run 'vigie models add yunet'." >&2
 URL =
 ENCODERS = var/models
 try-recommended: build $(MODELS) $(RUNTIME)
 	@[ -f $(ENCODERS)/face-reidentification-retail-0095.onnx ] || \
-	  { [ "$(DOWNLOAD)" != no -o -n "$(FROM)" ] && bin/vigie $(ADD_RECOMMENDED); } || printf '*** %s\n' >&2 \
+	  { [ "$(DOWNLOAD)" != no -o -n "$(FROM)" ] && bin/vigie models add reid-0095 $(MODEL_PLACES); } || printf '*** %s\n' >&2 \
 	  "Going on without the second face encoder. dlib alone misses about twice as many listed persons." \
 	  "To add it later, run 'vigie models add reid-0095' (without internet, add --from DIR), then 'vigie doctor'."
+	@[ -f $(ENCODERS)/yunet_n_dynamic.onnx ] || \
+	  { [ -f $(ENCODERS)/face-reidentification-retail-0095.onnx ] && [ "$(DOWNLOAD)" != no -o -n "$(FROM)" ] && \
+	    bin/vigie models add yunet $(MODEL_PLACES); } || $(NO_DETECTOR)
 
 check-prefix:
 	@for d in bin share; do [ -d "$(ROOT)/$$d" ] || install -d "$(ROOT)/$$d"; [ -w "$(ROOT)/$$d" ] || \
@@ -147,8 +151,9 @@ $(RUNTIME):
 	$(GO) run ./models/cmd/install runtime var/npm-runtime/package var/models
 	@rm -rf var/npm-runtime
 
-models-recommended: models $(RUNTIME) ## the ONNX Runtime and Intel's encoder reid-0095, downloaded or FROM=DIR, checked
-	$(GO) run -tags nodlib ./cmd/vigie $(ADD_RECOMMENDED)
+models-recommended: models $(RUNTIME) ## the ONNX Runtime, the encoder reid-0095 and the detector YuNet, downloaded or FROM=DIR, checked
+	$(GO) run -tags nodlib ./cmd/vigie models add reid-0095 $(MODEL_PLACES)
+	@$(GO) run -tags nodlib ./cmd/vigie models add yunet $(MODEL_PLACES) || $(NO_DETECTOR)
 
 EVAL := var/models-eval/libonnxruntime.so.1 var/models-eval/fr_feature.onnx
 # models-eval: the ONNX Runtime and an encoder to measure with, checked; evaluation only

@@ -10483,6 +10483,7 @@ components:
       required: [recipe, model, licence, use, calibration, calibration_in_force, cohort, gallery]
       properties:
         recipe: {type: string, description: 'The id of its recipe.'}
+        detector: {type: string, description: 'What finds the faces: `yunet`, or dlib''s `hog`.'}
         model: {type: string, description: 'What its templates are called.'}
         licence: {type: string, description: 'Under which terms its weights may be used, as the recipe says.'}
         use: {type: string, description: '`evaluation`: its training data is not documented; it is for measuring, not for decisions about people.', enum: [operation, evaluation]}

@@ -8,15 +8,15 @@ help-bench:
 
 bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security ## all benchmarks
 
-bench-core: build models demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
-	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core
+bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
+	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
 
 VIGIE_TESTDATA ?= ../shared/data
 LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/facelayout "$(VIGIE_TESTDATA)/faces" var/faces
 var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vigie evaluate faces` and `vigie calibrate` read
 	$(LAY_OUT_FACES)
 
-# The benchmarks of faces take Intel's encoder from VIGIE_TESTDATA if it is there, and never download it.
+# The benchmarks of faces take the recommended models from VIGIE_TESTDATA if they are there, and never download them.
 INTEL = $(VIGIE_TESTDATA)/models/reid-0095
 bench-encoder: models
 	@if [ -d "$(INTEL)" ]; then $(MAKE) --no-print-directory models-recommended FROM="$(INTEL)"; fi

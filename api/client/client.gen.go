@@ -7708,6 +7708,9 @@ type SecondEncoder struct {
 	// Cohort On whom that calibration was measured.
 	Cohort string `json:"cohort"`
 
+	// Detector What finds the faces: `yunet`, or dlib's `hog`.
+	Detector string `json:"detector,omitempty,omitzero"`
+
 	// Gallery The face index of this node.
 	Gallery Gallery `json:"gallery"`
 

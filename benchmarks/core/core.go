@@ -91,9 +91,11 @@ type Report struct {
 	Rates       []Rate      `json:"portraits_per_second"`
 	// WorkersMB is the memory in RAM of a node with two face workers and an empty
 	// list after photos, 0 when the system doesn't tell.
-	WorkersMB float64           `json:"two_workers_rss_mb"`
-	Goals     []benchmarks.Goal `json:"photo_goals"`
-	Faces     []FaceSearch      `json:"face_search"`
+	WorkersMB float64 `json:"two_workers_rss_mb"`
+	// RecommendedMB is the same with the recommended models.
+	RecommendedMB float64           `json:"recommended_rss_mb"`
+	Goals         []benchmarks.Goal `json:"photo_goals"`
+	Faces         []FaceSearch      `json:"face_search"`
 }
 
 // Run measures everything. It takes some minutes, needs the binary, and leaves
@@ -121,6 +123,15 @@ func Run(ctx context.Context, opt Options) (*Report, error) {
 		r.Goals = goals(r)
 	}
 	return r, nil
+}
+
+// RunRecommended measures only the portrait and the memory with the recommended models.
+func RunRecommended(ctx context.Context, opt Options) (*Report, error) {
+	r := &Report{Machine: benchmarks.ThisMachine(time.Now())}
+	b := &bench{Options: opt, report: r}
+	err := b.measurePair(ctx)
+	r.Goals = judgeRecommended(r, r.passes(0))
+	return r, err
 }
 
 type bench struct {

@@ -21,16 +21,26 @@ func goals(r *Report) []benchmarks.Goal {
 	if r.WorkersMB > 0 {
 		memory = []float64{r.WorkersMB}
 	}
-	return []benchmarks.Goal{
+	return append([]benchmarks.Goal{
 		most("512 px portrait to answer, p50", 60, "ms", each(portrait, p50)),
 		most("512 px portrait to answer, p99", 110, "ms", each(portrait, func(p PhotoPass) float64 { return p.Latency.P99 })),
 		most("512 px portrait to answer over go-face alone on the same file, by p50", 0.7, "x", each(portrait, ratio)),
-		most("the same with both encoders", 1, "x", each(r.passes(2), ratio)),
 		most("12-megapixel JPEG to answer, p50", 120, "ms", each(large, p50)),
 		least("12-megapixel JPEG: go-face alone on the same file over ours, by p50", 8, each(large, func(p PhotoPass) float64 { return 1 / p.Ratio })),
 		least("portraits per second, node on two cores over one", 1.7, scaling),
 		most("memory in RAM of a node with two face workers and an empty list, after photos", 300, "MB", memory),
+	}, judgeRecommended(r, r.passes(2))...)
+}
+
+// judgeRecommended judges time and memory with the recommended models.
+func judgeRecommended(r *Report, passes []PhotoPass) []benchmarks.Goal {
+	var megabytes []float64
+	if r.RecommendedMB > 0 {
+		megabytes = []float64{r.RecommendedMB}
 	}
+	speed := benchmarks.Goal{What: "recommended models: 512 px portrait to answer over go-face alone", Want: 0.7, AtMost: true, Unit: "x"}
+	memory := benchmarks.Goal{What: "recommended models: memory in RAM, after photos", Want: 350, AtMost: true, Unit: "MB"}
+	return []benchmarks.Goal{speed.Judge(each(passes, func(p PhotoPass) float64 { return p.Ratio })...), memory.Judge(megabytes...)}
 }
 
 // passes gives the passes of the i-th picture.

@@ -12,10 +12,11 @@ func TestGoals(t *testing.T) {
 		Photos: []Query{{What: "small"}, {What: "large"}, {What: "pair"}},
 		PhotoPasses: []PhotoPass{
 			{What: "small", Latency: benchmarks.Latency{P50: 40, P99: 120}, Ratio: 0.6},
-			{What: "pair", Ratio: 1.1},
+			{What: "pair", Ratio: 0.8},
 			{What: "large", Latency: benchmarks.Latency{P50: 130, P99: 140}, Ratio: 0.1},
 		},
-		Rates: []Rate{{OneCore: 10, TwoCores: 18, Ratio: 1.8}},
+		RecommendedMB: 340,
+		Rates:         []Rate{{OneCore: 10, TwoCores: 18, Ratio: 1.8}},
 	}
 	got := ""
 	for _, g := range goals(r) {
@@ -25,7 +26,7 @@ func TestGoals(t *testing.T) {
 			got += "-"
 		}
 	}
-	if want := "+-+--++-"; got != want {
+	if want := "+-+-++--+"; got != want {
 		t.Errorf("goals reached: %s instead of %s", got, want)
 	}
 	r.Goals = goals(r)

@@ -99,7 +99,7 @@ func (b *bench) photoPath(ctx context.Context) error {
 		return err
 	}
 	b.Progress("photo to answer: memory with an empty list")
-	if err := b.memory(ctx, photos); err != nil {
+	if err := b.memory(ctx, photos, &b.report.WorkersMB); err != nil {
 		return err
 	}
 	if err := b.compareWithGoFace(ctx, photos); err != nil {
@@ -129,8 +129,16 @@ func (b *bench) measurePair(ctx context.Context) error {
 		return err
 	}
 	photos[0].what += ", both encoders"
+	if _, err := os.Stat(filepath.Join(b.ModelsDir, models.Detector().Name)); err == nil {
+		photos[0].what += ", YuNet"
+	}
 	b.recipe, b.model = models.RecommendedRecipe, recipe.CompositeModel()
-	return b.onFreshCluster(ctx, 1, func(ctx context.Context) error { return b.compareWithGoFace(ctx, photos[:1]) })
+	return b.onFreshCluster(ctx, 1, func(ctx context.Context) error {
+		if err := b.memory(ctx, photos, &b.report.RecommendedMB); err != nil {
+			return err
+		}
+		return b.compareWithGoFace(ctx, photos[:1])
+	})
 }
 
 // compareWithGoFace fills the largest list, and times each photo beside go-face.

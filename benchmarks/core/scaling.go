@@ -11,7 +11,7 @@ import (
 
 // memory asks with every picture, two clients at once, and reads what the node
 // and its face worker take of the RAM then.
-func (b *bench) memory(ctx context.Context, photos []photo) error {
+func (b *bench) memory(ctx context.Context, photos []photo, megabytes *float64) error {
 	for _, p := range photos {
 		if _, err := b.atOnce(ctx, p, b.RateSeconds); err != nil {
 			return err
@@ -24,7 +24,7 @@ func (b *bench) memory(ctx context.Context, photos []photo) error {
 	} else if err != nil {
 		return fmt.Errorf("read the memory of the node: %w", err)
 	}
-	b.report.WorkersMB = mb
+	*megabytes = mb
 	return nil
 }
 

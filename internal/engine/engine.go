@@ -28,6 +28,7 @@ type Engine interface {
 	photoReader
 	apart.PageWorker
 	Model() string
+	Detector() string
 	Close() error
 }
 
@@ -80,7 +81,8 @@ func open(c config.Faces, model string, second *Second, log *slog.Logger) (Engin
 	if warning != "" {
 		log.Warn("the face engine is not what it should be; see 'vigie doctor'", "warning", warning, "forward_pass", forward.String())
 	} else {
-		log.Info("the face engine is ready", "engine", c.Engine, "workers", workers, "forward_pass", forward.String(), "model", e.Model())
+		log.Info("the face engine is ready", "engine", c.Engine, "workers", workers, "forward_pass", forward.String(), "model", e.Model(),
+			"detector", e.Detector())
 	}
 	return e, nil
 }
@@ -129,6 +131,8 @@ func (n disabled) ScanPage(context.Context, []byte) (mrz.Scan, error) { return m
 func (n disabled) ConvertToJPEG(context.Context, []byte) ([]byte, error) { return nil, n.refuse() }
 
 func (n disabled) Model() string { return n.model }
+
+func (disabled) Detector() string { return "" }
 
 func (disabled) Close() error { return nil }
 

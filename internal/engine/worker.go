@@ -119,7 +119,7 @@ func RunWorker(workers int, maxBytes int64, stderr io.Writer) error {
 		log.Warn("photos are read with the node's rights: a photo made to take the decoder over could reach the list",
 			"event", "face_worker_unconfined", "error", err)
 	}
-	if err := parent.Answer(apart.Ready{Model: engine.Model()}); err != nil {
+	if err := parent.Answer(apart.Ready{Model: engine.Model(), Detector: engine.Detector()}); err != nil {
 		return err
 	}
 	return errors.Join(parent.Serve(engine), engine.Close())

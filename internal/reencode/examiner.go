@@ -5,6 +5,8 @@ import (
 	"errors"
 	"math"
 
+	"vigie/matcher/face/apart"
+	"vigie/models"
 	"vigie/watchlist"
 )
 
@@ -23,6 +25,19 @@ type Engine interface {
 	Model() string
 }
 
+// twoDetectors is an Engine that may have another detector beside dlib's.
+type twoDetectors interface {
+	Engine
+	apart.DetectorWorker
+}
+
+// hogEngine enrols with dlib's detector.
+type hogEngine struct{ twoDetectors }
+
+func (e hogEngine) Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+	return e.EnrolWithHOG(ctx, p)
+}
+
 // Examiner runs stored photos through the engine. It is safe for concurrent use.
 type Examiner struct {
 	Engine Engine
@@ -38,6 +53,20 @@ func (x *Examiner) Examine(ctx context.Context, f watchlist.Face) (watchlist.Pho
 	if err != nil {
 		return watchlist.PhotoFinding{Problem: watchlist.PhotoMissing}, ctx.Err()
 	}
+	found, err := x.examinePhoto(ctx, f, photo)
+	both, ok := x.Engine.(twoDetectors)
+	if err != nil || found.Problem == "" || !ok || both.Detector() != models.DetectorName {
+		return found, err
+	}
+	// The template may be from dlib's detector, which cuts a few faces in a hundred too differently for sameSample.
+	earlier := Examiner{Engine: hogEngine{both}, Traffic: x.Traffic}
+	if again, err := earlier.examinePhoto(ctx, f, photo); err != nil || again.Problem == "" {
+		return again, err
+	}
+	return found, nil
+}
+
+func (x *Examiner) examinePhoto(ctx context.Context, f watchlist.Face, photo []byte) (watchlist.PhotoFinding, error) {
 	x.Traffic.yield(ctx)
 	sample, upright, err := x.Engine.Enrol(ctx, watchlist.Photo{Bytes: photo})
 	refusal, refused := errors.AsType[*watchlist.FaceError](err)
@@ -45,13 +74,35 @@ func (x *Examiner) Examine(ctx context.Context, f watchlist.Face) (watchlist.Pho
 	case refused && refusal.Code == watchlist.FaceMultiple:
 		return x.examineGroup(ctx, f, photo, refusal.Boxes)
 	case err != nil:
-		return watchlist.PhotoFinding{Problem: watchlist.PhotoRefused}, findTransient(ctx, err)
+		if err := findTransient(ctx, err); err != nil {
+			return watchlist.PhotoFinding{}, err
+		}
+		return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoRefused})
 	case measureLikeness(f, sample) >= sameSample:
 		return watchlist.PhotoFinding{Sample: sample}, nil
 	case isTurned(photo, upright):
-		return watchlist.PhotoFinding{Problem: watchlist.PhotoUpsideDown, Sample: sample, Upright: upright}, nil
+		return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoUpsideDown, Sample: sample, Upright: upright})
 	}
-	return watchlist.PhotoFinding{Problem: watchlist.PhotoOtherFace}, nil
+	return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoOtherFace})
+}
+
+// examineBystanders examines a photo as a group if the engine passed over other faces, since one of them may have been
+// picked at enrolment. Otherwise it returns the finding about the face that the engine chose.
+func (x *Examiner) examineBystanders(
+	ctx context.Context, f watchlist.Face, photo []byte, chosen watchlist.PhotoFinding,
+) (watchlist.PhotoFinding, error) {
+	x.Traffic.yield(ctx)
+	// An empty box picks no face, and its refusal lists them all.
+	_, _, err := x.Engine.Enrol(ctx, watchlist.Photo{Bytes: photo, Face: &watchlist.Box{}})
+	refusal, refused := errors.AsType[*watchlist.FaceError](err)
+	if !refused || len(refusal.Boxes) < 2 {
+		return chosen, findTransient(ctx, err)
+	}
+	found, err := x.examineGroup(ctx, f, photo, refusal.Boxes)
+	if found.Problem == watchlist.PhotoOtherFace && chosen.Problem == watchlist.PhotoRefused {
+		return chosen, err
+	}
+	return found, err
 }
 
 // examineGroup looks for the enrolled face among several. Which one was picked at enrolment is not stored, so it is the

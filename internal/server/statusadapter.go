@@ -96,7 +96,7 @@ func (a *statusAdapter) secondStatus() *api.SecondEncoder {
 	m, recipe := a.galleries.Second, a.second.Recipe
 	used := m.Calibration()
 	return &api.SecondEncoder{
-		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: recipe.Use,
+		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: recipe.Use, Detector: a.faces.Detector(),
 		Calibration: used.Version(), InForce: m.Status().InForce, Cohort: used.Cohort(), Gallery: a.galleryStatus(m),
 	}
 }

@@ -25,13 +25,13 @@ var chipPoints = [5]complex128{110.96 + 46.35i, 89.61 + 47.90i, 37.06 + 46.37i, 
 
 // align finds the landmarks of the face in a box, and cuts dlib's chip. With YuNet, dlib's landmarks are used only where
 // both agree: a veil, sunglasses or a turned head lead them astray.
-func (e *Engine) align(worker encoder, p rgb, box image.Rectangle) (*aligned, error) {
+func (j *job) align(worker encoder, p rgb, box image.Rectangle) (*aligned, error) {
 	byDlib, err := worker.Align(p.Pixels, box)
 	face := &aligned{Aligned: byDlib, seen: p.Pixels, box: box}
-	if err != nil || e.yunet == nil {
+	if err != nil || !j.usesYuNet() {
 		return face, err
 	}
-	byYuNet, err := e.findLandmarks(p, box)
+	byYuNet, err := j.engine.findLandmarks(p, box)
 	if err != nil {
 		return nil, err
 	}

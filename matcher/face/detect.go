@@ -9,7 +9,7 @@ func (j *job) detect(worker encoder, p dlib.Pixels, foregroundOnly bool) ([]dlib
 	} else if foregroundOnly {
 		return j.engine.detectCoarseToFine(worker, p)
 	}
-	return j.engine.detect(worker, p)
+	return j.engine.detectFrom(worker, p, 0)
 }
 
 // detect finds all faces of a picture, by YuNet where the engine has it.

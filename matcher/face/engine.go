@@ -116,7 +116,8 @@ func NewEngine(o Options) (*Engine, error) {
 	}
 	if path := o.findDetector(); path != "" {
 		if e.yunet, err = onnx.OpenDetector(path); err != nil {
-			return nil, errors.Join(fmt.Errorf("face engine: %w; remove the file, or run 'vigie models add %s'", err, models.DetectorName), e.Close())
+			err = fmt.Errorf("face engine: %w; remove the file, or run 'vigie models add %s'", err, models.DetectorName)
+			return nil, errors.Join(err, e.Close())
 		}
 	}
 	return e, nil

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"image"
+	"math"
 	"runtime"
 	"slices"
 	"strings"
@@ -53,6 +54,13 @@ func (e *Engine) Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSa
 	return j.sample, j.kept, err
 }
 
+// EnrolWithHOG is Enrol as a node without YuNet does it, for checking the templates that such a node made.
+func (e *Engine) EnrolWithHOG(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+	j := job{engine: e, bar: enrolBar, keep: true, template: asReference, hogOnly: true}
+	err := j.run(ctx, p)
+	return j.sample, j.kept, err
+}
+
 // Both is Extract for measuring: it also gives the reference template that Enrol
 // would make of the photo, and FlagLowQualityReference where Enrol would set it. Its extra
 // time is in StageReference.
@@ -79,6 +87,8 @@ type job struct {
 	keep   bool
 	// foregroundOnly allows detection to overlook people far behind one clear face.
 	foregroundOnly bool
+	// hogOnly has dlib detect even if the engine has YuNet.
+	hogOnly bool
 
 	template purpose
 
@@ -150,7 +160,7 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 		return err
 	}
 	if p.Face == nil {
-		if j.engine.yunet != nil {
+		if j.usesYuNet() {
 			found = j.dropBystanders(found, seen)
 		}
 		if found, err = j.dropGhosts(worker, found, seen, fine); err != nil {
@@ -213,10 +223,13 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 		return err
 	}
 	box = fine.between(box, near)
-	face, err := j.engine.align(worker, near.rgb, box)
+	face, err := j.align(worker, near.rgb, box)
 	j.lap(StageAlign)
 	if err != nil {
 		return err
+	}
+	if j.usesYuNet() && math.Abs(poseOf(face.Points, near, near.W, near.H).yaw) > j.bar.refuse.yaw {
+		j.bar.refuse.interEye = 0 // The eyes of a profile are close together, and coming closer would not help.
 	}
 	w, h := j.head.upright()
 	j.sample.Quality = qualityOf(poseOf(face.Points, near, w, h), lightOf(face.Chip))
@@ -246,7 +259,7 @@ func (j *job) embed(worker encoder, face *aligned) error {
 	which := probeCrops
 	if j.template == asReference {
 		which = referenceCrops
-	} else if j.engine.yunet != nil {
+	} else if j.usesYuNet() {
 		which = yunetProbeCrops
 	}
 	err := j.engine.embed(worker, face, which, &found)

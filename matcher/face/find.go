@@ -73,7 +73,7 @@ func (j *job) search(ctx context.Context, worker encoder) (found []dlib.Detectio
 	if fine, err = j.look(ctx, fineSize); err != nil {
 		return nil, seen, fine, err
 	}
-	if j.engine.yunet != nil {
+	if j.usesYuNet() {
 		j.lap(StageDecode)
 		found, err = j.engine.detectWithYuNet(fine.rgb)
 		j.lap(StageDetect)

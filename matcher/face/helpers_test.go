@@ -11,6 +11,7 @@ import (
 	"image/png"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
@@ -34,6 +35,9 @@ var shared = sync.OnceValues(func() (*Engine, error) {
 // engine gives the engine that all tests share: loading takes half a second.
 func engine(t testing.TB) *Engine {
 	t.Helper()
+	if strings.HasPrefix(t.Name(), "TestWithYuNet/") {
+		return yunetEngine(t)
+	}
 	if !dlib.Available() {
 		t.Skip("SKIPPED: this build has no face engine (nodlib or no cgo)")
 	}

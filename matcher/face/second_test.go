@@ -32,7 +32,7 @@ func twofold(t *testing.T, o onnx.Options) *Engine {
 // specimenEncoder is an encoder of SFace's shape that the test builds itself.
 func specimenEncoder(t *testing.T, mirror string) onnx.Options {
 	t.Helper()
-	o := onnx.Options{Library: onnxtest.Library(t, "../.."), Model: onnxtest.Write(t, 128, "nchw"), Recipe: onnxtest.Recipe(128, "nchw")}
+	o := onnx.Options{Library: onnxtest.Runtime(t, "../.."), Model: onnxtest.Write(t, 128, "nchw"), Recipe: onnxtest.Recipe(128, "nchw")}
 	o.Recipe.Mirror = mirror
 	return o
 }
@@ -113,7 +113,7 @@ func evaluationEncoder(t *testing.T) onnx.Options {
 	if _, err := os.Stat(path); err != nil {
 		return onnx.Options{}
 	}
-	return onnx.Options{Library: onnxtest.Library(t, "../.."), Model: path, Recipe: r}
+	return onnx.Options{Library: onnxtest.Runtime(t, "../.."), Model: path, Recipe: r}
 }
 
 // An engine without library or model does not start, and says which is missing.

@@ -37,7 +37,7 @@ func findBestScore(found []dlib.Detection) (best float64) {
 // findTurn returns the turn that sets the faces of a photo upright. found are the faces in the view as it was sent,
 // the largest first.
 func (j *job) findTurn(worker encoder, seen view, found []dlib.Detection) (int, error) {
-	if j.engine.yunet != nil {
+	if j.usesYuNet() {
 		return j.findTurnWithYuNet(seen, found)
 	}
 	chosen, best := noTurn, findBestScore(found)

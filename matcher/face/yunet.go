@@ -24,6 +24,8 @@ const (
 	boxShare = 0.66
 )
 
+func (j *job) usesYuNet() bool { return j.engine.yunet != nil && !j.hogOnly }
+
 // detectWithYuNet returns the faces of a picture, the largest first.
 func (e *Engine) detectWithYuNet(p rgb) ([]dlib.Detection, error) {
 	found, err := e.lookWithYuNet(p, usualLook)

@@ -143,6 +143,8 @@ type SecondEncoder struct {
 	Calibration, InForce, Cohort string
 	// Gallery holds the templates of both encoders.
 	Gallery GalleryStatus
+	// Detector names what finds the faces.
+	Detector string
 }
 
 // GalleryStatus is the state of a node's face index.

@@ -172,7 +172,7 @@ func secondOut(e *backend.SecondEncoder, progress watchlist.Reencoding) gen.Seco
 		return gen.SecondEncoder{}
 	}
 	return gen.SecondEncoder{
-		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: gen.SecondEncoderUse(e.Use),
+		Recipe: e.Recipe, Model: e.Model, Licence: e.Licence, Use: gen.SecondEncoderUse(e.Use), Detector: e.Detector,
 		Calibration: e.Calibration, CalibrationInForce: e.InForce, Cohort: e.Cohort, Gallery: galleryOut(e.Gallery),
 		Reencoding: wire.ReencodingOut(progress),
 	}

@@ -71,9 +71,13 @@ func measureCore(ctx context.Context, f flags) (err error) {
 	if opt.Portrait, err = f.readPortrait(); err != nil {
 		return err
 	}
-	report, err := core.Run(ctx, opt)
+	run, isWhole := core.Run, f.only != "recommended"
+	if !isWhole {
+		run = core.RunRecommended
+	}
+	report, err := run(ctx, opt)
 	if err != nil {
 		return err
 	}
-	return f.publish("core", report, report.Markdown(), true)
+	return f.publish("core", report, report.Markdown(), isWhole)
 }

@@ -172,6 +172,9 @@ func secondEncoderLines(e client.SecondEncoder) []string {
 		fmt.Sprintf("Second encoder: %s, calibration %s%s, licence: %s%s", e.Recipe, e.Calibration, behind, e.Licence, use),
 		"Second " + strings.ToLower(galleryLine(e.Gallery)[:1]) + galleryLine(e.Gallery)[1:],
 	}
+	if e.Detector != "" {
+		lines = append(lines, "Face detector: "+e.Detector)
+	}
 	if e.Reencoding.State != "" {
 		lines = append(lines, cli.DescribeReencoding(e.Reencoding))
 	}

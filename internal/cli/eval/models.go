@@ -41,6 +41,9 @@ func modelsListCmd(env *cli.Env) *cobra.Command {
 				if f := recommended.File; cards {
 					fmt.Fprintf(w, "The optional second encoder %s. Licence: %s\n", models.RecommendedRecipe, f.Licence)
 					fmt.Fprintf(w, "%s\nsource: %s\n", f.Card, f.Source)
+					f = models.Detector()
+					fmt.Fprintf(w, "\nThe optional face detector %s. Licence: %s\n", models.DetectorName, f.Licence)
+					fmt.Fprintf(w, "%s\nsource: %s\n", f.Card, f.Source)
 				}
 			})
 		},
@@ -60,6 +63,11 @@ func modelsVerifyCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			problems := append([]models.Problem{}, models.Verify(found)...) // JSON must show [], never null.
+			detector := models.Detector()
+			p := models.VerifyFile(detector, filepath.Join(found, detector.Name), "run 'vigie models add "+models.DetectorName+"'")
+			if p != nil && engine.IsDamaged(p) {
+				problems = append(problems, *p)
+			}
 			err = env.Emit(struct {
 				Dir      string           `json:"dir"`
 				Problems []models.Problem `json:"problems"`

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -35,9 +36,13 @@ by size and SHA-256, and converted for the ONNX Runtime. They go beside dlib's m
 where 'vigie init', 'vigie join' and 'vigie evaluate faces --recipe' find them. A node
 that exists already changes only when its configuration says so: faces.second.
 
+In place of a recipe, yunet names the face detector (323 kB). A node that runs reid-0095
+uses it if it lies in the same folder, and then finds covered and dark faces too.
+
 For other recipes, --file names the ONNX file, which is copied if it is the recipe's.
 'vigie calibrate --recipe' then fits a calibration for dlib and that encoder together.`,
 		Example: `  vigie models add reid-0095
+  vigie models add yunet
   vigie models add reid-0095 --from /media/usb/intel
   vigie models add sface-2021dec --file face_recognition_sface_2021dec.onnx --to /usr/share/vigie/models`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -55,13 +60,16 @@ For other recipes, --file names the ONNX file, which is copied if it is the reci
 					return cli.Usagef("--%s is empty: give it a value, or leave it out", name)
 				}
 			}
+			if f.recipe == models.DetectorName {
+				return addDetector(cmd.Context(), env, f)
+			}
 			return addModel(cmd.Context(), env, f)
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.recipe, "recipe", "", "recipe of the encoder, in place of the argument")
 	flags.StringVar(&f.file, "file", "", "the recipe's ONNX file")
-	flags.StringVar(&f.from, "from", "", "folder that holds the publisher's .xml and .bin files")
+	flags.StringVar(&f.from, "from", "", "folder that holds the publisher's files")
 	flags.StringVar(&f.url, "url", "", "address of a folder to download those files from (default: the publisher's)")
 	flags.StringVar(&f.to, "to", "", "folder to install into (default: that of dlib's models for reid-0095, else "+secondDir+")")
 	cmd.MarkFlagsMutuallyExclusive("file", "from", "url")
@@ -86,7 +94,8 @@ func addModel(ctx context.Context, env *cli.Env, f addFlags) error {
 	case r.Original == models.Original{}:
 		err = cli.Usagef("name the recipe and the model file: --recipe RECIPE --file FILE")
 	case models.VerifyFile(r.File, filepath.Join(f.to, r.File.Name), "") != nil:
-		err = installOriginal(ctx, env, r, f)
+		install := func(from models.Source) error { return models.InstallOriginal(r, from, f.to) }
+		err = installPublished(ctx, env, f, r.Original.URL, []string{r.Original.Graph.Name, r.Original.Weights.Name}, install)
 	}
 	if err != nil {
 		return err
@@ -112,12 +121,25 @@ func defaultFolder(recommended bool) (string, error) {
 	return dir, err
 }
 
-// installOriginal converts the publisher's files, from a folder or from the web.
-func installOriginal(ctx context.Context, env *cli.Env, r models.Recipe, f addFlags) error {
-	o := r.Original
-	source := models.FolderSource(f.from)
+// findSourceFolder returns the folder of --from, unless a file is not there but in a folder with the model's name, below
+// or beside it.
+func (f addFlags) findSourceFolder(file string) string {
+	for _, dir := range []string{f.from, filepath.Join(f.from, f.recipe), filepath.Join(f.from, "..", f.recipe)} {
+		if content, _, err := models.FolderSource(dir)(file); err == nil {
+			content.Close()
+			return dir
+		}
+	}
+	return f.from
+}
+
+// installPublished installs a publisher's files, from a folder or from the web.
+func installPublished(
+	ctx context.Context, env *cli.Env, f addFlags, address string, files []string, install func(models.Source) error,
+) error {
+	source := models.FolderSource(f.findSourceFolder(files[0]))
 	if f.from == "" {
-		folder, err := url.Parse(cmp.Or(f.url, o.URL))
+		folder, err := url.Parse(cmp.Or(f.url, address))
 		if err != nil || folder.Scheme != "https" && folder.Scheme != "http" || folder.Host == "" {
 			return cli.Usagef("--url: give an address that begins with https:// or http://; for a folder of this machine use --from")
 		}
@@ -126,12 +148,12 @@ func installOriginal(ctx context.Context, env *cli.Env, r models.Recipe, f addFl
 		env.Note("downloading from %s", folder.Redacted())
 		source = models.WebSource(ctx, folder)
 	}
-	err := models.InstallOriginal(r, source, f.to)
+	err := install(source)
 	if _, local := errors.AsType[*fs.PathError](err); local && errors.Is(err, fs.ErrPermission) {
 		return hint.Wrap(err, "Nothing was installed. Run the command as a user who has that right, such as root.")
 	} else if err != nil {
-		return hint.Wrap(err, "Nothing was installed. Fetch %s and %s from %s on any machine, and name their folder with --from DIR.",
-			o.Graph.Name, o.Weights.Name, o.URL)
+		return hint.Wrap(err, "Nothing was installed. Fetch %s from %s on any machine, and name the folder with --from DIR.",
+			strings.Join(files, ", "), address)
 	}
 	return nil
 }

@@ -346,7 +346,7 @@ func (d *doctor) checkSecond(c *config.Config) {
 		d.warn(check, "run `make models`", "not tested without the first encoder's models")
 		return
 	}
-	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: &s.Options, Logger: slog.New(slog.DiscardHandler)})
+	e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: &s.Options, HOG: c.Faces.Engine == "go-face"})
 	if err != nil {
 		d.fail(check, fix, "%v", err)
 		return
@@ -360,6 +360,12 @@ func (d *doctor) checkSecond(c *config.Config) {
 	f := s.Recipe.File
 	d.ok(check, "%s: one face takes %d ms; configured calibration %s; licence: %s",
 		s.Recipe.ID, forward.Milliseconds(), s.Calibration.Version(), f.Licence)
+	if e.Detector() == models.DetectorName {
+		d.ok("detector", "%s; licence: %s", e.Detector(), models.Detector().Licence)
+	} else if c.Faces.Second.Recipe == models.RecommendedRecipe && c.Faces.Engine != "go-face" {
+		d.warn("detector", fmt.Sprintf("run 'vigie models add %s --to %s', and restart the node", models.DetectorName, c.Faces.Second.Dir),
+			"faces are found by dlib's detector, which misses most covered ones")
+	}
 	for _, path := range []string{s.Options.Library, filepath.Dir(s.Options.Library), s.Options.Model} {
 		if st, err := os.Stat(path); err == nil && st.Mode().Perm()&0o022 != 0 {
 			d.warn(check, "chmod go-w "+path, "%s can be changed by other users; what it holds runs with the node's rights", path)

@@ -69,7 +69,11 @@ func writeSBOM(w io.Writer, version string) error {
 		parts = append(parts, newComponent(cyclonedx.ComponentTypeLibrary, p.Name, p.Version, "pkg:npm/"+strings.Replace(p.Name, "@", "%40", 1),
 			cyclonedx.HashAlgoSHA512, hex.EncodeToString(p.SHA512)))
 	}
-	for _, m := range models.Manifest() {
+	recommended, err := models.OpenRecipe(models.RecommendedRecipe)
+	if err != nil {
+		return err
+	}
+	for _, m := range append(models.Manifest(), recommended.File, models.Detector()) {
 		parts = append(parts, newComponent(cyclonedx.ComponentTypeMachineLearningModel, m.Name, "", "", cyclonedx.HashAlgoSHA256, m.SHA256))
 	}
 	if lib, err := engine.RuntimeLibrary(); err == nil { // Only the face worker loads it, so the memory map does not show it.

@@ -34,11 +34,12 @@ type Options struct {
 
 // Engine is a face engine in another process. Its methods may be called concurrently.
 type Engine struct {
-	opt     Options
-	model   string
-	inside  atomic.Int64
-	ended   atomic.Uint64
-	tickets *semaphore.Weighted // one for each photo; all for one that must be alone
+	opt      Options
+	model    string
+	detector atomic.Pointer[string]
+	inside   atomic.Int64
+	ended    atomic.Uint64
+	tickets  *semaphore.Weighted // one for each photo; all for one that must be alone
 
 	mu     sync.Mutex // guards the rest, and is held while a process starts
 	proc   *process
@@ -179,7 +180,8 @@ func (e *Engine) try(ctx context.Context, req *request, tickets int64) (reply, e
 // check refuses answers that the engine never gives: the process may have been taken
 // over.
 func (e *Engine) check(req *request, r *reply) error {
-	wantsTemplate := req.Task == taskExtract || req.Task == taskEnrol
+	enrols := req.Task == taskEnrol || req.Task == taskEnrolHOG
+	wantsTemplate := req.Task == taskExtract || enrols
 	switch {
 	case req.Task == taskScanPage:
 		return checkScan(r.Scan)
@@ -190,7 +192,7 @@ func (e *Engine) check(req *request, r *reply) error {
 			return fmt.Errorf("the face worker's answer: %w", err)
 		}
 	}
-	if (req.Task == taskEnrol || req.Task == taskConvert) && !isJPEG(r.Kept) {
+	if (enrols || req.Task == taskConvert) && !isJPEG(r.Kept) {
 		return errors.New("the face worker gives no JPEG to keep")
 	}
 	return nil

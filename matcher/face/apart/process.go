@@ -74,6 +74,7 @@ func (e *Engine) start() (_ *process, err error) {
 		return nil, err
 	}
 	p.model = ready.Model
+	e.detector.Store(&ready.Detector)
 	return p, nil
 }
 

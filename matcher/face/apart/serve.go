@@ -25,6 +25,8 @@ type Ready struct {
 	// Failed says why it can't work, Hint what to do; "" when it can.
 	Failed string `cbor:"2,keyasint,omitempty"`
 	Hint   string `cbor:"3,keyasint,omitempty"`
+	// Detector names what finds the faces.
+	Detector string `cbor:"4,keyasint,omitempty"`
 }
 
 // Parent is the node, as its face worker sees it.
@@ -95,6 +97,12 @@ func do(w Worker, req *request) *reply {
 		out.Sample, out.Stages, err = w.Extract(ctx, req.Photo)
 	case taskEnrol:
 		out.Sample, out.Kept, err = w.Enrol(ctx, req.Photo)
+	case taskEnrolHOG:
+		enrol := w.Enrol
+		if d, ok := w.(DetectorWorker); ok {
+			enrol = d.EnrolWithHOG
+		}
+		out.Sample, out.Kept, err = enrol(ctx, req.Photo)
 	case taskJudge, taskEnrolOK:
 		out.Sample, err = w.Judge(ctx, req.Photo, req.Task == taskEnrolOK)
 	case taskScanPage, taskConvert:

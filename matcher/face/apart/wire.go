@@ -27,6 +27,7 @@ const (
 	taskJudge   task = "judge" // as a probe
 	taskEnrolOK task = "judge-reference"
 
+	taskEnrolHOG task = "enrol-hog"
 	taskScanPage task = "scan-page"
 	taskConvert  task = "convert"
 )
