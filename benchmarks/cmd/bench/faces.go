@@ -42,14 +42,14 @@ func measureFaces(ctx context.Context, f flags) error {
 		dlib = dlibOf{once}
 	}
 	if f.only != "second" {
-		if err := f.measure(ctx, dlib, "faces", "dlib alone"); err != nil {
+		if err := f.measure(ctx, dlib, strings.Replace(engine.Pipeline(), engine.Model(), dlib.Model(), 1), "faces", "dlib alone"); err != nil {
 			return err
 		}
 	}
 	if second == nil {
 		return nil
 	}
-	return f.measure(ctx, once, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
+	return f.measure(ctx, once, engine.Pipeline(), "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
 }
 
 // second says how to run the recommended second encoder; nil if it is not installed.
@@ -71,7 +71,7 @@ func (f flags) second() (*onnx.Options, error) {
 
 // measure evaluates an engine with its built-in calibration and puts the
 // calibration's own person-disjoint table beside the result.
-func (f flags) measure(ctx context.Context, engine evalfaces.Engine, name, title string) error {
+func (f flags) measure(ctx context.Context, engine evalfaces.Engine, pipeline, name, title string) error {
 	cal, err := models.BuiltinCalibration(engine.Model())
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
@@ -82,7 +82,7 @@ func (f flags) measure(ctx context.Context, engine evalfaces.Engine, name, title
 		}
 	}}
 	if f.templates != "" {
-		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Pipeline()); err != nil {
+		if o.Cache, err = evalfaces.OpenCache(f.templates, pipeline); err != nil {
 			return err
 		}
 		defer func() { _ = o.Cache.Close(true) }()
