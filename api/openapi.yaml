@@ -8493,7 +8493,11 @@ components:
             and the papers were searched without it. `minor_cut_off`: a candidate is a
             minor, whom only the second line is shown while there is a link.
             `document_expired`: a document of the probe is past its date of expiry.
+            `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
+            for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
+            question. These have `advice` on taking a better one.
         reason: {type: string, description: 'The same in French, for the officer.'}
+        advice: {$ref: '#/components/schemas/Advice'}
         score: {type: number, format: double, description: 'The comparison score that it rests on. Not for the first line.'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
     ReplayRequest:
@@ -8857,7 +8861,7 @@ components:
         sharpness: {type: number, format: double, description: 'Comparable between photos of one `measures` only.'}
         dark: {type: number, format: double, description: 'Share of the face without detail, too dark.'}
         bright: {type: number, format: double, description: 'Share of the face without detail, too bright.'}
-        flags: {type: array, items: {type: string}, description: 'low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.'}
+        flags: {type: array, items: {type: string}, description: 'low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied; low_quality_probe for a photo that rules nobody out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.'}
         measures: {type: string, description: 'The formulas that `components` were made by; scores of two are not comparable. Absent for faces enrolled before it was recorded, and for templates.'}
         components: {type: array, items: {$ref: '#/components/schemas/QualityComponent'}}
         advice: {$ref: '#/components/schemas/Advice'}

@@ -47,11 +47,11 @@ func withoutDenials(evidence []watchlist.Evidence) []watchlist.Evidence {
 
 // withoutDoubts leaves out the answers that speak against an entry without contradicting it, so that true
 // information hides nobody: a poor photo, one parent of two, or the district in place of the village. What
-// contradicts is a face that is clearly another person's, or parents of whom none agrees.
+// contradicts is a face that is clearly another person's on two good photos, or parents of whom none agrees.
 func (q *query) withoutDoubts(evidence []watchlist.Evidence, face *faceHit) []watchlist.Evidence {
 	return withoutLines(evidence, func(ev watchlist.Evidence) bool {
 		if ev.Kind == watchlist.EvidenceFace {
-			return ev.LLR < 0 && !clearlyAnother(q.spaces[face.space].calibration, face.Score)
+			return ev.LLR < 0 && (q.isPoorComparison(*face) || !clearlyAnother(q.spaces[face.space].calibration, face.Score))
 		}
 		return isAnswer(ev) && ev.LLR < 0 && ev.Code != score.CodeParentsDiffer
 	})

@@ -86,9 +86,9 @@ func rulesOutQuestions(ev watchlist.Evidence) bool {
 	return ev.LLR <= -undecided && ev.Kind != watchlist.EvidenceNationality && ev.Kind != watchlist.EvidenceBirth
 }
 
-// photoWouldTell reports whether the probe lacks a photo of the person present, and one would count for the entry.
+// photoWouldTell reports whether the probe lacks a good photo of the person present, and one would count for the entry.
 func (q *query) photoWouldTell(e *watchlist.Entry) bool {
-	return len(q.samples) == len(q.bySource(watchlist.SourceDocument)) && q.comparesFaceOf(e) && q.m.targetFor(e) > 0
+	return !q.hasGoodPhoto() && q.comparesFaceOf(e) && q.m.targetFor(e) > 0
 }
 
 // descentQuestions names the parents and the place of birth as far as the entry's own would carry it over the threshold:

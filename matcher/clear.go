@@ -127,11 +127,15 @@ func identifies(d watchlist.Document) bool { return docnum.Identifies(docnum.Nor
 
 // another reports whether the person present is, by every photo of them, clearly not
 // the entry's. The photo in a document does not count: the wanted person may have that
-// document in hand.
+// document in hand. A poor photo, on either side, counts only where it is alike.
 func (q *query) another(ctx context.Context, e *watchlist.Entry) (bool, error) {
 	compared, near := false, false
 	for _, i := range q.bySource(watchlist.SourceLive) {
 		err := q.compareAlone(ctx, i, e, func(h faceHit) {
+			if q.isPoor(i) || h.LowQuality {
+				near = near || q.llr(h) >= leastFaceLLR
+				return
+			}
 			compared, near = true, near || !clearlyAnother(q.spaces[h.space].calibration, h.Score)
 		})
 		if err != nil {

@@ -43,6 +43,7 @@ const listedDepth = 10
 // against the list. Cues are advice; candidates, order and bands do not depend
 // on them.
 func (q *query) findCues(ctx context.Context) error {
+	q.cuePoorPhotos()
 	live, document := q.bySource(watchlist.SourceLive), q.bySource(watchlist.SourceDocument)
 	for i, s := range q.samples[:len(q.probe.Photos)] {
 		if slices.ContainsFunc(q.samples[:i], func(o watchlist.FaceSample) bool { return slices.Equal(o.Template, s.Template) }) {
@@ -58,7 +59,7 @@ func (q *query) findCues(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if q.spaces[0].calibration.LLR(score) < DocumentUnlike {
+		if q.hasGoodPhoto() && q.spaces[0].calibration.LLR(score) < DocumentUnlike {
 			q.cue(watchlist.Cue{Code: CueDocumentUnlike, Score: score, Reason: "La photo du document ne ressemble pas à la personne présente : comparez-les vous-même."})
 		}
 		if err := q.listed(ctx, live, d); err != nil {

@@ -75,6 +75,7 @@ func (q *query) takeFaces(ctx context.Context) error {
 	}
 	q.samples = append(q.dropUnusable(samples, refusals), q.probe.Templates...)
 	q.lead.Faces = q.samples
+	q.apart = q.mixesGoodAndPoor()
 	return nil
 }
 

@@ -26,15 +26,46 @@ var photoAdvice = map[string]Advice{
 	FaceEngineAbsent:   {"Ce poste ne lit pas les photos : cherchez par nom ou par document.", "This post reads no photos: search by name or document.", "Este posto não lê fotos: procure por nome ou documento."},
 	FaceEngineOverload: {"Le poste est occupé : réessayez dans quelques secondes.", "The post is busy: try again in a few seconds.", "O posto está ocupado: tente de novo dentro de segundos."},
 
-	FlagLowResolution:       {"Approchez.", "Come closer.", "Aproxime-se."},
-	FlagBlurred:             {"Photo floue : tenez l'appareil immobile.", "Blurred: hold the camera still.", "Foto desfocada: segure a câmara firme."},
-	FlagDark:                {"Des ombres sans détail : éclairez le visage de face.", "Shadows without detail: light the face from the front.", "Sombras sem detalhe: ilumine o rosto de frente."},
-	FlagBright:              {"Des reflets sans détail : réduisez la lumière ou le flash.", "Highlights without detail: less light, or no flash.", "Reflexos sem detalhe: reduza a luz ou o flash."},
-	FlagSideLit:             {"Lumière de côté : placez la lumière devant le visage.", "Light from the side: have the light before the face.", "Luz de lado: ponha a luz diante do rosto."},
-	FlagTurned:              {"Regardez l'objectif, de face.", "Look straight at the lens.", "Olhe de frente para a objetiva."},
-	FlagTilted:              {"Redressez la tête ou l'appareil.", "Straighten the head or the camera.", "Endireite a cabeça ou a câmara."},
-	FlagCropped:             {"Visage trop près du bord : cadrez toute la tête.", "The face is too near the edge: have the whole head in the picture.", "Rosto perto demais da borda: enquadre a cabeça inteira."},
-	FlagLowQualityReference: {"Photo de référence faible : remplacez-la dès que possible.", "Weak reference photo: replace it as soon as possible.", "Foto de referência fraca: substitua-a logo que possível."},
+	FlagLowResolution: {"Approchez.", "Come closer.", "Aproxime-se."},
+	FlagBlurred:       {"Photo floue : tenez l'appareil immobile.", "Blurred: hold the camera still.", "Foto desfocada: segure a câmara firme."},
+	FlagDark:          {"Des ombres sans détail : éclairez le visage de face.", "Shadows without detail: light the face from the front.", "Sombras sem detalhe: ilumine o rosto de frente."},
+	FlagBright:        {"Des reflets sans détail : réduisez la lumière ou le flash.", "Highlights without detail: less light, or no flash.", "Reflexos sem detalhe: reduza a luz ou o flash."},
+	FlagSideLit:       {"Lumière de côté : placez la lumière devant le visage.", "Light from the side: have the light before the face.", "Luz de lado: ponha a luz diante do rosto."},
+	FlagTurned:        {"Regardez l'objectif, de face.", "Look straight at the lens.", "Olhe de frente para a objetiva."},
+	FlagTilted:        {"Redressez la tête ou l'appareil.", "Straighten the head or the camera.", "Endireite a cabeça ou a câmara."},
+	FlagCropped:       {"Visage trop près du bord : cadrez toute la tête.", "The face is too near the edge: have the whole head in the picture.", "Rosto perto demais da borda: enquadre a cabeça inteira."},
+	FlagLowQualityReference: {
+		"Référence faible, à remplacer : elle peut retrouver la personne, mais n'écarte personne.",
+		"Weak reference, to be replaced: it can still find the person, but rules nobody out.",
+		"Referência fraca, a substituir: ainda pode encontrar a pessoa, mas não exclui ninguém.",
+	},
+
+	FlagEyesCovered: {
+		"Yeux cachés : faites retirer les lunettes de soleil et reprenez la photo.",
+		"Eyes covered: ask the traveller to take off the sunglasses, and take the photo again.",
+		"Olhos tapados: peça para tirar os óculos de sol e tire outra foto.",
+	},
+	FlagMouthCovered: {
+		"Bouche couverte : faites dégager le nez et la bouche et reprenez la photo.",
+		"Mouth covered: ask the traveller to uncover nose and mouth, and take the photo again.",
+		"Boca tapada: peça para destapar o nariz e a boca e tire outra foto.",
+	},
+	FlagTooDark: {
+		"Trop sombre : reprenez la photo sous une lampe.",
+		"Too dark: take the photo again under a lamp.",
+		"Escuro demais: tire outra foto junto de uma lâmpada.",
+	},
+	FlagBacklit: {
+		"Contre-jour : tournez la personne vers la lumière et reprenez la photo.",
+		"Against the light: have the traveller face the light, and take the photo again.",
+		"Contraluz: vire a pessoa para a luz e tire outra foto.",
+	},
+	FlagPhotocopied: {"Photocopie : cherchez l'original.", "A photocopy: look for the original.", "Fotocópia: procure o original."},
+	FlagLowQualityProbe: {
+		"Photo insuffisante : photographiez la personne de face et de près.",
+		"Poor photo: photograph the traveller from the front, close up.",
+		"Foto insuficiente: fotografe a pessoa de frente e de perto.",
+	},
 }
 
 // PhotoAdvice says what to do about a Face* code or a Flag* code; ok tells

@@ -14,6 +14,8 @@ func TestPhotoAdviceIsShortAndInThreeLanguages(t *testing.T) {
 		watchlist.FaceImageTooLarge, watchlist.FaceImageTooSmall, watchlist.FaceEngineAbsent, watchlist.FaceEngineOverload,
 		watchlist.FlagLowResolution, watchlist.FlagBlurred, watchlist.FlagDark, watchlist.FlagBright, watchlist.FlagSideLit,
 		watchlist.FlagTurned, watchlist.FlagTilted, watchlist.FlagCropped, watchlist.FlagLowQualityReference,
+		watchlist.FlagEyesCovered, watchlist.FlagMouthCovered, watchlist.FlagTooDark, watchlist.FlagBacklit,
+		watchlist.FlagPhotocopied, watchlist.FlagLowQualityProbe,
 	} {
 		a, ok := watchlist.PhotoAdvice(code)
 		if !ok {

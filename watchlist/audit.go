@@ -52,7 +52,7 @@ type AuditEvent struct {
 	Subject string `json:"subject,omitempty" cbor:"19,keyasint,omitempty"`
 	// Changes lists what was asked to change of the subject, such as
 	// "role=officer" or "password"; never a secret or a personal detail. Of an alert: what
-	// was noticed, and the id of the step that says so in the incident.
+	// was noticed, and the id of the step that says so in the incident. Of a search: the cues of poor photos.
 	Changes []string `json:"changes,omitempty" cbor:"20,keyasint,omitempty"`
 	// Reports are the reported documents shown, read or changed.
 	Reports []ReportID `json:"reports,omitempty" cbor:"21,keyasint,omitempty"`

@@ -68,6 +68,21 @@ const (
 	ComponentLuminanceVariance = "luminance_variance"
 )
 
+// The components that tell the conditions at a border. They are Vigie's own.
+const (
+	// ComponentEyesCover and ComponentMouthCover: how sure it is that they are hidden, 0 to 1.
+	ComponentEyesCover  = "eyes_cover"
+	ComponentMouthCover = "mouth_cover"
+	// ComponentSceneLight: the highlights of the face and its surroundings, as a share of full luminance.
+	ComponentSceneLight = "scene_light"
+	// ComponentFaceContrast: the span from the face's shadows to its highlights, as a share of ComponentSceneLight.
+	ComponentFaceContrast = "face_contrast"
+	// ComponentBlur: how sure it is that the face is shaken or out of focus, 0 to 1.
+	ComponentBlur = "blur"
+	// ComponentPhotocopy: how sure it is that the photo went through a copier, 0 to 1.
+	ComponentPhotocopy = "photocopy"
+)
+
 // Component gives a component by name; ok tells whether it was measured.
 func (q *FaceQuality) Component(name string) (c QualityComponent, ok bool) {
 	for _, c := range q.Components {
@@ -96,6 +111,17 @@ const (
 	FlagTilted = "tilted"
 	// FlagCropped: the face is too near to an edge of the photo.
 	FlagCropped = "cropped"
+	// FlagEyesCovered and FlagMouthCovered: something hides them, such as sunglasses or a cloth.
+	FlagEyesCovered  = "eyes_covered"
+	FlagMouthCovered = "mouth_covered"
+	// FlagTooDark: neither the face nor its surroundings have light.
+	FlagTooDark = "too_dark"
+	// FlagBacklit: the surroundings have light, and the face has none.
+	FlagBacklit = "backlit"
+	// FlagPhotocopied: the face has no colour, and the hard tones of a copier.
+	FlagPhotocopied = "photocopied"
+	// FlagLowQualityProbe: the photo may find somebody, but rules nobody out. See FaceQuality.Cue.
+	FlagLowQualityProbe = "low_quality_probe"
 )
 
 // FaceMeasure is what a photo was refused for: a component, its value and the

@@ -3690,6 +3690,9 @@ type CountryStatus struct {
 
 // Cue defines model for Cue.
 type Cue struct {
+	// Advice One short instruction for whoever takes the photo or reads the document.
+	Advice Advice `json:"advice,omitempty,omitzero"`
+
 	// Code `document_photo_unlike`: the document's photo does not look like the
 	// person present. `document_photo_resembles_listed`: it matches a
 	// listed person whom the person present does not match; mostly by chance,
@@ -3698,6 +3701,9 @@ type Cue struct {
 	// and the papers were searched without it. `minor_cut_off`: a candidate is a
 	// minor, whom only the second line is shown while there is a link.
 	// `document_expired`: a document of the probe is past its date of expiry.
+	// `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
+	// for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
+	// question. These have `advice` on taking a better one.
 	Code    string  `json:"code"`
 	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
 
@@ -4605,7 +4611,7 @@ type FaceQuality struct {
 	// Dark Share of the face without detail, too dark.
 	Dark float64 `json:"dark"`
 
-	// Flags low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.
+	// Flags low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied; low_quality_probe for a photo that rules nobody out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.
 	Flags []string `json:"flags,omitempty,omitzero"`
 
 	// InterEyePx Distance between the eye centres, pixels of the photo as sent.

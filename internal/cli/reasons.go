@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/api/client"
+	"vigie/watchlist"
 )
 
 // reasonTable words the codes of evidence, adjustments and cues, which the node words in French alone. Each line has a code,
@@ -16,6 +17,9 @@ var reasonTable string
 
 // wordReason returns the sentence for a code in English or Portuguese, or "".
 func (l Language) wordReason(code string) string {
+	if advice, ok := watchlist.CueAdvice(code); ok {
+		return l.Advice(client.Advice{Fr: advice.French, En: advice.English, Pt: advice.Portuguese})
+	}
 	for line := range strings.Lines(reasonTable) {
 		if texts, ok := strings.CutPrefix(line, code+"\t"); ok {
 			english, portuguese, _ := strings.Cut(strings.TrimSpace(texts), "\t")

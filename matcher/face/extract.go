@@ -233,6 +233,7 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 	}
 	w, h := j.head.upright()
 	j.sample.Quality = qualityOf(poseOf(face.Points, near, w, h), lightOf(face.Chip))
+	addConditions(&j.sample.Quality, face.Chip, near.Pixels, box)
 	j.sample.Quality.Flags, err = j.bar.judge(&j.sample.Quality)
 	if j.template == asBoth && enrolBar.weak(&j.sample.Quality) {
 		j.sample.Quality.Flags = append(j.sample.Quality.Flags, watchlist.FlagLowQualityReference)

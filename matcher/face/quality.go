@@ -2,6 +2,7 @@ package face
 
 import (
 	"math"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -27,7 +28,7 @@ type bar struct {
 	reference    bool
 }
 
-// DESIGN.md has the measurements that the limits rest on. No limit refuses for
+// DESIGN.md explains the limits. No limit refuses for
 // darkness, nor for light from the side: faces so photographed are still found.
 var (
 	probeBar = bar{
@@ -45,17 +46,20 @@ var (
 // noDetail is the sharpness under which nothing of a face is left.
 const noDetail = 0.02
 
-// soundReference are the limits of a reference without FlagLowQualityReference.
-var soundReference = limits{interEye: 36, sharpness: 0.08, bright: 0.5}
+// soundProbe are the limits of a probe without FlagLowQualityProbe.
+var soundProbe = limits{interEye: 22, sharpness: 0.05, bright: 0.45, yaw: 38}
 
-// weak tells of a reference that is held to a stricter threshold: it misses a limit
-// of soundReference, or two of five faults come together. Light from the side, a
+// soundReference are the limits of a reference without FlagLowQualityReference.
+var soundReference = limits{interEye: 36, sharpness: 0.08, bright: 0.5, yaw: 38}
+
+// weak tells of a reference that is held to a stricter threshold: it is in a poor condition,
+// misses a limit of soundReference, or two of five faults come together. Light from the side, a
 // turned head and the frame are not among the five, on which that threshold was
 // measured.
 func (b bar) weak(q *watchlist.FaceQuality) bool {
 	m := b.flag
 	m.overlap, m.yaw, m.margin = 0, 0, 0
-	return len(soundReference.faults(q)) > 0 || len(m.faults(q)) >= 2
+	return len(findConditions(q)) > 0 || len(soundReference.faults(q)) > 0 || len(m.faults(q)) >= 2
 }
 
 // fault is a limit that a photo misses.
@@ -104,8 +108,15 @@ func (m limits) faults(q *watchlist.FaceQuality) []fault {
 // judge gives the flags of a face, and the refusal where it misses a limit that
 // refuses.
 func (b bar) judge(q *watchlist.FaceQuality) (flags []string, err error) {
+	flags = findConditions(q)
+	isPoor := len(flags) > 0 || len(soundProbe.faults(q)) > 0
 	for _, f := range b.flag.faults(q) {
-		flags = append(flags, f.flag)
+		if !slices.Contains(flags, f.flag) {
+			flags = append(flags, f.flag)
+		}
+	}
+	if !b.reference && isPoor {
+		flags = append(flags, watchlist.FlagLowQualityProbe)
 	}
 	if b.reference && b.weak(q) {
 		flags = append(flags, watchlist.FlagLowQualityReference)

@@ -160,6 +160,9 @@ func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
 		}
 	}
 	for _, x := range l.Cues {
+		if _, isPoorPhoto := watchlist.CueAdvice(x.Code); isPoorPhoto {
+			c.Event.Changes = append(c.Event.Changes, "cue="+x.Code)
+		}
 		if x.Entry != "" && !slices.Contains(c.Event.Entries, x.Entry) {
 			c.Event.Entries = append(c.Event.Entries, x.Entry)
 		}

@@ -97,8 +97,14 @@ func MeasuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
 
 // FaceOut converts a face of an entry whose review is due at reviewBy.
 func FaceOut(f watchlist.Face, reviewBy int64) gen.Face {
+	quality := QualityOut(f.Quality)
+	// The owner of a weak reference can seldom take it again, and reads what it is still good for.
+	if slices.Contains(f.Quality.Flags, watchlist.FlagLowQualityReference) {
+		advice, _ := watchlist.PhotoAdvice(watchlist.FlagLowQualityReference)
+		quality.Advice = AdviceOut(advice)
+	}
 	return gen.Face{
-		Id: f.ID, Model: f.Model, Quality: QualityOut(f.Quality), HasPhoto: f.Photo != "",
+		Id: f.ID, Model: f.Model, Quality: quality, HasPhoto: f.Photo != "",
 		AddedAt: OptionalTime(f.AddedAt), ReplaceBy: OptionalTime(f.ReplaceBy(reviewBy)),
 	}
 }

@@ -51,7 +51,8 @@ func LeadDecisionOut(d watchlist.LeadDecision) gen.LeadDecision {
 }
 
 func cueOut(c watchlist.Cue) gen.Cue {
-	return gen.Cue{Code: c.Code, Reason: c.Reason, Score: Finite(c.Score), EntryId: gen.EntryId(c.Entry)}
+	advice, _ := watchlist.CueAdvice(c.Code)
+	return gen.Cue{Code: c.Code, Reason: c.Reason, Advice: AdviceOut(advice), Score: Finite(c.Score), EntryId: gen.EntryId(c.Entry)}
 }
 
 // PointOut converts an operating point.
