@@ -53,6 +53,9 @@ func (r *Report) photoTables(b *strings.Builder) {
 	}
 	others := slices.DeleteFunc(slices.Clone(r.Goals), func(g benchmarks.Goal) bool { return g.Unit == "ms" })
 	b.WriteString("\n" + benchmarks.GoalTable(others))
+	if len(r.Rates) == 0 {
+		return
+	}
 	var rates []string
 	for _, rate := range r.Rates {
 		rates = append(rates, fmt.Sprintf("%.1f / %.1f", rate.OneCore, rate.TwoCores))

@@ -26,12 +26,25 @@ var chipPoints = [5]complex128{110.96 + 46.35i, 89.61 + 47.90i, 37.06 + 46.37i, 
 // align finds the landmarks of the face in a box, and cuts dlib's chip. With YuNet, dlib's landmarks are used only where
 // both agree: a veil, sunglasses or a turned head lead them astray.
 func (j *job) align(worker encoder, p rgb, box image.Rectangle) (*aligned, error) {
-	byDlib, err := worker.Align(p.Pixels, box)
-	face := &aligned{Aligned: byDlib, seen: p.Pixels, box: box}
-	if err != nil || !j.usesYuNet() {
-		return face, err
+	face := &aligned{seen: p.Pixels, box: box}
+	alignByDlib := func() (err error) {
+		face.Aligned, err = worker.Align(p.Pixels, box)
+		return err
 	}
-	byYuNet, err := j.engine.findLandmarks(p, box)
+	if !j.usesYuNet() {
+		return face, alignByDlib()
+	}
+	var byYuNet *onnx.Face
+	err := runTogether(func() (err error) {
+		byYuNet, err = j.engine.findLandmarks(p, box)
+		return err
+	}, func() error {
+		if err := alignByDlib(); err != nil || j.template == asVerdict {
+			return err
+		}
+		_, err := face.crop(worker, cropSteady) // It is cut while YuNet looks.
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -74,6 +74,7 @@ func measureCore(ctx context.Context, f flags) (err error) {
 	run, isWhole := core.Run, f.only != "recommended"
 	if !isWhole {
 		run = core.RunRecommended
+		opt.Photos, opt.RateSeconds = 100, 5 // With -quick, only the list and the passes are fewer.
 	}
 	report, err := run(ctx, opt)
 	if err != nil {

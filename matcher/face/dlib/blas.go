@@ -26,6 +26,12 @@ static void vigie_few_arenas(void) {
 	mallopt(M_ARENA_MAX, 2);
 #endif
 }
+
+static void vigie_trim(void) {
+#ifdef __GLIBC__
+	malloc_trim(0);
+#endif
+}
 */
 import "C"
 
@@ -37,3 +43,6 @@ func singleBLASThread() int { return int(C.vigie_blas_single()) }
 // and every thread would otherwise fill a heap of its own. Other limits of malloc
 // stay as they are: a low mapping threshold costs 8 ms of page faults a photo.
 func fewArenas() { C.vigie_few_arenas() }
+
+// releaseFreed gives the system back what malloc holds unused, such as the buffers in which models were read.
+func releaseFreed() { C.vigie_trim() }

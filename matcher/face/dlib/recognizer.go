@@ -26,6 +26,7 @@ func Available() bool { return true }
 func Open(dir string) (*Recognizer, error) {
 	singleBLASThread()
 	fewArenas()
+	defer releaseFreed()
 	w, err := engine.Open(dir)
 	if err != nil {
 		return nil, fmt.Errorf("load face models from %s: %w", dir, err)
