@@ -54,7 +54,8 @@ func TestOldTemplatesAreSound(t *testing.T) {
 			continue
 		}
 		examined++
-		x := Examiner{Engine: yunet, Traffic: new(Traffic), Photo: func(context.Context, watchlist.BlobID) ([]byte, error) { return kept, nil }}
+		x := Examiner{Engine: yunet, Traffic: new(Traffic)}
+		x.Photo = func(context.Context, watchlist.BlobID) ([]byte, error) { return kept, nil }
 		found, err := x.Examine(t.Context(), watchlist.Face{Model: sample.Model, Template: watchlist.EncodeTemplate(sample.Template)})
 		if err != nil || found.Problem != "" {
 			t.Errorf("photo %d, box %v: %q, %v", i, sample.Box, found.Problem, err)

@@ -34,6 +34,8 @@ type twoDetectors interface {
 // hogEngine enrols with dlib's detector.
 type hogEngine struct{ twoDetectors }
 
+func (hogEngine) Detector() string { return "hog" }
+
 func (e hogEngine) Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
 	return e.EnrolWithHOG(ctx, p)
 }
@@ -54,8 +56,8 @@ func (x *Examiner) Examine(ctx context.Context, f watchlist.Face) (watchlist.Pho
 		return watchlist.PhotoFinding{Problem: watchlist.PhotoMissing}, ctx.Err()
 	}
 	found, err := x.examinePhoto(ctx, f, photo)
-	both, ok := x.Engine.(twoDetectors)
-	if err != nil || found.Problem == "" || !ok || both.Detector() != models.DetectorName {
+	both := x.findTwoDetectors()
+	if err != nil || found.Problem == "" || both == nil {
 		return found, err
 	}
 	// The template may be from dlib's detector, which cuts a few faces in a hundred too differently for sameSample.
@@ -64,6 +66,14 @@ func (x *Examiner) Examine(ctx context.Context, f watchlist.Face) (watchlist.Pho
 		return again, err
 	}
 	return found, nil
+}
+
+// findTwoDetectors returns the engine if it detects with YuNet, and otherwise nil.
+func (x *Examiner) findTwoDetectors() twoDetectors {
+	if both, ok := x.Engine.(twoDetectors); ok && both.Detector() == models.DetectorName {
+		return both
+	}
+	return nil
 }
 
 func (x *Examiner) examinePhoto(ctx context.Context, f watchlist.Face, photo []byte) (watchlist.PhotoFinding, error) {
@@ -81,7 +91,8 @@ func (x *Examiner) examinePhoto(ctx context.Context, f watchlist.Face, photo []b
 	case measureLikeness(f, sample) >= sameSample:
 		return watchlist.PhotoFinding{Sample: sample}, nil
 	case isTurned(photo, upright):
-		return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoUpsideDown, Sample: sample, Upright: upright})
+		turned := watchlist.PhotoFinding{Problem: watchlist.PhotoUpsideDown, Sample: sample, Upright: upright}
+		return x.examineBystanders(ctx, f, photo, turned)
 	}
 	return x.examineBystanders(ctx, f, photo, watchlist.PhotoFinding{Problem: watchlist.PhotoOtherFace})
 }
@@ -91,6 +102,9 @@ func (x *Examiner) examinePhoto(ctx context.Context, f watchlist.Face, photo []b
 func (x *Examiner) examineBystanders(
 	ctx context.Context, f watchlist.Face, photo []byte, chosen watchlist.PhotoFinding,
 ) (watchlist.PhotoFinding, error) {
+	if x.findTwoDetectors() == nil {
+		return chosen, nil
+	}
 	x.Traffic.yield(ctx)
 	// An empty box picks no face, and its refusal lists them all.
 	_, _, err := x.Engine.Enrol(ctx, watchlist.Photo{Bytes: photo, Face: &watchlist.Box{}})
