@@ -59,7 +59,7 @@ var soundReference = limits{interEye: 36, sharpness: 0.08, bright: 0.5, yaw: 38}
 func (b bar) weak(q *watchlist.FaceQuality) bool {
 	m := b.flag
 	m.overlap, m.yaw, m.margin = 0, 0, 0
-	return len(findConditions(q)) > 0 || len(soundReference.faults(q)) > 0 || len(m.faults(q)) >= 2
+	return len(findConditions(q)) > 0 || mayBePhotocopy(q) || len(soundReference.faults(q)) > 0 || len(m.faults(q)) >= 2
 }
 
 // fault is a limit that a photo misses.

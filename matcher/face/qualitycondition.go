@@ -31,11 +31,11 @@ var conditionRules = []struct {
 	least, most     float64
 }{
 	{watchlist.FlagTooDark, watchlist.ComponentSceneLight, 0.53, 1},
-	{watchlist.FlagMouthCovered, watchlist.ComponentMouthCover, 0, 0.5},
-	{watchlist.FlagEyesCovered, watchlist.ComponentEyesCover, 0, 0.2},
+	{watchlist.FlagMouthCovered, watchlist.ComponentMouthCover, 0, 0.75},
+	{watchlist.FlagEyesCovered, watchlist.ComponentEyesCover, 0, 0.15},
 	{watchlist.FlagBlurred, watchlist.ComponentBlur, 0, 0.12},
 	{watchlist.FlagBacklit, watchlist.ComponentFaceContrast, 0.35, 1},
-	{watchlist.FlagPhotocopied, watchlist.ComponentPhotocopy, 0, 0.1},
+	{watchlist.FlagPhotocopied, watchlist.ComponentPhotocopy, 0, 0.9},
 }
 
 // findConditions returns the flags of the conditions that a face is in. A component that was not measured raises none.
@@ -46,6 +46,13 @@ func findConditions(q *watchlist.FaceQuality) (flags []string) {
 		}
 	}
 	return flags
+}
+
+// mayBePhotocopy is enough to flag a reference. FlagPhotocopied asks for more, since a traveller is never a photocopy, and a
+// black-and-white camera would raise the cue at every try.
+func mayBePhotocopy(q *watchlist.FaceQuality) bool {
+	c, _ := q.Component(watchlist.ComponentPhotocopy)
+	return c.Value > 0.1
 }
 
 // DescribeConditions returns the features of a chip by which covers, blur and photocopies are told, by the name of their quality

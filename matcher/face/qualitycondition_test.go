@@ -100,6 +100,16 @@ func TestConditionsRaiseTheirCues(t *testing.T) {
 	}
 }
 
+func TestPossiblePhotocopyFlagsOnlyAReference(t *testing.T) {
+	q := qualityOf(poseOf(frontal(), viewOf(400, 300), 400, 300), lightOf(skin(0.4, 1, 1)))
+	q.Components = append(q.Components, watchlist.QualityComponent{Name: watchlist.ComponentPhotocopy, Value: 0.5})
+	probe, _ := Verdict(q, false)
+	reference, err := Verdict(q, true)
+	if err != nil || len(probe) > 0 || !slices.Contains(reference, watchlist.FlagLowQualityReference) {
+		t.Errorf("as a probe %v, as a reference %v, %v", probe, reference, err)
+	}
+}
+
 func TestConditionsOfABlackChipAreNumbers(t *testing.T) {
 	var q watchlist.FaceQuality
 	addConditions(&q, dlib.NewPixels(150, 150), dlib.NewPixels(1, 1), image.Rectangle{})
