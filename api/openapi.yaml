@@ -1415,6 +1415,7 @@ paths:
       x-max-body: 8388608
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/KeepPictures'}
       requestBody:
         required: true
         content:
@@ -2012,6 +2013,7 @@ paths:
       x-max-body: 8388608
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/KeepPictures'}
       requestBody:
         required: true
         content:
@@ -2125,6 +2127,7 @@ paths:
         - {$ref: '#/components/parameters/EntryId'}
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/KeepPictures'}
       requestBody:
         required: true
         content:
@@ -2925,6 +2928,7 @@ paths:
           in: query
           description: Check only.
           schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/KeepPictures'}
       requestBody:
         required: true
         content:
@@ -6577,6 +6581,13 @@ components:
       in: header
       description: The revision that the change starts from, as the `ETag` gave it, such as `"3"`.
       schema: {type: string, maxLength: 24}
+    KeepPictures:
+      name: X-Keep-Pictures
+      in: header
+      description: |
+        Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+        model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+      schema: {type: boolean}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -9047,6 +9058,7 @@ components:
         photo: {$ref: '#/components/schemas/PhotoInput'}
         template: {$ref: '#/components/schemas/TemplateInput'}
     Face:
+      description: For a weak reference, and a face of the model `picture_only`, `quality.advice` says what it can still catch.
       type: object
       additionalProperties: false
       required: [id, model, quality, has_photo]
@@ -9839,7 +9851,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
+        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}
     FaceWritten:
       type: object

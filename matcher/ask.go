@@ -62,7 +62,7 @@ func (q *query) questions(c *scored) (out []string) {
 // name is rare.
 func (q *query) isWorthAsking(c *scored) (photo, others bool) {
 	e := c.Entry
-	canCompare := len(e.Faces)+len(e.Documents) > 0 || e.Parents != (watchlist.Parents{}) || birthPlaceOf(e) != ""
+	canCompare := e.CountEncodedFaces()+len(e.Documents) > 0 || e.Parents != (watchlist.Parents{}) || birthPlaceOf(e) != ""
 	isNamesake := c.by.Name || c.by.Birth
 	if q.m.c.TargetAskRate == 0 || !isNamesake || !canCompare || slices.ContainsFunc(c.deciding, rulesOutQuestions) {
 		return false, false
@@ -71,7 +71,7 @@ func (q *query) isWorthAsking(c *scored) (photo, others bool) {
 	gap := findLine(papers, watchlist.EvidenceBirth).Params[score.ParamGap]
 	isFarOff := gap == score.GapPlain || gap == score.GapWide
 	excess := excessOfName(papers)
-	if isFarOff && len(e.Faces) == 0 && excess == 0 {
+	if isFarOff && e.CountEncodedFaces() == 0 && excess == 0 {
 		return false, false
 	}
 	photo = q.reaches(c, papers, limits.ask-excess)

@@ -78,6 +78,9 @@ func (m *Matcher) expect(e *watchlist.Entry, out *watchlist.Impact) error {
 	out.Point, out.SecondPoint = shown(list)
 	var none, typical float64 // logarithms of the share of strangers that no face is shown for
 	for _, f := range e.Faces {
+		if f.IsPictureOnly() {
+			continue
+		}
 		face := watchlist.FaceImpact{Face: f.ID, Comparable: m.comparable(f)}
 		if face.Comparable && target > 0 {
 			t, at, err := m.part(f)

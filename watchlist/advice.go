@@ -12,6 +12,12 @@ type Advice struct {
 // photoAdvice says what to do about each refusal and flag of a photo. It is only
 // read.
 var photoAdvice = map[string]Advice{
+	PictureOnly: {
+		"Image gardée pour la deuxième ligne : aucun visage n'y est utilisable, elle ne retrouve personne. Ajoutez une photo de face.",
+		"Picture kept for the second line: it has no usable face, and finds nobody. Add a photo from the front.",
+		"Imagem guardada para a segunda linha: não tem rosto utilizável e não encontra ninguém. Junte uma foto de frente.",
+	},
+
 	FaceNone:           {"Aucun visage trouvé : prenez la photo de face, plus près, à la lumière.", "No face found: take the photo from the front, closer, in good light.", "Nenhum rosto encontrado: tire a foto de frente, mais perto, com boa luz."},
 	FaceMultiple:       {"Plusieurs visages : une seule personne devant l'objectif, ou désignez le visage.", "Several faces: one person before the lens, or point to the face.", "Vários rostos: uma só pessoa diante da objetiva, ou indique o rosto."},
 	FaceBoxUnknown:     {"Aucun visage à cet endroit : désignez un des visages trouvés.", "No face at that place: point to one of the faces found.", "Nenhum rosto nesse lugar: indique um dos rostos encontrados."},

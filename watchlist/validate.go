@@ -145,7 +145,7 @@ func (e *Entry) checkWarnings(c *checker) {
 }
 
 func (e *Entry) checkIdentity(c *checker) {
-	if len(e.Names) == 0 && len(e.Faces) == 0 && len(e.Documents) == 0 {
+	if len(e.Names) == 0 && e.CountEncodedFaces() == 0 && len(e.Documents) == 0 {
 		c.add("/names", "required", "an entry needs a name, a face or a document")
 	}
 	c.count("/names", len(e.Names), MaxNames)

@@ -4524,7 +4524,7 @@ type Extension struct {
 	ReviewBy time.Time `json:"review_by"`
 }
 
-// Face defines model for Face.
+// Face For a weak reference, and a face of the model `picture_only`, `quality.advice` says what it can still catch.
 type Face struct {
 	AddedAt  time.Time `json:"added_at,omitempty,omitzero"`
 	HasPhoto bool      `json:"has_photo"`
@@ -4640,6 +4640,7 @@ type FaceSearchInput struct {
 
 // FaceWritten defines model for FaceWritten.
 type FaceWritten struct {
+	// Face For a weak reference, and a face of the model `picture_only`, `quality.advice` says what it can still catch.
 	Face     Face      `json:"face"`
 	Id       EntryId   `json:"id"`
 	Index    int64     `json:"index"`
@@ -8482,7 +8483,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -8596,6 +8597,9 @@ type IdempotencyKey = string
 
 // IfMatch defines model for IfMatch.
 type IfMatch = string
+
+// KeepPictures defines model for KeepPictures.
+type KeepPictures = bool
 
 // Limit defines model for Limit.
 type Limit = int
@@ -9006,6 +9010,10 @@ type ListEntriesParamsSource string
 type CreateEntryParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // SearchEntriesParams defines parameters for SearchEntries.
@@ -9091,6 +9099,10 @@ type AddFaceParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // RemoveFaceParams defines parameters for RemoveFace.
@@ -9206,6 +9218,10 @@ type ImportEntriesParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // UndoImportParams defines parameters for UndoImport.
@@ -9437,6 +9453,10 @@ type ConvertPhotoMultipartBody struct {
 type CreateProvisionalParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // PreviewServiceEntryParams defines parameters for PreviewServiceEntry.
@@ -21447,6 +21467,15 @@ func NewCreateEntryRequestWithBody(server string, params *CreateEntryParams, con
 
 		req.Header.Set("Idempotency-Key", headerParam0)
 
+		var headerParam1 string
+
+		headerParam1, err = runtime.StyleParamWithOptions("simple", false, "X-Keep-Pictures", params.XKeepPictures, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Keep-Pictures", headerParam1)
+
 	}
 
 	return req, nil
@@ -21979,6 +22008,15 @@ func NewAddFaceRequestWithBody(server string, entry EntryId, params *AddFacePara
 		}
 
 		req.Header.Set("Idempotency-Key", headerParam1)
+
+		var headerParam2 string
+
+		headerParam2, err = runtime.StyleParamWithOptions("simple", false, "X-Keep-Pictures", params.XKeepPictures, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Keep-Pictures", headerParam2)
 
 	}
 
@@ -23129,6 +23167,15 @@ func NewImportEntriesRequestWithBody(server string, batch BatchId, params *Impor
 		}
 
 		req.Header.Set("Idempotency-Key", headerParam0)
+
+		var headerParam1 string
+
+		headerParam1, err = runtime.StyleParamWithOptions("simple", false, "X-Keep-Pictures", params.XKeepPictures, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Keep-Pictures", headerParam1)
 
 	}
 
@@ -25167,6 +25214,15 @@ func NewCreateProvisionalRequestWithBody(server string, params *CreateProvisiona
 		}
 
 		req.Header.Set("Idempotency-Key", headerParam0)
+
+		var headerParam1 string
+
+		headerParam1, err = runtime.StyleParamWithOptions("simple", false, "X-Keep-Pictures", params.XKeepPictures, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Keep-Pictures", headerParam1)
 
 	}
 

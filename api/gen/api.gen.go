@@ -4525,7 +4525,7 @@ type Extension struct {
 	ReviewBy time.Time `json:"review_by"`
 }
 
-// Face defines model for Face.
+// Face For a weak reference, and a face of the model `picture_only`, `quality.advice` says what it can still catch.
 type Face struct {
 	AddedAt  time.Time `json:"added_at,omitempty,omitzero"`
 	HasPhoto bool      `json:"has_photo"`
@@ -4641,6 +4641,7 @@ type FaceSearchInput struct {
 
 // FaceWritten defines model for FaceWritten.
 type FaceWritten struct {
+	// Face For a weak reference, and a face of the model `picture_only`, `quality.advice` says what it can still catch.
 	Face     Face      `json:"face"`
 	Id       EntryId   `json:"id"`
 	Index    int64     `json:"index"`
@@ -8483,7 +8484,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -8597,6 +8598,9 @@ type IdempotencyKey = string
 
 // IfMatch defines model for IfMatch.
 type IfMatch = string
+
+// KeepPictures defines model for KeepPictures.
+type KeepPictures = bool
 
 // Limit defines model for Limit.
 type Limit = int
@@ -9007,6 +9011,10 @@ type ListEntriesParamsSource string
 type CreateEntryParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // SearchEntriesParams defines parameters for SearchEntries.
@@ -9092,6 +9100,10 @@ type AddFaceParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // RemoveFaceParams defines parameters for RemoveFace.
@@ -9207,6 +9219,10 @@ type ImportEntriesParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // UndoImportParams defines parameters for UndoImport.
@@ -9438,6 +9454,10 @@ type ConvertPhotoMultipartBody struct {
 type CreateProvisionalParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
+	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
+	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
 }
 
 // PreviewServiceEntryParams defines parameters for PreviewServiceEntry.
@@ -11772,6 +11792,21 @@ func (w *ServerInterfaceWrapper) CreateEntry(ctx echo.Context) error {
 
 		params.IdempotencyKey = IdempotencyKey
 	}
+	// ------------- Optional header parameter "X-Keep-Pictures" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Keep-Pictures")]; found {
+		var XKeepPictures KeepPictures
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Keep-Pictures, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Keep-Pictures", valueList[0], &XKeepPictures, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Keep-Pictures: %s", err))
+		}
+
+		params.XKeepPictures = XKeepPictures
+	}
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.CreateEntry(ctx, params)
@@ -12087,6 +12122,21 @@ func (w *ServerInterfaceWrapper) AddFace(ctx echo.Context) error {
 		}
 
 		params.IdempotencyKey = IdempotencyKey
+	}
+	// ------------- Optional header parameter "X-Keep-Pictures" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Keep-Pictures")]; found {
+		var XKeepPictures KeepPictures
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Keep-Pictures, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Keep-Pictures", valueList[0], &XKeepPictures, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Keep-Pictures: %s", err))
+		}
+
+		params.XKeepPictures = XKeepPictures
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -12618,6 +12668,21 @@ func (w *ServerInterfaceWrapper) ImportEntries(ctx echo.Context) error {
 		}
 
 		params.IdempotencyKey = IdempotencyKey
+	}
+	// ------------- Optional header parameter "X-Keep-Pictures" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Keep-Pictures")]; found {
+		var XKeepPictures KeepPictures
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Keep-Pictures, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Keep-Pictures", valueList[0], &XKeepPictures, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Keep-Pictures: %s", err))
+		}
+
+		params.XKeepPictures = XKeepPictures
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -13561,6 +13626,21 @@ func (w *ServerInterfaceWrapper) CreateProvisional(ctx echo.Context) error {
 		}
 
 		params.IdempotencyKey = IdempotencyKey
+	}
+	// ------------- Optional header parameter "X-Keep-Pictures" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Keep-Pictures")]; found {
+		var XKeepPictures KeepPictures
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Keep-Pictures, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Keep-Pictures", valueList[0], &XKeepPictures, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Keep-Pictures: %s", err))
+		}
+
+		params.XKeepPictures = XKeepPictures
 	}
 
 	// Invoke the callback with all the unmarshaled arguments

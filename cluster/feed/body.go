@@ -249,7 +249,7 @@ func fill(e *watchlist.Entry, b Bodies) error {
 // checkCopy validates a copy, with what is withheld filled in for the check alone.
 func checkCopy(e *watchlist.Entry) error {
 	c := *e
-	if len(c.Names) == 0 && len(c.Faces) == 0 && len(c.Documents) == 0 {
+	if len(c.Names) == 0 && c.CountEncodedFaces() == 0 && len(c.Documents) == 0 {
 		c.Names = []watchlist.Name{{Kind: watchlist.NamePrimary, Full: "withheld"}}
 	}
 	for _, s := range []*string{&c.LegalBasis, &c.Offence, &c.CaseReference} {

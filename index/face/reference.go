@@ -34,7 +34,7 @@ func referencesOf(space Space, faces []watchlist.Face) (out references) {
 		var ok bool
 		if photos[i], ok = projectFace(space, f); !ok {
 			photos[i] = nil
-			if !elsewhere(space, f) {
+			if !elsewhere(space, f) && !f.IsPictureOnly() {
 				out.refused++
 			}
 		}

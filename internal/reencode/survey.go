@@ -71,6 +71,7 @@ func (w *Worker) countFaces(e *watchlist.Entry, counts *watchlist.Reencoding) (p
 	for _, f := range e.Faces {
 		key := faceKey{e.ID, f.ID}
 		switch problem := w.problems[key]; {
+		case f.IsPictureOnly():
 		case f.Model == w.Examiner.Engine.Model():
 			counts.Done++
 		case f.Photo == "":

@@ -47,8 +47,9 @@ func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, 
 func (a handoverAdapter) addEntryPhoto(ctx context.Context, h *dossier.Handover) {
 	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
 	defer cancel()
+	hasPortrait := slices.ContainsFunc(h.Entry.Faces, func(f watchlist.Face) bool { return f.Photo != "" && !f.IsPictureOnly() })
 	for _, f := range slices.Backward(h.Entry.Faces) {
-		if f.Photo == "" {
+		if f.Photo == "" || f.IsPictureOnly() && hasPortrait {
 			continue
 		}
 		photo, err := a.evidence.node.Photo(ctx, h.Entry.ID, f.Photo)

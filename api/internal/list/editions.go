@@ -99,7 +99,7 @@ func applyUpdate(old *watchlist.Entry, newer *gen.EntryInput, update *gen.LineUp
 	if in.ReviewBy.After(in.ExpiresAt) {
 		in.ReviewBy = in.ExpiresAt
 	}
-	if in.ExtensionAssessment = newer.ExtensionAssessment; len(old.Faces) == 0 {
+	if in.ExtensionAssessment = newer.ExtensionAssessment; old.CountEncodedFaces() == 0 {
 		in.Faces = newer.Faces
 	}
 	return in, nil

@@ -39,10 +39,13 @@ type Editor struct {
 	Blobs        backend.Blobs
 	StoredPhotos backend.StoredPhotos
 	Cluster      backend.ClusterInfo
+	// ConvertToJPEG makes an upright JPEG without metadata.
+	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 }
 
 // CreateEntry enrols a person.
 func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObject) (gen.CreateEntryResponseObject, error) {
+	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
 	origin, err := h.Access.Owner(c)
@@ -90,6 +93,9 @@ func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.Entr
 			return err
 		}
 		e.Faces = append(e.Faces, f)
+	}
+	if len(e.Names)+len(e.Documents) == 0 {
+		return e.Validate() // Mere pictures find nobody.
 	}
 	return e.ValidateFaces()
 }

@@ -42,11 +42,10 @@ func (h *Editor) makeFace(
 	if err := h.Photos.CheckSize(in.Photo.Image, pointer+"/image"); err != nil {
 		return f, err
 	}
-	sample, kept, err := h.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)})
+	f, kept, err := h.enrolPhoto(ctx, id, &in.Photo)
 	if err != nil {
 		return f, request.PointAtPhoto(err, pointer)
 	}
-	f.Template, f.Model, f.Quality = watchlist.EncodeTemplate(sample.Template), sample.Model, sample.Quality
 	// A photo that is refused is not kept.
 	if err := refuseDuplicateFace(others, &f, pointer); err != nil || keep == nil {
 		return f, err
@@ -71,6 +70,7 @@ func refuseDuplicateFace(others []watchlist.Face, f *watchlist.Face, pointer str
 
 // AddFace adds a face to an entry.
 func (h *Editor) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (gen.AddFaceResponseObject, error) {
+	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
 	in := req.JSONBody
 	if req.MultipartBody != nil {
@@ -244,6 +244,9 @@ func (h *Editor) CheckFaces(ctx context.Context, req gen.CheckFacesRequestObject
 // checkEntryFaces adds the photos of one entry to a page of the check.
 func (h *Editor) checkEntryFaces(ctx context.Context, e *watchlist.Entry, out *gen.FaceCheck) error {
 	for _, f := range e.Faces {
+		if f.IsPictureOnly() {
+			continue
+		}
 		if f.Photo == "" {
 			out.NoPhoto++
 			continue
@@ -314,6 +317,9 @@ func (h *Editor) findFace(ctx context.Context, req *gen.RepairFaceRequestObject)
 func (h *Editor) makeUprightFace(ctx context.Context, old watchlist.Face) (face watchlist.Face, err error) {
 	if old.Photo == "" {
 		return face, request.Fail("photo_absent")
+	}
+	if old.IsPictureOnly() {
+		return face, request.Fail("not_repairable")
 	}
 	found, err := h.StoredPhotos.Examine(ctx, old)
 	switch {

@@ -37,6 +37,7 @@ type Importer struct {
 
 // ImportEntries writes the lines of one request of a batch.
 func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesRequestObject) (gen.ImportEntriesResponseObject, error) {
+	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
 	c.RecordBatch(req.Batch, req.Params.DryRun)
 	if err := h.CatchUp(ctx); err != nil && !req.Params.DryRun {
@@ -129,6 +130,9 @@ func (h *Importer) prepareEntry(
 	if err := h.Editor.fillEntry(ctx, e, &line.Entry, part, keep); err != nil {
 		return it, err
 	}
+	if old != nil && (line.Update != nil || isFromPublishedList(line)) {
+		e.Faces = addNewFaces(old.Faces, e.Faces)
+	}
 	e, keptByMerge, err := h.keepMerged(line, old, e)
 	if err != nil {
 		return it, err
@@ -166,6 +170,11 @@ func (h *Importer) prepareEntry(
 	return it, nil
 }
 
+// isFromPublishedList reports whether a line comes from neither an export nor an office's own file.
+func isFromPublishedList(line *gen.ImportLine) bool {
+	return line.Revision == 0 && line.Source.Id != "" && line.Source.Format != watchlist.SourceOffice
+}
+
 // mergeLine completes a line with what stays of its stored entry, which is nil for a new one. It warns of what the line can't change.
 func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen.Warning, error) {
 	switch {
@@ -182,7 +191,7 @@ func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen
 		return kept, err
 	case line.Revision > 0 && hasSamePhotos(line, old):
 		line.Entry.Faces = nil
-	case line.Revision == 0 && line.Source.Id != "" && line.Source.Format != watchlist.SourceOffice:
+	case isFromPublishedList(line):
 		line.Entry = updateIdentity(old, &line.Entry)
 	}
 	return nil, nil

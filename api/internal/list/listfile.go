@@ -193,7 +193,7 @@ func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput 
 	if old.Status == watchlist.StatusDraft && newer.Status == gen.EntryInputStatus(watchlist.StatusActive) {
 		in.Status = newer.Status
 	}
-	if len(old.Faces) == 0 {
+	if old.CountEncodedFaces() == 0 {
 		in.Faces = newer.Faces
 	}
 	return in

@@ -44,6 +44,7 @@ func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalReque
 func (h *Editor) CreateProvisional(
 	ctx context.Context, req gen.CreateProvisionalRequestObject,
 ) (gen.CreateProvisionalResponseObject, error) {
+	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
 	if h.Consistency.Stamp().Connected {
 		return nil, request.Fail("still_connected")

@@ -50,7 +50,12 @@ func (h *Editor) warnOfUnlikeFaces(faces []watchlist.Face, about func(place int)
 
 // warnOfFaces returns the warnings about an entry whose faces a request gives.
 func (h *Editor) warnOfFaces(e *watchlist.Entry) []gen.Warning {
-	return h.warnOfUnlikeFaces(e.Faces, func(int) bool { return true }, func(i int) string { return "/faces/" + strconv.Itoa(i) })
+	pointer := func(i int) string { return "/faces/" + strconv.Itoa(i) }
+	out := h.warnOfUnlikeFaces(e.Faces, func(int) bool { return true }, pointer)
+	for i, face := range e.Faces {
+		out = append(out, warnOfLimitation(face, pointer(i))...)
+	}
+	return out
 }
 
 // warnOfAddedFace returns the warnings about a face that is added to others.
@@ -60,7 +65,8 @@ func (h *Editor) warnOfAddedFace(others []watchlist.Face, face watchlist.Face) [
 	if face.Photo == "" {
 		pointer = "/template"
 	}
-	return h.warnOfUnlikeFaces(append(faces, face), func(i int) bool { return i == len(faces) }, func(int) string { return pointer })
+	out := h.warnOfUnlikeFaces(append(faces, face), func(i int) bool { return i == len(faces) }, func(int) string { return pointer })
+	return append(out, warnOfLimitation(face, pointer)...)
 }
 
 // warnOfWords returns the warnings about the texts of an entry that differ from the version before, which may be nil.

@@ -52,6 +52,8 @@ type Call struct {
 	RejectedLines []RejectedLine
 	// outcome is the code of the problem answered, "ok" otherwise.
 	outcome string
+	// KeepsPictures tells that the caller wants photos kept that cannot be encoded.
+	KeepsPictures bool
 }
 
 type callKey struct{}

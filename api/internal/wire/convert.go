@@ -99,8 +99,7 @@ func MeasuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
 func FaceOut(f watchlist.Face, reviewBy int64) gen.Face {
 	quality := QualityOut(f.Quality)
 	// The owner of a weak reference can seldom take it again, and reads what it is still good for.
-	if slices.Contains(f.Quality.Flags, watchlist.FlagLowQualityReference) {
-		advice, _ := watchlist.PhotoAdvice(watchlist.FlagLowQualityReference)
+	if advice, isLimited := watchlist.PhotoAdvice(f.Limitation()); isLimited {
 		quality.Advice = AdviceOut(advice)
 	}
 	return gen.Face{
@@ -156,7 +155,7 @@ func SummaryOut(e *watchlist.Entry, now time.Time) gen.EntrySummary {
 	return gen.EntrySummary{
 		Id: string(e.ID), Origin: OriginOut(e.Origin), Category: gen.Category(e.Category), Action: gen.Action(e.Action),
 		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
-		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: len(e.Faces), Specimen: e.Specimen,
+		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: e.CountEncodedFaces(), Specimen: e.Specimen,
 		ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt), UpdatedAt: TimeAt(e.UpdatedAt),
 		Extensions: len(e.Extensions),
 	}

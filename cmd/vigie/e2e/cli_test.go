@@ -287,7 +287,7 @@ func testImportPhotos(t *testing.T, c *clustertest.Cluster) {
 			t.Fatal(err)
 		}
 	}
-	if err := os.WriteFile(filepath.Join(dir, "b.jpg"), jpegBytes(t, image.NewGray(image.Rect(0, 0, 300, 300))), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "b.jpg"), jpegBytes(t, image.NewGray(image.Rect(0, 0, 8, 8))), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	line := func(name, photo string) string {
@@ -301,7 +301,8 @@ func testImportPhotos(t *testing.T, c *clustertest.Cluster) {
 	}
 	code, out, errs := v.run(t.Context(), "", "import", "jsonl", list, "--photos", dir, "--json")
 	r := importResult(t, out)
-	if code != exitFailure || r.Written != 3 || r.Photos != 2 || len(r.Problems) != 1 || r.Problems[0].Line != 2 || !strings.Contains(r.Problems[0].Detail, "no_face") {
+	if code != exitFailure || r.Written != 3 || r.Photos != 2 || len(r.Problems) != 1 || r.Problems[0].Line != 2 ||
+		!strings.Contains(r.Problems[0].Detail, "image_too_small") {
 		t.Fatalf("exit %d %s\n%s", code, errs, out)
 	}
 	for _, photo := range []string{"a.jpg", "c.jpg"} {

@@ -41,6 +41,7 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 	args := []string{"--set", "category=passeur", "--set", "action=locate", "--set", "legal_basis=mandat", "--set", "offence=trafic"}
 	wantProblems := []string{"4 country_ambiguous", "5 duplicate"}
 	var photos []string
+	wantPhotos := 0
 	if engine {
 		_, portraits := needFaces(t)
 		rows[2].Pictures = [][]byte{readFile(t, filepath.Join(portraits, "profile-picture-3.jpg"))}
@@ -50,7 +51,7 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 		_, _ = part.Write(jpegBytes(t, image.NewGray(image.Rect(0, 0, 300, 300))))
 		w.Close()
 		photos = []string{"--photos", writeFile(t, filepath.Join(dir, "photos.zip"), archive.Bytes())}
-		wantProblems = append(wantProblems, "6 no_face")
+		wantPhotos = 2 // The picture without a face is kept too.
 	}
 	workbook, err := sheet.WriteXLSX(rows)
 	if err != nil {
@@ -86,7 +87,7 @@ func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 	if d := cmp.Diff([][]string{wantProblems, wantProblems}, [][]string{dryProblems, problems}); d != "" {
 		t.Errorf("problems of the dry run and the real one:\n%s", d)
 	}
-	if dry.Good != 2 || dry.Written != 0 || done.Good != 2 || done.Written != 2 || done.Photos != len(rows[2].Pictures) ||
+	if dry.Good != 2 || dry.Written != 0 || done.Good != 2 || done.Written != 2 || done.Photos != wantPhotos ||
 		fmt.Sprint(done.Reading.Unused) != "[Pointure]" {
 		t.Errorf("dry run %+v, real run %+v", dry, done)
 	}

@@ -17,6 +17,7 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
+	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
 
@@ -126,12 +127,12 @@ whom to call, are shown to the officer with a lead. "objects" are boats, vehicle
 			}
 			c := env.Client()
 			w, err := cli.Answer[client.EntryWritten](c.CreateEntry(cmd.Context(),
-				&client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+				&client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true}, in))
 			if err != nil {
 				return err
 			}
 			for i, b := range files {
-				params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()}
+				params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true}
 				f, err := cli.Answer[client.FaceWritten](c.AddPhoto(cmd.Context(), w.Id, params, b))
 				if err != nil {
 					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, photos[i], err),
@@ -227,8 +228,13 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 		w.Field(string(o.Kind), o.Value)
 	}
 	for _, f := range e.Faces {
+		if f.Model == watchlist.PictureOnly {
+			w.Field("photo", f.Id+". "+w.Advice(f.Quality.Advice))
+			continue
+		}
 		w.Fieldf("face", "%s, eyes %.0f px apart %s", f.Id, f.Quality.InterEyePx, cli.Words(w.Language, f.Quality.Flags))
 		if !f.ReplaceBy.IsZero() {
+			w.OptionalField("", w.Advice(f.Quality.Advice))
 			w.Fieldf("", "weak reference: find a better photo by %s", cli.FormatDate(f.ReplaceBy))
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
+	"vigie/watchlist"
 )
 
 func faceAddCmd(env *cli.Env) *cobra.Command {
@@ -22,12 +23,16 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 					return err
 				}
 			}
-			params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey()}
+			params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true}
 			reply := cli.Receive[client.FaceWritten](env.Client().AddFace(cmd.Context(), args[0], params, client.FaceInput{Photo: photo}))
 			return reply.Print(env, func(w *cli.Printer, f *client.FaceWritten) {
 				w.Field("face", f.Face.Id)
-				w.Fieldf("quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, cli.Words(w.Language, f.Face.Quality.Flags))
-				w.OptionalField("advice", w.Advice(f.Face.Quality.Advice))
+				if f.Face.Model != watchlist.PictureOnly {
+w.Fieldf("quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, cli.Words(w.Language, f.Face.Quality.Flags))
+}
+				if len(f.Warnings) == 0 {
+					w.OptionalField("advice", w.Advice(f.Face.Quality.Advice))
+				}
 				w.Field("revision", f.Revision)
 				writeWarnings(w, f.Warnings)
 			})
@@ -57,6 +62,10 @@ func faceRemoveCmd(env *cli.Env) *cobra.Command {
 // writeWarnings prints the warnings about a write that succeeded.
 func writeWarnings(w *cli.Printer, warnings []client.Warning) {
 	for _, x := range warnings {
-		w.Fieldf("WARNING", "%s: %s", x.Pointer, w.SentenceOr(x.Detail, x.Code))
+		text := w.SentenceOr(x.Detail, x.Code)
+		if a, ok := watchlist.PhotoAdvice(x.Code); ok {
+			text = w.Advice(client.Advice{Fr: a.French, En: a.English, Pt: a.Portuguese})
+		}
+		w.Fieldf("WARNING", "%s: %s", x.Pointer, text)
 	}
 }

@@ -137,7 +137,7 @@ func (s *sender) addPhoto(ctx context.Context, rec *listfile.Record, n int, entr
 		return err
 	}
 	f, err := cli.Retry[client.FaceWritten](ctx, func() (*http.Response, error) {
-		return s.c.AddPhoto(ctx, string(entry), &client.AddFaceParams{IdempotencyKey: s.journal.Key(rec.Line, n)}, b)
+		return s.c.AddPhoto(ctx, string(entry), &client.AddFaceParams{IdempotencyKey: s.journal.Key(rec.Line, n), XKeepPictures: true}, b)
 	})
 	var pe *cli.ProblemError
 	switch {

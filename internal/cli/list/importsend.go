@@ -134,7 +134,8 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 		}
 		req.Lines = append(req.Lines, line)
 	}
-	return s.c.ImportEntries(ctx, string(s.journal.Batch()), &client.ImportEntriesParams{DryRun: s.im.flags.dryRun}, req)
+	params := &client.ImportEntriesParams{DryRun: s.im.flags.dryRun, XKeepPictures: true}
+	return s.c.ImportEntries(ctx, string(s.journal.Batch()), params, req)
 }
 
 // recordResults records the result of each line and returns the lines to send again. A line of which the node refuses a photo

@@ -42,7 +42,7 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 				in.Faces = append(in.Faces, client.FaceInput{Photo: client.PhotoInput{Image: b}})
 			}
 			c := env.Client()
-			params := &client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey()}
+			params := &client.CreateProvisionalParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true}
 			reply := cli.Receive[client.ProvisionalEntry](c.CreateProvisional(cmd.Context(), params, in))
 			return reply.Print(env, func(w *cli.Printer, e *client.ProvisionalEntry) {
 				w.Field("entry", e.Entry.Id)

@@ -1,0 +1,57 @@
+package list
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// unencodable lists the refusals of a photo that a person can still look at. Among several faces the caller has to choose.
+var unencodable = []string{
+	watchlist.FaceNone, watchlist.FaceTooSmall, watchlist.FaceTooBlurred, watchlist.FaceOverexposed, watchlist.FaceTurnedAway,
+}
+
+// enrolPhoto returns the face of a photo and the file to store. On request, a photo that cannot be encoded becomes a mere picture.
+func (h *Editor) enrolPhoto(ctx context.Context, id string, in *gen.PhotoInput) (watchlist.Face, []byte, error) {
+	sample, kept, err := h.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Image, Face: wire.BoxIn(in.Face)})
+	if h.shouldKeepPicture(request.CallOf(ctx), err) {
+		kept, err = h.ConvertToJPEG(ctx, in.Image)
+		return watchlist.NewPicture(id, kept), kept, err
+	}
+	face := watchlist.Face{ID: id, Template: watchlist.EncodeTemplate(sample.Template), Model: sample.Model, Quality: sample.Quality}
+	return face, kept, err
+}
+
+// shouldKeepPicture reports whether a refused photo is kept. It is not while an older member would count it as a face.
+func (h *Editor) shouldKeepPicture(c *request.Call, err error) bool {
+	refusal, refused := errors.AsType[*watchlist.FaceError](err)
+	return refused && c.KeepsPictures && slices.Contains(unencodable, refusal.Code) &&
+		h.Cluster.Status().Reader >= int(command.LifecycleReader)
+}
+
+// addNewFaces returns the stored faces, followed by those of a list's row that are not among them.
+func addNewFaces(stored, row []watchlist.Face) []watchlist.Face {
+	all := slices.Clone(stored)
+	for _, face := range row {
+		if !slices.ContainsFunc(stored, func(f watchlist.Face) bool { return bytes.Equal(f.Template, face.Template) }) {
+			all = append(all, face)
+		}
+	}
+	return all
+}
+
+// warnOfLimitation says what a weak reference or a mere picture can still catch.
+func warnOfLimitation(face watchlist.Face, pointer string) []gen.Warning {
+	advice, isLimited := watchlist.PhotoAdvice(face.Limitation())
+	if !isLimited {
+		return nil
+	}
+	return []gen.Warning{{Pointer: pointer, Code: face.Limitation(), Detail: advice.English}}
+}
