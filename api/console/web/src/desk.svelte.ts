@@ -18,12 +18,15 @@ export type Loss = 'verdict' | 'lead' | 'document' | 'unanswered' | 'unsearched'
 /** Whether the second line has decided meanwhile, so that a verdict that was only chosen is no loss. */
 const isDecided = (form: VerdictForm) => Boolean(form.answer && form.answer.status !== 'possible')
 
+/** The camera that faces the traveller. */
+type DeskCamera = Record<'isOpen' | 'isRunning' | 'canShoot', () => boolean> & { shoot: () => void; captureFace: () => Promise<Photo> }
+
 /** How the desk goes from one traveller to the next, at a touch or at a scan. */
 class Desk {
   /** Whether the traveller's screen is on display. */
   open = false
-  /** Takes a photo if the camera is open and has a good face in it. */
-  captureFace: () => Promise<Photo> | undefined = () => undefined
+  camera = $state.raw<DeskCamera | null>()
+  private isTakingFace = false
   /** A reader is typing. */
   reading = $state(false)
   /** The lines of a scan that cannot be searched yet. */
@@ -52,11 +55,24 @@ class Desk {
     return traveller.unsearched && before.length && !shareLine(before, lines) ? 'unsearched' : null
   }
 
-  /** Searches what the form holds, unless something is missing or wrong. */
-  async search(): Promise<void> {
+  /** Adds the face in the open camera to a form without a photo. If it may not or cannot be taken, the result asks for it. */
+  private async addFace(takesFace: boolean) {
+    // The camera comes back once the last traveller's photo has gone.
+    await tick()
+    if (!this.camera?.isOpen() || traveller.photo || traveller.coming || traveller.busy) return
+    traveller.expectsFace = true
+    if (!takesFace || !traveller.goodBirth || traveller.unanswerable.includes('photo')) return
+    this.isTakingFace = true
+    await traveller.takeFrame(this.camera.captureFace()).catch(() => {})
+    this.isTakingFace = false
+  }
+
+  /** Searches what the form holds, unless something is missing or wrong. takesFace tells that its traveller stands there now. */
+  async search({ takesFace = false } = {}): Promise<void> {
     // A space may stand for the line break that a one-line field cannot hold.
     const misplaced = traveller.cutMisplacedZone().toUpperCase().replace(/(?<=\S{28})\s+|\s+(?=\S{28})/g, '\n')
-    if (misplaced) return this.receiveScan(splitLines(misplaced))
+    if (misplaced) return this.receiveScan(splitLines(misplaced), takesFace)
+    await this.addFace(takesFace)
     // Whoever is quicker than the tablet means the photo that was just taken.
     await traveller.waitForPhotos()
     this.obstacle = traveller.empty ? 'empty' : ''
@@ -92,14 +108,14 @@ class Desk {
     if (this.held) return
     const zone = lines.join('\n')
     // Some readers send a document twice.
-    if (traveller.busy && zone === traveller.zone) return
+    if ((traveller.busy || this.isTakingFace) && zone === traveller.zone) return
     // Scanning the same document again answers no question, and costs no answer.
     if (traveller.hasOpenQuestion && traveller.answering !== 'document' && zone === traveller.zone) {
       if (traveller.state === 'form' && !traveller.answering) await this.search()
       return
     }
     // The answer that is on its way may be a lead, so the next document waits for it.
-    const sending = traveller.state === 'sending'
+    const sending = traveller.state === 'sending' || this.isTakingFace
     const loss = sending ? null : this.findLoss(lines)
     this.question = loss && { loss, step: 'next' }
     if (loss || sending) {
@@ -108,10 +124,7 @@ class Desk {
     }
     this.obstacle = countForeign(zone) ? 'garbled' : isOneLine(lines) ? 'partial' : ''
     traveller.takeScan(this.obstacle === 'partial' ? `${zone}\n` : zone)
-    const face = justScanned && !this.obstacle && !traveller.photo && !traveller.coming && this.captureFace()
-    // Without a fresh frame the papers are searched alone, and the result says so.
-    if (face) traveller.take(face).catch(() => {})
-    if (!this.obstacle) await this.search()
+    if (!this.obstacle) await this.search({ takesFace: justScanned })
     await tick()
     const field = document.getElementById('zone')
     if (this.obstacle || traveller.problem?.problem.code.startsWith('mrz_')) field?.scrollIntoView()

@@ -15,12 +15,18 @@ const pause = 5000
 /** What to mend; null when nothing is, undefined while the node does not say. */
 export type Guidance = Schemas['Advice'] | null | undefined
 
+/** Asks the node where the face in a picture is, and what is wrong with it. */
+export function judgeFrame(picture: Blob, signal: AbortSignal) {
+  const form = new FormData()
+  form.append('photo', picture)
+  return answer(api.POST('/v1/faces/quality', { body: form as never, bodySerializer: () => form, signal }))
+}
+
 /**
  * Has the node judge small frames of a film, one at a time, and tells what is to be mended
  * whenever that changes. The node searches and keeps nothing. Gives what ends it.
- * onjudged hears at once whether each frame had a good face, while an instruction stays long enough to be read.
  */
-export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void, onjudged?: (good: boolean) => void): () => void {
+export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void): () => void {
   let over = false
   let call: AbortController | undefined
   let rest = pause
@@ -31,7 +37,6 @@ export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void, on
   let change: ReturnType<typeof setTimeout> | undefined
 
   function say(what: Guidance) {
-    if (!over) onjudged?.(what === null)
     clearTimeout(change)
     if (over || (what === null ? told === null : what?.fr === told?.fr && told !== null)) return
     change = setTimeout(() => {
@@ -41,11 +46,10 @@ export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void, on
   }
   async function judge(): Promise<Guidance> {
     const { signal } = (call = new AbortController())
-    const frame = new FormData()
-    frame.append('photo', (await jpeg(film, longest, quality)).bytes)
+    const { bytes } = await jpeg(film, longest, quality)
     const late = setTimeout(() => call?.abort(), patience)
     try {
-      const verdict = await answer(api.POST('/v1/faces/quality', { body: frame as never, bodySerializer: (f) => f as unknown as FormData, signal }))
+      const verdict = await judgeFrame(bytes, signal)
       return verdict.advice ?? null
     } finally {
       clearTimeout(late)

@@ -1,7 +1,7 @@
 import type { Schemas } from './api'
 
-/** What the officer is told. It is the lead's outcome, with referrals for a document or for a mere namesake set apart. */
-export type Outcome = Schemas['LeadOutcome'] | 'document' | 'unsettled'
+/** What the officer is told. It is the lead's outcome, with a document, a mere namesake and an unchecked face set apart. */
+export type Outcome = Schemas['LeadOutcome'] | 'document' | 'unsettled' | 'poor_photo'
 
 /** Gives the candidates that pass the threshold. */
 export const listPassing = (lead: Schemas['Lead']) => lead.candidates.filter((c) => c.threshold !== 'below')
@@ -15,8 +15,13 @@ export const isConcealed = (candidate: Schemas['Candidate']) => candidate.action
 /** Gives the ids of the reports on the traveller's documents. A number that is only near a reported one is none. */
 export const listReports = (lead: Schemas['Lead']) => [...new Set(lead.documents?.filter((d) => d.kind !== 'near').map((d) => d.report_id))]
 
+/** Gives the cue which says that a photo was too poor to rule anybody out. */
+export const findPhotoCue = ({ cues }: Schemas['Lead']) =>
+  cues.find(({ code }) => code.startsWith('photo_')) ?? cues.find(({ code }) => code === 'face_not_compared')
+
 /** Gives the outcome that the officer is told. */
-export function readOutcome(lead: Schemas['Lead']): Outcome {
+export function readOutcome(lead: Schemas['Lead'], isFaceUnchecked = false): Outcome {
+  if (lead.outcome === 'none' && isFaceUnchecked) return 'poor_photo'
   if (lead.outcome !== 'refer' || listPassing(lead).length) return lead.outcome
   return listUnsettled(lead).length && !listReports(lead).length ? 'unsettled' : 'document'
 }

@@ -9,6 +9,8 @@ const patience = 90_000
 export const longest = 1280
 export const quality = 0.85
 
+type Source = Blob | HTMLVideoElement | HTMLCanvasElement | HTMLImageElement
+
 /** A photo as it is sent: upright, small, without the file's metadata. */
 export type Photo = {
   bytes: Blob
@@ -40,7 +42,7 @@ export async function compactPhoto(photo: Blob): Promise<Blob> {
 }
 
 /** Shrinks what a camera or a file gives; throws when it is no picture. */
-export async function shrink(from: Blob | HTMLVideoElement): Promise<Photo> {
+export async function shrink(from: Source): Promise<Photo> {
   const begun = performance.now()
   const small = await jpeg(from, longest, quality).catch((e: unknown) => {
     if (from instanceof Blob) return convertAtNode(from)
@@ -78,11 +80,11 @@ export function explainUnreadable(e: unknown): string {
 }
 
 /** A picture as JPEG whose longest side has at most so many pixels; throws when it is none. */
-export const jpeg = (from: Blob | HTMLVideoElement, longest: number, quality: number) => encodePicture(from, longest, quality, 'image/jpeg')
+export const jpeg = (from: Source, longest: number, quality: number) => encodePicture(from, longest, quality, 'image/jpeg')
 
-async function encodePicture(from: Blob | HTMLVideoElement, longest: number, quality: number, type: string) {
+async function encodePicture(from: Source, longest: number, quality: number, type: string) {
   // A bitmap follows the file's orientation by default. Chrome before version 112 refuses the option that says so.
-  const picture = from instanceof Blob ? await createImageBitmap(from) : from
+  const picture = from instanceof Blob || from instanceof HTMLImageElement ? await createImageBitmap(from) : from
   const [w, h] = picture instanceof HTMLVideoElement ? [picture.videoWidth, picture.videoHeight] : [picture.width, picture.height]
   const scale = Math.min(1, longest / Math.max(w, h))
   const canvas = document.createElement('canvas')

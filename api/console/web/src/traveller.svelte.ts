@@ -1,6 +1,6 @@
 import { Refused, type Schemas, Unreachable } from './api'
 import { sendMatch } from './match'
-import { readOutcome } from './outcome'
+import { findPhotoCue, readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
 import type { Photo } from './photo'
 import { answerFields, listQuestions, type Question } from './question'
@@ -73,6 +73,12 @@ class Traveller {
   answering = $state<Question | null>(null)
   /** How many searches in a row had a photo of the traveller and still asked for one. */
   failedPhotos = $state(0)
+  /** Whether the camera was open for this traveller, or a photo has failed: a search without a photo then lacks something. */
+  expectsFace = false
+  /** Whether the last search had a poor photo, or lacked the one that was expected. */
+  isFaceUnchecked = $state(false)
+  /** The photo that a search took from the camera by itself. */
+  private frame: Photo | null = null
   /** For each answer about this traveller, the latest first, the function that takes it out of the form again. */
   private undoAnswers: (() => void)[] = []
   /** Whom the lead was searched for. */
@@ -90,7 +96,12 @@ class Traveller {
 
   /** Whether the last search ended in a question. It stays open until another search has an answer. */
   get hasOpenQuestion() {
-    return this.lead?.outcome === 'need_more'
+    return this.lead?.outcome === 'need_more' || this.needsRetake
+  }
+
+  /** Whether nobody was found, but the face is still to be checked. */
+  get needsRetake() {
+    return this.lead?.outcome === 'none' && this.isFaceUnchecked && !this.unanswerable.includes('photo')
   }
 
   /** The questions that the traveller could not answer, and has not answered since. */
@@ -166,6 +177,12 @@ class Traveller {
     if (this.coming !== photo) return URL.revokeObjectURL(made.url)
     this.coming = null
     this.show(made)
+  }
+
+  /** Takes a photo that the officer did not choose. Like an answer, it goes when the name or the document is changed. */
+  async takeFrame(frame: Promise<Photo>) {
+    await this.take(frame)
+    this.frame = await frame
   }
 
   /** Takes the document's photo as `take` does the traveller's. */
@@ -262,6 +279,7 @@ class Traveller {
   dropAnswers(changed: 'name' | 'number' | 'zone') {
     const text = this[changed]
     for (const undo of this.undoAnswers.splice(0)) undo()
+    if (this.photo && this.photo === this.frame) this.dropPhoto()
     this[changed] = text
     this.declined = []
     if (this.searched) this.fromDocument = []
@@ -322,6 +340,7 @@ class Traveller {
     this.fromDocument = []
     skipQuestion()
     this.failedPhotos = 0
+    this.expectsFace = this.isFaceUnchecked = false
     this.asked = []
     leaveForms(Object.values(this.verdicts))
     this.verdicts = {}
@@ -388,13 +407,15 @@ class Traveller {
       this.asked = this.kinds(request, lead)
       this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
       this.countFailedPhoto(lead)
+      this.isFaceUnchecked = Boolean(findPhotoCue(lead)) || (this.expectsFace && !this.photo)
+      this.expectsFace ||= this.isFaceUnchecked
       if (this.isTypedOver) skipQuestion()
       noteQuestion(lead)
       this.lead = lead
       this.leadIdentity = { name: this.name, number: this.number, zone: this.zone }
       this.answering = null
       this.state = 'answered'
-      playOutcome(readOutcome(lead))
+      playOutcome(readOutcome(lead, this.isFaceUnchecked))
     } catch (e) {
       if (this.call !== call) return
       this.failed(e)
@@ -419,6 +440,11 @@ class Traveller {
     this.state = 'form'
     if (!this.lead) this.searched = null
     if (e.problem.code === 'unauthenticated') return session.ended()
+    if (this.photo && this.photo === this.frame && e.problem.code.startsWith('face_engine')) {
+      // An open camera must not keep the papers from being searched.
+      this.dropPhoto()
+      if (!this.empty) return void this.search()
+    }
     this.problem = e
     if (!this.portraitRefused) this.boxes = e.problem.boxes ?? []
     else if (e.problem.boxes?.[0] && !this.portraitFace) {

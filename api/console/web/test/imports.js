@@ -60,7 +60,7 @@ test('a list is imported by answering the node’s questions, and its rejected r
   await chooseFile(page, 'wanted.csv', [
     'Wanted persons', '', 'Surname,Given names,Date of birth,Nationality,Passport,Photo,Case reference,Street tag,Shoe size',
     'XANDAW,Ebrima,03/04/1984,NIG,n° A07700112,C:\\photos\\EBRIMA.jpg,Q-1,Long Ebou,43',
-    'XOLLEY,Fatou,05/06/1990,Gambian,A07700223,blank,Q-2,,38',
+    'XOLLEY,Fatou,05/06/1990,Gambian,A07700223,blank;tiny,Q-2,,38',
     'XANNEH,Lamin,07/08/2064,Gambian,A07700334,,Q-3,,41',
     'XIDEL,Demba,01/02/1979,Gambian,A07700441,,Q-4,,44',
   ].join('\n'))
@@ -76,14 +76,16 @@ test('a list is imported by answering the node’s questions, and its rejected r
   await page.getByLabel(/Shoe size/).selectOption('unused')
   await page.getByText(/n’est pas importée.*Shoe size/).waitFor()
   const blank = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 400, height: 400 } })
-  const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/blank.jpg': blank })
+  const tiny = await page.screenshot({ type: 'jpeg', clip: { x: 0, y: 0, width: 8, height: 8 } })
+  const zip = zipSync({ 'photos/ebrima.jpg': await readFile(portraits[3]), 'photos/blank.jpg': blank, 'photos/tiny.jpg': tiny })
   await page.getByLabel('Choisir des photos ou un zip').setInputFiles(makeFile('photos.zip', zip))
   await page.getByText('Il manque la photo').waitFor({ state: 'detached' })
   await page.getByLabel(/NIG.*signifie/).selectOption('NER')
   await takePictures(page, 'import-questions')
   await check(page)
   await page.getByText('2 lignes sont bonnes').waitFor()
-  await page.getByRole('row', { name: /^5 photos\/blank.jpg Aucun visage/ }).waitFor()
+  await page.getByRole('row', { name: /^5 photos\/tiny.jpg .*petite/ }).waitFor()
+  await page.getByText('ne retrouve personne').waitFor({ state: 'attached' })
   await page.getByRole('row', { name: /^6 Date of birth Cette naissance est dans le futur/ }).waitFor()
   await takePictures(page, 'import-findings')
 
@@ -99,7 +101,7 @@ test('a list is imported by answering the node’s questions, and its rejected r
   const { names, births, nationalities, documents, faces } = await findEntry('Ebrima XANDAW')
   assert.deepEqual([names[1].full, births, nationalities], ['Long Ebou', [{ date: '1984-03-04' }], ['NER']])
   assert.deepEqual([documents[0].number, faces.length], ['A07700112', 1])
-  assert.equal((await findEntry('Fatou XOLLEY')).faces?.length ?? 0, 0)
+  assert.deepEqual((await findEntry('Fatou XOLLEY')).faces.map((face) => face.model), ['picture_only'])
   assert.deepEqual(wrong, [])
   await context.close()
 })

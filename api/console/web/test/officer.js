@@ -249,7 +249,7 @@ test('the second line sees the two photos side by side', async () => {
   await shot(page, 'lead-desktop')
   // A detail that is touched on one is enlarged on both.
   await page.locator('.frame').first().click({ position: { x: 100, y: 60 } })
-  const seen = await page.locator('.frame img').evaluateAll((all) => all.map((i) => i.style.transform))
+  const seen = await page.locator('.frame .zoom').evaluateAll((all) => all.map((i) => i.style.transform))
   assert.match(seen[0], /scale\(2/)
   assert.equal(seen[0], seen[1])
   await page.getByRole('button', { name: 'Réduire les photos' }).click({ clickCount: 2 })

@@ -173,14 +173,15 @@ test('a document that was asked for joins what was typed, and a place of birth n
   await context.close()
 })
 
-test('"no lead" says when the face was not compared, and has one plain line for a cleared traveller', async () => {
+test('a face that was not compared is never "no lead", which has one plain line for a cleared traveller', async () => {
   const { page, context, wrong } = await openScriptedDesk([faceless, { cleared: { advice: say('Déjà écarté le 02/03/2026.') } }])
   await page.getByLabel('Choisir une photo').setInputFiles(portraits[4])
   await scan(page, passports.clean)
-  await waitForHeading(page, 'Aucune piste')
-  assert.match(await page.locator('.lead').innerText(), /Le visage n’a pas été comparé[^]*Cherché avec.: nom[^]*Non comparé.: visage/)
+  await waitForHeading(page, 'Visage non vérifié')
+  assert.match(await page.locator('.lead').innerText(), /Le visage n’a pas pu être comparé[^]*Cherché avec.: nom[^]*Non comparé.: visage/)
   await inspect(page, 'faceless')
   await scan(page, passports.other)
+  await press(page, 'Continuer quand même')
   await page.locator('.outcome.none').getByText('Déjà écarté le 02/03/2026.').waitFor()
   assert.equal(await page.locator('.lead :is(.problem, .warnings)').count(), 0)
   await inspect(page, 'cleared')

@@ -69,27 +69,6 @@ test('a lead shows both faces at 360 x 640, without the functions that Chrome 10
   await context.close()
 })
 
-test('a scan takes the face in the open camera along, but never an earlier or a frozen one', async () => {
-  const { page, context, wrong, searches } = await openDesk()
-  // On a busy machine the console must wait for late guidance.
-  await page.evaluate(() => void (AbortController.prototype.abort = () => {}))
-  await press(page, fr.open)
-  await page.getByText('Bien : prenez la photo.').waitFor()
-  await scan(page, passports.clean)
-  await page.getByRole('heading', { name: 'Mamadou DIALLO' }).waitFor()
-  await scan(page, passports.other)
-  await press(page, 'Continuer quand même')
-  await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
-  await press(page, 'Voyageur suivant')
-  await page.getByText('Bien : prenez la photo.').waitFor()
-  await page.locator('video').evaluate((film) => film.pause())
-  await scan(page, passports.clean)
-  await page.getByText(/Non comparé.*visage/).waitFor()
-  assert.deepEqual((await searches()).map(({ photos }) => photos), [['live'], [], []])
-  assert.deepEqual(wrong, [])
-  await context.close()
-})
-
 test('the page paints before any other file is here, and tells a browser that is too old', async () => {
   let go
   const { page, context } = await tablet(world.browser, world.url, {

@@ -27,7 +27,8 @@
 <h1 id="form-title" tabindex="-1">{t(`ask.${question}`)}</h1>
 {#if question === 'photo'}
   <section aria-label={t('photo.title')}>
-    {#if traveller.photo}<Picture onface={() => desk.search()} />{:else}<Camera taken={searchWith} opens />{/if}
+    {#if traveller.photo}<Picture onface={() => desk.search()} />
+    {:else}<Camera bind:this={desk.camera} taken={searchWith} opens hasShutter={false} />{/if}
   </section>
 {:else if question === 'parents'}
   <TextField field="father" />

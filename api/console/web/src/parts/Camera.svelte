@@ -6,13 +6,17 @@
 
 <script lang="ts">
   import { onMount } from 'svelte'
+  import { takeBestFrame, wait } from '../frames'
   import { type Guidance, guide } from '../guidance'
   import { explainUnreadable, type Photo, photoTypes, shrink } from '../photo'
   import { advice, t } from '../words.svelte'
+  import Shutter from './Shutter.svelte'
 
   // taken gets a photo that is still being made, which takes a cheap tablet a moment.
   // With opens the camera starts by itself, for this traveller alone.
-  let { taken, opens = false }: { taken: (photo: Promise<Photo>) => Promise<void>; opens?: boolean } = $props()
+  // Without hasShutter the screen shows the shutter elsewhere.
+  type Props = { taken: (photo: Promise<Photo>) => Promise<void>; opens?: boolean; hasShutter?: boolean }
+  let { taken, opens = false, hasShutter = true }: Props = $props()
   let video = $state<HTMLVideoElement>()
   let stream = $state.raw<MediaStream | null>(null)
   let trouble = $state<'' | 'denied' | 'absent' | 'unreadable'>('')
@@ -22,24 +26,28 @@
   let guidance = $state.raw<Guidance>()
   let gone = false
   let tries = 0
-  let hasGoodFace = false
-  /** How long a running camera may take for its next frame, in milliseconds. */
-  const frameTimeout = 2000
+  /** Settles when a camera that was just started has adjusted to the light. */
+  let warm: Promise<unknown> | undefined
+  /** How long that takes, and how long a search waits for a camera to start, in milliseconds. */
+  const [warmUp, startTimeout] = [600, 5000]
 
-  /** Takes the next frame, if the viewfinder is displayed and has a good face. Rejects if the picture is frozen. */
-  export function captureFace(): Promise<Photo> | undefined {
-    const film = video
-    if (!hasGoodFace || !film?.offsetParent) return undefined
-    return new Promise((resolve, reject) => {
-      const request = film.requestVideoFrameCallback(() => resolve(shrink(film)))
-      setTimeout(() => {
-        film.cancelVideoFrameCallback(request)
-        reject(new Error('no fresh frame'))
-      }, frameTimeout)
-    })
+  /** Reports whether the camera runs, or is about to. */
+  export const isOpen = () => Boolean(stream) || (wanted && !trouble)
+  export const isRunning = () => Boolean(stream)
+  export const canShoot = () => ready && !shot
+  export const shoot = () => void use(takeBestFrame(video!))
+
+  /** Takes the face in view. Rejects if the camera does not start, or its picture is frozen. */
+  export async function captureFace(): Promise<Photo> {
+    await Promise.race([warm, wait(startTimeout)])
+    if (!video) throw new Error('no camera')
+    return takeBestFrame(video)
   }
 
-  async function open() {
+  function open() {
+    warm = start().then(() => wait(warmUp))
+  }
+  async function start() {
     stop()
     trouble = ''
     const mine = ++tries // a camera takes a moment: it may be asked for once more, or turned, before it is here
@@ -63,12 +71,12 @@
   }
   function turn() {
     facing = facing === 'user' ? 'environment' : 'user'
-    void open()
+    open()
   }
-  async function use(from: Blob | HTMLVideoElement) {
+  async function use(photo: Promise<Photo>) {
     shot = true
     try {
-      await taken(shrink(from))
+      await taken(photo)
     } catch (e) {
       failure = e
       trouble = 'unreadable'
@@ -78,23 +86,25 @@
   function pick(e: Event & { currentTarget: HTMLInputElement }) {
     const file = e.currentTarget.files?.[0]
     e.currentTarget.value = ''
-    if (file) void use(file)
+    if (file) void use(shrink(file))
   }
   $effect(() => {
-    if (video) video.srcObject = stream
+    if (!video) return
+    video.srcObject = stream
+    // A browser may pause a film that merely autoplays once it is scrolled out of sight.
+    video.play().catch(() => {})
   })
   // The node has better things to do once the photo is taken.
   $effect(() => {
     if (!video || !ready || shot) return
-    const end = guide(video, (what) => (guidance = what), (good) => (hasGoodFace = good))
+    const end = guide(video, (what) => (guidance = what))
     return () => {
       end()
-      hasGoodFace = false
       guidance = undefined
     }
   })
   onMount(() => {
-    if (wanted || opens) void open()
+    if (wanted || opens) open()
     return () => {
       gone = true
       stop()
@@ -115,7 +125,7 @@
   </div>
   <div class="row shoot">
     <button type="button" class="quiet" onclick={close}>{t('photo.close')}</button>
-    <button type="button" class="shutter" disabled={!ready || shot} aria-label={t('photo.take')} onclick={() => use(video!)}></button>
+    {#if hasShutter}<Shutter enabled={canShoot()} onclick={shoot} />{/if}
     <button type="button" class="quiet" onclick={turn}>{t('photo.turn')}</button>
   </div>
 {:else}

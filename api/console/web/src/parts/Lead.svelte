@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readEnding } from '../facts'
-  import { isConcealed, readOutcome } from '../outcome'
+  import { findPhotoCue, isConcealed, readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
   import { chooseAnswer } from '../referral'
   import { addRootClass } from '../rootclass'
@@ -11,6 +11,7 @@
   import Alternatives from './Alternatives.svelte'
   import Basis from './Basis.svelte'
   import Candidate from './Candidate.svelte'
+  import CannotAnswer from './CannotAnswer.svelte'
   import Decision from './Decision.svelte'
   import Namesakes from './Namesakes.svelte'
   import NextStep from './NextStep.svelte'
@@ -23,7 +24,7 @@
   const kinds = ['face', 'name', 'birth', 'document'] as const
   const missing = $derived(kinds.filter((k) => !traveller.asked.includes(k)))
   const names = (of: readonly Schemas['EvidenceKind'][]) => listed(of.map((k) => t(`kind.${k}`)))
-  const faulty = $derived(lead.faces.find((f) => f.quality.advice?.fr)?.quality.advice)
+  const faulty = $derived(!findPhotoCue(lead) && lead.faces.find((f) => f.quality.advice?.fr)?.quality.advice)
   // A scan does not stop at the form, so what is odd about its lines is said here. The expiry has a cue of its own.
   const oddities = $derived(lead.mrz?.advice?.filter((a) => a.code !== 'document_expired') ?? [])
   const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
@@ -32,10 +33,11 @@
   let barHeight = $state(0)
 
   function wordCue({ code, reason }: Schemas['Cue']): string[] {
-    if (code !== 'face_not_compared') return [word('cue', code, reason)]
     // These requests say it already.
     const request = chooseRequest(lead, traveller.failedPhotos)
-    if (request === 'photo.again' || request === 'photo.failed') return []
+    const isSaid = traveller.needsRetake || request === 'photo.again' || request === 'photo.failed'
+    if (isSaid && code === findPhotoCue(lead)?.code) return []
+    if (code !== 'face_not_compared') return [word('cue', code, reason)]
     return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]
   }
 
@@ -46,8 +48,12 @@
 
 <section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
   <Searched {lead} />
-  {#if answer}<Decision {answer} {lead} />{:else}<Outcome {lead} failedPhotos={traveller.failedPhotos} />{/if}
+  {#if answer}<Decision {answer} {lead} />
+  {:else}
+    <Outcome {lead} failedPhotos={traveller.failedPhotos} isFaceUnchecked={traveller.isFaceUnchecked} needsRetake={traveller.needsRetake} />
+  {/if}
   {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
+  {#if traveller.needsRetake}<CannotAnswer {lead} question="photo" />{/if}
   <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
   {#each visible.slice(1) as candidate (candidate.entry_id)}
     {@const record = traveller.verdicts[candidate.entry_id]?.record}

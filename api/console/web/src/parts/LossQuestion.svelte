@@ -26,7 +26,7 @@
   {@attach (element) => element.showModal()}>
   <h2 id="question-title">{t(`loss.${loss}`)}</h2>
   <p id="question-more">
-    {t(`loss.${loss}.more`)} {skips ? t('loss.skipped') : ''}
+    {t(loss === 'unanswered' && traveller.needsRetake ? 'loss.photo.more' : `loss.${loss}.more`)} {skips ? t('loss.skipped') : ''}
     {loss === 'unanswered' && traveller.lead?.question_receipt ? t('loss.unanswered.noted') : ''}
   </p>
   <HeldScan />

@@ -13,8 +13,8 @@
   // The bar below a result. Its main button is the one thing to do now, and it has none while a verdict waits to be saved.
   // height is the bar's, in pixels.
   let { lead, height = $bindable() }: { lead: Schemas['Lead']; height: number } = $props()
-  const asksMore = $derived(lead.outcome === 'need_more' && !desk.unfinished)
-  const question = $derived(listQuestions(lead, traveller.failedPhotos)[0])
+  const asksMore = $derived(traveller.hasOpenQuestion && !desk.unfinished)
+  const question = $derived(traveller.needsRetake ? 'photo' : listQuestions(lead, traveller.failedPhotos)[0])
   const photoFailed = $derived(chooseRequest(lead, traveller.failedPhotos) === 'photo.failed')
   const referLabel = $derived(readOutcome(lead) === 'unsettled' && session.may('verdicts.decide') ? 'lead.open' : 'lead.send')
   // The button stays in place while it sends, so that a second touch does not go on to the next traveller.

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { fitHead } from '../heads'
   import { session } from '../session.svelte'
   import { t } from '../words.svelte'
 
@@ -14,6 +15,15 @@
   $effect(() => {
     if (session.reachable) absent = []
   })
+
+  /** For each photo, the transform that gives its head the common size. A photo without one is shown whole. */
+  const fits = $state<Record<string, string>>({})
+  let showsWhole = $state(false)
+
+  async function fit(src: string, loaded: Event) {
+    if (src in fits || !session.may('match.run')) return
+    fits[src] = await fitHead(loaded.target as HTMLImageElement).catch(() => '')
+  }
 
   /** How much is enlarged, and the middle of what is seen: 0, 0 is the photo's, 0.5 its edge. */
   let scale = $state(1)
@@ -71,7 +81,11 @@
   <figure>
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <div class="frame" class:enlarged={scale > 1} onpointerdown={down} onpointermove={drag} onpointerup={up} onpointercancel={up} onpointerleave={up} onclick={touch}>
-      <img {src} alt="" draggable="false" onerror={failed} style:transform="scale({scale}) translate({-100 * x}%, {-100 * y}%)" />
+      <div class="zoom" style:transform="scale({scale}) translate({-100 * x}%, {-100 * y}%)">
+        {#key src}
+          <img {src} alt="" draggable="false" onerror={failed} onload={(e) => fit(src, e)} style:transform={showsWhole ? '' : fits[src]} />
+        {/key}
+      </div>
     </div>
     <figcaption>{words}</figcaption>
   </figure>
@@ -87,6 +101,7 @@
   <div class="tools">
     <button type="button" aria-label={t('photo.smaller')} disabled={scale === 1} onclick={() => zoom(1 / step)}>−</button>
     <button type="button" aria-label={t('photo.larger')} disabled={scale === most} onclick={() => zoom(step)}>+</button>
+    <button type="button" onclick={() => (showsWhole = !showsWhole)}>{t(showsWhole ? 'photo.heads' : 'photo.whole')}</button>
     {#if faces.length > 1}
       <button type="button" onclick={() => (shown = (shown + 1) % faces.length)}>{t('photo.other', { n: shown + 1, of: faces.length })}</button>
     {/if}

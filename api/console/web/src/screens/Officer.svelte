@@ -14,6 +14,7 @@
   import Picture from '../parts/Picture.svelte'
   import Problem from '../parts/Problem.svelte'
   import Searched from '../parts/Searched.svelte'
+  import Shutter from '../parts/Shutter.svelte'
   import Why from '../parts/Why.svelte'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
@@ -22,14 +23,12 @@
   const busy = $derived(traveller.busy)
   /** The camera shows a document. A tablet cannot run it for the face at the same time. */
   let filming = $state(false)
-  let camera = $state<Camera>()
-  desk.captureFace = () => camera?.captureFace()
   /** Chrome has inert only from version 102. Before that, a form that must take no key is hidden. */
   const hasInert = 'inert' in HTMLElement.prototype
 
   function search(e?: SubmitEvent) {
     e?.preventDefault()
-    void desk.search()
+    void desk.search({ takesFace: true })
   }
   function noteInput(e: Event) {
     const { id } = e.target as HTMLElement
@@ -72,7 +71,7 @@
         {#if traveller.photo}
           <Picture onface={() => search()} />
         {:else if !filming}
-          <Camera bind:this={camera} taken={(photo) => traveller.take(photo)} />
+          <Camera bind:this={desk.camera} hasShutter={false} taken={(photo) => traveller.take(photo)} />
         {/if}
       </section>
       <DocumentFields bind:filming />
@@ -107,6 +106,7 @@
         {:else if !traveller.empty}
           <button type="button" onclick={() => desk.requestStep('next')}>{t('form.clear')}</button>
         {/if}
+        {#if desk.camera?.isRunning()}<Shutter enabled={desk.camera.canShoot()} onclick={desk.camera.shoot} />{/if}
         {#if traveller.answering !== 'photo' || traveller.photo}
           <button class="main" aria-disabled={busy}>{t(busy ? 'form.searching' : 'form.search')}</button>
         {/if}

@@ -44,7 +44,7 @@
   import Case from './Case.svelte'
   import Person from './Person.svelte'
   import Portraits from './Portraits.svelte'
-  import { enrolled } from './portraits'
+  import { canKeep, enrolled } from './portraits'
   import { describeClash, type Difference, differences } from './told'
 
   /** The entry to change; none for a new one. */
@@ -80,12 +80,13 @@
     const input = draft.input
     const photos = draft.portraits.map((p) => [p.photo.url, p.face])
     const here = apart
+    const creating = (key: string) => ({ header: { 'Idempotency-Key': key, 'X-Keep-Pictures': true } })
     const got = await draft.sending.run([input, draft.revision, photos, here], async (key, signal) =>
       id
         ? answer(api.PUT('/v1/entries/{entry}', { params: { path: { entry: id }, header: { 'If-Match': `"${draft.revision}"`, 'Idempotency-Key': key } }, body: input, signal }))
         : here
-        ? (await answer(api.POST('/v1/provisional', { params: { header: { 'Idempotency-Key': key } }, body: { ...input, faces: await enrolled(draft.portraits) }, signal }))).entry
-        : answer(api.POST('/v1/entries', { params: { header: { 'Idempotency-Key': key } }, body: { ...input, status: 'draft', faces: await enrolled(draft.portraits) }, signal })))
+        ? (await answer(api.POST('/v1/provisional', { params: creating(key), body: { ...input, faces: await enrolled(draft.portraits) }, signal }))).entry
+        : answer(api.POST('/v1/entries', { params: creating(key), body: { ...input, status: 'draft', faces: await enrolled(draft.portraits) }, signal })))
     if (got) {
       // A provisional entry comes back whole, and its warnings are those for the officer.
       if (!('origin' in got) && got.warnings?.length) warned = { [got.id]: got.warnings }
@@ -144,7 +145,7 @@
   })
   /** A post that is cut off keeps a new entry to itself. */
   const apart = $derived(!id && session.may('provisional.write') && !session.me!.stamp.connected)
-  const ready = $derived(draft?.portraits.every((p) => p.verdict?.accepted) ?? true)
+  const ready = $derived(draft?.portraits.every(canKeep) ?? true)
 </script>
 
 <h1>{t(id ? 'edit.change' : 'edit.new')}</h1>

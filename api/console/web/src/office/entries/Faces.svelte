@@ -9,7 +9,7 @@
   import { day, t } from '../words'
   import type { Portrait } from './draft.svelte'
   import Portraits from './Portraits.svelte'
-  import { photoForm } from './portraits'
+  import { canKeep, photoForm } from './portraits'
 
   let { entry, write, changed }: { entry: Schemas['Entry']; write: boolean; changed: () => Promise<void> } = $props()
   const sending = new Sending()
@@ -24,12 +24,15 @@
   async function add() {
     const { photo, face } = chosen[0]!
     const got = await sending.run([photo.url, face, entry.revision], (key, signal) => answer(api.POST('/v1/entries/{entry}/faces', {
-      params: { path: { entry: entry.id }, header: header(key) }, body: photoForm(photo, face) as never, bodySerializer: (f) => f as unknown as FormData, signal,
+      params: { path: { entry: entry.id }, header: { ...header(key), 'X-Keep-Pictures': true } },
+      body: photoForm(photo, face) as never, bodySerializer: (f) => f as unknown as FormData, signal,
     })))
     if (!got) return
     URL.revokeObjectURL(photo.url)
     chosen = []
-    warning = got.warnings?.map((one) => word('warning', one.code, one.detail)).join(' ') ?? ''
+    // What the photo can still catch stands below it.
+    const others = got.warnings?.filter(({ code }) => code !== 'picture_only' && code !== 'low_quality_reference')
+    warning = others?.map((one) => word('warning', one.code, one.detail)).join(' ') ?? ''
     await changed()
   }
   async function remove() {
@@ -52,6 +55,8 @@
         {:else}<img src="/v1/entries/{entry.id}/faces/{f.id}/photo?consistency=local" alt={t('photo.nth', { n: i + 1 })} onerror={() => (absent[f.id] = true)} />{/if}
         {#if f.added_at}<span class="note">{t('photo.added', { at: day(f.added_at) })}</span>{/if}
         {#if poor(f)}<span class="warn">▲ {t('photo.poor')} {f.quality.advice?.fr ? advice(f.quality.advice) : ''}{f.replace_by ? ` ${t('photo.replace', { at: day(f.replace_by) })}` : ''}</span>{/if}
+        {#if f.model === 'picture_only'}<span class="warn">▲ {t('warning.picture_only')}</span>
+        {:else if poor(f)}<span class="note">{t('warning.low_quality_reference')}</span>{/if}
         {#if write}<button type="button" class="quiet" aria-label={t('photo.remove.nth', { n: i + 1 })} onclick={() => (removing = f)}>{t('photo.remove')}</button>{/if}
       </li>
     {/each}
@@ -59,7 +64,7 @@
   {#if warning}<p class="problem" role="alert">▲ {warning}</p>{/if}
   {#if write}
     <Portraits all={chosen} change={(all) => (chosen = all)} most={1} />
-    {#if chosen[0]?.verdict?.accepted}<button type="button" class="main" aria-disabled={sending.busy} onclick={add}>{sending.busy ? t('send.busy') : t('photo.enrol')}</button>{/if}
+    {#if chosen.some(canKeep)}<button type="button" class="main" aria-disabled={sending.busy} onclick={add}>{sending.busy ? t('send.busy') : t('photo.enrol')}</button>{/if}
     {#if !removing}<Fault of={sending.problem} />{/if}
   {/if}
 </section>

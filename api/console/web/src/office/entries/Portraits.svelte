@@ -5,7 +5,7 @@
   import Fault from '../parts/Fault.svelte'
   import { t } from '../words'
   import type { Portrait } from './draft.svelte'
-  import { judged, taken } from './portraits'
+  import { isPictureOnly, judged, taken } from './portraits'
 
   let { all, change, most = 10 }: { all: Portrait[]; change: (all: Portrait[]) => void; most?: number } = $props()
   let busy = $state(false)
@@ -57,6 +57,7 @@
         {#if p.verdict}
           <p class={good(p) && !poor(p) ? 'fine' : 'problem'}><span aria-hidden="true">{good(p) && !poor(p) ? '✓' : '▲'}</span> {t(good(p) ? (poor(p) ? 'photo.poor' : 'photo.good') : 'photo.unfit')}{#if !good(p) || poor(p)}{' '}{why(p.verdict)}{/if}</p>
         {/if}
+        {#if isPictureOnly(p)}<p>{t('warning.picture_only')}</p>{:else if poor(p)}<p>{t('warning.low_quality_reference')}</p>{/if}
         <Fault of={p.problem} />
         <button type="button" onclick={() => remove(p)}>{t('photo.remove')}</button>
       </div>

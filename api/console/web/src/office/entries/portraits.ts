@@ -22,6 +22,14 @@ export async function judged(photo: Photo, face: Schemas['Box'] | null = null): 
   }
 }
 
+const unencodable = ['no_face', 'face_too_small', 'face_too_blurred', 'face_overexposed', 'face_turned_away']
+
+/** Reports whether the node would keep a portrait only for people to look at. */
+export const isPictureOnly = (p: Portrait) => unencodable.includes(p.verdict?.code ?? '')
+
+/** Reports whether the node would keep a portrait at all. */
+export const canKeep = (p: Portrait) => p.verdict?.accepted || isPictureOnly(p)
+
 /** A chosen file as a portrait; throws when neither this browser nor the node reads it. */
 export async function taken(file: File): Promise<Portrait> {
   return judged(await shrink(file))

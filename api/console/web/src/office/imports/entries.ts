@@ -23,7 +23,7 @@ export const entries: Kind = {
     action_unknown: listActions(), category_unknown: listCategories(), sex_unknown: listSexes(), document_type_unknown: listDocumentTypes(),
   }),
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/imports/{batch}/entries', {
-    params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key } },
+    params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key, 'X-Keep-Pictures': true } },
     body: {
       label, lines: lines.map(({ line, id, revision, entry, source, update }) => ({ line, id, revision, entry: entry!, source, update })),
     },

@@ -185,6 +185,8 @@ const en: Words = {
   'population.unreadable': 'This node cannot read its file of volunteers.',
   'population.other_model': 'This node’s file of volunteers was made with a different face model.',
 
+  'warning.low_quality_reference': 'This weak photo can still find the person, less often, and rules out no namesake.',
+  'warning.picture_only': 'Picture kept for the second line: it has no usable face, and finds nobody.',
   'warning.face_unlike_others': 'This photo does not look like the others in the entry. Is it the same person?',
 
   'rule.required': 'This field is required.',

@@ -184,6 +184,8 @@ const fr = {
   'population.unreadable': 'Le fichier des volontaires de ce nœud ne se lit pas.',
   'population.other_model': 'Les volontaires de ce nœud sont d’un autre modèle de visage.',
 
+  'warning.low_quality_reference': 'Cette photo faible peut encore retrouver la personne, moins souvent, et n’écarte aucun homonyme.',
+  'warning.picture_only': 'Image gardée pour la deuxième ligne : aucun visage n’y est utilisable, elle ne retrouve personne.',
   'warning.face_unlike_others': 'Cette photo ne ressemble pas aux autres de la fiche : est-ce bien la même personne ?',
 
   'rule.required': 'À remplir.',

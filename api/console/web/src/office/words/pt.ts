@@ -185,6 +185,8 @@ const pt: Words = {
   'population.unreadable': 'Este nó não consegue ler o seu ficheiro de voluntários.',
   'population.other_model': 'O ficheiro de voluntários deste nó foi criado com outro modelo facial.',
 
+  'warning.low_quality_reference': 'Esta foto fraca ainda pode encontrar a pessoa, menos vezes, e não exclui nenhum homónimo.',
+  'warning.picture_only': 'Imagem guardada para a segunda linha: não tem rosto utilizável e não encontra ninguém.',
   'warning.face_unlike_others': 'Esta foto não se parece com as outras da ficha: é a mesma pessoa?',
 
   'rule.required': 'Campo obrigatório.',

@@ -1,0 +1,54 @@
+import { type Photo, shrink } from './photo'
+
+/** How many frames are compared, and the pause between them in milliseconds. */
+const frameCount = 4
+const frameGap = 70
+/** How long a running camera may take for its next frame, in milliseconds. */
+const frameTimeout = 2000
+/** The side of the copy on which sharpness is measured, in pixels. Shrinking evens out the sensor's noise. */
+const side = 160
+
+export const wait = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds))
+
+function createPen(width: number, height: number) {
+  return Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true })!
+}
+
+/** Copies the next frame. Gives nothing if the picture is frozen. */
+async function copyNextFrame(film: HTMLVideoElement) {
+  const isFresh = await Promise.race([new Promise((done) => film.requestVideoFrameCallback(done)), wait(frameTimeout)])
+  if (!isFresh || !film.videoWidth) return undefined
+  const pen = createPen(film.videoWidth, film.videoHeight)
+  pen.drawImage(film, 0, 0)
+  return pen.canvas
+}
+
+/** Measures the detail in the middle of a frame, where the viewfinder's oval is, as the energy of the green channel's Laplacian. */
+function measureSharpness(frame: HTMLCanvasElement): number {
+  const pen = createPen(side, side)
+  const middle = 0.7 * Math.min(frame.width, frame.height)
+  pen.drawImage(frame, (frame.width - middle) / 2, (frame.height - middle) / 2, middle, middle, 0, 0, side, side)
+  const { data } = pen.getImageData(0, 0, side, side)
+  const green = (x: number, y: number) => data[4 * (y * side + x) + 1]!
+  let energy = 0
+  for (let y = 1; y < side - 1; y++) {
+    for (let x = 1; x < side - 1; x++) {
+      energy += (4 * green(x, y) - green(x - 1, y) - green(x + 1, y) - green(x, y - 1) - green(x, y + 1)) ** 2
+    }
+  }
+  return energy
+}
+
+/** Takes the sharpest of a few frames. None is older than this call, so none shows an earlier traveller. Rejects if none comes. */
+export async function takeBestFrame(film: HTMLVideoElement): Promise<Photo> {
+  let best: { frame: HTMLCanvasElement; sharpness: number } | undefined
+  for (let i = 0; i < frameCount; i++) {
+    if (i) await wait(frameGap)
+    const frame = await copyNextFrame(film)
+    if (!frame) break
+    const sharpness = measureSharpness(frame)
+    if (!best || sharpness > best.sharpness) best = { frame, sharpness }
+  }
+  if (!best) throw new Error('no fresh frame')
+  return shrink(best.frame)
+}

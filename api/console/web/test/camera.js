@@ -1,0 +1,123 @@
+// What a search takes from the open camera, and what the officer is told about a poor photo.
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { accessible, fits, shot } from './browser.js'
+import { portraits } from './cluster.js'
+import { openDesk, passports, scan } from './wedge.js'
+import { fr, seated, wantedEntry } from './world.js'
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
+const [listed, stranger] = [portraits[0], portraits[4]]
+
+/** Puts a portrait before the camera, off centre. */
+async function showPerson(page, file) {
+  await page.evaluate(async (bytes) => {
+    globalThis.person = await createImageBitmap(new Blob([Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0))]))
+  }, await readFile(file, 'base64'))
+}
+
+/** Opens the desk and its camera on a small phone, whose link is too thin for guidance. */
+async function openCamera(file) {
+  const desk = await openDesk({ viewport: { width: 360, height: 640 } })
+  await desk.page.route('**/v1/faces/quality', (route) => route.abort())
+  await showPerson(desk.page, file)
+  await desk.page.evaluate(() => {
+    const canvas = Object.assign(document.createElement('canvas'), { width: 600, height: 800 })
+    const pen = canvas.getContext('2d')
+    pen.fillStyle = '#8a8f94'
+    pen.fillRect(0, 0, 600, 800)
+    setInterval(() => pen.drawImage(globalThis.person, 20, 60, 480, 480), 100)
+    navigator.mediaDevices.getUserMedia = async () => canvas.captureStream(10)
+  })
+  await press(desk.page, fr.open)
+  await checkShutter(desk.page)
+  return desk
+}
+
+async function checkShutter(page) {
+  const isFree = await page.locator('.shutter:enabled').evaluate((shutter) => {
+    const { left, width, top, bottom } = shutter.getBoundingClientRect()
+    return [top + 2, bottom - 2].every((y) => document.elementFromPoint(left + width / 2, y) === shutter)
+  })
+  assert.ok(isFree, 'the shutter is hidden')
+}
+
+test('a false name is searched with the face in view, and both heads have one size', async () => {
+  const { page, context, wrong } = await openCamera(listed)
+  await page.getByLabel('Nom et prénoms').fill('Xavier Quintrell')
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight))
+  await checkShutter(page)
+  await shot(page, 'face-typed', { fullPage: false })
+  await page.unroute('**/v1/faces/quality')
+  await press(page, fr.search)
+  await waitForHeading(page, 'Mamadou DIALLO')
+  await page.locator('.frame img[style*=scale]').nth(1).waitFor()
+  const [live, reference] = await page.locator('.frame img').evaluateAll((all) => all.map((i) => i.getBoundingClientRect().width))
+  // The same portrait fills the list's photo, and 480 of the camera's 800 pixels.
+  assert.ok(Math.abs((live * 0.6) / reference - 1) < 0.12, `photos of ${live} and ${reference} px`)
+  await fits(page, 'heads')
+  await shot(page, 'face-heads', { fullPage: false })
+  await press(page, 'Tout voir')
+  assert.equal(await page.locator('.frame img[style*=scale]').count(), 0)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('each scan takes its own traveller’s face, and asks for one after a wait or a frozen picture', async () => {
+  const { page, context, wrong, searches } = await openCamera(stranger)
+  await scan(page, passports.clean)
+  await waitForHeading(page, 'Aucune piste')
+  await showPerson(page, listed)
+  await scan(page, passports.other)
+  await waitForHeading(page, 'Mamadou DIALLO')
+  await scan(page, passports.clean)
+  await press(page, 'Continuer quand même')
+  await waitForHeading(page, 'Visage non vérifié')
+  assert.deepEqual((await searches()).at(-1).photos, [])
+  await press(page, 'Voyageur suivant')
+  await press(page, 'Continuer quand même')
+  await checkShutter(page)
+  await page.locator('video').evaluate((film) => film.pause())
+  await scan(page, passports.other)
+  await waitForHeading(page, 'Visage non vérifié')
+  assert.deepEqual((await searches()).at(-1).photos, [])
+  await press(page, 'Photo impossible')
+  await page.getByText('Rien n’a été trouvé').waitFor()
+  await press(page, 'Voyageur suivant')
+  await checkShutter(page)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('a poor photo gives one instruction, and is retaken', async () => {
+  const { page, context, wrong } = await openCamera(stranger)
+  await page.evaluate(() => (globalThis.changes = [{ cues: [{ code: 'photo_eyes_covered', reason: '' }], faces: [] }]))
+  await scan(page, passports.clean)
+  await page.locator('#instruction').getByText('lunettes de soleil').waitFor()
+  assert.equal(await page.locator('.lead .problem').count(), 0)
+  await accessible(page, 'poor photo')
+  await shot(page, 'face-poor', { fullPage: false })
+  await press(page, 'Voyageur suivant')
+  await press(page, 'Revenir')
+  await press(page, fr.open)
+  await checkShutter(page)
+  await shot(page, 'face-retake', { fullPage: false })
+  await press(page, fr.take)
+  await waitForHeading(page, 'Aucune piste')
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('an owner keeps a picture without a face, and reads that it finds nobody', async () => {
+  const { page, context, wrong } = await seated('picture.owner', { role: 'admin' })
+  await page.evaluate((id) => (location.hash = `#/entries/${id}`), wantedEntry.id)
+  await page.locator('#faces').waitFor()
+  await page.getByLabel('Choisir une photo').setInputFiles({ name: 'page.png', mimeType: 'image/png', buffer: await page.screenshot() })
+  await press(page, 'Ajouter cette photo à la fiche')
+  await page.locator('.faces').getByText('ne retrouve personne').waitFor()
+  await shot(page, 'face-picture', { element: page.locator('[aria-labelledby=faces]') })
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
