@@ -81,7 +81,7 @@ func TestE2EPictureBesideEditions(t *testing.T) {
 		photo []byte
 		says  string
 		faces int
-	}{{blank, `"picture_only"`, 1}, {blank, `"outcome":"unchanged"`, 1}, {portrait, `"outcome":"updated"`, 2}} {
+	}{{blank, `"picture_only"`, 1}, {blank, `"outcome":"unchanged"`, 1}, {portrait, `"outcome":"replaced"`, 2}} {
 		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: edition.photo}}}
 		line := client.ImportLine{Line: 1, Id: written.Id, Entry: in, Update: &client.LineUpdate{Fields: []string{"names"}}}
 		body := mustJSON(t, client.ImportRequest{Label: "edition", Lines: []client.ImportLine{line}})

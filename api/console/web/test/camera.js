@@ -9,7 +9,7 @@ import { fr, seated, wantedEntry } from './world.js'
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
-const [listed, stranger] = [portraits[0], portraits[4]]
+const [listed, stranger] = [portraits[1], portraits[4]]
 
 /** Puts a portrait before the camera, off centre. */
 async function showPerson(page, file) {
@@ -52,7 +52,7 @@ test('a false name is searched with the face in view, and both heads have one si
   await shot(page, 'face-typed', { fullPage: false })
   await page.unroute('**/v1/faces/quality')
   await press(page, fr.search)
-  await waitForHeading(page, 'Mamadou DIALLO')
+  await waitForHeading(page, 'Aminata KEITA')
   await page.locator('.frame img[style*=scale]').nth(1).waitFor()
   const [live, reference] = await page.locator('.frame img').evaluateAll((all) => all.map((i) => i.getBoundingClientRect().width))
   // The same portrait fills the list's photo, and 480 of the camera's 800 pixels.
@@ -71,7 +71,7 @@ test('each scan takes its own traveller’s face, and asks for one after a wait 
   await waitForHeading(page, 'Aucune piste')
   await showPerson(page, listed)
   await scan(page, passports.other)
-  await waitForHeading(page, 'Mamadou DIALLO')
+  await waitForHeading(page, 'Aminata KEITA')
   await scan(page, passports.clean)
   await press(page, 'Continuer quand même')
   await waitForHeading(page, 'Visage non vérifié')
@@ -111,7 +111,7 @@ test('a poor photo gives one instruction, and is retaken', async () => {
 })
 
 test('an owner keeps a picture without a face, and reads that it finds nobody', async () => {
-  const { page, context, wrong } = await seated('picture.owner', { role: 'admin' })
+  const { page, context, wrong } = await seated('picture.owner', { role: 'administrator' })
   await page.evaluate((id) => (location.hash = `#/entries/${id}`), wantedEntry.id)
   await page.locator('#faces').waitFor()
   await page.getByLabel('Choisir une photo').setInputFiles({ name: 'page.png', mimeType: 'image/png', buffer: await page.screenshot() })
