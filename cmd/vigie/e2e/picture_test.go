@@ -58,8 +58,8 @@ func TestE2EPictureOnly(t *testing.T) {
 	portrait := filepath.Join(faces, "profile-picture-1.jpg")
 	small := shrunk(readPicture(t, portrait), 34/judge(t, v, exitOK, portrait).Quality.InterEyePx)
 	weak := writeFile(t, filepath.Join(dir, "weak.jpg"), jpegBytes(t, small))
-	v.has(v.ok("entry", "face-add", written.Id, weak), "Weak reference photo")
-	v.has(v.ok("entry", "get", written.Id), "Weak reference photo")
+	v.has(v.ok("entry", "face-add", written.Id, weak), "can still find the person")
+	v.has(v.ok("entry", "get", written.Id), "can still find the person")
 	v.has(v.ok("match", "photo", portrait, "--purpose", "test", "--reason", "end-to-end test", "--json"), written.Id)
 }
 
