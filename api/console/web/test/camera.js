@@ -67,6 +67,8 @@ test('a false name is searched with the face in view, and both heads have one si
 
 test('each scan takes its own traveller’s face, and asks for one after a wait or a frozen picture', async () => {
   const { page, context, wrong, searches } = await openCamera(stranger)
+  // The stranger's head is turned, which raises a cue of its own.
+  await page.evaluate(() => (globalThis.changes = [{ cues: [] }]))
   await scan(page, passports.clean)
   await waitForHeading(page, 'Aucune piste')
   await showPerson(page, listed)
@@ -93,7 +95,7 @@ test('each scan takes its own traveller’s face, and asks for one after a wait 
 
 test('a poor photo gives one instruction, and is retaken', async () => {
   const { page, context, wrong } = await openCamera(stranger)
-  await page.evaluate(() => (globalThis.changes = [{ cues: [{ code: 'photo_eyes_covered', reason: '' }], faces: [] }]))
+  await page.evaluate(() => (globalThis.changes = [{ cues: [{ code: 'photo_eyes_covered', reason: '' }], faces: [] }, { cues: [] }]))
   await scan(page, passports.clean)
   await page.locator('#instruction').getByText('lunettes de soleil').waitFor()
   assert.equal(await page.locator('.lead .problem').count(), 0)

@@ -94,7 +94,7 @@ test('the camera says what to mend while it is aimed, and is no search', async (
   await page.setViewportSize(sizes.tablet)
   await shot(page, 'camera-good-tablet-dark')
   await page.evaluate(() => (globalThis.scene = 'dark'))
-  await said.getByText(/éclairez le visage|à la lumière/).waitFor()
+  await said.getByText(/éclairez le visage|à la lumière|sous une lampe/).waitFor()
   await shot(page, 'camera-dark-tablet-dark')
   // By the page's own clock: what the driver hears of is late on a busy machine.
   const asked = await page.evaluate(() => performance.getEntriesByType('resource').filter((r) => r.name.endsWith('/v1/faces/quality')).map((r) => r.startTime))

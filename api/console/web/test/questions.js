@@ -30,7 +30,8 @@ async function inspect(page, name) {
 }
 
 test('one button opens the camera, an unusable photo is asked for again, and the next traveller has none', async () => {
-  const { page, context, wrong, searches } = await openScriptedDesk([ask('photo', 'parents'), { ...ask('photo'), ...faceless }])
+  const answers = [ask('photo', 'parents'), { ...ask('photo'), ...faceless }, { cues: [] }]
+  const { page, context, wrong, searches } = await openScriptedDesk(answers)
   await page.route('**/v1/faces/quality', (route) => route.abort())
   await scan(page, passports.clean)
   await page.getByText('Prenez le voyageur en photo.').waitFor()
