@@ -51,7 +51,7 @@ func withoutDenials(evidence []watchlist.Evidence) []watchlist.Evidence {
 func (q *query) withoutDoubts(evidence []watchlist.Evidence, face *faceHit) []watchlist.Evidence {
 	return withoutLines(evidence, func(ev watchlist.Evidence) bool {
 		if ev.Kind == watchlist.EvidenceFace {
-			return ev.LLR < 0 && (q.isPoorComparison(*face) || !clearlyAnother(q.spaces[face.space].calibration, face.Score))
+			return ev.LLR < 0 && !clearlyAnother(q.spaces[face.space].calibration, face.Score)
 		}
 		return isAnswer(ev) && ev.LLR < 0 && ev.Code != score.CodeParentsDiffer
 	})

@@ -18,6 +18,9 @@ import (
 func (q *query) faceEvidence(match faceHit) (ev watchlist.Evidence, reached bool) {
 	op := q.points[match.space]
 	llr := q.llr(match)
+	if q.isPoorComparison(match) {
+		llr = max(llr, 0)
+	}
 	ev = watchlist.Evidence{
 		Kind: watchlist.EvidenceFace, Score: match.Score, LLR: llr,
 		Params: map[string]string{"face": match.Face},

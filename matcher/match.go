@@ -134,7 +134,7 @@ type query struct {
 	samples []watchlist.FaceSample
 	// differ tells that the samples hardly show one person.
 	differ bool
-	// apart tells that a document's photo is not surely that of the person present.
+	// apart tells that a document's photo is not surely that of the person present, or that only some photos are poor.
 	apart bool
 	// probes are the faces to search for, made of the samples.
 	probes []faceProbe

@@ -11,7 +11,12 @@ func (q *query) isPoor(sample int) bool { return q.samples[sample].Quality.Cue()
 
 // isPoorComparison reports whether the traveller's photo or the entry's is poor. A low score then says nothing.
 func (q *query) isPoorComparison(h faceHit) bool {
-	return h.LowQuality || q.isPoor(q.probes[h.probe].first)
+	return h.LowQuality || len(q.probes) > 0 && q.isPoor(q.probes[h.probe].first)
+}
+
+// yieldsToGoodPhoto reports whether a hit is a poor photo's and shows no likeness, while a good photo can say more.
+func (q *query) yieldsToGoodPhoto(h faceHit) bool {
+	return q.hasGoodPhoto() && q.isPoor(q.probes[h.probe].first) && q.llr(h) <= 0
 }
 
 // hasGoodPhoto reports whether the probe holds a good photo or a template of the person present.

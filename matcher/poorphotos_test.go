@@ -105,6 +105,16 @@ func TestPoorComparisonCountsAgainstNobody(t *testing.T) {
 	}
 }
 
+func TestPoorPhotoIsShownAsUndecided(t *testing.T) {
+	d := newPhotoDesk(t)
+	d.list("Moussa NDIAYE", "1983", d.photo(0))
+	lead := d.check("Moussa Ndiaye", "1983-05-17", inSunglasses)
+	if line := findLine(lead.Candidates[0].Evidence, watchlist.EvidenceFace); line.Code != CodeFaceUndecided || line.LLR != 0 {
+		t.Errorf("%+v", line)
+	}
+	d.wantAsked("a good photo still speaks", d.check("Moussa Ndiaye", "1983-05-17", inSunglasses, goodPhoto), "none")
+}
+
 func TestPoorPhotoMakesNoClearanceHold(t *testing.T) {
 	const number = "B7654321"
 	holds := func(misused bool, photo func(*watchlist.Probe), change ...func(*Config)) bool {

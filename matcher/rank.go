@@ -226,6 +226,9 @@ func (q *query) compareFaces(ctx context.Context, suspects []*suspect) error {
 // meets its bound before one that does not, then as before says.
 func (q *query) preferred(a, b faceHit) bool {
 	x, y := q.meets(a), q.meets(b)
+	if x == y && q.yieldsToGoodPhoto(a) != q.yieldsToGoodPhoto(b) {
+		return q.yieldsToGoodPhoto(b)
+	}
 	return x && !y || x == y && q.before(a, b)
 }
 
