@@ -28,8 +28,8 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 			return reply.Print(env, func(w *cli.Printer, f *client.FaceWritten) {
 				w.Field("face", f.Face.Id)
 				if f.Face.Model != watchlist.PictureOnly {
-w.Fieldf("quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, cli.Words(w.Language, f.Face.Quality.Flags))
-}
+					w.Fieldf("quality", "eyes %.0f px apart %s", f.Face.Quality.InterEyePx, cli.Words(w.Language, f.Face.Quality.Flags))
+				}
 				if len(f.Warnings) == 0 {
 					w.OptionalField("advice", w.Advice(f.Face.Quality.Advice))
 				}
