@@ -26,9 +26,8 @@ func (j *job) dropBystanders(found []dlib.Detection, seen view) []dlib.Detection
 		return found
 	}
 	whole := image.Rect(0, 0, seen.W, seen.H)
-	middle := slices.IndexFunc(found, func(f dlib.Detection) bool { return whole.Max.Div(2).In(f.Box.Inset(f.Box.Dx() / 5)) })
+	middle, isCloseUp := findMiddleFace(found, seen)
 	subject := found[max(middle, 0)]
-	isCloseUp := middle >= 0 && 3*subject.Box.Dx() >= seen.long()
 	for _, f := range found {
 		side, limit := f.Box.Dx(), farBehind
 		switch {
@@ -48,4 +47,27 @@ func (j *job) dropBystanders(found []dlib.Detection, seen view) []dlib.Detection
 		}
 	}
 	return []dlib.Detection{subject}
+}
+
+// findMiddleFace returns the index of the face in the middle of a view or -1, and whether it takes a third of the view.
+func findMiddleFace(found []dlib.Detection, seen view) (middle int, isCloseUp bool) {
+	centre := image.Pt(seen.W/2, seen.H/2)
+	middle = slices.IndexFunc(found, func(f dlib.Detection) bool { return centre.In(f.Box.Inset(f.Box.Dx() / 5)) })
+	return middle, middle >= 0 && 3*found[middle].Box.Dx() >= seen.long()
+}
+
+// dropHiddenFaces returns a close-up in the middle alone if HOG sees no other face, so that a node without YuNet would take it too.
+// The others are then half hidden or turned away.
+func (j *job) dropHiddenFaces(worker encoder, found []dlib.Detection, seen view) ([]dlib.Detection, error) {
+	middle, isCloseUp := findMiddleFace(found, seen)
+	if len(found) < 2 || !isCloseUp {
+		return found, nil
+	}
+	defer j.lap(StageDetect)
+	small := view{seen.scaled(searchSize, false), seen.part}
+	frontal, err := j.engine.detectFrom(worker, small.Pixels, 0)
+	if err != nil || len(frontal) != 1 || overlapping(small.boxes(frontal)[0], seen.boxes(found)) != middle {
+		return found, err
+	}
+	return found[middle : middle+1], nil
 }

@@ -12,10 +12,12 @@ func (j *job) detect(worker encoder, p dlib.Pixels, foregroundOnly bool) ([]dlib
 	return j.engine.detectFrom(worker, p, 0)
 }
 
-// detect finds all faces of a picture, by YuNet where the engine has it.
+// detect finds all faces of a picture, by YuNet where the engine has it and it sees any.
 func (e *Engine) detect(worker encoder, p dlib.Pixels) ([]dlib.Detection, error) {
 	if e.yunet != nil {
-		return e.detectWithYuNet(rgb{p})
+		if found, err := e.detectWithYuNet(rgb{p}); err != nil || len(found) > 0 {
+			return found, err
+		}
 	}
 	return e.detectFrom(worker, p, 0)
 }

@@ -2,6 +2,7 @@ package face
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"image"
 	"math"
@@ -146,6 +147,30 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 	if j.source, err = open(ctx, j.head, p.Bytes); err != nil {
 		return refuseSource(ctx, err)
 	}
+	if err := j.encodeWithEitherDetector(ctx, worker, p.Face); err != nil {
+		return err
+	}
+	if j.keep {
+		err = j.keepPhoto(ctx)
+		j.lap(StageQuality)
+	}
+	return err
+}
+
+// encodeWithEitherDetector starts again with HOG where YuNet sees no face, as in most copies of pure black and white.
+func (j *job) encodeWithEitherDetector(ctx context.Context, worker encoder, want *watchlist.Box) error {
+	asSent := j.head
+	err := j.findAndEncode(ctx, worker, want)
+	refusal, refused := errors.AsType[*watchlist.FaceError](err)
+	if !refused || refusal.Code != watchlist.FaceNone || !j.usesYuNet() {
+		return err
+	}
+	j.head, j.sample, j.hogOnly = asSent, watchlist.FaceSample{}, true
+	return j.findAndEncode(ctx, worker, want)
+}
+
+// findAndEncode sets the photo upright, and encodes its one face or the one that want picks.
+func (j *job) findAndEncode(ctx context.Context, worker encoder, want *watchlist.Box) error {
 	found, seen, fine, err := j.search(ctx, worker)
 	if err != nil {
 		return err
@@ -159,28 +184,24 @@ func (j *job) run(ctx context.Context, p watchlist.Photo) (err error) {
 	if err != nil {
 		return err
 	}
-	if p.Face == nil {
+	if want == nil {
 		if j.usesYuNet() {
 			found = j.dropBystanders(found, seen)
+			if found, err = j.dropHiddenFaces(worker, found, seen); err != nil {
+				return err
+			}
 		}
 		if found, err = j.dropGhosts(worker, found, seen, fine); err != nil {
 			return err
 		}
 	}
 	boxes := turnBack(seen.boxes(found), turn, width, height)
-	i, err := pick(p.Face, boxes)
+	i, err := pick(want, boxes)
 	if err != nil {
 		return err
 	}
 	j.sample.Box = boxes[i]
-	if err := j.encode(ctx, worker, fine, seen.between(found[i].Box, fine)); err != nil {
-		return err
-	}
-	if j.keep {
-		err = j.keepPhoto(ctx)
-		j.lap(StageQuality)
-	}
-	return err
+	return j.encode(ctx, worker, fine, seen.between(found[i].Box, fine))
 }
 
 // stack gives the stack of a panic that was just recovered, without the frames'

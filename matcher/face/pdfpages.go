@@ -44,13 +44,21 @@ func (e *Engine) chooseFacePage(ctx context.Context, worker encoder, head header
 		if j.source, err = open(ctx, page, file); err != nil {
 			return false, refuseSource(ctx, err)
 		}
-		found, seen, _, err := j.search(ctx, worker)
-		if err != nil || len(found) > 0 {
-			return true, err
+		if shows, err = j.seesFace(ctx, worker); err != nil || shows || !j.usesYuNet() {
+			return shows, err
 		}
-		turn, err := j.findTurn(worker, seen, found)
-		return turn != noTurn, err
+		j.hogOnly = true
+		return j.seesFace(ctx, worker)
 	})
+}
+
+func (j *job) seesFace(ctx context.Context, worker encoder) (bool, error) {
+	found, seen, _, err := j.search(ctx, worker)
+	if err != nil || len(found) > 0 {
+		return true, err
+	}
+	turn, err := j.findTurn(worker, seen, found)
+	return turn != noTurn, err
 }
 
 // readChosenPage is readPage on the one page that has a machine-readable zone.

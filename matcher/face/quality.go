@@ -32,11 +32,11 @@ type bar struct {
 // darkness, nor for light from the side: faces so photographed are still found.
 var (
 	probeBar = bar{
-		refuse: limits{interEye: 16, sharpness: noDetail, bright: 0.6, yaw: 45},
+		refuse: limits{interEye: 16, sharpness: noDetail, bright: 0.6, yaw: 50},
 		flag:   limits{interEye: 30, sharpness: 0.10, dark: 0.35, bright: 0.35, overlap: 0.1, yaw: 30, roll: 25, margin: 0.5},
 	}
 	enrolBar = bar{
-		refuse: limits{interEye: 20, sharpness: noDetail, bright: 0.8, yaw: 45},
+		refuse: limits{interEye: 20, sharpness: noDetail, bright: 0.8, yaw: 50},
 		flag:   limits{interEye: 60, sharpness: 0.15, dark: 0.20, bright: 0.20, overlap: 0.2, yaw: 20, roll: 15, margin: 0.9},
 
 		reference: true,
@@ -52,13 +52,11 @@ var soundProbe = limits{interEye: 22, sharpness: 0.05, bright: 0.45, yaw: 38}
 // soundReference are the limits of a reference without FlagLowQualityReference.
 var soundReference = limits{interEye: 36, sharpness: 0.08, bright: 0.5, yaw: 38}
 
-// weak tells of a reference that is held to a stricter threshold: it is in a poor condition,
-// misses a limit of soundReference, or two of five faults come together. Light from the side, a
-// turned head and the frame are not among the five, on which that threshold was
-// measured.
+// weak tells of a reference that is held to a stricter threshold: it is in a poor condition, misses a limit of soundReference, or
+// is two of small, dark, bright and tilted. Softness is not among those, since the chip of a small face is enlarged and so always soft.
 func (b bar) weak(q *watchlist.FaceQuality) bool {
 	m := b.flag
-	m.overlap, m.yaw, m.margin = 0, 0, 0
+	m.sharpness, m.overlap, m.yaw, m.margin = 0, 0, 0, 0
 	return len(findConditions(q)) > 0 || mayBePhotocopy(q) || len(soundReference.faults(q)) > 0 || len(m.faults(q)) >= 2
 }
 

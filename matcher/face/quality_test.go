@@ -148,7 +148,8 @@ func TestJudge(t *testing.T) {
 		{"blurred", func(q *watchlist.FaceQuality) { q.Sharpness = 0.05 }, watchlist.FlagBlurred, watchlist.FlagBlurred},
 		{"no detail", func(q *watchlist.FaceQuality) { q.Sharpness = 0.01 }, watchlist.FaceTooBlurred, watchlist.FaceTooBlurred},
 		{"soft", func(q *watchlist.FaceQuality) { q.Sharpness = 0.12 }, "", watchlist.FlagBlurred},
-		{"turned away", change(watchlist.ComponentYaw, -50), watchlist.FaceTurnedAway, watchlist.FaceTurnedAway},
+		{"turned away", change(watchlist.ComponentYaw, -51), watchlist.FaceTurnedAway, watchlist.FaceTurnedAway},
+		{"half a profile", change(watchlist.ComponentYaw, 48), watchlist.FlagTurned, watchlist.FlagTurned},
 		{"turned", change(watchlist.ComponentYaw, 25), "", watchlist.FlagTurned},
 		{"white", func(q *watchlist.FaceQuality) { q.Bright = 0.85 }, watchlist.FaceOverexposed, watchlist.FaceOverexposed},
 		{"a pale copy", func(q *watchlist.FaceQuality) { q.Bright = 0.55 }, watchlist.FlagBright, watchlist.FlagBright},
@@ -183,7 +184,11 @@ func TestJudge(t *testing.T) {
 		}
 	}
 	low := good
-	low.InterEye = 30
+	low.InterEye, low.Sharpness = 42, 0.12
+	if flags, _ := Verdict(low, true); slices.Contains(flags, watchlist.FlagLowQualityReference) {
+		t.Errorf("a usual press photo: %v", flags)
+	}
+	low.InterEye, low.Sharpness = 30, good.Sharpness
 	if flags, _ := Verdict(low, true); !slices.Contains(flags, watchlist.FlagLowQualityReference) {
 		t.Errorf("30 px between the eyes: %v", flags)
 	}

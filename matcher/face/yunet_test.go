@@ -107,6 +107,7 @@ func TestYuNetOnPressPhotos(t *testing.T) {
 	e, dir := yunetEngine(t), testdata(t, "../faces-wild/lfw")
 	for _, c := range []struct{ what, person, want string }{
 		{"others stand behind", "Denis_Fassou-Nguesso", "ok"},
+		{"a profile beside the subject", "Gabriel_Valdes", "ok"},
 		{"two subjects", "Ali_Abbas", watchlist.FaceMultiple},
 		{"a couple", "Andrew_Niccol", watchlist.FaceMultiple},
 		{"a profile", "Mercedes_Amor", watchlist.FaceTurnedAway},

@@ -6,6 +6,7 @@ import (
 	"image/jpeg"
 	"math/rand/v2"
 	"os"
+	"slices"
 
 	"golang.org/x/image/draw"
 
@@ -17,6 +18,9 @@ import (
 
 // clean labels a photo on which nothing was drawn.
 const clean conditions.Condition = "clean"
+
+// monochrome labels a black-and-white portrait, which has a photocopy's contrast but keeps its detail.
+const monochrome conditions.Condition = "monochrome"
 
 // chipBox is where a detector would put its box in a chip.
 var chipBox = watchlist.Box{Left: 10, Top: 10, Right: 138, Bottom: 138}
@@ -53,6 +57,7 @@ func (c *collector) addPhoto(path string) error {
 		return err
 	}
 	c.addChip(clean, aligned.Chip)
+	c.addChip(monochrome, printHard(aligned.Chip))
 	if err := c.addSpoiltPhoto(file, found[0].Box); err != nil {
 		return err
 	}
@@ -121,6 +126,20 @@ func (c *collector) addChip(condition conditions.Condition, chip dlib.Pixels) {
 	for _, view := range []dlib.Pixels{chip, chip.Mirror()} {
 		c.examples = append(c.examples, example{condition, face.DescribeConditions(view)})
 	}
+}
+
+// printHard returns a chip in grey, with its tones stretched until a twentieth is black and a fiftieth white.
+func printHard(chip dlib.Pixels) dlib.Pixels {
+	grey := image.NewGray(image.Rect(0, 0, chip.W, chip.H))
+	draw.Draw(grey, grey.Rect, toImage(chip), image.Point{}, draw.Src)
+	middle := image.NewGray(grey.Rect.Inset(chip.W / 5))
+	draw.Draw(middle, middle.Rect, grey, middle.Rect.Min, draw.Src)
+	slices.Sort(middle.Pix)
+	black, white := int(middle.Pix[len(middle.Pix)/20]), int(middle.Pix[len(middle.Pix)*49/50])
+	for i, level := range grey.Pix {
+		grey.Pix[i] = uint8(min(max(255*(int(level)-black)/(white-black+1), 0), 255))
+	}
+	return toPixels(grey)
 }
 
 func toPixels(picture image.Image) dlib.Pixels {

@@ -73,14 +73,21 @@ func fitModel(modelDir string, paths []string, out string) error {
 
 func (t task) isPositive(e example) bool { return e.condition == t.condition }
 
-// selectExamples leaves out the negative examples that a first fit finds most like the condition. Photocopies are held against clean
-// photos alone, since a flat cover has hard tones too.
+// isNegative holds photocopies against sound photos alone, since a flat cover has hard tones too.
+func (t task) isNegative(e example) bool {
+	if t.condition == conditions.Photocopy {
+		return e.condition == clean || e.condition == monochrome
+	}
+	return e.condition != t.condition && e.condition != monochrome
+}
+
+// selectExamples leaves out the negative examples that a first fit finds most like the condition.
 func (t task) selectExamples(all []example) []example {
 	var positive, negative []example
 	for _, e := range all {
 		if t.isPositive(e) {
 			positive = append(positive, e)
-		} else if t.condition != conditions.Photocopy || e.condition == clean {
+		} else if t.isNegative(e) {
 			negative = append(negative, e)
 		}
 	}

@@ -64,13 +64,27 @@ func (f *face) describeTones() []float64 {
 		tones.findQuantile(0.9) - tones.findQuantile(0.1),
 		tones.findQuantile(0.04) - tones.findQuantile(0.002),
 		tones.findQuantile(0.998) - tones.findQuantile(0.96),
+		grains.findQuantile(0.3),
 		grains.findQuantile(0.6),
+		grains.findQuantile(0.85),
 		grains.findQuantile(0.97),
 	}
 	for i, levels := range features {
 		features[i] = math.Log(levels + 3)
 	}
 	return features
+}
+
+// hasTwoTones reports whether two thirds of the face are ink or bare paper, with some of each, as in a fax.
+func (f *face) hasTwoTones() bool {
+	const tolerance = 24
+	levels := countLevels(f.chip, image.Rectangle{Min: wholeZone.Min.Mul(2), Max: wholeZone.Max.Mul(2)}, 1)
+	var ink, paper int
+	for i := range tolerance {
+		ink += levels.counts[i]
+		paper += levels.counts[255-i]
+	}
+	return 3*(ink+paper) > 2*levels.total && 20*min(ink, paper) > levels.total
 }
 
 // histogram counts levels from 0 to 255.

@@ -44,11 +44,12 @@ func halveChip(chip dlib.Pixels) *face {
 }
 
 func (f *face) describe() Features {
+	detail := f.describeBlur()
 	return Features{
 		watchlist.ComponentEyesCover:  f.describeCover(eyesZone, cheeksZone),
 		watchlist.ComponentMouthCover: f.describeCover(mouthZone, bridgeZone),
-		watchlist.ComponentBlur:       f.describeBlur(),
-		watchlist.ComponentPhotocopy:  f.describeTones(),
+		watchlist.ComponentBlur:       detail,
+		watchlist.ComponentPhotocopy:  append(f.describeTones(), detail...),
 	}
 }
 

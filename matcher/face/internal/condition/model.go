@@ -50,6 +50,8 @@ func Measure(chip dlib.Pixels) map[string]float64 {
 	}
 	if face.hasColour() {
 		scores[watchlist.ComponentPhotocopy] = 0
+	} else if face.hasTwoTones() {
+		scores[watchlist.ComponentPhotocopy] = 1
 	}
 	if face.hasPatternedCover() {
 		scores[watchlist.ComponentMouthCover] = 1
