@@ -32,17 +32,17 @@ func makePersonKey(e *watchlist.Entry) string {
 func (l *List) refuseDuplicates(records []*Record) []*Record {
 	holders, namesakes, closed := map[string][]*Record{}, map[string][]*Record{}, map[string]int{}
 	for _, s := range l.Plan {
-		if s.isClosed && s.Outcome != LeftOut {
+		if s.state.isRefused() || s.state == stateHeldAsOver {
 			closed[makePersonKey(s.Person)] = s.Line
 		}
 	}
 	return slices.DeleteFunc(records, func(r *Record) bool {
 		e, s, key := &r.Entry, l.StepAt(r.Line), makePersonKey(&r.Entry)
-		if line, ok := closed[key]; ok && key != "" && !s.isClosed {
+		if line, ok := closed[key]; ok && key != "" && s.state != stateHeldAsOver {
 			l.askOfPerson(s, "contradicted", fmt.Sprintf("line %d says that a person of this name and birth is not wanted", RowOf(line)),
 				false)
 		}
-		if s.Outcome != Add || l.dropRepeat(s, r, namesakes[key]) {
+		if s.state != stateNew || l.dropRepeat(s, r, namesakes[key]) {
 			return true
 		}
 		for i, d := range e.Documents {
@@ -58,7 +58,7 @@ func (l *List) refuseDuplicates(records []*Record) []*Record {
 				}
 			}
 		}
-		if l.reviewNamesakes(s, namesakes[key]); s.Outcome != Add {
+		if l.reviewNamesakes(s, namesakes[key]); s.state != stateNew {
 			return true
 		}
 		for _, d := range e.Documents {
@@ -77,7 +77,8 @@ func (l *List) refuseDuplicates(records []*Record) []*Record {
 func (l *List) dropRepeat(s *Step, r *Record, earlier []*Record) bool {
 	for _, first := range earlier {
 		if reflect.DeepEqual([]any{first.Entry, first.Photos, first.Pictures}, []any{r.Entry, r.Photos, r.Pictures}) {
-			s.Outcome, s.isRepeat = Unchanged, true
+			s.setState(stateRepeated)
+			s.isRepeat = true
 			l.Warnings = append(l.Warnings, Problem{
 				Line: r.Line, Code: "line_repeated", Detail: fmt.Sprintf("it repeats line %d, and is entered once", RowOf(first.Line)),
 			})
@@ -101,5 +102,5 @@ func (l *List) reviewNamesakes(s *Step, earlier []*Record) {
 		return
 	}
 	l.askOfPerson(s, "namesake", detail, false)
-	s.isRepeat = s.Outcome != Add
+	s.isRepeat = s.state != stateNew
 }

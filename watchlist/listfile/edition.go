@@ -27,7 +27,7 @@ type Identity struct {
 	OwnCase bool
 	// SourceKeys are the present and former ids of the person in another service's list.
 	SourceKeys []string
-	// State is "" for a line that can be written, "closed" for a person who is not wanted, "held" or "rejected".
+	// State is LineWanted, LineClosed, LineHeld or LineRejected.
 	State string
 }
 
@@ -50,16 +50,12 @@ func IdentityOf(e *watchlist.Entry) Identity {
 // Identities lists the persons for a node to recognise. It leaves out those who have ids of their own.
 func (l *List) Identities() (all []Identity) {
 	for _, s := range l.Plan {
-		if s.isRepeat || l.foreign != nil || s.Person.ID != "" {
+		if s.isRepeat || s.state == stateSkipped || l.foreign != nil || s.Person.ID != "" {
 			continue
 		}
 		id := IdentityOf(s.Person)
 		id.Line, id.OwnCase = s.Line, s.hasOwnCase
-		if s.isClosed {
-			id.State, id.Ending = "closed", string(s.ending)
-		} else if s.Outcome != Add {
-			id.State = string(s.Outcome)
-		}
+		id.State, id.Ending = stateViews[s.state].line, string(s.ending)
 		all = append(all, id)
 	}
 	return all
@@ -118,11 +114,12 @@ func (l *List) ApplyMatches(matches []Match) {
 			l.askOfPerson(s, m.Relation, "entry "+m.Entry+" has this name and birth under another case, so the row would make a second",
 				false)
 		case "withdrawn":
-			if s.Outcome == Add {
+			if s.state == stateNew {
 				l.askOfWithdrawn(s, r, watchlist.EntryID(m.Entry))
 			}
 		case "edition", "listed":
-			s.Outcome, r.Entry.ID = Update, watchlist.EntryID(m.Entry)
+			s.setState(stateUpdate)
+			r.Entry.ID = watchlist.EntryID(m.Entry)
 			r.Update = &PartialUpdate{Fields: s.stated, Revision: m.Revision, CompareOnly: m.Relation == "listed"}
 		}
 	}

@@ -92,7 +92,9 @@ func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, e
 func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
 	s := l.StepAt(p.Line)
 	if s.Person, s.Cells = &p.Entry, []string{p.ID}; p.Refusal != nil {
-		s.isClosed = p.Refusal.Code == errNeverListed.Code
+		if p.Refusal.Code == errNeverListed.Code {
+			s.setState(stateClosed)
+		}
 		return nil, Problems{{Line: p.Line, Code: p.Refusal.Code, Detail: p.Refusal.Detail}}
 	}
 	r := &Record{Line: p.Line, Entry: p.Entry, Pictures: p.Pictures, FormerIDs: p.FormerIDs}
@@ -158,14 +160,15 @@ func (l *List) Link(earlier []Imported) (gone []Imported) {
 	for _, r := range l.Records {
 		for _, id := range append([]string{r.Entry.Source.ID}, r.FormerIDs...) {
 			if entry := entries[id]; r.Entry.ID == "" && entry != "" && !linked[id] {
-				r.Entry.ID, linked[id], l.StepAt(r.Line).Outcome = entry, true, Update
+				r.Entry.ID, linked[id] = entry, true
+				l.StepAt(r.Line).setState(stateUpdate)
 			}
 		}
 	}
 	l.linkPartialRecords()
 	present, closed := map[string]bool{}, map[int]bool{}
 	for _, s := range l.Plan {
-		closed[s.Line] = s.isClosed
+		closed[s.Line] = s.state.isClosed()
 	}
 	for _, p := range l.foreign.Persons {
 		for _, id := range append([]string{p.ID}, p.FormerIDs...) {
@@ -213,7 +216,7 @@ func (l *List) linkPartialRecords() {
 		case r.Entry.ID != "":
 			r.Update.Fields = slices.DeleteFunc(l.StepAt(r.Line).stated, func(f string) bool { return !slices.Contains(identity, f) })
 		case len(r.Entry.Names) == 0:
-			l.StepAt(r.Line).Outcome = LeftOut
+			l.StepAt(r.Line).setState(stateSkipped)
 			l.Warnings = append(l.Warnings, Problem{Line: r.Line, Code: "holder_missing", Detail: "the delta changes a document of " +
 				"a person who is not listed: import the whole list, if the person is wanted"})
 		default:

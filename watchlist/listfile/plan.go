@@ -40,10 +40,10 @@ type Step struct {
 	// Holds are the open questions about the person.
 	Holds []*Hold
 
-	// isClosed tells that the file, or an answer, says that the person is not wanted.
-	isClosed bool
 	// ending is the kind of ending that a closed row states, or "".
 	ending watchlist.EndKind
+	// state decides Outcome; see setState.
+	state rowState
 	// hasOwnCase tells that the case reference is the file's, and not one of Options.Set.
 	hasOwnCase bool
 	// isRepeat tells that an earlier line has the same person.
@@ -133,22 +133,22 @@ func makeHoldID(text string) string {
 }
 
 // askOfPerson asks a question that concerns one person alone.
-func (l *List) askOfPerson(s *Step, code, detail string, isClosing bool) {
+func (l *List) askOfPerson(s *Step, code, detail string, saysOver bool) {
 	e := s.Person
 	digest := sha256.Sum256(fmt.Append(nil, e.Names, e.Births, e.Documents, e.Source.ID))
-	l.ask(s, Hold{ID: makeHoldID(fmt.Sprintf("%s %.4x", code, digest)), Code: code, Detail: detail}, isClosing)
+	l.ask(s, Hold{ID: makeHoldID(fmt.Sprintf("%s %.4x", code, digest)), Code: code, Detail: detail}, saysOver)
 }
 
-// ask holds a step back, unless the question has its answer. isClosing tells that the file surely says that the search is over.
-func (l *List) ask(s *Step, question Hold, isClosing bool) {
+// ask holds a step back, unless the question has its answer. saysOver tells that the words in question say that the search is over.
+func (l *List) ask(s *Step, question Hold, saysOver bool) {
 	if question.ID == "" {
 		question.ID = makeHoldID(question.Text)
 	}
 	switch isWanted, isAnswered := l.answers[question.ID]; {
-	case isWanted || s.Outcome == LeftOut:
+	case isWanted || s.state.isLeftOut() || s.state.isRefused():
 		return
 	case isAnswered:
-		s.Outcome, s.Holds, s.isClosed = LeftOut, nil, true
+		s.setState(stateDeclined)
 		return
 	}
 	if l.holds[question.ID] == nil {
@@ -157,7 +157,11 @@ func (l *List) ask(s *Step, question Hold, isClosing bool) {
 	if hold := l.holds[question.ID]; !slices.Contains(s.Holds, hold) {
 		s.Holds = append(s.Holds, hold)
 	}
-	s.Outcome, s.isClosed = Held, s.isClosed || isClosing
+	if saysOver {
+		s.setState(stateHeldAsOver)
+	} else if !s.state.isHeld() {
+		s.setState(stateHeld)
+	}
 }
 
 // settlePlan makes Records, Problems and Holds agree with the steps.
@@ -167,15 +171,12 @@ func (l *List) settlePlan() {
 			return false
 		}
 		s := l.StepAt(p.Line)
-		if s.Outcome != Held && s.Outcome != LeftOut {
-			s.Outcome = Rejected
+		if s.state.isWritten() || s.state == stateRepeated {
+			s.setState(stateFaulty)
 		}
-		return s.Outcome == LeftOut || p.Code == CodeHeld
+		return s.state.isLeftOut() || p.Code == CodeHeld
 	})
-	l.Records = slices.DeleteFunc(l.Records, func(r *Record) bool {
-		outcome := l.StepAt(r.Line).Outcome
-		return outcome != Add && outcome != Update
-	})
+	l.Records = slices.DeleteFunc(l.Records, func(r *Record) bool { return !l.StepAt(r.Line).state.isWritten() })
 	for _, hold := range l.Holds {
 		hold.Lines = nil
 	}

@@ -111,8 +111,8 @@ func TestStructuredListsAreHeldToo(t *testing.T) {
 	if got := showPlan(list); got != "add held:dead held:child held:relative" {
 		t.Error(got)
 	}
-	if gone := list.Link([]Imported{{Entry: "SEN-1", Source: list.Plan[1].Person.Source}}); len(gone) != 1 {
-		t.Errorf("the dead man's entry is not offered for withdrawal: %v", gone)
+	if gone := list.Link([]Imported{{Entry: "SEN-1", Source: list.Plan[1].Person.Source}}); len(gone) != 0 {
+		t.Errorf("an unanswered question offers an entry for withdrawal: %v", gone)
 	}
 }
 

@@ -22,7 +22,7 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 	}
 	// Without the titles above them, these rows would pass for wanted persons.
 	for _, s := range l.Plan {
-		if s.isClosed || s.Outcome == Held {
+		if s.state.isRefused() || s.state.isLeftOut() || s.state.isHeld() {
 			delete(reasons, s.Line)
 		}
 	}

@@ -35,6 +35,11 @@ var holdDetails = map[string]string{
 // documentEnd matches the folded words that, beside a document's number, are about the document and not about the search.
 var documentEnd = regexp.MustCompile(`\b(expir|an+ul|cancel|caduc|retir|revo|withdrawn|missing|found|retrouv)\w*`)
 
+// documentColumns are the columns of document numbers.
+var documentColumns = []roster.Field{
+	roster.DocumentNumber, roster.Passport, roster.IdentityCard, roster.Residence, roster.Visa, roster.Licence,
+}
+
 // reviewer decides by a table's own words whether each of its persons is wanted.
 type reviewer struct {
 	list  *List
@@ -83,7 +88,7 @@ func newReviewer(l *List, today time.Time) *reviewer {
 	}
 	hasHeaders := slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return c.Header != "" })
 	for _, c := range l.Columns {
-		v.ofDocuments[c.Name()] = clearedBy[c.Field] == "documents"
+		v.ofDocuments[c.Name()] = slices.Contains(documentColumns, c.Field)
 		if c.Field == roster.Category || c.Field == roster.Status {
 			v.kinds[c.Name()] = wanted.Labels
 		} else if c.Field == roster.Unused && !isReasonColumn(c.Header) {
@@ -156,36 +161,36 @@ func (v *reviewer) ask(s *Step, code string, text roster.Text, meaning wanted.Me
 // review asks what must be asked about a row. It returns the problem of a person who is not listed whatever the answers are.
 func (v *reviewer) review(s *Step, row *roster.Row) error {
 	err := v.reviewRow(s, row)
-	if s.isClosed {
+	if s.state.isClosed() {
 		s.ending = v.readEnding(row)
 	}
 	return err
 }
 
 func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
-	refuse := func(column string, err *cell.Error) error {
-		s.Outcome, s.Holds, s.isClosed = Rejected, nil, true
+	refuse := func(state rowState, column string, err *cell.Error) error {
+		s.setState(state)
 		return Problems{{Line: s.Line, Field: column, Code: err.Code, Detail: err.Detail}}
 	}
 	own := wanted.Neutral
 	for _, text := range v.listCells(row) {
 		switch meaning := v.reviewCell(s, row, text); meaning {
 		case wanted.Protected:
-			return refuse(text.Column, errNeverListed)
+			return refuse(stateClosed, text.Column, errNeverListed)
 		case wanted.Over:
-			return refuse(text.Column, errOver)
+			return refuse(stateClosed, text.Column, errOver)
 		case wanted.Offender, wanted.Sought:
 			own = max(own, meaning)
 		}
 	}
 	for _, text := range row.Remarks {
 		if v.readLabel(text.Value) == wanted.Protected {
-			return refuse(text.Column, errNeverListed)
+			return refuse(stateBarred, text.Column, errNeverListed)
 		}
 	}
 	isVouched, isProtected := v.reviewHeadings(s, row, own)
 	if isProtected {
-		return refuse("", errNeverListed)
+		return refuse(stateClosed, "", errNeverListed)
 	}
 	v.reviewTexts(s, row, isVouched)
 	if row.Hidden {

@@ -24,10 +24,10 @@ func (l *List) askOfWithdrawn(s *Step, r *Record, earlier watchlist.EntryID) {
 	}
 	detail := "entry " + string(earlier) + ", of this person or of somebody similar, has been withdrawn"
 	l.ask(s, Hold{ID: id, Code: codeWithdrawn, Detail: detail}, false)
-	if s.Outcome == Held {
+	if s.state.isHeld() {
 		l.heldNames[makeNameKey(IdentityOf(e).Name)] = true
 	}
-	if s.Outcome == Add {
+	if s.state == stateNew {
 		// The id that follows from file and line may be that of the withdrawn entry.
 		r.Entry.ID = watchlist.NewEntryID(earlier.Origin(), uuid.Must(uuid.NewV7()).String())
 	}
