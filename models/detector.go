@@ -25,10 +25,5 @@ Known limits: it guesses the landmarks that a veil or sunglasses hide, and finds
 
 // InstallDetector reads the detector from a source, checks it, and writes it into dir.
 func InstallDetector(from Source, dir string) error {
-	f := Detector()
-	model, err := OriginalFile{Name: f.Name, Size: f.Size, SHA256: f.SHA256}.read(from)
-	if err != nil {
-		return err
-	}
-	return writeModel(dir, f.Name, model)
+	return installFromSource(Detector(), from, dir)
 }

@@ -28,7 +28,7 @@ type File struct {
 	Card    string `json:"card"`
 }
 
-const modelSource = "davisking/dlib-models, as shipped by the package face-recognition-models 0.0.0"
+const modelSource = "davisking/dlib-models, or the same bytes from the package face-recognition-models 0.0.0"
 
 // Manifest lists the three files that the dlib engine needs, in a fixed order.
 func Manifest() []File {

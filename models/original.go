@@ -105,6 +105,15 @@ func InstallOriginal(r Recipe, from Source, dir string) error {
 	return writeModel(dir, r.File.Name, model)
 }
 
+// installFromSource checks a file that needs no conversion, and writes it into dir.
+func installFromSource(f File, from Source, dir string) error {
+	model, err := OriginalFile{Name: f.Name, Size: f.Size, SHA256: f.SHA256}.read(from)
+	if err != nil {
+		return err
+	}
+	return writeModel(dir, f.Name, model)
+}
+
 func writeModel(dir, name string, model []byte) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("install %s: %w", name, err)

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"runtime"
+	"time"
 
 	"vigie/models"
 )
@@ -23,7 +26,7 @@ func install(args []string) error {
 	}
 	from, to := args[1], args[2]
 	if args[0] == "models" {
-		return models.Install(from, to)
+		return installDlib(from, to)
 	}
 	platform := runtime.GOOS + "/" + runtime.GOARCH
 	lib, ok := models.LibraryFor(platform)
@@ -31,4 +34,18 @@ func install(args []string) error {
 		return fmt.Errorf("no build of the ONNX Runtime is known for %s", platform)
 	}
 	return models.InstallFile(lib.File, filepath.Join(from, filepath.FromSlash(lib.Path)), to)
+}
+
+func installDlib(from, to string) error {
+	if from == "makers" {
+		from = models.DlibURL
+	}
+	address, err := url.Parse(from)
+	if err != nil || address.Scheme != "https" && address.Scheme != "http" {
+		return models.InstallDlib(models.FolderSource(from), to)
+	}
+	fmt.Fprintln(os.Stderr, "downloading dlib's models from", address.Redacted())
+	ctx, cancel := context.WithTimeout(context.Background(), 15*time.Minute)
+	defer cancel()
+	return models.InstallDlib(models.WebSource(ctx, address), to)
 }
