@@ -206,7 +206,8 @@ func checkArrow(t *testing.T, s source, p string) {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
 	}
 	// These are the parts of internal that the libraries may import.
-	if !ours || slices.Contains([]string{"internal/durable", "internal/localsocket", "internal/lifecycle", "internal/takenoff"}, rest) {
+	shared := []string{"internal/durable", "internal/localsocket", "internal/lifecycle", "internal/takenoff", "internal/logistic"}
+	if !ours || slices.Contains(shared, rest) {
 		return
 	}
 	from, _, _ := strings.Cut(s.dir, "/")

@@ -16,11 +16,8 @@ func (f placement) locate(at complex128) complex128 { return f.origin + f.step*a
 
 // fitPlacement returns the placement that brings points of a cut to those of a picture with the least squares.
 func fitPlacement(cut, picture [5]complex128) placement {
-	var from, to, product, square complex128
-	for i := range cut {
-		from += cut[i] / 5
-		to += picture[i] / 5
-	}
+	from, to := findCentre(cut), findCentre(picture)
+	var product, square complex128
 	for i := range cut {
 		product += (picture[i] - to) * cmplx.Conj(cut[i]-from)
 		square += (cut[i] - from) * cmplx.Conj(cut[i]-from)

@@ -110,6 +110,19 @@ func TestPossiblePhotocopyFlagsOnlyAReference(t *testing.T) {
 	}
 }
 
+func TestBlackAndWhitePortraitRaisesNoCue(t *testing.T) {
+	const portrait = "../../var/demo-faces/profile-picture-4.jpg"
+	if _, err := os.Stat(portrait); err != nil {
+		t.Skip("SKIPPED: no portrait; run `make demo-faces`")
+	}
+	for _, side := range []int{320, 400, 480, 512} {
+		photo, _ := fromImage(decodeFile(t, portrait)).scaled(side, false).encode()
+		if s, err := extract(t, engine(t), photo); err != nil || s.Quality.Cue() != "" {
+			t.Errorf("%d px: flags %v, %v", side, s.Quality.Flags, err)
+		}
+	}
+}
+
 func TestConditionsOfABlackChipAreNumbers(t *testing.T) {
 	var q watchlist.FaceQuality
 	addConditions(&q, dlib.NewPixels(150, 150), dlib.NewPixels(1, 1), image.Rectangle{})

@@ -6,8 +6,10 @@ import (
 	"image"
 	"image/color"
 	"image/draw"
+	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 
@@ -100,6 +102,33 @@ func TestYuNetAgreesWithHOG(t *testing.T) {
 		if covered, err := extract(t, e, jpegOf(t, m, 90)); err != nil || overlap(covered.Box, got.Box) < sameFace {
 			t.Errorf("photo %d, covered: %v, box %v", i, err, covered.Box)
 		}
+	}
+}
+
+func TestHOGEnrolsTheCopiesThatYuNetMisses(t *testing.T) {
+	e := yunetEngine(t)
+	files, _ := filepath.Glob(filepath.Join(testdata(t, "london_frll"), "img_675", "neutral_front*"))
+	threshold := repaintRows(0, 400, func(_, _ int, level float64) float64 { return 255 * min(math.Floor(level/125), 1) })
+	unseen := 0
+	for i, file := range files[:8] {
+		plain := image.NewGray(image.Rect(0, 0, 675, 675))
+		draw.Draw(plain, plain.Rect, decodeFile(t, file), image.Point{}, draw.Src)
+		copied := rgb{threshold(fromImage(plain).rgb().resize(400, 400).Pixels)}
+		content, _ := copied.picture().encode()
+		photo := watchlist.Photo{Bytes: content}
+		if _, _, err := e.EnrolWithHOG(t.Context(), photo); err != nil {
+			continue
+		}
+		if found, _ := e.detectWithYuNet(copied); len(found) > 0 {
+			continue
+		}
+		unseen++
+		if s, _, err := e.Enrol(t.Context(), photo); err != nil || !slices.Contains(s.Quality.Flags, watchlist.FlagPhotocopied) {
+			t.Errorf("photo %d: flags %v, %v", i, s.Quality.Flags, err)
+		}
+	}
+	if unseen == 0 {
+		t.Error("no copy needed HOG")
 	}
 }
 

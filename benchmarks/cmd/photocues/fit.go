@@ -10,23 +10,10 @@ import (
 	"slices"
 
 	"vigie/benchmarks/internal/conditions"
+	"vigie/internal/logistic"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
-
-// classifier is a logistic regression, as the file of weights holds it.
-type classifier struct {
-	Bias    float64   `json:"bias"`
-	Weights []float64 `json:"weights"`
-}
-
-func (c classifier) score(features []float64) float64 {
-	sum := c.Bias
-	for i, feature := range features {
-		sum += c.Weights[i] * feature
-	}
-	return 1 / (1 + math.Exp(-sum))
-}
 
 // task says how one classifier is fitted.
 type task struct {
@@ -57,7 +44,7 @@ func fitModel(modelDir string, paths []string, out string) error {
 			return fmt.Errorf("%s: %w", path, err)
 		}
 	}
-	model := map[string]classifier{}
+	model := map[string]logistic.Classifier{}
 	for _, t := range tasks {
 		if !slices.ContainsFunc(c.examples, t.isPositive) {
 			return fmt.Errorf("no example of %s: give more photos", t.condition)
@@ -93,13 +80,13 @@ func (t task) selectExamples(all []example) []example {
 	}
 	first := t.fitClassifier(slices.Concat(positive, negative))
 	slices.SortStableFunc(negative, func(a, b example) int {
-		return cmp.Compare(first.score(b.features[t.component]), first.score(a.features[t.component]))
+		return cmp.Compare(first.Score(b.features[t.component]), first.Score(a.features[t.component]))
 	})
 	return slices.Concat(positive, negative[int(t.unlabelled*float64(len(negative))):])
 }
 
 // fitClassifier runs a stochastic gradient descent on centred features.
-func (t task) fitClassifier(examples []example) classifier {
+func (t task) fitClassifier(examples []example) logistic.Classifier {
 	const passes = 40
 	size := len(examples[0].features[t.component])
 	mean, centred := make([]float64, size), make([]float64, size)
@@ -108,7 +95,7 @@ func (t task) fitClassifier(examples []example) classifier {
 			mean[i] += feature / float64(len(examples))
 		}
 	}
-	c := classifier{Weights: make([]float64, size)}
+	c := logistic.Classifier{Weights: make([]float64, size)}
 	random := rand.New(rand.NewPCG(1, 1))
 	for pass := range passes {
 		rate := t.rate * float64(passes-pass) / passes
@@ -116,7 +103,7 @@ func (t task) fitClassifier(examples []example) classifier {
 			for i, feature := range examples[at].features[t.component] {
 				centred[i] = feature - mean[i]
 			}
-			miss := c.score(centred)
+			miss := c.Score(centred)
 			if t.isPositive(examples[at]) {
 				miss--
 			}

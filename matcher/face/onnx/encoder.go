@@ -108,7 +108,8 @@ func newEncoder(model []byte, r models.Recipe) (_ *Encoder, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, options.Destroy()) }()
-	e.session, err = ort.NewAdvancedSessionWithONNXData(model, []string{in.Name}, []string{out.Name}, []ort.Value{e.input}, []ort.Value{e.output}, options)
+	e.session, err = ort.NewAdvancedSessionWithONNXData(model, []string{in.Name}, []string{out.Name},
+		[]ort.Value{e.input}, []ort.Value{e.output}, options)
 	return e, err
 }
 

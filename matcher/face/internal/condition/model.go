@@ -3,9 +3,9 @@ package condition
 import (
 	_ "embed" // the weights
 	"encoding/json"
-	"math"
 	"sync"
 
+	"vigie/internal/logistic"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -13,25 +13,10 @@ import (
 // Features holds what each condition is judged by, under the name of its quality component.
 type Features = map[string][]float64
 
-// classifier is a logistic regression.
-type classifier struct {
-	Bias    float64   `json:"bias"`
-	Weights []float64 `json:"weights"`
-}
-
-// score returns a value from 0 to 1.
-func (c classifier) score(features []float64) float64 {
-	sum := c.Bias
-	for i, feature := range features {
-		sum += c.Weights[i] * feature
-	}
-	return 1 / (1 + math.Exp(-sum))
-}
-
 //go:embed weights.json
 var weights []byte
 
-var loadModel = sync.OnceValue(func() (m map[string]classifier) {
+var loadModel = sync.OnceValue(func() (m map[string]logistic.Classifier) {
 	if err := json.Unmarshal(weights, &m); err != nil {
 		panic("condition: the embedded weights are damaged: " + err.Error())
 	}
@@ -46,7 +31,7 @@ func Measure(chip dlib.Pixels) map[string]float64 {
 	scores := map[string]float64{}
 	face := halveChip(chip)
 	for condition, features := range face.describe() {
-		scores[condition] = loadModel()[condition].score(features)
+		scores[condition] = loadModel()[condition].Score(features)
 	}
 	if face.hasColour() {
 		scores[watchlist.ComponentPhotocopy] = 0
