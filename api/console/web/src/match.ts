@@ -1,4 +1,5 @@
 import { answer, api, Refused, type Schemas } from './api'
+import { isFaceMissed } from './outcome'
 import { base64, compactPhoto, type Photo } from './photo'
 
 /** A photo of a search, with the face that was chosen among several. */
@@ -22,7 +23,7 @@ async function post(body: Schemas['MatchRequest'], photos: ProbePhoto[], signal:
 
 /** Reports whether the first photo may have had too few pixels for its face. */
 function lacksDetail({ cues, faces: [face] }: Schemas['Lead']) {
-  return cues.some((cue) => cue.code === 'face_not_compared') || (face && face.quality.inter_eye_px < minEyeDistance)
+  return cues.some(isFaceMissed) || (face && face.quality.inter_eye_px < minEyeDistance)
 }
 
 const refusesFirstPhoto = (e: unknown) =>

@@ -9,6 +9,7 @@ import { createVerdicts, leaveForms, listReferable } from './referral'
 import { session } from './session.svelte'
 import { noteQuestion, skipQuestion } from './skipped'
 import { playOutcome } from './sound'
+import { isCorrection } from './typo'
 import type { VerdictForm } from './verdict.svelte'
 
 const patience = 90_000
@@ -112,7 +113,7 @@ class Traveller {
   /** Whether the lead's name or document was replaced without being asked for, so that the form may hold somebody else. */
   private get isTypedOver() {
     const fields = ['name', 'number', 'zone'] as const
-    return !this.answering && fields.some((field) => !this[field].includes(this.leadIdentity[field].trim()))
+    return !this.answering && fields.some((field) => !isCorrection(this.leadIdentity[field], this[field]))
   }
 
   /** The date that a place of birth is sent with: the typed one, or else the one that the node read in the lines. */

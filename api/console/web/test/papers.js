@@ -69,6 +69,26 @@ test('a document’s photo is named when it is refused, and compared with the tr
   await context.close()
 })
 
+test('of two photos, only an unusable one of the traveller asks for a retake', async () => {
+  const { page, context, wrong } = await openDesk()
+  const faceless = { name: 'screen.png', mimeType: 'image/png', buffer: await page.screenshot() }
+  async function searchWith(photo, squares) {
+    await page.getByLabel('Nom et prénoms').fill('Xavier Quintrell')
+    await page.getByLabel('Choisir une photo').setInputFiles(photo)
+    await addDataPage(page, squares)
+    await press(page, fr.search)
+  }
+  await page.getByText('Photo du document, pays et sexe').click()
+  await searchWith(portraits[3], [])
+  await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
+  await page.getByText('comparez-la vous-même').waitFor()
+  await press(page, 'Voyageur suivant')
+  await searchWith(faceless, [[20, 600]])
+  await page.getByRole('heading', { name: 'Visage non vérifié' }).waitFor()
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
 test('a file that the browser can’t decode is converted by the node, and one that the node refuses is explained', async () => {
   const { page, context, wrong, searches } = await openDesk()
   const card = (name) => resolve(import.meta.dirname, '../../../../matcher/face/testdata/formats', name)

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { accessible, fits, shot, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeLargePhoto, recordUploads, searchLargePhoto } from './largephoto.js'
-import { makeZone, openDesk, passports, scan } from './wedge.js'
+import { makeZone, scan } from './wedge.js'
 import { fr, held, seated, wanted, world } from './world.js'
 
 const viewport = { width: 360, height: 640 }

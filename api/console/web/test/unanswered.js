@@ -55,6 +55,12 @@ test('a namesake who can answer nothing is referred calmly, and the officer sees
   await press(desk, 'Photo impossible')
   await waitForRequest('Demandez les noms de ses parents.')
   await press(desk, 'Saisir les parents')
+  await desk.locator('#father').waitFor()
+  const isInView = await desk.getByRole('button', { name: 'Ne peut pas répondre' }).evaluate((button) => {
+    const { left, width, bottom } = button.getBoundingClientRect()
+    return document.elementFromPoint(left + width / 2, bottom - 2) === button
+  })
+  assert.ok(isInView, 'the button needs scrolling')
   await fillFields({ father: 'inconnu', mother: '-' })
   await inspect(desk, '02-parents')
   await press(desk, fr.search)
@@ -170,6 +176,21 @@ test('a question that is skipped on a dead link reaches the queue, Today and the
   await openScreen(desk, 'shift')
   assert.equal(await desk.locator('dl div', { hasText: 'Pistes et questions laissées' }).locator('dd').innerText(), '1')
   await inspect(desk, '12-shift')
+})
+
+test('mending a typo skips no question, and typing another name does', async () => {
+  const { page, context } = await openDesk({ viewport })
+  // Reports that cannot leave stay on the device, where they are counted.
+  await page.route('**/v1/skipped-leads', (route) => route.abort())
+  const searches = [['Fatou NDIAYYE', fr.more, 0], ['Fatou Ndiaye', fr.more, 0], ['Xavier Quintrell', 'Aucune piste', 1]]
+  for (const [name, heading, skips] of searches) {
+    await page.locator('#name').fill(name)
+    await press(page, fr.search)
+    await waitForHeading(page, heading)
+    assert.equal(await page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('skip:')).length), skips, name)
+    await press(page, 'Corriger')
+  }
+  await context.close()
 })
 
 test('a supervisor who searches is not sent to the second line', async () => {

@@ -6,7 +6,6 @@
   import { t } from '../words.svelte'
   import BirthFields from './BirthFields.svelte'
   import Camera from './Camera.svelte'
-  import CannotAnswer from './CannotAnswer.svelte'
   import DocumentFields from './DocumentFields.svelte'
   import FromDocument from './FromDocument.svelte'
   import Picture from './Picture.svelte'
@@ -47,4 +46,3 @@
   <DocumentFields />
   <TextField field="number" />
 {/if}
-{#if traveller.lead}<CannotAnswer lead={traveller.lead} {question} />{/if}

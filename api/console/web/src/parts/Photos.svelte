@@ -6,7 +6,8 @@
   // The traveller beside the list's photos. Both are enlarged and moved together, so
   // that the same detail can be compared.
   // An officer shows the receipt of their lead.
-  let { entry, faces, probe, receipt }: { entry: string; faces: string[]; probe?: string; receipt?: string } = $props()
+  type Props = { entry: string; faces: string[]; probe?: string; receipt?: string; others?: { url: string; ofDocument?: boolean }[] }
+  let { entry, faces, probe, receipt, others = [] }: Props = $props()
   const [most, step] = [6, 1.6]
   let shown = $state(0)
   let absent = $state<string[]>([])
@@ -93,10 +94,11 @@
 
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="compare" onkeydown={keys}>
-  <div class="pair">
+  <div class="pair" class:many={others.length}>
     {#if probe}{@render frame(probe, t('photo.title'))}{/if}
     {#if absent.includes(face)}<div class="absent"><p>{t('lead.reference.absent')}</p><button type="button" class="quiet" onclick={() => (absent = absent.filter((f) => f !== face))}>{t('problem.again')}</button></div>
     {:else}{@render frame(`/v1/entries/${entry}/faces/${face}/photo?consistency=local${receipt ? `&receipt=${receipt}` : ''}`, t('lead.reference'), () => absent.push(face))}{/if}
+    {#each others as { url, ofDocument } (url)}{@render frame(url, t(ofDocument ? 'papers.photo' : 'photo.title'))}{/each}
   </div>
   <div class="tools">
     <button type="button" aria-label={t('photo.smaller')} disabled={scale === 1} onclick={() => zoom(1 / step)}>−</button>

@@ -3,6 +3,7 @@
   import { desk, usualReason } from '../desk.svelte'
   import Answer from '../parts/Answer.svelte'
   import Camera from '../parts/Camera.svelte'
+  import CannotAnswer from '../parts/CannotAnswer.svelte'
   import DocumentFields from '../parts/DocumentFields.svelte'
   import Example from '../parts/Example.svelte'
   import HeldScan from '../parts/HeldScan.svelte'
@@ -98,7 +99,7 @@
       {/if}
       {#if traveller.portraitRefused}<Problem of={traveller.problem} about={t('papers.photo')} />
       {:else if !traveller.boxes.length}<Problem of={traveller.problem} />{/if}
-      <div class="row">
+      <div class="row" class:answers={traveller.answering}>
         {#if busy}
           <button type="button" onclick={() => traveller.cancel()}>{t('form.cancel')}</button>
         {:else if traveller.answering}
@@ -107,6 +108,7 @@
           <button type="button" onclick={() => desk.requestStep('next')}>{t('form.clear')}</button>
         {/if}
         {#if desk.camera?.isRunning()}<Shutter enabled={desk.camera.canShoot()} onclick={desk.camera.shoot} />{/if}
+        {#if traveller.answering && traveller.lead}<CannotAnswer lead={traveller.lead} question={traveller.answering} />{/if}
         {#if traveller.answering !== 'photo' || traveller.photo}
           <button class="main" aria-disabled={busy}>{t(busy ? 'form.searching' : 'form.search')}</button>
         {/if}

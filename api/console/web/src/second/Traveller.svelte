@@ -23,7 +23,9 @@
   const view = new AttachmentView()
   // No officer referred a discreet alert or a skipped lead, so neither has an attachment.
   const hasAttachment = $derived(!record.discreet && record.attention !== 'skipped' && session.may('verdicts.decide'))
-  const faces = $derived(session.may('photos.read') ? (one.entry?.faces.filter((f) => f.has_photo).map((f) => f.id) ?? []) : [])
+  const rankFace = (face: Schemas['Face']) => Number(face.model === 'picture_only')
+  const entryPhotos = $derived(one.entry?.faces.filter((f) => f.has_photo).sort((a, b) => rankFace(a) - rankFace(b)) ?? [])
+  const faces = $derived(session.may('photos.read') ? entryPhotos.map((f) => f.id) : [])
   const probe = $derived(one.photo?.url ?? view.photos.find((photo) => !photo.ofDocument)?.url)
   const otherPhotos = $derived(view.photos.filter((photo) => !faces.length || photo.url !== probe))
   const rows = $derived(listRows(view.found, one.entry))
@@ -50,10 +52,12 @@
 <section class="traveller" aria-label={t('traveller.title')}>
   {#if faces.length || otherPhotos.length || canCorrect}
     <div>
-      {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} />{/if}
-      {#each otherPhotos as photo (photo.url)}
-        <figure><img src={photo.url} alt="" /><figcaption>{t(photo.ofDocument ? 'papers.photo' : 'photo.title')}</figcaption></figure>
-      {/each}
+      {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} others={otherPhotos} />
+      {:else}
+        {#each otherPhotos as photo (photo.url)}
+          <figure><img src={photo.url} alt="" /><figcaption>{t(photo.ofDocument ? 'papers.photo' : 'photo.title')}</figcaption></figure>
+        {/each}
+      {/if}
       {#if one.photo}
         {@const photo = one.photo}
         {#if !faces.length}<img src={photo.url} alt={t('photo.taken')} />{/if}

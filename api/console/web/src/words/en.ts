@@ -470,6 +470,7 @@ const en: Words = {
   'cue.photos_identical': 'Two photos are the very same picture: take the person again before the camera.',
   'cue.face_search_off': 'Face search is suspended: the photo was not compared.',
   'cue.face_not_compared': 'The face was not compared: the photo shows no usable face. Only the papers were searched.',
+  'cue.face_not_compared.document': 'The document’s photo is unusable: compare it with the traveller yourself.',
   'cue.face_not_compared.one': 'One of the two photos shows no usable face and was not compared.',
   'cue.photo_eyes_covered': 'Ask the traveller to take off the sunglasses, and retake the photo.',
   'cue.photo_mouth_covered': 'Ask the traveller to uncover nose and mouth, and retake the photo.',

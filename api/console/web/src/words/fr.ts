@@ -472,6 +472,7 @@ const fr = {
   'cue.photos_identical': 'Deux photos sont exactement la même image : reprenez la personne devant l’appareil.',
   'cue.face_search_off': 'La recherche par visage est suspendue : la photo n’a pas été comparée.',
   'cue.face_not_compared': 'Le visage n’a pas été comparé : la photo n’en montre aucun d’utilisable. Seuls les papiers ont été cherchés.',
+  'cue.face_not_compared.document': 'La photo du document est inutilisable : comparez-la vous-même au voyageur.',
   'cue.face_not_compared.one': 'Une des deux photos ne montre aucun visage utilisable et n’a pas été comparée.',
   'cue.photo_eyes_covered': 'Faites retirer les lunettes de soleil et reprenez la photo.',
   'cue.photo_mouth_covered': 'Faites dégager le nez et la bouche et reprenez la photo.',

@@ -470,6 +470,7 @@ const pt: Words = {
   'cue.photos_identical': 'Duas fotos são exatamente a mesma imagem: tire outra da pessoa diante da câmara.',
   'cue.face_search_off': 'A procura por rosto está suspensa: a foto não foi comparada.',
   'cue.face_not_compared': 'O rosto não foi comparado: a foto não mostra um rosto utilizável. Só os documentos foram procurados.',
+  'cue.face_not_compared.document': 'A foto do documento é inutilizável: compare-a pessoalmente com o viajante.',
   'cue.face_not_compared.one': 'Uma das duas fotos não mostra um rosto utilizável e não foi comparada.',
   'cue.photo_eyes_covered': 'Peça para tirar os óculos de sol e tire outra foto.',
   'cue.photo_mouth_covered': 'Peça para destapar o nariz e a boca e tire outra foto.',

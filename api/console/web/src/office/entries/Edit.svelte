@@ -85,8 +85,12 @@
       id
         ? answer(api.PUT('/v1/entries/{entry}', { params: { path: { entry: id }, header: { 'If-Match': `"${draft.revision}"`, 'Idempotency-Key': key } }, body: input, signal }))
         : here
-        ? (await answer(api.POST('/v1/provisional', { params: creating(key), body: { ...input, faces: await enrolled(draft.portraits) }, signal }))).entry
-        : answer(api.POST('/v1/entries', { params: creating(key), body: { ...input, status: 'draft', faces: await enrolled(draft.portraits) }, signal })))
+        ? (await answer(api.POST('/v1/provisional', {
+          params: creating(key), body: { ...input, faces: await enrolled(draft.portraits) }, signal,
+        }))).entry
+        : answer(api.POST('/v1/entries', {
+          params: creating(key), body: { ...input, status: 'draft', faces: await enrolled(draft.portraits) }, signal,
+        })))
     if (got) {
       // A provisional entry comes back whole, and its warnings are those for the officer.
       if (!('origin' in got) && got.warnings?.length) warned = { [got.id]: got.warnings }

@@ -54,7 +54,12 @@
         {#if !f.has_photo || !session.may('photos.read') || absent[f.id]}<span class="absent">{t(f.has_photo ? 'photo.away' : 'photo.template')}</span>
         {:else}<img src="/v1/entries/{entry.id}/faces/{f.id}/photo?consistency=local" alt={t('photo.nth', { n: i + 1 })} onerror={() => (absent[f.id] = true)} />{/if}
         {#if f.added_at}<span class="note">{t('photo.added', { at: day(f.added_at) })}</span>{/if}
-        {#if poor(f)}<span class="warn">▲ {f.quality.advice?.fr ? advice(f.quality.advice) : ''}{f.replace_by ? ` ${t('photo.replace', { at: day(f.replace_by) })}` : ''}</span>{/if}
+        {#if poor(f)}
+          <span class="warn">
+            ▲ {f.quality.advice?.fr ? advice(f.quality.advice) : ''}
+            {f.replace_by ? t('photo.replace', { at: day(f.replace_by) }) : ''}
+          </span>
+        {/if}
         {#if f.model === 'picture_only'}<span class="warn">▲ {t('warning.picture_only')}</span>{/if}
         {#if write}<button type="button" class="quiet" aria-label={t('photo.remove.nth', { n: i + 1 })} onclick={() => (removing = f)}>{t('photo.remove')}</button>{/if}
       </li>
@@ -63,7 +68,9 @@
   {#if warning}<p class="problem" role="alert">▲ {warning}</p>{/if}
   {#if write}
     <Portraits all={chosen} change={(all) => (chosen = all)} most={1} />
-    {#if chosen.some(canKeep)}<button type="button" class="main" aria-disabled={sending.busy} onclick={add}>{sending.busy ? t('send.busy') : t('photo.enrol')}</button>{/if}
+    {#if chosen.some(canKeep)}
+      <button type="button" class="main" aria-disabled={sending.busy} onclick={add}>{t(sending.busy ? 'send.busy' : 'photo.enrol')}</button>
+    {/if}
     {#if !removing}<Fault of={sending.problem} />{/if}
   {/if}
 </section>
