@@ -86,7 +86,8 @@ func (s Set) holdSecond() (second *matcher.Second, release func(), err error) {
 // Apart implements api.FaceComparer. It compares an entry's faces in the second encoder's space if that encoder has
 // seen all of them, and otherwise by dlib's part of each template.
 func (s Set) Apart(faces []watchlist.Face) []int {
-	if s.Second == nil || slices.ContainsFunc(faces, func(f watchlist.Face) bool { return f.Model != s.Second.Model() }) {
+	lacksSecond := func(f watchlist.Face) bool { return !f.IsPictureOnly() && f.Model != s.Second.Model() }
+	if s.Second == nil || slices.ContainsFunc(faces, lacksSecond) {
 		return s.First.outliers(faces)
 	}
 	return s.Second.outliers(faces)

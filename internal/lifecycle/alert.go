@@ -109,11 +109,14 @@ func (alert *Alert) extract(version *watchlist.Entry) *watchlist.Entry {
 		Contact: v.Contact, Warnings: v.Warnings, Caveats: v.Caveats, Specimen: v.Specimen,
 	}
 	for _, f := range v.Faces {
-		face := watchlist.Face{ID: f.ID, Photo: f.Photo}
 		// The history keeps only the ids of faces.
 		i := slices.IndexFunc(alert.Entry.Faces, func(now watchlist.Face) bool { return now.ID == f.ID })
-		if face.Photo == "" && i >= 0 {
-			face.Photo = alert.Entry.Faces[i].Photo
+		if f.Photo == "" && i >= 0 {
+			f = alert.Entry.Faces[i]
+		}
+		face := watchlist.Face{ID: f.ID, Photo: f.Photo}
+		if f.IsPictureOnly() {
+			face.Model = f.Model // The handover prefers a portrait.
 		}
 		out.Faces = append(out.Faces, face)
 	}

@@ -115,7 +115,7 @@ func (s *server) apiDeps() api.Deps {
 		Auditor:     s.auditor,
 		AuditReader: formerLogAdapter{newAuditAdapter(node), node},
 		Evidence:    evidence,
-		Handovers:   handoverAdapter{evidence},
+		Handovers:   handoverAdapter{evidence, s.faces},
 		Statistics:  statisticsAdapter{node},
 		Activity:    statisticsAdapter{node},
 		Blobs:       photoAdapter{node.Blobs(), node},

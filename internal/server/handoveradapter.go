@@ -8,14 +8,18 @@ import (
 
 	"vigie/api"
 	"vigie/internal/dossier"
+	"vigie/internal/smallphoto"
 	"vigie/watchlist"
 )
 
-// handoverPhotoTimeout is how long a handover page waits for the entry's photo, which a partner may have to send first.
+// handoverPhotoTimeout is how long a handover page waits for the photos of one side: for a partner to send them, or for the engine.
 const handoverPhotoTimeout = 10 * time.Second
 
 // handoverAdapter implements api.Handovers.
-type handoverAdapter struct{ evidence evidenceAdapter }
+type handoverAdapter struct {
+	evidence evidenceAdapter
+	faces    smallphoto.FaceFinder
+}
 
 // Compare implements api.Handovers.
 func (a handoverAdapter) Compare(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
@@ -39,6 +43,7 @@ func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, 
 	if h.Entry != nil {
 		a.addEntryPhoto(ctx, h)
 	}
+	a.cutTravellerHeads(ctx, h)
 	noteListAge(h, node.Stamp())
 	return h.Page(a.evidence.accountName)
 }
@@ -55,8 +60,21 @@ func (a handoverAdapter) addEntryPhoto(ctx context.Context, h *dossier.Handover)
 		photo, err := a.evidence.node.Photo(ctx, h.Entry.ID, f.Photo)
 		if h.PhotoMissing = err != nil; err == nil {
 			h.EntryPhoto = photo
+			if !f.IsPictureOnly() {
+				h.EntryPhoto = smallphoto.CutHead(ctx, a.faces, photo)
+			}
 			return
 		}
+	}
+}
+
+// cutTravellerHeads gives the traveller's heads the size of the entry's. The record and its digest keep the whole photos.
+func (a handoverAdapter) cutTravellerHeads(ctx context.Context, h *dossier.Handover) {
+	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
+	defer cancel()
+	h.Stop.Photos = slices.Clone(h.Stop.Photos)
+	for i, photo := range h.Stop.Photos {
+		h.Stop.Photos[i].Image = smallphoto.CutHead(ctx, a.faces, photo.Image)
 	}
 }
 

@@ -25,8 +25,7 @@ const (
 
 var errUnreadable = errors.New("the photo is no JPEG of at most 4 megapixels")
 
-// shrink returns a JPEG of at most maxBytes with the heads around some faces, or with the whole photo if there are none.
-func shrink(photo []byte, faces ...watchlist.Box) ([]byte, error) {
+func decodePhoto(photo []byte) (image.Image, error) {
 	size, err := jpeg.DecodeConfig(bytes.NewReader(photo))
 	if err != nil || size.Width*size.Height > maxPixels {
 		return nil, errUnreadable
@@ -34,6 +33,15 @@ func shrink(photo []byte, faces ...watchlist.Box) ([]byte, error) {
 	source, err := jpeg.Decode(bytes.NewReader(photo))
 	if err != nil || source.Bounds().Empty() {
 		return nil, errUnreadable
+	}
+	return source, nil
+}
+
+// shrink returns a JPEG of at most maxBytes with the heads around some faces, or with the whole photo if there are none.
+func shrink(photo []byte, faces ...watchlist.Box) ([]byte, error) {
+	source, err := decodePhoto(photo)
+	if err != nil {
+		return nil, err
 	}
 	var part image.Rectangle
 	for _, face := range faces {

@@ -124,7 +124,7 @@ func (rs *Records) DescribeAlert(
 		out.Action = gen.Action(e.Action)
 	}
 	if v.GroupsOf(e).Has(sharing.Photo) {
-		out.Faces = wire.MapOrNil(e.Faces, func(f watchlist.Face) string { return f.ID })
+		out.Faces = wire.MapOrNil(wire.OrderFaces(e), func(f watchlist.Face) string { return f.ID })
 	}
 	out.Revision = int64(e.Revision)
 	out.Changed = searched != 0 && e.Revision != searched

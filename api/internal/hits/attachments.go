@@ -165,7 +165,8 @@ func attachedTravellerIn(in *gen.Traveller) watchlist.Traveller {
 func attachedTravellerOut(t *watchlist.Traveller) gen.Traveller {
 	return gen.Traveller{
 		Names: t.Names, Birth: t.Birth, BirthPlace: t.BirthPlace, Sex: gen.Sex(t.Sex),
-		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents), FromDocument: wire.CastAll[gen.StatedField](t.FromDocument),
+		Nationality: string(t.Nationality), Parents: wire.ParentsOut(t.Parents),
+		FromDocument: wire.CastAll[gen.StatedField](t.FromDocument),
 		Documents: wire.MapOrNil(t.Documents, func(d watchlist.TravellerDocument) gen.TravellerDocument {
 			return gen.TravellerDocument{Number: d.Number, Issuer: string(d.Issuer)}
 		}),

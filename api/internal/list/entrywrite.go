@@ -45,8 +45,8 @@ type Editor struct {
 
 // CreateEntry enrols a person.
 func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObject) (gen.CreateEntryResponseObject, error) {
-	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
+	c.KeepsPictures = req.Params.XKeepPictures
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
 	origin, err := h.Access.Owner(c)
 	if err != nil {

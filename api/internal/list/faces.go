@@ -70,8 +70,8 @@ func refuseDuplicateFace(others []watchlist.Face, f *watchlist.Face, pointer str
 
 // AddFace adds a face to an entry.
 func (h *Editor) AddFace(ctx context.Context, req gen.AddFaceRequestObject) (gen.AddFaceResponseObject, error) {
-	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
+	c.KeepsPictures = req.Params.XKeepPictures
 	in := req.JSONBody
 	if req.MultipartBody != nil {
 		var err error

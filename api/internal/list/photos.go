@@ -16,6 +16,7 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -82,9 +83,9 @@ func (h *Reader) findOwnPortraits(c *request.Call, ids []gen.EntryId) ([]*watchl
 	return found, nil
 }
 
-// firstPhoto returns an entry's first photo, or "" if it has templates only.
+// firstPhoto returns the photo of an entry that is shown first, or "" if it has templates only.
 func firstPhoto(e *watchlist.Entry) watchlist.BlobID {
-	for _, face := range e.Faces {
+	for _, face := range wire.OrderFaces(e) {
 		if face.Photo != "" {
 			return face.Photo
 		}

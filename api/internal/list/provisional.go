@@ -44,8 +44,8 @@ func (h *Editor) ListProvisional(ctx context.Context, _ gen.ListProvisionalReque
 func (h *Editor) CreateProvisional(
 	ctx context.Context, req gen.CreateProvisionalRequestObject,
 ) (gen.CreateProvisionalResponseObject, error) {
-	request.CallOf(ctx).KeepsPictures = req.Params.XKeepPictures
 	c := request.CallOf(ctx)
+	c.KeepsPictures = req.Params.XKeepPictures
 	if h.Consistency.Stamp().Connected {
 		return nil, request.Fail("still_connected")
 	}

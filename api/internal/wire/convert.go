@@ -95,6 +95,19 @@ func MeasuredOut(m watchlist.FaceMeasure) gen.FaceMeasure {
 	return gen.FaceMeasure{Component: m.Component, Value: Finite(m.Value), Limit: Finite(m.Limit)}
 }
 
+// OrderFaces returns an entry's faces as they are shown beside a traveller: mere pictures come last.
+func OrderFaces(e *watchlist.Entry) []watchlist.Face {
+	var portraits, pictures []watchlist.Face
+	for _, f := range e.Faces {
+		if f.IsPictureOnly() {
+			pictures = append(pictures, f)
+		} else {
+			portraits = append(portraits, f)
+		}
+	}
+	return append(portraits, pictures...)
+}
+
 // FaceOut converts a face of an entry whose review is due at reviewBy.
 func FaceOut(f watchlist.Face, reviewBy int64) gen.Face {
 	quality := QualityOut(f.Quality)

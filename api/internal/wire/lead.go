@@ -96,7 +96,7 @@ func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candid
 		Action: gen.Action(e.Action), Caveats: e.Caveats, Specimen: e.Specimen,
 		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 		Names: Map(e.Names, nameOut), Births: Map(e.Births, BirthOut),
-		Faces:    Map(e.Faces, func(f watchlist.Face) string { return f.ID }),
+		Faces:    Map(OrderFaces(e), func(f watchlist.Face) string { return f.ID }),
 		Evidence: Map(c.Evidence, func(v watchlist.Evidence) gen.Evidence { return evidenceOut(v, explain) }),
 		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
 		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled,

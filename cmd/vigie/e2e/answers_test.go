@@ -97,7 +97,8 @@ func (q questioning) settleNamesake(entry string) {
 	q.officer.has(q.officer.ok(search...), "not a suspect", "only the second line sees the entry")
 	q.admin.has(string(call(q.t, q.c, 0, "GET", "/v1/audit?limit=500", nil).body), "cannot_answer=parents_of_traveller")
 	for _, verdict := range []string{"confirmed", "not_same_person"} {
-		q.officer.fails(exitFailure, "second line", "hit", "report", "--lead", q.saveLead(text), "--verdict", verdict, "--ground", "interview")
+		q.officer.fails(exitFailure, "second line",
+			"hit", "report", "--lead", q.saveLead(text), "--verdict", verdict, "--ground", "interview")
 	}
 	taken := q.report(q.officer, text, "possible")
 	shift := q.officer.ok("hit", "shift", "--json")
@@ -127,7 +128,8 @@ func (q questioning) referLiar() {
 		q.t.Errorf("parents from a document count as stated:\n%s", out)
 	}
 	var taken client.VerdictTaken
-	out := q.officer.ok("hit", "report", "--lead", q.saveLead(lead), "--verdict", "possible", "--father", "Ousmane", "--mother", "X", "--json")
+	out := q.officer.ok("hit", "report", "--lead", q.saveLead(lead), "--verdict", "possible",
+		"--father", "Ousmane", "--mother", "X", "--json")
 	must(q.t, json.Unmarshal([]byte(out), &taken))
 	q.second.has(q.second.ok("hit", "traveller", taken.Id), "father (stated): different", "mother (stated): unknown")
 	q.second.ok("hit", "decide", taken.Id, "--verdict", "confirmed", "--ground", "fingerprints")
