@@ -118,6 +118,8 @@ type query struct {
 	// each.
 	spaces []space
 	points []watchlist.OperatingPoint
+	// shifts are how far the thresholds of each space have moved for this probe; see normalisePoints.
+	shifts map[int]float64
 	// counts says how common words and nationalities are on the list.
 	counts listCounts
 	// thresholds decide who reaches the first line; wide lists the others too.

@@ -59,6 +59,9 @@ func (m *Matcher) Replay(ctx context.Context, r watchlist.ReplayQuery) (*watchli
 	if err := m.guard("frames", func() error { return q.takeProbes(ctx) }); err != nil {
 		return nil, err
 	}
+	if err := m.guard("face_search", func() error { return q.normalisePoints(ctx, r.AsOf, nil) }); err != nil {
+		return nil, err
+	}
 	out.Source = q.replayPoints(&r)
 	out.Point, out.SecondPoint = shown(q.points)
 	out.Frames = q.frames()
@@ -77,7 +80,6 @@ func (m *Matcher) Replay(ctx context.Context, r watchlist.ReplayQuery) (*watchli
 // replayPoints sets the thresholds of a replay. With a score for the first encoder
 // alone, the second has the threshold of the same false match rate.
 func (q *query) replayPoints(r *watchlist.ReplayQuery) watchlist.ThresholdSource {
-	q.points = q.operatingPoints()
 	first := len(q.spaces) - 1
 	for i, s := range q.spaces {
 		op := &q.points[i]

@@ -131,6 +131,7 @@ func (q *query) pointsAt(target float64) []watchlist.OperatingPoint {
 	for i := range out {
 		out[i].TargetFPIR = target
 	}
+	q.shiftPoints(out)
 	return out
 }
 

@@ -45,9 +45,11 @@ func (q *query) search(ctx context.Context) error {
 		})
 	}
 	if len(q.probes) > 0 {
-		q.points = q.operatingPoints()
-		q.lead.OperatingPoint, q.lead.SecondPoint = shown(q.points)
 		run("face_search", &face, func(ctx context.Context) (err error) {
+			if err := q.normalisePoints(ctx, q.asOf, q.load.matchable); err != nil {
+				return err
+			}
+			q.lead.OperatingPoint, q.lead.SecondPoint = shown(q.points)
 			q.found.faces, facesMore, err = q.searchFaces(ctx, faceDepth, q.asOf, q.load.matchable)
 			if err == nil && q.parts {
 				err = q.searchParts(ctx, q.found.faces)

@@ -49,8 +49,10 @@ func checkLead(t testing.TB, lead *watchlist.Lead, by map[string]*models.Calibra
 		t.Errorf("the lead names %q and %q", version, lead.OperatingPoint.Calibration)
 		return version
 	}
-	if _, want := c.OperatingPoint(lead.OperatingPoint.TargetFPIR, lead.OperatingPoint.GallerySize); lead.OperatingPoint.Threshold != want {
-		t.Errorf("threshold %v under %s, want %v", lead.OperatingPoint.Threshold, version, want)
+	// The probe's neighbours move the calibration's threshold by a few whole hundredths.
+	_, unmoved := c.OperatingPoint(lead.OperatingPoint.TargetFPIR, lead.OperatingPoint.GallerySize)
+	if shift := 100 * (lead.OperatingPoint.Threshold - unmoved); math.Abs(shift-math.Round(shift)) > 1e-9 || math.Abs(shift) > 12.5 {
+		t.Errorf("threshold %v under %s, whose own is %v", lead.OperatingPoint.Threshold, version, unmoved)
 	}
 	for _, x := range lead.Candidates {
 		tpl, err := watchlist.DecodeTemplate(x.Entry.Faces[0].Template)
