@@ -16,8 +16,8 @@ import (
 // merely speaks against: a blurred photo of the wanted person must not hide them.
 const AnotherPerson = -2
 
-// asUnlike is the share of strangers who score as high as AnotherPerson or higher, in the
-// shipped calibration: 0.11.
+// asUnlike is the share of strangers who score as high as AnotherPerson or higher, in
+// dlib's calibration on official portraits: 0.11.
 const asUnlike = 0.1
 
 // clearlyAnother reports whether a score is that of another person. A calibration on fewer

@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"bytes"
 	"testing"
 
 	"vigie/models"
@@ -145,7 +146,7 @@ func (f floored) LLR(score float64) float64 { return max(f.Calibration.LLR(score
 // TestClearlyAnother: a country's own calibration, of 30 mated pairs, protects a victim as
 // the shipped one does, and shows a wanted person at no lower score.
 func TestClearlyAnother(t *testing.T) {
-	c, err := models.DefaultCalibration()
+	c, err := models.LoadCalibration(bytes.NewReader(models.EarlierCalibration(models.DlibModel)))
 	if err != nil {
 		t.Fatal(err)
 	}

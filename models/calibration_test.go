@@ -57,7 +57,7 @@ func checkCurves(t *testing.T, c *Calibration) {
 	for _, one := range c.DET() {
 		curves[one.Group] = one
 	}
-	if err := checkDET(c.DET()); err != nil || len(curves) != 4 || curves[""].Persons < 1400 {
+	if err := checkDET(c.DET()); err != nil || len(curves) != 5 || curves[""].Persons < 1400 {
 		t.Errorf("curves of %d groups, %v", len(curves), err)
 	}
 	for _, f := range c.Data().Folds {
@@ -120,7 +120,7 @@ func TestWriteAndLoad(t *testing.T) {
 		"unknown field": strings.Replace(good, `"model"`, `"colour": 1, "model"`, 1),
 		"newer format":  strings.Replace(good, `"format_version": 1`, `"format_version": 2`, 1),
 		"other format":  strings.Replace(good, CalibrationFormat, "something", 1),
-		"changed":       strings.Replace(good, `"persons": 997`, `"persons": 998`, 1),
+		"changed":       strings.Replace(good, `"persons": `, `"persons": 1`, 1),
 		"cut":           good[:len(good)/2],
 	} {
 		if bad == good {

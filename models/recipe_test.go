@@ -139,9 +139,8 @@ func TestBuiltinCalibrations(t *testing.T) {
 	if c, err := BuiltinCalibration(DlibModel); err != nil || c.Version() != shipped(t).Version() {
 		t.Errorf("dlib: %v", err)
 	}
-	for _, name := range []string{"faceplugin-0.0.1", RecommendedRecipe} {
-		checkBuiltinCalibration(t, name)
-	}
+	checkBuiltinCalibration(t, "faceplugin-0.0.1", 3)
+	checkBuiltinCalibration(t, RecommendedRecipe, 4)
 	sface, err := OpenRecipe("sface-2021dec")
 	if err != nil {
 		t.Fatal(err)
@@ -151,7 +150,7 @@ func TestBuiltinCalibrations(t *testing.T) {
 	}
 }
 
-func checkBuiltinCalibration(t *testing.T, recipe string) {
+func checkBuiltinCalibration(t *testing.T, recipe string, groups int) {
 	t.Helper()
 	r, err := OpenRecipe(recipe)
 	if err != nil {
@@ -169,7 +168,7 @@ func checkBuiltinCalibration(t *testing.T, recipe string) {
 		second.Within != r.Comparison.Within || second.Margin != r.Comparison.Margin {
 		t.Errorf("the calibration is not the recipe's: %s, %+v", c.Model(), r.Comparison)
 	}
-	if len(d.Cohort.Groups) != 3 || d.FMR.Group != "west_african" || d.FMR.Pairs < 200_000 {
+	if len(d.Cohort.Groups) != groups || d.FMR.Group != "west_african" || d.FMR.Pairs < 200_000 {
 		t.Errorf("cohort %q, false match rates on %s", c.Cohort(), d.FMR.Group)
 	}
 	for _, f := range d.Folds {

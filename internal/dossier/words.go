@@ -23,7 +23,7 @@ var words = map[string]string{
 	"inquiry_check": "contrôle d'investigation", "specific_check": "contrôle spécifique", "seize_document": "saisir le document",
 	"search": "recherche", "read": "consultation", "write": "modification", "export": "communication", "policy": "réglage",
 	"cluster": "exploitation", "alert": "alerte",
-	"us": "États-Unis", "us_black": "États-Unis, personnes noires", "west_african": "Afrique de l'Ouest",
+	"us": "États-Unis", "us_black": "États-Unis, personnes noires", "west_african": "Afrique de l'Ouest", "press": "photos de presse",
 	"core": "mesure demandée", "identity": "identité", "templates": "gabarits de visage", "documents": "documents", "photo": "photos",
 	"case":         "affaire, faits et appréciations",
 	"border_check": "contrôle frontalier", "second_line_check": "deuxième ligne", "investigation": "enquête", "test": "essai",

@@ -191,8 +191,8 @@ func (m *Manager) replayArchived(ctx context.Context, q watchlist.ReplayQuery, x
 
 // loadArchivedCalibration loads a calibration of the history.
 func (m *Manager) loadArchivedCalibration(ctx context.Context, version string) (*models.Calibration, error) {
-	if version == m.shipped.Version() {
-		return m.shipped, nil
+	if c := m.findBuiltIn(version); c != nil {
+		return c, nil
 	}
 	for _, d := range *m.history.Load() {
 		if d.Version == version {

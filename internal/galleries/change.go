@@ -34,15 +34,35 @@ const (
 // target is the calibration that this node should compare with.
 type target struct {
 	version string
-	file    watchlist.BlobID // file is "" for the shipped calibration.
+	file    watchlist.BlobID // file is "" if nobody has decided.
 }
 
-// targetOf returns the calibration of the last decision, or the shipped calibration if there is no decision.
+// targetOf returns the calibration of the last decision, or the default if there is no decision.
 func (m *Manager) targetOf(history []watchlist.CalibrationDecision) target {
-	if n := len(history); n > 0 && history[n-1].Version != m.shipped.Version() {
+	if n := len(history); n > 0 {
 		return target{history[n-1].Version, history[n-1].File}
 	}
-	return target{version: m.shipped.Version()}
+	return target{version: m.defaultCalibration().Version()}
+}
+
+// defaultCalibration returns what is in force without a decision: the file of the release that made the cluster. A new
+// cluster records a decision for dlib alone, and an upgrade must not change the second encoder's calibration either.
+func (m *Manager) defaultCalibration() *models.Calibration {
+	all := *m.all.Load()
+	if m.earlier != nil && len(all) > 0 && all[0].Version == models.EarlierVersion {
+		return m.earlier
+	}
+	return m.shipped
+}
+
+// findBuiltIn returns the calibration of a version if the program carries it, or nil.
+func (m *Manager) findBuiltIn(version string) *models.Calibration {
+	for _, c := range []*models.Calibration{m.shipped, m.earlier} {
+		if c != nil && c.Version() == version {
+			return c
+		}
+	}
+	return nil
 }
 
 // followDecisions switches to the calibration in force whenever that changes, and retries after a failure.
@@ -110,8 +130,8 @@ func (m *Manager) switchTo(ctx context.Context, to target) error {
 
 // fetchCalibration gets a calibration file from this disk or from any other node.
 func (m *Manager) fetchCalibration(ctx context.Context, to target) (*models.Calibration, error) {
-	if to.file == "" {
-		return m.shipped, nil
+	if c := m.findBuiltIn(to.version); c != nil {
+		return c, nil
 	}
 	b, err := m.files.Get(ctx, to.file)
 	if err != nil {

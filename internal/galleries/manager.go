@@ -45,6 +45,8 @@ type Registry interface {
 type Options struct {
 	// Shipped is the calibration file of this release.
 	Shipped []byte
+	// Earlier is the file that earlier releases shipped in its place, or nil. See Manager.defaultCalibration.
+	Earlier []byte
 	// Model names the kind of templates that this node's engine makes. Only a calibration for that model can be used.
 	Model string
 	// Gallery tunes every gallery.
@@ -62,6 +64,7 @@ type Options struct {
 type Manager struct {
 	opt        Options
 	shipped    *models.Calibration
+	earlier    *models.Calibration
 	files      Files
 	reg        Registry
 	newMatcher func(*models.Calibration, *face.Gallery) (Matcher, error)
@@ -100,6 +103,12 @@ func New(o Options) (*Manager, error) {
 		return nil, fmt.Errorf("the built-in calibration is for %q, the engine makes %q", shipped.Model(), o.Model)
 	}
 	m := &Manager{opt: o, shipped: shipped, wakeup: make(chan struct{}, 1)}
+	if o.Earlier != nil {
+		m.earlier, err = parseCalibration(o.Earlier)
+		if err != nil {
+			return nil, fmt.Errorf("the earlier built-in calibration: %w", err)
+		}
+	}
 	m.archives.dir, m.archives.token = o.Dir, make(chan struct{}, 1)
 	m.history.Store(&[]watchlist.CalibrationDecision{})
 	m.all.Store(&[]watchlist.CalibrationDecision{})

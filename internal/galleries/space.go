@@ -99,7 +99,7 @@ func (m *Manager) chooseInitial(history []watchlist.CalibrationDecision) *space 
 }
 
 // listUsable returns the calibrations that this node could start with: the decided ones, newest first, then the
-// shipped one.
+// default.
 func (m *Manager) listUsable(history []watchlist.CalibrationDecision) []*models.Calibration {
 	var out []*models.Calibration
 	seen := map[string]bool{}
@@ -116,19 +116,16 @@ func (m *Manager) listUsable(history []watchlist.CalibrationDecision) []*models.
 		}
 		out = append(out, c)
 	}
-	if !seen[m.shipped.Version()] {
-		out = append(out, m.shipped)
-	}
-	if len(out) == 0 {
-		out = append(out, m.shipped)
+	if c := m.defaultCalibration(); !seen[c.Version()] {
+		out = append(out, c)
 	}
 	return out
 }
 
 // loadLocal loads the calibration of a decision from this disk.
 func (m *Manager) loadLocal(d watchlist.CalibrationDecision) (*models.Calibration, error) {
-	if d.Version == m.shipped.Version() {
-		return m.shipped, nil
+	if c := m.findBuiltIn(d.Version); c != nil {
+		return c, nil
 	}
 	if m.files == nil {
 		return nil, watchlist.ErrNotFound

@@ -73,6 +73,7 @@ func (s *server) openIndexes(context.Context) error {
 func (s *server) openGalleries(k *kernel.Set) (err error) {
 	first := galleries.Options{
 		Shipped: models.ShippedCalibration(),
+		Earlier: models.EarlierCalibration(models.DlibModel),
 		Model:   models.DlibModel,
 		Gallery: face.Options{Kernel: k, MaxWaiting: s.conf.Match.MaxWaiting, History: uint64(s.conf.Match.History), Logger: s.log},
 		Dir:     filepath.Join(s.conf.Node.DataDir, GalleryFolder),
@@ -90,6 +91,10 @@ func (s *server) openGalleries(k *kernel.Set) (err error) {
 		}
 		second.Shipped = calibration.Bytes()
 		second.Model = s.second.Calibration.Model()
+		second.Earlier = nil
+		if s.conf.Faces.Second.Calibration == "" {
+			second.Earlier = models.EarlierCalibration(second.Model)
+		}
 		second.NoArchive = true
 		second.Logger = s.log.With("gallery", "second")
 		first.Gallery.Elsewhere, second.Gallery.Elsewhere = second.Model, first.Model

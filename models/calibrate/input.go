@@ -15,6 +15,9 @@ type Sample struct {
 	// Template is what enrolment makes of the photo. Probe is what a search makes
 	// of it; nil where both are the same.
 	Template, Probe []float32
+	// Degraded are the templates of copies of the photo in poor conditions, if any. They teach the space which
+	// directions show a condition and not a person, and are never compared.
+	Degraded [][]float32
 }
 
 // Values gives the sample with the values from and up to to of its templates.
@@ -22,6 +25,10 @@ func (s Sample) Values(from, to int) Sample {
 	s.Template = s.Template[from:to]
 	if s.Probe != nil {
 		s.Probe = s.Probe[from:to]
+	}
+	s.Degraded = slices.Clone(s.Degraded)
+	for i, t := range s.Degraded {
+		s.Degraded[i] = t[from:to]
 	}
 	return s
 }
@@ -160,7 +167,7 @@ func (in Input) check(o Options) (dim int, err error) {
 			if dim == 0 {
 				dim = len(s.Template)
 			}
-			for _, t := range [][]float32{s.Template, s.probe()} {
+			for _, t := range append([][]float32{s.Template, s.probe()}, s.Degraded...) {
 				if len(t) != dim || dim < 2 {
 					return 0, fmt.Errorf("group %s holds templates of %d and %d values", g.Name, dim, len(t))
 				}

@@ -62,12 +62,10 @@ func fitFMR(group string, persons int, strangers []comparison) (models.FMRModel,
 	return m, nil
 }
 
-// addMargin multiplies the false match rates of 1e-3 and below by margin, which raises the thresholds of searches. The
-// tail continues from the table's last row, so it is raised too. Rates of 1e-2 and above stay as they were counted, and
-// the factor grows evenly in between, so that the table keeps falling for a margin below 10.
+// addMargin raises the rates of a table by a margin. The tail continues from the table's last row, so it is raised too.
 func addMargin(rates []float64, margin float64) {
 	for i, rate := range rates {
-		rates[i] *= math.Pow(max(margin, 1), min(max(math.Log10(1e-2/rate), 0), 1))
+		rates[i] = models.AddMargin(rate, margin)
 	}
 }
 

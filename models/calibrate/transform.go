@@ -55,7 +55,11 @@ func fitTransform(groups []Group, weights []float64, part Part, from int) (*tran
 			}
 		}
 	}
-	if err := t.whiten(mat.NewSymDense(dim, sum)); err != nil || part.Within == 0 {
+	cov := mat.NewSymDense(dim, sum)
+	if err := addDegraded(cov, groups, from); err != nil {
+		return nil, err
+	}
+	if err := t.whiten(cov); err != nil || part.Within == 0 {
 		return t, err
 	}
 	return t, t.dampWithin(groups, weights, from, part.Within)

@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/internal/dossier"
+	"vigie/models"
 )
 
 // testE2EL28PrivacyDossier: the file for the data protection authority says what is in
@@ -25,9 +26,14 @@ func testE2EL28PrivacyDossier(t *testing.T, c *clustertest.Cluster) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	shipped, err := models.DefaultCalibration()
+	if err != nil {
+		t.Fatal(err)
+	}
 	page := string(b)
 	for _, want := range []string{
-		"DPAF, Dakar", "BP 12, Dakar", "contrôle frontalier", "passeur", "effacée au bout de 30 jours", "cb8e25f7f1ac9", "Afrique de l&#39;Ouest", "Aucun pays partenaire", "À compléter avant le dépôt", "node1", "Personnes qui demandent", "dossier-gate",
+		"DPAF, Dakar", "BP 12, Dakar", "contrôle frontalier", "passeur", "effacée au bout de 30 jours", shipped.Version(),
+		"Afrique de l&#39;Ouest", "Aucun pays partenaire", "À compléter avant le dépôt", "node1", "Personnes qui demandent", "dossier-gate",
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q", want)

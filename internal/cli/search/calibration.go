@@ -55,7 +55,7 @@ func calibrationHistoryCmd(env *cli.Env) *cobra.Command {
 
 func calibrationAdoptCmd(env *cli.Env) *cobra.Command {
 	var reason, previous string
-	var dry, shipped bool
+	var dry, shipped, second bool
 	cmd := &cobra.Command{
 		Use: "adopt FILE --reason TEXT", Short: "Put a calibration file in force", Args: cli.Args(cobra.MaximumNArgs(1), "one file"),
 		Long: `Checks the file, brings it to a majority of the nodes and records the decision with who,
@@ -77,12 +77,12 @@ go on with dlib's.`,
 			if reason == "" {
 				return cli.Usagef("say why: --reason TEXT, at least 10 characters; it is recorded for good")
 			}
-			file := models.ShippedCalibration()
-			if !shipped {
-				var err error
-				if file, err = os.ReadFile(args[0]); err != nil {
-					return err
-				}
+			if second && !shipped {
+				return cli.Usagef("--second goes with --shipped; a file says by itself which encoders it is for")
+			}
+			file, err := readCalibrationFile(args, second)
+			if err != nil {
+				return err
 			}
 			return adoptCalibration(env, cmd,
 				client.CalibrationAdopt{File: file, Previous: client.CalibrationVersion(previous), Reason: reason, DryRun: dry})
@@ -92,7 +92,29 @@ go on with dlib's.`,
 	cmd.Flags().StringVar(&previous, "previous", "", "the version that must be in force (default: the one that is)")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "only show what would change")
 	cmd.Flags().BoolVar(&shipped, "shipped", false, "take the calibration that this program brings")
+	cmd.Flags().BoolVar(&second, "second", false, "with --shipped: the one for dlib and the recommended second encoder")
 	return cmd
+}
+
+// readCalibrationFile returns the file that args name or, without one, a calibration that the program carries.
+func readCalibrationFile(args []string, second bool) ([]byte, error) {
+	switch {
+	case len(args) > 0:
+		return os.ReadFile(args[0])
+	case !second:
+		return models.ShippedCalibration(), nil
+	}
+	recipe, err := models.OpenRecipe(models.RecommendedRecipe)
+	if err != nil {
+		return nil, err
+	}
+	c, err := models.BuiltinCalibration(recipe.CompositeModel())
+	if err != nil {
+		return nil, err
+	}
+	var file bytes.Buffer
+	err = c.Data().Write(&file)
+	return file.Bytes(), err
 }
 
 func adoptCalibration(env *cli.Env, cmd *cobra.Command, in client.CalibrationAdopt) error {
@@ -134,6 +156,9 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 			cli.Row(w, "  decision", "none: each node takes what its configuration names; 'vigie calibration adopt' records one")
 		} else {
 			writeDecision(w, "  decided", cal.History, s.Version)
+		}
+		if !s.Recorded && s.Configured != s.Version {
+			cli.Row(w, "  shipped", s.Configured, "this node's release brings another: 'vigie calibration adopt --shipped --second'")
 		}
 		if s.Recorded && s.Configured != s.Version {
 			cli.Row(w, "  configured", s.Configured, "this node's configuration names another; the decision counts")

@@ -381,6 +381,7 @@ const en: Words = {
   'cohort.all': 'All groups',
   'cohort.west_african': 'West Africa',
   'cohort.us': 'United States',
+  'cohort.press': 'Press photos',
   'cohort.us_black': 'United States, Black persons',
   'det.list': 'With {n} faces on the list, the threshold is set so that two different people are confused once in {strangers} comparisons.',
   'det.less': 'In the group with the most errors, fewer than {n} wanted persons in 100 would be missed.',

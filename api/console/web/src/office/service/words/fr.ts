@@ -369,6 +369,7 @@ const fr = {
   'cohort.all': 'Tous ensemble',
   'cohort.west_african': 'Afrique de l’Ouest',
   'cohort.us': 'États-Unis',
+  'cohort.press': 'Photos de presse',
   'cohort.us_black': 'États-Unis, personnes noires',
   'det.list': 'Avec {n} visages dans la liste, le seuil est tel qu’un inconnu ressemble assez à une personne une fois sur {strangers}.',
   'det.less': 'Du groupe le moins bien reconnu, moins de {n} personnes sur 100 seraient manquées.',

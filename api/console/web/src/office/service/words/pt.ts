@@ -380,6 +380,7 @@ const pt: Words = {
   'cohort.all': 'Todos os grupos',
   'cohort.west_african': 'África Ocidental',
   'cohort.us': 'Estados Unidos',
+  'cohort.press': 'Fotos de imprensa',
   'cohort.us_black': 'Estados Unidos, pessoas negras',
   'det.list': 'Com {n} rostos na lista, o limiar confunde duas pessoas diferentes uma vez em cada {strangers} comparações.',
   'det.less': 'No grupo com mais erros, menos de {n} em cada 100 pessoas procuradas não seriam reconhecidas.',
