@@ -1,7 +1,7 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
 .PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
-.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-names soak bench-thin-link bench-post
+.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-post
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
@@ -21,10 +21,13 @@ INTEL = $(VIGIE_TESTDATA)/models/reid-0095
 bench-encoder: models
 	@if [ -d "$(INTEL)" ]; then $(MAKE) --no-print-directory models-recommended FROM="$(INTEL)"; fi
 
-bench-faces: bench-encoder ## error rates per group on VIGIE_TESTDATA's photos
-	@if [ ! -d "$(VIGIE_TESTDATA)/faces" ]; then echo "*** SKIPPED bench-faces: no photos in $(VIGIE_TESTDATA)/faces; set VIGIE_TESTDATA" >&2; exit 0; fi; \
-	$(LAY_OUT_FACES) && \
+BORDER = -faces var/faces -press "$(VIGIE_TESTDATA)/faces-wild/lfw"
+bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: per group, in press photos and in poor conditions
 	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces $(BENCH)
+	$(GO) run ./benchmarks/cmd/bench -area border $(BORDER) $(BENCH)
+
+calibrate-faces: bench-encoder var/faces ## the shipped calibrations, fitted to VIGIE_TESTDATA's photos
+	$(GO) run ./benchmarks/cmd/bench -area calibrations $(BORDER) $(BENCH)
 
 var/bench/peers: benchmarks/peers/peers.cc | deps
 	@mkdir -p var/bench

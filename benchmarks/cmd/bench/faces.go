@@ -23,33 +23,30 @@ import (
 // others, a minute on two cores.
 const degradedPersons = 29
 
-// measureFaces evaluates dlib alone on a folder of labelled photos, and with the
-// recommended encoder beside it where `make models-recommended` has installed that. Then
-// each photo goes through both encoders once, and dlib alone is dlib's part of that.
+// measureFaces evaluates dlib alone on a folder of labelled photos, and then the recommended models, where
+// `make models-recommended` has installed them.
 func measureFaces(ctx context.Context, f flags) error {
-	second, err := f.second()
-	if err != nil {
-		return err
-	}
-	engine, err := face.NewEngine(face.Options{ModelDir: f.models, Second: second, Workers: runtime.NumCPU(), Logger: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		return fmt.Errorf("start the face engine: %w", err)
-	}
-	defer func() { _ = engine.Close() }()
-	once := newOnce(engine)
-	var dlib evalfaces.Engine = once
-	if second != nil {
-		dlib = dlibOf{once}
-	}
 	if f.only != "second" {
-		if err := f.measure(ctx, dlib, strings.Replace(engine.Pipeline(), engine.Model(), dlib.Model(), 1), "faces", "dlib alone"); err != nil {
+		if err := f.measure(ctx, nil, "faces", "dlib alone"); err != nil {
 			return err
 		}
 	}
-	if second == nil {
-		return nil
+	second, err := f.second()
+	if err != nil || second == nil {
+		return err
 	}
-	return f.measure(ctx, once, engine.Pipeline(), "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
+	return f.measure(ctx, second, "faces-second", "dlib and "+models.RecommendedRecipe+", as recommended")
+}
+
+// startEngine starts a face engine, with a second encoder unless second is nil.
+func (f flags) startEngine(second *onnx.Options) (*face.Engine, error) {
+	engine, err := face.NewEngine(face.Options{
+		ModelDir: f.models, Second: second, Workers: runtime.NumCPU(), Queue: 1000, Logger: slog.New(slog.DiscardHandler),
+	})
+	if err != nil {
+		return nil, fmt.Errorf("start the face engine: %w", err)
+	}
+	return engine, nil
 }
 
 // second says how to run the recommended second encoder; nil if it is not installed.
@@ -71,7 +68,12 @@ func (f flags) second() (*onnx.Options, error) {
 
 // measure evaluates an engine with its built-in calibration and puts the
 // calibration's own person-disjoint table beside the result.
-func (f flags) measure(ctx context.Context, engine evalfaces.Engine, pipeline, name, title string) error {
+func (f flags) measure(ctx context.Context, second *onnx.Options, name, title string) error {
+	engine, err := f.startEngine(second)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = engine.Close() }()
 	cal, err := models.BuiltinCalibration(engine.Model())
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
@@ -82,7 +84,7 @@ func (f flags) measure(ctx context.Context, engine evalfaces.Engine, pipeline, n
 		}
 	}}
 	if f.templates != "" {
-		if o.Cache, err = evalfaces.OpenCache(f.templates, pipeline); err != nil {
+		if o.Cache, err = evalfaces.OpenCache(f.templates, engine.Pipeline()); err != nil {
 			return err
 		}
 		defer func() { _ = o.Cache.Close(true) }()
@@ -90,9 +92,6 @@ func (f flags) measure(ctx context.Context, engine evalfaces.Engine, pipeline, n
 	report, err := evalfaces.Run(ctx, f.faces, engine, cal, o)
 	if err != nil {
 		return fmt.Errorf("evaluate the faces: %w", err)
-	}
-	if _, part := engine.(dlibOf); part {
-		report.Notes = append(report.Notes, "The photos went through both encoders once: these are dlib's values of that, and the stage times are without the other's.")
 	}
 	if busy(f.machine) {
 		report.Notes = append(report.Notes, "The machine was busy (load before "+f.machine.LoadAvg+
@@ -126,9 +125,9 @@ func encodeWithInstalled(ctx context.Context, f flags) (*evalfaces.Set, error) {
 	if err != nil {
 		return nil, err
 	}
-	engine, err := face.NewEngine(face.Options{ModelDir: f.models, Second: second, Queue: 1000, Logger: slog.New(slog.DiscardHandler)})
+	engine, err := f.startEngine(second)
 	if err != nil {
-		return nil, fmt.Errorf("start the face engine: %w", err)
+		return nil, err
 	}
 	defer func() { _ = engine.Close() }()
 	var o evalfaces.Options

@@ -32,7 +32,7 @@ type flags struct {
 	faces, portraits, portrait     string
 	names, list, templates, models string
 	big, loopback, quick           bool
-	parts                          string
+	parts, press                   string
 	clients, entries, rounds       int
 	within                         time.Duration
 	seed                           uint64
@@ -44,6 +44,8 @@ type flags struct {
 var areas = map[string]func(context.Context, flags) error{
 	"core":              measureCore,
 	"faces":             measureFaces,
+	"border":            measureBorder,
+	"calibrations":      fitShipped,
 	"search":            measureSearch,
 	"morphs":            measureMorphs,
 	"recaptures":        measureRecaptures,
@@ -65,8 +67,9 @@ func run(ctx context.Context) (err error) {
 	f := flags{machine: benchmarks.ThisMachine(time.Now())}
 	flag.StringVar(&f.binary, "binary", "bin/vigie", "the program to measure")
 	flag.StringVar(&f.area, "area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, backup, "+
-		"cluster, regional, security, security-requests, security-images")
+		"cluster, regional, security, security-requests, security-images, border; calibrations fits the shipped ones")
 	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs, recaptures and desk: DIR/<group>/<person>/<photo>.jpg")
+	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
 	flag.StringVar(&f.names, "names", "", "for -area names, desk and manifest: the folder of labelled names")
 	flag.StringVar(&f.templates, "templates", "", "for -area faces and desk: a private folder that keeps templates between runs")

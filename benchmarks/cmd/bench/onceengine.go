@@ -4,12 +4,9 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
-	"slices"
 	"sync"
 
 	"vigie/benchmarks/evalfaces"
-	"vigie/matcher/face"
-	"vigie/models"
 	"vigie/watchlist"
 )
 
@@ -41,6 +38,9 @@ func newOnce(e evalfaces.Engine) *onceEngine {
 }
 
 func (o *onceEngine) make(p watchlist.Photo, both bool, f func() onceMade) onceMade {
+	if p.Face != nil {
+		return f() // The same photo gives another answer with a box.
+	}
 	key := onceKey{sha256.Sum256(p.Bytes), both}
 	o.mu.Lock()
 	m, ok := o.have[key]
@@ -74,34 +74,4 @@ func (o *onceEngine) Extract(ctx context.Context, p watchlist.Photo) (watchlist.
 		return m
 	})
 	return m.probe, m.stages, m.err
-}
-
-// dlibOf gives the first encoder's part of another engine's composite templates: the
-// templates that it makes alone (TestCompositeTemplate).
-type dlibOf struct{ evalfaces.Engine }
-
-// Model implements evalfaces.Engine.
-func (dlibOf) Model() string { return models.DlibModel }
-
-// Both implements evalfaces.Engine.
-func (d dlibOf) Both(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []float32, []watchlist.StageTime, error) {
-	probe, reference, stages, err := d.Engine.Both(ctx, p)
-	return firstPart(probe), reference[:min(len(reference), models.DlibDim)], withoutSecond(stages), err
-}
-
-// Extract implements evalfaces.Engine.
-func (d dlibOf) Extract(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
-	probe, stages, err := d.Engine.Extract(ctx, p)
-	return firstPart(probe), withoutSecond(stages), err
-}
-
-func firstPart(s watchlist.FaceSample) watchlist.FaceSample {
-	if len(s.Template) > 0 {
-		s.Template, s.Model = s.Template[:models.DlibDim], models.DlibModel
-	}
-	return s
-}
-
-func withoutSecond(stages []watchlist.StageTime) []watchlist.StageTime {
-	return slices.DeleteFunc(slices.Clone(stages), func(t watchlist.StageTime) bool { return t.Stage == face.StageSecond })
 }
