@@ -408,7 +408,9 @@ class Traveller {
       this.asked = this.kinds(request, lead)
       this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
       this.countFailedPhoto(lead)
-      this.isFaceUnchecked = Boolean(findPhotoCue(lead)) || (this.expectsFace && !this.photo)
+      // Papers with a poor portrait are checked as well as papers without one.
+      const reliesOnFace = this.photo || !this.asked.some((kind) => kind === 'name' || kind === 'document')
+      this.isFaceUnchecked = Boolean(reliesOnFace && findPhotoCue(lead)) || (this.expectsFace && !this.photo)
       this.expectsFace ||= this.isFaceUnchecked
       if (this.isTypedOver) skipQuestion()
       noteQuestion(lead)

@@ -94,7 +94,8 @@ test('a photo without a face leaves the question open, and after the second one 
   const { page, context, wrong } = await openDesk()
   await chooseFacelessPhoto(page)
   await scanPassport(page, 'QUINTRELL<<XAVIER', 'K40718265')
-  await waitForHeading(page, 'Aucune piste')
+  await waitForHeading(page, 'Visage non vérifié')
+  await press(page, 'Photo impossible')
   await page.getByText('Le visage n’a pas été comparé').waitFor()
 
   await scanPassport(page, 'DIOP<<AMADOU', 'K51120374')
