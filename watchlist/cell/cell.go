@@ -66,7 +66,7 @@ var alsoNames = makeSet("na, nan, nil, nada, sem, sans, ras, rien")
 // Empty reports whether a text says that there is no value: "Néant", "RAS", "N/A", "inconnu", "-", "#N/A" and the like.
 // Other errors of a spreadsheet, such as "####", hide a value and are not empty.
 func Empty(text string) bool {
-	return text == "" || len(text) < 24 && !strings.Contains(text, "##") && placeholders[key(text)]
+	return text == "" || text == "-0-" || len(text) < 24 && !strings.Contains(text, "##") && placeholders[key(text)]
 }
 
 // EmptyName is Empty for a surname or given name, where "Nada" and "SEM" are names.

@@ -22,7 +22,7 @@ const CodeCountryAmbiguous = "country_ambiguous"
 var (
 	countrySeparator = regexp.MustCompile(`(?i)[/,;|+&\n]|\s(et|and|e|ou|or|-)\s`)
 	// countryTitle matches the words around a country's name that do not tell countries apart.
-	countryTitle = regexp.MustCompile(`^(de )?(nationalite |nacionalidade )|^(the|la|le|l) |` +
+	countryTitle = regexp.MustCompile(`^(de )?(nationalite |nacionalidade )|^(the|la|le|l) | (citizenship|nationality)$|` +
 		`^(the )?((islamic|federal) )?(republi(que|c|ca)|rep|royaume|kingdom|reino|etat|state)( (islami(que|ca)|federale?))? ` +
 		`(of( the)?|du|de( l| la)?|d|da|do) `)
 )
@@ -140,6 +140,14 @@ var countryNames = sync.OnceValue(func() map[string][]watchlist.Country {
 	for _, region := range language.Supported.Regions() {
 		if !region.IsCountry() || region.Canonicalize() != region || !country.Assigned(watchlist.Country(region.ISO3())) {
 			continue
+		}
+		// Most English demonyms follow from the name: Georgian, Kuwaiti. A Dominican may be of two countries.
+		if name := key(display.English.Regions().Name(region)); name != "" && name != "dominica" {
+			ending := "i"
+			if strings.HasSuffix(name, "a") {
+				ending = "n"
+			}
+			names[stemDemonym(name+ending)] = []watchlist.Country{watchlist.Country(region.ISO3())}
 		}
 		for _, in := range []*display.Dictionary{
 			display.French, display.English, display.Portuguese, display.EuropeanPortuguese,

@@ -8,6 +8,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/items"
 )
 
 // The errors of document numbers.
@@ -22,6 +23,8 @@ var (
 	ErrNumberDate  = &Error{"number_date", "a date stands in place of the number: check the column, and format it as text"}
 )
 
+const wholeNumber = `(?:[A-Za-z]{1,3}\d{6,}[A-Z]?|[A-Z]{1,2} \d{6,}|\d{7,}[A-Z]?|\d\d[A-Z]{2}\d{5}|[A-Z]\d[A-Z\d]{7})`
+
 var (
 	exponent = regexp.MustCompile(`^[0-9]([.,][0-9]+[eE][+]?|[eE][+])[0-9]+$`)
 	decimals = regexp.MustCompile(`^[0-9]+[.,]0{1,2}$`)
@@ -30,10 +33,12 @@ var (
 	// numberSeparator matches what people write between two numbers, and rangeSeparator between the ends of a run.
 	numberSeparator = regexp.MustCompile(`(?i)[/;,|&+\n]|\s(et|ou|and|or|e)\s`)
 	rangeSeparator  = regexp.MustCompile(`(?i)\s([-–]|à|a|au|to|até)\s`)
+	// spacedNumbers has the gap between two numbers as its group. No single number is written in groups that long.
+	spacedNumbers = regexp.MustCompile(`\b` + wholeNumber + `(\s+)` + wholeNumber + `\b`)
 	// digitGroups matches a number among remarks.
 	digitGroups = regexp.MustCompile(`\pL?[0-9][0-9 .-]*`)
-	// strayWords matches words that remain within a number.
-	strayWords = regexp.MustCompile(`[:°º№]|\(\pL{2}|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
+	// strayWords matches words that remain within a number, or a date that remains of the words.
+	strayWords = regexp.MustCompile(`[:°º№]|\(\pL{2}|\p{Ll}\)|^\d\d\.\d\d\.[12]\d{3}$|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
 )
 
 // Documents reads the document numbers of a cell without their labels and remarks: "CNI n° 1751198401238",
@@ -51,6 +56,9 @@ func Documents(text string) ([]watchlist.Document, *Error) {
 	case exponent.MatchString(text):
 		return nil, ErrRounded
 	}
+	if listed := splitListed(text); len(listed) > 0 && listed[0] != text {
+		return readListed(listed)
+	}
 	parts := slices.DeleteFunc(numberSeparator.Split(text, watchlist.MaxDocuments+1),
 		func(s string) bool { return strings.TrimSpace(s) == "" })
 	if len(parts) < 2 || countNumbers(parts) < len(parts) || slices.ContainsFunc(parts[1:], isRemark) {
@@ -65,6 +73,40 @@ func Documents(text string) ([]watchlist.Document, *Error) {
 		out = append(out, d)
 	}
 	return out, nil
+}
+
+// splitListed cuts a text at the numbers of its items, or else between two whole numbers that only a space parts.
+func splitListed(text string) []string {
+	listed := items.Split(text, "")
+	if len(listed) != 1 {
+		return listed
+	}
+	var parts []string
+	text = listed[0]
+	for len(parts) < watchlist.MaxDocuments {
+		at := spacedNumbers.FindStringSubmatchIndex(text)
+		if at == nil {
+			break
+		}
+		parts = append(parts, text[:at[2]])
+		text = text[at[3]:]
+	}
+	return append(parts, text)
+}
+
+// readListed reads the items of a cell.
+func readListed(listed []string) (all []watchlist.Document, _ *Error) {
+	if len(listed) > watchlist.MaxDocuments {
+		return nil, ErrTwoNumbers
+	}
+	for _, item := range listed {
+		documents, err := Documents(item)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, documents...)
+	}
+	return all, nil
 }
 
 // isRemark reports whether a text has no number of its own, although it has digits: "délivré le 12.03.2020".
@@ -82,7 +124,7 @@ func readDocument(text string) (watchlist.Document, *Error) {
 		}
 	}
 	number, remarks := docnum.Cut(text)
-	number = strings.TrimSpace(number)
+	number = strings.TrimPrefix(strings.TrimRight(strings.TrimSpace(number), "."), "no ") // A series is in capitals.
 	several := max(countNumbers(numberSeparator.Split(number, -1)), countNumbers(rangeSeparator.Split(number, -1)))
 	switch {
 	case !strings.ContainsAny(number, "0123456789"):
@@ -97,7 +139,7 @@ func readDocument(text string) (watchlist.Document, *Error) {
 		return watchlist.Document{}, ErrNumberWords
 	}
 	label, _, _ := strings.Cut(text, number)
-	if bare := docnum.Read(text).Bare; bare != docnum.Normalise(number) {
+	if bare := docnum.Read(text).Bare; !strings.HasSuffix(bare, docnum.Normalise(number)) {
 		label += " " + strings.TrimSuffix(docnum.Normalise(number), bare)
 		number = bare
 	}

@@ -101,7 +101,7 @@ func TestDoubtsOfUNAndNIST(t *testing.T) {
 func TestOFACGetsAPointer(t *testing.T) {
 	for _, file := range []string{
 		`36,"SPECIMEN, Awa","individual","TCO",-0- ,-0- ` + "\r\n", `<?xml version="1.0"?><sdnList xmlns="x">`,
-		`<Sanctions xmlns="http://www.un.org/sanctions/1.0">`, "_id,source,entity_number,type,programs,name\n",
+		`<Sanctions xmlns="http://www.un.org/sanctions/1.0">`,
 	} {
 		if _, err := Read([]byte(file), options); !strings.Contains(fmt.Sprint(err), "FollowTheMoney") {
 			t.Errorf("%s: %v", file, err)

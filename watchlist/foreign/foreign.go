@@ -58,7 +58,7 @@ func Read(file []byte, opt Options) (*File, error) {
 		read = readInterpolXML
 	case bytes.HasPrefix(start, []byte("{")) && (has(`"schema"`, `"properties"`) || has(`"op"`, `"entity"`)):
 		read = readFollowTheMoney
-	case !bytes.HasPrefix(start, []byte("{")) && isOFAC(start):
+	case !bytes.HasPrefix(start, []byte("{")) && isOFAC(start, len(opt.Fields) > 0):
 		return nil, errOFAC
 	default:
 		return nil, nil

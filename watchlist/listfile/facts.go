@@ -53,7 +53,7 @@ func (l *List) listKeptTexts(row *roster.Row, unread []roster.Text) (lines []str
 			}
 		}
 	}
-	for _, text := range slices.Concat(unread, row.Remarks, unused) {
+	for _, text := range slices.Concat(row.Texts(roster.PersonID), unread, row.Remarks, unused) {
 		line := strings.Join(strings.Fields(text.Value), " ")
 		if text.Column != "" && !strings.HasPrefix(text.Column, "column ") {
 			line = text.Column + " : " + line

@@ -2,7 +2,9 @@ package listfile
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"iter"
 	"slices"
 	"strings"
@@ -23,7 +25,7 @@ type Options struct {
 	Set map[string]string
 	// Photos finds the photo files that lines name. With nil, a line that names one is refused.
 	Photos *PhotoIndex
-	// Only chooses the persons of another service's list by patterns for their ids, and All takes every one.
+	// Only chooses the persons of a published list by patterns for their ids, and All takes every one.
 	Only []string
 	All  bool
 	// Wanted answers the questions of List.Holds, by their id or their text: true lists their persons, and false leaves them out.
@@ -71,6 +73,12 @@ type List struct {
 	holds         map[string]*Hold
 	// heldNames has the names of the rows that are held as persons who were taken off.
 	heldNames map[string]bool
+	// unchosenNames has the names of a table's persons whom Options.Only leaves out. They are not gone from the list.
+	unchosenNames map[string]bool
+	// unreadNationalities has the lines whose nationality was not understood. They do not get that of Options.Set.
+	unreadNationalities map[int]bool
+	// fileDigest ties the answer for a kind of question to a table.
+	fileDigest string
 	// partSheets has the sheet of each run of lines; see RowOf.
 	partSheets []string
 }
@@ -121,8 +129,16 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 		if r.Entry.ID == "" {
 			list.reviewAge(s, opt.Today)
 		}
-		if defaults.apply(r); len(s.keptTexts) > 0 {
+		own := r.Entry.Nationalities
+		defaults.apply(r)
+		if list.unreadNationalities[r.Line] {
+			r.Entry.Nationalities = own
+		}
+		if len(s.keptTexts) > 0 {
 			r.Entry.Facts = strings.TrimSpace(r.Entry.Facts + "\n" + strings.Join(s.keptTexts, "\n"))
+		}
+		if list.rows != nil {
+			list.moveOverflow(r)
 		}
 		r.deriveFields()
 		if list.isExport {
@@ -152,8 +168,8 @@ func (l *List) openEntries(file []byte, opt *Options) (iter.Seq2[*Record, error]
 		return nil, err
 	case other != nil:
 		return l.choosePersons(other, opt), nil
-	case len(opt.Only) > 0:
-		return nil, Problem{Code: "only_foreign", Detail: "only another service's list has ids to choose by: delete the other rows instead"}
+	case len(opt.Only) > 0 && isJSONLines(file):
+		return nil, errNoIDs
 	case isJSONLines(file):
 		l.Format = "jsonl"
 		return readJSONLines(file, func(line int, b []byte) (*Record, error) {
@@ -165,11 +181,18 @@ func (l *List) openEntries(file []byte, opt *Options) (iter.Seq2[*Record, error]
 		return nil, err
 	}
 	if records, err := l.openExportedTable(book, opt); records != nil || err != nil {
+		if len(opt.Only) > 0 {
+			return nil, errNoIDs
+		}
 		return records, err
 	}
 	if err := l.readTable(book, opt); err != nil || l.Question != nil {
 		return nil, err
 	}
+	if err := l.chooseRows(opt); err != nil {
+		return nil, err
+	}
+	l.fileDigest = fmt.Sprintf("%.4x", sha256.Sum256(file))
 	return l.readEntryRows(opt), nil
 }
 
@@ -232,6 +255,7 @@ func (l *List) readTable(book *sheet.Book, opt *Options) error {
 	l.Format, l.Encoding, l.Separator, l.Language = table.Format, table.Encoding, table.Separator, table.Language
 	l.Sheets, l.Columns, l.rows = table.Sheets, table.Columns, table.Rows
 	l.Warnings, l.Skipped = fromTable(table.Warnings...), fromTable(table.Skipped...)
+	l.NoPersons = table.NoPersons
 	l.numberRows()
 	return nil
 }
@@ -250,6 +274,8 @@ func fromTable(problems ...roster.Problem) (out Problems) {
 func fromSheet(err sheet.Error) Problem {
 	return Problem{Line: err.Line, Field: err.Field, Detail: err.Detail}
 }
+
+func (l *List) isPublished() bool { return len(l.rows) > 0 && l.rows[0].IsPublished() }
 
 func (l *List) hasColumn(fields ...roster.Field) bool {
 	return slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return slices.Contains(fields, c.Field) })

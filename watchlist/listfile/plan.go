@@ -144,6 +144,7 @@ func (l *List) ask(s *Step, question Hold, saysOver bool) {
 	if question.ID == "" {
 		question.ID = makeHoldID(question.Text)
 	}
+	l.applyKindAnswer(&question)
 	switch isWanted, isAnswered := l.answers[question.ID]; {
 	case isWanted || s.state.isLeftOut() || s.state.isRefused():
 		return
@@ -177,7 +178,7 @@ func (l *List) settlePlan() {
 		return s.state.isLeftOut() || p.Code == CodeHeld
 	})
 	l.Records = slices.DeleteFunc(l.Records, func(r *Record) bool { return !l.StepAt(r.Line).state.isWritten() })
-	for _, hold := range l.Holds {
+	for _, hold := range l.holds {
 		hold.Lines = nil
 	}
 	l.Holds = nil
@@ -189,5 +190,6 @@ func (l *List) settlePlan() {
 			l.Problems = append(l.Problems, Problem{Line: s.Line, Field: hold.Column, Code: CodeHeld, Detail: hold.Detail})
 		}
 	}
+	l.Holds = l.groupHolds(l.Holds)
 	l.sortFindings()
 }

@@ -42,9 +42,11 @@ func (l *List) RejectedRows(problems []Problem) ([]byte, error) {
 			rows = append(rows, sheet.Row{Cells: append(addOrderHints(headers, row.Columns()), l.nameReasonColumns()...)})
 		}
 		// The cells of a row that has too many stand behind the reason, where they shift nothing.
-		cells := append(slices.Clone(row.Cells), make([]string, max(0, len(headers)-len(row.Cells)))...)
-		cells = slices.Insert(cells, len(headers), strconv.Itoa(RowOf(row.Line)), strings.Join(reasons[row.Line], "\n"))
-		rows = append(rows, sheet.Row{Cells: cells, Pictures: row.Pictures})
+		for part := range row.AllRows() {
+			cells := append(slices.Clone(part.Cells), make([]string, max(0, len(headers)-len(part.Cells)))...)
+			cells = slices.Insert(cells, len(headers), strconv.Itoa(RowOf(part.Line)), strings.Join(reasons[row.Line], "\n"))
+			rows = append(rows, sheet.Row{Cells: cells, Pictures: part.Pictures})
+		}
 	}
 	if rows == nil {
 		return nil, nil

@@ -50,6 +50,8 @@ type reviewer struct {
 	mixed map[string]bool
 	// ofDocuments has the columns of document numbers.
 	ofDocuments map[string]bool
+	// unread has the columns that look like document numbers or births, and fit no field.
+	unread []string
 	// The readers remember their results, since most rows repeat the same words.
 	readLabel, readTitle, readRemark, readAside, searchText, readCaseText, readOffence func(string) wanted.Meaning
 }
@@ -73,6 +75,9 @@ func readLabel(text string) wanted.Meaning {
 		return wanted.Sought
 	}
 	meaning := wanted.ReadLabel(text)
+	if meaning == wanted.Protected {
+		meaning = wanted.ReadLabel(wanted.DropStreets(text))
+	}
 	if _, err := cell.Categories.Read(text); err == nil && meaning != wanted.Protected && !strings.Contains(text, "?") {
 		return wanted.Offender
 	}
@@ -94,6 +99,10 @@ func newReviewer(l *List, today time.Time) *reviewer {
 		} else if c.Field == roster.Unused && !isReasonColumn(c.Header) {
 			v.kinds[c.Name()] = wanted.ReadHeader(c.Header)
 		}
+		// For a publisher, this is the person's job. For an office, it may be custody.
+		if c.Field == roster.Unused && l.isPublished() && strings.EqualFold(c.Header, "position") {
+			v.kinds[c.Name()] = wanted.Details
+		}
 		// A column that somebody has filled beside the table's own, without a header, holds remarks.
 		if c.Header == "" && c.Field == roster.Unused && hasHeaders {
 			v.kinds[c.Name()] = wanted.Remarks
@@ -106,34 +115,59 @@ func newReviewer(l *List, today time.Time) *reviewer {
 // maxLabelWords is the most words of a role or status. A column with longer texts holds remarks.
 const maxLabelWords = 5
 
+// labelCounts says what the cells of a column hold.
+type labelCounts struct {
+	filled, labels            int
+	hasProtected, hasSentence bool
+	// hasVictimCode tells of a lone V, which stands for "victim" in all four languages that are written in Latin letters.
+	hasVictimCode bool
+}
+
+// areLabels reports whether enough cells are roles or statuses for the others to be so too. One odd cell decides nothing.
+func (n labelCounts) areLabels() bool {
+	areSeveral := n.labels > 1 && n.labels*10 >= n.filled
+	return areSeveral || n.labels*2 >= n.filled || n.hasVictimCode
+}
+
 // findLabelColumns tells the columns of roles and statuses by their cells, whatever their headers say.
 func (v *reviewer) findLabelColumns() {
-	hasLabel, hasSentence := map[string]bool{}, map[string]bool{}
+	counts := map[string]labelCounts{}
 	for i := range v.list.rows {
 		for _, text := range v.listCells(&v.list.rows[i]) {
-			kind, name := v.kinds[text.Column], text.Column
-			isTicked, _ := wanted.ReadTick(text.Value)
-			switch {
-			case kind == wanted.Searches && isTicked:
-				v.mixed[name] = true
-			case kind != wanted.Labels && kind != wanted.Other && kind != wanted.Details, cell.Empty(text.Value):
-			case v.readLabel(text.Value) == wanted.Protected:
-				v.kinds[name], v.mixed[name] = wanted.Labels, true
-			case kind == wanted.Other:
-				// A lone V stands for "victim" in all four languages that are written in Latin letters.
-				meaning := v.readLabel(text.Value)
-				hasLabel[name] = hasLabel[name] || meaning == wanted.Offender || meaning == wanted.Sought || text.Value == "V"
-				hasSentence[name] = hasSentence[name] || strings.Count(text.Value, " ") >= maxLabelWords
+			kind := v.kinds[text.Column]
+			if isTicked, _ := wanted.ReadTick(text.Value); kind == wanted.Searches && isTicked {
+				v.mixed[text.Column] = true
+			}
+			mayHoldLabels := kind == wanted.Labels || kind == wanted.Other || kind == wanted.Details
+			if mayHoldLabels && !cell.Empty(text.Value) {
+				counts[text.Column] = v.countLabel(counts[text.Column], kind, text.Value)
 			}
 		}
 	}
-	for name, found := range hasLabel {
-		if found && v.kinds[name] == wanted.Other {
-			if v.kinds[name] = wanted.Labels; hasSentence[name] {
-				v.kinds[name] = wanted.Remarks
-			}
+	for name, n := range counts {
+		switch {
+		case v.kinds[name] != wanted.Labels && !n.areLabels():
+		case n.hasProtected:
+			v.kinds[name], v.mixed[name] = wanted.Labels, true
+		case v.kinds[name] == wanted.Other && n.hasSentence:
+			v.kinds[name] = wanted.Remarks
+		default:
+			v.kinds[name] = wanted.Labels
 		}
 	}
+}
+
+func (v *reviewer) countLabel(n labelCounts, kind wanted.Column, text string) labelCounts {
+	meaning := v.readLabel(text)
+	isRole := meaning == wanted.Offender || meaning == wanted.Sought
+	n.filled++
+	if meaning == wanted.Protected || isRole && kind == wanted.Other {
+		n.labels++
+	}
+	n.hasVictimCode = n.hasVictimCode || text == "V" && kind == wanted.Other
+	n.hasProtected = n.hasProtected || meaning == wanted.Protected
+	n.hasSentence = n.hasSentence || strings.Count(text, " ") >= maxLabelWords
+	return n
 }
 
 // listCells returns a row's cells in the columns of kinds, as the file has them. Leaving a column out does not unsay it.
@@ -142,8 +176,18 @@ func (v *reviewer) listCells(row *roster.Row) (texts []roster.Text) {
 		return nil
 	}
 	for i, c := range row.Columns() {
-		if _, ok := v.kinds[c.Name()]; ok && i < len(row.Cells) {
-			texts = append(texts, roster.Text{Column: c.Name(), Value: row.Cells[i]})
+		name := c.Name()
+		if _, ok := v.kinds[name]; !ok {
+			continue
+		}
+		first := len(texts)
+		for part := range row.AllRows() {
+			if i >= len(part.Cells) || part != row && part.Cells[i] == "" {
+				continue
+			}
+			if text := (roster.Text{Column: name, Value: part.Cells[i]}); !slices.Contains(texts[first:], text) {
+				texts = append(texts, text)
+			}
 		}
 	}
 	return texts
@@ -174,6 +218,9 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 	}
 	own := wanted.Neutral
 	for _, text := range v.listCells(row) {
+		if v.isStrayProtected(text) {
+			return refuse(stateBarred, text.Column, errNeverListed)
+		}
 		switch meaning := v.reviewCell(s, row, text); meaning {
 		case wanted.Protected:
 			return refuse(stateClosed, text.Column, errNeverListed)
@@ -183,7 +230,11 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 			own = max(own, meaning)
 		}
 	}
-	for _, text := range row.Remarks {
+	unknownTypes := row.ListUnknownTypes()
+	for _, text := range unknownTypes {
+		v.ask(s, "label", text, v.readLabel(text.Value))
+	}
+	for _, text := range slices.Concat(row.Remarks, unknownTypes) {
 		if v.readLabel(text.Value) == wanted.Protected {
 			return refuse(stateBarred, text.Column, errNeverListed)
 		}
@@ -193,13 +244,26 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 		return refuse(stateClosed, "", errNeverListed)
 	}
 	v.reviewTexts(s, row, isVouched)
+	v.reviewUnreadColumns(s, row)
 	if row.Hidden {
-		v.list.ask(s, Hold{ID: makeHoldID("hidden rows"), Code: "hidden", Detail: holdDetails["hidden"]}, false)
+		v.list.askOfHidden(s)
 	}
 	for _, doubt := range row.Doubts {
 		v.list.askOfPerson(s, doubt.Code, doubt.Detail, false)
 	}
 	return nil
+}
+
+// isStrayProtected reports whether a cell outside the columns of roles calls the person a victim. A longer address or trade is only
+// asked about.
+func (v *reviewer) isStrayProtected(text roster.Text) bool {
+	kind := v.kinds[text.Column]
+	isShortDetail := kind == wanted.Details && strings.Count(text.Value, " ") < 3
+	return (kind == wanted.Other || isShortDetail) && v.readLabel(text.Value) == wanted.Protected
+}
+
+func (l *List) askOfHidden(s *Step) {
+	l.ask(s, Hold{ID: makeHoldID("hidden rows"), Code: "hidden", Detail: holdDetails["hidden"]}, false)
 }
 
 // reviewTexts asks about the free text in a row's fields. isVouched tells that a role or heading calls the person wanted.
@@ -313,6 +377,9 @@ func (l *List) reviewExportedRow(s *Step) {
 	row := table.Body[at]
 	if s.Cells = row.Cells; len(row.Struck) > 0 {
 		l.askOfPerson(s, "struck_through", "text is struck through: delete it, or remove the line through it", false)
+	}
+	if row.Hidden {
+		l.askOfHidden(s)
 	}
 	remarks := slices.Clone(row.Notes)
 	for i, header := range table.Headers[:min(len(table.Headers), len(row.Cells))] {

@@ -24,6 +24,8 @@ func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 		roster.Status:   dropUnknownTerms(l, roster.Status, cell.Statuses, opt),
 	}
 	l.chooseKeptColumns(review.kinds)
+	l.unreadNationalities = map[int]bool{}
+	review.unread = l.findUnreadColumns(opt.Today)
 	var lacking []string
 	for _, f := range requiredFields {
 		// The day of issue is today unless the list says it.
@@ -40,6 +42,35 @@ func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 		}
 	}
 }
+
+// chooseRows leaves out the persons whose identifiers do not fit Options.Only.
+func (l *List) chooseRows(opt *Options) error {
+	if len(opt.Only) == 0 {
+		return nil
+	}
+	if !slices.ContainsFunc(l.rows, func(row roster.Row) bool { return row.ID() != "" }) {
+		return errNoIDs
+	}
+	isChosen := newSelection(opt)
+	l.unchosenNames = map[string]bool{}
+	l.rows = slices.DeleteFunc(l.rows, func(row roster.Row) bool {
+		if isChosen(row.ID()) {
+			return false
+		}
+		l.Unchosen++
+		for _, name := range row.Names {
+			l.unchosenNames[makeNameKey(name.Full)] = true
+		}
+		return true
+	})
+	if len(l.rows) == 0 {
+		l.Warnings = append(l.Warnings, Problem{Code: "nobody_chosen", Detail: "no id fits the pattern; * stands for any characters"})
+	}
+	return nil
+}
+
+var errNoIDs = Problem{Code: "only_foreign", Detail: "the file has no ids to choose by: name their column, as in --column 1=person_id, " +
+	"or delete the other rows"}
 
 // dropUnknownTerms reports whether no cell of a field's columns holds one of its terms, and then marks them as unused:
 // "Situation" may as well be the family's.
@@ -93,7 +124,10 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 			r.Photos = append(r.Photos, cell.Split(text.Value)...)
 		}
 	}
-	s.keptTexts, s.columns = l.listKeptTexts(row, unread), row.Columns()
+	if len(row.Nationalities) == 0 && len(row.Texts(roster.Nationality)) > 0 {
+		l.unreadNationalities[row.Line] = true
+	}
+	s.keptTexts, s.columns = l.listKeptTexts(row, unread), listReadColumns(row)
 	l.Warnings = append(l.Warnings, fromTable(row.Warnings...)...)
 	return r, nil
 }

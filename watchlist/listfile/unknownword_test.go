@@ -7,7 +7,7 @@ import (
 )
 
 func TestFindUnknownWord(t *testing.T) {
-	file := "Nom;Prénom;Né le;Nationalité;Sexe\nBA;Awa;1980;NIG;F\nSY;Ali;hier;SEN;M\nKA;Modou;1982;SEN;Garou\n"
+	file := "Nom;Prénom;Né le;Nationalité;Mesure\nBA;Awa;1980;NIG;refus\nSY;Ali;31/02/1981;SEN;refus\nKA;Modou;1982;SEN;Garou\n"
 	opt := Options{Set: map[string]string{
 		"category": "smuggler", "action": "locate", "legal_basis": "M 1", "offence": "trafic", "case_reference": "D-1",
 		"expires_at": "2029-12-31",

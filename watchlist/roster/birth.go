@@ -10,6 +10,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/items"
 	"vigie/watchlist/sheet"
 )
 
@@ -117,7 +118,9 @@ func (r *Row) readBirths() {
 			len(text.Value) < 3 && slices.Contains(strings.Fields(c.key), "age"):
 			r.ages = append(r.ages, text)
 		case c.part == wholeBirth || c.part == birthAge:
-			r.readBirth(text)
+			for _, text.Value = range items.Split(text.Value, "") {
+				r.readBirth(text)
+			}
 		default:
 			parts[c.part] = text
 		}
@@ -150,6 +153,9 @@ func (r *Row) readBirth(text Text) {
 		return
 	}
 	text.Value = strings.TrimSpace(brackets.ReplaceAllStringFunc(text.Value, func(found string) string {
+		if r.isListed() && valueDigits.MatchString(found) && clauseStart.MatchString(found) {
+			return r.takeBracket(text, found)
+		}
 		if words := joinWords(found); !headingWord.MatchString(words) && !remarkWord.MatchString(words) && !ageText.MatchString(words) {
 			return found
 		}
@@ -172,9 +178,11 @@ func (r *Row) readBirth(text Text) {
 }
 
 func (r *Row) addBirths(text Text) {
-	births, doubt, err := text.Dates.ReadBirths(text.Value)
-	r.addProblem(text.Column, err)
-	r.addWarning(text.Column, doubt)
+	births := readEach(r, text, func(value string) ([]watchlist.Birth, *cell.Error) {
+		births, doubt, err := text.Dates.ReadBirths(value)
+		r.addWarning(text.Column, doubt)
+		return births, err
+	})
 	for _, b := range births {
 		b.Place = r.takePlace(text, b.Place)
 		// A column with the year alone repeats the column with the date.

@@ -9,6 +9,7 @@ import (
 	"time"
 	"unicode"
 
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/sheet"
@@ -34,6 +35,8 @@ type Column struct {
 	// assigned tells that Options.Columns names the column.
 	assigned bool
 	part     birthPart
+	// continuesName tells that the column holds a further word of the whole name. isProse tells that it may hold labelled values.
+	continuesName, isProse bool
 	// owner is the index in the table's columns of the numbers that a document's attribute belongs to, or -1 for all numbers.
 	owner int
 }
@@ -124,7 +127,7 @@ func (all columns) refine(rows []sheet.Row, opt *Options) {
 		if role, rest := cutRole(c.Header); role != "" && (c.Field == Surname || c.Field == Given) {
 			key = headerKey(rest)
 		}
-		if c.assigned {
+		if c.assigned || c.Field == RecordType || c.Field == NameType {
 			continue
 		}
 		switch {
@@ -258,8 +261,8 @@ func (all columns) settleOrders(rows []sheet.Row, language string, opt *Options)
 		var evidence cell.OrderEvidence
 		for _, row := range rows {
 			text := cellAt(row, i)
-			if all[i].Field == FullName || all[i].Field == Birth && strings.ContainsAny(text, "(,") {
-				text = cmp.Or(numericDate.FindString(text), text)
+			if all[i].Field == FullName || all[i].Field == Birth && strings.ContainsAny(text, "(),") {
+				text = cmp.Or(strings.Join(numericDate.FindAllString(text, watchlist.MaxBirths), ";"), text)
 			}
 			if strings.ContainsFunc(text, unicode.IsDigit) {
 				evidence.Add(text, opt.Today)

@@ -28,6 +28,15 @@ const (
 	Photo        Field = "photo"
 )
 
+// The fields of published tables, in which a person may have several rows among those of companies.
+const (
+	PersonID   Field = "person_id"
+	RecordType Field = "record_type"
+	NameType   Field = "name_type"
+	// WeakAlias holds names that are too common or too unsure to identify the person.
+	WeakAlias Field = "weak_alias"
+)
+
 // The fields of a document. A column of numbers may also be named by the type of its documents, such as "passport".
 const (
 	DocumentNumber Field = "number"
@@ -78,11 +87,13 @@ var (
 	attributeFields = []Field{DocumentType, DocumentIssuer, DocumentExpiry, DocumentStatus}
 	dateFields      = []Field{Birth, DocumentExpiry, Issued, ReviewBy, ExpiresAt, Reported, KeepUntil}
 
+	publishedFields = []Field{WeakAlias, PersonID, RecordType, NameType}
+
 	personFields = slices.Concat(nameFields, []Field{Birth, BirthPlace, Sex, Nationality}, numberFields, attributeFields)
 	// fieldsOf lists the fields that each kind of table may have.
 	fieldsOf = map[Kind][]Field{
 		Travellers: personFields,
-		Entries:    slices.Concat(personFields, []Field{Father, Mother, Parents, Photo}, listCaseFields()),
+		Entries:    slices.Concat(personFields, []Field{Father, Mother, Parents, Photo}, publishedFields, listCaseFields()),
 		Documents: slices.Concat(numberFields, []Field{
 			DocumentType, DocumentIssuer, DocumentExpiry, Status, NumberTo, Reported, CaseReference, KeepUntil, ReleasableTo, Specimen,
 		}),

@@ -147,6 +147,9 @@ func readHeader(header string, kind Kind) meaning {
 	if m.field == Unused {
 		m = lookUpLoosely(text)
 	}
+	if m.field == Unused && strings.Contains(text, "_") {
+		m = lookUpPath(text)
+	}
 	m.order = order
 	if kind == Documents {
 		m.field = fieldOfReport(m.field, headerKey(text))
@@ -186,7 +189,8 @@ func lookUpParts(text string) meaning {
 // qualifiers say whose value a column holds, or how sure it is, and leave its field as it is.
 var qualifiers = headerKeyWords(`personne individu intéressé intéressée suspect recherché recherchée mis cause passager voyageur titulaire
 	présumé présumée déclaré déclarée connu connue éventuel éventuelle actuel actuelle usuel si person wanted subject passenger traveller
-	traveler pax crew holder known alleged current any pessoa suspeito passageiro titular pasajero viajero persona client complète`)
+	traveler pax crew holder known alleged current any pessoa suspeito passageiro titular pasajero viajero persona client complète
+	details used utilisé utilisée`)
 
 // lookUpLoosely reads a header with a qualifier ("Prénom du suspect"), or a long one with a typing error ("Nationnalité").
 func lookUpLoosely(text string) meaning {

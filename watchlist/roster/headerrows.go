@@ -17,6 +17,9 @@ func readHeaders(rows []sheet.Row, opt *Options) (columns, int) {
 		countFilled(rows[1].Cells) < 3 && single.score() > 0 && slices.ContainsFunc(rows[1].Cells, isHeading) {
 		return single, 1
 	}
+	if isSplitTitle(rows[0], rows[1], opt) {
+		return single, 1
+	}
 	joined := make([]string, max(len(rows[0].Cells), len(rows[1].Cells)))
 	groups := make([]string, len(joined))
 	above, understood := "", 0
@@ -63,6 +66,27 @@ func readHeaders(rows []sheet.Row, opt *Options) (columns, int) {
 		}
 	}
 	return single, 1
+}
+
+// isSplitTitle reports whether a row is a title in several cells, such as "Objet :" and "Liste des victimes", above the headers of
+// one person. No header of a group ends with a colon, or parts a surname from its given names.
+func isSplitTitle(upper, lower sheet.Row, opt *Options) bool {
+	alone := newColumns(lower.Cells, &Options{Kind: opt.Kind})
+	blocks, _ := alone.findBlocks()
+	if len(blocks) != 1 || !blocks[0].hasName() || !alone.areSure() || newColumns(upper.Cells, &Options{Kind: opt.Kind}).areSure() {
+		return false
+	}
+	hasPart := false
+	for i, c := range alone {
+		text := cellAt(upper, i)
+		isPart := c.Field == Surname || c.Field == Given
+		partsName := isPart && hasPart && text != "" && text != cellAt(upper, i-1)
+		if partsName || strings.HasSuffix(text, ":") {
+			return true
+		}
+		hasPart = hasPart || isPart
+	}
+	return false
 }
 
 // isIgnoredBehind reports whether a text adds nothing known to a header with an explanation, such as "Nom (en majuscules)". That

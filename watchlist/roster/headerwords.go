@@ -10,7 +10,8 @@ var headerWords = map[Field]string{
 		full name, name in full, passenger, passenger name, traveller, traveller name, name and surname,
 		surname and given name, suspect name, surname and first name, last name first name, family name given name,
 		family name and given name, name of person, wanted person, pax name, crew name, subject, subject name,
-		surname and other name, particulars, name and address, name and alias, customer name, name and particulars |
+		surname and other name, particulars, name and address, name and alias, customer name, name and particulars,
+		whole name, wholename, primary name, name of individual or entity |
 		nome completo, nome e apelido, nome e sobrenome, passageiro, nome do passageiro, suspeito, nome do suspeito,
 		nome e alcunha |
 		nombre y apellidos, nombre completo, pasajero, viajero, nombre del pasajero, datos de filiación |
@@ -30,10 +31,12 @@ var headerWords = map[Field]string{
 		nome de casada`,
 	Alias: `alias, surnom, dit, pseudonyme, pseudo, sobriquet, autre nom, autre identité, nom d'emprunt, nom arabe,
 		nom en arabe, alias connu |
-		alias, aliases, aka, a.k.a., also known as, known as, nickname, other name, arabic name, known alias, name in arabic |
+		alias, aliases, aka, a.k.a., also known as, known as, nickname, other name, arabic name, known alias, name in arabic,
+		previous name, alt name, name in original script, name in non-latin script |
 		alias, alcunha, vulgo, outro nome, pseudónimo, conhecido por, nominho |
 		alias, apodo, otra identidad |
 		الكنية, الاسم المستعار, اسم الشهرة, الاسم بالعربية, الاسم بالفرنسية, الاسم باللاتينية`,
+	WeakAlias: `alias faible | weak alias, low quality alias`,
 	Birth: `date de naissance, naissance, né, né le, né vers, ddn, dn, date naiss, date nais, dt naiss, date de nce,
 		année de naissance, date et lieu de naissance, né le à, date et lieu naiss, âge ou date de naissance |
 		date of birth, birth, birthdate, dateofbirth, dob, d.o.b., born, born on, birthday, year of birth, yob,

@@ -8,6 +8,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/items"
 	"vigie/watchlist/sheet"
 )
 
@@ -167,33 +168,73 @@ func (r *Row) readNames() {
 			continue
 		}
 		source := r.readText(c)
-		text := source.Value
-		plain := r.table.isPlainName(text)
-		if !plain && !cell.Empty(text) {
-			text = r.takeName(source, c.Field)
+		if c.Field != Alias {
+			r.collectName(cells, c, source)
+			continue
 		}
-		switch {
-		case !isMainName(c.Field) && cell.Empty(text), text == "":
-		case cell.EmptyName(text):
-			if len(cell.Words(text)) > 0 {
-				r.addWarning(c.Name(), cell.DoubtNamePart)
-			}
-		case c.Field != Alias && longDigits.MatchString(text):
-			r.addProblem(c.Name(), errDigits)
-		case c.Field == Alias && stateWord.MatchString(joinWords(text)):
-			r.addRemark(source, text)
-		default:
-			if sheet.Misread(text) {
-				r.addProblem(c.Name(), errEncoding)
-			}
-			if isMainName(c.Field) && !plain && isHeaderWord(text) {
-				r.addDoubt(c.Name(), doubtHeader)
-			}
-			cells[c.Field] = append(cells[c.Field], text)
+		for _, source.Value = range splitAliases(source.Value) {
+			r.collectName(cells, c, source)
 		}
 	}
 	separateScripts(cells)
 	r.combineNames(cells)
+	for _, text := range r.Texts(WeakAlias) {
+		for _, alias := range splitAliases(text.Value) {
+			r.Names = cell.AppendNames(r.Names, markWeak(cell.Aliases(alias))...)
+		}
+	}
+}
+
+// surnameFirst matches "AL KUNI, Amid", which is one name.
+var surnameFirst = regexp.MustCompile(`^([\p{Lu}' -]+), ('?\p{Lu}'?\p{Ll}[^,(/]*)$`)
+
+var nestedBracket = regexp.MustCompile(`(\([^()]*)\(([^()]*)\)`)
+
+// splitAliases cuts a cell at semicolons and numbers first, because a comma may stand within a name.
+func splitAliases(text string) []string {
+	aliases := items.Split(text, ";")
+	for i, alias := range aliases {
+		if len(alias) > 1 && strings.Count(alias, `"`) == 2 && alias[0] == '"' && alias[len(alias)-1] == '"' {
+			alias = alias[1 : len(alias)-1]
+		}
+		alias = nestedBracket.ReplaceAllString(alias, "$1$2")
+		aliases[i] = surnameFirst.ReplaceAllString(alias, "$2 $1")
+	}
+	return aliases
+}
+
+// collectName adds a text to the cells of its column's field, without the words that are no name.
+func (r *Row) collectName(cells map[Field][]string, c *Column, source Text) {
+	text := source.Value
+	plain := r.table.isPlainName(text)
+	if !plain && !cell.Empty(text) {
+		text = r.takeName(source, c.Field)
+	}
+	switch {
+	case !isMainName(c.Field) && cell.Empty(text), text == "":
+	case cell.EmptyName(text):
+		if len(cell.Words(text)) > 0 {
+			r.addWarning(c.Name(), cell.DoubtNamePart)
+		}
+	case r.table.isPublished && longDigits.MatchString(text) && r.isAlias():
+		r.noteUnread(source, errDigits)
+	case c.Field != Alias && longDigits.MatchString(text):
+		r.addProblem(c.Name(), errDigits)
+	case c.Field == Alias && stateWord.MatchString(joinWords(text)):
+		r.addRemark(source, text)
+	default:
+		if sheet.Misread(text) {
+			r.addProblem(c.Name(), errEncoding)
+		}
+		if isMainName(c.Field) && !plain && isHeaderWord(text) {
+			r.addDoubt(c.Name(), doubtHeader)
+		}
+		if full := cells[FullName]; c.continuesName && len(full) > 0 {
+			full[len(full)-1] += " " + text
+		} else {
+			cells[c.Field] = append(cells[c.Field], text)
+		}
+	}
 }
 
 // separateScripts makes another name of the parts in Arabic letters, where a row has the parts in Latin letters too.

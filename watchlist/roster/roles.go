@@ -107,7 +107,9 @@ func readRoleHeader(header string, kind Kind) meaning {
 func isMainName(f Field) bool { return f == FullName || f == Surname || f == Given }
 
 func isPersonField(f Field) bool {
-	return slices.Contains(personFields, f) || f == Father || f == Mother || f == Parents || f == Photo
+	return slices.Contains(personFields, f) || f == Father || f == Mother || f == Parents || f == Photo || f == WeakAlias
 }
 
-func isCaseField(f Field) bool { return f != Unused && f != Counter && !isPersonField(f) }
+func isCaseField(f Field) bool {
+	return !slices.Contains([]Field{Unused, Counter, PersonID, RecordType, NameType}, f) && !isPersonField(f)
+}

@@ -77,6 +77,8 @@ type List struct {
 	Sheets  []string
 	Columns []Column
 	Rows    []Row
+	// NoPersons counts the companies and ships of a list of wanted persons, which have no Rows.
+	NoPersons int
 	// Skipped lists the titles and footers, so that no line is left out silently.
 	Skipped []Problem
 	// Warnings concern a sheet or a column.

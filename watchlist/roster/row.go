@@ -42,10 +42,14 @@ type Row struct {
 	Remarks []Text
 	// Hidden tells that a spreadsheet does not show the row.
 	Hidden bool
-	// Doubts are reasons to ask before the person is listed: "struck_through", "two_persons" and "name_is_header".
+	// isAbsorbed tells that the row has become a further row of another.
+	isAbsorbed bool
+	// Doubts are reasons to ask before the person is listed, such as "struck_through", "two_persons" and "name_is_header".
 	Doubts []Problem
 
 	table *table
+	// further are the person's other rows.
+	further []*Row
 	// ages wait until it is known whether the row has a birth.
 	ages []Text
 	// mapped stands in for Cells in a row of ReadMapped.
@@ -87,6 +91,7 @@ func ReadMapped(line int, fields []Field, texts []Text) Row {
 }
 
 // Texts returns the cells of a field that are not empty, from left to right. It omits the columns that Options.Columns leaves unused.
+// The cells of the person's further rows follow, where they differ.
 func (r *Row) Texts(field Field) (texts []Text) {
 	for i := range r.table.columns {
 		if c := &r.table.columns[i]; c.Field == field && (field != Unused || !c.assigned) {
@@ -94,6 +99,12 @@ func (r *Row) Texts(field Field) (texts []Text) {
 				texts = append(texts, text)
 			}
 		}
+	}
+	if len(r.further) == 0 || r.table.columns[r.table.idColumn].Field == field && field != Unused {
+		return texts
+	}
+	for _, further := range r.further {
+		texts = appendMissing(texts, further.Texts(field)...)
 	}
 	return texts
 }
@@ -126,7 +137,7 @@ func (r *Row) addProblem(column string, err *cell.Error) {
 
 func (r *Row) addWarning(column string, doubt *cell.Error) {
 	if doubt != nil {
-		r.Warnings = append(r.Warnings, Problem{r.Sheet, r.Line, column, doubt.Code, doubt.Detail})
+		r.Warnings = appendMissing(r.Warnings, Problem{r.Sheet, r.Line, column, doubt.Code, doubt.Detail})
 	}
 }
 
@@ -178,6 +189,7 @@ func (t *table) readRow(raw sheet.Row) Row {
 	}
 	r.readNames()
 	r.readDetails()
+	r.readLabelledValues()
 	for _, note := range raw.Notes {
 		r.Remarks = append(r.Remarks, Text{Value: note})
 	}
@@ -193,9 +205,7 @@ func (r *Row) readDetails() {
 	r.readBirths()
 	r.readParents()
 	for _, text := range r.Texts(Nationality) {
-		countries, err := cell.Countries(text.Value)
-		r.addProblem(text.Column, err)
-		r.addNationalities(countries)
+		r.addNationalities(readEach(r, text, cell.Countries))
 	}
 	for i := range r.table.columns {
 		if slices.Contains(numberFields, r.table.columns[i].Field) {
@@ -222,7 +232,7 @@ func (r *Row) readSex() {
 				r.ages, text.Value = append(r.ages, age), strings.Replace(text.Value, age.Value, "", 1)
 			}
 			r.Sex, err = cell.Sexes.Read(text.Value) // X is a sex here, and no placeholder
-			r.addProblem(c.Name(), err)
+			r.noteUnread(text, err)
 		}
 	}
 }
@@ -253,7 +263,7 @@ func (r *Row) readDocuments(index int) {
 		if d.Type == "" && !numbers.Mapped && t.opt.Kind != Documents {
 			d.Type = "other"
 		}
-		r.Documents = append(r.Documents, d)
+		r.addDocument(d)
 	}
 }
 
@@ -277,5 +287,5 @@ func (r *Row) readAttribute(c *Column, d *watchlist.Document) {
 	case DocumentStatus:
 		d.Status, err = cell.DocumentStatuses.Read(text.Value)
 	}
-	r.addProblem(text.Column, err)
+	r.noteUnread(text, err)
 }

@@ -179,6 +179,7 @@ type record struct {
 // collectRecords separates the persons from the subtitles and footers. It returns the lines below the last person too.
 func (t *table) collectRecords(list *List) (records []record, below []string) {
 	current := &section{}
+	records = make([]record, 0, len(t.rows))
 	var pending []string
 	var margin marginHeading
 	for _, row := range t.rows {
@@ -187,7 +188,9 @@ func (t *table) collectRecords(list *List) (records []record, below []string) {
 		if len(records) > 0 {
 			above = &records[len(records)-1]
 		}
-		if above != nil && kind != emptyLine && kind != countLine && kind != footerLine && t.continues(above, row) {
+		// Identifiers say which rows belong together, so their place says nothing.
+		isIdentified := t.isPublished && countFilled(row.Cells) > 1 && strings.ContainsAny(t.readID(row.Cells), digits)
+		if above != nil && !isIdentified && kind != emptyLine && kind != countLine && kind != footerLine && t.continues(above, row) {
 			above.join(row)
 			// A lone "Arrested" may be about the person above or about those below.
 			if text := joinCells(row); kind == subtitleLine && isHeading(text) && !strings.ContainsAny(text, digits) {
@@ -203,7 +206,9 @@ func (t *table) collectRecords(list *List) (records []record, below []string) {
 			}
 			next := record{Row: row, section: current, lastLine: row.Line, doubtful: kind == doubtfulLine}
 			if above != nil && !above.doubtful {
-				t.markHalves(above, &next)
+				if !isIdentified {
+					t.markHalves(above, &next)
+				}
 				next.fillDittos(above)
 			}
 			next.section = margin.apply(t, next.Row, current)

@@ -18,7 +18,8 @@ const (
 	ageStart    = `(?:[âa]g[ée]e? d(?:e|['’]environ)|aged?)\s+(?:about )?\d|(?:de |environ |about )?\d\d?\s?(?:ans|years?|yrs|a[nñ]os)\b`
 	childWords  = `(?:fils|fille|filh[oa]|hij[oa])\s+d(?:es?\s|['’])|(?:son|daughter)\s+of\s|[sd]/o\.?\s`
 	numberStart = `(?:titulaire d\S+ (?:la )?|holder of |portadora? d[oe] |con )?` +
-		`(?:cni|cin|nin|nni|b\.i\.|bi|dni|nie|id|pass?[ea]?porte?|carte d['’]identité)[\s:]+(?:n\.?[°ºo]\.?\s*)?\pL{0,3}\s?\d`
+		`(?:cni|cin|nin|nni|b\.i\.|bi|dni|nie|id|pass?[ea]?porte?|carte d['’]identité)[\s:]+` +
+		`(?:(?:n\.?[°ºo]|number)[.:\s]*)?\pL{0,3}\s?\d`
 	nationWords = `(?:de )?(?:nationalit[ée]|nacionalidade?|nationality)[\s:]+`
 	otherStart  = `(?:[scw]/c|[cw]/o|t[ée]l[ée]phone|t[ée]l\.|tél|demeurant|` +
 		`domicili[ée]e?|residing|resident of|residente|natural de)[\s:]|` +
@@ -163,7 +164,7 @@ func (r *Row) readClause(source Text, clause string) {
 		source.Value = holderPrefix.ReplaceAllString(clause, "")
 		for _, d := range r.readNumbers(source) {
 			d.Type = cmp.Or(d.Type, "other")
-			r.Documents = append(r.Documents, d)
+			r.addDocument(d)
 		}
 	default:
 		countries, err := cell.Countries(nationPrefix.ReplaceAllString(clause, ""))
@@ -180,14 +181,18 @@ var demonymEnding = regexp.MustCompile(`(aise?|ien|enne|een|[ie]an|ese|esa?|ense
 
 func (r *Row) addRemark(source Text, remark string) {
 	if source.Value = tidySpaces(remark); source.Value != "" {
-		r.Remarks = append(r.Remarks, source)
+		r.Remarks = appendMissing(r.Remarks, source)
 	}
 }
 
 // readNumbers reads a cell of document numbers. One that says more than their types is kept among the remarks too.
 func (r *Row) readNumbers(text Text) []watchlist.Document {
 	documents, err := cell.Documents(text.Value)
-	r.addProblem(text.Column, err)
+	if r.isListed() && (err != nil || strings.Contains(text.Value, ";")) {
+		documents = r.readDescribedNumbers(text, err)
+	} else {
+		r.addProblem(text.Column, err)
+	}
 	if len(documents) == 0 || documents[0].Number == text.Value {
 		return documents
 	}

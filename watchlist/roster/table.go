@@ -38,6 +38,13 @@ type table struct {
 	// detailed tells that most rows say much more than a name.
 	detailed bool
 
+	// idColumn is the index of the column that ties a person's rows together, or -1. Without hasPersonIDs it may hold case numbers.
+	// trustsIDs tells that no two persons share one of its values.
+	idColumn                int
+	hasPersonIDs, trustsIDs bool
+	// isPublished is the result of Row.IsPublished.
+	isPublished bool
+
 	// The rest is for a block. notes has, by line, the subtitles that stand in the columns of another block.
 	notes map[int]string
 	// unexplained tells that nothing says who the block's persons are.
@@ -177,6 +184,7 @@ func (t *table) read(list *List, opt *Options) error {
 			t.columns = append(t.columns, newColumns(make([]string, len(t.columns)+1), opt)[len(t.columns)])
 		}
 	}
+	t.columns.joinNumberedNames(t.rows)
 	firstColumn, firstSkipped := len(list.Columns), len(list.Skipped)
 	for _, part := range t.splitBlocks(list) {
 		if err := part.readBlock(list, opt); err != nil {
@@ -216,6 +224,11 @@ func (t *table) readBlock(list *List, opt *Options) error {
 	for from, to := range opt.Values {
 		t.values[cell.Fold(from)] = to
 	}
+	t.idColumn = -1
+	if opt.Kind == Entries {
+		t.findRecordColumns()
+		list.NoPersons += t.dropThings()
+	}
 	t.columns.refine(t.rows, opt)
 	language := t.columns.findLanguage()
 	if language != "es" && language != "ar" {
@@ -241,6 +254,8 @@ func (t *table) readBlock(list *List, opt *Options) error {
 		return err
 	}
 	t.checkColumns(list, rows, language)
+	first := len(list.Rows)
+	list.Rows = slices.Grow(list.Rows, len(records))
 	for _, raw := range records {
 		row := t.readRow(raw.Row)
 		row.Headings = t.listHeadings(raw.section)
@@ -257,6 +272,13 @@ func (t *table) readBlock(list *List, opt *Options) error {
 		row.Hidden = raw.Hidden
 		if list.Rows = append(list.Rows, row); raw.Hidden {
 			hidden++
+		}
+	}
+	if opt.Kind == Entries {
+		persons := t.mergePersons(list.Rows[first:], records)
+		list.Rows = list.Rows[:first+len(persons)]
+		for i := range persons {
+			persons[i].doubtPerson()
 		}
 	}
 	if hidden > 0 {
@@ -291,7 +313,7 @@ func (t *table) checkNames(list *List, rows []sheet.Row) error {
 		return nil
 	}
 	c := &t.columns[at]
-	if slices.ContainsFunc(t.columns, func(o Column) bool { return isMainName(o.Field) && o.Field != c.Field }) ||
+	if slices.ContainsFunc(t.columns, func(o Column) bool { return isMainName(o.Field) && o.Field != c.Field || o.continuesName }) ||
 		c.Field == FullName && !holdsSingleWords(rows, at) {
 		return nil
 	}

@@ -155,6 +155,13 @@ var stillSought = regexp.MustCompile(`\b(toujours|encore|reste|demeure|still|rem
 
 // SearchText looks through free text for alarming words. It returns Neutral, Doubtful or Over.
 func SearchText(text string) Meaning {
+	if searchClauses(text) == Neutral {
+		return Neutral
+	}
+	return searchClauses(dropPaperEnds(DropStreets(text)))
+}
+
+func searchClauses(text string) Meaning {
 	meaning, mayBeVictim := Neutral, false
 	for _, clause := range clauseEnd.Split(text, -1) {
 		classes := loadPhrases().classify(clause)

@@ -94,7 +94,7 @@ const (
 		émis/e/es, délivré/e/s/es, décerné/e/s/es, lancé/e/s, diffusé/e/s, issued, emitid/o/a/os/as, récidiviste/s, notoire/s,
 		connu/e/s/es, identifié/e/s/es, dangereux, known, opérant, discrète, operating, pirogue/s, bateau, boat, validité, international/es,
 		internationaux, européen, inchangé/e, unchanged, en attente, le naufrage, du naufrage, au naufrage, un naufrage,
-		déjà condamné/e en, déjà condamné/e pour, previously convicted`
+		déjà condamné/e en, déjà condamné/e pour, previously convicted, last updated`
 
 	officeWords = `république, republic, república, ministère, ministry, ministério, ministerio, direction, directorate, direção,
 		direcção, dirección, division, divisão, département, department, departamento, service/s, serviço/s, gendarmerie, police, polícia,
