@@ -84,6 +84,7 @@ func TestRowsOfOnePerson(t *testing.T) {
 			"Citizenship_CountryDescription\n13;P;Ali Xol;;;;\n13;P;Abu Musa;;;;\n13;P;;1981-03-14;;;\n13;P;;;A07712093;passport;\n"+
 			"13;P;;;;;MALI\n14;E;Xol Air;;;;\n14;E;Air Xol;;;;",
 		"Ali Xol,Abu Musa,1981-03-14,MLI,passport A07712093 | 1 others",
+		"Name;Type;DOB\nAli XOL;Person;14/03/1981\nBaye Xol;Person;14/03/1981", "Ali XOL,1981-03-14 | held:row_of_another",
 		"Person ID;Name;Role\n7;Ali XOL;Smuggler\n7;Baye Xol;Victim", "rejected",
 		"Name;Name Type\nAli XOL;Primary\nBaye Xol;aka", "Ali XOL | held:row_of_another")
 }

@@ -143,6 +143,10 @@ func (all columns) refine(rows []sheet.Row, opt *Options) {
 			c.Field = FullName
 		case c.Field == Parents && !all.has(FullName, Surname, Given) && key == "filiacion":
 			c.Field = FullName
+		case key == "alias name" && (all.hasOther(i, FullName) || hasSurname && hasGiven) && splitHeader(c.Header) == key:
+			c.Field = Alias
+		case key == "titre" && opt.Kind == Entries && all.has(Passport) && !holdsMostly(rows, i, valueDigits.MatchString):
+			c.Field = Unused // This is a rank.
 		case key == "name other" && hasSurname && !hasGiven:
 			c.Field = Given
 		case key == "name other" && hasSurname && !all.has(Middle) && all.hasOther(i, Alias):

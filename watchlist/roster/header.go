@@ -147,8 +147,8 @@ func readHeader(header string, kind Kind) meaning {
 	if m.field == Unused {
 		m = lookUpLoosely(text)
 	}
-	if m.field == Unused && strings.Contains(text, "_") {
-		m = lookUpPath(text)
+	if path := lookUpPath(text); m.field == Unused && path.field != Unused || path.field == BirthPlace {
+		m = path
 	}
 	m.order = order
 	if kind == Documents {

@@ -172,14 +172,14 @@ func (r *Row) readNames() {
 			r.collectName(cells, c, source)
 			continue
 		}
-		for _, source.Value = range splitAliases(source.Value) {
+		for _, source.Value = range r.splitAliases(source.Value) {
 			r.collectName(cells, c, source)
 		}
 	}
 	separateScripts(cells)
 	r.combineNames(cells)
 	for _, text := range r.Texts(WeakAlias) {
-		for _, alias := range splitAliases(text.Value) {
+		for _, alias := range r.splitAliases(text.Value) {
 			r.Names = cell.AppendNames(r.Names, markWeak(cell.Aliases(alias))...)
 		}
 	}
@@ -191,13 +191,17 @@ var surnameFirst = regexp.MustCompile(`^([\p{Lu}' -]+), ('?\p{Lu}'?\p{Ll}[^,(/]*
 var nestedBracket = regexp.MustCompile(`(\([^()]*)\(([^()]*)\)`)
 
 // splitAliases cuts a cell at semicolons and numbers first, because a comma may stand within a name.
-func splitAliases(text string) []string {
+func (r *Row) splitAliases(text string) []string {
 	aliases := items.Split(text, ";")
 	for i, alias := range aliases {
 		if len(alias) > 1 && strings.Count(alias, `"`) == 2 && alias[0] == '"' && alias[len(alias)-1] == '"' {
 			alias = alias[1 : len(alias)-1]
 		}
 		alias = nestedBracket.ReplaceAllString(alias, "$1$2")
+		surname, given, hasComma := strings.Cut(alias, ", ")
+		if hasComma && len(aliases) > 1 && r.table.isPublished && !strings.ContainsAny(surname+given, ",("+digits) {
+			alias = given + " " + surname
+		}
 		aliases[i] = surnameFirst.ReplaceAllString(alias, "$2 $1")
 	}
 	return aliases

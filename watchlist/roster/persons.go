@@ -54,6 +54,9 @@ type personKey struct {
 // mergePersons makes one row of the rows of each person. rows[i] was read from records[i].
 func (t *table) mergePersons(rows []Row, records []record) []Row {
 	if t.idColumn < 0 && !t.columns.has(NameType) {
+		if t.isPublished {
+			t.doubtRenamedRows(rows)
+		}
 		return rows
 	}
 	persons := map[personKey][]*Row{}
@@ -85,6 +88,23 @@ func (t *table) mergePersons(rows []Row, records []record) []Row {
 		}
 	}
 	return slices.DeleteFunc(rows, func(row Row) bool { return row.isAbsorbed })
+}
+
+// doubtRenamedRows notes the rows with a birth that differ from an earlier row by their names alone. They are aliases, or twins.
+func (t *table) doubtRenamedRows(rows []Row) {
+	seen := map[string]bool{}
+	for i := range rows {
+		var rest strings.Builder
+		for at, text := range rows[i].Cells[:min(len(rows[i].Cells), len(t.columns))] {
+			if !slices.Contains(nameFields, t.columns[at].Field) {
+				rest.WriteString(text + "\x00")
+			}
+		}
+		if births := rows[i].Births; seen[rest.String()] && len(births) > 0 && births[0].From.Day > 0 {
+			rows[i].addDoubt("", doubtOwner)
+		}
+		seen[rest.String()] = true
+	}
 }
 
 func (r *Row) isAlias() bool { return r.table.hasCell(r.Cells, NameType, isAliasType) }

@@ -3,6 +3,7 @@ package roster
 import (
 	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"vigie/watchlist"
@@ -27,7 +28,8 @@ var (
 
 // readDescribedNumbers reads a cell that describes each document in a sentence. err is what cell.Documents says of the whole cell.
 func (r *Row) readDescribedNumbers(text Text, err *cell.Error) (all []watchlist.Document) {
-	for _, item := range items.Split(text.Value, ";") {
+	listed := items.Split(text.Value, ";\n")
+	for _, item := range listed {
 		documents, itemErr := findDocuments(strings.Trim(item, `"`))
 		all = append(all, documents...)
 		if itemErr != nil && documents != nil {
@@ -36,7 +38,7 @@ func (r *Row) readDescribedNumbers(text Text, err *cell.Error) (all []watchlist.
 			r.noteUnread(text, itemErr)
 		}
 	}
-	if len(all) == 0 && !hasNumber(text.Value) {
+	if len(all) == 0 && !slices.ContainsFunc(listed, hasNumber) {
 		r.noteUnread(text, err)
 	}
 	return all

@@ -46,7 +46,10 @@ func splitHeader(header string) string {
 
 // lookUpPath reads a header that names a part of a record and then its property, as "NameAlias_LastName" does.
 func lookUpPath(text string) meaning {
-	part, property, _ := strings.Cut(text, "_")
+	part, property, isPath := strings.Cut(text, "_")
+	if !isPath {
+		return meaning{field: Unused}
+	}
 	owner, own := lookUpHeader(part), lookUpHeader(property)
 	isPerson := owner.field == FullName || part == "individual" || part == "entity"
 	switch {
@@ -87,7 +90,14 @@ func (all columns) joinNumberedNames(rows []sheet.Row) {
 			parts = append(parts, c)
 		}
 	}
-	if len(parts) == 0 || parts[len(parts)-1].Index-parts[0].Index >= len(parts) {
+	// A number that comes again, or stands apart from the one before, begins another person.
+	for i := 1; i < len(parts); i++ {
+		isApart := parts[i].key == parts[i-1].key && parts[i].Index > parts[i-1].Index+1
+		if isApart || parts[i].Header == parts[0].Header {
+			return
+		}
+	}
+	if len(parts) == 0 || len(parts) == 1 && parts[0].key != "name" {
 		return
 	}
 	if !hasSurname && (len(parts) < 2 || !holdsSingleWords(rows, parts[0].Index-1)) {
@@ -214,7 +224,7 @@ func (t *table) dropThings() (count int) {
 	seen := map[string]bool{}
 	t.rows = slices.DeleteFunc(slices.Clone(t.rows), func(row sheet.Row) bool {
 		isThing := t.hasCell(row.Cells, RecordType, isThingType) && !t.hasCell(row.Cells, RecordType, isPersonType)
-		if !isThing && nameColumn >= 0 && cellAt(row, nameColumn) != "" && countFilled(row.Cells) > 1 {
+		if !isThing && nameColumn >= 0 && cellAt(row, nameColumn) != "" && countFilled(row.Cells) > 2 {
 			isThing = t.lacksIdentity(row)
 		}
 		if !isThing || row.Err != nil {
