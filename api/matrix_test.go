@@ -40,6 +40,7 @@ var matrix = map[string][]watchlist.Role{
 	"addFace": {admin}, "removeFace": {admin}, "importEntries": {admin}, "undoImport": {admin},
 	"exportList": {admin},
 	"readList":   {admin}, "changeEntries": {admin}, "readValues": everyone, "recognisePersons": {admin},
+	"withdrawGone": {admin}, "getListSource": {admin}, "rememberListSource": {admin},
 	"listReports": {watchlist.RoleSupervisor, admin}, "getReport": {watchlist.RoleSupervisor, admin},
 	"createReport": {admin}, "replaceReport": {admin}, "withdrawReport": {admin}, "importReports": {admin}, "undoReports": {admin},
 	"countAlerts":       {watchlist.RoleSupervisor, admin},

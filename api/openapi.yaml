@@ -3020,12 +3020,124 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/imports/source:
+    get:
+      operationId: getListSource
+      tags: [imports]
+      summary: Read what a named list remembers
+      description: For a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
+      x-permission: imports.write
+      x-audit: read
+      parameters:
+        - {name: name, in: query, description: 'The name of one of the caller''s lists.', schema: {type: string, maxLength: 200}}
+      responses:
+        '200':
+          description: The settings, which are empty for an unknown list.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SourceSettings'}
+              example: {set: {action: locate}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/imports/{batch}/source:
+    post:
+      operationId: rememberListSource
+      tags: [imports]
+      summary: Remember how a list's edition was read
+      description: |
+        Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+        Without `settings`, the list's are deleted for good.
+      x-permission: imports.write
+      x-audit: write
+      x-max-body: 131072
+      x-max-values: 8192
+      parameters:
+        - {$ref: '#/components/parameters/BatchId'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ListSource'}
+            example: {name: mbour, settings: {set: {action: locate}}}
+      responses:
+        '200':
+          description: Stored.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportReport'}
+              example: {batch: june, dry_run: false, index: 48, created: 0, replaced: 0, unchanged: 0, rejected: 0, results: []}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/imports/{batch}/withdrawals:
+    post:
+      operationId: withdrawGone
+      tags: [imports]
+      summary: Withdraw those who have left a list
+      description: |
+        Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+        Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+      x-permission: imports.write
+      x-audit: write
+      x-max-body: 16777216
+      x-max-values: 1200000
+      parameters:
+        - {$ref: '#/components/parameters/BatchId'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WithdrawalRequest'}
+            example: {reason: edition of June, list_size: 10, entries: [{entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab}]}
+      responses:
+        '200':
+          description: A result for each entry, in their order.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ImportReport'}
+              example: {batch: june, dry_run: false, index: 48, created: 0, replaced: 1, unchanged: 0, rejected: 0, results: [{line: 1, outcome: replaced}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/imports/{batch}/undo:
     post:
       operationId: undoImport
       tags: [imports]
       summary: Undo a batch
-      description: Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+      description: Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
       x-permission: imports.write
       x-audit: write
       x-max-body: 16384
@@ -9895,6 +10007,12 @@ components:
         all: {type: boolean, description: 'Takes every person of such a list.'}
         all_sheets: {type: boolean, description: 'Reads every sheet that holds a list and is not hidden.'}
         source: {type: string, maxLength: 200, description: 'The name of the office''s list of which the file is an edition.'}
+        forget: {type: boolean, description: 'Reads the file without what `source` remembers.'}
+        refused:
+          description: The lines that a dry run or a write has rejected. They bear on who is `gone`.
+          type: array
+          maxItems: 200000
+          items: {type: integer}
         wanted:
           description: Answers `holds` by their ids. True lists the persons, and false leaves them out.
           type: object
@@ -9982,6 +10100,9 @@ components:
           description: Entries whose persons that list no longer has. Nothing withdraws them by itself.
           type: array
           items: {$ref: '#/components/schemas/GoneEntry'}
+        withdrawal: {$ref: '#/components/schemas/WithdrawalPlan'}
+        recalled: {$ref: '#/components/schemas/SourceSettings'}
+        settings: {$ref: '#/components/schemas/SourceSettings'}
         plan: {type: array, description: 'Each person as read, beside the source row.', items: {$ref: '#/components/schemas/PlanStep'}}
         holds: {type: array, description: 'Their lines have the problem `held`.', items: {$ref: '#/components/schemas/ListHold'}}
         sources: {type: array, description: 'The names of the caller''s lists that have editions.', items: {type: string}}
@@ -10125,6 +10246,7 @@ components:
         nationalities: {type: array, items: {$ref: '#/components/schemas/Country'}}
         documents: {type: array, items: {$ref: '#/components/schemas/Document'}}
         parents: {$ref: '#/components/schemas/Parents'}
+        objects: {type: array, items: {$ref: '#/components/schemas/LinkedObject'}}
     ListHold:
       description: A doubt whether the persons of some lines are wanted.
       type: object
@@ -10143,7 +10265,19 @@ components:
       additionalProperties: false
       x-go-type-skip-optional-pointer: false
       properties:
-        fields: {type: array, maxItems: 32, description: 'Of `EntryInput`.', items: {type: string, maxLength: 32}}
+        fields:
+          description: |
+            Fields of `EntryInput`, or parts of them: `names.primary`, `names.alias`, `births.date`, `births.place`, `parents.father`,
+            `parents.mother`, `documents.issuer`, `documents.` with a type, and `objects.` with a kind. After a leading `+`, the
+            stored aliases, documents, objects or lines of the facts stay beside the line's.
+          type: array
+          maxItems: 64
+          items: {type: string, maxLength: 32}
+        fact_headers:
+          description: With `+facts`, the stored lines that begin with one of these headers and " :" are replaced all the same.
+          type: array
+          maxItems: 256
+          items: {type: string, maxLength: 200}
         revision: {type: integer, format: int64, minimum: 0, description: 'A change is refused if the entry has another by now.'}
         compare_only: {type: boolean, description: 'A line that differs is rejected with `already_listed`.'}
         add_documents: {type: boolean, description: 'Keeps the stored documents beside those of the line.'}
@@ -10212,6 +10346,56 @@ components:
         kind: {$ref: '#/components/schemas/EndKind'}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
         source: {$ref: '#/components/schemas/EntrySource'}
+    WithdrawalPlan:
+      type: object
+      additionalProperties: false
+      required: [count, list_size, needs_confirmation]
+      properties:
+        count: {type: integer, description: 'Those of `gone` that are not `unsure`.'}
+        list_size: {type: integer, description: 'The entries of the list before this edition.'}
+        needs_confirmation: {type: boolean, description: 'More than two persons and more than a fifth of the list are gone.'}
+    WithdrawalRequest:
+      type: object
+      additionalProperties: false
+      required: [reason, entries]
+      properties:
+        reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+        entries: {type: array, minItems: 1, maxItems: 200000, items: {$ref: '#/components/schemas/WithdrawnEntry'}}
+        list_size: {type: integer, minimum: 0, description: 'As the plan gives it. Without it, three entries need `confirm_gone`.'}
+        confirm_gone: {type: integer, minimum: 0, description: 'How many a person has agreed to withdraw, where the plan needs that.'}
+    WithdrawnEntry:
+      type: object
+      additionalProperties: false
+      required: [entry_id]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        kind: {$ref: '#/components/schemas/EndKind'}
+    ListSource:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 200}
+        settings: {$ref: '#/components/schemas/SourceSettings'}
+    SourceSettings:
+      description: |
+        How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+        were used, and `settings` are those to remember next.
+      type: object
+      additionalProperties: false
+      x-go-type-skip-optional-pointer: false
+      properties:
+        set: {type: object, maxProperties: 256, additionalProperties: {type: string, maxLength: 4000}}
+        columns: {type: object, maxProperties: 256, additionalProperties: {type: string, maxLength: 4000}}
+        values: {type: object, maxProperties: 256, additionalProperties: {type: string, maxLength: 4000}}
+        date_order: {type: string, pattern: '^(day|month|year)_first$'}
+        only: {type: array, maxItems: 200, items: {type: string, maxLength: 200}}
+        all: {type: boolean}
+        sheets: {type: array, maxItems: 200, items: {type: string, maxLength: 200}}
+        all_sheets: {type: boolean}
+        answers: {type: object, maxProperties: 2000, description: 'By digests of the questions.', additionalProperties: {type: boolean}}
+        headers_digest: {type: string, maxLength: 16}
+        sheets_digest: {type: string, maxLength: 16}
     ImportReport:
       type: object
       additionalProperties: false
@@ -10247,6 +10431,8 @@ components:
         index: {type: integer, format: int64}
         undone: {type: integer}
         kept: {type: integer, description: 'Entries left alone because they were changed since.'}
+        relisted: {type: integer, description: 'Those of `undone` that the batch had withdrawn.'}
+        not_relisted: {type: integer, description: 'Those of `kept` that the batch had withdrawn: they were erased, or have a newer entry.'}
         replayed: {type: boolean}
 
     NodeRole: {type: string, enum: [voter, nonvoter]}

@@ -66,10 +66,13 @@ var/bench/vigie-0060e6d0 var/bench/vigie-53427f55 var/bench/vigie-$(RELEASE): va
 	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf var/bench/release
 
-bench-lists: ## export and reading of 100,000 rows against 10,000, and the export's memory
-	$(GO) test -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/listbench
-
 VIGIE_LAST_RELEASE ?= var/bench/vigie-$(RELEASE)
+PLAN_ROWS ?= 100000
+bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; an import's plan beside the last release
+	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/listbench
+	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
+	  $(GO) test -v -run '^$$' -bench Plan -benchtime 1x -timeout 90m ./benchmarks/listbench -plan-rows $(PLAN_ROWS)
+
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
 	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/postbench

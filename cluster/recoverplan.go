@@ -281,6 +281,8 @@ func undecided(l *raft.Log, env *command.Envelope) Undecided {
 		entries(b.Items)
 	case command.BatchUndo:
 		u.What, u.Subjects = "undo of an import", []string{string(b.Batch)}
+	case command.EditionUndo:
+		u.What, u.Subjects = "undo of an import", []string{string(b.Undo.Batch)}
 	case command.UserPut:
 		u.What, u.Subjects = "account", []string{string(b.User.ID)}
 	case command.APIKeyPut:

@@ -5507,7 +5507,12 @@ type LineUpdate struct {
 	// CompareOnly A line that differs is rejected with `already_listed`.
 	CompareOnly bool `json:"compare_only,omitempty,omitzero"`
 
-	// Fields Of `EntryInput`.
+	// FactHeaders With `+facts`, the stored lines that begin with one of these headers and " :" are replaced all the same.
+	FactHeaders []string `json:"fact_headers,omitempty,omitzero"`
+
+	// Fields Fields of `EntryInput`, or parts of them: `names.primary`, `names.alias`, `births.date`, `births.place`, `parents.father`,
+	// `parents.mother`, `documents.issuer`, `documents.` with a type, and `objects.` with a kind. After a leading `+`, the
+	// stored aliases, documents, objects or lines of the facts stay beside the line's.
 	Fields []string `json:"fields,omitempty,omitzero"`
 
 	// Revision A change is refused if the entry has another by now.
@@ -5667,9 +5672,17 @@ type ListReading struct {
 	Problems []ListProblem `json:"problems"`
 	Question ListProblem   `json:"question,omitempty,omitzero"`
 
+	// Recalled How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+	// were used, and `settings` are those to remember next.
+	Recalled *SourceSettings `json:"recalled,omitempty"`
+
 	// RejectedRows A workbook (xlsx) of the `rejected` rows of a table, with their reasons.
 	RejectedRows []byte `json:"rejected_rows,omitempty,omitzero"`
 	Separator    string `json:"separator,omitempty,omitzero"`
+
+	// Settings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+	// were used, and `settings` are those to remember next.
+	Settings *SourceSettings `json:"settings,omitempty"`
 
 	// Sheets The sheets that have the headers of a list.
 	Sheets []string `json:"sheets,omitempty,omitzero"`
@@ -5684,8 +5697,9 @@ type ListReading struct {
 	Stale bool `json:"stale,omitempty,omitzero"`
 
 	// Unchosen The persons of another service's list that `only` leaves out.
-	Unchosen int           `json:"unchosen,omitempty,omitzero"`
-	Warnings []ListProblem `json:"warnings"`
+	Unchosen   int            `json:"unchosen,omitempty,omitzero"`
+	Warnings   []ListProblem  `json:"warnings"`
+	Withdrawal WithdrawalPlan `json:"withdrawal,omitempty,omitzero"`
 }
 
 // ListRequest defines model for ListRequest.
@@ -5704,6 +5718,9 @@ type ListRequest struct {
 	DateOrder DateOrder `json:"date_order,omitempty,omitzero"`
 	File      []byte    `json:"file"`
 
+	// Forget Reads the file without what `source` remembers.
+	Forget bool `json:"forget,omitempty,omitzero"`
+
 	// Kind Default `entries`.
 	Kind ListRequestKind `json:"kind,omitempty,omitzero"`
 
@@ -5712,6 +5729,9 @@ type ListRequest struct {
 
 	// PhotoFiles The paths of the photo files that the caller has. Each line's `photo_files` are among them.
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
+
+	// Refused The lines that a dry run or a write has rejected. They bear on who is `gone`.
+	Refused []int `json:"refused,omitempty,omitzero"`
 
 	// Rejected Asks for `rejected_rows` in place of `lines`, with these reasons.
 	Rejected []ListProblem `json:"rejected,omitempty,omitzero"`
@@ -5740,6 +5760,15 @@ type ListRequestKind string
 // ListSettings As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
+
+// ListSource defines model for ListSource.
+type ListSource struct {
+	Name string `json:"name"`
+
+	// Settings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+	// were used, and `settings` are those to remember next.
+	Settings *SourceSettings `json:"settings,omitempty"`
+}
 
 // ListedClearance A clearance. Of one that a `partner` gave, only the post and the dates are known.
 type ListedClearance struct {
@@ -6891,9 +6920,10 @@ type PlanStep struct {
 	Documents []Document `json:"documents,omitempty,omitzero"`
 
 	// Line The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.
-	Line          int       `json:"line"`
-	Names         []Name    `json:"names,omitempty,omitzero"`
-	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
+	Line          int            `json:"line"`
+	Names         []Name         `json:"names,omitempty,omitzero"`
+	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
+	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
 
 	// Outcome `add`, `update`, `unchanged`, `held`, `rejected` or `left_out`. The dry run has the last word on the first two.
 	Outcome string `json:"outcome"`
@@ -7955,6 +7985,24 @@ type Snapshot struct {
 	TookMs int64 `json:"took_ms"`
 }
 
+// SourceSettings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+// were used, and `settings` are those to remember next.
+type SourceSettings struct {
+	All       bool `json:"all,omitempty,omitzero"`
+	AllSheets bool `json:"all_sheets,omitempty,omitzero"`
+
+	// Answers By digests of the questions.
+	Answers       map[string]bool   `json:"answers,omitempty,omitzero"`
+	Columns       map[string]string `json:"columns,omitempty,omitzero"`
+	DateOrder     string            `json:"date_order,omitempty,omitzero"`
+	HeadersDigest string            `json:"headers_digest,omitempty,omitzero"`
+	Only          []string          `json:"only,omitempty,omitzero"`
+	Set           map[string]string `json:"set,omitempty,omitzero"`
+	Sheets        []string          `json:"sheets,omitempty,omitzero"`
+	SheetsDigest  string            `json:"sheets_digest,omitempty,omitzero"`
+	Values        map[string]string `json:"values,omitempty,omitzero"`
+}
+
 // Spelling defines model for Spelling.
 type Spelling = string
 
@@ -8292,7 +8340,13 @@ type UndoReport struct {
 	Index int64   `json:"index"`
 
 	// Kept Entries left alone because they were changed since.
-	Kept     int  `json:"kept"`
+	Kept int `json:"kept"`
+
+	// NotRelisted Those of `kept` that the batch had withdrawn: they were erased, or have a newer entry.
+	NotRelisted int `json:"not_relisted,omitempty,omitzero"`
+
+	// Relisted Those of `undone` that the batch had withdrawn.
+	Relisted int  `json:"relisted,omitempty,omitzero"`
 	Replayed bool `json:"replayed"`
 	Undone   int  `json:"undone"`
 }
@@ -8563,6 +8617,38 @@ type WebhookWritten struct {
 
 	// Secret What the receiver verifies messages with. It is a credential.
 	Secret string `json:"secret"`
+}
+
+// WithdrawalPlan defines model for WithdrawalPlan.
+type WithdrawalPlan struct {
+	// Count Those of `gone` that are not `unsure`.
+	Count int `json:"count"`
+
+	// ListSize The entries of the list before this edition.
+	ListSize int `json:"list_size"`
+
+	// NeedsConfirmation More than two persons and more than a fifth of the list are gone.
+	NeedsConfirmation bool `json:"needs_confirmation"`
+}
+
+// WithdrawalRequest defines model for WithdrawalRequest.
+type WithdrawalRequest struct {
+	// ConfirmGone How many a person has agreed to withdraw, where the plan needs that.
+	ConfirmGone int              `json:"confirm_gone,omitempty,omitzero"`
+	Entries     []WithdrawnEntry `json:"entries"`
+
+	// ListSize As the plan gives it. Without it, three entries need `confirm_gone`.
+	ListSize int    `json:"list_size,omitempty,omitzero"`
+	Reason   string `json:"reason"`
+}
+
+// WithdrawnEntry defines model for WithdrawnEntry.
+type WithdrawnEntry struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	Kind EndKind `json:"kind,omitempty,omitzero"`
 }
 
 // Written defines model for Written.
@@ -9205,6 +9291,12 @@ type AcknowledgeHitReportParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// GetListSourceParams defines parameters for GetListSource.
+type GetListSourceParams struct {
+	// Name The name of one of the caller's lists.
+	Name string `form:"name,omitempty" json:"name,omitempty,omitzero"`
+}
+
 // ChangeEntriesParams defines parameters for ChangeEntries.
 type ChangeEntriesParams struct {
 	// DryRun Preview only.
@@ -9222,6 +9314,12 @@ type ImportEntriesParams struct {
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
 	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
+}
+
+// RememberListSourceParams defines parameters for RememberListSource.
+type RememberListSourceParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
 // UndoImportParams defines parameters for UndoImport.
@@ -9762,8 +9860,14 @@ type ChangeEntriesJSONRequestBody = SetChange
 // ImportEntriesJSONRequestBody defines body for ImportEntries for application/json ContentType.
 type ImportEntriesJSONRequestBody = ImportRequest
 
+// RememberListSourceJSONRequestBody defines body for RememberListSource for application/json ContentType.
+type RememberListSourceJSONRequestBody = ListSource
+
 // UndoImportJSONRequestBody defines body for UndoImport for application/json ContentType.
 type UndoImportJSONRequestBody = ReasonInput
+
+// WithdrawGoneJSONRequestBody defines body for WithdrawGone for application/json ContentType.
+type WithdrawGoneJSONRequestBody = WithdrawalRequest
 
 // OpenIncidentJSONRequestBody defines body for OpenIncident for application/json ContentType.
 type OpenIncidentJSONRequestBody = IncidentInput
@@ -11612,6 +11716,13 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
 	RecognisePersons(ctx context.Context, body RecognisePersonsJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// GetListSource Read what a named list remembers
+	//
+	// For a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
+	//
+	// Corresponds with GET /v1/imports/source (the `GetListSource` operationId).
+	GetListSource(ctx context.Context, params *GetListSourceParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ChangeEntriesWithBody Change who may get a set of entries, or their review date
 	//
 	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
@@ -11664,9 +11775,29 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/imports/{batch}/entries (the `ImportEntries` operationId).
 	ImportEntries(ctx context.Context, batch BatchId, params *ImportEntriesParams, body ImportEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// RememberListSourceWithBody Remember how a list's edition was read
+	//
+	// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+	// Without `settings`, the list's are deleted for good.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+	RememberListSourceWithBody(ctx context.Context, batch BatchId, params *RememberListSourceParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RememberListSource Remember how a list's edition was read
+	//
+	// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+	// Without `settings`, the list's are deleted for good.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+	RememberListSource(ctx context.Context, batch BatchId, params *RememberListSourceParams, body RememberListSourceJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// UndoImportWithBody Undo a batch
 	//
-	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -11675,12 +11806,32 @@ type ClientInterface interface {
 
 	// UndoImport Undo a batch
 	//
-	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 	//
 	// Takes a body of the `application/json` content type.
 	//
 	// Corresponds with POST /v1/imports/{batch}/undo (the `UndoImport` operationId).
 	UndoImport(ctx context.Context, batch BatchId, params *UndoImportParams, body UndoImportJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// WithdrawGoneWithBody Withdraw those who have left a list
+	//
+	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+	// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+	WithdrawGoneWithBody(ctx context.Context, batch BatchId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// WithdrawGone Withdraw those who have left a list
+	//
+	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+	// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+	WithdrawGone(ctx context.Context, batch BatchId, body WithdrawGoneJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListIncidents Incidents and their clocks
 	//
@@ -15943,6 +16094,23 @@ func (c *Raw) RecognisePersons(ctx context.Context, body RecognisePersonsJSONReq
 	return c.Client.Do(req)
 }
 
+// GetListSource Read what a named list remembers
+//
+// For a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
+//
+// Corresponds with GET /v1/imports/source (the `GetListSource` operationId).
+func (c *Raw) GetListSource(ctx context.Context, params *GetListSourceParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetListSourceRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ChangeEntriesWithBody Change who may get a set of entries, or their review date
 //
 // Changes the caller's own entries that pass the filter and have not ended, up to 256 a
@@ -16035,9 +16203,49 @@ func (c *Raw) ImportEntries(ctx context.Context, batch BatchId, params *ImportEn
 	return c.Client.Do(req)
 }
 
+// RememberListSourceWithBody Remember how a list's edition was read
+//
+// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+// Without `settings`, the list's are deleted for good.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+func (c *Raw) RememberListSourceWithBody(ctx context.Context, batch BatchId, params *RememberListSourceParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRememberListSourceRequestWithBody(c.Server, batch, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RememberListSource Remember how a list's edition was read
+//
+// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+// Without `settings`, the list's are deleted for good.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+func (c *Raw) RememberListSource(ctx context.Context, batch BatchId, params *RememberListSourceParams, body RememberListSourceJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRememberListSourceRequest(c.Server, batch, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // UndoImportWithBody Undo a batch
 //
-// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 //
 // Takes any type of body and a specified content type.
 //
@@ -16056,13 +16264,53 @@ func (c *Raw) UndoImportWithBody(ctx context.Context, batch BatchId, params *Und
 
 // UndoImport Undo a batch
 //
-// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 //
 // Takes a body of the `application/json` content type.
 //
 // Corresponds with POST /v1/imports/{batch}/undo (the `UndoImport` operationId).
 func (c *Raw) UndoImport(ctx context.Context, batch BatchId, params *UndoImportParams, body UndoImportJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewUndoImportRequest(c.Server, batch, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// WithdrawGoneWithBody Withdraw those who have left a list
+//
+// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+func (c *Raw) WithdrawGoneWithBody(ctx context.Context, batch BatchId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewWithdrawGoneRequestWithBody(c.Server, batch, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// WithdrawGone Withdraw those who have left a list
+//
+// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+func (c *Raw) WithdrawGone(ctx context.Context, batch BatchId, body WithdrawGoneJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewWithdrawGoneRequest(c.Server, batch, body)
 	if err != nil {
 		return nil, err
 	}
@@ -23020,6 +23268,56 @@ func NewRecognisePersonsRequestWithBody(server string, contentType string, body 
 	return req, nil
 }
 
+// NewGetListSourceRequest constructs an http.Request for the GetListSource method
+func NewGetListSourceRequest(server string, params *GetListSourceParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports/source")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "name", params.Name, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewChangeEntriesRequest calls the generic ChangeEntries builder with application/json body
 func NewChangeEntriesRequest(server string, batch BatchId, params *ChangeEntriesParams, body ChangeEntriesJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -23182,6 +23480,66 @@ func NewImportEntriesRequestWithBody(server string, batch BatchId, params *Impor
 	return req, nil
 }
 
+// NewRememberListSourceRequest calls the generic RememberListSource builder with application/json body
+func NewRememberListSourceRequest(server string, batch BatchId, params *RememberListSourceParams, body RememberListSourceJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewRememberListSourceRequestWithBody(server, batch, params, "application/json", bodyReader)
+}
+
+// NewRememberListSourceRequestWithBody constructs an http.Request for the RememberListSource method, with any body, and a specified content type
+func NewRememberListSourceRequestWithBody(server string, batch BatchId, params *RememberListSourceParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "batch", batch, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports/%s/source", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
 // NewUndoImportRequest calls the generic UndoImport builder with application/json body
 func NewUndoImportRequest(server string, batch BatchId, params *UndoImportParams, body UndoImportJSONRequestBody) (*http.Request, error) {
 	var bodyReader io.Reader
@@ -23238,6 +23596,53 @@ func NewUndoImportRequestWithBody(server string, batch BatchId, params *UndoImpo
 		req.Header.Set("Idempotency-Key", headerParam0)
 
 	}
+
+	return req, nil
+}
+
+// NewWithdrawGoneRequest calls the generic WithdrawGone builder with application/json body
+func NewWithdrawGoneRequest(server string, batch BatchId, body WithdrawGoneJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewWithdrawGoneRequestWithBody(server, batch, "application/json", bodyReader)
+}
+
+// NewWithdrawGoneRequestWithBody constructs an http.Request for the WithdrawGone method, with any body, and a specified content type
+func NewWithdrawGoneRequestWithBody(server string, batch BatchId, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "batch", batch, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports/%s/withdrawals", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -28697,6 +29102,15 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/imports/recognise (the `RecognisePersons` operationId).
 	RecognisePersonsWithResponse(ctx context.Context, body RecognisePersonsJSONRequestBody, reqEditors ...RequestEditorFn) (*RecognisePersonsResponse, error)
 
+	// GetListSourceWithResponse Read what a named list remembers
+	//
+	// For a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/imports/source (the `GetListSource` operationId).
+	GetListSourceWithResponse(ctx context.Context, params *GetListSourceParams, reqEditors ...RequestEditorFn) (*GetListSourceResponse, error)
+
 	// ChangeEntriesWithBodyWithResponse Change who may get a set of entries, or their review date
 	//
 	// Changes the caller's own entries that pass the filter and have not ended, up to 256 a
@@ -28749,9 +29163,29 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/imports/{batch}/entries (the `ImportEntries` operationId).
 	ImportEntriesWithResponse(ctx context.Context, batch BatchId, params *ImportEntriesParams, body ImportEntriesJSONRequestBody, reqEditors ...RequestEditorFn) (*ImportEntriesResponse, error)
 
+	// RememberListSourceWithBodyWithResponse Remember how a list's edition was read
+	//
+	// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+	// Without `settings`, the list's are deleted for good.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+	RememberListSourceWithBodyWithResponse(ctx context.Context, batch BatchId, params *RememberListSourceParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RememberListSourceResponse, error)
+
+	// RememberListSourceWithResponse Remember how a list's edition was read
+	//
+	// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+	// Without `settings`, the list's are deleted for good.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+	RememberListSourceWithResponse(ctx context.Context, batch BatchId, params *RememberListSourceParams, body RememberListSourceJSONRequestBody, reqEditors ...RequestEditorFn) (*RememberListSourceResponse, error)
+
 	// UndoImportWithBodyWithResponse Undo a batch
 	//
-	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -28760,12 +29194,32 @@ type ClientWithResponsesInterface interface {
 
 	// UndoImportWithResponse Undo a batch
 	//
-	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+	// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/imports/{batch}/undo (the `UndoImport` operationId).
 	UndoImportWithResponse(ctx context.Context, batch BatchId, params *UndoImportParams, body UndoImportJSONRequestBody, reqEditors ...RequestEditorFn) (*UndoImportResponse, error)
+
+	// WithdrawGoneWithBodyWithResponse Withdraw those who have left a list
+	//
+	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+	// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+	WithdrawGoneWithBodyWithResponse(ctx context.Context, batch BatchId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*WithdrawGoneResponse, error)
+
+	// WithdrawGoneWithResponse Withdraw those who have left a list
+	//
+	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+	// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+	WithdrawGoneWithResponse(ctx context.Context, batch BatchId, body WithdrawGoneJSONRequestBody, reqEditors ...RequestEditorFn) (*WithdrawGoneResponse, error)
 
 	// ListIncidentsWithResponse Incidents and their clocks
 	//
@@ -33525,6 +33979,47 @@ func (r RecognisePersonsResponse) ContentType() string {
 	return ""
 }
 
+type GetListSourceResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *SourceSettings
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetListSourceResponse) GetJSON200() *SourceSettings {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetListSourceResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetListSourceResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetListSourceResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetListSourceResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ChangeEntriesResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -33607,6 +34102,47 @@ func (r ImportEntriesResponse) ContentType() string {
 	return ""
 }
 
+type RememberListSourceResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ImportReport
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r RememberListSourceResponse) GetJSON200() *ImportReport {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r RememberListSourceResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r RememberListSourceResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r RememberListSourceResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r RememberListSourceResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type UndoImportResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -33642,6 +34178,47 @@ func (r UndoImportResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r UndoImportResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type WithdrawGoneResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *ImportReport
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r WithdrawGoneResponse) GetJSON200() *ImportReport {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r WithdrawGoneResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r WithdrawGoneResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r WithdrawGoneResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r WithdrawGoneResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -39205,6 +39782,21 @@ func (c *ClientWithResponses) RecognisePersonsWithResponse(ctx context.Context, 
 	return ParseRecognisePersonsResponse(rsp)
 }
 
+// GetListSourceWithResponse Read what a named list remembers
+//
+// For a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/imports/source (the `GetListSource` operationId).
+func (c *ClientWithResponses) GetListSourceWithResponse(ctx context.Context, params *GetListSourceParams, reqEditors ...RequestEditorFn) (*GetListSourceResponse, error) {
+	rsp, err := c.GetListSource(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetListSourceResponse(rsp)
+}
+
 // ChangeEntriesWithBodyWithResponse Change who may get a set of entries, or their review date
 //
 // Changes the caller's own entries that pass the filter and have not ended, up to 256 a
@@ -39281,9 +39873,41 @@ func (c *ClientWithResponses) ImportEntriesWithResponse(ctx context.Context, bat
 	return ParseImportEntriesResponse(rsp)
 }
 
+// RememberListSourceWithBodyWithResponse Remember how a list's edition was read
+//
+// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+// Without `settings`, the list's are deleted for good.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+func (c *ClientWithResponses) RememberListSourceWithBodyWithResponse(ctx context.Context, batch BatchId, params *RememberListSourceParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RememberListSourceResponse, error) {
+	rsp, err := c.RememberListSourceWithBody(ctx, batch, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRememberListSourceResponse(rsp)
+}
+
+// RememberListSourceWithResponse Remember how a list's edition was read
+//
+// Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
+// Without `settings`, the list's are deleted for good.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/{batch}/source (the `RememberListSource` operationId).
+func (c *ClientWithResponses) RememberListSourceWithResponse(ctx context.Context, batch BatchId, params *RememberListSourceParams, body RememberListSourceJSONRequestBody, reqEditors ...RequestEditorFn) (*RememberListSourceResponse, error) {
+	rsp, err := c.RememberListSource(ctx, batch, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRememberListSourceResponse(rsp)
+}
+
 // UndoImportWithBodyWithResponse Undo a batch
 //
-// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -39298,7 +39922,7 @@ func (c *ClientWithResponses) UndoImportWithBodyWithResponse(ctx context.Context
 
 // UndoImportWithResponse Undo a batch
 //
-// Withdraws the entries that the batch created and puts back the earlier version of those that it changed, except where they were changed since, or another entry of the same owner has their document by now (`kept`).
+// Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -39309,6 +39933,38 @@ func (c *ClientWithResponses) UndoImportWithResponse(ctx context.Context, batch 
 		return nil, err
 	}
 	return ParseUndoImportResponse(rsp)
+}
+
+// WithdrawGoneWithBodyWithResponse Withdraw those who have left a list
+//
+// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+func (c *ClientWithResponses) WithdrawGoneWithBodyWithResponse(ctx context.Context, batch BatchId, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*WithdrawGoneResponse, error) {
+	rsp, err := c.WithdrawGoneWithBody(ctx, batch, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseWithdrawGoneResponse(rsp)
+}
+
+// WithdrawGoneWithResponse Withdraw those who have left a list
+//
+// Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
+// Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/imports/{batch}/withdrawals (the `WithdrawGone` operationId).
+func (c *ClientWithResponses) WithdrawGoneWithResponse(ctx context.Context, batch BatchId, body WithdrawGoneJSONRequestBody, reqEditors ...RequestEditorFn) (*WithdrawGoneResponse, error) {
+	rsp, err := c.WithdrawGone(ctx, batch, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseWithdrawGoneResponse(rsp)
 }
 
 // ListIncidentsWithResponse Incidents and their clocks
@@ -43396,6 +44052,32 @@ func ParseRecognisePersonsResponse(rsp *http.Response) (*RecognisePersonsRespons
 	return response, nil
 }
 
+// ParseGetListSourceResponse parses an HTTP response from a GetListSourceWithResponse call
+func ParseGetListSourceResponse(rsp *http.Response) (*GetListSourceResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetListSourceResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest SourceSettings
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseChangeEntriesResponse parses an HTTP response from a ChangeEntriesWithResponse call
 func ParseChangeEntriesResponse(rsp *http.Response) (*ChangeEntriesResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -43448,6 +44130,32 @@ func ParseImportEntriesResponse(rsp *http.Response) (*ImportEntriesResponse, err
 	return response, nil
 }
 
+// ParseRememberListSourceResponse parses an HTTP response from a RememberListSourceWithResponse call
+func ParseRememberListSourceResponse(rsp *http.Response) (*RememberListSourceResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &RememberListSourceResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ImportReport
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseUndoImportResponse parses an HTTP response from a UndoImportWithResponse call
 func ParseUndoImportResponse(rsp *http.Response) (*UndoImportResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -43464,6 +44172,32 @@ func ParseUndoImportResponse(rsp *http.Response) (*UndoImportResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest UndoReport
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseWithdrawGoneResponse parses an HTTP response from a WithdrawGoneWithResponse call
+func ParseWithdrawGoneResponse(rsp *http.Response) (*WithdrawGoneResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &WithdrawGoneResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest ImportReport
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

@@ -5508,7 +5508,12 @@ type LineUpdate struct {
 	// CompareOnly A line that differs is rejected with `already_listed`.
 	CompareOnly bool `json:"compare_only,omitempty,omitzero"`
 
-	// Fields Of `EntryInput`.
+	// FactHeaders With `+facts`, the stored lines that begin with one of these headers and " :" are replaced all the same.
+	FactHeaders []string `json:"fact_headers,omitempty,omitzero"`
+
+	// Fields Fields of `EntryInput`, or parts of them: `names.primary`, `names.alias`, `births.date`, `births.place`, `parents.father`,
+	// `parents.mother`, `documents.issuer`, `documents.` with a type, and `objects.` with a kind. After a leading `+`, the
+	// stored aliases, documents, objects or lines of the facts stay beside the line's.
 	Fields []string `json:"fields,omitempty,omitzero"`
 
 	// Revision A change is refused if the entry has another by now.
@@ -5668,9 +5673,17 @@ type ListReading struct {
 	Problems []ListProblem `json:"problems"`
 	Question ListProblem   `json:"question,omitempty,omitzero"`
 
+	// Recalled How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+	// were used, and `settings` are those to remember next.
+	Recalled *SourceSettings `json:"recalled,omitempty"`
+
 	// RejectedRows A workbook (xlsx) of the `rejected` rows of a table, with their reasons.
 	RejectedRows []byte `json:"rejected_rows,omitempty,omitzero"`
 	Separator    string `json:"separator,omitempty,omitzero"`
+
+	// Settings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+	// were used, and `settings` are those to remember next.
+	Settings *SourceSettings `json:"settings,omitempty"`
 
 	// Sheets The sheets that have the headers of a list.
 	Sheets []string `json:"sheets,omitempty,omitzero"`
@@ -5685,8 +5698,9 @@ type ListReading struct {
 	Stale bool `json:"stale,omitempty,omitzero"`
 
 	// Unchosen The persons of another service's list that `only` leaves out.
-	Unchosen int           `json:"unchosen,omitempty,omitzero"`
-	Warnings []ListProblem `json:"warnings"`
+	Unchosen   int            `json:"unchosen,omitempty,omitzero"`
+	Warnings   []ListProblem  `json:"warnings"`
+	Withdrawal WithdrawalPlan `json:"withdrawal,omitempty,omitzero"`
 }
 
 // ListRequest defines model for ListRequest.
@@ -5705,6 +5719,9 @@ type ListRequest struct {
 	DateOrder DateOrder `json:"date_order,omitempty,omitzero"`
 	File      []byte    `json:"file"`
 
+	// Forget Reads the file without what `source` remembers.
+	Forget bool `json:"forget,omitempty,omitzero"`
+
 	// Kind Default `entries`.
 	Kind ListRequestKind `json:"kind,omitempty,omitzero"`
 
@@ -5713,6 +5730,9 @@ type ListRequest struct {
 
 	// PhotoFiles The paths of the photo files that the caller has. Each line's `photo_files` are among them.
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
+
+	// Refused The lines that a dry run or a write has rejected. They bear on who is `gone`.
+	Refused []int `json:"refused,omitempty,omitzero"`
 
 	// Rejected Asks for `rejected_rows` in place of `lines`, with these reasons.
 	Rejected []ListProblem `json:"rejected,omitempty,omitzero"`
@@ -5741,6 +5761,15 @@ type ListRequestKind string
 // ListSettings As the flags of `vigie import file`. `set` supplies fields for the lines that lack them. `columns` gives a column,
 // by its header or its number, one of the `fields`. `values` says what a cell means, such as `NIG` for `NER`.
 type ListSettings map[string]string
+
+// ListSource defines model for ListSource.
+type ListSource struct {
+	Name string `json:"name"`
+
+	// Settings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+	// were used, and `settings` are those to remember next.
+	Settings *SourceSettings `json:"settings,omitempty"`
+}
 
 // ListedClearance A clearance. Of one that a `partner` gave, only the post and the dates are known.
 type ListedClearance struct {
@@ -6892,9 +6921,10 @@ type PlanStep struct {
 	Documents []Document `json:"documents,omitempty,omitzero"`
 
 	// Line The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.
-	Line          int       `json:"line"`
-	Names         []Name    `json:"names,omitempty,omitzero"`
-	Nationalities []Country `json:"nationalities,omitempty,omitzero"`
+	Line          int            `json:"line"`
+	Names         []Name         `json:"names,omitempty,omitzero"`
+	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
+	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
 
 	// Outcome `add`, `update`, `unchanged`, `held`, `rejected` or `left_out`. The dry run has the last word on the first two.
 	Outcome string `json:"outcome"`
@@ -7956,6 +7986,24 @@ type Snapshot struct {
 	TookMs int64 `json:"took_ms"`
 }
 
+// SourceSettings How the editions of a named list are read; see `ListRequest`. In a `ListReading`, `recalled` are the remembered settings that
+// were used, and `settings` are those to remember next.
+type SourceSettings struct {
+	All       bool `json:"all,omitempty,omitzero"`
+	AllSheets bool `json:"all_sheets,omitempty,omitzero"`
+
+	// Answers By digests of the questions.
+	Answers       map[string]bool   `json:"answers,omitempty,omitzero"`
+	Columns       map[string]string `json:"columns,omitempty,omitzero"`
+	DateOrder     string            `json:"date_order,omitempty,omitzero"`
+	HeadersDigest string            `json:"headers_digest,omitempty,omitzero"`
+	Only          []string          `json:"only,omitempty,omitzero"`
+	Set           map[string]string `json:"set,omitempty,omitzero"`
+	Sheets        []string          `json:"sheets,omitempty,omitzero"`
+	SheetsDigest  string            `json:"sheets_digest,omitempty,omitzero"`
+	Values        map[string]string `json:"values,omitempty,omitzero"`
+}
+
 // Spelling defines model for Spelling.
 type Spelling = string
 
@@ -8293,7 +8341,13 @@ type UndoReport struct {
 	Index int64   `json:"index"`
 
 	// Kept Entries left alone because they were changed since.
-	Kept     int  `json:"kept"`
+	Kept int `json:"kept"`
+
+	// NotRelisted Those of `kept` that the batch had withdrawn: they were erased, or have a newer entry.
+	NotRelisted int `json:"not_relisted,omitempty,omitzero"`
+
+	// Relisted Those of `undone` that the batch had withdrawn.
+	Relisted int  `json:"relisted,omitempty,omitzero"`
 	Replayed bool `json:"replayed"`
 	Undone   int  `json:"undone"`
 }
@@ -8564,6 +8618,38 @@ type WebhookWritten struct {
 
 	// Secret What the receiver verifies messages with. It is a credential.
 	Secret string `json:"secret"`
+}
+
+// WithdrawalPlan defines model for WithdrawalPlan.
+type WithdrawalPlan struct {
+	// Count Those of `gone` that are not `unsure`.
+	Count int `json:"count"`
+
+	// ListSize The entries of the list before this edition.
+	ListSize int `json:"list_size"`
+
+	// NeedsConfirmation More than two persons and more than a fifth of the list are gone.
+	NeedsConfirmation bool `json:"needs_confirmation"`
+}
+
+// WithdrawalRequest defines model for WithdrawalRequest.
+type WithdrawalRequest struct {
+	// ConfirmGone How many a person has agreed to withdraw, where the plan needs that.
+	ConfirmGone int              `json:"confirm_gone,omitempty,omitzero"`
+	Entries     []WithdrawnEntry `json:"entries"`
+
+	// ListSize As the plan gives it. Without it, three entries need `confirm_gone`.
+	ListSize int    `json:"list_size,omitempty,omitzero"`
+	Reason   string `json:"reason"`
+}
+
+// WithdrawnEntry defines model for WithdrawnEntry.
+type WithdrawnEntry struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
+	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	Kind EndKind `json:"kind,omitempty,omitzero"`
 }
 
 // Written defines model for Written.
@@ -9206,6 +9292,12 @@ type AcknowledgeHitReportParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// GetListSourceParams defines parameters for GetListSource.
+type GetListSourceParams struct {
+	// Name The name of one of the caller's lists.
+	Name string `form:"name,omitempty" json:"name,omitempty,omitzero"`
+}
+
 // ChangeEntriesParams defines parameters for ChangeEntries.
 type ChangeEntriesParams struct {
 	// DryRun Preview only.
@@ -9223,6 +9315,12 @@ type ImportEntriesParams struct {
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
 	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
+}
+
+// RememberListSourceParams defines parameters for RememberListSource.
+type RememberListSourceParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
 // UndoImportParams defines parameters for UndoImport.
@@ -9763,8 +9861,14 @@ type ChangeEntriesJSONRequestBody = SetChange
 // ImportEntriesJSONRequestBody defines body for ImportEntries for application/json ContentType.
 type ImportEntriesJSONRequestBody = ImportRequest
 
+// RememberListSourceJSONRequestBody defines body for RememberListSource for application/json ContentType.
+type RememberListSourceJSONRequestBody = ListSource
+
 // UndoImportJSONRequestBody defines body for UndoImport for application/json ContentType.
 type UndoImportJSONRequestBody = ReasonInput
+
+// WithdrawGoneJSONRequestBody defines body for WithdrawGone for application/json ContentType.
+type WithdrawGoneJSONRequestBody = WithdrawalRequest
 
 // OpenIncidentJSONRequestBody defines body for OpenIncident for application/json ContentType.
 type OpenIncidentJSONRequestBody = IncidentInput
@@ -10134,15 +10238,24 @@ type ServerInterface interface {
 	// RecognisePersons Find the entries of a list's persons
 	// (POST /v1/imports/recognise)
 	RecognisePersons(ctx echo.Context) error
+	// GetListSource Read what a named list remembers
+	// (GET /v1/imports/source)
+	GetListSource(ctx echo.Context, params GetListSourceParams) error
 	// ChangeEntries Change who may get a set of entries, or their review date
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx echo.Context, batch BatchId, params ImportEntriesParams) error
+	// RememberListSource Remember how a list's edition was read
+	// (POST /v1/imports/{batch}/source)
+	RememberListSource(ctx echo.Context, batch BatchId, params RememberListSourceParams) error
 	// UndoImport Undo a batch
 	// (POST /v1/imports/{batch}/undo)
 	UndoImport(ctx echo.Context, batch BatchId, params UndoImportParams) error
+	// WithdrawGone Withdraw those who have left a list
+	// (POST /v1/imports/{batch}/withdrawals)
+	WithdrawGone(ctx echo.Context, batch BatchId) error
 	// ListIncidents Incidents and their clocks
 	// (GET /v1/incidents)
 	ListIncidents(ctx echo.Context, params ListIncidentsParams) error
@@ -12608,6 +12721,24 @@ func (w *ServerInterfaceWrapper) RecognisePersons(ctx echo.Context) error {
 	return err
 }
 
+// GetListSource converts echo context to params.
+func (w *ServerInterfaceWrapper) GetListSource(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetListSourceParams
+	// ------------- Optional query parameter "name" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "name", ctx.QueryParams(), &params.Name, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter name: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetListSource(ctx, params)
+	return err
+}
+
 // ChangeEntries converts echo context to params.
 func (w *ServerInterfaceWrapper) ChangeEntries(ctx echo.Context) error {
 	var err error
@@ -12690,6 +12821,42 @@ func (w *ServerInterfaceWrapper) ImportEntries(ctx echo.Context) error {
 	return err
 }
 
+// RememberListSource converts echo context to params.
+func (w *ServerInterfaceWrapper) RememberListSource(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "batch" -------------
+	var batch BatchId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "batch", ctx.Param("batch"), &batch, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter batch: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params RememberListSourceParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.RememberListSource(ctx, batch, params)
+	return err
+}
+
 // UndoImport converts echo context to params.
 func (w *ServerInterfaceWrapper) UndoImport(ctx echo.Context) error {
 	var err error
@@ -12723,6 +12890,22 @@ func (w *ServerInterfaceWrapper) UndoImport(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.UndoImport(ctx, batch, params)
+	return err
+}
+
+// WithdrawGone converts echo context to params.
+func (w *ServerInterfaceWrapper) WithdrawGone(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "batch" -------------
+	var batch BatchId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "batch", ctx.Param("batch"), &batch, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter batch: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.WithdrawGone(ctx, batch)
 	return err
 }
 
@@ -14525,9 +14708,12 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/hit-reports/:adjudication/acknowledge", wrapper.AcknowledgeHitReport, options.OperationMiddlewares["acknowledgeHitReport"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/changes", wrapper.ChangeEntries, options.OperationMiddlewares["changeEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/entries", wrapper.ImportEntries, options.OperationMiddlewares["importEntries"]...)
+	router.POST(options.BaseURL+"/v1/imports/:batch/source", wrapper.RememberListSource, options.OperationMiddlewares["rememberListSource"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/undo", wrapper.UndoImport, options.OperationMiddlewares["undoImport"]...)
+	router.POST(options.BaseURL+"/v1/imports/:batch/withdrawals", wrapper.WithdrawGone, options.OperationMiddlewares["withdrawGone"]...)
 	router.POST(options.BaseURL+"/v1/imports/read", wrapper.ReadList, options.OperationMiddlewares["readList"]...)
 	router.POST(options.BaseURL+"/v1/imports/recognise", wrapper.RecognisePersons, options.OperationMiddlewares["recognisePersons"]...)
+	router.GET(options.BaseURL+"/v1/imports/source", wrapper.GetListSource, options.OperationMiddlewares["getListSource"]...)
 	router.GET(options.BaseURL+"/v1/incidents", wrapper.ListIncidents, options.OperationMiddlewares["listIncidents"]...)
 	router.POST(options.BaseURL+"/v1/incidents", wrapper.OpenIncident, options.OperationMiddlewares["openIncident"]...)
 	router.POST(options.BaseURL+"/v1/incidents/:case/steps", wrapper.AddIncidentStep, options.OperationMiddlewares["addIncidentStep"]...)
@@ -16549,6 +16735,28 @@ func (response RecognisePersons200JSONResponse) VisitRecognisePersonsResponse(w 
 	return err
 }
 
+type GetListSourceRequestObject struct {
+	Params GetListSourceParams
+}
+
+type GetListSourceResponseObject interface {
+	VisitGetListSourceResponse(w http.ResponseWriter) error
+}
+
+type GetListSource200JSONResponse SourceSettings
+
+func (response GetListSource200JSONResponse) VisitGetListSourceResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ChangeEntriesRequestObject struct {
 	Batch  BatchId `json:"batch"`
 	Params ChangeEntriesParams
@@ -16597,6 +16805,30 @@ func (response ImportEntries200JSONResponse) VisitImportEntriesResponse(w http.R
 	return err
 }
 
+type RememberListSourceRequestObject struct {
+	Batch  BatchId `json:"batch"`
+	Params RememberListSourceParams
+	Body   *RememberListSourceJSONRequestBody
+}
+
+type RememberListSourceResponseObject interface {
+	VisitRememberListSourceResponse(w http.ResponseWriter) error
+}
+
+type RememberListSource200JSONResponse ImportReport
+
+func (response RememberListSource200JSONResponse) VisitRememberListSourceResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type UndoImportRequestObject struct {
 	Batch  BatchId `json:"batch"`
 	Params UndoImportParams
@@ -16610,6 +16842,29 @@ type UndoImportResponseObject interface {
 type UndoImport200JSONResponse UndoReport
 
 func (response UndoImport200JSONResponse) VisitUndoImportResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type WithdrawGoneRequestObject struct {
+	Batch BatchId `json:"batch"`
+	Body  *WithdrawGoneJSONRequestBody
+}
+
+type WithdrawGoneResponseObject interface {
+	VisitWithdrawGoneResponse(w http.ResponseWriter) error
+}
+
+type WithdrawGone200JSONResponse ImportReport
+
+func (response WithdrawGone200JSONResponse) VisitWithdrawGoneResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -18550,15 +18805,24 @@ type StrictServerInterface interface {
 	// RecognisePersons Find the entries of a list's persons
 	// (POST /v1/imports/recognise)
 	RecognisePersons(ctx context.Context, request RecognisePersonsRequestObject) (RecognisePersonsResponseObject, error)
+	// GetListSource Read what a named list remembers
+	// (GET /v1/imports/source)
+	GetListSource(ctx context.Context, request GetListSourceRequestObject) (GetListSourceResponseObject, error)
 	// ChangeEntries Change who may get a set of entries, or their review date
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx context.Context, request ChangeEntriesRequestObject) (ChangeEntriesResponseObject, error)
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx context.Context, request ImportEntriesRequestObject) (ImportEntriesResponseObject, error)
+	// RememberListSource Remember how a list's edition was read
+	// (POST /v1/imports/{batch}/source)
+	RememberListSource(ctx context.Context, request RememberListSourceRequestObject) (RememberListSourceResponseObject, error)
 	// UndoImport Undo a batch
 	// (POST /v1/imports/{batch}/undo)
 	UndoImport(ctx context.Context, request UndoImportRequestObject) (UndoImportResponseObject, error)
+	// WithdrawGone Withdraw those who have left a list
+	// (POST /v1/imports/{batch}/withdrawals)
+	WithdrawGone(ctx context.Context, request WithdrawGoneRequestObject) (WithdrawGoneResponseObject, error)
 	// ListIncidents Incidents and their clocks
 	// (GET /v1/incidents)
 	ListIncidents(ctx context.Context, request ListIncidentsRequestObject) (ListIncidentsResponseObject, error)
@@ -22010,6 +22274,31 @@ func (sh *strictHandler) RecognisePersons(ctx echo.Context) error {
 	return nil
 }
 
+// GetListSource operation middleware
+func (sh *strictHandler) GetListSource(ctx echo.Context, params GetListSourceParams) error {
+	var request GetListSourceRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetListSource(ctx.Request().Context(), request.(GetListSourceRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetListSource")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetListSourceResponseObject); ok {
+		return validResponse.VisitGetListSourceResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ChangeEntries operation middleware
 func (sh *strictHandler) ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error {
 	var request ChangeEntriesRequestObject
@@ -22108,6 +22397,55 @@ func (sh *strictHandler) ImportEntries(ctx echo.Context, batch BatchId, params I
 	return nil
 }
 
+// RememberListSource operation middleware
+func (sh *strictHandler) RememberListSource(ctx echo.Context, batch BatchId, params RememberListSourceParams) error {
+	var request RememberListSourceRequestObject
+
+	request.Batch = batch
+	request.Params = params
+
+	var body RememberListSourceJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RememberListSource(ctx.Request().Context(), request.(RememberListSourceRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RememberListSource")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(RememberListSourceResponseObject); ok {
+		return validResponse.VisitRememberListSourceResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // UndoImport operation middleware
 func (sh *strictHandler) UndoImport(ctx echo.Context, batch BatchId, params UndoImportParams) error {
 	var request UndoImportRequestObject
@@ -22151,6 +22489,54 @@ func (sh *strictHandler) UndoImport(ctx echo.Context, batch BatchId, params Undo
 		return err
 	} else if validResponse, ok := response.(UndoImportResponseObject); ok {
 		return validResponse.VisitUndoImportResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// WithdrawGone operation middleware
+func (sh *strictHandler) WithdrawGone(ctx echo.Context, batch BatchId) error {
+	var request WithdrawGoneRequestObject
+
+	request.Batch = batch
+
+	var body WithdrawGoneJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.WithdrawGone(ctx.Request().Context(), request.(WithdrawGoneRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "WithdrawGone")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(WithdrawGoneResponseObject); ok {
+		return validResponse.VisitWithdrawGoneResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

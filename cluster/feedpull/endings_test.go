@@ -209,3 +209,24 @@ func TestEndingsAfterALoss(t *testing.T) {
 	}
 	x.checkEnd(2, watchlist.AlertEnd{Kind: watchlist.EndExecuted})
 }
+
+func TestAnUndoneWithdrawalReachesThePartner(t *testing.T) {
+	t.Parallel()
+	for _, level := range []uint16{command.ListsReader, command.LifecycleReader} {
+		x := pairForEndings(t, level)
+		e, err := x.mali.reg.Entry(personID(2))
+		must(t, err)
+		e.Status, e.WithdrawnReason, e.End.Kind = watchlist.StatusWithdrawn, "gone", watchlist.EndLifted
+		x.mali.do(command.EntryBatch{Batch: "b", Items: []command.EntryPut{{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision}}})
+		x.tick()
+		x.catchUp(false, func() {})
+		wasGone := !x.holdsCopy(2)
+		x.mali.do(command.BatchUndo{Batch: "b", Reason: "the file was cut"})
+		x.tick()
+		x.catchUp(false, func() {})
+		if !wasGone || !x.holdsCopy(2) {
+			t.Errorf("level %d: gone %v, back %v", level, wasGone, x.holdsCopy(2))
+		}
+		x.checkEnd(2, watchlist.AlertEnd{})
+	}
+}

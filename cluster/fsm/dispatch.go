@@ -19,7 +19,11 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.EntryMerge:
 		return s.mergeEntries(body)
 	case command.BatchUndo:
-		return s.batchUndo(&body)
+		return s.batchUndo(&body, nil)
+	case command.EditionUndo:
+		return s.batchUndo(&body.Undo, body.Superseded)
+	case command.SourcePut:
+		return s.putSource(&body)
 	case command.UserPut:
 		return s.putUserUnlessShutOut(body)
 	case command.SessionPut:

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -22,6 +23,10 @@ func (s *step) erase(c *command.Erase) (command.Result, error) {
 	if guest {
 		return refused(command.ForeignOrigin)
 	}
+	withdrawals, err := s.listUndoableWithdrawals(c.Entries)
+	if err != nil {
+		return command.Result{}, err
+	}
 	out := command.Result{Code: command.OK}
 	gone := map[string]bool{}
 	for _, id := range c.Entries {
@@ -40,7 +45,16 @@ func (s *step) erase(c *command.Erase) (command.Result, error) {
 		gone[string(id)] = gone[string(id)] || r.Code == command.OK // it may be named twice
 		out.Items = append(out.Items, r)
 	}
-	return out, s.tx.DropVersions(gone)
+	if err := s.tx.DropVersions(gone); err != nil {
+		return command.Result{}, err
+	}
+	// A batch keeps the bare id of an entry that it withdrew, so that its undo can say that this entry does not come back.
+	for _, w := range withdrawals {
+		if err := s.tx.PutUndo(w.Batch, registry.Undo{Entry: w.Entry, Revision: w.Revision}); err != nil {
+			return command.Result{}, err
+		}
+	}
+	return out, nil
 }
 
 func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, error) {

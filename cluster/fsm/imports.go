@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"slices"
 	"unicode/utf8"
 
 	"vigie/cluster/planted"
@@ -107,12 +108,18 @@ func (s *step) openBatch(id watchlist.BatchID, label string) (watchlist.Batch, c
 	return b, command.OK, nil
 }
 
-func (s *step) batchUndo(c *command.BatchUndo) (command.Result, error) {
-	return s.undoBatch(c.Batch, c.Reason, func() (command.Result, error) { return s.undoEntries(c) })
+// batchUndo takes a batch back, but for its withdrawals of the superseded entries.
+func (s *step) batchUndo(c *command.BatchUndo, superseded []watchlist.EntryID) (command.Result, error) {
+	return s.undoBatch(c.Batch, c.Reason, func() (command.Result, error) {
+		if err := s.undoSources(c.Batch); err != nil {
+			return command.Result{}, err
+		}
+		return s.undoEntries(c, superseded)
+	})
 }
 
 // undoEntries takes up to maxUndo entries of a batch back, in the order of its records.
-func (s *step) undoEntries(c *command.BatchUndo) (command.Result, error) {
+func (s *step) undoEntries(c *command.BatchUndo, superseded []watchlist.EntryID) (command.Result, error) {
 	list, err := s.tx.Undos(c.Batch, maxUndo+1)
 	if err != nil {
 		return command.Result{}, err
@@ -129,7 +136,7 @@ func (s *step) undoEntries(c *command.BatchUndo) (command.Result, error) {
 			return command.Result{}, err
 		}
 		for _, one := range each {
-			r, err := s.undoOne(one, c)
+			r, err := s.undoOne(one, c, slices.Contains(superseded, one.Entry))
 			if err != nil {
 				return command.Result{}, err
 			}
@@ -165,21 +172,23 @@ func (s *step) single(u registry.Undo, batch watchlist.BatchID) ([]registry.Undo
 }
 
 // undoOne puts the earlier version of an entry back, or withdraws an entry that
-// the batch created. An entry that was changed since stays, and so does a
-// withdrawn one: partners have acted on the withdrawal. So does one whose earlier
+// the batch created. An entry that was changed since stays. So does one whose earlier
 // version has a document that another entry of the same owner has by now.
-func (s *step) undoOne(u registry.Undo, c *command.BatchUndo) (command.Result, error) {
+// An entry that the batch withdrew comes back under its id, as after a suspension.
+func (s *step) undoOne(u registry.Undo, c *command.BatchUndo, isSuperseded bool) (command.Result, error) {
 	now, found, err := optional(s.tx.Entry(u.Entry))
 	if err != nil {
 		return command.Result{}, err
 	}
+	wasWithdrawn := s.hasLifecycle() && found && now.Status == watchlist.StatusWithdrawn && u.Prior != nil
+	mayReturn := wasWithdrawn && !isSuperseded
 	switch {
 	case !found:
-		return command.Result{Code: command.NotFound, Entry: u.Entry}, nil
+		return command.Result{Code: command.NotFound, Entry: u.Entry, WasWithdrawn: s.hasLifecycle()}, nil
 	case now.Revision != u.Revision:
 		return command.Result{Code: command.Conflict, Entry: u.Entry, Revision: now.Revision}, nil
-	case now.Status == watchlist.StatusWithdrawn:
-		return command.Result{Code: command.BadTransition, Entry: u.Entry, Revision: now.Revision}, nil
+	case now.Status == watchlist.StatusWithdrawn && !mayReturn:
+		return command.Result{Code: command.BadTransition, Entry: u.Entry, Revision: now.Revision, WasWithdrawn: wasWithdrawn}, nil
 	}
 	e := u.Prior
 	if e == nil {
@@ -190,7 +199,7 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo) (command.Result, e
 	e.InheritOverride(now)
 	if s.reader >= command.UndoReader {
 		if _, v, err := s.twice(e, now); len(v) > 0 || err != nil {
-			return command.Result{Code: command.Duplicate, Entry: e.ID, Revision: now.Revision}, err
+			return command.Result{Code: command.Duplicate, Entry: e.ID, Revision: now.Revision, WasWithdrawn: wasWithdrawn}, err
 		}
 	}
 	if err := s.keepChange(watchlist.ChangeUndo, e, now, c.Reason, c.Batch); err != nil {
@@ -199,5 +208,30 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo) (command.Result, e
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision}, nil
+	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision, WasWithdrawn: wasWithdrawn}, nil
+}
+
+// listUndoableWithdrawals returns the changes by which batches that can still be undone have withdrawn some of the entries.
+func (s *step) listUndoableWithdrawals(ids []watchlist.EntryID) (withdrawals []watchlist.EntryChange, _ error) {
+	if !s.hasLifecycle() {
+		return nil, nil
+	}
+	for _, id := range ids {
+		history, _, err := optional(s.tx.EntryChanges(id))
+		if err != nil {
+			return nil, err
+		}
+		if len(history) == 0 {
+			continue
+		}
+		last := history[len(history)-1]
+		_, isUndoable, err := optional(s.tx.Undo(last.Batch, id))
+		if err != nil {
+			return nil, err
+		}
+		if isUndoable && last.Op == string(command.OpWithdraw) {
+			withdrawals = append(withdrawals, last)
+		}
+	}
+	return withdrawals, nil
 }

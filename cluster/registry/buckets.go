@@ -115,6 +115,8 @@ var (
 	bucketDigestKey   = bucket{name: "digest_key", since: 20}
 	bucketTakenOff    = bucket{name: "taken_off", since: 20}
 	bucketMergedParts = bucket{name: "merged_parts", since: 20}
+	// How the editions of each named list are read.
+	bucketListSources = bucket{name: "list_sources", since: 20}
 	// The posts that each node serves.
 	bucketNodePosts = bucket{name: "node_posts", since: 20}
 )
@@ -132,7 +134,7 @@ func buckets() []bucket {
 		bucketCheckpoints, bucketTallies, bucketCases, bucketCanaries, bucketExhibits, bucketEdge,
 		bucketSearchRules, bucketWebhooks,
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
-		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts,
+		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
 	}
 }
 

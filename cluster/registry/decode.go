@@ -63,6 +63,7 @@ var decoders = map[string]decoder{
 	bucketArrests.name:       keyedBy(func(x watchlist.Arrest) []byte { return arrestKey(x.Entry, x.Record) }),
 	bucketDigestKey.name:     keyedBy(func([]byte) []byte { return keyDigestKey }),
 	bucketTakenOff.name:      keyedBy(func(x watchlist.TakenOff) []byte { return []byte(x.Entry) }),
+	bucketListSources.name:   keyedBy(listSourceKey),
 	bucketMergedParts.name:   keyedBy(func(x watchlist.MergedPart) []byte { return mergedPartKey(x.Into, x.Entry.ID) }),
 	bucketCluster.name:       decodeCluster,
 	bucketEdge.name:          decodeEdge,

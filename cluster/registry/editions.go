@@ -62,3 +62,23 @@ func (t *Tx) PutMergedPart(p watchlist.MergedPart) error {
 func (t *Tx) DropMergedParts(into watchlist.EntryID) error {
 	return t.dropWithPrefix(bucketMergedParts, mergedPartKey(into, ""))
 }
+
+func listSourceKey(x watchlist.ListSource) []byte { return []byte(x.Owner.Authority + "\x00" + x.Name) }
+
+// ListSources returns what the named lists of all owners remember.
+func (s *Store) ListSources() ([]watchlist.ListSource, error) { return read(s, (*View).ListSources) }
+
+// ListSources returns what the named lists of all owners remember.
+func (v *View) ListSources() ([]watchlist.ListSource, error) {
+	return allAs[watchlist.ListSource](v, bucketListSources)
+}
+
+// PutListSource stores what a list remembers.
+func (t *Tx) PutListSource(x watchlist.ListSource) error {
+	return t.putAs(bucketListSources, listSourceKey(x), x)
+}
+
+// DropListSource forgets a list, if it is known.
+func (t *Tx) DropListSource(x watchlist.ListSource) error {
+	return t.dropAny(bucketListSources, listSourceKey(x))
+}

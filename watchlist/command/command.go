@@ -89,8 +89,10 @@ const (
 	KindWebhooksTaken Kind = 102
 	KindWebhookClear  Kind = 103
 
-	KindRecheck    Kind = 110
-	KindEntryMerge Kind = 111
+	KindRecheck     Kind = 110
+	KindEntryMerge  Kind = 111
+	KindSourcePut   Kind = 112
+	KindEditionUndo Kind = 113
 
 	KindClockReset Kind = 120
 

@@ -13,6 +13,8 @@ type kindInfo struct {
 var kinds = map[Kind]kindInfo{
 	KindEntryPut:            {decodeAs[EntryPut], 1},
 	KindEntryBatch:          {decodeAs[EntryBatch], 1},
+	KindSourcePut:           {decodeAs[SourcePut], LifecycleReader},
+	KindEditionUndo:         {decodeAs[EditionUndo], LifecycleReader},
 	KindEntryMerge:          {decodeAs[EntryMerge], LifecycleReader},
 	KindBatchUndo:           {decodeAs[BatchUndo], 1},
 	KindUserPut:             {decodeAs[UserPut], 1},
@@ -103,6 +105,8 @@ var kinds = map[Kind]kindInfo{
 
 func (EntryPut) Kind() Kind            { return KindEntryPut }
 func (EntryBatch) Kind() Kind          { return KindEntryBatch }
+func (SourcePut) Kind() Kind           { return KindSourcePut }
+func (EditionUndo) Kind() Kind         { return KindEditionUndo }
 func (EntryMerge) Kind() Kind          { return KindEntryMerge }
 func (BatchUndo) Kind() Kind           { return KindBatchUndo }
 func (UserPut) Kind() Kind             { return KindUserPut }

@@ -81,6 +81,8 @@ type Result struct {
 	Case watchlist.CaseID `cbor:"19,keyasint,omitempty"`
 	// Held says what a removed partner's list was, until the last of it is deleted.
 	Held *ReceivedHeld `cbor:"15,keyasint,omitempty"`
+	// WasWithdrawn marks the item of an undo whose entry the batch had withdrawn. With OK the entry is listed again.
+	WasWithdrawn bool `cbor:"22,keyasint,omitempty"`
 }
 
 // ReceivedHeld says what a cluster held of a partner when the partner was removed. The

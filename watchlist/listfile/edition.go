@@ -90,26 +90,20 @@ type Match struct {
 	Revision int64
 }
 
-// PartialUpdate says how a record changes its entry. It is the contract's LineUpdate.
-type PartialUpdate struct {
-	// AddDocuments keeps the stored documents beside the record's.
-	AddDocuments bool
-	// CompareOnly refuses any difference.
-	CompareOnly bool
-	// Fields are those of the API's EntryInput that the record sets.
-	Fields   []string
-	Revision int64
-}
-
 // ApplyMatches turns the records of recognised persons into updates, or holds them.
 func (l *List) ApplyMatches(matches []Match) {
 	l.heldNames = map[string]bool{}
+	updates := newUpdateMaker(l)
 	byLine := map[int]Match{}
 	for _, m := range matches {
 		byLine[m.Line] = m
+		if m.Relation == "edition" {
+			l.StepAt(m.Line).staysOnList = true
+		}
 	}
 	for _, r := range l.Records {
-		switch m, s := byLine[r.Line], l.StepAt(r.Line); m.Relation {
+		m, s := byLine[r.Line], l.StepAt(r.Line)
+		switch m.Relation {
 		case "other_case":
 			l.askOfPerson(s, m.Relation, "entry "+m.Entry+" has this name and birth under another case, so the row would make a second",
 				false)
@@ -120,61 +114,12 @@ func (l *List) ApplyMatches(matches []Match) {
 		case "edition", "listed":
 			s.setState(stateUpdate)
 			r.Entry.ID = watchlist.EntryID(m.Entry)
-			r.Update = &PartialUpdate{Fields: s.stated, Revision: m.Revision, CompareOnly: m.Relation == "listed"}
+			r.Update = updates.makeUpdate(s)
+			r.Update.Revision, r.Update.CompareOnly = m.Revision, !s.staysOnList
+		}
+		if s.state.isHeld() {
+			l.heldNames[makeNameKey(IdentityOf(s.Person).Name)] = true
 		}
 	}
 	l.settlePlan()
-}
-
-// clearedBy says which field of an entry an empty cell of a column clears, or sets to its default.
-var clearedBy = map[roster.Field]string{
-	roster.Birth: "births", roster.Sex: "sex", roster.Nationality: "nationalities", roster.Facts: "facts", roster.Warnings: "warnings",
-	roster.Father: "parents", roster.Mother: "parents", roster.Parents: "parents", roster.Assessments: "assessments",
-	roster.DocumentNumber: "documents", roster.Passport: "documents", roster.IdentityCard: "documents", roster.Contact: "contact",
-	roster.CaseReference: "case_reference",
-	roster.Residence:     "documents", roster.Visa: "documents", roster.Licence: "documents",
-	roster.Caveats: "caveats", roster.ReleasableTo: "releasable_to", "boat": "objects", "vehicle": "objects", "phone": "objects",
-}
-
-// listStatedFields returns the fields that the file itself gives for a record, before it gets its defaults. An update leaves the
-// others as administrators have decided them.
-func (l *List) listStatedFields(s *Step, opt *Options) (fields []string) {
-	e := s.Person
-	for _, f := range []struct {
-		name  string
-		isSet bool
-	}{
-		{"names", len(e.Names) > 0},
-		{"births", len(e.Births) > 0},
-		{"sex", e.Sex != ""},
-		{"nationalities", len(e.Nationalities) > 0},
-		{"documents", len(e.Documents) > 0},
-		{"parents", e.Parents != watchlist.Parents{}},
-		{"objects", len(e.Objects) > 0},
-		{"facts", e.Facts != "" || len(s.keptTexts)+len(l.kept) > 0},
-		{"assessments", e.Assessments != ""},
-		{"category", e.Category != ""},
-		{"action", e.Action != ""},
-		{"status", e.Status != "" || opt.Set["status"] != ""},
-		{"legal_basis", e.LegalBasis != ""},
-		{"offence", e.Offence != ""},
-		{"case_reference", e.CaseReference != ""},
-		{"issued", e.Issued != 0},
-		{"review_by", e.ReviewBy != 0},
-		{"expires_at", e.ExpiresAt != 0},
-		{"contact", e.Contact != ""},
-		{"releasable_to", len(e.ReleasableTo) > 0},
-		{"caveats", len(e.Caveats) > 0},
-		{"warnings", len(e.Warnings) > 0},
-	} {
-		if f.isSet {
-			fields = append(fields, f.name)
-		}
-	}
-	for i := range s.columns {
-		if name := clearedBy[s.columns[i].Field]; name != "" && !slices.Contains(fields, name) {
-			fields = append(fields, name)
-		}
-	}
-	return fields
 }

@@ -55,6 +55,9 @@ func newSelection(opt *Options) func(id string) bool {
 // choosePersons makes a record of each chosen person of another service's file, or sets the Question.
 func (l *List) choosePersons(f *foreign.File, opt *Options) iter.Seq2[*Record, error] {
 	l.Format, l.foreign, l.isChosen = f.Format, f, newSelection(opt)
+	if f.Format != foreign.NIST {
+		opt.Source = "" // The ids find the entries, so a name only stands for the remembered settings.
+	}
 	chosen := slices.DeleteFunc(slices.Clone(f.Persons), func(p *foreign.Person) bool {
 		return !l.isChosen(p.ID) && !slices.ContainsFunc(p.FormerIDs, l.isChosen)
 	})
@@ -134,7 +137,7 @@ type Imported struct {
 // Reason returns the contract's GoneEntry.reason for an entry that Link has returned.
 func (e Imported) Reason() string {
 	if e.IsShared {
-		return "unsure"
+		return GoneUnsure
 	}
 	return ""
 }
@@ -161,7 +164,9 @@ func (l *List) Link(earlier []Imported) (gone []Imported) {
 		for _, id := range append([]string{r.Entry.Source.ID}, r.FormerIDs...) {
 			if entry := entries[id]; r.Entry.ID == "" && entry != "" && !linked[id] {
 				r.Entry.ID, linked[id] = entry, true
-				l.StepAt(r.Line).setState(stateUpdate)
+				s := l.StepAt(r.Line)
+				s.setState(stateUpdate)
+				s.staysOnList = true
 			}
 		}
 	}
@@ -206,15 +211,11 @@ func (l *List) hasFormatOf(e Imported) bool {
 
 // linkPartialRecords makes a delta's records change only what they give of a person, and skips a document without its holder.
 func (l *List) linkPartialRecords() {
-	// The facts stay, because a delta lacks those that come from unchanged sanctions.
-	identity := []string{"names", "births", "sex", "nationalities", "documents", "parents", "status"}
 	for _, r := range l.Records {
 		switch {
 		case r.Update == nil:
-		case r.Entry.ID != "" && len(r.Entry.Names) == 0:
-			r.Update.Fields = []string{"documents"}
 		case r.Entry.ID != "":
-			r.Update.Fields = slices.DeleteFunc(l.StepAt(r.Line).stated, func(f string) bool { return !slices.Contains(identity, f) })
+			r.Update.Fields = listDeltaFields(l.StepAt(r.Line))
 		case len(r.Entry.Names) == 0:
 			l.StepAt(r.Line).setState(stateSkipped)
 			l.Warnings = append(l.Warnings, Problem{Line: r.Line, Code: "holder_missing", Detail: "the delta changes a document of " +

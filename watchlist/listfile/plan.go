@@ -9,6 +9,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/field"
 	"vigie/watchlist/roster"
 )
 
@@ -46,12 +47,18 @@ type Step struct {
 	state rowState
 	// hasOwnCase tells that the case reference is the file's, and not one of Options.Set.
 	hasOwnCase bool
+	// hasDefaultFacts tells that the facts begin with those of Options.Set.
+	hasDefaultFacts bool
 	// isRepeat tells that an earlier line has the same person.
 	isRepeat bool
+	// staysOnList tells that the row keeps an entry of the file's own list.
+	staysOnList bool
 	// keptTexts go behind the facts, columns are those of the person's table, and stated has the fields that the file speaks of.
 	keptTexts []string
 	columns   []roster.Column
-	stated    []string
+	stated    field.Patch
+	// answers are those about the row that its source may remember.
+	answers []keptAnswer
 }
 
 // Hold is a question that holds lines back until Options.Wanted answers it.
@@ -144,8 +151,7 @@ func (l *List) ask(s *Step, question Hold, saysOver bool) {
 	if question.ID == "" {
 		question.ID = makeHoldID(question.Text)
 	}
-	l.applyKindAnswer(&question)
-	switch isWanted, isAnswered := l.answers[question.ID]; {
+	switch isWanted, isAnswered := l.findAnswer(s, &question, saysOver); {
 	case isWanted || s.state.isLeftOut() || s.state.isRefused():
 		return
 	case isAnswered:

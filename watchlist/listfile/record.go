@@ -105,6 +105,15 @@ func (r *Record) keepBirthPlace(place string) {
 func (r *Record) deriveFields() {
 	e := &r.Entry
 	e.Status = cmp.Or(e.Status, watchlist.StatusActive)
+	deriveNames(e)
+	for i := range e.Documents {
+		e.Documents[i].Number = docnum.Digits(e.Documents[i].Number)
+	}
+	e.ReviewBy = cmp.Or(e.ReviewBy, e.ExpiresAt)
+}
+
+// deriveNames gives each name its kind and its full form.
+func deriveNames(e *watchlist.Entry) {
 	for i := range e.Names {
 		n := &e.Names[i]
 		if n.Kind == "" {
@@ -115,10 +124,6 @@ func (r *Record) deriveFields() {
 		}
 		n.Full = cmp.Or(n.Full, strings.TrimSpace(n.Given+" "+n.Surname))
 	}
-	for i := range e.Documents {
-		e.Documents[i].Number = docnum.Digits(e.Documents[i].Number)
-	}
-	e.ReviewBy = cmp.Or(e.ReviewBy, e.ExpiresAt)
 }
 
 // findImplausible lists values that are well-formed but can't be meant.

@@ -24,22 +24,10 @@ func (l *List) askOfWithdrawn(s *Step, r *Record, earlier watchlist.EntryID) {
 	}
 	detail := "entry " + string(earlier) + ", of this person or of somebody similar, has been withdrawn"
 	l.ask(s, Hold{ID: id, Code: codeWithdrawn, Detail: detail}, false)
-	if s.state.isHeld() {
-		l.heldNames[makeNameKey(IdentityOf(e).Name)] = true
-	}
 	if s.state == stateNew {
 		// The id that follows from file and line may be that of the withdrawn entry.
 		r.Entry.ID = watchlist.NewEntryID(earlier.Origin(), uuid.Must(uuid.NewV7()).String())
 	}
-}
-
-// DoubtAbsence returns the reason why an entry is gone, after ApplyMatches. An absence is "unsure" while a row of that name is held
-// as somebody who was taken off, because that row may be the entry's own, corrected.
-func (l *List) DoubtAbsence(name, reason string) string {
-	if reason == "absent" && l.heldNames[makeNameKey(name)] {
-		return "unsure"
-	}
-	return reason
 }
 
 func makeNameKey(name string) string {

@@ -186,6 +186,8 @@ type EditionNotes interface {
 	TakenOff() (all []watchlist.TakenOff, key []byte, err error)
 	// MergedParts lists the parts of a merged entry, or of all merged entries if into is "".
 	MergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error)
+	// ListSources returns what the named lists of all owners remember.
+	ListSources() ([]watchlist.ListSource, error)
 }
 
 // RecordReader reads records of the second line.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"vigie/watchlist"
+	"vigie/watchlist/listfile"
 )
 
 // Gone is an entry that the file no longer wants.
@@ -18,7 +19,9 @@ type Gone struct {
 // listGone lists the members of a list that its lines no longer want. shared has the entries with a part from elsewhere.
 func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, isExcerpt bool) (gone []Gone) {
 	hasUnread := slices.ContainsFunc(lines,
-		func(l *person) bool { return isSingle(l) && (l.line.State == "rejected" || l.line.State == "held") })
+		func(l *person) bool {
+			return isSingle(l) && (l.line.State == listfile.LineRejected || l.line.State == listfile.LineHeld)
+		})
 	// A file that has nobody of the list is more likely the wrong file.
 	doubtsAbsence := hasUnread || len(filter(members, isSingle)) == len(members)
 	byEntry, byName := map[watchlist.EntryID][]*person{}, map[string][]*person{}
@@ -36,13 +39,13 @@ func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, isExc
 		}
 		seen[id] = true
 		g := Gone{Stored: e.entry, Reason: judgeLines(byEntry[id])}
-		isAbsent := g.Reason == "absent"
+		isAbsent := g.Reason == listfile.GoneAbsent
 		switch {
 		case g.Reason == "", isAbsent && isExcerpt:
 			continue
 		case shared[id], isAbsent && doubtsAbsence:
-			g.Reason = "unsure"
-		case g.Reason == "closed":
+			g.Reason = listfile.GoneUnsure
+		case g.Reason == listfile.GoneClosed:
 			g.Kind = findKind(byEntry[id], byName)
 		}
 		gone = append(gone, g)
@@ -58,11 +61,11 @@ func judgeLines(lines []*person) string {
 	}
 	switch {
 	case len(lines) == 0:
-		return "absent"
-	case count["closed"] == len(lines):
-		return "closed"
-	case count["closed"]+count["held"] > 0:
-		return "unsure"
+		return listfile.GoneAbsent
+	case count[listfile.LineClosed] == len(lines):
+		return listfile.GoneClosed
+	case count[listfile.LineClosed]+count[listfile.LineHeld] > 0:
+		return listfile.GoneUnsure
 	}
 	return ""
 }

@@ -61,9 +61,10 @@ var correctionRules = []rule{
 	{
 		keys: func(p *person) []string { return keyIf(p.ownCase, p.reference) },
 		fits: func(l, e *person) bool {
-			isNear := haveNearNames(l.name, e.name)
-			return shareDocument(l, e) || isNear && haveNearBirths(l.birth, e.birth) ||
-				(l.name == e.name || shareBirth(l, e) && l.hasBirthday()) && !differInPapers(l, e) && !differInParents(l, e)
+			// Twins share case, birthday and parents, so these never stand in for the name.
+			isCorrected := haveNearNames(l.name, e.name) && haveNearBirths(l.birth, e.birth)
+			hasNewBirth := l.name == e.name && !differInPapers(l, e) && !differInParents(l, e)
+			return shareDocument(l, e) || isCorrected || hasNewBirth
 		},
 	},
 	{

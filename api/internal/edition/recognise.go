@@ -59,7 +59,7 @@ func Recognise(
 		}
 	}
 	// A line that keeps its person on the list comes before one that closes the same person.
-	kept := filter(lines, func(l *person) bool { return l.line.State != "closed" })
+	kept := filter(lines, func(l *person) bool { return l.line.State != listfile.LineClosed })
 	for _, some := range [][]*person{kept, lines} {
 		pair(some, filter(live, func(e *person) bool { return e.entry.Source == source }), sureRules)
 		pair(some, live, sureRules)
@@ -85,7 +85,9 @@ func Recognise(
 		shared[e.entry.ID] = true
 	}
 	for _, l := range lines {
-		if e := l.partner; e != nil && l.line.State == "" {
+		// A rejected line is not written, but its entry counts for the size of the list.
+		keepsEntry := l.line.State == listfile.LineWanted || l.line.State == listfile.LineRejected
+		if e := l.partner; e != nil && keepsEntry {
 			matches = append(matches, listfile.Match{
 				Line: l.line.Line, Entry: string(e.entry.ID), Revision: int64(e.entry.Revision),
 				Relation: relate(l, e, name, listed[e.entry.ID]),

@@ -30,6 +30,11 @@ func TestRecognise(t *testing.T) {
 		{"name corrected", "l", "Ali Xarr,1980-03-04", "l", "Ali Xar,1980-03-04", "1=a edition"},
 		{"by the document", "l", "Ali Xa,1980-03-04,A0123456", "l", "Aly Ibou Xa,1975,A0123456", "1=a edition"},
 		{"a twin is another", "l", "Assane Xa,1980-03-04" + stays, "l", "Ousseynou Xa,1980-03-04" + stays, "2=b edition, a absent"},
+		{
+			"a twin in the same case", "l", "Assane Xa,1980-03-04,,R1" + stays, "l", "Ousseynou Xa,1980-03-04,,R1" + stays,
+			"2=b edition, a absent",
+		},
+		{"held", "l", "Ali Xa,1980-03-04", "l", "Ali Xa,1980-03-04,,,held", "a unsure"},
 		{"a namesake is another", "l", "Ali Xa,1980-03-04" + stays, "l", "Ali Xa,1992-11-20" + stays, "2=b edition, a absent"},
 		{"a reference used again", "l", "Ali Xa,1980-03-04,,R1" + stays, "l", "Awa Xo,1990-05-06,,R1" + stays, "2=b edition, a absent"},
 		{"closed", "l", "Ali Xa,1980-03-04", "l", "Ali Xa,1980-03-04,,,closed", "a closed"},

@@ -14,3 +14,24 @@ func FindTakenOff(index *takenoff.Index, line *listfile.Identity) watchlist.Entr
 	}
 	return index.Find(row)
 }
+
+// FindSuperseded returns the withdrawn entries whose person one of the newer entries has.
+func FindSuperseded(withdrawn, newer []*watchlist.Entry) (ids []watchlist.EntryID) {
+	convert := func(entries []*watchlist.Entry) (persons []*person) {
+		for _, e := range entries {
+			stored := Summarise(e, nil)[0]
+			p := newPerson(&stored.Identity)
+			p.entry = stored
+			persons = append(persons, p)
+		}
+		return persons
+	}
+	older := convert(withdrawn)
+	pair(convert(newer), older, sureRules)
+	for _, p := range older {
+		if !isSingle(p) {
+			ids = append(ids, p.entry.ID)
+		}
+	}
+	return ids
+}

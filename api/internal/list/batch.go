@@ -184,13 +184,18 @@ func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, 
 		}
 		out.Index, out.Replayed = int64(r.Index), r.Replayed
 		for _, one := range r.Items {
+			if one.WasWithdrawn && one.Code == command.OK {
+				out.Relisted++
+			} else if one.WasWithdrawn {
+				out.NotRelisted++
+			}
 			if one.Code != command.OK {
 				out.Kept++
 				continue
 			}
 			out.Undone++
 			switch kind := undo.Kind(); {
-			case kind == command.KindBatchUndo && len(c.Event.Entries) < request.MaxAudited:
+			case kind != command.KindReportUndo && len(c.Event.Entries) < request.MaxAudited:
 				c.Event.Entries = append(c.Event.Entries, one.Entry)
 			case kind == command.KindReportUndo && len(c.Event.Reports) < request.MaxAudited:
 				c.Event.Reports = append(c.Event.Reports, one.Report)

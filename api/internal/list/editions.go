@@ -1,7 +1,6 @@
 package list
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/watchlist/docnum"
 	"vigie/watchlist/listfile"
 )
 
@@ -58,79 +56,32 @@ func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, n
 	return out, nil
 }
 
-// applyUpdate returns a stored entry with the fields that a line of a newer edition sets.
-func applyUpdate(old *watchlist.Entry, newer *gen.EntryInput, update *gen.LineUpdate) (gen.EntryInput, error) {
-	in := wire.EditableOut(old)
-	setters := map[string]func(){
-		"names":          func() { in.Names = newer.Names },
-		"births":         func() { in.Births = newer.Births },
-		"sex":            func() { in.Sex = newer.Sex },
-		"nationalities":  func() { in.Nationalities = newer.Nationalities },
-		"documents":      func() { in.Documents = mergeDocuments(in.Documents, newer.Documents, update.AddDocuments) },
-		"parents":        func() { in.Parents = newer.Parents },
-		"objects":        func() { in.Objects = append([]gen.LinkedObject{}, newer.Objects...) },
-		"facts":          func() { in.Facts = newer.Facts },
-		"assessments":    func() { in.Assessments = newer.Assessments },
-		"category":       func() { in.Category = newer.Category },
-		"action":         func() { in.Action = newer.Action },
-		"legal_basis":    func() { in.LegalBasis = newer.LegalBasis },
-		"offence":        func() { in.Offence = newer.Offence },
-		"case_reference": func() { in.CaseReference = newer.CaseReference },
-		"issued":         func() { in.Issued = newer.Issued },
-		"review_by":      func() { in.ReviewBy = newer.ReviewBy },
-		"expires_at":     func() { in.ExpiresAt = newer.ExpiresAt },
-		"contact":        func() { in.Contact = newer.Contact },
-		"releasable_to":  func() { in.ReleasableTo = newer.ReleasableTo },
-		"caveats":        func() { in.Caveats = newer.Caveats },
-		"warnings":       func() { in.Warnings = newer.Warnings },
-		// A list does not lift a suspension, which a person has decided, and it makes no active entry a draft again.
-		"status": func() {
-			if old.Status != watchlist.StatusSuspended && watchlist.Status(newer.Status) != watchlist.StatusDraft {
-				in.Status = newer.Status
-			}
-		},
+// patchEntry returns a stored entry with what a line of a newer edition states.
+func patchEntry(old *watchlist.Entry, line *gen.ImportLine) (gen.EntryInput, error) {
+	row := *old
+	row.Status, row.Objects = "", nil
+	if err := applyInput(&row, &line.Entry); err != nil {
+		return gen.EntryInput{}, err
 	}
-	for _, field := range update.Fields {
-		if setters[field] == nil {
-			return in, request.FailField("invalid", "/update/fields", "malformed", "name only fields of an entry that a list can hold")
-		}
-		setters[field]()
+	update := (*listfile.PartialUpdate)(line.Update)
+	if update == nil {
+		update = listfile.MakePublishedUpdate(&row)
 	}
-	if in.ReviewBy.After(in.ExpiresAt) {
-		in.ReviewBy = in.ExpiresAt
+	merged, ok := update.Apply(old, &row)
+	if !ok {
+		return gen.EntryInput{}, request.FailField("invalid", "/update/fields", "malformed", "name only fields of an entry that a list can hold")
 	}
-	if in.ExtensionAssessment = newer.ExtensionAssessment; old.CountEncodedFaces() == 0 {
-		in.Faces = newer.Faces
+	in := wire.EditableOut(merged)
+	in.Objects = append([]gen.LinkedObject{}, in.Objects...) // Nil would keep the stored objects.
+	in.ExtensionAssessment = line.Entry.ExtensionAssessment
+	if old.CountEncodedFaces() == 0 {
+		in.Faces = line.Entry.Faces
 	}
 	return in, nil
 }
 
-// mergeDocuments returns the newer documents, each completed by the stored one of its number. With keepOthers, the other stored
-// documents stay too.
-func mergeDocuments(stored, newer []gen.Document, keepOthers bool) (merged []gen.Document) {
-	if keepOthers {
-		merged = slices.Clone(stored)
-	}
-	for _, d := range newer {
-		at := slices.IndexFunc(stored, func(have gen.Document) bool { return docnum.Normalise(have.Number) == docnum.Normalise(d.Number) })
-		if at >= 0 {
-			have := stored[at]
-			d.Issuer, d.Expiry, d.Status = cmp.Or(d.Issuer, have.Issuer), cmp.Or(d.Expiry, have.Expiry), cmp.Or(d.Status, have.Status)
-		}
-		if at >= 0 && keepOthers {
-			merged[at] = d
-		} else {
-			merged = append(merged, d)
-		}
-	}
-	return merged
-}
-
-// endNotice is how soon an entry must end for an edition to warn that it does not extend it.
-const endNotice = 90 * 24 * time.Hour
-
 // warnOfKept says where an update leaves an entry otherwise than its line would have made it.
-func warnOfKept(kept, line *gen.EntryInput, now time.Time) (out []gen.Warning) {
+func warnOfKept(kept, line *gen.EntryInput, update *gen.LineUpdate, now time.Time) (out []gen.Warning) {
 	warn := func(pointer string, differs bool) {
 		if differs {
 			out = append(out, gen.Warning{
@@ -141,7 +92,11 @@ func warnOfKept(kept, line *gen.EntryInput, now time.Time) (out []gen.Warning) {
 	warn("/category", kept.Category != line.Category)
 	warn("/action", kept.Action != line.Action)
 	warn("/status", kept.Status != line.Status && watchlist.Status(line.Status) == watchlist.StatusActive)
-	warn("/expires_at", kept.ExpiresAt.Before(line.ExpiresAt) && kept.ExpiresAt.Before(now.Add(endNotice)))
+	warn("/expires_at", kept.ExpiresAt.Before(line.ExpiresAt) && kept.ExpiresAt.Before(now.Add(listfile.EndNotice)))
+	warn("/names", len(line.Names) > 0 && len(kept.Names) > len(line.Names))
+	if len(kept.Documents) > len(line.Documents) && !update.AddDocuments {
+		warn("/documents", slices.Contains((*listfile.PartialUpdate)(update).ListWholeFields(), "documents"))
+	}
 	warn("/faces", len(kept.Faces) < len(line.Faces))
 	return out
 }

@@ -180,8 +180,8 @@ func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen
 	switch {
 	case old == nil:
 	case line.Update != nil:
-		merged, err := applyUpdate(old, &line.Entry, line.Update)
-		kept := warnOfKept(&merged, &line.Entry, now)
+		merged, err := patchEntry(old, line)
+		kept := warnOfKept(&merged, &line.Entry, line.Update, now)
 		if line.Source.Id == old.Source.ID {
 			line.Source.List = cmp.Or(line.Source.List, old.Source.List) // a delta may not name the dataset
 		}
@@ -192,7 +192,9 @@ func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen
 	case line.Revision > 0 && hasSamePhotos(line, old):
 		line.Entry.Faces = nil
 	case isFromPublishedList(line):
-		line.Entry = updateIdentity(old, &line.Entry)
+		merged, err := patchEntry(old, line)
+		line.Entry = merged
+		return nil, err
 	}
 	return nil, nil
 }
@@ -224,7 +226,15 @@ func isSameEntry(a, b *watchlist.Entry) bool {
 func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
 	undo := command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
 	request.CallOf(ctx).Event.Reason = undo.Reason
-	out, err := undoBatch(ctx, h.Env, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
+	superseded, err := h.listSuperseded(ctx, undo.Batch)
+	if err != nil {
+		return nil, err
+	}
+	var body command.Body = undo
+	if len(superseded) > 0 {
+		body = command.EditionUndo{Undo: undo, Superseded: superseded}
+	}
+	out, err := undoBatch(ctx, h.Env, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, body)
 	return gen.UndoImport200JSONResponse(out), err
 }
 

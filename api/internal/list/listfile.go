@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -27,7 +28,14 @@ const (
 // ReadList reads an uploaded list and returns its lines, without writing anything.
 func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) (gen.ReadListResponseObject, error) {
 	in := req.Body
-	kind, read, err := readList(in, h.Now())
+	remembered, sources, err := h.loadSource(ctx, in.Source)
+	if err != nil {
+		return nil, err
+	}
+	if in.Forget {
+		remembered = watchlist.SourceSettings{}
+	}
+	kind, edition, err := readList(in, remembered, h.Now())
 	var problem listfile.Problem
 	switch {
 	case errors.As(err, new(sheet.TooLargeError)):
@@ -37,6 +45,7 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	case err != nil:
 		return nil, err
 	}
+	read := edition.List
 	gone, err := h.linkImported(ctx, read)
 	if err != nil {
 		return nil, err
@@ -47,18 +56,20 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 			return nil, err
 		}
 		read.ApplyMatches(wire.Map(known.Matches, func(m gen.ListMatch) listfile.Match { return listfile.Match(m) }))
-		for i, g := range known.Gone {
-			known.Gone[i].Reason = read.DoubtAbsence(g.Name, g.Reason)
-		}
 	}
 	out := gen.ListReading{
-		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Sources: known.Sources, Stale: known.Stale,
+		Gone: append(gone, known.Gone...), Unchosen: read.Unchosen, Stale: known.Stale,
 		Plan: wire.Map(read.Plan, stepOut), Holds: wire.Map(read.Holds, holdOut),
 		Format: read.Format, Encoding: read.Encoding, Separator: read.Separator, Sheets: read.Sheets, Missing: read.Missing,
 		Count:  read.Lines,
 		Fields: wire.CastAll[string](kind.Fields()), Columns: wire.Map(read.Columns, listColumnOut),
 		Problems: wire.Map(read.Problems, listProblemOut), Warnings: wire.Map(read.Warnings, listProblemOut),
 		Skipped: wire.Map(read.Skipped, listProblemOut), Lines: []gen.ListLine{},
+	}
+	out.Sources = slices.Compact(slices.Sorted(slices.Values(append(sources, known.Sources...))))
+	out.Withdrawal = decideGone(read, out.Gone, in.Refused)
+	if in.Source != "" {
+		out.Recalled, out.Settings = (*gen.SourceSettings)(&edition.Recalled), (*gen.SourceSettings)(edition.MakeSettings())
 	}
 	for i, p := range read.Problems {
 		out.Problems[i].Cell = read.FindUnknownWord(p)
@@ -79,7 +90,17 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	return gen.ReadList200JSONResponse(out), err
 }
 
-func readList(in *gen.ListRequest, now time.Time) (roster.Kind, *listfile.List, error) {
+// decideGone settles the reasons of the entries that are gone.
+func decideGone(read *listfile.List, gone []gen.GoneEntry, refused []int) gen.WithdrawalPlan {
+	departures := wire.Map(gone, func(g gen.GoneEntry) listfile.Departure { return listfile.Departure{Name: g.Name, Reason: g.Reason} })
+	plan := read.DecideGone(departures, refused)
+	for i, d := range departures {
+		gone[i].Reason = d.Reason
+	}
+	return gen.WithdrawalPlan(plan)
+}
+
+func readList(in *gen.ListRequest, remembered watchlist.SourceSettings, now time.Time) (roster.Kind, *listfile.Edition, error) {
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}
@@ -95,9 +116,9 @@ func readList(in *gen.ListRequest, now time.Time) (roster.Kind, *listfile.List, 
 	}
 	if in.Kind == "documents" {
 		read, err := listfile.ReadReports(in.File, opt, now.UTC().AddDate(reportYears, 0, 0).Truncate(24*time.Hour))
-		return roster.Documents, read, err
+		return roster.Documents, &listfile.Edition{List: read}, err
 	}
-	read, err := listfile.ReadEntries(in.File, opt)
+	read, err := listfile.ReadEdition(in.File, opt, remembered)
 	return roster.Entries, read, err
 }
 
@@ -114,6 +135,7 @@ func stepOut(s *listfile.Step) gen.PlanStep {
 	return gen.PlanStep{
 		Line: s.Line, Row: listfile.RowOf(s.Line), Sheet: s.Sheet, Cells: s.Cells, Outcome: string(s.Outcome),
 		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Documents: e.Documents, Parents: e.Parents,
+		Objects: e.Objects,
 	}
 }
 
@@ -180,23 +202,6 @@ func readValue(v gen.TypedValue, dates cell.Dates) (gen.ValueReading, *cell.Erro
 		d, err := dates.Read(text)
 		return gen.ValueReading{Date: d.String()}, err
 	}
-}
-
-// updateIdentity returns a stored entry with what a newer file of its source says about the person. The rest is what
-// administrators decided, and stays.
-func updateIdentity(old *watchlist.Entry, newer *gen.EntryInput) gen.EntryInput {
-	in := wire.EditableOut(old)
-	in.Names, in.Births, in.Nationalities, in.Documents = newer.Names, newer.Births, newer.Nationalities, newer.Documents
-	in.Objects = newer.Objects // nil keeps the stored ones
-	in.Sex, in.Facts = cmp.Or(newer.Sex, in.Sex), cmp.Or(newer.Facts, in.Facts)
-	in.Parents.Father, in.Parents.Mother = cmp.Or(newer.Parents.Father, in.Parents.Father), cmp.Or(newer.Parents.Mother, in.Parents.Mother)
-	if old.Status == watchlist.StatusDraft && newer.Status == gen.EntryInputStatus(watchlist.StatusActive) {
-		in.Status = newer.Status
-	}
-	if old.CountEncodedFaces() == 0 {
-		in.Faces = newer.Faces
-	}
-	return in
 }
 
 // linkImported connects a list from another service with the entries that its earlier files made, and returns those whose

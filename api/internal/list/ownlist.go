@@ -3,6 +3,8 @@ package list
 import (
 	"cmp"
 	"context"
+	"slices"
+	"strings"
 
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
@@ -124,6 +126,8 @@ func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*w
 	if err != nil || len(parts) == 0 {
 		return e, nil, err
 	}
+	isKnown := func(fact string) bool { return strings.Contains(old.Facts, fact) }
+	e.Facts = strings.Join(slices.DeleteFunc(strings.Split(e.Facts, "\n"), isKnown), "\n")
 	sum, conflicts := lifecycle.AddRow(old, e)
 	const detail = "the entry was merged, so a row only adds to it: to change or remove something, edit the entry itself"
 	warnings := wire.Map(conflicts, func(f watchlist.FieldError) gen.Warning {

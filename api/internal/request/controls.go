@@ -25,7 +25,8 @@ var (
 	// file are only read. Records are checked against their stored version, and the lines of an import one by one.
 	checkedElsewhere = map[string]string{
 		"readMrz": "/lines/", "readList": "/", "recognisePersons": "/persons/",
-		"replaceEntry": "/", "updateEntry": "/", "replaceReport": "/", "importEntries": "/lines/", "importReports": "/lines/",
+		"rememberListSource": "/settings/",
+		"replaceEntry":       "/", "updateEntry": "/", "replaceReport": "/", "importEntries": "/lines/", "importReports": "/lines/",
 	}
 )
 

@@ -87,6 +87,7 @@ func TestE2EEditionTellsTheKind(t *testing.T) {
 		o.findActive("Ali XARR"): "executed", o.findActive("Awa XOL"): "lifted", o.findActive("Omar XUM"): "", o.findActive("Ibou XIT"): "",
 	}
 	next := o.makeEdition("mbour", rows[0]+"arrêté", rows[1]+"levé", rows[2]+"levé", rows[2]+"arrêté", stayingRow)
+	next = append(next, "--confirm-gone", "4")
 	o.has(o.ok(append(next, "--not-wanted", "arrêté", "--not-wanted", "levé")...), "executed: ", "lifted: ", "no kind stated")
 	for id, kind := range want {
 		var e client.Entry

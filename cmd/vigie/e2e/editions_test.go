@@ -104,7 +104,7 @@ func TestE2ERandomEditions(t *testing.T) {
 			rows = append(rows, strings.Join(drawRow(), ";"))
 		}
 		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
-		v.ok(makeImport(t, path, rows, "--source", "random", "--withdraw-gone", "--wanted", "withdrawn")...)
+		v.ok(makeImport(t, path, rows, "--source", "random", "--withdraw-gone", "--confirm-gone", "20", "--wanted", "withdrawn")...)
 		checkActiveRows(t, c, rows)
 	}
 }

@@ -39,7 +39,8 @@ Nothing is written twice. 'vigie import undo BATCH' takes a batch back.`,
 
 // importFlags are the flags of one import.
 type importFlags struct {
-	yes                              bool
+	yes, forget                      bool
+	confirmGone                      int
 	mapping, photos, label, identity string
 	dryRun, restart, withdrawGone    bool
 }
@@ -108,7 +109,7 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 		tellStopsOfBatch(ctx, env, batch)
 		return env.Client().UndoImport(ctx, batch, &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, in)
 	})
-	cmd.Short = "Withdraw what a batch created and put back what it changed"
+	cmd.Short = "Withdraw what a batch created and put back what it changed or withdrew"
 	cmd.Example = "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'"
 	return env.WithLinkFlags(cmd)
 }
@@ -129,7 +130,13 @@ func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobr
 			return reply.Emit(env, func(w io.Writer, r *client.UndoReport) {
 				cli.Row(w, "batch", r.Batch)
 				cli.Row(w, "undone", r.Undone)
-				cli.Row(w, "left alone, changed since", r.Kept)
+				cli.Row(w, "left alone, changed since", r.Kept-r.NotRelisted)
+				if r.Relisted > 0 {
+					cli.Row(w, "listed again", r.Relisted)
+				}
+				if r.NotRelisted > 0 {
+					cli.Row(w, "NOT listed again: erased, or entered anew", r.NotRelisted)
+				}
 				cli.Row(w, "import it again", "the same command with "+againFlag)
 			})
 		},

@@ -1,11 +1,9 @@
 package list
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"net/http"
-	"path/filepath"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
@@ -13,30 +11,6 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
-
-// goneEntry is an entry whose person has left the list.
-type goneEntry struct {
-	client.GoneEntry
-	Withdrawn bool `json:"withdrawn,omitempty"`
-	// Stops are the travellers who wait or are held on the entry.
-	Stops []client.Stop `json:"stops,omitempty"`
-}
-
-func (g *goneEntry) isSure() bool { return g.Reason != "unsure" }
-
-func (g *goneEntry) explain() string {
-	switch {
-	case g.Withdrawn:
-		return "withdrawn"
-	case !g.isSure() && g.Merged:
-		return "merged, so it stays: if no other row or list wants the person, use 'vigie entry withdraw'"
-	case !g.isSure():
-		return "not sure, so it stays: answer the questions, correct the rejected rows, and check that this is the right file"
-	case g.Reason == "closed":
-		return "the file says that the person is no longer wanted"
-	}
-	return "has left the list"
-}
 
 // recognise connects the list with the entries that its persons have already, and notes who is gone.
 func (im *importRun) recognise(ctx context.Context, source string) error {
@@ -67,7 +41,6 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	}
 	im.applyMatches(known)
 	for _, g := range known.Gone {
-		g.Reason = im.list.DoubtAbsence(g.Name, g.Reason)
 		plan.Gone = append(plan.Gone, goneEntry{GoneEntry: g})
 	}
 	plan.sources, im.bySource = known.Sources, true
@@ -159,78 +132,4 @@ func toImported(id string, s client.EntrySource) listfile.Imported {
 
 func toEntrySource(s watchlist.Source) client.EntrySource {
 	return client.EntrySource{Format: client.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
-}
-
-// settleGone finds who is held on the entries that are gone, and then withdraws these if the flags say so.
-func (im *importRun) settleGone(ctx context.Context) error {
-	gone := im.report.Plan.Gone
-	if len(gone) == 0 {
-		return nil
-	}
-	im.doubtAbsences()
-	stops, isOldNode := lookForStops(ctx, im.env, "")
-	im.report.Plan.isOldNode = isOldNode
-	var affected []client.Stop
-	for i := range gone {
-		gone[i].Stops = filterStops(stops, gone[i].EntryId)
-		if gone[i].isSure() {
-			affected = append(affected, gone[i].Stops...)
-		}
-	}
-	if !im.flags.withdrawGone || im.flags.dryRun {
-		return nil
-	}
-	for _, g := range gone {
-		if g.isSure() && len(g.Stops) > 0 {
-			tellStops(im.env, g.Stops)
-			im.env.Note("%s", describeEnding(im.env.Language(), g.Kind))
-		}
-	}
-	if !newDialogue(im.env).confirmEnding(affected, im.flags.yes) {
-		return nil
-	}
-	return im.withdrawGone(ctx)
-}
-
-// withdrawGone withdraws the entries of those who have surely left the list.
-func (im *importRun) withdrawGone(ctx context.Context) error {
-	reason := client.ReasonInput{Reason: "no longer wanted according to " + cmp.Or(im.flags.label, filepath.Base(im.path))}
-	var postponed error
-	for i := range im.report.Plan.Gone {
-		g := &im.report.Plan.Gone[i]
-		if !g.isSure() {
-			continue
-		}
-		reason.Kind = g.Kind
-		params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-		written, err := cli.Retry[client.EntryWritten](ctx, func() (*http.Response, error) {
-			return im.env.Client().WithdrawEntry(ctx, g.EntryId, params, reason)
-		})
-		if cli.ProblemCode(err) == "upgrade_unfinished" {
-			postponed = err // An executed alert waits for the upgrade, but the others must end now.
-			continue
-		}
-		if g.Withdrawn = err == nil; err != nil {
-			return err
-		}
-		for _, warning := range written.Warnings {
-			im.env.Note("%s: %s", g.EntryId, warning.Detail)
-		}
-	}
-	return postponed
-}
-
-// doubtAbsences keeps the absent on the list when the node has refused a new person, who may be one of them under other details.
-func (im *importRun) doubtAbsences() {
-	for line := range im.refused {
-		if im.list.StepAt(line).Outcome != listfile.Add {
-			continue
-		}
-		for i := range im.report.Plan.Gone {
-			if g := &im.report.Plan.Gone[i]; g.Reason == "absent" {
-				g.Reason = "unsure"
-			}
-		}
-		return
-	}
 }

@@ -139,7 +139,8 @@ unless the file or --set says more. Columns that fit no field are kept among the
 --dry-run prints the plan: each person as read, beside the source row. A row that may not be
 a wanted person's is held, with exit status 3, until --wanted or --not-wanted answers.
 
-With --source NAME, next month's file updates this one's entries and names who is gone.
+With --source NAME, next month's file updates this one's entries and names who is gone. The
+list remembers its flags and answers, so the file and the name are then enough.
 
 Photos come from the workbook itself, or from --photos: by a column that names them, or by
 files that are called after the case or the document number.
@@ -172,7 +173,9 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 		},
 	}
 	cmd.Flags().StringVar(&source, "source", "", "the name of the office's list of which this file is the first or the next edition")
-	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false, "withdraw, for good, those whom the new edition has dropped or closed")
+	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false, "withdraw those whom the new edition has dropped or closed")
+	cmd.Flags().IntVar(&f.confirmGone, "confirm-gone", 0, "agree to withdraw up to so many, where more than a fifth of the list is gone")
+	cmd.Flags().BoolVar(&f.forget, "forget", false, "read the file without the flags and answers that --source remembers, and replace them")
 	addYesFlag(cmd, &f.yes)
 	cmd.Flags().StringArrayVar(&wanted, "wanted", nil, "answers a question of the plan, by its id or its text: list these persons")
 	cmd.Flags().StringArrayVar(&notWanted, "not-wanted", nil, "answers a question of the plan: leave these persons out")
@@ -188,10 +191,11 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 // importList reads a list, makes its plan, and carries it out unless this is a dry run.
 func (im *importRun) importList(ctx context.Context, opt listfile.Options, read *readFlags) error {
 	opt.Photos = im.photos.index
-	list, err := listfile.ReadEntries(im.input, opt)
-	if err := explainReading(im.path, list, err); err != nil {
+	edition, err := im.readEdition(ctx, opt)
+	if err != nil {
 		return err
 	}
+	list := edition.List
 	if im.flags.withdrawGone && opt.Source == "" && list.SourceFormat() == "" {
 		return cli.Usagef("--withdraw-gone needs --source NAME, which says of which list the file is an edition")
 	}
@@ -205,16 +209,27 @@ func (im *importRun) importList(ctx context.Context, opt listfile.Options, read 
 	if err := im.recognise(ctx, opt.Source); err != nil {
 		return err
 	}
+	if err := im.adaptUpdates(ctx); err != nil {
+		return err
+	}
+	im.report.Reading.Remembered = describeSettings(&edition.Recalled)
+	im.decideGone()
+	im.confirmGone()
 	im.report.Lines, im.report.Problems, im.report.Warnings = list.Lines, list.Problems, list.Warnings
 	im.finish = func() error {
 		if err := im.settleGone(ctx); err != nil {
 			return err
 		}
+		im.rememberSettings(ctx, edition, opt.Source)
 		// A line whose photo the node refused is written without it.
 		rejected := slices.DeleteFunc(slices.Clone(im.report.Problems), func(p listfile.Problem) bool {
 			return strings.HasPrefix(p.Field, "photo ") && !im.refused[p.Line] || isHeld(p)
 		})
 		return im.report.Reading.saveRejected(list, rejected, im.path, read, im.flags.dryRun)
 	}
-	return im.run(ctx, list.Records)
+	err = im.run(ctx, list.Records)
+	if err == nil && im.report.Plan.Unconfirmed {
+		return cli.WithExitCode(cli.ErrSilent, exitHeld)
+	}
+	return err
 }

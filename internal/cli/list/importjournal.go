@@ -54,6 +54,10 @@ func (im *importRun) hasAnyEntry(ctx context.Context, ids []watchlist.EntryID) (
 	return len(ids) == 0, nil
 }
 
+func drawBatchID() watchlist.BatchID {
+	return watchlist.BatchID(fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8]))
+}
+
 func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
 	open := importer.OpenJournal
 	if im.flags.dryRun {
@@ -65,8 +69,7 @@ func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
 			return nil, err
 		}
 	}
-	batch := fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
-	j, err := open(path, importer.Header{Batch: watchlist.BatchID(batch), Input: importer.Digest(im.input), Mapping: im.mapSum})
+	j, err := open(path, importer.Header{Batch: drawBatchID(), Input: importer.Digest(im.input), Mapping: im.mapSum})
 	if errors.Is(err, importer.ErrOtherInput) && im.bySource && !im.flags.restart {
 		im.flags.restart = true
 		return im.openJournalAt(path)

@@ -19,10 +19,13 @@ const exitHeld = 3
 
 // plan is the part of an import's report that says what becomes of each person.
 type plan struct {
-	Counts map[listfile.Outcome]int `json:"counts"`
-	Steps  []planStep               `json:"steps"`
-	Holds  []listfile.Hold          `json:"holds,omitempty"`
-	Gone   []goneEntry              `json:"gone,omitempty"`
+	Counts     map[listfile.Outcome]int `json:"counts"`
+	Steps      []planStep               `json:"steps"`
+	Holds      []listfile.Hold          `json:"holds,omitempty"`
+	Gone       []goneEntry              `json:"gone,omitempty"`
+	Withdrawal client.WithdrawalPlan    `json:"withdrawal,omitzero"`
+	// Unconfirmed tells that nothing is written, because the withdrawal lacks its confirmation.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 
 	// sources are the names of the lists that have editions, and hasSource tells that the file belongs to a list.
 	sources   []string
@@ -123,7 +126,7 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	for _, g := range p.Gone {
 		cli.Rowf(w, "%-9s %s: %s (%s)", "GONE", g.EntryId, strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
 		if p.isOldNode {
-			cli.Rowf(w, "%9s %s", "", "on this node's release, any withdrawal tells the posts to release whoever is held")
+			cli.Rowf(w, "%9s %s", "", "on this node's release, any withdrawal is final and tells the posts to release whoever is held")
 		} else if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
 		}
@@ -156,11 +159,19 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 		cli.Rowf(w, "To update the persons who are listed with other details, add --source NAME. Lists so far: %s.",
 			cmp.Or(strings.Join(p.sources, ", "), "none, so choose a name"))
 	}
-	if slices.ContainsFunc(p.Gone, func(g goneEntry) bool { return g.isSure() && !g.Withdrawn }) {
+	count, size := p.Withdrawal.Count, p.Withdrawal.ListSize
+	if p.Unconfirmed {
+		cli.Rowf(w, "QUESTION: %d of the list's %d persons are gone. Is the file whole, and the right one?", count, size)
+		cli.Rowf(w, "  Nothing is written. Answer with --confirm-gone %d, or leave out --withdraw-gone.", count)
+	} else if slices.ContainsFunc(p.Gone, func(g goneEntry) bool { return g.isSure() && !g.Withdrawn }) {
 		flags := "--source NAME --withdraw-gone"
 		if p.hasSource {
 			flags = "--withdraw-gone"
 		}
-		cli.Rowf(w, "Those who are gone are still listed. To withdraw them for good, import the file with %s.", flags)
+		if p.Withdrawal.NeedsConfirmation {
+			cli.Rowf(w, "WARNING: %d of the list's %d persons are gone: check that the file is whole.", count, size)
+			flags += " --confirm-gone " + strconv.Itoa(count)
+		}
+		cli.Rowf(w, "Those who are gone are still listed. To withdraw them, import the file with %s.", flags)
 	}
 }

@@ -33,6 +33,8 @@ type reading struct {
 	Updated   int                 `json:"updated,omitempty"`
 	Unchanged int                 `json:"unchanged,omitempty"`
 	Gone      []listfile.Imported `json:"gone,omitempty"`
+	// Remembered has the flags that the list's source has supplied.
+	Remembered []string `json:"remembered,omitempty"`
 	// Rejected is the path of the workbook with the rejected rows.
 	Rejected string `json:"rejected_rows,omitempty"`
 }
@@ -83,6 +85,9 @@ func (r *reading) write(w io.Writer) {
 		cli.Rowf(w, "Read as text in %s, separated by %q.", r.Encoding, r.Separator)
 	} else {
 		cli.Rowf(w, "Read as %s.", r.Format)
+	}
+	if len(r.Remembered) > 0 {
+		cli.Rowf(w, "Remembered from the last edition (--forget drops it): %s", strings.Join(r.Remembered, " "))
 	}
 	if r.IsExport {
 		cli.Row(w, "It is an export of Vigie, so its texts are taken as they stand.")

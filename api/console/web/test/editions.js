@@ -27,7 +27,11 @@ async function checkEdition(page, status) {
   const rows = ['Nom;Prénom;Né le;Dossier;Statut', 'XEDA;Ali;14/03/1980;E-1;recherché', `QWYXLOR;Barnabus;15/04/1981;E-2;${status}`]
   const file = { name: 'liste.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) }
   await page.getByLabel(/^Choisir (le|un autre) fichier/).setInputFiles(file)
-  await page.getByLabel('Nom de la liste').fill('Kayar')
+  await checkAs(page, 'Kayar')
+}
+
+async function checkAs(page, source) {
+  await page.getByLabel('Nom de la liste').fill(source)
   await page.getByLabel('Consigne', { exact: true }).selectOption('arrest')
   await page.getByLabel('Infraction', { exact: true }).fill('Trafic de migrants')
   await page.getByLabel('Base légale', { exact: true }).fill('Mandat 7/2026')
@@ -66,4 +70,42 @@ test('an edition shows who is held, passes the kind on, and asks before it lists
   const { items } = await world.cluster.vigie('entry', 'list', '--status', 'active')
   assert.equal(items.filter((entry) => entry.names[0]?.full === 'Barnabus QWYXLOR').length, 1)
   assert.deepEqual(wrong, [])
+})
+
+test('a list remembers its settings, a cut file needs its own confirmation, and the undo lists the withdrawn again', async () => {
+  const { page } = admin
+  const rows = ['Nom;Prénom;Né le;Dossier;Pirogue', 'ZUMBA;Omar;14/03/1971;C-1;Teranga', 'WEFFA;Modou;15/04/1972;C-2;',
+    'XITTO;Ibou;16/05/1973;C-3;', 'QANDE;Fatou;17/06/1974;C-4;']
+  const choose = (lines) => page.getByLabel(/^Choisir (le|un autre) fichier/)
+    .setInputFiles({ name: 'fass.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) })
+  await choose([...rows, 'ZOKKI;Lamine;18/07/1975;K-5;'].map((row, i) => `${row};${i ? `LY.${i}` : 'Xyz'}`))
+  await page.getByLabel('Xyz').selectOption('person_id')
+  await page.getByLabel('Identifiants', { exact: true }).fill('LY.[1-4]')
+  await checkAs(page, 'Fass')
+  await page.locator('.plan dd').getByText('Teranga').waitFor()
+  await press(page, 'Écrire 4 fiches')
+  await press(page, 'Un autre fichier')
+
+  await choose([`${rows[0]};Xyz`, `${rows[1]};LY.1`])
+  await page.getByLabel('nouvelle édition de').selectOption('fass')
+  await page.getByText('→ Mandat 7/2026').waitFor()
+  await accessible(page, 'edition-remembered')
+  await shot(page, 'office-edition-remembered')
+  await press(page, 'Vérifier, sans rien écrire')
+  await press(page, 'Retirer 3 fiches')
+  const dialog = page.getByRole('dialog')
+  await dialog.getByText('3 des 4 personnes').waitFor()
+  await dialog.getByRole('textbox').last().fill('édition de juin')
+  await dialog.getByRole('button', { name: /^Retirer/ }).click()
+  await dialog.locator('[aria-invalid=true]').fill('3')
+  await shot(page, 'office-edition-many')
+  await dialog.getByRole('button', { name: /^Retirer/ }).click()
+  await dialog.waitFor({ state: 'hidden' })
+
+  await page.getByText('Annuler un import').click()
+  const undo = page.getByRole('form', { name: 'Annuler un import' })
+  await undo.getByLabel('Nom du lot').fill(await page.locator('code').innerText())
+  await undo.getByRole('textbox').last().fill('fichier tronqué')
+  await press(page, 'Annuler l’import')
+  await page.getByText(/Fiches réinscrites\s: 3/).waitFor()
 })

@@ -5,6 +5,7 @@
   import { to } from '../../route.svelte'
   import { date, word } from '../../words.svelte'
   import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { day, t } from '../words'
@@ -14,9 +15,10 @@
   let { run }: { run: Run } = $props()
   const sending = new Sending()
   let isAsking = $state(false)
-  const gone = $derived(run.job.reading.gone ?? [])
-  // A new person whom the node refuses may be one of the absent, under other details.
-  const hasRefusedPerson = $derived(run.job.reading.lines.some(({ id, line }) => !id && run.results[line]?.outcome === 'rejected'))
+  let confirmed = $state('')
+  let notes = $state.raw<string[]>([])
+  const gone = $derived(run.departures?.gone ?? [])
+  const plan = $derived(run.departures?.withdrawal)
   const offered = $derived(gone.filter((entry) => ['absent', 'closed'].includes(findState(entry))))
   const stops = new Reading(() => answer(api.GET('/v1/stops')))
   const findStops = ({ entry_id }: Schemas['GoneEntry']) => stops.value?.items.filter((stop) => stop.entry_id === entry_id) ?? []
@@ -32,20 +34,21 @@
   }
 
   function findState({ entry_id, reason }: Schemas['GoneEntry']): string {
-    if (run.goneWithdrawn[entry_id]) return 'withdrawn'
-    return reason === 'absent' && hasRefusedPerson ? 'unsure' : (reason ?? 'absent')
+    return run.goneWithdrawn[entry_id] ? 'withdrawn' : (reason ?? 'absent')
   }
 
   async function withdrawAll(reason: string): Promise<boolean> {
-    // Executed alerts go last, because they are refused during an upgrade and must not keep the others listed.
-    const ordered = [...offered].sort((a, b) => Number(a.kind === 'executed') - Number(b.kind === 'executed'))
-    for (const { entry_id, kind } of ordered) {
-      const written = await sending.run([entry_id, reason], (key, signal) => answer(api.POST('/v1/entries/{entry}/withdraw', {
-        params: { path: { entry: entry_id }, header: { 'Idempotency-Key': key } }, body: { reason, kind }, signal,
-      })))
-      if (!written) return false
-      run.goneWithdrawn[entry_id] = true
-    }
+    const entries = offered.map(({ entry_id, kind }) => ({ entry_id, kind }))
+    const body = { reason, entries, list_size: plan?.list_size, confirm_gone: Number(confirmed) === plan?.count ? plan.count : 0 }
+    const report = await sending.run(body, (_, signal) =>
+      answer(api.POST('/v1/imports/{batch}/withdrawals', { params: { path: { batch: run.job.batch } }, body, signal })))
+    if (!report) return false
+    for (const [i, { outcome }] of report.results.entries()) run.goneWithdrawn[entries[i]!.entry_id] = outcome !== 'rejected'
+    notes = [
+      ...(report.rejected ? [leaving('leaving.refused', { n: report.rejected })] : []),
+      ...(report.results.some(({ warnings }) => warnings?.length) ? [leaving('leaving.final')] : []),
+    ]
+    await run.rememberSettings()
     return true
   }
 </script>
@@ -60,8 +63,15 @@
   {/each}
 {/snippet}
 
+{#snippet caution()}
+  {#if plan?.needs_confirmation && offered.length}
+    <p class="problem"><span aria-hidden="true">▲</span> {leaving('leaving.many', { n: plan.count, size: plan.list_size })}</p>
+  {/if}
+{/snippet}
+
 {#if gone.length}
   <h3>{t('run.gone', { n: gone.length })}</h3>
+  {@render caution()}
   <ul>
     {#each gone as entry (entry.entry_id)}
       <li>
@@ -72,6 +82,8 @@
       </li>
     {/each}
   </ul>
+  {#each notes as note (note)}<p class="problem" role="alert">{note}</p>{/each}
+  {#if run.phase !== 'written' && Object.keys(run.goneWithdrawn).length}<p>{t('run.batch')} <code>{run.job.batch}</code></p>{/if}
   <!-- The new edition is written first, so that a corrected person is never off the list. -->
   {#if offered.length && (run.phase === 'written' || !run.good)}
     <button type="button" onclick={openQuestion}>{t('gone.withdraw', { n: offered.length })}</button>
@@ -79,7 +91,11 @@
   {#if isAsking}
     <Ask title={t('gone.withdraw', { n: offered.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
       close={() => (isAsking = false)} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
-      <p>{t('gone.final')}</p>
+      <p>{leaving('leaving.undo')}</p>
+      {@render caution()}
+      {#if plan?.needs_confirmation}
+        <Input label={leaving('leaving.confirm')} at="/confirm_gone" bind:value={confirmed} inputmode="numeric" maxlength={6} />
+      {/if}
       {#if stops.problem}<p class="problem" role="alert">{leaving('leaving.unknown')}</p>{/if}
       {#each offered.filter((entry) => findStops(entry).length) as entry (entry.entry_id)}
         <div>

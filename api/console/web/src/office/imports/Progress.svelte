@@ -10,6 +10,7 @@
   import Plan from './Plan.svelte'
   import type { Run } from './run.svelte'
   import type { Upload } from './upload.svelte'
+  import { t as edition } from './words'
 
   type Props = { upload: Upload; run: Run; forgetFile: () => void }
   let { upload, run, forgetFile }: Props = $props()
@@ -43,6 +44,11 @@
         {#if run.unchanged}<li>{t('run.unchanged', { n: run.unchanged })}</li>{/if}
         {#if faults.length}<li class="wrong">{t('run.bad', { n: countLines(faults) })}</li>{/if}
         {#if held}<li class="wrong">{t('run.held', { n: held })}</li>{/if}
+        {#if run.phase === 'checked' && run.good && run.departures?.withdrawal?.needs_confirmation}
+          {@const { count, list_size } = run.departures.withdrawal}
+          <li class="wrong">{edition('leaving.many', { n: count, size: list_size })}</li>
+        {/if}
+        {#if run.memory}<li class:wrong={run.memory === 'lost'}>{edition(`source.${run.memory}`)}</li>{/if}
         {#if reading.stale}<li class="wrong">{t('plan.stale')}</li>{/if}
         {#if run.refusedPhotos.length}<li class="wrong">{t('run.photos', { n: run.refusedPhotos.length })}</li>{/if}
         {#if countLines(run.warnings)}<li>{t('run.warned', { n: countLines(run.warnings) })}</li>{/if}
@@ -69,6 +75,8 @@
         <button type="button" class="main" onclick={() => run.write()}>{t('run.resume')}</button>
       {:else if run.phase === 'ready'}
         <button type="button" class="main" onclick={() => run.check()}>{t('import.check')}</button>
+      {:else if reading.settings && !reading.stale && !upload.sending.busy && run.memory !== 'kept'}
+        <button type="button" onclick={() => run.rememberSettings()}>{edition('source.keep')}</button>
       {/if}
       {#if run.phase === 'written'}<button type="button" onclick={forgetFile}>{t('run.another')}</button>
       {:else}<button type="button" onclick={() => (upload.run = null)}>{t('run.back')}</button>{/if}

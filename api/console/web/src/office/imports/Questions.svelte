@@ -19,6 +19,8 @@
   const isBlocked = $derived(!reading || ['sheet_ambiguous', 'persons_unchosen'].includes(reading.question?.code ?? ''))
   const asksOrder = $derived(reading?.columns.some(({ date_order_by = '' }) => ['open', 'language', 'option'].includes(date_order_by)))
   const isOrderOpen = $derived(reading?.columns.some((column) => column.date_order_by === 'open'))
+  const hasIds = $derived(upload.isPublicList || upload.only || reading?.columns.some(({ field }) => field === 'person_id'))
+  const hasEditions = $derived(upload.kind.name === 'entries' && (reading?.columns.length || upload.isPublicList || isBlocked))
 </script>
 
 {#snippet refusal()}
@@ -30,7 +32,8 @@
 {:else}
   <Form sending={upload.sending} go={t(isBlocked ? 'import.continue' : 'import.check')} submit={() => upload.check()}
     label={t('import.title')}>
-    {#if sheets.length > 1 || upload.isPublicList || asksOrder}
+    {#if reading && hasEditions}<Edition {upload} {reading} />{/if}
+    {#if sheets.length > 1 || hasIds || asksOrder}
       <section class="panel">
         {#if upload.isPublicList}<p>{t('import.persons.help')}</p>{/if}
         <div class="answers">
@@ -42,9 +45,9 @@
           {#if upload.isPublicList}
             <Input label={t('import.persons')} at="/all" bind:value={upload.persons}
               options={[['only', t('import.persons.only')], ['all', t('import.persons.all')]]} />
-            {#if upload.persons === 'only'}
-              <Input label={t('import.only')} at="/only" bind:value={upload.only} hint={t('import.only.hint')} spellcheck="false" />
-            {/if}
+          {/if}
+          {#if upload.persons === 'only' && hasIds}
+            <Input label={t('import.only')} at="/only" bind:value={upload.only} hint={t('import.only.hint')} spellcheck="false" />
           {/if}
           {#if asksOrder}
             <Input label={t('import.order')} at="/date_order"
@@ -59,7 +62,6 @@
       </section>
     {/if}
     {#if reading && !isBlocked}
-      {#if upload.kind.name === 'entries' && reading.columns.length}<Edition {upload} sources={reading.sources ?? []} />{/if}
       <Settings {upload} />
       {#if reading.columns.length}
         <Columns {upload} {reading} />

@@ -4,6 +4,7 @@
   import { Sending } from '../send.svelte'
   import { t } from '../words'
   import type { Kind } from './kinds'
+  import { t as edition } from './words'
 
   let { kind }: { kind: Kind } = $props()
   const sending = new Sending()
@@ -15,6 +16,8 @@
     done = ''
     const got = await sending.run([batch, reason], (key, signal) => kind.undo(batch.trim(), reason.trim(), key, signal))
     if (got) done = t('undo.done', { undone: got.undone, kept: got.kept })
+    if (got?.relisted) done += ` ${edition('relisted.yes', { n: got.relisted })}`
+    if (got?.not_relisted) done += ` ${edition('relisted.no', { n: got.not_relisted })}`
   }
 </script>
 

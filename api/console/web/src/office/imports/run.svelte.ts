@@ -1,4 +1,4 @@
-import type { Schemas } from '../../api'
+import { answer, api, type Schemas } from '../../api'
 import { AlertWatch } from '../alerts/watch.svelte'
 import { Sending } from '../send.svelte'
 import { listFaces } from './faces'
@@ -9,7 +9,11 @@ import type { PhotoFiles } from './photos'
 
 type ListLine = Schemas['ListLine']
 /** What a run imports. country is the cluster's, with which every id begins. */
-type Job = { kind: Kind; batch: string; label: string; country: string; reading: Schemas['ListReading']; photos: PhotoFiles }
+type Job = {
+  kind: Kind; batch: string; label: string; country: string; reading: Schemas['ListReading']; photos: PhotoFiles; source: string
+  /** Has the node make the plan again, knowing which lines it has refused. */
+  replan: (refused: number[], signal: AbortSignal) => Promise<Schemas['ListReading']>
+}
 /** A line that is ready to be sent. photoIndexes says which of the line's photos each of its faces is. */
 type Prepared = { original: ListLine; line: Line; photoIndexes: number[]; bytes: number }
 
@@ -37,6 +41,10 @@ export class Run {
   readonly results: Record<number, Schemas['ImportResult']> = {}
   /** The entries that were withdrawn because they have left the list. */
   goneWithdrawn = $state<Record<string, boolean>>({})
+  /** Who is gone, as the node has decided. It is undefined until a pass has ended, and if the node could not say. */
+  departures = $state.raw<Pick<Schemas['ListReading'], 'gone' | 'withdrawal'>>()
+  /** Whether the list has remembered this import's settings. */
+  memory = $state<'' | 'kept' | 'lost'>('')
   readonly sending = new Sending()
   readonly alerts = new AlertWatch()
   /** By line, how many of its earlier records were withdrawn. */
@@ -101,8 +109,27 @@ export class Run {
       this.done = lines.length - waiting.length
     }
     if (pass !== this.pass) return
+    await this.findDepartures()
+    if (!dryRun) await this.rememberSettings()
+    if (pass !== this.pass) return
     this.phase = dryRun ? 'checked' : 'written'
     if (watched) await this.alerts.end()
+  }
+
+  private async findDepartures() {
+    const { reading, replan } = this.job
+    const refused = Object.values(this.results).filter(({ outcome }) => outcome === 'rejected').map(({ line }) => line)
+    const isOutdated = refused.length && reading.withdrawal?.count
+    this.departures = isOutdated ? await this.sending.run('gone', (_, signal) => replan(refused, signal)) : reading
+  }
+
+  /** Stores how the file was read, for the list's next edition. */
+  async rememberSettings() {
+    const { batch, source, reading: { settings } } = this.job
+    if (!settings || this.memory === 'kept') return
+    const stored = await new Sending().run('settings', (_, signal) =>
+      answer(api.POST('/v1/imports/{batch}/source', { params: { path: { batch } }, body: { name: source, settings }, signal })))
+    this.memory = stored ? 'kept' : 'lost'
   }
 
   /** Prepares as many of the first lines as fit into one request. */

@@ -36,6 +36,8 @@ export class Upload {
   /** The list of which the file is an edition: one that the node has, or a new one. */
   knownSource = $state('')
   newSource = $state('')
+  /** Reads the file without what that list remembers. */
+  forget = $state(false)
   /** Whether held persons are wanted, by the id of the question. */
   wanted = $state.raw<Record<string, boolean>>({})
 
@@ -52,6 +54,17 @@ export class Upload {
   constructor(readonly kind: Kind, readonly file: File) {
     this.content = file.size > maxFileBytes ? Promise.resolve(file) : file.arrayBuffer().then((bytes) => new Blob([bytes]))
     this.settings = Object.fromEntries(kind.listSettings().map(({ key }) => [key, '']))
+  }
+
+  get source() {
+    return this.knownSource || this.newSource.trim()
+  }
+
+  /** Reads the file as an edition of the chosen list. What the form has only proposed gives way to what the list remembers. */
+  readSource() {
+    for (const { key, proposed } of this.kind.listSettings()) if (this.settings[key] === proposed) this.settings[key] = ''
+    this.asked = this.asked.filter((key) => this.settings[key])
+    return this.read()
   }
 
   /** The lines that name a photo that is not among the chosen ones. */
@@ -100,6 +113,7 @@ export class Upload {
     const { kind, photos, sheet } = this
     const job = await this.sending.run('cluster', async (_, signal) => ({
       kind, reading, photos, label: this.file.name.slice(0, 200), batch: await nameBatch(kind.name, await this.content, sheet),
+      source: this.source, replan: (refused: number[], later: AbortSignal) => this.post(later, { refused }),
       country: (await answer(api.GET('/v1/cluster', { signal }))).origin.country,
     }))
     if (!job) return
@@ -120,7 +134,7 @@ export class Upload {
     const rejected = problems.slice(0, 100_000).map((problem) => ({
       line: problem.line, field: nameField(problem.field).slice(0, 200), detail: explain(problem).slice(0, 1000),
     }))
-    const reading = await this.sending.run('rejected', (_, signal) => this.post(signal, rejected))
+    const reading = await this.sending.run('rejected', (_, signal) => this.post(signal, { rejected }))
     if (!reading?.rejected_rows) return
     const bytes = Uint8Array.from(atob(reading.rejected_rows), (letter) => letter.charCodeAt(0))
     save(new Blob([bytes], { type: workbookType }), `${this.file.name.replace(/\.\w+$/, '')}.rejected.xlsx`)
@@ -132,11 +146,12 @@ export class Upload {
     this.run?.stop()
   }
 
-  private async post(signal: AbortSignal, rejected?: Schemas['ListProblem'][]): Promise<Reading> {
+  private async post(signal: AbortSignal, findings?: Pick<Schemas['ListRequest'], 'rejected' | 'refused'>): Promise<Reading> {
     const body: Schemas['ListRequest'] = {
       kind: this.kind.name,
       ...(this.sheet === allSheets ? { all_sheets: true } : { sheet: this.sheet || undefined }),
-      source: this.knownSource || this.newSource.trim() || undefined,
+      source: this.source || undefined,
+      forget: this.forget || undefined,
       wanted: this.wanted,
       date_order: (this.dateOrder as Schemas['DateOrder']) || undefined,
       ...(this.persons === 'all' ? { all: true } : { only: this.only.split(/[\s;,]+/).filter(Boolean) }),
@@ -144,7 +159,7 @@ export class Upload {
       columns: { ...this.columns },
       values: Object.fromEntries(this.meanings.filter(isAnswered).map(({ text, meaning }) => [text.trim(), meaning.trim()])),
       photo_files: [...this.photos.keys()],
-      rejected,
+      ...findings,
       file: await encoded(await this.content),
     }
     return answer(api.POST('/v1/imports/read', { body, signal }))

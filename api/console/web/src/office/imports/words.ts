@@ -1,4 +1,4 @@
 import { extend } from '../../words.svelte'
 
-/** The words of the entries that an edition ends. */
+/** The words of editions. */
 export const t = await extend({ fr: () => import('./words/fr'), en: () => import('./words/en'), pt: () => import('./words/pt') })

@@ -1,0 +1,29 @@
+package list
+
+import (
+	"encoding/json"
+	"errors"
+	"strings"
+	"testing"
+
+	"vigie/api/gen"
+	"vigie/api/internal/wire"
+	"vigie/internal/entrytest"
+	"vigie/internal/importer"
+	"vigie/watchlist"
+)
+
+// A new field of Entry fails this test until the console's and the CLI's lines bring it to a node, or it is named here.
+func TestEveryEntryFieldHasItsPlaceInTheAPI(t *testing.T) {
+	notEditable := strings.Fields("ID Origin Revision Faces Source CreatedAt UpdatedAt WithdrawnReason End Extensions Creation AlertOverride")
+	full := entrytest.MakeFull(t)
+	for way, input := range map[string]any{"wire.EditableOut": wire.EditableOut(full), "importer.EntryInput": importer.EntryInput(full)} {
+		text, err := json.Marshal(input)
+		var in gen.EntryInput
+		var got watchlist.Entry
+		if err := errors.Join(err, json.Unmarshal(text, &in), applyInput(&got, &in)); err != nil {
+			t.Fatal(err)
+		}
+		entrytest.CheckCarried(t, way, &got, notEditable)
+	}
+}

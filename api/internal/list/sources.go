@@ -1,0 +1,54 @@
+package list
+
+import (
+	"context"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/listfile"
+)
+
+// GetListSource returns what one of the caller's lists remembers.
+func (h *Importer) GetListSource(ctx context.Context, req gen.GetListSourceRequestObject) (gen.GetListSourceResponseObject, error) {
+	settings, _, err := h.loadSource(ctx, req.Params.Name)
+	return gen.GetListSource200JSONResponse(settings), err
+}
+
+// loadSource returns the settings of one of the caller's lists, which may be empty, and the names of all that have settings.
+func (h *Importer) loadSource(ctx context.Context, name string) (settings watchlist.SourceSettings, names []string, _ error) {
+	origin, err := h.Access.Owner(request.CallOf(ctx))
+	if err != nil || h.Editions == nil {
+		return settings, nil, err
+	}
+	if name != "" {
+		_ = h.CatchUp(ctx) // A node that is cut off still makes a plan, which then says that it is stale.
+	}
+	all, err := h.Editions.ListSources()
+	for _, source := range slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !h.Access.SameOwner(x.Owner, origin) }) {
+		names = append(names, source.Name)
+		if source.Name == listfile.NameList(name) {
+			settings = source.Settings
+		}
+	}
+	return settings, names, err
+}
+
+// RememberListSource stores or forgets the settings of one of the caller's lists.
+func (h *Importer) RememberListSource(
+	ctx context.Context, req gen.RememberListSourceRequestObject,
+) (gen.RememberListSourceResponseObject, error) {
+	c := request.CallOf(ctx)
+	c.RecordBatch(req.Batch, false)
+	origin, err := h.Access.Owner(c)
+	if err != nil {
+		return nil, err
+	}
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), command.SourcePut{
+		Owner: origin, Name: listfile.NameList(req.Body.Name), Batch: watchlist.BatchID(req.Batch),
+		Settings: (*watchlist.SourceSettings)(req.Body.Settings),
+	})
+	return gen.RememberListSource200JSONResponse{Batch: req.Batch, Index: int64(r.Index), Results: []gen.ImportResult{}}, err
+}

@@ -1,0 +1,106 @@
+package fsm_test
+
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+func newAtLevel(t *testing.T, level uint16) one {
+	o := newOne(t)
+	o.want(command.OK, command.MemberPut{Member: watchlist.Member{ID: "n1", Role: watchlist.NodeVoter, SPKI: "aa"}})
+	o.want(command.OK, command.ReaderPut{Version: level})
+	return o
+}
+
+func (o one) withdrawInBatch(n int) {
+	put := command.EntryPut{Op: command.OpWithdraw, IfRevision: 1, Entry: entry(n)}.KeepTermsOnly()
+	put.Entry.Status, put.Entry.WithdrawnReason = watchlist.StatusWithdrawn, "gone"
+	o.want(command.OK, command.EntryBatch{Batch: "b", Items: []command.EntryPut{put}})
+}
+
+func TestUndoListsTheWithdrawnAgain(t *testing.T) {
+	o := newAtLevel(t, command.LifecycleReader)
+	for n := 1; n <= 4; n++ {
+		put := create(n)
+		put.Entry.Faces[0].Photo = watchlist.BlobID(strings.Repeat("ab", 32))
+		put.Entry.Documents = []watchlist.Document{{Type: "passport", Number: fmt.Sprint("A0193746", n)}}
+		o.want(command.OK, put)
+	}
+	before, _ := o.reg.Entry(entryID(1))
+	for n := 1; n <= 4; n++ {
+		o.withdrawInBatch(n)
+	}
+	o.want(command.OK, command.Erase{Entries: []watchlist.EntryID{entryID(2)}, Reason: "by order"})
+	bearer := create(5)
+	bearer.Entry.Documents = []watchlist.Document{{Type: "passport", Number: "A01937464"}}
+	o.want(command.OK, bearer)
+
+	undo := command.EditionUndo{Undo: command.BatchUndo{Batch: "b", Reason: "cut"}, Superseded: []watchlist.EntryID{entryID(3)}}
+	var codes []command.Code
+	for _, item := range o.want(command.OK, undo).Items {
+		if item.WasWithdrawn {
+			codes = append(codes, item.Code)
+		}
+	}
+	if d := cmp.Diff([]command.Code{command.OK, command.NotFound, command.BadTransition, command.Duplicate}, codes); d != "" {
+		t.Error(d)
+	}
+	after, _ := o.reg.Entry(entryID(1))
+	before.Revision, before.UpdatedAt = 3, after.UpdatedAt
+	if d := cmp.Diff(before, after); d != "" {
+		t.Error(d)
+	}
+}
+
+func TestUndoListsNobodyAgainBeforeTheUpgrade(t *testing.T) {
+	o := newAtLevel(t, command.ListsReader)
+	o.want(command.OK, create(1))
+	o.withdrawInBatch(1)
+	item := o.want(command.OK, command.BatchUndo{Batch: "b", Reason: "cut"}).Items[0]
+	if item.Code != command.BadTransition || item.WasWithdrawn {
+		t.Errorf("%+v", item)
+	}
+}
+
+func TestSourceSettingsFollowTheirBatch(t *testing.T) {
+	o := newAtLevel(t, command.LifecycleReader)
+	put := func(batch watchlist.BatchID, action string) command.SourcePut {
+		settings := &watchlist.SourceSettings{Set: map[string]string{"action": action}}
+		return command.SourcePut{Owner: entry(1).Origin, Name: "mbour", Batch: batch, Settings: settings}
+	}
+	for i, step := range []struct {
+		body command.Body
+		want string
+	}{
+		{put("a", "refuse"), "refuse"},
+		{command.BatchUndo{Batch: "a", Reason: "wrong"}, ""},
+		{put("b", "locate"), "locate"},
+		{put("c", "refuse"), "refuse"},
+		{put("c", "arrest"), "arrest"},
+		{put("d", "arrest"), "arrest"},
+		{command.BatchUndo{Batch: "c", Reason: "wrong"}, "locate"},
+		{command.SourcePut{Owner: entry(1).Origin, Name: "mbour"}, ""},
+	} {
+		o.want(command.OK, step.body)
+		restored := newNode(t, t.TempDir(), o.cluster)
+		if err := restored.fsm.Restore(io.NopCloser(bytes.NewReader(o.persist()))); err != nil {
+			t.Fatal(err)
+		}
+		all, err := restored.reg.ListSources()
+		got := ""
+		for _, source := range all {
+			got += source.Settings.Set["action"]
+		}
+		if got != step.want || err != nil {
+			t.Errorf("step %d: %q, %v, want %q", i, got, err, step.want)
+		}
+	}
+}

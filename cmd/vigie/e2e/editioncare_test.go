@@ -1,0 +1,139 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"vigie/api/client"
+)
+
+// makeRows returns the rows of up to twelve persons who have nothing in common.
+func makeRows(count int) (rows []string) {
+	given := strings.Fields("Ali Awa Omar Modou Ibou Fatou Lamine Khady Samba Penda Demba Coumba")
+	surnames := strings.Fields("XARR QOLLE ZUMBA WEFFA XITTO QANDE ZOKKI WURMA XEBBU QISSA ZALTO WOGNE")
+	for i := range count {
+		rows = append(rows, fmt.Sprintf("%s %s;%d-%02d-%d;A0%d;D-%d;", given[i], surnames[i], 1960+3*i, i+1, i+13, 1937461+i*79193, i))
+	}
+	return rows
+}
+
+// undoPrinted undoes the batch that an import has printed.
+func (o *listOffice) undoPrinted(out string) string {
+	return o.ok("import", "undo", regexp.MustCompile(`import-\d{8}-\w{8}`).FindString(out), "--reason", "wrong file")
+}
+
+// searchRows returns who is found by the name and birth of each row, and by its passport.
+func (o *listOffice) searchRows(rows []string) (found []string) {
+	for _, row := range rows {
+		cells := strings.Split(row, ";")
+		for _, probe := range [][]string{{"name", cells[0], "--birth", cells[1]}, {"document", cells[2]}} {
+			command := slices.Concat([]string{"match"}, probe, []string{"--purpose", "test", "--reason", "a test", "--json"})
+			_, out, errs := o.run(o.test.Context(), "", command...)
+			var lead client.Lead
+			if err := json.Unmarshal([]byte(out), &lead); err != nil || lead.QueryId == "" {
+				o.test.Fatal(err, out, errs)
+			}
+			for _, c := range lead.Candidates {
+				found = append(found, fmt.Sprint(probe, c.EntryId, c.Band))
+			}
+		}
+	}
+	return found
+}
+
+func TestE2ECutEditionAsksAndIsUndone(t *testing.T) {
+	t.Parallel()
+	o, rows := newListOffice(t), makeRows(10)
+	o.ok(o.makeEdition("mbour", rows...)...)
+	erased, acquitted := o.findActive("Penda QISSA"), "Samba XEBBU;1984-09-21;;D-8;"
+	writeFile(t, o.path, []byte("Prénoms et nom;Né le;Passeport\nAli XARR;1960-01-13;A01937461\nAwa QOLLE;1963-02-14;A02016"))
+	bare := []string{"import", "file", o.path, "--source", "Mbour", "--withdraw-gone"}
+	o.fails(exitHeld, "--confirm-gone 8", append(bare, "--yes", "--confirm-gone", "7")...)
+	o.fails(exitUsage, "--set action=", append(bare, "--forget")...)
+	three := slices.Repeat([]client.WithdrawnEntry{{EntryId: erased}}, 3)
+	body, err := json.Marshal(client.WithdrawalRequest{Reason: "cut", Entries: three, ListSize: 10})
+	must(t, err)
+	refusal := call(t, o.nodes, 0, "POST", "/v1/imports/b/withdrawals", body)
+	o.has(string(refusal.body), "/confirm_gone")
+	checkActiveRows(t, o.nodes, rows)
+
+	out := o.ok(append(bare, "--confirm-gone", "8")...)
+	o.has(out, `--set "action=locate"`, "8 gone", "(withdrawn)")
+	o.erase(erased)
+	o.ok(makeImport(t, o.path, []string{acquitted}, "--source", "mbour", "--wanted", "withdrawn")...)
+	o.ok("entry", "withdraw", o.findActive("Samba XEBBU"), "--kind", "lifted", "--reason", "acquitted")
+	o.has(strings.Join(strings.Fields(o.undoPrinted(out)), " "), "listed again 6", "entered anew 2")
+	checkActiveRows(t, o.nodes, rows[:8])
+	o.listQuestions(o.makeEdition("mbour", rows...), 2)
+}
+
+func TestE2EEditionKeepsHandEditsAndTellsTwinsApart(t *testing.T) {
+	t.Parallel()
+	o, row := newListOffice(t), makeRows(1)[0]
+	o.ok(o.makeEdition("mbour", row, "Assane XOL;1988-06-15;;PV3;")...)
+	id, brother := o.findActive("Ali XARR"), o.findActive("Assane XOL")
+	o.ok("entry", "edit", id, "--set", `names=[{"kind":"primary","full":"Ali XARR"},{"kind":"alias","full":"Baye Zal"}]`,
+		"--set", `documents=[{"type":"passport","number":"A01937461"},{"type":"identity_card","number":"1751198401238"}]`)
+	o.has(o.ok(o.makeEdition("mbour", row, "Ousseynou XOL;1988-06-15;;PV3;")...), "1 added", "1 gone", brother)
+	o.has(o.ok("entry", "show", id), "Baye Zal", "1751198401238")
+
+	writeFile(t, o.path, []byte("Prénoms et nom;Né le;Pirogue;Plaque;Téléphone\nAwa XUM;1985-06-17;Teranga;DK 4471 AB;+221765550192"))
+	o.has(o.ok("import", "file", o.path, "--source", "mbour", "--dry-run"), "boat Teranga", "vehicle DK", "phone +221")
+}
+
+func TestE2EAnUnansweredQuestionChangesNothing(t *testing.T) {
+	t.Parallel()
+	o, rows, random := newListOffice(t), makeRows(12), rand.New(rand.NewPCG(2026, 2))
+	o.ok(o.makeEdition("mbour", rows[:9]...)...)
+	remarks := []string{"Arrested in 2018, active again", "Mandat levé", "Décédé", "Dans nos locaux", "Frère d'une victime"}
+	for range 12 {
+		edition := slices.Clone(rows[:10+random.IntN(3)])
+		for i, row := range edition {
+			if i < 9 && random.IntN(2) == 0 {
+				continue
+			}
+			// A held row may also differ from its entry in any cells.
+			cells := strings.Split(row, ";")
+			for at, other := range []string{"Bara YOFF", "1999-04-27", "C5519077", "J-1"} {
+				if random.IntN(3) == 0 {
+					cells[at] = other
+				}
+			}
+			edition[i] = strings.Join(cells, ";") + remarks[random.IntN(len(remarks))]
+		}
+		o.fails(exitHeld, "0 added, 0 updated", append(o.makeEdition("mbour", edition...), "--confirm-gone", "9")...)
+		checkActiveRows(t, o.nodes, rows[:9])
+	}
+}
+
+func TestE2EAnImportAndItsUndoLeaveEverySearch(t *testing.T) {
+	t.Parallel()
+	o, rows, random := newListOffice(t), makeRows(9), rand.New(rand.NewPCG(2026, 3))
+	o.ok(o.makeEdition("mbour", rows[:7]...)...)
+	before := o.searchRows(rows)
+	for range 4 {
+		var edition []string
+		for _, i := range random.Perm(len(rows))[:3+random.IntN(4)] {
+			variants := []string{rows[i], rows[i] + "levé", strings.Replace(rows[i], ";A01", ";B77", 1), "Pape " + rows[i]}
+			edition = append(edition, variants[random.IntN(len(variants))])
+		}
+		out := o.ok(append(o.makeEdition("mbour", edition...), "--not-wanted", "levé", "--confirm-gone", "7")...)
+		if slices.Equal(before, o.searchRows(rows)) {
+			t.Fatalf("the edition has changed no search:\n%s", out)
+		}
+		o.undoPrinted(out)
+		if d := cmp.Diff(before, o.searchRows(rows)); d != "" {
+			t.Fatalf("after the undo of %q:\n%s", edition, d)
+		}
+		checkActiveRows(t, o.nodes, rows[:7])
+	}
+}

@@ -1,0 +1,54 @@
+package listfile
+
+import "slices"
+
+// The reasons why an entry is gone. An entry of another service's list has none, unless it is GoneUnsure.
+const (
+	// GoneAbsent means that no row has the person.
+	GoneAbsent = "absent"
+	// GoneClosed means that a status or an answer has closed all rows of the person.
+	GoneClosed = "closed"
+	// GoneUnsure means that a row or another list may still want the person, so the entry stays.
+	GoneUnsure = "unsure"
+)
+
+// Departure is an entry for which a node has found no row that wants its person.
+type Departure struct{ Name, Reason string }
+
+// Withdrawal says how many entries an edition withdraws. It is the contract's WithdrawalPlan.
+type Withdrawal struct {
+	Count int
+	// ListSize counts the list's entries before the edition.
+	ListSize          int
+	NeedsConfirmation bool
+}
+
+// NeedsConfirmation reports whether so many are gone that the file may be cut short: more than two, and more than a fifth.
+func NeedsConfirmation(gone, listSize int) bool { return gone > 2 && 5*gone > listSize }
+
+// DecideGone has the last word on who is withdrawn, after ApplyMatches. It makes an absence GoneUnsure while a row that is not
+// written may be that person under other details. refused are the lines that the node has rejected.
+func (l *List) DecideGone(departures []Departure, refused []int) Withdrawal {
+	refused = slices.Sorted(slices.Values(refused))
+	w := Withdrawal{ListSize: len(departures)}
+	hasRefusedPerson := false
+	for _, s := range l.Plan {
+		if _, isRefused := slices.BinarySearch(refused, s.Line); isRefused && s.state == stateNew {
+			hasRefusedPerson = true
+		}
+		if s.staysOnList {
+			w.ListSize++
+		}
+	}
+	for i, d := range departures {
+		name := makeNameKey(d.Name)
+		mayHaveRow := hasRefusedPerson || l.heldNames[name] || l.unchosenNames[name]
+		if d.Reason == GoneAbsent && mayHaveRow {
+			departures[i].Reason = GoneUnsure
+		} else if d.Reason != GoneUnsure {
+			w.Count++
+		}
+	}
+	w.NeedsConfirmation = NeedsConfirmation(w.Count, w.ListSize)
+	return w
+}
