@@ -3,6 +3,7 @@ package listfile
 import (
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 
 	"vigie/watchlist"
@@ -29,6 +30,17 @@ func (o *overflow) cutText(pointer string, text *string, limit int) {
 	}
 }
 
+// takeOddAlias collects an alias that an entry can't have as a name, and reports whether it is one.
+func (o *overflow) takeOddAlias(n watchlist.Name) bool {
+	isName := strings.ContainsFunc(n.Full, unicode.IsLetter) && utf8.RuneCountInString(n.Full) <= watchlist.MaxName
+	if isName || n.Kind == watchlist.NamePrimary {
+		return false
+	}
+	o.pointers = append(o.pointers, "/names")
+	o.texts = append(o.texts, n.Full)
+	return true
+}
+
 func cutList[T any](o *overflow, pointer string, list []T, limit int, format func(T) string) []T {
 	if len(list) <= limit {
 		return list
@@ -46,6 +58,7 @@ func cutList[T any](o *overflow, pointer string, list []T, limit int, format fun
 func (l *List) moveOverflow(r *Record) {
 	var o overflow
 	e := &r.Entry
+	e.Names = slices.DeleteFunc(e.Names, o.takeOddAlias)
 	e.Names = cutList(&o, "/names", e.Names, watchlist.MaxNames, func(n watchlist.Name) string { return n.Full })
 	e.Births = cutList(&o, "/births", e.Births, watchlist.MaxBirths, func(b watchlist.Birth) string { return b.From.String() })
 	e.Documents = cutList(&o, "/documents", e.Documents, watchlist.MaxDocuments, func(d watchlist.Document) string { return d.Number })

@@ -68,6 +68,7 @@ func TestNumberedNames(t *testing.T) {
 		"Name 6,Name 1,Name 2,DOB\nXOL,Ali,Musa,1981\nXAR,Omar,,1979", "Ali Musa XOL,1981 | Omar XAR,1979",
 		"Name1,Name2,Name3,DOB\nAli,Musa,XOL,1981\nOmar,XAR,,1979", "Ali Musa XOL,1981 | Omar XAR,1979",
 		"FIRST_NAME,SECOND_NAME,THIRD_NAME,DOB\nAli,Musa,XOL,1981", "Ali Musa XOL,1981",
+		"Name 2,Name 1,Name 6\nMusa,Ali,XOL", "Ali Musa XOL",
 		"Surname,Name 1,Name 2,DOB\nXOL,Ali,Musa,1981", "Ali Musa XOL,1981",
 		"Nom 1,Nom 2,Prénom,Né le\nXOL,XAR,Ali,1981", "Ali XOL XAR,1981",
 		"Name 1,Name 2\nAli XOL,Omar XAR", "Ali XOL | Omar XAR")
@@ -136,7 +137,7 @@ func TestSideValuesRejectNobody(t *testing.T) {
 	if fields := fmt.Sprint(list.Records[1].Update.Fields); strings.Contains(fields, "birth") || strings.Contains(fields, "national") {
 		t.Errorf("a value that was not read erases the stored one: %s", fields)
 	}
-	checkPersons(t, "Name;Nationality\nAli XOL;Victime", "rejected")
+	checkPersons(t, "Name;Nationality\nAli XOL;Victime", "rejected", "Name;Type;Alias\nAli XOL;Person;40, \u202bBaye\u202c", "Ali XOL,Baye")
 }
 
 func TestValuesBeyondAnEntrysLimitsGoToTheFacts(t *testing.T) {

@@ -35,6 +35,8 @@ type Column struct {
 	// assigned tells that Options.Columns names the column.
 	assigned bool
 	part     birthPart
+	// namePart is the number in a header such as "Name 2", or 0.
+	namePart int
 	// continuesName tells that the column holds a further word of the whole name. isProse tells that it may hold labelled values.
 	continuesName, isProse bool
 	// owner is the index in the table's columns of the numbers that a document's attribute belongs to, or -1 for all numbers.
@@ -143,7 +145,7 @@ func (all columns) refine(rows []sheet.Row, opt *Options) {
 			c.Field = FullName
 		case c.Field == Parents && !all.has(FullName, Surname, Given) && key == "filiacion":
 			c.Field = FullName
-		case key == "alias name" && (all.hasOther(i, FullName) || hasSurname && hasGiven) && splitHeader(c.Header) == key:
+		case splitHeader(c.Header) == "alias name" && (all.hasOther(i, FullName) || hasSurname && hasGiven):
 			c.Field = Alias
 		case key == "titre" && opt.Kind == Entries && all.has(Passport) && !holdsMostly(rows, i, valueDigits.MatchString):
 			c.Field = Unused // This is a rank.

@@ -162,11 +162,7 @@ func (r *Row) separatePersons(column, text string, field Field) string {
 
 func (r *Row) readNames() {
 	cells := map[Field][]string{}
-	for i := range r.table.columns {
-		c := &r.table.columns[i]
-		if !slices.Contains(nameFields, c.Field) {
-			continue
-		}
+	for _, c := range r.table.nameColumns {
 		source := r.readText(c)
 		if c.Field != Alias {
 			r.collectName(cells, c, source)
@@ -187,6 +183,9 @@ func (r *Row) readNames() {
 
 // surnameFirst matches "AL KUNI, Amid", which is one name.
 var surnameFirst = regexp.MustCompile(`^([\p{Lu}' -]+), ('?\p{Lu}'?\p{Ll}[^,(/]*)$`)
+
+// directionMark matches the invisible characters that publishers leave around Arabic names, and that no entry may have.
+var directionMark = regexp.MustCompile(`[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
 
 var nestedBracket = regexp.MustCompile(`(\([^()]*)\(([^()]*)\)`)
 
@@ -210,6 +209,10 @@ func (r *Row) splitAliases(text string) []string {
 // collectName adds a text to the cells of its column's field, without the words that are no name.
 func (r *Row) collectName(cells map[Field][]string, c *Column, source Text) {
 	text := source.Value
+	if r.table.isPublished {
+		text = directionMark.ReplaceAllString(text, "")
+		source.Value = text
+	}
 	plain := r.table.isPlainName(text)
 	if !plain && !cell.Empty(text) {
 		text = r.takeName(source, c.Field)
@@ -234,7 +237,7 @@ func (r *Row) collectName(cells map[Field][]string, c *Column, source Text) {
 			r.addDoubt(c.Name(), doubtHeader)
 		}
 		if full := cells[FullName]; c.continuesName && len(full) > 0 {
-			full[len(full)-1] += " " + text
+			full[0] += " " + text
 		} else {
 			cells[c.Field] = append(cells[c.Field], text)
 		}
@@ -246,7 +249,9 @@ func separateScripts(cells map[Field][]string) {
 	isArabic := func(text string) bool { return !strings.ContainsFunc(text, isLatin) }
 	parts := slices.Concat(cells[Given], cells[Middle], cells[Surname])
 	arabic := slices.DeleteFunc(slices.Clone(parts), func(text string) bool { return !isArabic(text) })
-	if len(arabic) == 0 || len(arabic) == len(parts) || len(parts) < 3 {
+	// A lone surname in other letters is the only one that the person has.
+	isLoneSurname := len(arabic) == 1 && slices.Equal(arabic, cells[Surname])
+	if isLoneSurname || len(arabic) == 0 || len(arabic) == len(parts) || len(parts) < 3 {
 		return
 	}
 	for _, field := range []Field{Given, Middle, Surname} {

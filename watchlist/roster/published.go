@@ -28,6 +28,7 @@ var (
 		`(id|identifiant) (de la |du )?(unique|personne|individu|registre))$`)
 	recordIDHeader = regexp.MustCompile(`^((record )?id|identifiant)$`)
 	typeHeader     = regexp.MustCompile(`\b(type|tipo|nature|schema)\b`)
+	nameTypeHeader = regexp.MustCompile(`^(name type|type (of|de) (name|nom))$`)
 	qualityHeader  = regexp.MustCompile(`^(alias|name) (quality|strength)$`)
 	numberedName   = regexp.MustCompile(`^(?:(?:name|nom|nome) ?([1-9])|(first|second|third|fourth) name)$`)
 	innerCapital   = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
@@ -100,6 +101,7 @@ func (all columns) joinNumberedNames(rows []sheet.Row) {
 	if len(parts) == 0 || len(parts) == 1 && parts[0].key != "name" {
 		return
 	}
+	slices.SortStableFunc(parts, func(a, b *Column) int { return readNamePart(a.Header) - readNamePart(b.Header) })
 	if !hasSurname && (len(parts) < 2 || !holdsSingleWords(rows, parts[0].Index-1)) {
 		return
 	}
@@ -108,8 +110,26 @@ func (all columns) joinNumberedNames(rows []sheet.Row) {
 		parts[0].Field = FullName
 	}
 	for _, c := range parts[1:] {
+		c.namePart = readNamePart(c.Header)
 		c.Field, c.key, c.continuesName = Middle, "middle", !hasSurname
 	}
+}
+
+// readNamePart returns the number of a header that numberedName matches.
+func readNamePart(header string) int {
+	m := numberedName.FindStringSubmatch(splitHeader(header))
+	return max(strings.Index(digits, m[1]), slices.Index([]string{"", "first", "second", "third", "fourth"}, m[2]))
+}
+
+// listNameColumns returns the columns of names in the order in which they are read.
+func (all columns) listNameColumns() (names []*Column) {
+	for i := range all {
+		if slices.Contains(nameFields, all[i].Field) {
+			names = append(names, &all[i])
+		}
+	}
+	slices.SortStableFunc(names, func(a, b *Column) int { return a.namePart - b.namePart })
+	return names
 }
 
 // findRecordColumns finds the columns that say what a row is and whose it is.
@@ -121,7 +141,7 @@ func (t *table) findRecordColumns() {
 		case c.assigned || !isFree:
 		case holdsRecordTypes(t.rows, i, header):
 			c.Field = RecordType
-		case holdsNameTypes(t.rows, i) || qualityHeader.MatchString(header):
+		case holdsNameTypes(t.rows, i) || nameTypeHeader.MatchString(header) || qualityHeader.MatchString(header):
 			c.Field = NameType
 		}
 	}
@@ -171,6 +191,9 @@ func holdsRecordTypes(rows []sheet.Row, index int, header string) bool {
 	isTypeHeader := typeHeader.MatchString(header) && !namesDocument(header)
 	if isTypeHeader && holdsMostly(rows, index, func(text string) bool { return text == "P" || text == "E" }) {
 		return has(func(text string) bool { return text == "E" }) && has(func(text string) bool { return text == "P" })
+	}
+	if isTypeHeader && has(isPersonType) && has(func(text string) bool { return len(text) > 1 && isThingType(text) }) {
+		return true
 	}
 	isKnown := func(text string) bool { return len(text) > 1 && (isPersonType(text) || isThingType(text)) }
 	return holdsMostly(rows, index, isKnown) && (header == "schema" || header == "group type" || has(isPersonType))

@@ -33,6 +33,7 @@ type table struct {
 	// These texts become the headings of the rows. topTitles are those of the sheet's first table.
 	topTitles, titleTexts, footers []string
 	label                          string
+	nameColumns                    []*Column
 	// plainWords remembers the answers of isPlainName for each word.
 	plainWords map[string]bool
 	// detailed tells that most rows say much more than a name.
@@ -230,6 +231,7 @@ func (t *table) readBlock(list *List, opt *Options) error {
 		list.NoPersons += t.dropThings()
 	}
 	t.columns.refine(t.rows, opt)
+	t.nameColumns = t.columns.listNameColumns()
 	language := t.columns.findLanguage()
 	if language != "es" && language != "ar" {
 		list.Language = cmp.Or(list.Language, language)

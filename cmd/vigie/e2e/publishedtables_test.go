@@ -63,7 +63,7 @@ func (p publishedTable) listPersons(t *testing.T, file []byte) map[string]*publi
 		line, _ := reader.FieldPos(0)
 		person.lines = append(person.lines, line)
 		person.passport = cmp.Or(person.passport, firstPassport.FindString(row[slices.Index(headers, p.pass)]))
-		person.isDead = person.isDead || slices.ContainsFunc(row, reportedDead.MatchString)
+		person.isDead = person.isDead || reportedDead.MatchString(strings.ReplaceAll(strings.Join(row, " "), "people died", ""))
 		persons[id] = person
 	}
 	return persons
