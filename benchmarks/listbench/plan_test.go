@@ -32,6 +32,7 @@ func BenchmarkPlan(b *testing.B) {
 	if this == "" || last == "" {
 		b.Fatal("VIGIE_BINARY and VIGIE_LAST_RELEASE must name two binaries: use 'make bench-lists'")
 	}
+	this, last = copyBinary(b, this), copyBinary(b, last)
 	var file bytes.Buffer
 	writeOfficeList(&file, *planRows)
 	path := filepath.Join(b.TempDir(), "list.csv")
@@ -47,6 +48,15 @@ func BenchmarkPlan(b *testing.B) {
 		b.Logf("%s: %.1f, last release %.1f", unit, sums[this][unit]/2, sums[last][unit]/2)
 		b.ReportMetric(sums[this][unit]/sums[last][unit], unit+"-ratio")
 	}
+}
+
+// copyBinary returns a fresh copy of a binary, because how a file came into the page cache changes how much of it counts as resident.
+func copyBinary(b *testing.B, path string) string {
+	fresh := filepath.Join(b.TempDir(), "vigie")
+	if out, err := exec.CommandContext(b.Context(), "cp", path, fresh).CombinedOutput(); err != nil {
+		b.Fatalf("%v: %s", err, out)
+	}
+	return fresh
 }
 
 // measurePlans starts a node, and adds the costs of a plan before and after the list is written.

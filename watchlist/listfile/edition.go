@@ -48,7 +48,8 @@ func IdentityOf(e *watchlist.Entry) Identity {
 }
 
 // Identities lists the persons for a node to recognise. It leaves out those who have ids of their own.
-func (l *List) Identities() (all []Identity) {
+func (l *List) Identities() []Identity {
+	all := make([]Identity, 0, len(l.Plan))
 	for _, s := range l.Plan {
 		if s.isRepeat || s.state == stateSkipped || l.foreign != nil || s.Person.ID != "" {
 			continue

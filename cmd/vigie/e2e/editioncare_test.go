@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/api/client"
+	"vigie/cluster/clustertest"
 )
 
 // makeRows returns the rows of up to twelve persons who have nothing in common.
@@ -136,4 +138,49 @@ func TestE2EAnImportAndItsUndoLeaveEverySearch(t *testing.T) {
 		}
 		checkActiveRows(t, o.nodes, rows[:7])
 	}
+}
+
+func TestE2EUndoneEditionReachesAPostThatHoldsSomebody(t *testing.T) {
+	t.Parallel()
+	post := newOutpost(t)
+	post.join()
+	o := &listOffice{newCLI(t, post.home), t, post.home, filepath.Join(t.TempDir(), "list")}
+	d := newDesk(t, post.post, newAccount(t, post.post, "first.line", "officer", 0), newAccount(t, post.home, "second.line", "supervisor", 0))
+	const name = "Quirinella Wxodone"
+	first := o.makeEdition("mbour", stayingRow, name+";1980-03-14;;;")
+	first[slices.Index(first, "action=locate")] = "action=arrest"
+	o.ok(first...)
+	id := o.findActive(name)
+	awaitEntry(t, post.post, "the entry", id, func(*client.Entry) bool { return true })
+	hit := d.arrestByName(name)
+
+	out := o.ok(o.makeEdition("mbour", stayingRow)...)
+	d.awaitOrderOnBothLines(hit, "call_owner", name)
+	o.undoPrinted(out)
+	awaitEntry(t, post.post, "the entry again", id, func(e *client.Entry) bool { return e.Revision == 3 })
+	d.awaitOrderOnBothLines(hit, "act", name)
+	restoreAfterFsck(t, post.home)
+}
+
+func TestE2EEditionBesideTheLastRelease(t *testing.T) {
+	t.Parallel()
+	c, rows := startLastRelease(t, clustertest.Options{}), makeRows(4)
+	awaitReader(t, c)
+	o := &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
+	o.has(o.ok(o.makeEdition("mbour", rows...)...), "does not remember")
+	rows[0] += "barbu"
+	o.has(o.ok(o.makeEdition("mbour", rows[:3]...)...), "1 updated", "is final")
+	checkActiveRows(t, c, rows[:3])
+
+	// The first node is upgraded, and a second keeps the cluster at the last release's feature level.
+	_, err := c.Admit(t.Context(), "voter")
+	must(t, err)
+	must(t, c.Stop(0))
+	c.Install(0, vigieBinary(t))
+	must(t, c.Restart(t.Context(), 0))
+	_, err = c.Leader(t.Context())
+	must(t, err)
+	closing := o.makeEdition("mbour", rows[0], rows[1]+"arrêté", rows[2]+"levé")
+	o.fails(exitFailure, "will not list this entry again", append(closing, "--not-wanted", "arrêté", "--not-wanted", "levé")...)
+	checkActiveRows(t, c, rows[:2])
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
 	"vigie/api/client"
 	"vigie/internal/cli"
@@ -20,6 +21,7 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 		return im.linkImported(ctx)
 	}
 	req := client.RecognitionRequest{Source: source, Excerpt: im.list.IsExcerpt()}
+	req.Persons = slices.Grow(req.Persons, len(im.list.Plan))
 	for _, id := range im.list.Identities() {
 		req.Persons = append(req.Persons, client.ListedPerson(id))
 	}

@@ -51,7 +51,7 @@ func isHeld(p listfile.Problem) bool { return p.Code == listfile.CodeHeld || p.C
 
 // fill makes the steps from the list and from what the node has said of its lines.
 func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
-	p.Counts, p.Steps = map[listfile.Outcome]int{}, []planStep{}
+	p.Counts, p.Steps = map[listfile.Outcome]int{}, make([]planStep, 0, len(list.Plan))
 	for _, s := range list.Plan {
 		r := results[s.Line]
 		step := planStep{listfile.RowOf(s.Line), s.Sheet, s.Outcome, string(s.Person.ID), describePerson(s.Person), s.Cells, r.Changes}
@@ -144,6 +144,9 @@ func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 	n := p.Counts
 	cli.Rowf(w, "Plan: %d added, %d updated, %d unchanged, %d held, %d rejected, %d left out, %d gone from the list.", n[listfile.Add],
 		n[listfile.Update], n[listfile.Unchanged], n[listfile.Held], n[listfile.Rejected], n[listfile.LeftOut], len(p.Gone))
+	if unsure := len(p.Gone) - p.Withdrawal.Count; unsure > 0 {
+		cli.Rowf(w, "Of those who seem gone, %d are in doubt and stay listed.", unsure)
+	}
 	for _, h := range p.Holds {
 		lines := strings.ReplaceAll(strings.Trim(fmt.Sprint(h.Lines[:min(len(h.Lines), maxShownLines)]), "[]"), " ", ", ")
 		if more := len(h.Lines) - maxShownLines; more > 0 {

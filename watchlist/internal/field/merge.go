@@ -19,6 +19,9 @@ type itemRule[T any] struct {
 
 // merge returns the stored items with the row's items of the part. Items keep their places, so that an unchanged row changes nothing.
 func (r itemRule[T]) merge(stored, row []T, adds bool) (merged []T) {
+	if !slices.ContainsFunc(row, r.belongs) && !slices.ContainsFunc(stored, r.belongs) {
+		return stored
+	}
 	fresh := slices.DeleteFunc(slices.Clone(row), func(item T) bool { return !r.belongs(item) })
 	gap := -1
 	for _, old := range stored {

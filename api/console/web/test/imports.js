@@ -175,7 +175,7 @@ test('a doubt is answered with one tap, and the next edition updates and withdra
 
   await chooseFile(page, 'juin.csv', makeList('XEDI;Omar;15/04/1983;E-2;Passeur'))
   await page.getByLabel('nouvelle édition de').selectOption('joal')
-  await fillCase(page)
+  await page.getByText('Base légale →').waitFor()
   await check(page)
   await page.locator('.plan > li', { hasText: 'Mise à jour' }).locator('ins', { hasText: '1983' }).waitFor()
   await press(page, 'Écrire 1 fiche')

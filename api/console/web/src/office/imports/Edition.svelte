@@ -1,7 +1,7 @@
 <!-- Which list the file is an edition of, and what that list remembers. -->
 <script lang="ts">
   import type { Schemas } from '../../api'
-  import { word } from '../../words.svelte'
+  import { date, word } from '../../words.svelte'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import type { Upload } from './upload.svelte'
@@ -14,7 +14,7 @@
 
   function describeValue(key: string, value: string): string {
     const setting = upload.kind.listSettings().find((one) => one.key === key)
-    return setting?.isDate ? value.slice(0, 10) : (setting?.options?.find(([code]) => code === value)?.[1] ?? value)
+    return setting?.isDate ? date(value.slice(0, 10)) : (setting?.options?.find(([code]) => code === value)?.[1] ?? value)
   }
 
   function describeSettings(s: Schemas['SourceSettings']): string[] {

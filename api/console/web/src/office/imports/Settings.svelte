@@ -23,7 +23,7 @@
 
 <section class="panel" aria-labelledby="import-settings">
   <h2 id="import-settings">{t('import.settings')}</h2>
-  <p>{t(asked.length ? 'import.settings.help' : 'import.settings.none')}</p>
+  {#if asked.length || !upload.reading?.recalled?.set}<p>{t(asked.length ? 'import.settings.help' : 'import.settings.none')}</p>{/if}
   {@render inputs(asked, t('choose'))}
   <details>
     <summary>{t('import.settings.more')}</summary>
