@@ -112,7 +112,10 @@ func checkResponses(t *testing.T, where string, op *openapi3.Operation) {
 func TestObjectsAreClosed(t *testing.T) {
 	t.Parallel()
 	doc := contractDoc(t)
-	open := []string{"StringMap", "ListSettings", "ListRequest.wanted"}
+	open := []string{
+		"StringMap", "ListSettings", "ListRequest.wanted",
+		"SourceSettings.set", "SourceSettings.columns", "SourceSettings.values", "SourceSettings.answers",
+	}
 	for name, ref := range doc.Components.Schemas {
 		walkSchema(name, ref, func(where string, s *openapi3.Schema) {
 			if !s.Type.Is("object") || slices.Contains(open, where) {

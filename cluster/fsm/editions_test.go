@@ -72,9 +72,8 @@ func TestUndoListsNobodyAgainBeforeTheUpgrade(t *testing.T) {
 
 func TestSourceSettingsFollowTheirBatch(t *testing.T) {
 	o := newAtLevel(t, command.LifecycleReader)
-	put := func(batch watchlist.BatchID, action string) command.SourcePut {
-		settings := &watchlist.SourceSettings{Set: map[string]string{"action": action}}
-		return command.SourcePut{Owner: entry(1).Origin, Name: "mbour", Batch: batch, Settings: settings}
+	put := func(batch watchlist.BatchID, settings string) command.SourcePut {
+		return command.SourcePut{Owner: entry(1).Origin, Name: "mbour", Batch: batch, Settings: []byte(settings)}
 	}
 	for i, step := range []struct {
 		body command.Body
@@ -97,7 +96,7 @@ func TestSourceSettingsFollowTheirBatch(t *testing.T) {
 		all, err := restored.reg.ListSources()
 		got := ""
 		for _, source := range all {
-			got += source.Settings.Set["action"]
+			got += string(source.Settings)
 		}
 		if got != step.want || err != nil {
 			t.Errorf("step %d: %q, %v, want %q", i, got, err, step.want)

@@ -1,7 +1,7 @@
 package fsm
 
 import (
-	"reflect"
+	"bytes"
 	"slices"
 
 	"vigie/watchlist"
@@ -29,20 +29,20 @@ func (s *step) putSource(c *command.SourcePut) (command.Result, error) {
 		source = all[at]
 	}
 	switch {
-	case c.Settings == nil:
+	case len(c.Settings) == 0:
 		return command.Result{Code: command.OK}, s.tx.DropListSource(source)
-	case reflect.DeepEqual(source.Settings, *c.Settings):
+	case bytes.Equal(source.Settings, c.Settings):
 		return command.Result{Code: command.OK}, nil
 	case at < 0 && len(all) >= maxSources:
 		return invalid("/name", "too_many", "the cluster remembers 1000 lists already: forget one that has no more editions")
 	case at >= 0 && source.Batch != c.Batch:
-		source.Prior = &all[at].Settings
+		source.Prior = source.Settings
 	}
 	// The batch may have written no entry, and must exist to be undone.
 	if r, err := writeBatch(s, "", c.Batch, "", nil, s.entryPut); err != nil || r.Code != command.OK {
 		return r, err
 	}
-	source.Settings, source.Batch = *c.Settings, c.Batch
+	source.Settings, source.Batch = c.Settings, c.Batch
 	return command.Result{Code: command.OK}, s.tx.PutListSource(source)
 }
 
@@ -61,7 +61,7 @@ func (s *step) undoSources(batch watchlist.BatchID) error {
 		case x.Prior == nil:
 			err = s.tx.DropListSource(x)
 		default:
-			err = s.tx.PutListSource(watchlist.ListSource{Owner: x.Owner, Name: x.Name, Settings: *x.Prior})
+			err = s.tx.PutListSource(watchlist.ListSource{Owner: x.Owner, Name: x.Name, Settings: x.Prior})
 		}
 		if err != nil {
 			return err

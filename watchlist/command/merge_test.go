@@ -8,9 +8,7 @@ import (
 // lifecycleSamples adds the commands and fields that need command.LifecycleReader.
 func lifecycleSamples(bodies map[string]command.Body) {
 	bodies["entry_merge"] = command.EntryMerge{Duplicate: "SEN-x", Into: "SEN-y", Reason: "r"}
-	bodies["source_put"] = command.SourcePut{Name: "l", Batch: "b", Settings: &watchlist.SourceSettings{
-		Set: map[string]string{"action": "locate", "offence": "o", "category": "smuggler"}, Answers: map[string]bool{"0a": true, "0b": false},
-	}}
+	bodies["source_put"] = command.SourcePut{Name: "l", Batch: "b", Settings: []byte(`{"all":true}`)}
 	bodies["edition_undo"] = command.EditionUndo{Undo: command.BatchUndo{Batch: "b", Reason: "r"}, Superseded: []watchlist.EntryID{"SEN-x"}}
 	bodies["entry_put_ended"] = command.EntryPut{
 		Op: command.OpWithdraw, Entry: watchlist.Entry{ID: "SEN-x", End: watchlist.AlertEnd{Kind: watchlist.EndMerged, Into: "SEN-y"}},

@@ -8,6 +8,9 @@ import (
 	"vigie/watchlist/cell"
 )
 
+// maxKeptAnswers is the most answers that a list remembers, so that its settings fit one command.
+const maxKeptAnswers = 2000
+
 // keptAnswer is an answer as a source remembers it. A question may quote names, so only a digest of it is kept.
 type keptAnswer struct {
 	digest   string
@@ -62,7 +65,7 @@ func (l *List) listKeptAnswers() map[string]bool {
 	answers := map[string]bool{}
 	for _, s := range l.Plan {
 		for _, answer := range s.answers {
-			if len(answers) < watchlist.MaxSourceAnswers {
+			if len(answers) < maxKeptAnswers {
 				answers[answer.digest] = answer.isWanted
 			}
 		}

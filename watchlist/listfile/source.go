@@ -22,17 +22,35 @@ const EndNotice = 90 * 24 * time.Hour
 // passingKeys are the keys of Options.Set that speak of one edition or of its persons, and are not remembered.
 var passingKeys = []string{"issued", "review_by", "facts", "assessments", field.Assessment}
 
+// SourceSettings say how the editions of a named list are read. They are the contract's SourceSettings.
+type SourceSettings struct {
+	All       bool
+	AllSheets bool
+	// Answers say who is wanted, by digests of the questions.
+	Answers   map[string]bool
+	Columns   map[string]string
+	DateOrder string
+	// HeadersDigest stands for the headers under which the numbers in Columns hold.
+	HeadersDigest string
+	Only          []string
+	Set           map[string]string
+	Sheets        []string
+	// SheetsDigest stands for the sheets among which Sheets or AllSheets chose.
+	SheetsDigest string
+	Values       map[string]string
+}
+
 // Edition is a file that was read with what its source remembers.
 type Edition struct {
 	*List
 	// Recalled are the remembered settings that were used.
-	Recalled watchlist.SourceSettings
+	Recalled SourceSettings
 	// options are those that were given, with Recalled.
 	options Options
 }
 
 // ReadEdition is ReadEntries with remembered settings for what the options leave open.
-func ReadEdition(file []byte, opt Options, remembered watchlist.SourceSettings) (*Edition, error) {
+func ReadEdition(file []byte, opt Options, remembered SourceSettings) (*Edition, error) {
 	e := &Edition{Recalled: recall(remembered, &opt)}
 	e.options = addRecalled(opt, &e.Recalled)
 	var err error
@@ -68,7 +86,7 @@ func ReadEdition(file []byte, opt Options, remembered watchlist.SourceSettings) 
 }
 
 // recall returns the remembered settings that still hold and that the options do not replace.
-func recall(s watchlist.SourceSettings, opt *Options) watchlist.SourceSettings {
+func recall(s SourceSettings, opt *Options) SourceSettings {
 	s.Set, s.Columns, s.Values = dropGiven(s.Set, opt.Set), dropGiven(s.Columns, opt.Columns), dropGiven(s.Values, opt.Values)
 	end, err := time.Parse(time.RFC3339, s.Set["expires_at"])
 	if err != nil || end.Before(opt.Today.Add(EndNotice)) {
@@ -101,7 +119,7 @@ func joinMaps[V any](a, b map[string]V) map[string]V {
 	return joined
 }
 
-func addRecalled(opt Options, s *watchlist.SourceSettings) Options {
+func addRecalled(opt Options, s *SourceSettings) Options {
 	opt.Set, opt.Values, opt.Wanted = joinMaps(s.Set, opt.Set), joinMaps(s.Values, opt.Values), joinMaps(s.Answers, opt.Wanted)
 	opt.Columns = joinMaps(nil, opt.Columns)
 	for column, name := range s.Columns {
@@ -118,13 +136,13 @@ func addRecalled(opt Options, s *watchlist.SourceSettings) Options {
 
 // MakeSettings returns what the source is to remember once the edition is written, or nil if it keeps what it has. Call it after
 // ApplyMatches, which asks questions too.
-func (e *Edition) MakeSettings() *watchlist.SourceSettings {
+func (e *Edition) MakeSettings() *SourceSettings {
 	opt := &e.options
 	defaults, err := readEntryDefaults(opt)
 	if err != nil || NameList(opt.Source) == "" || e.Question != nil || e.IsExcerpt() {
 		return nil
 	}
-	s := &watchlist.SourceSettings{
+	s := &SourceSettings{
 		Set: maps.Clone(opt.Set), Columns: map[string]string{}, Values: opt.Values, DateOrder: string(opt.Order),
 		Only: opt.Only, All: opt.All, AllSheets: opt.AllSheets, Answers: e.listKeptAnswers(),
 		SheetsDigest: digestTexts(e.Sheets), HeadersDigest: e.digestHeaders(),

@@ -14,7 +14,7 @@ import (
 	"vigie/watchlist/roster"
 )
 
-func readEdition(t *testing.T, file string, opt Options, remembered watchlist.SourceSettings) *Edition {
+func readEdition(t *testing.T, file string, opt Options, remembered SourceSettings) *Edition {
 	t.Helper()
 	opt.Source = "mbour"
 	e, err := ReadEdition([]byte(file), opt, remembered)
@@ -25,9 +25,9 @@ func readEdition(t *testing.T, file string, opt Options, remembered watchlist.So
 }
 
 // rememberFirst returns what a source remembers of its first edition.
-func rememberFirst(t *testing.T, file string, opt Options) watchlist.SourceSettings {
+func rememberFirst(t *testing.T, file string, opt Options) SourceSettings {
 	t.Helper()
-	return *readEdition(t, file, opt, watchlist.SourceSettings{}).MakeSettings()
+	return *readEdition(t, file, opt, SourceSettings{}).MakeSettings()
 }
 
 func TestASourceRemembersOnlySafeAnswers(t *testing.T) {
@@ -61,7 +61,7 @@ func TestASourceRemembersOnlySafeAnswers(t *testing.T) {
 }
 
 func TestASourceAsksAgainOfWhoWasTakenOff(t *testing.T) {
-	opt, settings := withCase(), watchlist.SourceSettings{}
+	opt, settings := withCase(), SourceSettings{}
 	opt.Wanted = map[string]bool{"withdrawn": true}
 	for _, want := range []string{"add", "held:withdrawn"} {
 		e := readEdition(t, makeTable("Dossier", "D"), opt, settings)

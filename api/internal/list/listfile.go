@@ -33,7 +33,7 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 		return nil, err
 	}
 	if in.Forget {
-		remembered = watchlist.SourceSettings{}
+		remembered = listfile.SourceSettings{}
 	}
 	kind, edition, err := readList(in, remembered, h.Now())
 	var problem listfile.Problem
@@ -100,7 +100,7 @@ func decideGone(read *listfile.List, gone []gen.GoneEntry, refused []int) gen.Wi
 	return gen.WithdrawalPlan(plan)
 }
 
-func readList(in *gen.ListRequest, remembered watchlist.SourceSettings, now time.Time) (roster.Kind, *listfile.Edition, error) {
+func readList(in *gen.ListRequest, remembered listfile.SourceSettings, now time.Time) (roster.Kind, *listfile.Edition, error) {
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}

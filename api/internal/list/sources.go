@@ -2,6 +2,7 @@ package list
 
 import (
 	"context"
+	"encoding/json"
 	"slices"
 
 	"vigie/api/gen"
@@ -18,7 +19,7 @@ func (h *Importer) GetListSource(ctx context.Context, req gen.GetListSourceReque
 }
 
 // loadSource returns the settings of one of the caller's lists, which may be empty, and the names of all that have settings.
-func (h *Importer) loadSource(ctx context.Context, name string) (settings watchlist.SourceSettings, names []string, _ error) {
+func (h *Importer) loadSource(ctx context.Context, name string) (settings listfile.SourceSettings, names []string, _ error) {
 	origin, err := h.Access.Owner(request.CallOf(ctx))
 	if err != nil || h.Editions == nil {
 		return settings, nil, err
@@ -30,7 +31,7 @@ func (h *Importer) loadSource(ctx context.Context, name string) (settings watchl
 	for _, source := range slices.DeleteFunc(all, func(x watchlist.ListSource) bool { return !h.Access.SameOwner(x.Owner, origin) }) {
 		names = append(names, source.Name)
 		if source.Name == listfile.NameList(name) {
-			settings = source.Settings
+			err = json.Unmarshal(source.Settings, (*gen.SourceSettings)(&settings))
 		}
 	}
 	return settings, names, err
@@ -46,9 +47,12 @@ func (h *Importer) RememberListSource(
 	if err != nil {
 		return nil, err
 	}
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), command.SourcePut{
-		Owner: origin, Name: listfile.NameList(req.Body.Name), Batch: watchlist.BatchID(req.Batch),
-		Settings: (*watchlist.SourceSettings)(req.Body.Settings),
-	})
+	put := command.SourcePut{Owner: origin, Name: listfile.NameList(req.Body.Name), Batch: watchlist.BatchID(req.Batch)}
+	if req.Body.Settings != nil {
+		if put.Settings, err = json.Marshal(req.Body.Settings); err != nil {
+			return nil, err
+		}
+	}
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), put)
 	return gen.RememberListSource200JSONResponse{Batch: req.Batch, Index: int64(r.Index), Results: []gen.ImportResult{}}, err
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"net/http"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -37,13 +38,16 @@ func (o *listOffice) undoPrinted(out string) string {
 func (o *listOffice) searchRows(rows []string) (found []string) {
 	for _, row := range rows {
 		cells := strings.Split(row, ";")
-		for _, probe := range [][]string{{"name", cells[0], "--birth", cells[1]}, {"document", cells[2]}} {
-			command := slices.Concat([]string{"match"}, probe, []string{"--purpose", "test", "--reason", "a test", "--json"})
-			_, out, errs := o.run(o.test.Context(), "", command...)
-			var lead client.Lead
-			if err := json.Unmarshal([]byte(out), &lead); err != nil || lead.QueryId == "" {
-				o.test.Fatal(err, out, errs)
+		for _, probe := range []string{
+			fmt.Sprintf(`"names":[{"full":%q}],"birth":{"date":%q}`, cells[0], cells[1]),
+			fmt.Sprintf(`"documents":[{"type":"passport","number":%q}]`, cells[2]),
+		} {
+			answer := call(o.test, o.nodes, 0, "POST", "/v1/match", []byte(`{"purpose":"test","reason":"a test",`+probe+"}"))
+			if answer.status != http.StatusOK {
+				o.test.Fatalf("%s", answer.body)
 			}
+			var lead client.Lead
+			answer.decode(o.test, &lead)
 			for _, c := range lead.Candidates {
 				found = append(found, fmt.Sprint(probe, c.EntryId, c.Band))
 			}
@@ -183,4 +187,14 @@ func TestE2EEditionBesideTheLastRelease(t *testing.T) {
 	closing := o.makeEdition("mbour", rows[0], rows[1]+"arrêté", rows[2]+"levé")
 	o.fails(exitFailure, "will not list this entry again", append(closing, "--not-wanted", "arrêté", "--not-wanted", "levé")...)
 	checkActiveRows(t, c, rows[:2])
+}
+
+func TestE2EEditionRemembersTheMostAnswers(t *testing.T) {
+	t.Parallel()
+	o, rows := newListOffice(t), []string{stayingRow}
+	for i := range 2001 {
+		rows = append(rows, fmt.Sprintf("Ali XARR;1980-03-14;A0%d;;levé", 1000000+i*719))
+	}
+	o.ok(append(o.makeEdition("mbour", rows...), "--not-wanted", "levé")...)
+	o.fails(exitHeld, "1 held, 0 rejected, 2000 left out", "import", "file", o.path, "--source", "mbour")
 }

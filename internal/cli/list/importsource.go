@@ -11,7 +11,6 @@ import (
 	"vigie/api/client"
 	"vigie/internal/cli"
 	"vigie/internal/hint"
-	"vigie/watchlist"
 	"vigie/watchlist/listfile"
 )
 
@@ -23,14 +22,14 @@ func (im *importRun) fetchSettings(ctx context.Context, source string) (*client.
 
 // readEdition reads the input with what its source remembers.
 func (im *importRun) readEdition(ctx context.Context, opt listfile.Options) (*listfile.Edition, error) {
-	var remembered watchlist.SourceSettings
+	var remembered listfile.SourceSettings
 	if im.flags.forget && opt.Source == "" {
 		return nil, cli.Usagef("--forget needs --source NAME, which says whose settings to forget")
 	}
 	if opt.Source != "" && !im.flags.forget {
 		settings, err := im.fetchSettings(ctx, opt.Source)
 		if err == nil {
-			remembered = watchlist.SourceSettings(*settings)
+			remembered = listfile.SourceSettings(*settings)
 		} else if !lacksRoute(err) {
 			return nil, err
 		}
@@ -65,7 +64,7 @@ func (im *importRun) rememberSettings(ctx context.Context, edition *listfile.Edi
 }
 
 // describeSettings returns remembered settings as the flags that they stand for.
-func describeSettings(s *watchlist.SourceSettings) (flags []string) {
+func describeSettings(s *listfile.SourceSettings) (flags []string) {
 	addPairs := func(flag string, pairs map[string]string) {
 		for _, key := range slices.Sorted(maps.Keys(pairs)) {
 			flags = append(flags, fmt.Sprintf("%s %q", flag, key+"="+pairs[key]))
