@@ -84,7 +84,10 @@ func (m *Mapping) findHeaders(b []byte, wanted []string) (t *sheet.Table, lacks 
 			return nil, nil, err
 		}
 		t, lacks = sheet.Open(text, comma, wanted...)
-		return t, lacks, nil
+		if t != nil {
+			err = sheet.CheckWidth(t.Heads)
+		}
+		return t, lacks, err
 	}
 	book, err := sheet.Load(b, sheet.Limits{Rows: roster.DefaultMaxRows})
 	if err != nil {

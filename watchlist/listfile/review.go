@@ -297,6 +297,9 @@ func (v *reviewer) reviewTexts(s *Step, row *roster.Row, isVouched bool) {
 func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted.Meaning {
 	kind, isEmpty := v.kinds[text.Column], cell.Empty(text.Value)
 	yes, isTick := wanted.ReadTick(text.Value)
+	if kind == wanted.Victims || kind == wanted.Endings {
+		yes = yes || cell.IsMark(text.Value)
+	}
 	marked := roster.Text{Column: text.Column, Value: strings.TrimSpace(text.Column + " : " + text.Value)}
 	switch {
 	case kind == wanted.Labels && isEmpty && v.mixed[text.Column]:

@@ -25,7 +25,7 @@ var (
 	// identityHeader matches the group headers that say nothing about who a person is.
 	identityHeader = regexp.MustCompile(`^(etat civil|identi\w+( complete)?|renseignements|(personal )?(details|particulars|data)|` +
 		`dados pessoais|datos personales)$`)
-	yesOrNo = regexp.MustCompile(`^(oui|non|yes|no|sim|nao|si|.?|\d.*)$`)
+	yesOrNo = regexp.MustCompile(`^((oui|non|yes|no|sim|nao|si)( (oui|non|yes|no|sim|nao|si))?|.?|\d.*)$`)
 )
 
 func (b *block) isBystander() bool { return bystanderWord.MatchString(joinWords(b.label)) }
@@ -67,7 +67,7 @@ func (all columns) dropFalseRoles(rows []sheet.Row) {
 			continue
 		}
 		// An X is a tick where the column has nothing else, and an unknown name otherwise.
-		onlyTicks := slices.ContainsFunc(rows, func(row sheet.Row) bool { return strings.EqualFold(cellAt(row, i), "x") }) &&
+		onlyTicks := slices.ContainsFunc(rows, func(row sheet.Row) bool { return cell.IsMark(cellAt(row, i)) }) &&
 			!slices.ContainsFunc(rows, func(row sheet.Row) bool { return !cell.Empty(cellAt(row, i)) })
 		if onlyTicks || holdsMostly(rows, i, func(text string) bool {
 			return yesOrNo.MatchString(joinWords(enumerator.ReplaceAllString(text, "")))

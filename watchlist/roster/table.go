@@ -55,9 +55,9 @@ type table struct {
 }
 
 // findTablesWithNotes is findTables for a sheet with comments and text boxes. One that is on no full row may be a title or a legend,
-// so all tables get it as a footer.
+// so all tables get it as a footer. The header of the printed page is a title.
 func findTablesWithNotes(s sheet.Sheet, opt *Options) []*table {
-	var notes []string
+	pageHeaders, notes := s.PageTexts()
 	s.Rows = slices.DeleteFunc(slices.Clone(s.Rows), func(row sheet.Row) bool {
 		if len(row.Notes) > 0 && countFilled(row.Cells) < 2 {
 			notes = append(notes, row.Notes...)
@@ -66,6 +66,7 @@ func findTablesWithNotes(s sheet.Sheet, opt *Options) []*table {
 	})
 	tables := findTables(&s, opt)
 	for _, t := range tables {
+		t.topTitles = slices.Concat(pageHeaders, t.topTitles)
 		t.footers = append(t.footers, notes...)
 	}
 	return tables

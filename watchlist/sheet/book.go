@@ -14,6 +14,8 @@ const (
 	MaxFileBytes = 128 << 20
 	// MaxColumns is the width of the widest table.
 	MaxColumns = 256
+	// maxWrittenColumns bounds a row together with the empty cells that a program has written behind it.
+	maxWrittenColumns = 4 * MaxColumns
 	// MaxPictures is how many pictures a sheet may hold.
 	MaxPictures = 1000
 	// A workbook may unpack to baseXMLBytes, xmlBytesPerRow for each allowed row, and its pictures.
@@ -63,6 +65,7 @@ type Sheet struct {
 	LoosePictures int
 	pictures      int
 	separator     rune
+	page          pageTexts
 }
 
 // IsText reports whether the sheet comes from a text, whose rows keep the empty cells at their ends.

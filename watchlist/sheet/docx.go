@@ -18,6 +18,8 @@ type docxReader struct {
 	sheet    Sheet
 	merges   []merge
 	hasTable bool
+	// font is that of the run which is being read.
+	font string
 }
 
 var errNoTable = Error{Line: 1, Detail: "this document, web page or XML holds no table: put the list into a table, or save it as .xlsx"}
@@ -35,6 +37,9 @@ func loadDOCX(p *parts, limits Limits) (*Book, error) {
 	}
 	for _, header := range r.links.byType["header"] { // The title of a list may stand at the top of each page.
 		p.visit(header, r.readBlock, "p")
+	}
+	for _, footer := range r.links.byType["footer"] {
+		r.sheet.page.footers = appendPageText(r.sheet.page.footers, p.parse(footer).readText())
 	}
 	p.visit(document, r.readBlock, "p", "tr")
 	if err := cmp.Or(p.err, r.budget.fillMerges(&r.sheet, r.merges)); err != nil || !r.hasTable {
@@ -106,13 +111,19 @@ func (r *docxReader) readRuns(n *node, row *Row, text *richText, deleted, struck
 		text.add("\n", false)
 		struck = r.styles.isStruck(n.findChild("pPr", "pStyle").get("val"), false)
 	case "r":
+		r.font = n.findChild("rPr", "rFonts").get("ascii")
 		own := findWordStrike(n)
 		struck = own == "true" || own == "" && r.styles.isStruck(n.findChild("rPr", "rStyle").get("val"), struck)
 	case "del", "moveFrom":
 		deleted = true
 	case "t", "delText":
-		text.add(n.readText(), struck || deleted)
+		text.add(decodeSymbols(r.font, n.readText()), struck || deleted)
 		return
+	case "sym", "symEx":
+		code, _ := strconv.ParseUint(n.get("char"), 16, 21)
+		text.add(decodeSymbols(n.get("font"), string(rune(code))), struck || deleted)
+	case "checkBox":
+		text.add(formatCheckBox(cmp.Or(n.findChild("checked"), n.findChild("default")).isOn()), struck || deleted)
 	case "br", "cr":
 		text.add("\n", false)
 	case "tab":
@@ -123,6 +134,10 @@ func (r *docxReader) readRuns(n *node, row *Row, text *richText, deleted, struck
 		row.addNote(r.notes[n.name+n.get("id")])
 		return
 	case "sdt":
+		if box := n.findChild("sdtPr", "checkbox"); box != nil {
+			text.add(formatCheckBox(box.findChild("checked").isOn()), struck || deleted)
+			return
+		}
 		if n.findChild("sdtPr", "showingPlcHdr").isOn() { // An empty field of a form shows a prompt.
 			return
 		}

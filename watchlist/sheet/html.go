@@ -3,6 +3,8 @@ package sheet
 import (
 	"cmp"
 	"encoding/base64"
+	"encoding/xml"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -15,7 +17,7 @@ var (
 // htmlReader reads a web page as one sheet, in which each heading, caption or paragraph is a row of one cell.
 type htmlReader struct {
 	budget budget
-	// rules has how the page's style sheets show a tag, a .class or an #id.
+	// rules has how the page's style sheets show a tag, a .class, an #id or an [attribute.
 	rules map[string]look
 	sheet Sheet
 	// paragraph is the text outside tables that is no row yet.
@@ -33,7 +35,9 @@ func (l look) add(other look) look { return look{l.struck || other.struck, l.hid
 
 func parseLook(css string) look {
 	css = strings.ToLower(strings.Join(strings.Fields(css), ""))
-	return look{strings.Count(css, "line-through") > strings.Count(css, "line-through:none"), strings.Contains(css, "display:none")}
+	isInvisible := strings.Contains(css, "visibility:hidden") || strings.Contains(css, "visibility:collapse")
+	isHidden := isInvisible || strings.Contains(css, "display:none")
+	return look{strings.Count(css, "line-through") > strings.Count(css, "line-through:none"), isHidden}
 }
 
 func loadHTML(text []byte, limits Limits) (*Book, error) {
@@ -52,23 +56,43 @@ func loadHTML(text []byte, limits Limits) (*Book, error) {
 	return &Book{Format: "html", Sheets: []Sheet{r.sheet}}, nil
 }
 
-// readRules notes each rule that strikes through under the last class or id of its selector, or else under its last tag.
-// That may strike more than a browser does, which holds a row and lists nobody wrongly.
+var (
+	cssComment = regexp.MustCompile(`(?s)/\*.*?\*/|<!--|-->`)
+	// cssCondition matches the parts of a selector that are not evaluated: pseudo-classes, and the values of attributes.
+	cssCondition = regexp.MustCompile(`:+[\w-]+(?:\([^)]*\))?|[~|^$*]?=[^\]]*`)
+	cssName      = regexp.MustCompile(`[.#\[]?[\pL\d_-]+`)
+	// cssDetail matches a selector whose subject is no row and holds none: a column, generated text, or a small element.
+	cssDetail = regexp.MustCompile(`::|:(?:before|after|empty)|\btd:\S+$|(?:^|[\s>+~])(?:thead|th|caption|span|a|img|br|input|button)$`)
+)
+
+// readRules notes each rule that strikes through or hides under the last class, id or attribute of its selector, or else under its
+// last tag. That may reach more than in a browser, which holds a row and lists nobody wrongly.
 func (r *htmlReader) readRules(css string) {
-	for rule := range strings.SplitSeq(css, "}") {
+	for rule := range strings.SplitSeq(cssComment.ReplaceAllString(strings.ToLower(css), " "), "}") {
 		at := strings.LastIndex(rule, "{")
-		if at < 0 || !parseLook(rule[at:]).struck {
+		if at < 0 {
 			continue
 		}
-		for selector := range strings.SplitSeq(strings.ToLower(rule[:at]), ",") {
-			named := strings.LastIndexAny(selector, ".#")
-			words := strings.FieldsFunc(selector[max(named, 0):], func(c rune) bool { return c <= ' ' || strings.ContainsRune(">:[{", c) })
-			if named < 0 {
-				slices.Reverse(words)
-			}
-			r.rules[getItem(words, 0)] = look{struck: true}
+		declared := parseLook(rule[at:])
+		if declared == (look{}) {
+			continue
+		}
+		for selector := range strings.SplitSeq(rule[strings.LastIndexAny(rule[:at], "{;")+1:at], ",") {
+			key := findRuleKey(selector)
+			hidesRows := declared.hidden && !cssDetail.MatchString(strings.TrimSpace(selector))
+			r.rules[key] = r.rules[key].add(look{declared.struck, hidesRows})
 		}
 	}
+}
+
+func findRuleKey(selector string) string {
+	names := cssName.FindAllString(cssCondition.ReplaceAllString(selector, ""), -1)
+	for _, name := range slices.Backward(names) {
+		if strings.ContainsAny(name, ".#[") {
+			return name
+		}
+	}
+	return getItem(names, len(names)-1)
 }
 
 func (r *htmlReader) findLook(n *node, around look) look {
@@ -77,6 +101,7 @@ func (r *htmlReader) findLook(n *node, around look) look {
 	}
 	l := around.add(r.rules[n.name])
 	for _, a := range n.attributes {
+		l = l.add(r.rules["["+a.Name.Local])
 		switch a.Name.Local {
 		case "style":
 			l = l.add(parseLook(a.Value))
@@ -144,9 +169,11 @@ func (r *htmlReader) endParagraph(n *node) error {
 
 func (r *htmlReader) readRow(n *node, l look) error {
 	r.line++
-	row, column := Row{Line: r.line, Hidden: l.hidden}, 0
+	cells := n.findAll("td", "th")
+	isShown := slices.ContainsFunc(cells, func(c *node) bool { return !r.findLook(c, l).hidden })
+	row, column := Row{Line: r.line, Hidden: !isShown}, 0
 	row.addNote(n.get("title"))
-	for _, c := range n.findAll("td", "th") {
+	for _, c := range cells {
 		for getItem(r.covered[:], column) >= r.line {
 			column++
 		}
@@ -190,6 +217,10 @@ func (r *htmlReader) readRuns(n *node, row *Row, text *richText, l look) {
 	l = r.findLook(n, l)
 	row.addNote(n.get("title"))
 	text.add(lineBreaks.Replace(n.text), l.struck)
+	// An empty box adds nothing, since many pages have one in each row to select it.
+	if n.name == "input" && slices.ContainsFunc(n.attributes, func(a xml.Attr) bool { return a.Name.Local == "checked" }) {
+		text.add(formatCheckBox(true), l.struck)
+	}
 	if slices.Contains(blockElements, n.name) {
 		text.add("\n", false)
 		defer text.add("\n", false)

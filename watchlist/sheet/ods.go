@@ -20,6 +20,8 @@ type odsReader struct {
 	tokens *xml.Decoder
 	budget budget
 	styles *odsStyles
+	// ticked has the state of each check box by its id.
+	ticked map[string]bool
 }
 
 // loadODS reads an OpenDocument spreadsheet.
@@ -32,7 +34,7 @@ func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
 		return nil, errDamaged
 	}
 	defer content.Close()
-	r := odsReader{parts: newParts(archive), budget: budget{Limits: limits}, styles: newODSStyles()}
+	r := odsReader{parts: newParts(archive), budget: budget{Limits: limits}, styles: newODSStyles(), ticked: map[string]bool{}}
 	r.parts.read("styles.xml", func(styles io.Reader) error {
 		r.tokens = xml.NewDecoder(styles)
 		if !errors.Is(r.visitChildren(func(e xml.StartElement) (bool, error) { r.styles.readElement(e); return false, nil }), io.EOF) {
@@ -40,6 +42,10 @@ func loadODS(archive *zip.Reader, limits Limits) (*Book, error) {
 		}
 		return nil
 	})
+	r.parts.visit("styles.xml", func(master *node) error {
+		r.styles.pages[master.get("name")] = readMasterPage(master)
+		return nil
+	}, "master-page")
 	r.tokens = xml.NewDecoder(content)
 	book := &Book{Format: "ods"}
 	err = r.visitChildren(func(e xml.StartElement) (bool, error) {
@@ -88,12 +94,16 @@ func repeats(e xml.StartElement, name string) int {
 
 func (r *odsReader) readSheet(table xml.StartElement) (Sheet, error) {
 	s := Sheet{Name: attribute(table, "name"), Hidden: r.styles.hidden[attribute(table, "style-name")]}
+	s.page = r.styles.pages[cmp.Or(r.styles.masters[attribute(table, "style-name")], "Default")]
 	line := 1
 	var merged []merge
 	var columnStyles []string
 	err := r.visitChildren(func(e xml.StartElement) (bool, error) {
 		if e.Name.Local == "image" {
 			s.LoosePictures++
+		}
+		if e.Name.Local == "checkbox" {
+			r.ticked[attribute(e, "id")] = attribute(e, "current-state") == "checked"
 		}
 		if e.Name.Local == "table-column" {
 			for range min(repeats(e, "number-columns-repeated"), MaxColumns-len(columnStyles)) {
@@ -169,6 +179,8 @@ func (r *odsReader) readCell(cell xml.StartElement, style string, s *Sheet, row 
 				if err := s.addPicture(row, r.parts.readPicture(view)); err != nil {
 					return cellValue{}, err
 				}
+			case name == "control" && r.ticked[attribute(t, "control")]:
+				text.add(formatCheckBox(true), false)
 			case name == "p" || name == "line-break":
 				scope.inParagraph = true
 				scope.text.add("\n", false)

@@ -13,6 +13,9 @@ type odsStyles struct {
 	styleTree
 	hidden, showsDay, showsMonth map[string]bool
 	clips                        map[string]string
+	// pages has the texts of the master pages, and masters the master page of each style of a table.
+	pages   map[string]pageTexts
+	masters map[string]string
 	// current is the style whose elements are being read.
 	current string
 }
@@ -20,7 +23,7 @@ type odsStyles struct {
 func newODSStyles() *odsStyles {
 	return &odsStyles{
 		styleTree: styleTree{}, hidden: map[string]bool{}, showsDay: map[string]bool{}, showsMonth: map[string]bool{},
-		clips: map[string]string{},
+		clips: map[string]string{}, pages: map[string]pageTexts{}, masters: map[string]string{},
 	}
 }
 
@@ -30,6 +33,9 @@ func (s *odsStyles) readElement(e xml.StartElement) {
 	case name == "style" || strings.HasSuffix(name, "-style"):
 		s.current = attribute(e, "name")
 		s.styleTree[s.current] = namedStyle{parent: attribute(e, "parent-style-name"), format: attribute(e, "data-style-name")}
+		if master := attribute(e, "master-page-name"); master != "" {
+			s.masters[s.current] = master
+		}
 	case s.current == "":
 	case name == "text-properties":
 		style := s.styleTree[s.current]

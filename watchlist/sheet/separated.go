@@ -22,6 +22,9 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 		return nil, Error{Line: 1, Detail: "this is a web archive or a mail, not a table: open it in a spreadsheet and save it as .xlsx"}
 	}
 	separator := findSeparator(text)
+	if hasEndlessLine(text, byte(separator)) {
+		return nil, errTooWide
+	}
 	text = quoteFormulas(text, separator)
 	s := Sheet{separator: separator}
 	rows := reader(text, separator)
@@ -41,14 +44,35 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 		}
 		switch {
 		case tidy(row.Cells) && row.Err == nil || row.Line == 1 && bytes.HasPrefix(text, []byte("sep=")):
-		case len(row.Cells) > 4*MaxColumns:
+		case CheckWidth(row.Cells) != nil:
 			return nil, errTooWide
 		case len(s.Rows) == limits.Rows+spareRows:
 			return nil, limits.tooManyRows()
 		default:
+			row.Cells = row.Cells[:min(len(row.Cells), MaxColumns)]
 			s.Rows = append(s.Rows, row)
 		}
 	}
+}
+
+// CheckWidth returns a TooLargeError for a text's row that has a value beyond MaxColumns, or far more cells than that.
+func CheckWidth(cells []string) error {
+	hasValueBeyond := len(cells) > MaxColumns && !tidy(cells[MaxColumns:])
+	if hasValueBeyond || len(cells) > maxWrittenColumns {
+		return errTooWide
+	}
+	return nil
+}
+
+// hasEndlessLine reports whether a line has more separators than the texts in its cells can explain. The CSV reader would
+// allocate a cell for each.
+func hasEndlessLine(text []byte, separator byte) bool {
+	for line := range bytes.Lines(text) {
+		if bytes.Count(line, []byte{separator}) > 1<<16 {
+			return true
+		}
+	}
+	return false
 }
 
 var workbookTag = regexp.MustCompile(`<(\w+:)?Workbook[\s>]`)

@@ -10,6 +10,8 @@ import (
 const (
 	xlsFormula       = 0x006
 	xlsEnd           = 0x00a
+	xlsPageHeader    = 0x014
+	xlsPageFooter    = 0x015
 	xlsNote          = 0x01c
 	xlsDate1904      = 0x022
 	xlsPassword      = 0x02f

@@ -45,6 +45,10 @@ func (s *xlsSheet) readSheetRecord(r *xlsRecord) error {
 		if s.formula.line > 0 {
 			return s.setValue(s.formula, cellValue{text: s.readText(r, 2)})
 		}
+	case xlsPageHeader, xlsPageFooter:
+		if len(r.data) > s.countSize() {
+			s.sheet.page.addExcelText(s.readText(r, s.countSize()), r.kind == xlsPageHeader)
+		}
 	case xlsRow:
 		line := r.readInt(2) + 1
 		r.skip(10)

@@ -123,12 +123,18 @@ type xlsxReader struct {
 }
 
 func (r *xlsxReader) readSheet(s *Sheet, scanned *scannedSheet) error {
+	s.page = scanned.page
 	o := readOverlay(r.parts, scanned)
 	if err := r.readRows(s, scanned, o.notes); err != nil {
 		return err
 	}
 	if err := cmp.Or(r.budget.addRows(s, o.notes), r.budget.fillMerges(s, scanned.merges)); err != nil {
 		return err
+	}
+	for i := range s.Rows {
+		if err := s.Rows[i].addTicks(o.ticks[s.Rows[i].Line]); err != nil {
+			return err
+		}
 	}
 	for _, p := range o.pictures {
 		if row := s.findRow(p.line); row == nil || len(row.Cells) == 0 {

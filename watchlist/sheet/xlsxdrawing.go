@@ -57,6 +57,8 @@ type overlay struct {
 	heights  map[int]float64
 	notes    rowsByLine
 	pictures []placedPicture
+	// ticks is the result of readCheckBoxes.
+	ticks map[int][]int
 }
 
 // placedPicture has the line 0 if its row is not known.
@@ -90,6 +92,7 @@ func readOverlay(p *parts, s *scannedSheet) *overlay {
 	for _, part := range linked["vmlDrawing"] { // A photo may be the background of a comment.
 		o.pictures = append(o.pictures, make([]placedPicture, len(p.readLinks(part).byType["image"]))...)
 	}
+	o.ticks = readCheckBoxes(p, linked["vmlDrawing"], s.heights)
 	return o
 }
 

@@ -28,6 +28,7 @@ type xlsxFeatures struct {
 type scannedSheet struct {
 	part   string
 	merges []merge
+	page   pageTexts
 	// marked has, by line, the cells that are struck or may hold a picture.
 	marked map[int][]markedCell
 	// heights has the heights of rows in points by line, and the default under 0.
@@ -96,6 +97,7 @@ func readRuns(item *node, cellStruck bool) cellValue {
 // breaks, and takes a formula without a stored result for an empty cell.
 func (found *xlsxFeatures) scan(content io.Reader, s *scannedSheet) error {
 	var c scannedCell
+	filledCells := 0
 	depth, line, column, counted, element, rowStyle := 0, 0, 0, 0, "", ""
 	for tokens := xml.NewDecoder(content); found.filledRows <= found.limits.Rows+spareRows; {
 		token, err := tokens.RawToken()
@@ -132,12 +134,21 @@ func (found *xlsxFeatures) scan(content io.Reader, s *scannedSheet) error {
 			}
 		case xml.CharData:
 			c.addText(element, string(t))
+			if isHeader := strings.HasSuffix(element, "Header"); isHeader || strings.HasSuffix(element, "Footer") {
+				s.page.addExcelText(string(t), isHeader)
+			}
 		case xml.EndElement:
 			if depth, element = depth-1, ""; t.Name.Local != "c" {
 				continue
 			}
 			if c.value != "" && counted != line {
-				found.filledRows, counted = found.filledRows+1, line
+				found.filledRows, counted, filledCells = found.filledRows+1, line, 0
+			}
+			if c.value != "" {
+				filledCells++
+			}
+			if filledCells > maxWrittenColumns {
+				return errTooWide
 			}
 			if !found.checkCell(c) && c.picture == "" {
 				return Error{Line: line, Detail: noResult}

@@ -42,6 +42,9 @@ func loadXML2003(text []byte, limits Limits) (*Book, error) {
 
 func (r *xml2003Reader) readSheet(n *node) error {
 	s := Sheet{Name: n.get("Name"), Hidden: strings.HasSuffix(n.findChild("WorksheetOptions", "Visible").readText(), "Hidden")}
+	for _, text := range n.findChild("WorksheetOptions", "PageSetup").findAll("Header", "Footer") {
+		s.page.addExcelText(text.get("Data"), text.name == "Header")
+	}
 	table := n.findChild("Table")
 	var columnStyles [MaxColumns]string
 	column := 0
