@@ -10,6 +10,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/columnkind"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
@@ -30,35 +31,46 @@ var columnFields = map[roster.Field]string{
 
 // readTable reads a table with package roster, and words its problems for an officer.
 func readTable(file []byte, opt Options) (*Manifest, error) {
-	order := map[string]cell.Order{"dmy": cell.DayFirst, "mdy": cell.MonthFirst}[opt.DateOrder]
-	list, err := roster.Read(file, roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order})
+	book, list, isTyped, err := loadTable(file, opt)
 	if err != nil {
 		return nil, convertTableError(err)
 	}
 	m := &Manifest{Format: FormatTable}
+	unread := surveyUnread(list.Rows, opt.Today)
 	fields := map[[2]string]string{} // fields is indexed by sheet and column.
 	for _, c := range list.Columns {
 		field := columnFields[c.Field]
 		fields[[2]string{c.Sheet, c.Name()}] = field
-		m.Columns = append(m.Columns, Column{Header: c.Name(), Field: field})
+		if c.Field == roster.Unused && unread.get(c.Sheet, c.Name()).kind == columnkind.DocumentNumbers {
+			field = FieldDocument
+		}
+		if !isTyped {
+			m.Columns = append(m.Columns, Column{Header: c.Name(), Field: field})
+		}
 	}
 	halfNames := map[string]bool{} // halfNames is indexed by sheet.
 	for _, p := range list.Warnings {
 		halfNames[p.Sheet] = halfNames[p.Sheet] || p.Code == "names_single_word"
 	}
-	unread := surveyUnread(list.Rows, opt.Today)
+	usesCapitals := slices.ContainsFunc(list.Rows, func(row roster.Row) bool { return slices.ContainsFunc(nameCells(&row), isCapitalised) })
 	for i := range list.Rows {
 		p := convertRow(&list.Rows[i], fields, opt.Today.Year())
+		unread.addDocuments(&p, &list.Rows[i])
 		unread.warn(&p, &list.Rows[i])
+		p.warnOfReplacement(&list.Rows[i], unread)
 		lacksSurname := len(list.Rows[i].Texts(roster.Surname))+len(list.Rows[i].Texts(roster.FullName)) == 0
 		if !p.PartlyRead() && len(p.Names) > 0 && (lacksSurname || halfNames[p.Sheet] && len(list.Rows) > 1 &&
 			(isHalfName(p.Names[0]) || len(list.Rows[i].Texts(roster.FullName)) == 0)) {
+			p.warn(warnHalfName(p.Line))
+		}
+		if !p.PartlyRead() && p.hasPlaceholderName(&list.Rows[i], usesCapitals) {
 			p.warn(warnHalfName(p.Line))
 		}
 		p.addUntitledNames()
 		p.warnOfMissingName()
 		m.Persons = append(m.Persons, p)
 	}
+	m.Persons = append(m.Persons, listReplacementNotes(book, list.Skipped)...)
 	if len(list.Skipped) > 0 {
 		m.Warnings = append(m.Warnings, warnLinesSkipped(listLines(list.Skipped)))
 	}
@@ -68,6 +80,33 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 		}
 	}
 	return m, nil
+}
+
+// loadTable reads a file by its headers or, if it is a text without any, as one traveller a line.
+func loadTable(file []byte, opt Options) (book *sheet.Book, list *roster.List, isTyped bool, err error) {
+	order := map[string]cell.Order{"dmy": cell.DayFirst, "mdy": cell.MonthFirst}[opt.DateOrder]
+	options := roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order}
+	book, err = roster.Load(file, options)
+	if err != nil {
+		return nil, nil, false, err
+	}
+	list, err = roster.ReadBook(book, options)
+	if book.Format != "csv" || list == nil || !lacksHeaders(list) {
+		return book, list, false, err
+	}
+	typed, titles := tabulateTyped(file, opt.Today)
+	if typed == nil {
+		return book, list, false, err
+	}
+	list, err = roster.ReadBook(typed, options)
+	if err != nil {
+		return nil, nil, false, err
+	}
+	list.Skipped = append(titles, list.Skipped...)
+	for i := range list.Rows { // A name alone is an ordinary line here.
+		list.Rows[i].Problems = slices.DeleteFunc(list.Rows[i].Problems, func(p roster.Problem) bool { return p.Code == "name_alone" })
+	}
+	return typed, list, true, nil
 }
 
 func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
@@ -133,6 +172,23 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 		p.addZone(cells, year)
 	}
 	return p
+}
+
+// placeholderName matches the folded words that a booking has in place of a name. The list is model-written.
+var placeholderName = regexp.MustCompile(`^(?:(?:tb[acdn]|[fl]nu|no|sans|sem|name|nome?|pax|passager|passenger|bebe|enfant|infant|child|` +
+	`illisible|a confirmer|mrs?|mme|\d+)(?: |$))+$`)
+
+// hasPlaceholderName reports whether a row's name seems to be none. Without a birth or a document, that goes for any single word
+// given as a whole name, and for small letters in a file whose other names have capitals.
+func (p *Person) hasPlaceholderName(row *roster.Row, usesCapitals bool) bool {
+	if len(p.Names) == 0 {
+		return false
+	}
+	name := p.Names[0].Full
+	isSmall := usesCapitals && name == strings.ToLower(name) && name != strings.ToUpper(name)
+	isBare := len(p.Names) == 1 && p.Birth.From.IsZero() && len(p.Documents) == 0 && len(row.Texts(roster.FullName)) > 0
+	words := cell.Words(name)
+	return placeholderName.MatchString(strings.Join(words, " ")) || isBare && (isSmall || len(words) == 1)
 }
 
 // companion matches a remark that names somebody who travels along.

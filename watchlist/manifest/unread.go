@@ -2,11 +2,13 @@ package manifest
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/columnkind"
 	"vigie/watchlist/roster"
 )
 
@@ -21,16 +23,16 @@ var (
 	placeHeader = regexp.MustCompile(`\b(?:lieu|pays|ville|place|country|city|town|local|pais|lugar)\b|geburtsort`)
 	// otherHeader matches the columns about the journey, the fare and other people.
 	otherHeader = regexp.MustCompile(`\b(?:port|porto|embar\w*|d[ei]s?e?m?bar\w*|destin\w*|orig\w*|provenance|depart\w*|arriv\w*|` +
-		`from|to|route|trajet|transit|seat|siege|assento|cabin\w*|class\w*|ticket|billet|bilhete|pnr|booking|reserv\w*|prix|price|` +
-		`tarif\w*|fare|montant|amount|preco|bag\w*|poids|weight|tel|tele\w*|phone|mobile|e?mail|contact\w*|ad+ress\w*|morada|` +
-		`residence|domicile|profes\w*|profissao|occupation|rank|rating|grade|fonction|role|statut|status|type|titre|title|civilite|` +
+		`from|to|route|trajet|transit|seat|siege|assento|cabin\w*|class\w*|ticket|billet|bilhete|boarding|pnr|booking|reserv\w*|` +
+		`prix|price|tarif\w*|fare|montant|amount|preco|bag\w*|poids|weight|tel|tele\w*|phone|mobile|e?mail|contact\w*|ad+ress\w*|` +
+		`morada|residence|domicile|profes\w*|profissao|occupation|rank|rating|grade|fonction|role|statut|status|type|titre|title|civilite|` +
 		`obs|observ\w*|remar\w*|comment\w*|notes?|signature|ship|vessel|navire|navio|vol|flight|voo|vehic\w*|compagnie|company|` +
 		`agen\w*|hotel|chauffeur|driver|pere|mere|father|mother|pai|mae|kin|issue\w*|deliv\w*|emiss\w*|age|idade)\b`)
 	// dateShape matches a date in a layout that the table reader may not know.
 	dateShape = regexp.MustCompile(`^\d{1,4}\W*(?:\pL{3,9}|\W\d{1,2}\W)\W*\d{2,4}$`)
 )
 
-// unreadColumns finds the travellers whose name or birth stands in a column that the table reader did not use.
+// unreadColumns finds the travellers whose name, birth or document stands in a column that the table reader did not use.
 type unreadColumns struct {
 	today time.Time
 	// columns is indexed by sheet and column.
@@ -39,9 +41,11 @@ type unreadColumns struct {
 
 // unreadColumn is what the header and the values of an unused column suggest.
 type unreadColumn struct {
-	nameHeader, birthHeader, otherHeader bool
-	// filled counts the cells with a value, births those with an old date, and halfNames those beside half a name.
-	filled, births, halfNames int
+	nameHeader, birthHeader, otherHeader, remarkHeader, replacementHeader bool
+	kind                                                                  columnkind.Kind
+	values                                                                []string
+	// halfNames counts the values that stand beside half a name.
+	halfNames int
 }
 
 // surveyUnread looks at the unused cells of all rows.
@@ -52,21 +56,59 @@ func surveyUnread(rows []roster.Row, today time.Time) *unreadColumns {
 		texts := row.Texts(roster.Unused)
 		half := len(texts) > 0 && !hasBothNames(row) && (len(row.Names) == 0 || isHalfName(row.Names[0]))
 		for _, text := range texts {
-			key := [2]string{row.Sheet, text.Column}
-			c := u.columns[key]
-			if c == nil {
-				c = newUnreadColumn(text.Column)
-				u.columns[key] = c
-			}
-			if c.filled++; half {
+			c := u.get(row.Sheet, text.Column)
+			c.values = append(c.values, text.Value)
+			if half {
 				c.halfNames++
-			}
-			if len(row.Births) == 0 && !c.otherHeader && u.isOldDate(text.Value) {
-				c.births++
 			}
 		}
 	}
+	for key, c := range u.columns {
+		if !c.remarkHeader { // Remarks are read one by one.
+			c.kind = columnkind.Guess(key[1], slices.Values(c.values), today)
+		}
+	}
 	return u
+}
+
+func (u *unreadColumns) get(sheet, column string) *unreadColumn {
+	key := [2]string{sheet, column}
+	if u.columns[key] == nil {
+		u.columns[key] = newUnreadColumn(column)
+	}
+	return u.columns[key]
+}
+
+// strayFields are the columns in which a document's number may stand although their header says otherwise.
+var strayFields = []roster.Field{
+	roster.Counter, roster.DocumentType, roster.DocumentIssuer, roster.DocumentExpiry, roster.DocumentStatus, roster.Nationality,
+	roster.BirthPlace, roster.Sex, roster.FullName,
+}
+
+// addDocuments searches the document numbers that stand outside the columns whose header announces them.
+func (u *unreadColumns) addDocuments(p *Person, row *roster.Row) {
+	texts := slices.Clone(row.Remarks)
+	for _, field := range strayFields {
+		texts = append(texts, row.Texts(field)...)
+	}
+	for i, column := range row.Columns() {
+		if column.Field != roster.Unused || i >= len(row.Cells) || cell.Empty(row.Cells[i]) {
+			continue
+		}
+		text := roster.Text{Column: column.Name(), Value: row.Cells[i]}
+		c := u.get(row.Sheet, text.Column)
+		hidesNumber := !c.otherHeader && len(row.Documents) == 0 && lostNumber.MatchString(text.Value)
+		if c.kind == columnkind.DocumentNumbers || hidesNumber {
+			if p.addNumberCell(text) {
+				continue
+			}
+		}
+		texts = append(texts, text)
+	}
+	lacksDocument := len(p.Documents) == 0
+	for _, text := range texts {
+		p.addStrayNumbers(text, lacksDocument, u.today)
+	}
 }
 
 func newUnreadColumn(header string) *unreadColumn {
@@ -74,6 +116,7 @@ func newUnreadColumn(header string) *unreadColumn {
 	c := &unreadColumn{birthHeader: birthHeader.MatchString(header) && !placeHeader.MatchString(header)}
 	c.otherHeader = !c.birthHeader && (otherHeader.MatchString(header) || placeHeader.MatchString(header))
 	c.nameHeader = !c.otherHeader && nameHeader.MatchString(header)
+	c.remarkHeader, c.replacementHeader = remarkHeader.MatchString(header), hasReplacementWord(header)
 	return c
 }
 
@@ -83,19 +126,20 @@ func (u *unreadColumns) warn(p *Person, row *roster.Row) {
 	mayLackName := len(texts) > 0 && !hasBothNames(row) && len(row.Names) > 0
 	half := mayLackName && (isHalfName(row.Names[0]) || len(row.Texts(roster.FullName)) == 0)
 	for _, text := range texts {
-		c := u.columns[[2]string{row.Sheet, text.Column}]
+		c := u.get(row.Sheet, text.Column)
 		hasDigit := strings.ContainsFunc(text.Value, unicode.IsDigit)
 		switch {
-		case c.otherHeader:
+		case c.kind == columnkind.DocumentNumbers:
+		case c.otherHeader && (c.kind != columnkind.BirthDates || len(text.Value) <= 4): // A fare may look like a year.
 		case hasDigit && p.Birth.From.IsZero() &&
-			(c.birthHeader || 2*c.births > c.filled || len(text.Value) > 4 && u.isOldDate(text.Value)):
+			(c.birthHeader || c.kind == columnkind.BirthDates || len(text.Value) > 4 && isOldDate(text.Value, u.today)):
 			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
-		case !hasDigit && mayLackName && len(text.Value) > 1 && (half || c.nameHeader || 2*c.halfNames > c.filled):
+		case !hasDigit && mayLackName && len(text.Value) > 1 && (half || c.nameHeader || 2*c.halfNames > len(c.values)):
 			p.warn(warnColumnUnread(FieldName, text.Column, row.Line))
 		}
 	}
 	for _, text := range row.Texts(roster.BirthPlace) {
-		if p.Birth.From.IsZero() && u.isOldDate(text.Value) {
+		if p.Birth.From.IsZero() && isOldDate(text.Value, u.today) {
 			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
 		}
 	}
@@ -107,13 +151,13 @@ func hasBothNames(row *roster.Row) bool {
 }
 
 // isOldDate reports whether a text may be the date of birth of somebody who is no small child.
-func (u *unreadColumns) isOldDate(text string) bool {
-	if len(text) < 4 || !strings.ContainsFunc(text, unicode.IsDigit) {
+func isOldDate(text string, today time.Time) bool {
+	if countDigits(text) < 4 && !dateShape.MatchString(text) {
 		return false
 	}
 	for _, order := range []cell.Order{cell.DayFirst, cell.MonthFirst, cell.YearFirst} {
-		if births, _, _ := (cell.Dates{Order: order, Today: u.today}).ReadBirths(text); len(births) > 0 {
-			return births[0].From.Year <= u.today.Year()-minAge
+		if births, _, _ := (cell.Dates{Order: order, Today: today}).ReadBirths(text); len(births) > 0 {
+			return births[0].From.Year <= today.Year()-minAge
 		}
 	}
 	return dateShape.MatchString(text)

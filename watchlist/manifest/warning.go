@@ -165,6 +165,13 @@ func warnSeveralPersons(line int) Warning {
 		"Esta linha pode indicar várias pessoas. Cada nome foi pesquisado sem data de nascimento. Controle-as no balcão.")}
 }
 
+func warnReplaced(line int) Warning {
+	return Warning{CodeDoubtfulRow, "", line, formatAdvice(
+		"Une remarque désigne un remplaçant ou une autre personne. Contrôlez au guichet la personne qui voyage.",
+		"A remark names a replacement or another person. Check whoever travels at the desk.",
+		"Uma observação indica um substituto ou outra pessoa. Controle no balcão quem viaja.")}
+}
+
 func warnStruck(line int) Warning {
 	return Warning{CodeDoubtfulRow, "", line, formatAdvice(
 		"Du texte est barré sur cette ligne. Si ce voyageur est à bord, contrôlez-le au guichet.",

@@ -69,6 +69,8 @@ func (t *table) continues(above *record, row sheet.Row) bool {
 			identifies, conflicts = true, conflicts || have != "" && field != Birth
 		case field == CaseReference && have != "":
 			conflicts = true
+		case t.opt.Kind == Travellers && have != "" && !remarkHeader.MatchString(joinWords(t.columns[i].Header)):
+			conflicts = true // Another seat or ticket is another traveller's.
 		}
 	}
 	values, first := t.listValues(row)

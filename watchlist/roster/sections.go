@@ -75,12 +75,14 @@ func (t *table) classifyLine(row sheet.Row) lineKind {
 	lone := len(values) == 1
 	starred := identifies && folded != "" && folded[0] == '*' && !headingWord.MatchString(joinWords(folded)) && t.opt.Kind == Travellers
 	switch {
-	case namesOther, starred:
+	case namesOther, starred, t.opt.Kind == Travellers && !lone && first > 0 && t.readCounter(row) != "" && !countText.MatchString(folded):
 		return personLine
 	case countText.MatchString(folded), lone && emptySeat.MatchString(folded):
 		return countLine
 	case legendText.MatchString(folded) && (lone || !identifies), closingText.MatchString(folded):
 		return footerLine
+	case t.opt.Kind == Travellers && !identifies && !footer.MatchString(folded) && t.isNamelessTraveller(row, first):
+		return personLine
 	case footer.MatchString(folded) && (lone || folded[0] != '*') && (len(values) < 3 || first == 0),
 		!t.isPlainName(values[0]) && isHeading(values[0]), lone && !identifies:
 		return subtitleLine
@@ -95,6 +97,16 @@ func (t *table) classifyLine(row sheet.Row) lineKind {
 		return doubtfulLine
 	}
 	return personLine
+}
+
+// isNamelessTraveller reports whether a row without a name stands for somebody: it is numbered, or its first value is a person's
+// detail or a number, such as a ticket's. A subtitle usually begins in the first column.
+func (t *table) isNamelessTraveller(row sheet.Row, first int) bool {
+	if first == 0 || first >= len(t.columns) || isHeading(row.Cells[first]) {
+		return false
+	}
+	isNumber := strings.ContainsAny(row.Cells[first], digits) && letters.MatchString(row.Cells[first])
+	return t.readCounter(row) != "" || isPersonField(t.columns[first].Field) || isNumber
 }
 
 // findIdentity reports whether a row has anything in a column of names or numbers, and whether that is more than its first text.
