@@ -92,6 +92,7 @@ var pureImports = map[string][]string{
 	"watchlist/cell":     {"golang.org/x/text/"},
 	"watchlist/foreign":  {},
 	"watchlist/roster":   {},
+	"watchlist/object":   {"github.com/nyaruka/phonenumbers"},
 	"internal/lifecycle": {},
 	"cluster/feed":       {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }

@@ -41,7 +41,6 @@ type mappedRow struct {
 	values
 	byHeader map[string]string
 	today    time.Time
-	warnings Problems
 }
 
 // readRow makes a record from one line of cells. positions says where each header stands.

@@ -129,6 +129,7 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 	}
 	s.keptTexts, s.columns = l.listKeptTexts(row, unread), listReadColumns(row)
 	l.Warnings = append(l.Warnings, fromTable(row.Warnings...)...)
+	l.Warnings = append(l.Warnings, v.warnings...)
 	return r, nil
 }
 

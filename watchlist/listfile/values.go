@@ -11,15 +11,20 @@ import (
 
 // values reads the fields beside a person's identity, from a row or from Options.Set, and collects the problems.
 type values struct {
-	line  int
-	texts func(roster.Field) []roster.Text
-	found Problems
+	line     int
+	texts    func(roster.Field) []roster.Text
+	found    Problems
+	warnings Problems
 }
 
 func (v *values) addProblem(column string, err *cell.Error) {
 	if err != nil {
 		v.found = append(v.found, Problem{Line: v.line, Field: column, Code: err.Code, Detail: err.Detail})
 	}
+}
+
+func (v *values) addWarning(column string, doubt *cell.Error) {
+	v.warnings = append(v.warnings, Problem{Line: v.line, Field: column, Code: doubt.Code, Detail: doubt.Detail})
 }
 
 // ReadInstant reads a day, or an RFC 3339 instant. With end, a day gives its last second, so that the whole day counts.
@@ -31,7 +36,7 @@ func ReadInstant(text string, dates cell.Dates, end bool) (time.Time, *cell.Erro
 func (v *values) cells(of roster.Field) field.Cells { return v.toCells(v.texts(of)) }
 
 func (v *values) toCells(texts []roster.Text) field.Cells {
-	c := field.Cells{Refuse: v.addProblem}
+	c := field.Cells{Refuse: v.addProblem, Warn: v.addWarning}
 	for _, text := range texts {
 		c.Texts = append(c.Texts, field.Text(text))
 	}

@@ -12,10 +12,33 @@ import (
 
 // form is one normalised way to name an object.
 type form struct {
-	text string
-	// scope tells apart objects with the same text: a phone's country code, or the registration beside a boat's name. An empty
-	// scope fits every other.
-	scope string
+	text  string
+	scope scope
+	// isPart tells that the text leaves something out, which may differ. Two such forms never name the same object.
+	isPart bool
+}
+
+// scope tells apart objects with the same text: by a phone's country code, or by the numbers beside a boat's name. Only numbers of
+// one kind are compared, and an empty one fits every other.
+type scope [numberKinds]string
+
+// The kinds of number in a scope.
+const (
+	countryCode = iota
+	imoNumber
+	mmsiNumber
+	callSign
+	nationalNumber
+	numberKinds
+)
+
+func (f form) matches(other form) bool {
+	for kind, number := range f.scope {
+		if number != "" && other.scope[kind] != "" && number != other.scope[kind] {
+			return false
+		}
+	}
+	return f.text == other.text && (!f.isPart || !other.isPart)
 }
 
 func listForms(o watchlist.Object) []form {
@@ -51,11 +74,7 @@ func Same(a, b watchlist.Object) bool {
 		return false
 	}
 	others := listForms(b)
-	return slices.ContainsFunc(listForms(a), func(x form) bool {
-		return slices.ContainsFunc(others, func(y form) bool {
-			return x.text == y.text && (x.scope == y.scope || x.scope == "" || y.scope == "")
-		})
-	})
+	return slices.ContainsFunc(listForms(a), func(f form) bool { return slices.ContainsFunc(others, f.matches) })
 }
 
 var remedies = map[watchlist.ObjectKind]string{

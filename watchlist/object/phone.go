@@ -2,41 +2,114 @@ package object
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
+
+	"github.com/nyaruka/phonenumbers"
 )
 
-// The digits of a phone number without its country code and leading zeros. The Gambia has seven.
+// A number with so many digits, without its country code and leading zeros, is taken whatever libphonenumber says. A listed number
+// must still be found after its country's plan has changed.
 const minNational, maxNational = 7, 11
 
 var (
 	phoneRun = regexp.MustCompile(`\(?(?:\+ ?\(?)?\d[\d ().-]{5,}\d`)
-	// countryCode matches the code that an international number begins with. No code is the beginning of another.
-	countryCode = regexp.MustCompile(`^(?:[17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\d{3})`)
-	nonDigits   = regexp.MustCompile(`\D`)
 	// notPhone matches a date, and a number that a spreadsheet has rounded or given a decimal place.
 	notPhone = regexp.MustCompile(`(?i)(?:^|\s)(?:[0-3]\d[.-][01]\d[.-]20\d\d|20\d\d-[01]\d-[0-3]\d)\b|\d+e\+?\d+|\.0$`)
 )
+
+// renumberings are the plans that put digits before every number, which libphonenumber does not record. Each pattern matches a
+// number of today, and its group is the former number.
+var renumberings = []struct {
+	code    string
+	pattern *regexp.Regexp
+}{
+	{"220", regexp.MustCompile(`^8[3679](\d{7})$`)},   // The Gambia
+	{"225", regexp.MustCompile(`^[02][157](\d{8})$`)}, // Côte d'Ivoire
+	{"229", regexp.MustCompile(`^01(\d{8})$`)},        // Benin
+}
+
+// phone is one way to read a number's digits. The country code may be empty.
+type phone struct{ code, national string }
+
+// listPhoneReadings returns the ways to read a number: with a country code, without one, or both.
+func listPhoneReadings(run string) (readings []phone) {
+	digits, hasExitCode := strings.CutPrefix(keepDigits(run), "00")
+	if hasExitCode || strings.Contains(run, "+") {
+		return []phone{cutCountryCode(digits)}
+	}
+	readings = []phone{{national: digits}}
+	// Spreadsheets drop the plus sign. Ten digits are also a national number in many places, so only an African code counts there.
+	isLong := len(digits) > 10 && len(digits) < 2*minNational && digits[0] != '0'
+	mayBeAfrican := len(digits) == 10 && digits[0] == '2'
+	if isLong || mayBeAfrican {
+		readings = append(readings, cutCountryCode(digits))
+	}
+	return readings
+}
+
+func keepDigits(text string) string {
+	return strings.Map(func(r rune) rune {
+		if r < '0' || r > '9' {
+			return -1
+		}
+		return r
+	}, text)
+}
+
+// cutCountryCode splits an international number. A code that is not assigned has three digits.
+func cutCountryCode(digits string) phone {
+	end := min(len(digits), phonenumbers.MAX_LENGTH_COUNTRY_CODE)
+	for length := 1; length < end && digits[0] != '0'; length++ {
+		code, _ := strconv.Atoi(digits[:length])
+		if phonenumbers.GetRegionCodeForCountryCode(code) != phonenumbers.UNKNOWN_REGION {
+			end = length
+		}
+	}
+	return phone{digits[:end], digits[end:]}
+}
+
+func (p phone) trimZeros() string { return strings.TrimLeft(p.national, "0") }
+
+func (p phone) hasUsualLength() bool {
+	return len(p.trimZeros()) >= minNational && len(p.trimZeros()) <= maxNational
+}
+
+// fitsPlan reports whether the number's country has numbers of its length.
+func (p phone) fitsPlan() bool {
+	if p.code == "" || len(p.trimZeros()) < minNational-1 {
+		return false
+	}
+	if len(p.listFormerForms()) > 0 {
+		return true
+	}
+	number, err := phonenumbers.Parse("+"+p.code+p.national, phonenumbers.UNKNOWN_REGION)
+	return err == nil && phonenumbers.IsPossibleNumberWithReason(number) == phonenumbers.IS_POSSIBLE
+}
+
+// listFormerForms returns the number as it was before a renumbering.
+func (p phone) listFormerForms() (forms []form) {
+	for _, r := range renumberings {
+		if p.code != "" && p.code != r.code {
+			continue
+		}
+		if m := r.pattern.FindStringSubmatch(p.national); m != nil {
+			forms = append(forms, form{text: strings.TrimLeft(m[1], "0"), scope: scope{countryCode: r.code}, isPart: true})
+		}
+	}
+	return forms
+}
 
 func listPhoneForms(text string) (forms []form) {
 	runs := phoneRun.FindAllString(notPhone.ReplaceAllString(text, ";"), 2)
 	if len(runs) != 1 {
 		return nil
 	}
-	add := func(code, national string) {
-		national = strings.TrimLeft(national, "0")
-		if len(national) >= minNational && len(national) <= maxNational {
-			forms = append(forms, form{national, code})
+	for _, p := range listPhoneReadings(runs[0]) {
+		if p.hasUsualLength() || p.fitsPlan() {
+			forms = append(forms, form{text: p.trimZeros(), scope: scope{countryCode: p.code}})
+			forms = append(forms, p.listFormerForms()...)
 		}
-	}
-	digits, isInternational := strings.CutPrefix(nonDigits.ReplaceAllString(runs[0], ""), "00")
-	if isInternational = isInternational || strings.Contains(runs[0], "+"); !isInternational {
-		add("", digits)
-	}
-	// Spreadsheets drop the plus sign. Ten digits are also a national number in many places, so only an African code counts there.
-	mayHaveCode := len(digits) > 10 && len(digits) < 2*minNational && digits[0] != '0' || len(digits) == 10 && digits[0] == '2'
-	if isInternational || mayHaveCode {
-		code := countryCode.FindString(digits)
-		add(code, digits[len(code):])
 	}
 	return forms
 }
@@ -49,10 +122,10 @@ func findPhones(text string) (found []string) {
 		}
 		if len(listPhoneForms(run)) > 0 {
 			found = append(found, run)
-		} else if parts := strings.Split(run, " - "); len(parts) > 1 {
-			found = append(found, parts...)
-		} else if half := len(run) / 2; len(run)%2 == 1 && (run[half] == ' ' || run[half] == '-') {
-			found = append(found, run[:half], run[half+1:]) // two numbers that are written alike
+			continue
+		}
+		for part := range strings.SplitSeq(run, " - ") {
+			found = append(found, splitPhones(part)...)
 		}
 	}
 	return found

@@ -3,6 +3,8 @@ package object
 import (
 	"regexp"
 	"strings"
+
+	"vigie/watchlist/cell"
 )
 
 var (
@@ -15,7 +17,18 @@ var (
 	plateInText = regexp.MustCompile(`\b[a-z]{1,3}-\d{3,5}(?:-[a-z]{1,3}\d?| [a-z]{1,2})?\b|` +
 		`\b[a-z]{2,3}[ .]?\d{3,4}[ .-]?[a-z]{1,2}\d?\b|\b\d{4}[ -]?[a-z]{2}[ -]?\d\d\b|\b\d\d-\d\d-[a-z]{2}\b`)
 	longWord = regexp.MustCompile(`\pL{4}`)
+	// wordOrBracket matches what no plate holds: a long word without a digit, such as a make or a colour, and punctuation.
+	wordOrBracket = regexp.MustCompile(`\b[a-z]{4,}\b|[^\x00-\x7f]{4,}|[(),;:]`)
+	// plateAfterModel matches a model with a digit before M 4513 MD, ST-45-AB, 12345-A-6 or 1234 BCD.
+	plateAfterModel = regexp.MustCompile(`(?:[a-z]\d+|\d{3}) +` +
+		`([a-z] \d{4} [a-z]{2}|[a-z]{2}-\d\d-[a-z]{2}|\d{3,5}-\pL-\d\d?|\d{4} ?[a-z]{3})$`)
+	shortPlate = regexp.MustCompile(`^[a-z]{2}\d\d[a-z]{2}$`)
+	modelYear  = regexp.MustCompile(`(?:^| )(?:19[89]|20[0-3])\d$`)
+	// vin matches a vehicle identification number (ISO 3779) with its label.
+	vin = regexp.MustCompile(`\b(?:(?:vin|niv)[ :.n°ºo]*)?[a-z\d]{17}\b`)
 )
+
+const vinLength = 17
 
 func dropPlateLabels(folded string) string {
 	return vehicleLabel.ReplaceAllString(numberLabel.ReplaceAllString(folded, " "), " ")
@@ -32,14 +45,50 @@ func listPlateForms(text string) (forms []form) {
 	return forms
 }
 
-// findPlates returns the number plates in a text, in capitals. A make and model, such as "Peugeot 504", is none.
+// findPlates returns the number plates and VINs in a text, in capitals. A make and model, such as "Peugeot 504", is none.
 func findPlates(text string) (found []string) {
-	text = dropPlateLabels(fold(text))
-	whole := joinWords(text)
-	digits := len(nonDigits.ReplaceAllString(whole, ""))
-	if digits >= 3 && digits < len(whole) && len(whole) >= 6 && len(whole) <= 9 && !longWord.MatchString(text) {
-		return []string{strings.ToUpper(strings.Trim(text, " :.-()"))}
+	text = vin.ReplaceAllStringFunc(fold(text), func(run string) string {
+		number := run[len(run)-vinLength:]
+		if digits := countDigits(number); digits < 3 || digits == vinLength {
+			return run
+		}
+		found = append(found, strings.ToUpper(number))
+		return " "
+	})
+	text = dropPlateLabels(text)
+	if isPlate(text) && !longWord.MatchString(text) && !plateAfterModel.MatchString(text) {
+		return append(found, formatPlate(text))
 	}
+	if usual := findUsualPlates(text); len(usual) > 0 {
+		return append(found, usual...)
+	}
+	for _, part := range wordOrBracket.Split(text, -1) {
+		part = strings.TrimSpace(part)
+		// Two short groups beside other words are mostly a model, as in "Sprinter 312 CDI".
+		isModel := len(cell.Words(part)) < 3 && len(joinWords(part)) < 7
+		if m := plateAfterModel.FindStringSubmatch(part); m != nil {
+			found = append(found, formatPlate(m[1]))
+		} else if isPlate(part) && !isModel && !modelYear.MatchString(part) {
+			found = append(found, formatPlate(part))
+		}
+	}
+	return found
+}
+
+func countDigits(text string) int { return len(keepDigits(text)) }
+
+func formatPlate(text string) string { return strings.ToUpper(strings.Trim(text, " :.,;/-()")) }
+
+// isPlate reports whether a text has as many letters and digits as a plate.
+func isPlate(text string) bool {
+	whole := joinWords(text)
+	digits := countDigits(whole)
+	hasNumber := digits >= 3 || shortPlate.MatchString(whole)
+	return hasNumber && digits < len(whole) && len(whole) >= 6 && len(whole) <= 9
+}
+
+// findUsualPlates returns the matches of plateInText in a folded text.
+func findUsualPlates(text string) (found []string) {
 	for rest := text; ; {
 		at := plateInText.FindStringIndex(rest)
 		if at == nil {

@@ -12,7 +12,10 @@ import (
 	"vigie/watchlist/docnum"
 )
 
-var separator = regexp.MustCompile(`[;,|\n،]| / | (?:et|ou|and|or) `)
+var (
+	separator   = regexp.MustCompile(`[;,|\n،]| / | (?:ou|or) `)
+	conjunction = regexp.MustCompile(` (?:et|and) `)
+)
 
 // Read returns the objects in a cell. They are of the column's kind, unless the cell calls a vehicle a boat or the reverse.
 // Under a header that names several kinds, the form of each value decides.
@@ -22,11 +25,12 @@ func Read(kind watchlist.ObjectKind, header, text string) (objects []watchlist.O
 		return nil, false
 	}
 	isWhole = true
-	for _, part := range splitCell(text) {
+	header = fold(header)
+	for _, part := range listParts(kind, header, text) {
 		if part = Clean(part); cell.Empty(part) {
 			continue
 		}
-		partKind, values := findValues(chooseKind(kind, fold(header), fold(part)), part)
+		partKind, values := findValues(chooseKind(kind, header, fold(part)), part)
 		read := ""
 		for _, value := range values {
 			o := watchlist.Object{Kind: partKind, Value: value}
@@ -39,10 +43,24 @@ func Read(kind watchlist.ObjectKind, header, text string) (objects []watchlist.O
 	return objects, isWhole
 }
 
+// listParts returns the parts of a cell that may each name an object. The header is folded.
+func listParts(kind watchlist.ObjectKind, header, text string) (parts []string) {
+	for _, part := range splitCell(text, separator) {
+		sides := splitCell(part, conjunction)
+		if len(sides) > 1 {
+			if partKind, _ := findValues(chooseKind(kind, header, fold(part)), part); partKind == watchlist.ObjectBoat {
+				sides = listBoatReadings(header, part, sides)
+			}
+		}
+		parts = append(parts, sides...)
+	}
+	return parts
+}
+
 var enclosed = regexp.MustCompile(quoted.String() + `|\([^()]*\)`)
 
 // splitCell cuts a cell at the separators that stand outside of quotation marks and brackets.
-func splitCell(text string) (parts []string) {
+func splitCell(text string, separator *regexp.Regexp) (parts []string) {
 	masked := enclosed.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat("x", len(s)) })
 	from := 0
 	for _, at := range separator.FindAllStringIndex(masked, -1) {
@@ -62,6 +80,8 @@ var (
 func chooseKind(kind watchlist.ObjectKind, header, text string) watchlist.ObjectKind {
 	hasBoats, hasVehicles := boatLabel.MatchString(header), vehicleHeader.MatchString(header)
 	switch {
+	case hasBoats && shipNumber.MatchString(text):
+		return watchlist.ObjectBoat
 	case phoneHeader.MatchString(header) && len(findPhones(text)) > 0:
 		return watchlist.ObjectPhone
 	case hasVehicles && (!hasBoats || slices.ContainsFunc(findPlates(text), seriesAfterDigits.MatchString)):

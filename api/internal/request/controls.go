@@ -18,7 +18,8 @@ import (
 
 var (
 	// rawFields may hold any character: passwords are never shown, and document readers frame their lines with STX and ETX.
-	rawFields = regexp.MustCompile(`^/(password|old|new)$|^/mrz/`)
+	// An object loses its invisible characters in wire.ObjectIn, since a copied phone number often has some.
+	rawFields = regexp.MustCompile(`^/(password|old|new)$|^/mrz/|/objects/\d+/value$`)
 	// oneLineFields are short texts that stand in tables and headings.
 	oneLineFields = regexp.MustCompile(`/(label|name|login|post|authority|recipient)$`)
 	// checkedElsewhere has, by operation, the beginning of the pointers that checkRequestTexts leaves out. An MRZ and a list

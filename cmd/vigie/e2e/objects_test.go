@@ -29,7 +29,11 @@ func TestE2EObjects(t *testing.T) {
 		return who.ok("match", kind, value, "--purpose", "border_check", "--reason", "patrol")
 	}
 	for _, probe := range [][2]string{
-		{"boat", "pirogue ndeye xole"}, {"boat", "SL4471"}, {"vehicle", "dk 4471 ab"}, {"phone", "700001234"},
+		{"boat", "pirogue ndeye xole"},
+		{"boat", "SL4471"},
+		{"vehicle", "dk 4471 ab"},
+		{"phone", "700001234"},
+		{"phone", "\u202a+221 70 000 12 34\u202c"},
 	} {
 		out := search(officer, probe[0], probe[1])
 		if officer.has(out, "XOLVANE", "identifies nobody"); strings.Contains(out, "REFER") || strings.Contains(out, "WXOWATCH") {

@@ -20,18 +20,40 @@ func objectField(kind watchlist.ObjectKind, headers string) Field {
 				cellKind = r.Objects[0].Kind
 			}
 			objects, isWhole := object.Read(cellKind, text.Column, text.Value)
+			isMissed := !isWhole && (len(objects) == 0 || countLeftDigits(text.Value, objects) >= minNumberDigits)
 			for _, o := range objects {
 				if len(r.Objects) == watchlist.MaxObjects {
-					isWhole = false
+					isWhole, isMissed = false, true
 				} else if !slices.Contains(r.Objects, o) {
 					r.Objects = append(r.Objects, o)
 				}
+			}
+			if isMissed {
+				c.Warn(text.Column, doubtNoObject)
 			}
 			if !isWhole {
 				r.addFact(object.Clean(text.Column + " : " + text.Value))
 			}
 		}
 	}}
+}
+
+var doubtNoObject = &cell.Error{Code: "object_unread", Detail: "a boat, plate or phone was not read, so no search finds it: " +
+	"put a boat's name in quotation marks, and / between numbers"}
+
+// minNumberDigits is how many digits beside a cell's objects may be a further object. Fewer are a model or a year.
+const minNumberDigits = 5
+
+// countLeftDigits counts the digits of a cell that are in none of its objects.
+func countLeftDigits(text string, objects []watchlist.Object) (left int) {
+	text = object.Clean(text)
+	for digit := range strings.SplitSeq("0123456789", "") {
+		left += strings.Count(text, digit)
+		for _, o := range objects {
+			left -= strings.Count(o.Value, digit)
+		}
+	}
+	return left
 }
 
 // isBareRegistration reports whether a header says "registration" and not of what. Beside a boat, it is that boat's.

@@ -24,6 +24,8 @@ type Cells struct {
 	Texts []Text
 	// Refuse records the error of a column's cell, unless the error is nil.
 	Refuse func(column string, err *cell.Error)
+	// Warn records a doubt about a column's cell, which does not reject the row.
+	Warn func(column string, doubt *cell.Error)
 }
 
 // ReadText returns the cells of a field, joined where there are several.

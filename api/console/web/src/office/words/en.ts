@@ -250,6 +250,7 @@ const en: Words = {
   'rule.name_part_missing': 'This part of the name is given as unknown, and left out.',
   'rule.name_encoding': 'Another program has changed letters: save the original list as xlsx.',
   'rule.name_digits': 'A number or date stands in the name: have the cells shifted?',
+  'rule.object_unread': 'A boat, plate or phone was not read, so no search finds it. Put a boat’s name in quotation marks, and / between numbers.',
   'rule.name_alone': 'A name and nothing else: delete the row if it is a title, or else complete it.',
   'rule.names_joined': 'Several names seem to stand in one: separate them.',
   'rule.parents_form': 'Father and mother can’t be told apart: write ‘Modou and Awa DIOP’.',

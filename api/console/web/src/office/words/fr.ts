@@ -249,6 +249,7 @@ const fr = {
   'rule.name_part_missing': 'Cette partie du nom est donnée comme inconnue : elle est omise.',
   'rule.name_encoding': 'Un autre logiciel a changé des lettres : enregistrez la liste d’origine en xlsx.',
   'rule.name_digits': 'Un nombre ou une date figure dans le nom : les cellules sont-elles décalées ?',
+  'rule.object_unread': 'Embarcation, plaque ou téléphone non lu, donc introuvable. Mettez le nom entre guillemets, et / entre les numéros.',
   'rule.name_alone': 'Un nom et rien d’autre : supprimez la ligne si c’est un titre, sinon complétez-la.',
   'rule.names_joined': 'Plusieurs noms semblent réunis en un seul : séparez-les.',
   'rule.parents_form': 'Le père et la mère ne se distinguent pas : écrivez « de Modou et de Awa DIOP ».',

@@ -250,6 +250,7 @@ const pt: Words = {
   'rule.name_part_missing': 'Esta parte do nome é dada como desconhecida: fica de fora.',
   'rule.name_encoding': 'Outro programa alterou letras: guarde a lista original como xlsx.',
   'rule.name_digits': 'Há um número ou uma data no nome: as células estão desalinhadas?',
+  'rule.object_unread': 'Embarcação, matrícula ou telefone não lido: nenhuma pesquisa o encontra. Ponha o nome entre aspas, e / entre os números.',
   'rule.name_alone': 'Um nome e mais nada: apague a linha se for um título, senão complete-a.',
   'rule.names_joined': 'Vários nomes parecem estar juntos num só: separe-os.',
   'rule.parents_form': 'Não se distingue o pai da mãe: escreva «de Modou e de Awa DIOP».',
