@@ -69,7 +69,8 @@ func patchEntry(old *watchlist.Entry, line *gen.ImportLine) (gen.EntryInput, err
 	}
 	merged, ok := update.Apply(old, &row)
 	if !ok {
-		return gen.EntryInput{}, request.FailField("invalid", "/update/fields", "malformed", "name only fields of an entry that a list can hold")
+		return gen.EntryInput{}, request.FailField("invalid", "/update/fields", "malformed",
+			"name only fields of an entry that a list can hold")
 	}
 	in := wire.EditableOut(merged)
 	in.Objects = append([]gen.LinkedObject{}, in.Objects...) // Nil would keep the stored objects.

@@ -15,7 +15,8 @@ import (
 
 // A new field of Entry fails this test until the console's and the CLI's lines bring it to a node, or it is named here.
 func TestEveryEntryFieldHasItsPlaceInTheAPI(t *testing.T) {
-	notEditable := strings.Fields("ID Origin Revision Faces Source CreatedAt UpdatedAt WithdrawnReason End Extensions Creation AlertOverride")
+	notEditable := strings.Fields(`ID Origin Revision Faces Source CreatedAt UpdatedAt WithdrawnReason End Extensions
+		Creation AlertOverride`)
 	full := entrytest.MakeFull(t)
 	for way, input := range map[string]any{"wire.EditableOut": wire.EditableOut(full), "importer.EntryInput": importer.EntryInput(full)} {
 		text, err := json.Marshal(input)

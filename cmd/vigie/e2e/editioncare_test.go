@@ -149,7 +149,8 @@ func TestE2EUndoneEditionReachesAPostThatHoldsSomebody(t *testing.T) {
 	post := newOutpost(t)
 	post.join()
 	o := &listOffice{newCLI(t, post.home), t, post.home, filepath.Join(t.TempDir(), "list")}
-	d := newDesk(t, post.post, newAccount(t, post.post, "first.line", "officer", 0), newAccount(t, post.home, "second.line", "supervisor", 0))
+	d := newDesk(t, post.post, newAccount(t, post.post, "first.line", "officer", 0),
+		newAccount(t, post.home, "second.line", "supervisor", 0))
 	const name = "Quirinella Wxodone"
 	first := o.makeEdition("mbour", stayingRow, name+";1980-03-14;;;")
 	first[slices.Index(first, "action=locate")] = "action=arrest"

@@ -62,7 +62,8 @@ func (im *importRun) confirmGone() {
 		return
 	}
 	if d := newDialogue(im.env); d.isAttended && !im.flags.dryRun && !im.flags.yes {
-		im.env.Tell("%d of the list's %d persons are gone. If the file is whole, type how many to withdraw:", count, plan.Withdrawal.ListSize)
+		im.env.Tell("%d of the list's %d persons are gone. If the file is whole, type how many to withdraw:",
+			count, plan.Withdrawal.ListSize)
 		if answer, _ := d.readLine(); answer == strconv.Itoa(count) {
 			im.flags.confirmGone = count
 			return
