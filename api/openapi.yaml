@@ -7276,8 +7276,10 @@ components:
         explain: {type: boolean, default: false, description: 'Ask for the token pairings of name comparisons.'}
         min_index: {type: integer, format: int64, minimum: 0, description: 'Wait until the node has applied this index.'}
         parents: {$ref: '#/components/schemas/Parents'}
-        from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word, which undoes no referral.', items: {$ref: '#/components/schemas/StatedField'}}
-        cannot_answer: {type: array, maxItems: 6, description: 'Every question of `ask_for` so far that the traveller cannot answer.', items: {$ref: '#/components/schemas/Question'}}
+        from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word,
+          which undoes no referral.', items: {$ref: '#/components/schemas/StatedField'}}
+        cannot_answer: {type: array, maxItems: 6, description: 'Every question of `ask_for` so far that the traveller cannot answer.',
+          items: {$ref: '#/components/schemas/Question'}}
     PhotoInput:
       type: object
       additionalProperties: false
@@ -7528,7 +7530,8 @@ components:
         open_referrals: {type: array, description: 'Those of the last 12 hours on these candidates or documents.', items: {$ref: '#/components/schemas/OpenReferral'}}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         cleared: {$ref: '#/components/schemas/Cleared'}
-        question_receipt: {type: string, description: 'With a question about a namesake. If the officer moves on, send it as `receipt` to `POST /v1/skipped-leads`, without `entry_ids`.'}
+        question_receipt: {type: string, description: 'With a question about a namesake. If the officer moves on, send it as `receipt` to
+          `POST /v1/skipped-leads`, without `entry_ids`.'}
 
     LeadOutcome:
       type: string
@@ -7604,7 +7607,8 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         documents: {type: array, maxItems: 5, items: {$ref: '#/components/schemas/TravellerDocument'}}
         photos: {type: array, maxItems: 2, items: {$ref: '#/components/schemas/TravellerPhoto'}}
-        from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word, which undoes no referral.', items: {$ref: '#/components/schemas/StatedField'}}
+        from_document: {type: array, maxItems: 2, description: 'What was read from a document. Otherwise it is the traveller''s word,
+          which undoes no referral.', items: {$ref: '#/components/schemas/StatedField'}}
     TravellerDocument:
       type: object
       additionalProperties: false
@@ -7704,7 +7708,8 @@ components:
         colleague: {type: boolean, description: 'Another account of this post searched.'}
         instruction: {$ref: '#/components/schemas/Instruction'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
-        unsettled: {type: boolean, description: 'A mere namesake. Until the second line confirms, officers get no `entry_name`, and nothing of the entry in `entry_now`.'}
+        unsettled: {type: boolean, description: 'A mere namesake. Until the second line confirms, officers get no `entry_name`, and
+          nothing of the entry in `entry_now`.'}
     ReferralList:
       type: object
       additionalProperties: false
@@ -7788,7 +7793,8 @@ components:
         compared_revision: {type: integer, format: int64, description: 'The revision that was last confirmed, or else referred.'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
         unsent: {type: boolean, description: 'Some of it is still in this node''s outbox, and unknown to the cluster.'}
-        unsettled: {type: boolean, description: 'A mere namesake: the traveller could not answer or, with `attention: skipped`, the officer left the question open.'}
+        unsettled: {type: boolean, description: 'A mere namesake: the traveller could not answer or, with `attention: skipped`, the
+          officer left the question open.'}
 
     EndKind:
       type: string
@@ -8623,6 +8629,7 @@ components:
         advice: {$ref: '#/components/schemas/Advice'}
         score: {type: number, format: double, description: 'The comparison score that it rests on. Not for the first line.'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
+        document_only: {type: boolean, description: 'With `face_not_compared`: that face is the document''s, and another was compared.'}
     ReplayRequest:
       description: At least one of `photos` and `templates`, and at most one of `min_score` and `fmr`.
       type: object
@@ -8708,7 +8715,8 @@ components:
         revision: {type: integer, format: int64}
         status: {$ref: '#/components/schemas/EntryStatus'}
         category: {type: string, x-go-type: Category, enum: [smuggler, trafficker, document_fraud, facilitator, withheld]}
-        action: {type: string, x-go-type: Action, enum: [arrest, refuse, locate, discreet_check, inquiry_check, specific_check, seize_document, withheld]}
+        action: {type: string, x-go-type: Action, enum: [arrest, refuse, locate, discreet_check, inquiry_check, specific_check,
+          seize_document, withheld]}
         caveats: {type: array, items: {type: string}}
         specimen: {type: boolean, description: 'Demonstration data.'}
         names: {type: array, items: {$ref: '#/components/schemas/Name'}}
@@ -8728,7 +8736,8 @@ components:
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
-        threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.'}
+        threshold: {type: string, enum: [above, below], description: 'Where the candidate stands to the lead''s `decision`. `below` occurs
+          only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
         arrest: {$ref: '#/components/schemas/Arrest'}
         unsettled:
@@ -8750,7 +8759,8 @@ components:
     StatedField: {type: string, enum: [parents, birth_place]}
     Question:
       type: string
-      enum: [name_of_traveller, birth_of_traveller, document_of_traveller, photo_of_traveller, parents_of_traveller, birthplace_of_traveller]
+      enum: [name_of_traveller, birth_of_traveller, document_of_traveller, photo_of_traveller, parents_of_traveller,
+        birthplace_of_traveller]
     EvidenceKind: {type: string, enum: [face, name, birth, sex, nationality, document, parents, birth_place, object]}
     Adjustment:
       type: object
@@ -8984,7 +8994,10 @@ components:
         sharpness: {type: number, format: double, description: 'Comparable between photos of one `measures` only.'}
         dark: {type: number, format: double, description: 'Share of the face without detail, too dark.'}
         bright: {type: number, format: double, description: 'Share of the face without detail, too bright.'}
-        flags: {type: array, items: {type: string}, description: 'low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned, tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied; low_quality_probe for a photo that rules nobody out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the stricter threshold goes for the mean only if all of them have the flag.'}
+        flags: {type: array, items: {type: string}, description: 'low_resolution, blurred, clipped_dark, clipped_bright, side_lit, turned,
+          tilted, cropped, eyes_covered, mouth_covered, too_dark, backlit, photocopied; low_quality_probe for a photo that rules nobody
+          out; low_quality_reference for an enrolled photo that should be replaced; where it is compared as a mean with others, the
+          stricter threshold goes for the mean only if all of them have the flag.'}
         measures: {type: string, description: 'The formulas that `components` were made by; scores of two are not comparable. Absent for faces enrolled before it was recorded, and for templates.'}
         components: {type: array, items: {$ref: '#/components/schemas/QualityComponent'}}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -9563,7 +9576,8 @@ components:
         alert_override: {$ref: '#/components/schemas/AlertOverride'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
-        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest namesake.'}
+        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
+          namesake.'}
         to_add: {type: array, description: 'Of an indistinct entry: what would make it alert, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         source: {$ref: '#/components/schemas/EntrySource'}
         parents: {$ref: '#/components/schemas/Parents'}
@@ -9699,7 +9713,8 @@ components:
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
-        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest namesake.'}
+        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
+          namesake.'}
     AlertCounts:
       description: |
         The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
@@ -9895,7 +9910,8 @@ components:
         truncated: {type: boolean, description: 'There are more entries like it.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
-        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest namesake.'}
+        relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
+          namesake.'}
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
         to_add: {type: array, description: 'With `indistinct`: what would single the person out, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         name_alerts_per_day: {type: number, format: double, description: 'Strangers a day who are expected to bear the entry''s name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.'}
@@ -9963,7 +9979,12 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
+        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt.
+          `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched.
+          `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s
+          ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth.
+          `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and
+          no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}
     FaceWritten:
       type: object

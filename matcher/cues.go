@@ -78,14 +78,15 @@ func (q *query) cue(c watchlist.Cue) {
 // faceNotCompared words the cue for a photo that was refused with a code. others reports that another face was compared.
 func faceNotCompared(code string, source watchlist.PhotoSource, others bool) watchlist.Cue {
 	what := "Le visage n'a pas été comparé : seuls le nom et les documents ont été recherchés."
+	documentOnly := others && source == watchlist.SourceDocument
 	switch {
-	case others && source == watchlist.SourceDocument:
+	case documentOnly:
 		what = "La photo du document n'a pas été comparée."
 	case others:
 		what = "Une des photos n'a pas été comparée."
 	}
 	advice, _ := watchlist.PhotoAdvice(code)
-	return watchlist.Cue{Code: CueFaceNotCompared, Reason: what + " " + advice.French}
+	return watchlist.Cue{Code: CueFaceNotCompared, Reason: what + " " + advice.French, DocumentOnly: documentOnly}
 }
 
 // bySource gives the numbers of the photos from a source.

@@ -213,4 +213,6 @@ type Cue struct {
 	Score float64
 	// Entry is the listed person concerned, or "".
 	Entry EntryID
+	// DocumentOnly tells that the face which was not compared is the document's, and that another one was.
+	DocumentOnly bool
 }

@@ -3703,8 +3703,11 @@ type Cue struct {
 	// `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
 	// for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
 	// question. These have `advice` on taking a better one.
-	Code    string  `json:"code"`
-	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
+	Code string `json:"code"`
+
+	// DocumentOnly With `face_not_compared`: that face is the document's, and another was compared.
+	DocumentOnly bool    `json:"document_only,omitempty,omitzero"`
+	EntryId      EntryId `json:"entry_id,omitempty,omitzero"`
 
 	// Reason The same in French, for the officer.
 	Reason string `json:"reason"`

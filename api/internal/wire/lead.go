@@ -52,7 +52,10 @@ func LeadDecisionOut(d watchlist.LeadDecision) gen.LeadDecision {
 
 func cueOut(c watchlist.Cue) gen.Cue {
 	advice, _ := watchlist.CueAdvice(c.Code)
-	return gen.Cue{Code: c.Code, Reason: c.Reason, Advice: AdviceOut(advice), Score: Finite(c.Score), EntryId: gen.EntryId(c.Entry)}
+	return gen.Cue{
+		Code: c.Code, Reason: c.Reason, Advice: AdviceOut(advice), Score: Finite(c.Score), EntryId: gen.EntryId(c.Entry),
+		DocumentOnly: c.DocumentOnly,
+	}
 }
 
 // PointOut converts an operating point.

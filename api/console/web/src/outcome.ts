@@ -15,11 +15,8 @@ export const isConcealed = (candidate: Schemas['Candidate']) => candidate.action
 /** Gives the ids of the reports on the traveller's documents. A number that is only near a reported one is none. */
 export const listReports = (lead: Schemas['Lead']) => [...new Set(lead.documents?.filter((d) => d.kind !== 'near').map((d) => d.report_id))]
 
-/**
- * Reports whether a cue says that the traveller's face was not compared. An unusable portrait in the document, which no retake
- * mends, has the same code: only the reason tells them apart (faceNotCompared in matcher/cues.go).
- */
-export const isFaceMissed = ({ code, reason }: Schemas['Cue']) => code === 'face_not_compared' && !reason.startsWith('La photo du document')
+/** Reports whether a cue says that the traveller's own face was not compared. No retake mends a document's portrait. */
+export const isFaceMissed = (cue: Schemas['Cue']) => cue.code === 'face_not_compared' && !cue.document_only
 
 /** Gives the cue which says that a photo was too poor to rule anybody out. */
 export const findPhotoCue = ({ cues }: Schemas['Lead']) => cues.find(({ code }) => code.startsWith('photo_')) ?? cues.find(isFaceMissed)
