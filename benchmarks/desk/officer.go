@@ -55,7 +55,8 @@ func (v *visit) answer(l lead) error {
 		v.tellsParents = true
 	case code == watchlist.SettleBirthPlaceOfTraveller && !v.tellsPlace:
 		v.tellsPlace = true
-	case v.manner == evasive:
+	case v.manner == evasive, code == watchlist.SettleParentsOfTraveller:
+		// Parents' names that only repeat the entry's own words tell nothing, so an honest traveller may be asked again too.
 		v.cannotAnswer = append(v.cannotAnswer, code)
 	default:
 		return fmt.Errorf("the node asks for %s, which it was given or has no use for", code)
