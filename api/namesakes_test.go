@@ -52,3 +52,19 @@ func TestNamesakeOpensNothingOfTheEntry(t *testing.T) {
 	probe["cannot_answer"] = []string{"photo_of_listed"}
 	r.problem("invalid_request", ask{method: "POST", path: "/v1/match", token: awa, body: probe})
 }
+
+// One agreeing parent leaves a namesake unsettled without cannot_answer, so a released program can meet one.
+func TestReleasedProgramGetsNoUnknownAction(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	id := r.enrolled()
+	entry := r.w.entries[watchlist.EntryID(id)]
+	r.w.match = func(context.Context, watchlist.Probe) (*watchlist.Lead, error) {
+		found := []watchlist.Candidate{{Rank: 1, Entry: entry, Band: watchlist.BandWeak, Unsettled: true}}
+		return &watchlist.Lead{Outcome: watchlist.OutcomeRefer, Candidates: found}, nil
+	}
+	lead := decode[gen.Lead](t, r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}))
+	if c := lead.Candidates[0]; !c.Action.Valid() || !c.Category.Valid() {
+		t.Errorf("the program is shown %+v", c)
+	}
+}

@@ -8714,9 +8714,12 @@ components:
           allOf: [{$ref: '#/components/schemas/Origin'}]
         revision: {type: integer, format: int64}
         status: {$ref: '#/components/schemas/EntryStatus'}
-        category: {type: string, x-go-type: Category, enum: [smuggler, trafficker, document_fraud, facilitator, withheld]}
-        action: {type: string, x-go-type: Action, enum: [arrest, refuse, locate, discreet_check, inquiry_check, specific_check,
-          seize_document, withheld]}
+        category:
+          x-go-type: Category
+          anyOf: [{$ref: '#/components/schemas/Category'}, {type: string, enum: [withheld]}]
+        action:
+          x-go-type: Action
+          anyOf: [{$ref: '#/components/schemas/Action'}, {type: string, enum: [withheld]}]
         caveats: {type: array, items: {type: string}}
         specimen: {type: boolean, description: 'Demonstration data.'}
         names: {type: array, items: {$ref: '#/components/schemas/Name'}}

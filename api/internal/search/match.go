@@ -120,7 +120,10 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 	out := h.Access.LimitLead(c, v, lead, p.Explain)
 	if p.FirstLine {
 		access.RemoveFigures(&out)
-		access.ConcealCandidates(&out)
+		// A program that does not send cannot_answer may not know the value "withheld". It is shown namesakes anyway.
+		if !p.Program || len(p.CannotAnswer) > 0 {
+			access.ConcealCandidates(&out)
+		}
 	}
 	if out.Receipt, err = h.Receipts.Issue(c, lead); err != nil {
 		return nil, err
