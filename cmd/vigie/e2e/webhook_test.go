@@ -118,7 +118,8 @@ func (p *pickyRoom) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch id := r.Header.Get("webhook-id"); {
-	case p.gone:
+	case p.gone && id != p.refused:
+		// The refused message is tried once more before it is set aside, and must get the same answer.
 		w.WriteHeader(http.StatusGone)
 	case p.refused == "" || p.refused == id:
 		p.refused = id
