@@ -81,10 +81,23 @@ func odd(b []byte) int {
 
 // Lines ends lines as others do where a program ended them as old Macs did.
 func Lines(b []byte) []byte {
-	if bytes.ContainsRune(b, '\n') {
+	if endsLinesWithLineFeed(b) {
 		return b
 	}
 	return bytes.ReplaceAll(b, []byte("\r"), []byte("\n"))
+}
+
+// endsLinesWithLineFeed reports whether a text has a line feed that is not merely a break within a quoted cell.
+func endsLinesWithLineFeed(b []byte) bool {
+	isQuoted := false
+	for part := range bytes.SplitSeq(b, []byte(`"`)) {
+		if !isQuoted && bytes.ContainsRune(part, '\n') {
+			return true
+		}
+		isQuoted = !isQuoted
+	}
+	// A stray quote may have hidden every line end.
+	return bytes.Contains(b, []byte("\r\n"))
 }
 
 // Yes reads a cell that says true or false, also as a French or Portuguese spreadsheet
