@@ -50,9 +50,7 @@ func (l *List) findAnswer(s *Step, question *Hold, saysOver bool) (isWanted, isA
 	}
 	if !isAnswered {
 		// The answer for a kind comes last, row by row: its question did not show the rows whose answers are remembered.
-		l.applyKindAnswer(question)
-		isWanted, isAnswered = l.answers[question.ID]
-		delete(l.answers, question.ID)
+		isWanted, isAnswered = l.findKindAnswer(question)
 	}
 	if isAnswered && digests[isWanted] != "" {
 		s.answers = append(s.answers, keptAnswer{digests[isWanted], isWanted})

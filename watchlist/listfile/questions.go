@@ -46,14 +46,13 @@ func (l *List) findKind(question *Hold) string {
 // that nobody has seen.
 func (l *List) makeKindID(kind string) string { return makeHoldID("all " + kind + " " + l.fileDigest) }
 
-// applyKindAnswer gives a question the answer for its kind, unless it has one of its own.
-func (l *List) applyKindAnswer(question *Hold) {
-	if _, isAnswered := l.answers[question.ID]; isAnswered || len(l.answers) == 0 {
-		return
+// findKindAnswer returns the answer that was given for a question's whole kind.
+func (l *List) findKindAnswer(question *Hold) (isWanted, isAnswered bool) {
+	if len(l.answers) == 0 {
+		return false, false
 	}
-	if isWanted, ok := l.answers[l.makeKindID(l.findKind(question))]; ok {
-		l.answers[question.ID] = isWanted
-	}
+	isWanted, isAnswered = l.answers[l.makeKindID(l.findKind(question))]
+	return isWanted, isAnswered
 }
 
 // groupHolds returns the open questions, with one question in place of the many of a kind. Each step keeps its own questions,
