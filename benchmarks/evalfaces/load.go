@@ -42,6 +42,8 @@ type Options struct {
 	// ProbesOnly makes templates as probes alone: PhotoResult.Probe has them and
 	// Template none.
 	ProbesOnly bool
+	// Learned tells that the calibration was fitted on these photos among others. The person-disjoint figures then come first.
+	Learned bool
 }
 
 // Set is a folder of photos after extraction.
@@ -53,6 +55,8 @@ type Set struct {
 	// Excluded holds the pairs of persons to leave out of impostor scores,
 	// each in both orders.
 	Excluded calibrate.Pairs
+	// isLearned is Options.Learned.
+	isLearned bool
 	// Faults holds further pairs that are known to be one person.
 	Faults calibrate.Pairs
 	// InputSHA256 identifies the folder: file names and bytes.
@@ -112,7 +116,8 @@ func Load(ctx context.Context, dir string, engine Engine, o Options) (*Set, erro
 		return nil, fmt.Errorf("extract faces: %w", err)
 	}
 	set := &Set{
-		Model: engine.Model(), Excluded: excluded.pairs, NotFound: excluded.unknown, Stages: x.stages, InputSHA256: x.digest(excluded.rows),
+		isLearned: o.Learned,
+		Model:     engine.Model(), Excluded: excluded.pairs, NotFound: excluded.unknown, Stages: x.stages, InputSHA256: x.digest(excluded.rows),
 		Empty: l.empty, Ignored: l.ignored.String(), Cached: o.Cache.Hits() - before, files: l.files,
 	}
 	set.Namesakes = addNamesakes(set.Excluded, l.files)

@@ -68,7 +68,7 @@ func Evaluate(set *Set, c *models.Calibration, progress func(step string, done, 
 	switch {
 	case fault != nil:
 		r.Notes = append(r.Notes, fmt.Sprintf("No person-disjoint figures: %v.", fault))
-	case c.Data().Cohort.InputSHA256 == r.InputSHA256:
+	case set.isLearned, c.Data().Cohort.InputSHA256 == r.InputSHA256:
 		r.Notes = append(r.Notes, "The calibration was fitted on these very photos, so that its figures are better than on strangers: the figures at the top are the person-disjoint ones.")
 		trials = append(disjoint.readings(), trials...)
 	default:

@@ -78,7 +78,7 @@ func (f flags) measure(ctx context.Context, second *onnx.Options, name, title st
 	if err != nil {
 		return fmt.Errorf("read the calibration: %w", err)
 	}
-	o := evalfaces.Options{Degrade: degradedPersons, Progress: func(step string, done, total int) {
+	o := evalfaces.Options{Degrade: degradedPersons, Learned: true, Progress: func(step string, done, total int) {
 		if done%200 == 0 || done == total {
 			fmt.Fprintf(os.Stderr, "%s: %d of %d\n", step, done, total)
 		}
