@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readEnding } from '../facts'
-  import { findPhotoCue, isConcealed, isFaceMissed, readOutcome } from '../outcome'
+  import { findPhotoCue, isConcealed, readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
   import { chooseAnswer } from '../referral'
   import { addRootClass } from '../rootclass'
@@ -32,13 +32,13 @@
   const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
   let barHeight = $state(0)
 
-  function wordCue({ code, reason }: Schemas['Cue']): string[] {
+  function wordCue({ code, reason, document_only }: Schemas['Cue']): string[] {
     // These requests say it already.
     const request = chooseRequest(lead, traveller.failedPhotos)
     const isSaid = traveller.needsRetake || request === 'photo.again' || request === 'photo.failed'
     if (isSaid && code === findPhotoCue(lead)?.code) return []
     if (code !== 'face_not_compared') return [word('cue', code, reason)]
-    if (!isFaceMissed({ code, reason })) return [t('cue.face_not_compared.document')]
+    if (document_only) return [t('cue.face_not_compared.document')]
     return [t(lead.faces.length ? 'cue.face_not_compared.one' : 'cue.face_not_compared')]
   }
 
