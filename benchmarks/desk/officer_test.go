@@ -11,7 +11,7 @@ func TestRepeatedQuestion(t *testing.T) {
 	if err := json.Unmarshal([]byte(`{"outcome":"need_more","ask_for":[{"code":"parents_of_traveller"}]}`), &question); err != nil {
 		t.Fatal(err)
 	}
-	for m, unanswered := range map[manner][]int{answering: {0}, unable: {1}, evasive: {0, 1}} {
+	for m, unanswered := range map[manner][]int{answering: {0, 1}, unable: {1}, evasive: {0, 1}} {
 		v := visit{manner: m}
 		for _, want := range unanswered {
 			if err := v.answer(question); err != nil || len(v.cannotAnswer) != want || v.tellsParents == (m == unable) {
