@@ -32,7 +32,8 @@ func (q *query) heedAge(s *suspect) {
 	}
 	if target := min(q.m.rules().MinorsFPIR, q.m.target()); target > 0 {
 		if q.minors == nil {
-			q.minors = q.pointsAt(target)
+			// No child was measured, so the neighbours never lower this threshold.
+			q.minors = q.pointsAt(target, 0)
 		}
 		if bounds(q.minors[s.face.space]).Meets(s.face.Score, s.face.LowQuality) {
 			return

@@ -19,8 +19,8 @@ const (
 	leastNormalisedSize = 300
 	// neighbourRank is the rank of the neighbour whose score counts.
 	neighbourRank = 8
-	// neighbourDepth leaves room for a person whom every partner has listed.
-	neighbourDepth = 24
+	// deepestNeighbour bounds how many entries above the threshold a search for the neighbours passes over.
+	deepestNeighbour = 512
 	// lowestShift and highestShift bound how far a threshold moves.
 	lowestShift  = -0.1
 	highestShift = 0.12
@@ -56,13 +56,14 @@ func (q *query) normalisePoints(ctx context.Context, asOf uint64, filter func(wa
 			return q.sampleError(p.first, err)
 		}
 	}
-	q.shiftPoints(q.points)
+	q.shiftPoints(q.points, lowestShift)
 	return nil
 }
 
-// shiftPoints moves the thresholds of each space's operating point by the query's shift.
-func (q *query) shiftPoints(points []watchlist.OperatingPoint) {
+// shiftPoints moves the thresholds of each space's operating point by the query's shift, or by least if that is higher.
+func (q *query) shiftPoints(points []watchlist.OperatingPoint, least float64) {
 	for at, shift := range q.shifts {
+		shift = max(shift, least)
 		points[at].Threshold = min(points[at].Threshold+shift, 1)
 		points[at].LowQualityThreshold = min(points[at].LowQualityThreshold+shift, 1)
 	}
@@ -77,20 +78,23 @@ func (s space) measureShift(ctx context.Context, fq watchlist.FaceQuery, filter 
 	}
 	threshold := fq.MinScore
 	expected := counted.CountedThreshold(neighbourRank / float64(size))
-	fq.K, fq.MinScore, fq.LowQualityMin = neighbourDepth, expected+lowestShift/loweringFactor, 0
-	matches, more, err := s.gallery.Search(ctx, fq, filter)
-	if err != nil {
-		return 0, err
+	fq.MinScore, fq.LowQualityMin = expected+lowestShift/loweringFactor, 0
+	// A deep search is slow, so the first leaves room for only two entries of the traveller himself.
+	for fq.K = neighbourRank + 2; fq.K <= deepestNeighbour; fq.K *= 7 {
+		matches, more, err := s.gallery.Search(ctx, fq, filter)
+		if err != nil {
+			return 0, err
+		}
+		// An entry above the threshold may be the traveller, who must not hide behind his own entries.
+		neighbours := slices.DeleteFunc(matches, func(m watchlist.FaceMatch) bool { return m.Score >= threshold })
+		if len(neighbours) >= neighbourRank {
+			return computeShift(neighbours[neighbourRank-1].Score - expected), nil
+		}
+		if !more {
+			return lowestShift, nil
+		}
 	}
-	// An entry above the threshold may be the traveller, who must not hide behind his own entries.
-	neighbours := slices.DeleteFunc(matches, func(m watchlist.FaceMatch) bool { return m.Score >= threshold })
-	switch {
-	case len(neighbours) >= neighbourRank:
-		return computeShift(neighbours[neighbourRank-1].Score - expected), nil
-	case more:
-		return highestShift, nil
-	}
-	return lowestShift, nil
+	return highestShift, nil
 }
 
 // computeShift turns the excess of a neighbour's score into a shift. It rounds to hundredths, so that a lead does not tell

@@ -28,6 +28,7 @@ func TestThresholdFollowsTheNeighbours(t *testing.T) {
 		"a face like none":           {400, 1, 0, 0.48, 0.5},
 		"a short list":               {100, 1, 0.36, 0.62, 0.6},
 		"listed by fifteen partners": {400, 15, 0.3, 0.62, 0.6},
+		"listed twenty times":        {400, 20, 0.3, 0.62, 0.6},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := newPhotoDesk(t, func(c *Config) { c.Calibration = countedCalibration{c.Calibration} })
@@ -58,5 +59,22 @@ func TestThresholdFollowsTheNeighbours(t *testing.T) {
 				t.Errorf("the replay gives %+v, %v", replay, err)
 			}
 		})
+	}
+}
+
+func TestNeighboursDoNotLowerTheThresholdForMinors(t *testing.T) {
+	for best, want := range map[float64]bool{0.55: false, 0.62: true} {
+		d := newPhotoDesk(t, func(c *Config) {
+			c.Calibration = countedCalibration{c.Calibration}
+			c.Rules = func() watchlist.SearchRules { return watchlist.SearchRules{TargetFPIR: 0.01, MinorsFPIR: 0.001} }
+		})
+		for i := range 400 {
+			d.add(i+1, 0)
+		}
+		d.add(1000, best).Births = []watchlist.Birth{{From: watchlist.PartialDate{Year: 2015}}}
+		lead := d.check("", "", goodPhoto)
+		if got := len(lead.Candidates)+len(lead.Withheld) > 0; got != want {
+			t.Errorf("at a score of %v the child is found: %v", best, got)
+		}
 	}
 }

@@ -119,10 +119,12 @@ func FramesFPIR(n int) float64 { return 1 / math.Sqrt(float64(n)) }
 // operatingPoints sets the thresholds of each space for the size of all galleries. When
 // the samples differ there are several searches: each runs at a part of the target,
 // so that together they keep to it.
-func (q *query) operatingPoints() []watchlist.OperatingPoint { return q.pointsAt(q.m.target()) }
+func (q *query) operatingPoints() []watchlist.OperatingPoint {
+	return q.pointsAt(q.m.target(), lowestShift)
+}
 
-// pointsAt is operatingPoints for a target.
-func (q *query) pointsAt(target float64) []watchlist.OperatingPoint {
+// pointsAt is operatingPoints for a target. The neighbours move the thresholds by leastShift or more.
+func (q *query) pointsAt(target, leastShift float64) []watchlist.OperatingPoint {
 	share := 1 / float64(len(q.probes))
 	if n := q.frames(); n > 0 {
 		share = FramesFPIR(n)
@@ -131,7 +133,7 @@ func (q *query) pointsAt(target float64) []watchlist.OperatingPoint {
 	for i := range out {
 		out[i].TargetFPIR = target
 	}
-	q.shiftPoints(out)
+	q.shiftPoints(out, leastShift)
 	return out
 }
 

@@ -48,7 +48,7 @@ func (q *query) setThresholds() {
 	if len(q.probes) > 0 {
 		t.faces = q.points
 		if spent := t.shown.spent; spent > 0 && size(q.m.spaces) > 0 {
-			t.faces = q.pointsAt(target - spent)
+			t.faces = q.pointsAt(target-spent, lowestShift)
 		}
 		last := len(q.spaces) - 1
 		q.lead.Decision.FaceThreshold = max(t.faces[last].Threshold, scoreAtLLR(q.spaces[last].calibration, leastFaceLLR))
