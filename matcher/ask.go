@@ -74,16 +74,22 @@ func (q *query) isWorthAsking(c *scored) (photo, others bool) {
 	if isFarOff && e.CountEncodedFaces() == 0 && excess == 0 {
 		return false, false
 	}
-	photo = q.reaches(c, papers, limits.ask-excess)
+	least := limits.ask
+	if slices.ContainsFunc(papers, disagrees) {
+		least = limits.askDisagreeing
+	}
+	photo = q.reaches(c, papers, least-excess)
 	if isFarOff {
 		return photo, photo && excess > 0 && q.reaches(c, papers, leastThreshold-excess)
 	}
 	return photo, photo
 }
 
+func disagrees(ev watchlist.Evidence) bool { return ev.LLR <= -undecided }
+
 // rulesOutQuestions reports whether a line disagrees in a way that no second passport and no estimated or forged date explains.
 func rulesOutQuestions(ev watchlist.Evidence) bool {
-	return ev.LLR <= -undecided && ev.Kind != watchlist.EvidenceNationality && ev.Kind != watchlist.EvidenceBirth
+	return disagrees(ev) && ev.Kind != watchlist.EvidenceNationality && ev.Kind != watchlist.EvidenceBirth
 }
 
 // photoWouldTell reports whether the probe lacks a good photo of the person present, and one would count for the entry.

@@ -302,3 +302,21 @@ func TestBudgetHoldsForAMinority(t *testing.T) {
 		t.Errorf("%d of %d strangers of the minority are referred", referred, strangers)
 	}
 }
+
+func TestAgreeingPapersKeepTheirQuestions(t *testing.T) {
+	var all, agreeing prediction
+	all[answerParents], agreeing[answerParents] = new(histogram), new(histogram)
+	for bin := binOf(1); bin < binOf(4); bin++ {
+		all[answerParents][bin], agreeing[answerParents][bin] = 4, 2
+	}
+	short := limits{refer: 4, ask: 3}
+	short.divideQuestions(all, agreeing)
+	if short.ask != 2.3 || short.askDisagreeing != 3.7 {
+		t.Errorf("a short budget gives %+v", short)
+	}
+	ample := limits{refer: 4, ask: leastToAsk}
+	ample.divideQuestions(all, agreeing)
+	if ample.ask != leastToAsk || ample.askDisagreeing != leastToAsk {
+		t.Errorf("an ample budget gives %+v", ample)
+	}
+}

@@ -20,13 +20,17 @@ const (
 	enoughFMR    = 1e-4
 	// ownShare is the share of each budget that a country's own entries keep.
 	ownShare = 0.5
+	// agreeingShare is the share of the questions that papers without any disagreement keep. On a long list, namesakes of
+	// other nationalities would otherwise use up the questions that find a person under his own papers.
+	agreeingShare = 0.85
 	// predictedQuestions is the share of the budget for questions that the prediction spends. The rest is left for what
 	// it omits: merely similar names, and married names.
 	predictedQuestions = 0.95
 )
 
 // limits are the least LLRs at which the fused evidence refers a traveller, and at which papers raise a question.
-type limits struct{ refer, ask float64 }
+// askDisagreeing stands for ask where nationality or date of birth disagrees.
+type limits struct{ refer, ask, askDisagreeing float64 }
 
 // budgets say how the budgets for false alerts and for questions are spent on probes of one shape.
 type budgets struct {
@@ -39,7 +43,7 @@ type budgets struct {
 
 // leastBudgets hold where nothing is known of the list, or the probe has no name.
 var leastBudgets = func() budgets {
-	l := limits{refer: leastThreshold, ask: leastToAsk}
+	l := limits{refer: leastThreshold, ask: leastToAsk, askDisagreeing: leastToAsk}
 	return budgets{own: l, foreign: l, alone: l}
 }()
 
@@ -98,15 +102,38 @@ func (m *Matcher) spendBudgets(list *watchlist.ListMakeup, key budgetKey) (b bud
 	if key.calibration != "" {
 		faces = faceChances(m.spaces[0].calibration)
 	}
-	own := predictPapers(list, key.shape, faces != nil, func(e watchlist.EntryProfile) bool { return m.isOwn(e.Owner, e.Public) })
-	foreign := predictPapers(list, key.shape, faces != nil, func(e watchlist.EntryProfile) bool { return !m.isOwn(e.Owner, e.Public) })
+	isOwn := func(e watchlist.EntryProfile) bool { return m.isOwn(e.Owner, e.Public) }
+	isForeign := func(e watchlist.EntryProfile) bool { return !isOwn(e) }
+	own, ownAgreeing := predictPapers(list, key.shape, faces != nil, isOwn)
+	foreign, foreignAgreeing := predictPapers(list, key.shape, faces != nil, isForeign)
 
 	alerts := own.alerts(faces)
 	b.own.refer, b.foreign.refer, b.spent = divideBudget(alerts, foreign.alerts(faces), key.alerts, leastThreshold)
-	b.own.ask, b.foreign.ask, _ = divideBudget(own.questions(b.own.refer), foreign.questions(b.foreign.refer), key.questions, leastToAsk)
+	ownQuestions, foreignQuestions := own.questions(b.own.refer), foreign.questions(b.foreign.refer)
+	b.own.ask, b.foreign.ask, _ = divideBudget(ownQuestions, foreignQuestions, key.questions, leastToAsk)
 	b.alone.refer, _ = alerts.thresholdFor(key.alerts, leastThreshold)
 	b.alone.ask, _ = own.questions(b.alone.refer).thresholdFor(key.questions, leastToAsk)
+
+	b.own.divideQuestions(own, ownAgreeing)
+	b.foreign.divideQuestions(foreign, foreignAgreeing)
+	b.alone.divideQuestions(own, ownAgreeing)
 	return b
+}
+
+// divideQuestions divides the questions that l.ask would raise between the papers that agree and the others.
+func (l *limits) divideQuestions(all, agreeing prediction) {
+	first, rest := agreeing.questions(l.refer), all.questions(l.refer)
+	_, budget := rest.thresholdFor(math.Inf(1), l.ask)
+	l.askDisagreeing = l.ask
+	llr, spent := first.thresholdFor(agreeingShare*budget, leastToAsk)
+	if llr >= l.ask {
+		return
+	}
+	for bin := range rest {
+		rest[bin] -= first[bin]
+	}
+	l.askDisagreeing, _ = rest.thresholdFor(budget-spent, l.ask)
+	l.ask = llr
 }
 
 // divideBudget gives the thresholds of own and foreign entries, and what they spend together. One threshold serves

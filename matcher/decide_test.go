@@ -292,7 +292,8 @@ func TestThresholdIsTheSameOnAllNodes(t *testing.T) {
 	}
 	predict := func(x *biographic.Index) *histogram {
 		all := func(watchlist.EntryProfile) bool { return true }
-		return predictPapers(x.Makeup(), probeShape{birth: watchlist.BirthByDay}, false, all).alerts(nil)
+		papers, _ := predictPapers(x.Makeup(), probeShape{birth: watchlist.BirthByDay}, false, all)
+		return papers.alerts(nil)
 	}
 	if *predict(d.biographics) != *predict(rebuilt) {
 		t.Error("a rebuilt index predicts other false alerts")

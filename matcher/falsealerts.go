@@ -2,6 +2,7 @@ package matcher
 
 import (
 	"math"
+	"slices"
 
 	"vigie/matcher/score"
 	"vigie/watchlist"
@@ -90,10 +91,10 @@ func answersOf(e watchlist.EntryProfile, faces bool) (a answers) {
 // prediction holds the histograms of what strangers' papers are worth against some entries, by the answers that these can use.
 type prediction [answerSets]*histogram
 
-// nameCounts is a histogram of names in units of shareUnit.
-type nameCounts [llrBins]int64
+// nameCounts holds two histograms of names in units of shareUnit: of all strangers, and of those whose nationality does not disagree.
+type nameCounts struct{ all, agreeing [llrBins]int64 }
 
-func histogramOf(counts *nameCounts) *histogram {
+func histogramOf(counts *[llrBins]int64) *histogram {
 	h := new(histogram)
 	for bin, n := range counts {
 		h[bin] = float64(n) * shareUnit
@@ -102,8 +103,10 @@ func histogramOf(counts *nameCounts) *histogram {
 }
 
 // predictPapers predicts the evidence between a stranger's papers and those entries of the list that keep accepts.
-// faces tells that faces are compared.
-func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool) (p prediction) {
+// faces tells that faces are compared. The second result counts only the papers whose nationality and date of birth do not disagree.
+func predictPapers(
+	list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool,
+) (p, agreeing prediction) {
 	cal := score.Shipped()
 	var names [answerSets][watchlist.BirthByDay + 1]*nameCounts
 	var sameYear, dated int64
@@ -127,7 +130,7 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 				continue
 			}
 			if p[a] == nil {
-				p[a] = new(histogram)
+				p[a], agreeing[a] = new(histogram), new(histogram)
 			}
 			// Beside a date that is far off, it takes a photo to ask about a name or to refer it.
 			birthChances := cal.CloseBirthChances
@@ -135,10 +138,12 @@ func predictPapers(list *watchlist.ListMakeup, shape probeShape, faces bool, kee
 				birthChances = cal.BirthChances
 			}
 			births := birthChances(watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit)
-			p[a].add(histogramOf(counts).combine(births), lowestLLR, math.Inf(1))
+			p[a].add(histogramOf(&counts.all).combine(births), lowestLLR, math.Inf(1))
+			births = slices.DeleteFunc(slices.Clone(births), func(c score.Chance) bool { return c.LLR <= -undecided })
+			agreeing[a].add(histogramOf(&counts.agreeing).combine(births), lowestLLR, math.Inf(1))
 		}
 	}
-	return p
+	return p, agreeing
 }
 
 // addNameChances adds how strangers' names, nationalities, sexes and passports compare with one entry.
@@ -152,25 +157,29 @@ func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeSha
 			compatriot += score.OtherDocumentLLR
 		}
 	}
-	add := func(chances []score.Chance, llr float64) {
+	add := func(chances []score.Chance, llr float64, agrees bool) {
 		if e.HasSex {
 			llr += score.SexChance().LLR
 		}
 		for _, c := range chances {
-			counts[binOf(c.LLR+llr)] += int64(c.Share * max(1, e.Weight) / shareUnit)
+			bin, share := binOf(c.LLR+llr), int64(c.Share*max(1, e.Weight)/shareUnit)
+			counts.all[bin] += share
+			if agrees {
+				counts.agreeing[bin] += share
+			}
 		}
 	}
 	for _, words := range e.Names {
 		if !e.HasNationality {
-			add(cal.NameChances(words, short), 0)
+			add(cal.NameChances(words, short), 0, true)
 			continue
 		}
 		if !shape.nationality {
 			words = withoutNationality(words, e.Nationality)
 		}
 		same, others := cal.NameChancesByNationality(words, short, e.Nationality)
-		add(same, compatriot)
-		add(others, foreigner)
+		add(same, compatriot, true)
+		add(others, foreigner, foreigner > -undecided)
 	}
 }
 
