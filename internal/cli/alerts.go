@@ -99,7 +99,7 @@ func (c *AlertChange) Write(w io.Writer) {
 	if c == nil {
 		return
 	}
-	Row(w, "WHEN ENTRIES ALERT", "ALWAYS", "AFTER A QUESTION", "WITH A LISTED DOCUMENT", "NEVER")
+	Head(w, "WHEN ENTRIES ALERT", "ALWAYS", "AFTER A QUESTION", "WITH A LISTED DOCUMENT", "NEVER")
 	rows := func(label string, before, after client.AlertTally) {
 		if before != after {
 			Row(w, label+", before", before.Always, before.AfterQuestion, before.WithDocument, before.Never)

@@ -5,7 +5,7 @@
 //	if err != nil {
 //		return err
 //	}
-//	return env.Emit(users, func(w io.Writer) { cli.Row(w, "LOGIN", "ROLE") })
+//	return env.Emit(users, func(w io.Writer) { cli.Head(w, "LOGIN", "ROLE") })
 //
 // Commands use the streams and the environment of their Env only, so tests can run them in-process. They return errors
 // and never exit: Env.Exit turns the error into a message and an exit code. The commands themselves are in the

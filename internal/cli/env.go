@@ -24,6 +24,8 @@ type Env struct {
 	Version string
 
 	JSON bool
+	// Explain asks for the figures of a lead on a terminal too.
+	Explain bool
 	// ConfigFile and ContextFile are the values of --config and --context, or "".
 	ConfigFile  string
 	ContextFile string

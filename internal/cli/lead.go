@@ -9,6 +9,7 @@ import (
 	"text/tabwriter"
 
 	"vigie/api/client"
+	"vigie/internal/cli/terminal"
 )
 
 // PrintLead prints the outcome of a search, the candidates with their evidence, and the list and thresholds that were used.
@@ -19,11 +20,22 @@ func (env *Env) PrintLead(lead *client.Lead) error {
 // WriteLead is PrintLead for a command that prints English.
 func WriteLead(out io.Writer, lead *client.Lead) error {
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	(&Printer{w, English}).writeLead(lead)
+	(&Printer{Writer: w, Language: English}).writeLead(lead)
 	return w.Flush()
 }
 
 func (p *Printer) writeLead(lead *client.Lead) {
+	p.writeFindings(lead)
+	p.WriteNotice(lead.Notice)
+	p.WriteStamp(lead.Stamp)
+	Lines(p, p.PartnerAgeLines(lead.Stamp.Partners)...)
+	if !p.isShort {
+		p.writeFigures(lead)
+	}
+	p.Rowf("Query %s", lead.QueryId)
+}
+
+func (p *Printer) writeFindings(lead *client.Lead) {
 	p.writeOutcome(lead)
 	Lines(p, p.DescribeStampClock(lead.Stamp))
 	for _, c := range lead.Candidates {
@@ -45,12 +57,13 @@ func (p *Printer) writeLead(lead *client.Lead) {
 	for _, c := range lead.Cues {
 		p.Rowf("Note%s: %s", p.ShowCode(" (%s)", c.Code), p.Reason(c.Code, c.Reason))
 		if c.EntryId != "" {
-			p.Rowf("  listed person: entry %s%s", c.EntryId, p.formatIf(c.Score != 0, ", score %.3f", c.Score))
+			p.Rowf("  listed person: entry %s%s", c.EntryId, p.formatIf(c.Score != 0 && !p.isShort, ", score %.3f", c.Score))
 		}
 	}
-	p.WriteNotice(lead.Notice)
-	Row(p, p.StampLine(lead.Stamp))
-	Lines(p, p.PartnerAgeLines(lead.Stamp.Partners)...)
+}
+
+// writeFigures writes the thresholds and the timings of a search.
+func (p *Printer) writeFigures(lead *client.Lead) {
 	if d := lead.Decision; lead.Outcome != "" {
 		face := p.formatIf(d.FaceThreshold != 0, ", or a face from %.3f", d.FaceThreshold)
 		p.Rowf("Threshold: LLR %+.2f%s, for FPIR %g; %d ruled out", d.Threshold, face, d.TargetFpir, d.RuledOut)
@@ -61,7 +74,6 @@ func (p *Printer) writeLead(lead *client.Lead) {
 	if len(lead.Stages) > 0 { // Officers get no timings.
 		Row(p, p.StageLine(lead.Stages))
 	}
-	p.Rowf("Query %s", lead.QueryId)
 }
 
 // WriteNotice writes the node's reminder that a person decides. A reminder without a translation is better than none.
@@ -70,9 +82,9 @@ func (p *Printer) WriteNotice(english string) {
 	Row(p, text)
 }
 
-// ShowCode formats the code that goes with a sentence. Codes are English words, so other languages leave them to --json.
-func (l Language) ShowCode(format string, code any) string {
-	if l != English {
+// ShowCode formats the code that goes with a sentence. Codes are English words, so other languages and short leads leave them out.
+func (p *Printer) ShowCode(format string, code any) string {
+	if p.Language != English || p.isShort {
 		return ""
 	}
 	return fmt.Sprintf(format, code)
@@ -95,25 +107,28 @@ var answerFlags = map[client.SettleCode]string{
 func (p *Printer) writeOutcome(lead *client.Lead) {
 	passes := func(c client.Candidate) bool { return c.Threshold == client.CandidateThresholdAbove }
 	isUnsettled := func(c client.Candidate) bool { return c.Unsettled }
+	isEmpty := lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0
 	switch {
 	case slices.ContainsFunc(lead.Candidates, isUnsettled) && !slices.ContainsFunc(lead.Candidates, passes):
-		p.Rowf("REFER to the second line: a namesake could not be ruled out. The traveller is not a suspect.")
+		Highlight(p, terminal.Caution, p.Text("REFER to the second line: a namesake could not be ruled out. The traveller is not a suspect."))
 	case lead.Outcome == client.LeadOutcomeNotChecked:
-		p.Rowf("COULD NOT BE CHECKED: too little is known of the traveller. That is no ground for a referral.")
+		Highlight(p, terminal.Caution, p.Text("COULD NOT BE CHECKED: too little is known of the traveller. That is no ground for a referral."))
 	case lead.Outcome == client.LeadOutcomeRefer:
-		p.Rowf("REFER to the second line.")
+		Highlight(p, terminal.Alarm, p.Text("REFER to the second line."))
 	case len(lead.Objects) > 0 && len(lead.Candidates) == 0:
-		p.Rowf("LINKED OBJECT: nobody is identified.")
+		Highlight(p, terminal.Caution, p.Text("LINKED OBJECT: nobody is identified."))
 	case lead.Outcome == client.LeadOutcomeNeedMore:
-		p.Rowf("NEED MORE: a routine question, not a lead. Repeat the same search and add:")
+		Highlight(p, terminal.Caution, p.Text("NEED MORE: a routine question, not a lead. Repeat the same search and add:"))
 		for _, s := range lead.AskFor {
 			Row(p, strings.TrimRight("  "+p.Advice(s.Advice)+" "+answerFlags[s.Code], " "))
 			if question := client.Question(s.Code); question.Valid() {
 				Row(p, "    "+p.Text("if the traveller cannot answer: %s", "--cannot-answer "+strings.TrimSuffix(string(question), QuestionSuffix)))
 			}
 		}
-	case lead.Outcome == client.LeadOutcomeNone || len(lead.Candidates) == 0:
-		p.Rowf("No candidate at this operating point. That does not mean that the person is not wanted.")
+	case isEmpty && p.isShort:
+		Highlight(p, terminal.Strong, p.Text("NO LEAD. That does not mean that the person is not wanted."))
+	case isEmpty:
+		Highlight(p, terminal.Strong, p.Text("No candidate at this operating point. That does not mean that the person is not wanted."))
 	}
 	Lines(p, p.Advice(lead.Cleared.Advice))
 }
@@ -138,13 +153,30 @@ func (p *Printer) WriteCandidate(c client.Candidate, partners []client.PartnerAg
 		p.Rowf("%d. Unsettled namesake: only the second line sees the entry.", c.Rank)
 		return
 	}
-	figures := c.Prior != 0 || c.LogOdds != 0
-	action := p.Word(c.Action)
-	if c.MayHaveExpired {
-		action = p.Text("may have expired: check before acting")
+	if p.isShort {
+		p.writeShortCandidate(c)
+	} else {
+		p.writeFullCandidate(c)
 	}
+	if slices.ContainsFunc(partners, func(a client.PartnerAge) bool { return a.Origin == c.Origin.Country }) {
+		p.writeDetail("entry %s, a copy of an entry of %s (%s), which alone changes it", c.EntryId, c.Origin.Country, c.Origin.Authority)
+	} else {
+		p.writeDetail("entry %s", c.EntryId)
+	}
+}
+
+// describeAction says why a person is listed and what to do.
+func (l Language) describeAction(c client.Candidate) string {
+	if c.MayHaveExpired {
+		return l.Word(c.Category) + ", " + l.Text("may have expired: check before acting")
+	}
+	return l.Word(c.Category) + ", " + l.Word(c.Action)
+}
+
+func (p *Printer) writeFullCandidate(c client.Candidate) {
+	figures := c.Prior != 0 || c.LogOdds != 0
 	Row(p, fmt.Sprintf("%d.", c.Rank), p.describeCandidate(c), strings.ToUpper(p.Word(c.Band)),
-		p.formatIf(figures, "log odds %+.1f", c.LogOdds), p.Word(c.Category)+", "+action)
+		p.formatIf(figures, "log odds %+.1f", c.LogOdds), p.describeAction(c))
 	p.writeCandidateNotes(c)
 	for _, e := range c.Evidence {
 		Row(p, "", p.Text("  %s: %s", p.Word(e.Kind), p.describeEvidence(e)), p.formatIf(figures, "similarity %.3f", e.Score),
@@ -176,11 +208,6 @@ func (p *Printer) WriteCandidate(c client.Candidate, partners []client.PartnerAg
 	for _, s := range c.WouldSettle {
 		Row(p, "", p.Text("  would settle it: %s", p.Advice(s.Advice)), "", "", p.ShowCode("%s", s.Code))
 	}
-	if slices.ContainsFunc(partners, func(a client.PartnerAge) bool { return a.Origin == c.Origin.Country }) {
-		p.writeDetail("entry %s, a copy of an entry of %s (%s), which alone changes it", c.EntryId, c.Origin.Country, c.Origin.Authority)
-	} else {
-		p.writeDetail("entry %s", c.EntryId)
-	}
 }
 
 // describeCandidate says who is listed, after the marks that limit what the entry counts for.
@@ -209,13 +236,23 @@ func (l Language) describeCandidate(c client.Candidate) string {
 
 // writeDetail writes an indented line under a candidate's name.
 func (p *Printer) writeDetail(format string, args ...any) {
-	Row(p, "", "  "+p.Text(format, args...), "", "", "")
+	p.highlightDetail(terminal.Plain, p.Text(format, args...))
+}
+
+func (p *Printer) highlightDetail(style terminal.Style, text string) {
+	if p.isShort {
+		Highlight(p, style, "   "+text)
+	} else {
+		Highlight(p, style, "", "  "+text, "", "", "")
+	}
 }
 
 // writeCandidateNotes writes what the officer must know besides the evidence.
 func (p *Printer) writeCandidateNotes(c client.Candidate) {
+	if warnings := Words(p.Language, c.Warnings); warnings != "" {
+		p.highlightDetail(terminal.Alarm, p.Text("WARNING: %s", strings.ToUpper(strings.ReplaceAll(warnings, "_", " "))))
+	}
 	for _, note := range [][2]string{
-		{p.Word("WARNING"), strings.ToUpper(strings.ReplaceAll(Words(p.Language, c.Warnings), "_", " "))},
 		{p.Word("call"), c.Contact},
 		{p.Word("father"), c.Parents.Father},
 		{p.Word("mother"), c.Parents.Mother},
@@ -257,7 +294,7 @@ func (p *Printer) writeDocumentFinding(d client.DocumentFinding) {
 	if d.Specimen {
 		mark = p.Text("SPECIMEN ")
 	}
-	p.Rowf("DOCUMENT%s: %s", p.ShowCode(" (%s)", d.Kind), p.Advice(d.Notice))
+	Highlight(p, terminal.Caution, p.Text("DOCUMENT%s: %s", p.ShowCode(" (%s)", d.Kind), p.Advice(d.Notice)))
 	p.Rowf("  %sreported: %s %s %s, %s, %s, reference %s, report %s",
 		mark, d.Issuer, p.Word(d.Type), p.NumberRange(d.Number, d.NumberTo), p.Word(d.Status), d.Reported, d.Reference, d.ReportId)
 }
@@ -283,6 +320,11 @@ func StampLine(s client.Stamp) string { return English.StampLine(s) }
 
 // StampLine says which state of the list the node answered from.
 func (l Language) StampLine(s client.Stamp) string {
+	return Printable(l.Text("List: %d entries, index %d, state %.12s, %s old, %s, node %.8s",
+		s.Entries, s.AppliedIndex, s.StateHash, l.formatAge(s.AgeMs), l.describeListState(s), s.Node))
+}
+
+func (l Language) describeListState(s client.Stamp) string {
 	state := l.Text("connected")
 	if !s.Connected {
 		state = l.Text("CUT OFF from the cluster")
@@ -296,8 +338,7 @@ func (l Language) StampLine(s client.Stamp) string {
 	if s.Provisional > 0 {
 		state += l.Text(", with %d provisional entries of this node", s.Provisional)
 	}
-	return Printable(l.Text("List: %d entries, index %d, state %.12s, %s old, %s, node %.8s",
-		s.Entries, s.AppliedIndex, s.StateHash, l.formatAge(s.AgeMs), state, s.Node))
+	return state
 }
 
 // StageLine lists how long each stage of a search took.

@@ -15,17 +15,46 @@ import (
 	"github.com/spf13/pflag"
 	"golang.org/x/term"
 
+	"vigie/internal/cli/terminal"
 	"vigie/watchlist/plaintext"
 )
 
-// Emit prints v as JSON under --json. Otherwise it prints what table writes, with aligned columns.
+// Emit prints v as JSON under --json. Otherwise it prints what table writes, with aligned columns and within a terminal's width.
 func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	if env.JSON {
 		return env.EmitJSON(v)
 	}
+	if screen, ok := terminal.Detect(env.Out, env.Getenv); ok {
+		return writePage(env.Out, screen, table)
+	}
 	w := tabwriter.NewWriter(neutralWriter{env.Out}, 0, 4, 2, ' ', 0)
 	table(w)
 	return w.Flush()
+}
+
+func writePage(out io.Writer, screen terminal.Screen, table func(w io.Writer)) error {
+	page := &terminal.Page{Screen: screen}
+	table(page)
+	_, err := io.WriteString(out, page.Render())
+	return err
+}
+
+// findPage returns the page that w fills, or nil if w does not lead to a terminal.
+func findPage(w io.Writer) *terminal.Page {
+	if p, ok := w.(*Printer); ok {
+		return findPage(p.Writer)
+	}
+	page, _ := w.(*terminal.Page)
+	return page
+}
+
+// Fit returns text without control characters, and within the width of w if w is a terminal.
+func (env *Env) Fit(w io.Writer, text string) string {
+	text = plaintext.Neutralise(text)
+	if screen, ok := terminal.Detect(w, env.Getenv); ok {
+		return screen.Fit(text)
+	}
+	return text
 }
 
 // EmitJSON prints v as indented JSON.
@@ -36,14 +65,39 @@ func (env *Env) EmitJSON(v any) error {
 }
 
 // Row writes one row of a table. A cell of several lines goes on in its column, and no stored text can control the terminal.
-func Row(w io.Writer, cells ...any) {
-	rows := [][]string{make([]string, len(cells))}
+func Row(w io.Writer, cells ...any) { Highlight(w, terminal.Plain, cells...) }
+
+// Head writes the headings of a table. Each row of the table must have as many cells.
+func Head(w io.Writer, labels ...any) {
+	if page := findPage(w); page != nil {
+		page.AddHead(formatCells(labels)...)
+	} else {
+		Row(w, labels...)
+	}
+}
+
+func formatCells(cells []any) []string {
+	texts := make([]string, len(cells))
 	for i, c := range cells {
 		text := strings.TrimRight(cleanText(fmt.Sprint(c)), "\n")
 		// Where a cell begins the line, or is indented, its further lines must not pass for rows of their own.
 		if indent := len(text) - len(strings.TrimLeft(text, " ")); i == 0 || indent > 0 {
 			text = strings.ReplaceAll(text, "\n", "\n"+strings.Repeat(" ", min(indent, 4)+4))
 		}
+		texts[i] = text
+	}
+	return texts
+}
+
+// Highlight is Row with a style, which only a terminal shows.
+func Highlight(w io.Writer, style terminal.Style, cells ...any) {
+	texts := formatCells(cells)
+	if page := findPage(w); page != nil {
+		page.AddRow(style, texts...)
+		return
+	}
+	rows := [][]string{make([]string, len(cells))}
+	for i, text := range texts {
 		for n, line := range strings.Split(text, "\n") {
 			if n == len(rows) {
 				rows = append(rows, make([]string, len(cells)))
@@ -103,13 +157,13 @@ func (env *Env) Say(format string, args ...any) error {
 			Done string `json:"done"`
 		}{text})
 	}
-	_, err := fmt.Fprintln(env.Out, Printable(text))
+	_, err := fmt.Fprintln(env.Out, env.Fit(env.Out, Printable(text)))
 	return err
 }
 
 // Note prints one line on standard error.
 func (env *Env) Note(format string, args ...any) {
-	fmt.Fprintf(neutralWriter{env.Err}, format+"\n", args...)
+	fmt.Fprintln(env.Err, env.Fit(env.Err, fmt.Sprintf(format, args...)))
 }
 
 // IsTerminal reports whether w is a terminal.

@@ -6,11 +6,17 @@ import "io"
 type Printer struct {
 	io.Writer
 	Language
+	// isShort leaves the figures and codes out of leads.
+	isShort bool
+}
+
+func (env *Env) newPrinter(w io.Writer) *Printer {
+	return &Printer{Writer: w, Language: env.Language(), isShort: findPage(w) != nil && !env.Explain}
 }
 
 // Print is Emit for a command that is translated.
 func (env *Env) Print(v any, table func(w *Printer)) error {
-	return env.Emit(v, func(w io.Writer) { table(&Printer{w, env.Language()}) })
+	return env.Emit(v, func(w io.Writer) { table(env.newPrinter(w)) })
 }
 
 // Tell is Note for a command that is translated.
@@ -38,5 +44,5 @@ func (p *Printer) Head(labels ...string) {
 	for i, label := range labels {
 		cells[i] = p.Word(label)
 	}
-	Row(p, cells...)
+	Head(p, cells...)
 }

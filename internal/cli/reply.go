@@ -28,7 +28,7 @@ func (r Reply[T]) Emit(env *Env, table func(io.Writer, *T)) error {
 
 // Print is Emit for a command that is translated.
 func (r Reply[T]) Print(env *Env, table func(*Printer, *T)) error {
-	return r.Emit(env, func(w io.Writer, value *T) { table(&Printer{w, env.Language()}, value) })
+	return r.Emit(env, func(w io.Writer, value *T) { table(env.newPrinter(w), value) })
 }
 
 // Confirm returns err, or without one prints the command's result as Say does.

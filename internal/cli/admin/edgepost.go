@@ -65,7 +65,7 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.EdgePostList) {
-				cli.Row(w, "POST", "STATE", "RECORDS", "STEPS BEHIND", "ASKED")
+				cli.Head(w, "POST", "STATE", "RECORDS", "STEPS BEHIND", "ASKED")
 				for _, x := range list.Items {
 					behind, asked := "-", "-"
 					if !x.AskedAt.IsZero() {

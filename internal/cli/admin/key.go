@@ -71,7 +71,7 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.KeyList](env.Client().ListKeys(cmd.Context(), &client.ListKeysParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.KeyList) {
-				cli.Row(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
+				cli.Head(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
 				for _, k := range list.Items {
 					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt),
 						k.Revoked, cli.Dash(k.MadeBy))

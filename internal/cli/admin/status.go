@@ -56,7 +56,7 @@ func StatusCmd(env *cli.Env) *cobra.Command {
 // WriteStatus writes the report of 'vigie status': a table of the nodes, then a line for each component and each
 // warning.
 func WriteStatus(w io.Writer, st *client.ClusterStatus) {
-	cli.Row(w, "NODE", "ROLE", "STATE", "API", "CLUSTER", "LAG", "LIST AGE", "REACHABLE", "DISK", "CALIBRATION")
+	cli.Head(w, "NODE", "ROLE", "STATE", "API", "CLUSTER", "LAG", "LIST AGE", "REACHABLE", "DISK", "CALIBRATION")
 	for _, m := range st.Members {
 		state, lag, reach := "", "-", "-"
 		if m.Id == st.Leader {

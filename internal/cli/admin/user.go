@@ -74,7 +74,7 @@ func userListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.UserList](env.Client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.UserList) {
-				cli.Row(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID")
+				cli.Head(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID")
 				for _, u := range list.Items {
 					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id)
 				}
@@ -192,7 +192,7 @@ func passkeyListCmd(env *cli.Env) *cobra.Command {
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
 			reply := cli.Receive[client.PasskeyList](c.ListUserPasskeys(ctx, u.Id))
 			return reply.Emit(env, func(w io.Writer, list *client.PasskeyList) {
-				cli.Row(w, "ID", "NAME", "SYNCED", "CREATED", "LAST USED")
+				cli.Head(w, "ID", "NAME", "SYNCED", "CREATED", "LAST USED")
 				for _, k := range list.Items {
 					cli.Row(w, k.Id, k.Name, k.Synced, cli.FormatDate(k.CreatedAt), cli.FormatDate(k.UsedAt))
 				}

@@ -31,7 +31,7 @@ func modelsListCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			return env.Emit(models.Manifest(), func(w io.Writer) {
-				cli.Row(w, "FILE", "BYTES", "LICENCE", "SHA-256")
+				cli.Head(w, "FILE", "BYTES", "LICENCE", "SHA-256")
 				for _, f := range models.Manifest() {
 					cli.Row(w, f.Name, f.Size, f.Licence, f.SHA256)
 					if cards {
@@ -125,7 +125,7 @@ the recipe is checked and printed: a beginning for a recipe of your own.`,
 				return err
 			}
 			return env.Emit(recipes, func(w io.Writer) {
-				cli.Row(w, "RECIPE", "USE", "VALUES", "MODEL FILE", "LICENCE")
+				cli.Head(w, "RECIPE", "USE", "VALUES", "MODEL FILE", "LICENCE")
 				for i, r := range recipes {
 					cli.Row(w, names[i], r.Use, r.Output.Dim, r.File.Name, r.File.Licence)
 				}

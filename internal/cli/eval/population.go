@@ -196,7 +196,7 @@ func emitPopulation(env *cli.Env, file string, about watchlist.Population, group
 		cli.Row(w, "model", report.Model)
 		cli.Row(w, "basis", report.Basis)
 		cli.Row(w, "")
-		cli.Row(w, "GROUP", "PERSONS", "PHOTOS", "REFUSED", "PERSONS WITHOUT PHOTO")
+		cli.Head(w, "GROUP", "PERSONS", "PHOTOS", "REFUSED", "PERSONS WITHOUT PHOTO")
 		for _, g := range groups {
 			if g.Refused == nil {
 				cli.Row(w, g.Name, g.Persons, g.Photos)

@@ -104,7 +104,7 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 			params.Issuer = strings.ToUpper(params.Issuer)
 			reply := cli.Receive[client.ReportList](env.Client().ListReports(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, list *client.ReportList) {
-				cli.Row(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
+				cli.Head(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
 				for _, r := range list.Items {
 					cli.Row(w, r.Id, r.Type, cli.English.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported,
 						formatYesNo(r.Counts), cli.FormatDate(r.KeepUntil))

@@ -117,7 +117,7 @@ func (k *faceCheck) add(ctx context.Context, c *client.Client, finding client.Fa
 
 func (k *faceCheck) write(w io.Writer, cmd *cobra.Command, repair bool) {
 	if len(k.Items) > 0 {
-		cli.Row(w, "ENTRY", "FACE", "FINDING")
+		cli.Head(w, "ENTRY", "FACE", "FINDING")
 	}
 	for _, item := range k.Items {
 		switch {

@@ -48,7 +48,7 @@ func familyListCmd(env *cli.Env) *cobra.Command {
 				t.Items = slices.DeleteFunc(t.Items, func(f client.NameFamily) bool { return !wasExtended(f) })
 			}
 			return env.Emit(t, func(w io.Writer) {
-				cli.Row(w, "FAMILY", "PART", "SOURCE", "SPELLINGS")
+				cli.Head(w, "FAMILY", "PART", "SOURCE", "SPELLINGS")
 				for _, f := range t.Items {
 					cli.Row(w, f.Id, f.Part, truncate(f.Provenance), formatSpellings(f))
 				}

@@ -179,7 +179,7 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 			}
 			reply := cli.Receive[client.FamilyChangeList](env.Client().ListFamilyChanges(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, list *client.FamilyChangeList) {
-				cli.Row(w, "NUMBER", "KIND", "WHAT", "STATUS", "REVISION", "PROPOSED", "BY", "REVIEWED BY", "REASON")
+				cli.Head(w, "NUMBER", "KIND", "WHAT", "STATUS", "REVISION", "PROPOSED", "BY", "REVIEWED BY", "REASON")
 				for _, x := range list.Items {
 					cli.Row(w, x.Number, x.Kind, describeChange(&x), formatChangeStatus(&x), x.Revision, cli.FormatTime(x.ProposedAt),
 						fmt.Sprintf("%.13s", x.ProposedBy), cli.Dash(fmt.Sprintf("%.13s", x.ReviewedBy)), cli.Dash(truncate(x.Reason)))

@@ -46,7 +46,7 @@ line, for another system. 'vigie audit export' asks all nodes.`,
 			}
 			reply := cli.Receive[client.AuditPage](c.ListAudit(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, page *client.AuditPage) {
-				cli.Row(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
+				cli.Head(w, "SEQ", "TIME", "KIND", "OPERATION", "WHO", "ROLE", "PURPOSE", "OUTCOME", "INDEX", "THRESHOLD", "VERSIONS", "ENTRIES")
 				for _, e := range page.Items {
 					cli.Row(w, formatSeq(&e), cli.FormatTime(e.Time), e.Kind, e.Operation, fmt.Sprintf("%.13s", e.Principal),
 						cli.Dash(e.Role),

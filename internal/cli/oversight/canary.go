@@ -27,7 +27,7 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 			if len(args) == 0 {
 				reply := cli.Receive[client.CanaryList](c.ListCanaries(cmd.Context(), &client.ListCanariesParams{}))
 				return reply.Emit(env, func(w io.Writer, list *client.CanaryList) {
-					cli.Row(w, "ENTRY", "SINCE", "BY", "REASON")
+					cli.Head(w, "ENTRY", "SINCE", "BY", "REASON")
 					for _, x := range list.Items {
 						cli.Row(w, x.EntryId, cli.FormatTime(x.At), x.By, x.Reason)
 					}

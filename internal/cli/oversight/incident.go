@@ -79,7 +79,7 @@ func incidentListCmd(env *cli.Env) *cobra.Command {
 }
 
 func writeCases(w io.Writer, list *client.CaseList) {
-	cli.Row(w, "ID", "BEGAN", "CLOCK", "WHAT", "LAST")
+	cli.Head(w, "ID", "BEGAN", "CLOCK", "WHAT", "LAST")
 	for _, c := range list.Items {
 		last := ""
 		if n := len(c.Steps); n > 0 {

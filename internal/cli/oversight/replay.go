@@ -132,7 +132,7 @@ func writeReplay(w io.Writer, r *client.Replay) {
 	if len(r.Candidates) == 0 {
 		cli.Rowf(w, "No face of the list as of index %d reaches the threshold.", r.AsOfIndex)
 	} else {
-		cli.Row(w, "RANK", "ENTRY", "FACE", "SCORE", "LLR", "STATUS NOW", encoderHeading(r))
+		cli.Head(w, "RANK", "ENTRY", "FACE", "SCORE", "LLR", "STATUS NOW", encoderHeading(r))
 	}
 	for _, c := range r.Candidates {
 		face := c.FaceId

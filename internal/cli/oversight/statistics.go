@@ -38,7 +38,7 @@ What a node that is cut off has answered is added when it is back; the last line
 }
 
 func writeStatistics(w io.Writer, st *client.Statistics) {
-	cli.Row(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE",
+	cli.Head(w, "PERIOD", "POST", "SEARCHES", "LEADS", "POSSIBLE", "CONFIRMED", "NOT THE SAME", "INCONCLUSIVE",
 		"HALF DECIDED WITHIN", "90 % WITHIN")
 	count := func(n int64) string { return formatRounded(n, st.RoundedTo) }
 	for _, r := range st.Rows {

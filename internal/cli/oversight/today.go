@@ -65,7 +65,7 @@ var missingReasons = map[client.MissingActivityReason]string{
 }
 
 func writeToday(w io.Writer, day *client.Today, byHour bool) {
-	cli.Row(w, "POST", "HOUR", "SEARCHES", "LEADS", "REFERRALS", "HITS")
+	cli.Head(w, "POST", "HOUR", "SEARCHES", "LEADS", "REFERRALS", "HITS")
 	writePost := func(name string, p client.PostActivity) {
 		writeCounts := func(when string, c client.ActivityCounts) {
 			cli.Row(w, name, when, formatCount(c.Searches, p.SearchesComplete), formatCount(c.Leads, p.SearchesComplete),

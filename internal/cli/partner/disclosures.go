@@ -61,7 +61,7 @@ func partnerDisclosuresCmd(env *cli.Env) *cobra.Command {
 			params := &client.ListDisclosuresParams{}
 			reply := cli.Receive[client.PartnerDisclosureList](env.Client().ListDisclosures(cmd.Context(), args[0], params))
 			return reply.Emit(env, func(w io.Writer, l *client.PartnerDisclosureList) {
-				cli.Row(w, "ENTRY", "GROUPS", "SINCE", "BY", "REASON")
+				cli.Head(w, "ENTRY", "GROUPS", "SINCE", "BY", "REASON")
 				for _, d := range l.Items {
 					cli.Row(w, d.EntryId, cli.Join(d.Groups), cli.FormatDate(d.DecidedAt), d.DecidedBy, d.Reason)
 				}

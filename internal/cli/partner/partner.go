@@ -153,13 +153,13 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 			}
 			return env.Emit(out, func(w io.Writer) {
 				if name == "list" {
-					cli.Row(w, "COUNTRY", "NAME", "FINGERPRINT", "PAIRED")
+					cli.Head(w, "COUNTRY", "NAME", "FINGERPRINT", "PAIRED")
 					for _, x := range list.Items {
 						cli.Row(w, x.Country, x.Name, x.Fingerprint, cli.FormatTime(x.AddedAt))
 					}
 					return
 				}
-				cli.Row(w, "COUNTRY", "SEES", "STEPS", "VERIFIED", "ASKED HERE", "STATE", "ITS LIST HERE")
+				cli.Head(w, "COUNTRY", "SEES", "STEPS", "VERIFIED", "ASKED HERE", "STATE", "ITS LIST HERE")
 				for _, x := range list.Items {
 					f := x.Sending
 					cli.Row(w, x.Country, f.Records, f.Size, describeVerified(f), formatAgo(f.AskedAt), describeSending(f),

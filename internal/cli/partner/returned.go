@@ -32,7 +32,7 @@ new; so does one that was served under a sharing policy that is lost. See 'vigie
 				for _, u := range page.Unsettled {
 					writeUnsettled(w, &u)
 				}
-				cli.Row(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
+				cli.Head(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
 				for _, r := range page.Items {
 					cli.Row(w, r.Record, r.Revision, cli.Dash(strings.Join(r.From, " ")), cli.FormatTime(r.At), describeReturned(&r))
 				}

@@ -41,7 +41,7 @@ func calibrationHistoryCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			return env.Emit(cal.History, func(w io.Writer) {
-				cli.Row(w, "NUMBER", "TIME", "INDEX", "VERSION", "BEFORE", "OF", "BY", "REASON")
+				cli.Head(w, "NUMBER", "TIME", "INDEX", "VERSION", "BEFORE", "OF", "BY", "REASON")
 				for _, d := range cal.History {
 					cli.Row(w, d.Number, cli.FormatTime(d.At), d.Index, d.Version, cli.Dash(d.Previous), d.Model, fmt.Sprintf("%.13s", d.By), d.Reason)
 				}
@@ -221,20 +221,20 @@ func writeCalibrationChange(w io.Writer, c *client.CalibrationChange) {
 
 // writeReports writes three tables about the calibrations: operating points, cohorts and error rates.
 func writeReports(w io.Writer, list ...client.CalibrationReport) {
-	cli.Row(w, "CALIBRATION", "TARGET FPIR", "TEMPLATES", "FMR", "THRESHOLD", "MEASURED ON")
+	cli.Head(w, "CALIBRATION", "TARGET FPIR", "TEMPLATES", "FMR", "THRESHOLD", "MEASURED ON")
 	for _, r := range list {
 		op := r.OperatingPoint
 		cli.Row(w, r.Version, op.TargetFpir, op.GallerySize, fmt.Sprintf("%.3g", op.Fmr), fmt.Sprintf("%.4f", op.Threshold), r.Cohort)
 	}
 	cli.Row(w, "")
-	cli.Row(w, "CALIBRATION", "GROUP", "WEIGHT", "PERSONS", "PHOTOS", "MATED PAIRS", "IMPOSTOR PAIRS")
+	cli.Head(w, "CALIBRATION", "GROUP", "WEIGHT", "PERSONS", "PHOTOS", "MATED PAIRS", "IMPOSTOR PAIRS")
 	for _, r := range list {
 		for _, g := range r.Groups {
 			cli.Row(w, r.Version, g.Name, fmt.Sprintf("%.3f", g.Weight), g.Persons, g.Photos, g.MatedPairs, g.ImpostorPairs)
 		}
 	}
 	cli.Row(w, "")
-	cli.Row(w, "CALIBRATION", "TESTED", "GROUP", "MATED PAIRS", "IMPOSTOR PAIRS", "FNMR AT FMR 1E-3", "AT 1E-4",
+	cli.Head(w, "CALIBRATION", "TESTED", "GROUP", "MATED PAIRS", "IMPOSTOR PAIRS", "FNMR AT FMR 1E-3", "AT 1E-4",
 		"FMR AT SHARED THRESHOLD", "FNMR")
 	for _, r := range list {
 		for _, f := range r.Folds {

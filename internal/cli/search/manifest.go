@@ -157,7 +157,7 @@ func writeManifest(w *cli.Printer, m *client.ManifestResult) {
 	}
 	cli.Row(w)
 	w.WriteNotice(m.Notice)
-	cli.Row(w, w.StampLine(m.Stamp))
+	w.WriteStamp(m.Stamp)
 	cli.Lines(w, w.DescribeStampClock(m.Stamp))
 	cli.Lines(w, w.PartnerAgeLines(m.Stamp.Partners)...)
 	w.Rowf("Audited as %s", m.Id)

@@ -21,7 +21,7 @@ type probeFlags struct {
 	names, photos                                     []string
 	cannotAnswer, fromDocument                        []string
 	limit                                             int
-	explain, acceptErrors                             bool
+	acceptErrors                                      bool
 	minIndex                                          int64
 }
 
@@ -53,7 +53,7 @@ decides. Every search is audited with purpose and reason.`,
 	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	pf.StringVar(&f.reason, "reason", "", "why this person is searched now (required)")
 	pf.IntVar(&f.limit, "limit", 10, "most candidates to show, 1 to 50")
-	pf.BoolVar(&f.explain, "explain", false, "show how names were compared, word by word")
+	env.AddExplainFlag(pf)
 	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
 	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
 	cli.CompleteFlag(cmd, "from-document", statedFields)
@@ -187,7 +187,7 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 	typed := f.env.Typed()
 	req := client.MatchRequest{
 		Parents: client.Parents{Father: f.father, Mother: f.mother}, CannotAnswer: cannotAnswer, FromDocument: fromDocument,
-		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.explain, MinIndex: f.minIndex,
+		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.env.Explain, MinIndex: f.minIndex,
 		Sex: typed.Sex("--sex", f.sex), Nationality: typed.Country("--nationality", f.nationality),
 	}
 	if b := typed.Birth("--birth", f.birth); b.Date != "" {

@@ -101,7 +101,7 @@ func writeWebhookTrouble(w io.Writer, x *client.Webhook) {
 		return
 	}
 	fmt.Fprintf(w, "\nSET ASIDE for %s, until the receiver takes them or 'vigie hit webhook clear %[1]s' gives them up:\n", x.Name)
-	cli.Row(w, "RECORD", "CHANGED", "FAULT", "WEBHOOK-ID")
+	cli.Head(w, "RECORD", "CHANGED", "FAULT", "WEBHOOK-ID")
 	for _, m := range aside {
 		cli.Row(w, m.AdjudicationId, cli.FormatTime(m.ChangedAt), m.Fault, m.Id)
 	}
@@ -116,7 +116,7 @@ func webhookListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.WebhookList](env.Client().ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.WebhookList) {
-				cli.Row(w, "WEBHOOK", "SINCE", "FAULT", "ADDRESS")
+				cli.Head(w, "WEBHOOK", "SINCE", "FAULT", "ADDRESS")
 				for _, x := range list.Items {
 					cli.Row(w, x.Name, cli.FormatTime(x.At), cli.Dash(x.Fault), x.Url)
 				}
