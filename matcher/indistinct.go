@@ -24,7 +24,9 @@ func (m *Matcher) ToAdd(e *watchlist.Entry) []watchlist.Settle {
 	if m.c.Biographics == nil {
 		return nil
 	}
-	return m.newForecaster(m.recentMakeup(m.c.Biographics.Profile(e).Entries)).forecast(e).ToAdd
+	// An empty entry's profile gives the length of the list, and no name has to be read for it.
+	entries := m.c.Biographics.Profile(&watchlist.Entry{}).Entries
+	return m.newForecaster(m.recentMakeup(entries)).forecast(e).ToAdd
 }
 
 // forecaster tries an entry's own person at a first line's desk, by the code that decides real searches.

@@ -71,7 +71,8 @@ func Country(text string) (watchlist.Country, *Error) {
 func readCountry(text string) ([]watchlist.Country, *Error) {
 	name := key(text)
 	names := countryNames()
-	for _, k := range []string{name, countryTitle.ReplaceAllString(name, ""), stemDemonym(countryTitle.ReplaceAllString(name, ""))} {
+	bare := countryTitle.ReplaceAllString(name, "")
+	for _, k := range []string{name, bare, stemDemonym(bare)} {
 		switch found := names[k]; {
 		case len(found) == 1:
 			return found, nil

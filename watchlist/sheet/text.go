@@ -134,4 +134,7 @@ var misread = regexp.MustCompile(`[\x{FFFD}\x{80}-\x{9F}‚ˆ‰‡]|` +
 	`[a-zà-ÿ][ŠŽ]|[À-ÖØ-öø-ÿ]{3}`)
 
 // Misread reports whether a name shows such traces.
-func Misread(name string) bool { return misread.MatchString(name) }
+func Misread(name string) bool {
+	// Every trace has a character beyond ASCII, and the pattern is slow.
+	return strings.ContainsFunc(name, func(r rune) bool { return r >= utf8.RuneSelf }) && misread.MatchString(name)
+}
