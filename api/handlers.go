@@ -134,6 +134,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	guard := &request.Guard{
 		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
 		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
+		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
 }

@@ -225,7 +225,7 @@ func TestMatchForm(t *testing.T) {
 		name, code string
 		a          ask
 	}{
-		{"photo before the probe", "malformed_form", send(photo, probe)},
+		{"no probe", "malformed_form", send(photo)},
 		{"two probes", "malformed_form", send(probe, probe, photo)},
 		{"five photos", "malformed_form", send(probe, photo, photo, photo, photo, photo)},
 		{"another part", "malformed_form", send(probe, photo, filePart{"extra", mediaJPEG, "x"})},
@@ -233,7 +233,7 @@ func TestMatchForm(t *testing.T) {
 		{"nothing", "malformed_form", ask{method: "POST", path: "/v1/match", role: officer, kind: "multipart/form-data; boundary=x", body: "--x--"}},
 		{"cut off", "malformed_form", ask{method: "POST", path: "/v1/match", role: officer, kind: "multipart/form-data; boundary=x", body: "--x\r\nContent-Disposition: form-data; name=probe\r\nContent-Type: application/json\r\n\r\n{"}},
 		{"probe that is no JSON", "malformed_json", send(filePart{"probe", request.MediaJSON, "{"}, photo)},
-		{"probe as text", "unsupported_media_type", send(filePart{"probe", "text/plain", "{}"}, photo)},
+		{"probe as XML", "unsupported_media_type", send(filePart{"probe", "text/xml", "{}"}, photo)},
 		{"probe without purpose", "invalid_request", send(filePart{"probe", request.MediaJSON, `{"reason":"abc"}`}, photo)},
 		{
 			"probe with photos", "invalid_request",

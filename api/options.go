@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"fmt"
 	"log/slog"
+	"net"
 	"runtime"
 	"time"
 
@@ -23,6 +24,10 @@ type Options struct {
 	// TLS is the server's certificate and settings; nil serves plain HTTP, for
 	// tests and for loopback only. Versions below TLS 1.3 are refused.
 	TLS *tls.Config
+	// TrustedProxies are the reverse proxies whose X-Forwarded-For header names the client; default none.
+	TrustedProxies []net.IP
+	// MetricsNeedKey makes /metrics ask clients on this machine for a credential too. So does a trusted proxy.
+	MetricsNeedKey bool
 	// Logger receives one line per request; default: discard.
 	Logger *slog.Logger
 	// Registry holds the metrics that /metrics shows; default: a new one.

@@ -61,12 +61,25 @@ func New(deps Deps, options Options) (*Server, error) {
 	return s, nil
 }
 
+// chooseIPExtractor believes a forwarding header only from the given proxies. The limits on failed sign-ins go by the
+// client's address, so without that header all clients of a proxy would share them.
+func chooseIPExtractor(proxies []net.IP) echo.IPExtractor {
+	if len(proxies) == 0 {
+		return echo.ExtractIPDirect()
+	}
+	trust := []echo.TrustOption{echo.TrustLoopback(false), echo.TrustLinkLocal(false), echo.TrustPrivateNet(false)}
+	for _, ip := range proxies {
+		bits := 8 * len(ip)
+		trust = append(trust, echo.TrustIPRange(&net.IPNet{IP: ip, Mask: net.CIDRMask(bits, bits)}))
+	}
+	return echo.ExtractIPFromXFFHeader(trust...)
+}
+
 // newRouter builds the echo instance: the contract's routes behind all middleware, and the console.
 func (s *Server) newRouter(h *handlers) *echo.Echo {
 	e := echo.New()
 	e.HideBanner, e.HidePort = true, true
-	// Forwarding headers are never trusted: the peer's address is the address.
-	e.IPExtractor = echo.ExtractIPDirect()
+	e.IPExtractor = chooseIPExtractor(s.opt.TrustedProxies)
 	e.HTTPErrorHandler = func(err error, ec echo.Context) {
 		// The pipeline answers every error; nothing gets here but a broken connection.
 		s.opt.Logger.Debug("unanswered error", slog.String("type", fmt.Sprintf("%T", err)), slog.Bool("committed", ec.Response().Committed))

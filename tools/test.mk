@@ -34,7 +34,7 @@ STAGES = $(MAKE) --no-print-directory -j1
 .PHONY: test-nodlib test-once test-cgo test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64
 
 # One run of make installs packages once, so a target names what its later stages need.
-test test-slow test-e2e: APT += chromium-headless-shell swtpm nginx-light
+test test-slow test-e2e: APT += chromium-headless-shell swtpm nginx-light curl
 test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector, the main journeys
 	@$(MAKE) --no-print-directory -j2 lint build models demo-faces mrz-oracle
 	@$(STAGES) quick-unit quick-race quick-e2e quick-console
@@ -90,7 +90,7 @@ quick-e2e: build models demo-faces
 var/vigie-shifted: $(CONSOLE)
 	tools/shifted.sh $@
 
-slow-e2e e2e test-long: APT += swtpm nginx-light
+slow-e2e e2e test-long: APT += swtpm nginx-light curl
 slow-e2e: build models demo-faces var/vigie-shifted
 	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
 

@@ -36,6 +36,10 @@ func (c *Config) check() []finding {
 		"use 3 to 300 bytes, or nothing")
 	add(c.Node.DataDir == "", "node.data_dir", "name the folder for the node's data, such as /var/lib/vigie")
 	add(c.Node.ClusterKeyFile == c.Node.NodeKeyFile, "node.node_key_file", "the node key and the cluster key need a file each")
+	add((c.API.CertificateFile == "") != (c.API.KeyFile == ""), "api.key_file", "set both certificate_file and key_file, or neither")
+	for _, proxy := range c.API.TrustedProxies {
+		add(net.ParseIP(proxy) == nil, "api.trusted_proxies", "use IP addresses, such as 127.0.0.1")
+	}
 	if err := seal.CheckSource(c.Node.MasterKey); err != nil {
 		add(true, "node.master_key", err.Error())
 	}

@@ -19,6 +19,7 @@ type Config struct {
 	Origin    Origin    `yaml:"origin"`
 	Listen    Listen    `yaml:"listen"`
 	Advertise Advertise `yaml:"advertise"`
+	API       API       `yaml:"api"`
 	SignIn    SignIn    `yaml:"sign_in"`
 	Link      Link      `yaml:"link"`
 	Faces     Faces     `yaml:"faces"`
@@ -108,6 +109,19 @@ type Advertise struct {
 	// Hosts are further host names and addresses for the API certificate, such
 	// as "vigie.dakar.example"; default none. localhost is always in it.
 	Hosts []string `yaml:"hosts"`
+}
+
+// API fits the HTTPS interface into an organisation's network.
+type API struct {
+	// CertificateFile and KeyFile hold the organisation's own certificate chain and its key as PEM; default none. The node
+	// shows that certificate to clients that ask for one of its host names, and reads both files again on SIGHUP.
+	CertificateFile string `yaml:"certificate_file"`
+	KeyFile         string `yaml:"key_file"`
+	// TrustedProxies are the IP addresses of reverse proxies whose X-Forwarded-For header names the client; default none.
+	TrustedProxies []string `yaml:"trusted_proxies"`
+	// MetricsNeedKey makes /metrics ask clients on this machine for a key too. It is off in a file that lacks it, so that
+	// older scrapers keep working, and on in a new file.
+	MetricsNeedKey bool `yaml:"metrics_need_key"`
 }
 
 // Link tunes heartbeats and transfers to the network between nodes.
@@ -273,6 +287,8 @@ func (c *Config) resolve() {
 	}
 	c.Node.ClusterKeyFile = abs(c.Node.ClusterKeyFile)
 	c.Node.NodeKeyFile = abs(c.Node.NodeKeyFile)
+	c.API.CertificateFile = abs(c.API.CertificateFile)
+	c.API.KeyFile = abs(c.API.KeyFile)
 	c.Faces.ModelsDir = abs(c.Faces.ModelsDir)
 	c.Match.Population = abs(c.Match.Population)
 	c.Faces.Second.resolve(abs)

@@ -23,6 +23,7 @@ func TestExampleHoldsTheDefaults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	want.API.MetricsNeedKey = true // Only new files have it on.
 	if d := cmp.Diff(want, got, cmp.AllowUnexported(Config{}), cmpopts.EquateEmpty()); d != "" {
 		t.Errorf("the example differs from the defaults (-default +example):\n%s", d)
 	}
@@ -30,7 +31,7 @@ func TestExampleHoldsTheDefaults(t *testing.T) {
 		t.Errorf("only %d comments survived", n)
 	}
 	for _, k := range []string{
-		"Node", "Origin", "Listen", "Advertise", "SignIn", "Provider", "Link", "Faces", "Second", "Match", "Retention", "Watch", "Log",
+		"Node", "Origin", "Listen", "Advertise", "API", "SignIn", "Provider", "Link", "Faces", "Second", "Match", "Retention", "Watch", "Log",
 	} {
 		for _, key := range keysOf(k) {
 			if !strings.Contains(string(b), "  "+key+":") {

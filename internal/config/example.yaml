@@ -69,6 +69,18 @@ advertise:
   # Further host names and addresses for the API certificate.
   hosts: []
 
+api:
+  # Your organisation's own certificate chain and its key (PEM), so that tablets need no
+  # private authority. Clients that ask for one of its host names get it, and all others
+  # the cluster's. SIGHUP reads both files again.
+  certificate_file: ""
+  key_file: ""
+  # IP addresses of reverse proxies whose X-Forwarded-For header names the client.
+  trusted_proxies: []
+  # /metrics asks clients on this machine for a key too, since a proxy may be one of them.
+  # A file without this line leaves it off.
+  metrics_need_key: true
+
 # How people sign in. The same on all nodes.
 sign_in:
   # Passkeys: the host name at which people open the console, or a domain that holds those

@@ -36,8 +36,18 @@ func (s *server) openAPI(ctx context.Context) error {
 	if _, err := certs.get(nil); err != nil {
 		return fmt.Errorf("issue the API certificate: %w", err)
 	}
+	chooseCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+		if own := s.ownCert.findFor(hello.ServerName); own != nil {
+			return own, nil
+		}
+		return certs.get(hello)
+	}
+	var proxies []net.IP
+	for _, proxy := range s.conf.API.TrustedProxies {
+		proxies = append(proxies, net.ParseIP(proxy))
+	}
 	s.api, err = api.New(s.apiDeps(), api.Options{
-		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: certs.get},
+		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: chooseCertificate},
 		Contract:      s.contract,
 		SignIn:        signIn,
 		Post:          postName(s.conf.Node.Post, s.node.Home()),
@@ -52,6 +62,9 @@ func (s *server) openAPI(ctx context.Context) error {
 		FacesSpent:    s.detector.FacesSpent,
 		Logger:        s.log,
 		Registry:      s.metrics,
+
+		TrustedProxies: proxies,
+		MetricsNeedKey: s.conf.API.MetricsNeedKey,
 	})
 	if err != nil {
 		return err
@@ -73,7 +86,7 @@ func (s *server) apiDeps() api.Deps {
 	deadlines.registerMetrics(s.metrics)
 	alerts := s.newAlertCounter()
 	alerts.registerMetrics(s.metrics)
-	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile)}
+	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile), s.ownCert}
 	calendar.registerMetrics(s.metrics)
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
 	ordered := postAdapter{reg, node.Home}

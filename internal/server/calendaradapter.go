@@ -18,6 +18,7 @@ type calendarAdapter struct {
 	log  *slog.Logger
 	// providerEnd is when the configured authority of the identity provider ends, or zero.
 	providerEnd time.Time
+	ownCert     *ownCertificate
 }
 
 // ConfirmDate implements api.Calendar. A doubt that lasts although a witness is heard is not ended even for a moment, since one

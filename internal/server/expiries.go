@@ -14,8 +14,8 @@ import (
 	"vigie/watchlist"
 )
 
-// expirySources finds, by kind, everything whose end stops work. Accounts and partners' cards have no end, and the API's certificate
-// is issued daily. The map is only read.
+// expirySources finds, by kind, everything whose end stops work. Accounts and partners' cards have no end, and the cluster issues
+// its certificate for the API daily. The map is only read.
 var expirySources = map[string]func(calendarAdapter) ([]api.Expiry, error){
 	"authority":           calendarAdapter.findAuthorityEnd,
 	"node_certificate":    calendarAdapter.findNodeEnd,
@@ -23,6 +23,7 @@ var expirySources = map[string]func(calendarAdapter) ([]api.Expiry, error){
 	"partner_certificate": calendarAdapter.findPartnerEnds,
 	"api_key":             calendarAdapter.findKeyEnds,
 	"provider_authority":  func(a calendarAdapter) ([]api.Expiry, error) { return []api.Expiry{{At: a.providerEnd}}, nil },
+	"api_certificate":     func(a calendarAdapter) ([]api.Expiry, error) { return []api.Expiry{{At: a.ownCert.readEnd()}}, nil },
 }
 
 // ListExpiries implements api.Calendar. A clock in doubt may be right, so what would end by it is announced too.

@@ -6,8 +6,11 @@ import (
 	"fmt"
 	"log/slog"
 	"net"
+	"os"
+	"os/signal"
 	"slices"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -46,6 +49,7 @@ type server struct {
 	conf    *config.Config
 	version string
 	log     *slog.Logger
+	ownCert *ownCertificate
 	metrics *prometheus.Registry
 	// closers stop the components that have started, and run in reverse order.
 	closers []func() error
@@ -82,8 +86,18 @@ var errRebuild = errors.New("the registry is made anew")
 // Run runs a node until ctx ends. When the node repairs its registry, Run starts all components again, because the
 // indexes must keep nothing of the damaged state.
 func Run(ctx context.Context, conf *config.Config, version string, log *slog.Logger) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+	own := &ownCertificate{files: conf.API}
+	if err := own.load(time.Now()); err != nil {
+		return err
+	}
+	go own.reloadOn(ctx, hangups, log)
 	for {
-		s := &server{conf: conf, version: version, log: log, metrics: prometheus.NewRegistry()}
+		s := &server{conf: conf, version: version, log: log, ownCert: own, metrics: prometheus.NewRegistry()}
 		err := s.run(ctx)
 		if !errors.Is(err, cluster.ErrSetAside) && err != errRebuild { // A failed stop ends the node.
 			return err

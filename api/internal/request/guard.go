@@ -27,6 +27,8 @@ type Guard struct {
 	CheckBudget func(ec echo.Context, c *Call) error
 	// NeedsPasskey reports whether an account must add a passkey before anything else.
 	NeedsPasskey func(who *auth.Identity) (bool, error)
+	// MetricsNeedKey closes /metrics to clients on this machine that have no credential.
+	MetricsNeedKey bool
 
 	origin http.CrossOriginProtection
 }
@@ -63,7 +65,8 @@ func (g *Guard) authorise(next echo.HandlerFunc) echo.HandlerFunc {
 }
 
 func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
-	if c.Operation.Permission == auth.Public || c.Operation.Permission == auth.MetricsRead && isFromLoopback(ec.Request()) {
+	isLocalScrape := c.Operation.Permission == auth.MetricsRead && !g.MetricsNeedKey && isFromLoopback(ec.Request())
+	if c.Operation.Permission == auth.Public || isLocalScrape {
 		return nil
 	}
 	credential, cookie := readCredential(ec.Request())

@@ -2,6 +2,7 @@ package request
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -63,10 +64,11 @@ func nextPart(r *multipart.Reader) (*multipart.Part, string, error) {
 	return p, p.FormName(), nil
 }
 
-// readJSONPart reads, checks and binds a JSON part.
+// readJSONPart reads, checks and binds a JSON part. It may have a generic type or none, as curl and browsers send it.
 func (ps *Photos) readJSONPart(p *multipart.Part, schema, base string, dst any) error {
-	if media, _, err := mime.ParseMediaType(p.Header.Get("Content-Type")); err != nil || media != MediaJSON {
-		return Fail("unsupported_media_type")
+	media, _, _ := mime.ParseMediaType(cmp.Or(p.Header.Get("Content-Type"), MediaJSON))
+	if media != MediaJSON && media != "text/plain" && media != "application/octet-stream" {
+		return FailDetail("unsupported_media_type", "The part '"+p.FormName()+"' has another type than JSON: send it as application/json.")
 	}
 	b, err := readPart(p, maxFormJSON, Fail("body_too_large"))
 	if err != nil {
@@ -102,7 +104,10 @@ var photoNames = map[string]gen.PhotoInputSource{
 // ReadProbeForm reads a form with a probe part, which must fit a schema of the contract, into dst. It appends the photo parts to
 // photos, which is dst's list.
 func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, photos *[]gen.PhotoInput) error {
-	for n := 0; ; n++ {
+	var parts []gen.PhotoInput
+	hasProbe := false
+	malformed := FailDetail("malformed_form", "Send one part named probe, and one to four named photo, live_photo or document_photo.")
+	for {
 		p, name, err := nextPart(r)
 		if errors.Is(err, io.EOF) {
 			break
@@ -111,25 +116,27 @@ func (ps *Photos) ReadProbeForm(r *multipart.Reader, schema string, dst any, pho
 		}
 		source, isPhoto := photoNames[name]
 		switch {
-		case n == 0 && name == "probe":
+		case !hasProbe && name == "probe":
+			hasProbe = true
 			err = ps.readJSONPart(p, schema, "", dst)
 			if err == nil && len(*photos) > 0 {
 				err = FailField("invalid_request", "/photos", "not_here", "a form has photos as parts")
 			}
-		case n > 0 && n <= MaxPhotos && isPhoto:
+		case isPhoto && len(parts) < MaxPhotos:
 			var b []byte
-			b, err = ps.readPhotoPart(p, "/photos/"+strconv.Itoa(n-1))
-			*photos = append(*photos, gen.PhotoInput{Image: b, Source: source})
+			b, err = ps.readPhotoPart(p, "/photos/"+strconv.Itoa(len(parts)))
+			parts = append(parts, gen.PhotoInput{Image: b, Source: source})
 		default:
-			err = Fail("malformed_form")
+			err = malformed
 		}
 		if err != nil {
 			return err
 		}
 	}
-	if len(*photos) == 0 {
-		return Fail("malformed_form")
+	if !hasProbe || len(parts) == 0 {
+		return malformed
 	}
+	*photos = parts
 	return nil
 }
 

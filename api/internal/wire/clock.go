@@ -52,6 +52,11 @@ var expiryWords = map[string]gen.Advice{
 		En: "The identity provider's authority%s. Replace sign_in.provider.ca_file and restart the node.",
 		Pt: "A autoridade do fornecedor de identidade%s. Substitua sign_in.provider.ca_file e reinicie o nó.",
 	},
+	"api_certificate": {
+		Fr: "Le certificat HTTPS de ce nœud%s. Remplacez api.certificate_file et api.key_file, puis « systemctl reload vigie ».",
+		En: "This node's HTTPS certificate%s. Replace api.certificate_file and api.key_file, then 'systemctl reload vigie'.",
+		Pt: "O certificado HTTPS deste nó%s. Substitua api.certificate_file e api.key_file, depois «systemctl reload vigie».",
+	},
 	"api_key": {
 		Fr: "La clé d'API%s. Un administrateur la remplace : « vigie key create », puis « vigie key revoke ».",
 		En: "The API key%s. An administrator replaces it: 'vigie key create', then 'vigie key revoke'.",

@@ -91,21 +91,18 @@ func openStreamDesk(t *testing.T, c *clustertest.Cluster) (*desk, *eventSource) 
 	return d, &eventSource{t: t, client: &http.Client{Transport: c.Client().Transport}, url: c.URL(0), token: readToken(d.second)}
 }
 
-// startNginx puts nginx with its default buffering before a node, and returns its URL.
-func startNginx(t *testing.T, upstream string) string {
+// startNginx runs nginx with one server block, which listens at an address.
+func startNginx(t *testing.T, address, server string) {
 	const program = "/usr/sbin/nginx"
 	if _, err := os.Stat(program); err != nil {
 		loudSkip(t, "nginx is not installed")
 	}
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
-	address, dir := free.Addr().String(), t.TempDir()
-	must(t, free.Close())
+	dir := t.TempDir()
 	config := writeFile(t, filepath.Join(dir, "nginx.conf"), fmt.Appendf(nil, `daemon off; master_process off; pid pid; events {}
 http {
   access_log off; client_body_temp_path a; proxy_temp_path b; fastcgi_temp_path c; uwsgi_temp_path d; scgi_temp_path e;
-  server { listen %s; location / { proxy_pass %s; proxy_ssl_protocols TLSv1.3; } }
-}`, address, upstream))
+  %s
+}`, server))
 	cmd := exec.CommandContext(t.Context(), program, "-p", dir, "-c", config, "-e", "stderr")
 	cmd.Stderr = os.Stderr
 	must(t, cmd.Start())
@@ -114,14 +111,16 @@ http {
 		conn, err := net.Dial("tcp", address)
 		return err == nil && conn.Close() == nil
 	})
-	return "http://" + address
 }
 
 func TestE2EStreamBehindNginx(t *testing.T) {
 	t.Parallel()
 	d, stream := openStreamDesk(t, startNodes(t, clustertest.Options{Nodes: 1}))
 	d.enrols(referredName, watchlist.ActionArrest)
-	stream.client, stream.url = &http.Client{}, startNginx(t, stream.url)
+	address := freeAddr(t)
+	// This block leaves nginx its default buffering.
+	startNginx(t, address, fmt.Sprintf("server { listen %s; location / { proxy_pass %s; proxy_ssl_protocols TLSv1.3; } }", address, stream.url))
+	stream.client, stream.url = &http.Client{}, "http://"+address
 	stream.checkResumes(d, func() {})
 }
 

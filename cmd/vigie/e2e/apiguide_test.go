@@ -1,0 +1,76 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/cluster/clustertest"
+)
+
+const apiGuide = "docs/guide/api.md"
+
+// readCodeBlock returns the first block of a language in a page.
+func readCodeBlock(t *testing.T, page, language string) string {
+	_, rest, found := strings.Cut(string(readFile(t, filepath.Join(repoRoot, page))), "```"+language+"\n")
+	if !found {
+		t.Fatalf("%s has no %s block", page, language)
+	}
+	block, _, _ := strings.Cut(rest, "```")
+	return block
+}
+
+// TestE2EAPIGuide types the guide's curl commands and runs its Go program.
+func TestE2EAPIGuide(t *testing.T) {
+	t.Parallel()
+	models, portraits := needFaces(t)
+	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models})
+	admin, dir := newCLI(t, c), t.TempDir()
+	writeFile(t, filepath.Join(dir, "ca.pem"), readFile(t, c.Admin.CAFile))
+	for _, name := range []string{"wanted.jpg", "traveller.jpg"} {
+		writeFile(t, filepath.Join(dir, name), readFile(t, filepath.Join(portraits, "profile-picture-1.jpg")))
+	}
+	createKey := func(role string) string {
+		return regexp.MustCompile(`vk_\S+`).FindString(admin.ok("key", "create", role, "--role", role))
+	}
+	env := append(os.Environ(), "KEY="+createKey("officer"), "ADMIN_KEY="+createKey("administrator"), "no_proxy=*")
+	inDays := func(days int) string { return time.Now().AddDate(0, 0, days).Format(time.DateOnly) }
+	local := strings.NewReplacer("127.0.0.1:8443", c.Addr(0), "2026-11-23", inDays(-2), "2027-11-23", inDays(300))
+	run := func(script string) string {
+		t.Helper()
+		cmd := exec.CommandContext(t.Context(), "sh", "-ec", script)
+		cmd.Dir, cmd.Env = dir, env
+		out, err := cmd.CombinedOutput()
+		if err != nil {
+			t.Fatalf("%s: %v\n%s", script, err, out)
+		}
+		return string(out)
+	}
+	curl := func(words string) string {
+		t.Helper()
+		return run(local.Replace(strings.Join(documented(t, apiGuide, words), "\n")) + " -sS --fail-with-body")
+	}
+
+	admin.has(curl("first call"), `"outcome":"none"`)
+	env = append(env, "ID="+regexp.MustCompile(`SEN-[0-9a-f-]{36}`).FindString(curl("Idempotency-Key")))
+	admin.has(curl("PATCH"), `"nationalities":["SEN"]`)
+	curl("wanted.jpg")
+	admin.has(curl("traveller.jpg"), `"outcome":"refer"`)
+	admin.has(curl("/withdraw"), `"status":"withdrawn"`)
+	admin.has(curl("traveller.jpg"), `"outcome":"none"`)
+
+	root, err := filepath.Abs(repoRoot)
+	must(t, err)
+	writeFile(t, filepath.Join(dir, "main.go"), []byte(local.Replace(readCodeBlock(t, apiGuide, "go"))))
+	// The checkout's sums and -mod=mod stand in for 'go mod tidy', which would download the tests of every dependency.
+	writeFile(t, filepath.Join(dir, "go.sum"), readFile(t, filepath.Join(root, "go.sum")))
+	run("go mod init example.org/gate")
+	run(strings.Replace(documented(t, apiGuide, "go mod edit")[0], "/path/to/vigie", root, 1))
+	admin.has(run("go run -mod=mod ."), "none\n")
+}
