@@ -59,10 +59,10 @@ func TestE2EAPIGuide(t *testing.T) {
 
 	admin.has(curl("first call"), `"outcome":"none"`)
 	env = append(env, "ID="+regexp.MustCompile(`SEN-[0-9a-f-]{36}`).FindString(curl("Idempotency-Key")))
-	admin.has(curl("PATCH"), `"nationalities":["SEN"]`)
+	admin.has(curl("PATCH"), `"revision":2`)
 	curl("wanted.jpg")
 	admin.has(curl("traveller.jpg"), `"outcome":"refer"`)
-	admin.has(curl("/withdraw"), `"status":"withdrawn"`)
+	admin.has(curl("/withdraw"), `"revision":4`)
 	admin.has(curl("traveller.jpg"), `"outcome":"none"`)
 
 	root, err := filepath.Abs(repoRoot)
