@@ -46,7 +46,7 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 	if n.diverged() {
 		return command.Result{}, watchlist.ErrDiverged
 	}
-	if err := n.readable(&env); err != nil {
+	if err := n.ensureReadable(ctx, &env); err != nil {
 		return command.Result{}, err
 	}
 	patience := time.Now().Add(n.electionWait())

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"vigie/watchlist"
@@ -22,6 +23,25 @@ func (n *Node) readable(env *command.Envelope) error {
 		return fmt.Errorf("the command needs reader %d, in force is %d: %w", env.MinReader, inForce, watchlist.ErrUpgrading)
 	}
 	return nil
+}
+
+// ensureReadable is readable, except that a sole member which was just upgraded raises the feature level at once. It has
+// nobody to wait for.
+func (n *Node) ensureReadable(ctx context.Context, env *command.Envelope) error {
+	refusal := n.readable(env)
+	if !errors.Is(refusal, watchlist.ErrUpgrading) || len(n.book.others()) > 0 {
+		return refusal
+	}
+	if err := n.Linearizable(ctx); err != nil {
+		return err
+	}
+	if !n.leads() {
+		return refusal
+	}
+	if err := n.raiseReader(ctx); err != nil {
+		return err
+	}
+	return n.readable(env)
 }
 
 // withoutReason leaves the reason out of a change of an entry while some member can't read
