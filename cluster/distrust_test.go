@@ -20,7 +20,8 @@ func TestMembersThatANodeDistrusts(t *testing.T) {
 	c := newCluster(t, 3, nil)
 	c.tune = func(cfg *Config) {
 		if wrong != nil && cfg.DataDir == wrong.dir {
-			cfg.Now = ahead
+			// A node believes such a clock only after a reboot, and if it may have been off for so long.
+			cfg.Now, cfg.uptime, cfg.boot, cfg.MaxDowntime = ahead, uptime, "another boot", 365*24*time.Hour
 		}
 	}
 	c.leader().mustPut(1)

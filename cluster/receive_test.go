@@ -144,10 +144,27 @@ func (c *countedConn) Read(b []byte) (int, error) {
 	return n, err
 }
 
+// retryAfterElections runs a scenario until it reports that the leader stayed who it had to be. On a busy machine an
+// election may come in between, and the scenario then proves nothing.
+func retryAfterElections(t *testing.T, scenario func(*testing.T) bool) {
+	for range 8 {
+		keptLeader := false
+		t.Run("attempt", func(t *testing.T) { keptLeader = scenario(t) })
+		if keptLeader || t.Failed() {
+			return
+		}
+	}
+	t.Fatal("the leader changed in every attempt")
+}
+
 // TestLaggingNodeFetchesState: a node that was away for longer than the leader's log
 // reaches back fetches the state, and gets the rest from the log.
 func TestLaggingNodeFetchesState(t *testing.T) {
 	t.Parallel()
+	retryAfterElections(t, tryLaggingNodeFetchesState)
+}
+
+func tryLaggingNodeFetchesState(t *testing.T) (keptLeader bool) {
 	c := newCluster(t, 1, nil)
 	c.nodes[0].putAll(0, 10)
 	n := c.join(watchlist.NodeNonvoter)
@@ -163,7 +180,7 @@ func TestLaggingNodeFetchesState(t *testing.T) {
 	n.waitEntry(349)
 	c.sameState()
 	if c.leader() != late {
-		t.Skip("the machine is too busy: leadership went back to the node with the whole log")
+		return false
 	}
 	if n.fetched() == 0 {
 		t.Error("nothing was fetched")
@@ -171,12 +188,17 @@ func TestLaggingNodeFetchesState(t *testing.T) {
 	c.leader().putAll(350, 400) // it goes on from there
 	n.waitEntry(399)
 	c.sameState()
+	return true
 }
 
 // TestLaggingNodeCatchesUpWithIdleLeader: it needs no further write, though the leader's
 // snapshot ends behind the last command.
 func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
 	t.Parallel()
+	retryAfterElections(t, tryLaggingNodeCatchesUpWithIdleLeader)
+}
+
+func tryLaggingNodeCatchesUpWithIdleLeader(t *testing.T) (keptLeader bool) {
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
@@ -188,7 +210,7 @@ func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
 	c.transferTo(next)
 	next.waitEntry(299)
 	if err := next.node.rep.Raft.Barrier(0).Error(); err != nil {
-		t.Skipf("SKIPPED: the machine is too busy to keep a leader: %v", err)
+		return false
 	}
 	for _, m := range []*testNode{first, next} { // a former leader goes on sending for a while, and may lead again
 		m.waitEntry(299)
@@ -202,12 +224,17 @@ func TestLaggingNodeCatchesUpWithIdleLeader(t *testing.T) {
 	if n.fetched() == 0 {
 		t.Error("nothing was fetched")
 	}
+	return true
 }
 
 // TestNodesThatFetchedLead: members that got their state from another one can do without that
 // one: each of them may be all that is left of the log.
 func TestNodesThatFetchedLead(t *testing.T) {
 	t.Parallel()
+	retryAfterElections(t, tryNodesThatFetchedLead)
+}
+
+func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2
 		cfg.Seams.Log = func(l seam.Log) seam.Log { return compactedLog{l} }
@@ -217,7 +244,7 @@ func TestNodesThatFetchedLead(t *testing.T) {
 		n.stop()
 		c.leader().putAll(100*i, 100*i+100)
 		if c.leader() != leader {
-			t.Skip("SKIPPED: the machine is too busy to keep a leader")
+			return false
 		}
 		for _, m := range []*testNode{leader, others[1-i]} { // whoever sends to n has no log for it
 			m.waitEntry(100*i + 99)
@@ -235,12 +262,17 @@ func TestNodesThatFetchedLead(t *testing.T) {
 	leader.stop()
 	c.eventually("a node that fetched its state leads", func() bool { return others[0].node.Leads() || others[1].node.Leads() })
 	c.leader().mustPut(200)
+	return true
 }
 
 // TestTransferWithFormerRelease: nodes of a release that knows no transfer give and get
 // the state as before.
 func TestTransferWithFormerRelease(t *testing.T) {
 	t.Parallel()
+	retryAfterElections(t, tryTransferWithFormerRelease)
+}
+
+func tryTransferWithFormerRelease(t *testing.T) (keptLeader bool) {
 	former := true
 	c := newCluster(t, 1, func(cfg *Config) { cfg.noTransfer = former })
 	c.nodes[0].putAll(0, 100)
@@ -259,9 +291,10 @@ func TestTransferWithFormerRelease(t *testing.T) {
 	old.waitEntry(99)
 	c.sameState()
 	if c.leader() != late {
-		t.Skip("the machine is too busy: leadership went back to a node with the whole log")
+		return false
 	}
 	if old.fetched() != 0 || old.node.tel.restores.Load() != 1 {
 		t.Errorf("%d bytes fetched, %d snapshots", old.fetched(), old.node.tel.restores.Load())
 	}
+	return true
 }
