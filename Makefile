@@ -19,7 +19,8 @@ FACES := $(foreach n,1 2 3 4 5 6,var/demo-faces/profile-picture-$(n).jpg)
 export OPENBLAS_NUM_THREADS := 1
 # With one set of flags for builds, checks and tests, the face engine's C++ is compiled once.
 export GOFLAGS += -trimpath
-E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO) test ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
+GO_TEST = GO=$(GO) tools/gotest.sh
+E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO_TEST) ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
 .PHONY: help build release sbom install check-prefix install-data install-manual test-install deb test-deb test-debian console deps
 .PHONY: models models-recommended try-recommended models-eval demo-faces mrz-oracle demo generate fmt clean

@@ -12,8 +12,11 @@ bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
 
 VIGIE_TESTDATA ?= ../shared/data
+# need-data fails unless a folder is there.
+need-data = @[ -d "$(1)" ] || { echo "$@ needs $(1): get it as CONTRIBUTING.md says (Test data), and set VIGIE_TESTDATA" >&2; exit 1; }
 LAY_OUT_FACES = rm -rf var/faces && $(GO) run ./benchmarks/cmd/facelayout "$(VIGIE_TESTDATA)/faces" var/faces
 var/faces: ## VIGIE_TESTDATA's photos as var/faces/GROUP/PERSON/PHOTO, which `vigie evaluate faces` and `vigie calibrate` read
+	$(call need-data,$(VIGIE_TESTDATA)/faces)
 	$(LAY_OUT_FACES)
 
 # The benchmarks of faces take the recommended models from VIGIE_TESTDATA if they are there, and never download them.
@@ -23,6 +26,7 @@ bench-encoder: models
 
 BORDER = -faces var/faces -press "$(VIGIE_TESTDATA)/faces-wild/lfw"
 bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: per group, in press photos and in poor conditions
+	$(call need-data,$(VIGIE_TESTDATA)/faces-wild/lfw)
 	$(GO) run ./benchmarks/cmd/bench -area faces -faces var/faces $(BENCH)
 	$(GO) run ./benchmarks/cmd/bench -area border $(BORDER) $(BENCH)
 
@@ -34,17 +38,16 @@ var/bench/peers: benchmarks/peers/peers.cc | deps
 	$(CXX) -std=c++20 -O3 -march=native -fno-signed-zeros -ffinite-math-only -fopenmp -o $@ $< -lfaiss -lopenblas
 
 bench-search: APT += libfaiss-dev libhnswlib-dev
-bench-search: models var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans
-	@rm -rf var/faces; if [ -d "$(VIGIE_TESTDATA)/faces" ]; then $(LAY_OUT_FACES); else echo "*** no photos in $(VIGIE_TESTDATA)/faces: no real templates; set VIGIE_TESTDATA" >&2; fi
+bench-search: models var/faces var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans
 	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
 
 bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)
-	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-morphs: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(call need-data,$(VIGIE_TESTDATA)/faces/london_frll)
 	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area morphs -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
 bench-recaptures: models ## simulated photos of prints and screens: what cues find (APCER, BPCER)
-	@if [ ! -d "$(VIGIE_TESTDATA)/faces/london_frll" ]; then echo "*** SKIPPED bench-recaptures: no portraits in $(VIGIE_TESTDATA)/faces/london_frll; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(call need-data,$(VIGIE_TESTDATA)/faces/london_frll)
 	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
@@ -55,18 +58,10 @@ bench-mrz: build models demo-faces ## zones read in specimens and in generated c
 
 LONDON = $(VIGIE_TESTDATA)/faces/london_frll/img_675
 bench-thin-link: build models demo-faces ## a 4 MB photo through the console at 30 kbit/s: time, and candidates against the unshrunk photo
-	@if [ ! -d "$(LONDON)" ]; then echo "*** SKIPPED bench-thin-link: no portraits in $(LONDON); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(call need-data,$(LONDON))
 	node $(WEB)/test/thin.bench.js "$(LONDON)"
 
-# The releases that users have; bench-desk holds this tree's speed against the last one.
-RELEASE := a905abc0
-var/bench/vigie-0060e6d0 var/bench/vigie-53427f55 var/bench/vigie-$(RELEASE): var/bench/vigie-%:
-	@rm -rf var/bench/release && mkdir -p var/bench/release
-	git archive $* | tar -x -C var/bench/release
-	cd var/bench/release && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
-	@rm -rf var/bench/release
-
-VIGIE_LAST_RELEASE ?= var/bench/vigie-$(RELEASE)
+VIGIE_LAST_RELEASE ?= var/bench/vigie-$(lastword $(RELEASES))
 PLAN_ROWS ?= 100000
 bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; an import's plan beside the last release
 	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/listbench
@@ -88,15 +83,15 @@ bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) $(VIGIE_LAST_RELE
 	  $(if $(DESK_PHOTOS),-faces var/faces -templates $(DESK_CACHE)) $(BENCH)
 
 bench-manifest: build ## a manifest of 500 travellers against 500 single requests, at 100,000 entries
-	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-manifest: no names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(call need-data,$(VIGIE_TESTDATA)/names)
 	$(GO) run ./benchmarks/cmd/bench -area manifest -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
 bench-backup: build ## searches while a node of 100,000 entries is backed up
-	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-backup: no names in $(VIGIE_TESTDATA); set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(call need-data,$(VIGIE_TESTDATA)/names)
 	$(GO) run ./benchmarks/cmd/bench -area backup -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
 bench-names: ## name search: recall, false alerts, speed at a million names
-	@if [ ! -d "$(VIGIE_TESTDATA)/names" ]; then echo "*** SKIPPED bench-names: no labelled names in $(VIGIE_TESTDATA)/names; set VIGIE_TESTDATA" >&2; exit 0; fi; \
+	$(call need-data,$(VIGIE_TESTDATA)/names)
 	mkdir -p var/bench && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-names ./benchmarks/cmd/bench && \
 	var/bench/bench-names -area names -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 

@@ -1,7 +1,6 @@
 package models
 
 import (
-	"cmp"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
@@ -10,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testdir"
 	"vigie/models/openvino"
 )
 
@@ -95,7 +95,7 @@ func TestInstallOriginalFromFolder(t *testing.T) {
 
 // Intel's files convert to the very bytes that the recommended recipe names, and that its calibration was fitted with.
 func TestRecommendedConversion(t *testing.T) {
-	from := filepath.Join(cmp.Or(os.Getenv("VIGIE_TESTDATA"), "../../shared/data"), "models", RecommendedRecipe)
+	from := testdir.Find("models", RecommendedRecipe)
 	if _, err := os.Stat(from); err != nil {
 		t.Skipf("SKIPPED: Intel's files are not in %s; set VIGIE_TESTDATA", from)
 	}

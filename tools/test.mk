@@ -17,17 +17,24 @@ QUICK_E2E := AlertRulesAndDashboard DemoOnce E2EDesk E2EEndedEntry E2EEntryField
 # The console's test files that are quick, without ".test.js". The longest comes first.
 QUICK_CONSOLE := desk start reach words
 
+# The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
+RELEASES := 0060e6d0 53427f55 a905abc0
+$(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
+	@rm -rf $@.src && mkdir -p $@.src
+	git archive $* | tar -x -C $@.src
+	cd $@.src && $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
+	@rm -rf $@.src
+
 RACE := ./cluster/... ./index/... ./api/...
 # pattern turns names into an argument of -run or -skip; packages lists the packages of $(1) that are not in $(2).
 pattern = '^Test($(subst $() ,|,$(strip $(1))))$$'
 packages = $(filter-out $(shell $(GO) list -e $(2)),$(shell $(GO) list -e $(1)))
 console-files = $(patsubst %,$(WEB)/test/%.test.js,$(1))
 # lint has vetted the code. Many tests wait for nodes and leave the cores idle, so several run at a time even on two cores.
-SHORT = $(GO) test -short -vet=off -p 3 -parallel 4 -timeout 30m
+SHORT = $(GO_TEST) -short -vet=off -p 3 -parallel 4 -timeout 30m
 SHORT_E2E = $(E2E) -short -vet=off -timeout 30m
-BROWSER_TEST = node --test --test-concurrency=3
-# The stages run one after another, also under -j: the race detector beside real processes starves their timeouts.
-STAGES = $(MAKE) --no-print-directory -j1
+BROWSER_TEST = tools/browsertest.sh
+STAGES = MAKE='$(MAKE)' tools/stages.sh
 
 .PHONY: test test-slow test-long lint lint-go lint-console test-unit test-race test-race-cluster test-race-search test-e2e test-console
 .PHONY: quick-unit quick-race quick-e2e quick-console slow-unit slow-race slow-e2e slow-console screenshots
@@ -42,12 +49,34 @@ test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector
 test-slow: deps ## the short tests that `make test` leaves out; CI runs both
 	@$(STAGES) slow-unit slow-race slow-e2e slow-console
 
+# `make test-long LONG='long-race test-deb'` runs some of the stages.
+LONG ?= long-unit long-cluster long-race long-e2e-a-l long-e2e-rest long-releases test-console test-nodlib test-fuzz sim-short \
+  test-install test-deb test-debian
 test-long: RAPID_SEED = 0
-test-long: test-asm test-fuzz build models demo-faces mrz-oracle ## before a release: every test, also those that -short skips or shortens
-	$(GO) test -timeout 60m ./...
-	$(GO) test -race -timeout 90m ./cluster/...
-	$(E2E) -timeout 60m
-	@$(MAKE) --no-print-directory -j1 test-nodlib sim-short test-console test-install test-deb test-debian
+test-long: ## before a release: every test, in stages; it leaves out those that have passed on this commit
+	@$(STAGES) --resume $(LONG)
+
+.PHONY: long-unit long-cluster long-race long-e2e-a-l long-e2e-rest long-releases
+long-unit: test-asm build models demo-faces mrz-oracle
+	@$(GO_TEST) -vet=off -timeout 60m $(call packages,./...,./cluster/...)
+
+long-cluster: deps
+	$(GO_TEST) -vet=off -timeout 60m ./cluster/...
+
+long-race: deps
+	$(GO_TEST) -vet=off -race -timeout 90m ./cluster/...
+
+# The end-to-end tests are divided by their names. Each stage finds the released programs, whatever a test is called.
+LONG_E2E = VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 60m
+long-e2e-a-l long-e2e-rest long-releases: build models demo-faces var/vigie-shifted $(RELEASES:%=var/bench/vigie-%)
+long-e2e-a-l:
+	$(LONG_E2E) -run '^TestE2E[A-L]' -skip 'Release|Upgrade'
+
+long-e2e-rest:
+	$(LONG_E2E) -skip '^TestE2E[A-L]|Release|Upgrade'
+
+long-releases:
+	$(LONG_E2E) -run 'Release|Upgrade'
 
 lint: lint-go lint-console ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
 
@@ -90,7 +119,7 @@ quick-e2e: build models demo-faces
 var/vigie-shifted: $(CONSOLE)
 	tools/shifted.sh $@
 
-slow-e2e e2e test-long: APT += swtpm nginx-light curl
+slow-e2e e2e long-e2e-a-l long-e2e-rest: APT += swtpm nginx-light curl
 slow-e2e: build models demo-faces var/vigie-shifted
 	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
 
@@ -123,7 +152,7 @@ screenshots: build models demo-faces
 
 # Each package's tests without cgo and the face engine.
 test-nodlib:
-	CGO_ENABLED=0 $(GO) test -short -p 4 -timeout 45m -tags nodlib ./...
+	CGO_ENABLED=0 $(GO_TEST) -short -p 4 -timeout 45m -tags nodlib ./...
 
 test-once: test-nodlib
 test-cgo: test-unit e2e

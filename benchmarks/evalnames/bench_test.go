@@ -11,14 +11,12 @@ import (
 	"testing"
 
 	"vigie/benchmarks/gen"
+	"vigie/internal/testdir"
 )
 
 func labelledNames(t testing.TB) *Data {
 	t.Helper()
-	dir := os.Getenv("VIGIE_TESTDATA")
-	if dir == "" {
-		dir = "../../../shared/data"
-	}
+	dir := testdir.Find()
 	dir = filepath.Join(dir, "names")
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		t.Skip("SKIPPED: no labelled names; set VIGIE_TESTDATA to the folder that holds names/")

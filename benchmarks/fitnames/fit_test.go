@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testdir"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -15,10 +16,7 @@ import (
 // labelled is the folder of labelled names, or a loud skip.
 func labelled(t *testing.T) string {
 	t.Helper()
-	dir := os.Getenv("VIGIE_TESTDATA")
-	if dir == "" {
-		dir = "../../../shared/data"
-	}
+	dir := testdir.Find()
 	dir = filepath.Join(dir, "names")
 	if _, err := os.Stat(dir); err != nil {
 		t.Skipf("SKIPPED: no test data in %s; set VIGIE_TESTDATA", dir)

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/image/draw"
 
+	"vigie/internal/testdir"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
@@ -50,7 +51,7 @@ func turnJPEG(t *testing.T, photo []byte, quarters int) []byte {
 // has the person before its last underscore, and exclude_pairs.csv names those who are in the set under two names.
 func readPortraits(t *testing.T, set, pattern string, n int) (photos [][]byte) {
 	t.Helper()
-	dir := filepath.Join(os.Getenv("VIGIE_TESTDATA"), "faces", set)
+	dir := testdir.Find("faces", set)
 	paths, err := filepath.Glob(filepath.Join(dir, pattern))
 	if err != nil || len(paths) == 0 {
 		t.Skipf("SKIPPED: no test photos in %s; set VIGIE_TESTDATA", dir)

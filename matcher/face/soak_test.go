@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"vigie/internal/testdir"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -57,10 +58,7 @@ func soakPhotos(t *testing.T, some int) [][]byte {
 	for side := 120; side <= 460; side += 10 {
 		out = append(out, jpegOf(t, crowd(1, 1, side), 90))
 	}
-	root := os.Getenv("VIGIE_TESTDATA")
-	if root == "" {
-		root = "../../../shared/data"
-	}
+	root := testdir.Find()
 	for _, pattern := range []string{"congress/*_512/*.jpg", "nigeria_officials/img_250/*.jpg", "london_frll/img_675/*.jpg"} {
 		files, _ := filepath.Glob(filepath.Join(root, "faces", pattern))
 		for _, name := range files[:min(len(files), some)] {

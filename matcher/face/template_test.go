@@ -5,12 +5,12 @@ import (
 	"errors"
 	"image"
 	"math"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
 
+	"vigie/internal/testdir"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -55,10 +55,7 @@ func TestFirstEncodingIsGoFaces(t *testing.T) {
 	}
 	defer ref.Close()
 	files := [][]byte{jpegOf(t, dlib.Specimen(), 90), jpegOf(t, crowd(1, 1, 790), 80)}
-	root := os.Getenv("VIGIE_TESTDATA")
-	if root == "" {
-		root = "../../../shared/data"
-	}
+	root := testdir.Find()
 	for _, folder := range []string{"congress/a_2017_2021_512", "nigeria_officials/img_250", "london_frll/img_675"} {
 		names, _ := filepath.Glob(filepath.Join(root, "faces", folder, "*.jpg"))
 		for i := 0; i < len(names); i += max(len(names)/5, 1) {

@@ -2,7 +2,6 @@ package chip
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
@@ -12,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"vigie/internal/testdir"
 )
 
 const passport = "P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<L898902C36UTO7408122F1204159ZE184226B<<<<<10"
@@ -75,7 +76,7 @@ func TestBadFilesAreNamed(t *testing.T) {
 }
 
 func TestSpecimenChips(t *testing.T) {
-	dir := filepath.Join(cmp.Or(os.Getenv("VIGIE_TESTDATA"), "../../../shared/data"), "formats", "emrtd")
+	dir := testdir.Find("formats", "emrtd")
 	listing, err := os.ReadFile(filepath.Join(dir, "EXPECTED.json"))
 	if err != nil {
 		t.Skipf("SKIPPED: no chip files in %s; set VIGIE_TESTDATA", dir)

@@ -96,7 +96,7 @@ func installLibrary(t *testing.T) string {
 	}
 	if !works("python3", "-c", "import ensurepip") || !works("python3", "-c", "import icu") && !works("pkg-config", "icu-i18n") {
 		fmt.Fprintf(os.Stderr, "*** SKIPPED %s: install python3-venv and python3-icu\n", t.Name())
-		t.SkipNow()
+		t.Skip("install python3-venv and python3-icu")
 	}
 	dir := t.TempDir()
 	python := filepath.Join(dir, "bin", "python")

@@ -1,7 +1,6 @@
 package foreign
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testdir"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 )
@@ -35,7 +35,7 @@ type expected struct {
 
 // eachSample reads the samples in a folder of the test data.
 func eachSample(t *testing.T, folder string, check func(*testing.T, *File, expected)) {
-	dir := filepath.Join(cmp.Or(os.Getenv("VIGIE_TESTDATA"), "../../../shared/data"), "formats", folder)
+	dir := testdir.Find("formats", folder)
 	answers, err := os.ReadFile(filepath.Join(dir, "EXPECTED.json"))
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "*** SKIPPED %s: no samples in %s; set VIGIE_TESTDATA\n", t.Name(), dir)

@@ -9,7 +9,6 @@ import (
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -184,13 +183,10 @@ func checkNewAuthorityAlone(t *testing.T, bundle, field string) {
 	}
 }
 
-// TestE2ERotateAuthorityWithReleasedNodes: members that run the release which VIGIE_RELEASED names accept an authority with
+// TestE2ERotateAuthorityWithReleasedNodes: members that run the first release accept an authority with
 // another subject.
 func TestE2ERotateAuthorityWithReleasedNodes(t *testing.T) {
-	released := os.Getenv("VIGIE_RELEASED")
-	if released == "" {
-		loudSkip(t, "VIGIE_RELEASED does not name the binary of a release")
-	}
+	released := findRelease(t, firstRelease)
 	c, err := clustertest.Start(t.Context(), clustertest.Options{Binary: released, Dir: t.TempDir(), Nodes: 3})
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"net/http"
-	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -19,19 +18,6 @@ import (
 )
 
 const borderLegalBasis = "Specimen Act 12"
-
-// startLastRelease starts a node of the release whose binary VIGIE_LAST_RELEASE names.
-func startLastRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
-	t.Helper()
-	opt.Nodes, opt.Binary, opt.Dir = 1, os.Getenv("VIGIE_LAST_RELEASE"), t.TempDir()
-	if opt.Binary == "" {
-		loudSkip(t, "VIGIE_LAST_RELEASE does not name the binary of release a905abc0")
-	}
-	c, err := clustertest.Start(t.Context(), opt)
-	must(t, err)
-	t.Cleanup(func() { must(t, c.Close()) })
-	return c
-}
 
 func describeMali() clustertest.Options {
 	return clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}}

@@ -163,7 +163,7 @@ func TestE2ECountryKeysByCourier(t *testing.T) {
 	sen.awaitKeysTaken()
 }
 
-// TestE2ECountryKeysReleasedPartner follows the instruction for a partner on the release that VIGIE_RELEASED names.
+// TestE2ECountryKeysReleasedPartner follows the instruction for a partner on the first release.
 func TestE2ECountryKeysReleasedPartner(t *testing.T) {
 	t.Parallel()
 	sen, mali := pairKeyHolders(t, startReleased, nil, nil)

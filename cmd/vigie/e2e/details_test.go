@@ -5,7 +5,6 @@ package e2e
 import (
 	"encoding/json"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -86,19 +85,6 @@ func pairCountries(t *testing.T, sen, mali *clustertest.Cluster, flags ...string
 	newCLI(t, sen).ok("partner", "add", maliCard, "--fingerprint", maliPrint)
 	newCLI(t, mali).ok(append([]string{"partner", "add", senCard, "--fingerprint", senPrint}, flags...)...)
 	setPolicy(t, sen, "grants:\n  - partner: MLI\n    groups: [identity]\ncaveats: []\n")
-}
-
-// startReleased starts nodes of the last release before reader version 8, whose binary
-// VIGIE_RELEASED names.
-func startReleased(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
-	t.Helper()
-	if opt.Binary, opt.Dir = os.Getenv("VIGIE_RELEASED"), t.TempDir(); opt.Binary == "" {
-		loudSkip(t, "VIGIE_RELEASED does not name the binary of a release with reader version 7")
-	}
-	c, err := clustertest.Start(t.Context(), opt)
-	must(t, err)
-	t.Cleanup(func() { must(t, c.Close()) })
-	return c
 }
 
 func upgradeNode(t *testing.T, c *clustertest.Cluster, i int) {

@@ -10,7 +10,6 @@ import (
 	"image"
 	"image/jpeg"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -19,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testdir"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
 )
@@ -137,9 +137,9 @@ func TestE2EExamplePhotos(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
 	models, _ := needFaces(t)
-	data := os.Getenv("VIGIE_TESTDATA")
+	data := testdir.Find()
 	files, _ := filepath.Glob(filepath.Join(data, "files/photos/*"))
-	if data == "" || len(files) == 0 {
+	if len(files) == 0 {
 		loudSkip(t, "no files/photos in VIGIE_TESTDATA")
 	}
 	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models})

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
+	"vigie/internal/testdir"
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
@@ -95,10 +96,7 @@ func testModels() (dir, missing string) {
 
 // testFaces gives the folder of the face sets, or why there is none.
 func testFaces() (dir, missing string) {
-	data := os.Getenv("VIGIE_TESTDATA")
-	if data == "" {
-		data = filepath.Join(repoRoot, "..", "shared", "data")
-	}
+	data := testdir.Find()
 	dir = filepath.Join(data, "faces")
 	if _, err := os.Stat(dir); err != nil {
 		return "", "the face sets are missing: set VIGIE_TESTDATA (" + err.Error() + ")"

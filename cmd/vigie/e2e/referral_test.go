@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"crypto/rand"
 	"encoding/json"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -255,10 +254,7 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 func TestE2EReferralBesideTheRelease(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
-	released := os.Getenv("VIGIE_RELEASED")
-	if released == "" {
-		loudSkip(t, "VIGIE_RELEASED does not name the binary of a release with reader version 7")
-	}
+	released := findRelease(t, firstRelease)
 	c, err := clustertest.Start(t.Context(), clustertest.Options{Nodes: 2, Binary: released, Dir: t.TempDir()})
 	must(t, err)
 	defer func() { must(t, c.Close()) }()

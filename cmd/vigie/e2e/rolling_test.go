@@ -12,7 +12,12 @@ import (
 // and search.
 func TestE2EUpgradeFromTheRelease(t *testing.T) {
 	t.Parallel()
-	c := startReleased(t, clustertest.Options{Nodes: 3})
+	for _, release := range []string{firstRelease, secondRelease, lastRelease} {
+		t.Run(release, func(t *testing.T) { upgradeUnderLoad(t, startRelease(t, release, clustertest.Options{Nodes: 3})) })
+	}
+}
+
+func upgradeUnderLoad(t *testing.T, c *clustertest.Cluster) {
 	reads := searchAll(t, c)
 	got := writeWhile(t, c, func(got *acked) {
 		for i := range c.Len() {

@@ -166,10 +166,7 @@ func TestE2EStolenMachines(t *testing.T) {
 
 func TestE2EStolenNodeWithReleasedPartner(t *testing.T) {
 	t.Parallel()
-	released := os.Getenv("VIGIE_RELEASED")
-	if released == "" {
-		loudSkip(t, "VIGIE_RELEASED names no released program")
-	}
+	released := findRelease(t, firstRelease)
 	w := newRegion(t, 3, released)
 	newAccount(t, w.home, "chief", "administrator", 1)
 	w.steal(w.machines[0])

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"vigie/internal/testdir"
 )
 
 // `make soak` compares more.
@@ -21,10 +23,7 @@ var mostPhotos = flag.Int("photos", 20, "photos of VIGIE_TESTDATA that a test co
 // drawn specimen.
 func photos(t testing.TB, n int) [][]byte {
 	t.Helper()
-	root := os.Getenv("VIGIE_TESTDATA")
-	if root == "" {
-		root = "../../../../shared/data"
-	}
+	root := testdir.Find()
 	file, err := encode(Specimen())
 	if err != nil {
 		t.Fatal(err)

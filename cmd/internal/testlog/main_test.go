@@ -1,0 +1,27 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestFilterEvents(t *testing.T) {
+	const events = `{"Action":"output","Test":"A","Output":"passed quietly\n"}
+{"Action":"output","Test":"B","Output":"wrong answer\n"}
+{"Action":"pass","Test":"A"}
+{"Action":"fail","Test":"B"}
+{"Action":"output","Test":"C","Output":"    c_test.go:3: started\n"}
+{"Action":"output","Test":"C","Output":"    c_test.go:4: SKIPPED: no photos\n"}
+{"Action":"skip","Test":"C"}
+{"Action":"output","Test":"D","Output":"panic: test timed out\n"}
+{"Action":"build-output","Output":"undefined: x\n"}
+no JSON
+`
+	var out, skips strings.Builder
+	if err := filterEvents(strings.NewReader(events), &out, &skips); err != nil {
+		t.Fatal(err)
+	}
+	if out.String() != "wrong answer\nundefined: x\nno JSON\npanic: test timed out\n" || skips.String() != "no photos\n" {
+		t.Errorf("printed %q, skips %q", &out, &skips)
+	}
+}

@@ -1,0 +1,51 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"vigie/cluster/clustertest"
+)
+
+// The commits of the releases, with the feature levels 7, 8 and 9.
+const (
+	firstRelease  = "0060e6d0"
+	secondRelease = "53427f55"
+	lastRelease   = "a905abc0"
+)
+
+// findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.
+func findRelease(t *testing.T, commit string) string {
+	t.Helper()
+	dir := os.Getenv("VIGIE_RELEASES")
+	if dir == "" {
+		loudSkip(t, "needs a released program: make test-long runs it")
+	}
+	return filepath.Join(dir, "vigie-"+commit)
+}
+
+// startRelease starts nodes of a release, which stop with the test.
+func startRelease(t *testing.T, commit string, opt clustertest.Options) *clustertest.Cluster {
+	t.Helper()
+	opt.Binary, opt.Dir = findRelease(t, commit), t.TempDir()
+	c, err := clustertest.Start(t.Context(), opt)
+	must(t, err)
+	t.Cleanup(func() { must(t, c.Close()) })
+	return c
+}
+
+// startReleased starts nodes of the first release.
+func startReleased(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
+	t.Helper()
+	return startRelease(t, firstRelease, opt)
+}
+
+// startLastRelease starts one node of the last release.
+func startLastRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
+	t.Helper()
+	opt.Nodes = 1
+	return startRelease(t, lastRelease, opt)
+}

@@ -1,0 +1,46 @@
+#!/usr/bin/env bash
+# usage: stages.sh [--resume] TARGET...
+#
+# Makes the targets one after another, since the race detector beside real processes starves their timeouts. It ends with
+# each stage's result and the count of skipped tests by reason, which it keeps in var/stages with the logs.
+# With --resume it goes on after a failure, and leaves out the stages that have passed on this very commit.
+set -uo pipefail
+resume=false
+if [ "$1" = --resume ]; then
+  resume=true
+  shift
+fi
+dir=$PWD/var/stages
+mkdir -p "$dir"
+commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown-dirty
+if [ -n "$(git status --porcelain 2>/dev/null)" ]; then commit+=-dirty; fi
+
+has_passed() {
+  [[ $commit != *-dirty ]] && grep -qs " passed  $commit " "$dir/$1.result"
+}
+
+run_stage() {
+  local began=$SECONDS result=passed
+  rm -f "$dir/$1.result"
+  : >"$dir/$1.skips"
+  VIGIE_SKIPS=$dir/$1.skips "${MAKE:-make}" --no-print-directory -j1 "$1" 2>&1 | tee "$dir/$1.log" || result=FAILED
+  printf '%-16s %s  %s %6d s\n' "$1" $result "$commit" $((SECONDS - began)) >"$dir/$1.result"
+  [ $result = passed ]
+}
+
+status=0
+seen=()
+for stage in "$@"; do
+  seen+=("$dir/$stage")
+  if $resume && has_passed "$stage"; then continue; fi
+  if ! run_stage "$stage"; then
+    status=1
+    $resume || break
+  fi
+done
+
+echo
+cat "${seen[@]/%/.result}"
+echo "Skipped tests: $(cat "${seen[@]/%/.skips}" | wc -l)"
+sort "${seen[@]/%/.skips}" | uniq -c | sort -rn
+exit $status
