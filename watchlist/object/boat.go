@@ -8,7 +8,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/names"
 )
 
 // These match in folded texts, but for quoted.
@@ -18,6 +20,8 @@ var (
 	nameLabel    = regexp.MustCompile(`\b(?:denommee?|nommee?|baptisee?|appelee?|named|called|denominada|chamada|llamad[oa]|sous le)\b`)
 	registration = regexp.MustCompile(`\b(?:(?:[a-z]+[-/.])+(?:\d\d?[-/.])?|[a-z]{1,3} ?)?\d{3,}(?:[-/.][a-z0-9]{1,4}\b| ?[a-z]{1,2}\b)*`)
 	year         = regexp.MustCompile(`^(?:19|20)\d\d$`)
+	latinWord    = regexp.MustCompile(`^\p{Latin}{2,}$`)
+	romanNumber  = regexp.MustCompile(`^[ivx]+$`)
 	// remark matches what is said of a boat and is no part of a name. quality matches what may be either, as in "Cap Vert".
 	remark = regexp.MustCompile(`\b(?:oui|non|yes|sim|nao|sans|sem|sin|inconnue?|unknown|unnamed|couleur|wooden|fibre|moteurs?|` +
 		`motorisee?|engine|yamaha|artisanale|saisie|seized|voir|plusieurs|proprietaire|\d+ ?(?:m|metres|cv|hp|places))\b`)
@@ -96,11 +100,40 @@ func listBoatForms(text string) []form {
 		forms = append(forms, form{text: n.bare})
 		known[n.kind] = cmp.Or(known[n.kind], n.bare)
 	}
-	forms = append(forms, form{text: joinWords(name), scope: known})
+	forms = append(forms, listNameForms(name, form{scope: known})...)
 	if end := strings.IndexAny(name, ",;("); end > 0 { // A flag or a home port may follow the name.
-		forms = append(forms, form{text: joinWords(name[:end]), scope: known, isPart: true})
+		forms = append(forms, listNameForms(name[:end], form{scope: known, isPart: true})...)
 	}
 	return slices.DeleteFunc(forms, func(f form) bool { return utf8.RuneCountInString(f.text) < 3 })
+}
+
+// minSoundLength is the fewest sounds by which a name is compared. Shorter names sound like too many others.
+const minSoundLength = 4
+
+// listNameForms returns a boat's name as it is written and as it sounds, so that "Diambar" finds "Jambar". Both forms are otherwise
+// like base.
+func listNameForms(name string, base form) []form {
+	written, heard := base, base
+	written.text = joinWords(name)
+	for _, word := range cell.Words(name) {
+		heard.text += soundWord(word)
+	}
+	if utf8.RuneCountInString(heard.text) < minSoundLength {
+		return []form{written}
+	}
+	return []form{written, heard}
+}
+
+// soundWord returns the likeliest sound of a word, by the rules for persons' names. What numbers the boats of a fleet stays as it is.
+func soundWord(word string) string {
+	if !latinWord.MatchString(word) || romanNumber.MatchString(word) {
+		return word
+	}
+	var sound strings.Builder
+	for _, part := range names.Split(watchlist.Name{Full: word}) {
+		sound.WriteString(names.NewTokenByRules(part).Sounds[0])
+	}
+	return cmp.Or(sound.String(), word)
 }
 
 // hasDescription reports whether a text describes a boat. A colour or a count is part of a name beside another word that has a

@@ -32,6 +32,10 @@ func TestSame(t *testing.T) {
 		{"vehicle", "VF1RFB00X56123478", "VIN VF1RFB00X56123478|Dacia DK-1234-AB châssis n° VF1RFB00X56123478", "VF1RFB00X56123479"},
 		{"vehicle", "M 4513 MD", "Ford M 4513 MD|Peugeot 504 M 4513 MD|Ford Transit blanc (M4513MD)", "Ford N 4513 MD|AM 4513 MD"},
 		{"vehicle", "Seat Ibiza 1234 BCD", "1234BCD|Hyundai i10 1234 BCD|BMW X5 1234 BCD", "Seat Ibiza 1234 BCF"},
+		{"boat", "Sope Naby", "Sope Nabi|Sopé Nabi|pirogue Soppe Nabi", "Sope|Sope Nala|Sope Naby 2"},
+		{"boat", "Jambar 2 SL-1234", "Diambar 2|Djambar 2|Jambaar n° 2", "Diambar|Diambar 22|Diambar 2 SL-9999|Gambar 2"},
+		{"boat", "Khadim Rassoul II", "Xadim Rasul II", "Khadim Rassoul III|Khadim Rassoul I"},
+		{"boat", "Ndiaye C", "Njaay C|N'Diaye C", "Ndiaye K"},
 		{"boat", "Xolé 2", "pirogue Xole 2|Xolé n° 2", "Xolé|Xolé 3"},
 	} {
 		for want, values := range map[bool]string{true: c.same, false: c.not} {
