@@ -107,6 +107,10 @@ type (
 	Statistician       = backend.Statistician
 	StoredPhotos       = backend.StoredPhotos
 	TextSearcher       = backend.TextSearcher
+	Trail              = backend.Trail
+	TrailEvent         = backend.TrailEvent
+	TrailGap           = backend.TrailGap
+	TrailReader        = backend.TrailReader
 	TextStatus         = backend.TextStatus
 	WebhookFaults      = backend.WebhookFaults
 	Webhooks           = backend.Webhooks

@@ -18,6 +18,12 @@ func (f *evidenceFake) Journal(_ context.Context, d JournalDisclosure) ([]byte, 
 	return []byte("journal"), nil
 }
 
+func (f *evidenceFake) ReadTrail(context.Context, JournalDisclosure) (Trail, error) {
+	return Trail{}, nil
+}
+
+func (f *evidenceFake) NameActor(string) string { return "" }
+
 func (f *evidenceFake) Dossier(_ context.Context, d Disclosure) ([]byte, error) {
 	f.asked = append(f.asked, d)
 	return []byte("archive"), nil

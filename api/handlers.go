@@ -121,8 +121,9 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.oversightHandler = &oversight.Handler{
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
-		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts,
+		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts,
 	}
+	h.oversightHandler.Trails, _ = d.Evidence.(TrailReader)
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,

@@ -40,7 +40,7 @@ var matrix = map[string][]watchlist.Role{
 	"addFace": {admin}, "removeFace": {admin}, "importEntries": {admin}, "undoImport": {admin},
 	"exportList": {admin},
 	"readList":   {admin}, "changeEntries": {admin}, "readValues": everyone, "recognisePersons": {admin},
-	"withdrawGone": {admin}, "getListSource": {admin}, "rememberListSource": {admin},
+	"withdrawGone": {admin}, "getListSource": {admin}, "listMyImports": {admin}, "rememberListSource": {admin},
 	"listReports": {watchlist.RoleSupervisor, admin}, "getReport": {watchlist.RoleSupervisor, admin},
 	"createReport": {admin}, "replaceReport": {admin}, "withdrawReport": {admin}, "importReports": {admin}, "undoReports": {admin},
 	"countAlerts":       {watchlist.RoleSupervisor, admin},
@@ -88,7 +88,7 @@ var matrix = map[string][]watchlist.Role{
 	"listCanaries":        {admin, watchlist.RoleAuditor}, "markCanary": {admin, watchlist.RoleAuditor},
 	"listWebhooks": {admin}, "setWebhook": {admin}, "removeWebhook": {admin}, "testWebhook": {admin},
 	"rotateWebhookSecret": {admin}, "clearWebhook": {admin},
-	"exportDossier": {admin}, "exportAudit": {admin, watchlist.RoleAuditor},
+	"exportDossier": {admin}, "searchAudit": {admin, watchlist.RoleAuditor}, "exportAudit": {admin, watchlist.RoleAuditor},
 	"listIncidents": {admin, watchlist.RoleAuditor}, "openIncident": {admin}, "addIncidentStep": {admin},
 	"listSubjectRequests": {admin}, "openSubjectRequest": {admin}, "addSubjectRequestStep": {admin}, "searchForSubject": {admin},
 

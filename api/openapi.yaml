@@ -3020,6 +3020,31 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/imports:
+    get:
+      operationId: listMyImports
+      tags: [imports]
+      summary: List the caller's imports that can be undone
+      description: The batches of entries and of documents that the caller began, the newest first, and 100 at most.
+      x-permission: imports.write
+      x-audit: read
+      responses:
+        '200':
+          description: The batches.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PastImportList'}
+              example: {items: [{batch: transfer-2026-11-23, label: list.xlsx, at: '2026-11-23T10:00:00Z', written: 12, undone: 0}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/imports/source:
     get:
       operationId: getListSource
@@ -6361,6 +6386,52 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/audit/searches:
+    post:
+      operationId: searchAudit
+      tags: [audit]
+      summary: Who saw and did what, on all nodes
+      description: |
+        The events that `exportAudit` would put into a file, without proofs and with the newest
+        first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+        events say nothing of entries that ask for a discreet check.
+
+        `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+        but an id needs a reason and is audited as a search. The answer names no listed person.
+        Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+
+        Every read is in the log. Here, a read of a queue or of its records that shows an account
+        only entries which the same read showed it in the last five minutes is counted in
+        `refreshes` of the earlier event. No client can declare a request a refresh.
+      x-permission: audit.read
+      x-audit: read
+      x-max-body: 4096
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/AuditSearch'}
+            example: {entry: SEN-0192f0c1-3333-7abc-8def-0123456789ab, since: '2026-03-03T00:00:00Z', until: '2026-03-04T00:00:00Z'}
+      responses:
+        '200':
+          description: What the logs say.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AuditTrail'}
+              example: {items: [], entries: [], nodes: [dakar-1], gaps: [{node: rosso-1, reason: unreachable}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/audit/exports:
     post:
       operationId: exportAudit
@@ -6555,7 +6626,7 @@ paths:
       operationId: getMetrics
       tags: [service]
       summary: Prometheus metrics
-      description: Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between).
+      description: Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between). The setting `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
       x-permission: metrics.read
       x-audit: none
       responses:
@@ -8333,7 +8404,7 @@ components:
       additionalProperties: false
       required: [code, advice]
       properties:
-        code: {type: string, description: 'Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, or the birth, seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.'}
+        code: {type: string, description: 'Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, the birth or a document number seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.'}
         field: {type: string, description: 'The value that it is about, such as `birth`.'}
         line: {type: integer, description: 'The line of the file, from 1.'}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -9638,6 +9709,7 @@ components:
         review_due: {type: integer, description: 'Are to be reviewed within 122 days.'}
         review_due_soon: {type: integer, description: 'Are to be reviewed within 15 days.'}
         review_overdue: {type: integer, description: 'Should have been reviewed by now.'}
+        drafts: {type: integer, description: 'Are drafts, which no search finds.'}
         extended: {type: integer, description: 'Were extended once or more.'}
         extensions: {type: integer, description: 'How often, in all.'}
         counted_at: {type: string, format: date-time}
@@ -10394,6 +10466,23 @@ components:
       properties:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         kind: {$ref: '#/components/schemas/EndKind'}
+    PastImportList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PastImport'}}
+    PastImport:
+      type: object
+      additionalProperties: false
+      required: [batch, label, at, written, undone]
+      properties:
+        batch: {type: string}
+        label: {type: string}
+        documents: {type: boolean, description: 'The batch holds reported documents, not entries.'}
+        at: {type: string, format: date-time}
+        written: {type: integer, description: 'How many records it created or changed.'}
+        undone: {type: integer, description: 'How many were taken back since.'}
     ListSource:
       type: object
       additionalProperties: false
@@ -11126,6 +11215,11 @@ components:
       required: [seq, prev, time, kind, operation, principal, outcome]
       properties:
         seq: {type: integer, format: int64}
+        node: {type: string, description: 'In a search of all logs, the name of the node in whose log `seq` counts.'}
+        refreshes: {type: integer, description: 'In a search of all logs, how many later reads repeated this one.'}
+        refreshed_at: {type: string, format: date-time, description: 'The time of the last of them.'}
+        principal_name: {type: string, description: 'The login, the label of the key or the name of the node, if it is known.'}
+        subject_name: {type: string, description: 'The same for `subject`.'}
         former_node: {type: string, description: 'For an event from before a restore, the node in whose log `seq` counts.'}
         prev: {type: string, description: 'The hash of the event before, hexadecimal.'}
         time: {type: string, format: date-time}
@@ -11197,6 +11291,45 @@ components:
         name: {type: string}
         since: {type: string, format: date-time, description: 'Where the copy from a backup ends. Absent if this node has no readable copy.'}
         until: {type: string, format: date-time, description: 'When the backup was restored, or the node removed.'}
+    AuditSearch:
+      type: object
+      additionalProperties: false
+      required: [since]
+      properties:
+        since: {type: string, format: date-time}
+        until: {type: string, format: date-time, description: 'Not included; absent, up to now. 92 days at most lie between.'}
+        entry: {type: string, maxLength: 200, description: 'An id, a case reference or words of a name. It is not recorded.'}
+        account: {type: string, maxLength: 200, description: 'Login or id of whoever acted, or the id of an API key.'}
+        post: {type: string, maxLength: 200}
+        reason: {type: string, maxLength: 300}
+    AuditTrail:
+      type: object
+      additionalProperties: false
+      required: [items, entries, nodes, gaps]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/AuditEvent'}}
+        entries: {type: array, description: 'The entries that fit a name or a case reference, 50 at most.', items: {$ref: '#/components/schemas/AuditedEntry'}}
+        more_entries: {type: boolean, description: 'More entries fit than are listed.'}
+        nodes: {type: array, description: 'The names of the nodes whose logs were read.', items: {type: string}}
+        gaps: {type: array, items: {$ref: '#/components/schemas/AuditGap'}}
+        next_until: {type: string, format: date-time, description: 'There are older events: ask again with this as `until`.'}
+    AuditedEntry:
+      type: object
+      additionalProperties: false
+      required: [id, origin, status, issued]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        status: {$ref: '#/components/schemas/EntryStatus'}
+        issued: {type: string, format: date-time}
+    AuditGap:
+      type: object
+      additionalProperties: false
+      required: [node, reason]
+      properties:
+        node: {type: string, description: 'The name of the node or edge post.'}
+        reason: {type: string, description: '`unreachable`, `edge_post`, `removed`, `lost`, `restored`, `damaged`, `begun_anew`, `dropped`, `cut` or `behind`.'}
+        since: {type: string, format: date-time, description: 'For `restored` and `behind`, from when on events are missing.'}
     AuditPage:
       type: object
       additionalProperties: false

@@ -2909,9 +2909,12 @@ type AuditEvent struct {
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
-	Limited   []LimitedView `json:"limited,omitempty,omitzero"`
-	Models    StringMap     `json:"models,omitempty,omitzero"`
-	Operation string        `json:"operation"`
+	Limited []LimitedView `json:"limited,omitempty,omitzero"`
+	Models  StringMap     `json:"models,omitempty,omitzero"`
+
+	// Node In a search of all logs, the name of the node in whose log `seq` counts.
+	Node      string `json:"node,omitempty,omitzero"`
+	Operation string `json:"operation"`
 
 	// Outcome `ok` or the code of the problem.
 	Outcome string `json:"outcome"`
@@ -2920,12 +2923,21 @@ type AuditEvent struct {
 	// Prev The hash of the event before, hexadecimal.
 	Prev      string `json:"prev"`
 	Principal string `json:"principal"`
-	Purpose   string `json:"purpose,omitempty,omitzero"`
-	Query     string `json:"query,omitempty,omitzero"`
-	Reason    string `json:"reason,omitempty,omitzero"`
+
+	// PrincipalName The login, the label of the key or the name of the node, if it is known.
+	PrincipalName string `json:"principal_name,omitempty,omitzero"`
+	Purpose       string `json:"purpose,omitempty,omitzero"`
+	Query         string `json:"query,omitempty,omitzero"`
+	Reason        string `json:"reason,omitempty,omitzero"`
 
 	// Recipient Whom the data was disclosed to, outside of this cluster.
 	Recipient string `json:"recipient,omitempty,omitzero"`
+
+	// RefreshedAt The time of the last of them.
+	RefreshedAt time.Time `json:"refreshed_at,omitempty,omitzero"`
+
+	// Refreshes In a search of all logs, how many later reads repeated this one.
+	Refreshes int `json:"refreshes,omitempty,omitzero"`
 
 	// Reports The reported documents that were shown, read or changed.
 	Reports []string `json:"reports,omitempty,omitzero"`
@@ -2938,6 +2950,9 @@ type AuditEvent struct {
 
 	// Subject The account, key, node or import batch that the operation was about; `index:N` for a replay as of index N.
 	Subject string `json:"subject,omitempty,omitzero"`
+
+	// SubjectName The same for `subject`.
+	SubjectName string `json:"subject_name,omitempty,omitzero"`
 
 	// Suppressed Entries that were found and left out: the traveller had been ruled out before, and the face is another's.
 	Suppressed []string `json:"suppressed,omitempty,omitzero"`
@@ -2969,6 +2984,18 @@ type AuditExport struct {
 	Until time.Time `json:"until,omitempty,omitzero"`
 }
 
+// AuditGap defines model for AuditGap.
+type AuditGap struct {
+	// Node The name of the node or edge post.
+	Node string `json:"node"`
+
+	// Reason `unreachable`, `edge_post`, `removed`, `lost`, `restored`, `damaged`, `begun_anew`, `dropped`, `cut` or `behind`.
+	Reason string `json:"reason"`
+
+	// Since For `restored` and `behind`, from when on events are missing.
+	Since time.Time `json:"since,omitempty,omitzero"`
+}
+
 // AuditPage defines model for AuditPage.
 type AuditPage struct {
 	Items []AuditEvent `json:"items"`
@@ -2976,6 +3003,38 @@ type AuditPage struct {
 	// Missing What this node lacks of the logs of lost and removed nodes.
 	Missing []MissingLog `json:"missing,omitempty,omitzero"`
 	Next    string       `json:"next,omitempty,omitzero"`
+}
+
+// AuditSearch defines model for AuditSearch.
+type AuditSearch struct {
+	// Account Login or id of whoever acted, or the id of an API key.
+	Account string `json:"account,omitempty,omitzero"`
+
+	// Entry An id, a case reference or words of a name. It is not recorded.
+	Entry  string    `json:"entry,omitempty,omitzero"`
+	Post   string    `json:"post,omitempty,omitzero"`
+	Reason string    `json:"reason,omitempty,omitzero"`
+	Since  time.Time `json:"since"`
+
+	// Until Not included; absent, up to now. 92 days at most lie between.
+	Until time.Time `json:"until,omitempty,omitzero"`
+}
+
+// AuditTrail defines model for AuditTrail.
+type AuditTrail struct {
+	// Entries The entries that fit a name or a case reference, 50 at most.
+	Entries []AuditedEntry `json:"entries"`
+	Gaps    []AuditGap     `json:"gaps"`
+	Items   []AuditEvent   `json:"items"`
+
+	// MoreEntries More entries fit than are listed.
+	MoreEntries bool `json:"more_entries,omitempty,omitzero"`
+
+	// NextUntil There are older events: ask again with this as `until`.
+	NextUntil time.Time `json:"next_until,omitempty,omitzero"`
+
+	// Nodes The names of the nodes whose logs were read.
+	Nodes []string `json:"nodes"`
 }
 
 // AuditVerification defines model for AuditVerification.
@@ -3001,6 +3060,14 @@ type AuditVerification struct {
 
 	// Remembered How many of them the other nodes remember as they are here; every six hours, and for a file for a court, they are told how far the log is.
 	Remembered int64 `json:"remembered,omitempty,omitzero"`
+}
+
+// AuditedEntry defines model for AuditedEntry.
+type AuditedEntry struct {
+	Id     EntryId     `json:"id"`
+	Issued time.Time   `json:"issued"`
+	Origin Origin      `json:"origin"`
+	Status EntryStatus `json:"status"`
 }
 
 // Base64Url Base64url without padding.
@@ -3771,6 +3838,9 @@ type DateOrder string
 // Deadlines The cluster's own entries that their owner has to look at. Counted every minute at most, and less often on a long list.
 type Deadlines struct {
 	CountedAt time.Time `json:"counted_at"`
+
+	// Drafts Are drafts, which no search finds.
+	Drafts int `json:"drafts,omitempty,omitzero"`
 
 	// Ending End within 122 days.
 	Ending int `json:"ending"`
@@ -5940,7 +6010,7 @@ type ManifestWarning struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
 
-	// Code Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, or the birth, seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.
+	// Code Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, the birth or a document number seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.
 	Code string `json:"code"`
 
 	// Field The value that it is about, such as `birth`.
@@ -6863,6 +6933,27 @@ type PasswordChange struct {
 	// New At least 12 characters.
 	New NewPassword `json:"new"`
 	Old string      `json:"old"`
+}
+
+// PastImport defines model for PastImport.
+type PastImport struct {
+	At    time.Time `json:"at"`
+	Batch string    `json:"batch"`
+
+	// Documents The batch holds reported documents, not entries.
+	Documents bool   `json:"documents,omitempty,omitzero"`
+	Label     string `json:"label"`
+
+	// Undone How many were taken back since.
+	Undone int `json:"undone"`
+
+	// Written How many records it created or changed.
+	Written int `json:"written"`
+}
+
+// PastImportList defines model for PastImportList.
+type PastImportList struct {
+	Items []PastImport `json:"items"`
 }
 
 // PhotoFile defines model for PhotoFile.
@@ -9737,6 +9828,9 @@ type ReplaySearchJSONRequestBody = ReplayRequest
 // ReplaySearchMultipartRequestBody defines body for ReplaySearch for multipart/form-data ContentType.
 type ReplaySearchMultipartRequestBody ReplaySearchMultipartBody
 
+// SearchAuditJSONRequestBody defines body for SearchAudit for application/json ContentType.
+type SearchAuditJSONRequestBody = AuditSearch
+
 // AdoptCalibrationJSONRequestBody defines body for AdoptCalibration for application/json ContentType.
 type AdoptCalibrationJSONRequestBody = CalibrationAdopt
 
@@ -10076,7 +10170,7 @@ type ClientInterface interface {
 
 	// GetMetrics Prometheus metrics
 	//
-	// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between).
+	// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between). The setting `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
 	//
 	// Corresponds with GET /metrics (the `GetMetrics` operationId).
 	GetMetrics(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -10514,6 +10608,44 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/audit/replays (the `ReplaySearch` operationId).
 	ReplaySearch(ctx context.Context, body ReplaySearchJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// SearchAuditWithBody Who saw and did what, on all nodes
+	//
+	// The events that `exportAudit` would put into a file, without proofs and with the newest
+	// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+	// events say nothing of entries that ask for a discreet check.
+	//
+	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+	//
+	// Every read is in the log. Here, a read of a queue or of its records that shows an account
+	// only entries which the same read showed it in the last five minutes is counted in
+	// `refreshes` of the earlier event. No client can declare a request a refresh.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+	SearchAuditWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// SearchAudit Who saw and did what, on all nodes
+	//
+	// The events that `exportAudit` would put into a file, without proofs and with the newest
+	// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+	// events say nothing of entries that ask for a discreet check.
+	//
+	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+	//
+	// Every read is in the log. Here, a read of a queue or of its records that shows an account
+	// only entries which the same read showed it in the last five minutes is counted in
+	// `refreshes` of the earlier event. No client can declare a request a refresh.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+	SearchAudit(ctx context.Context, body SearchAuditJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// VerifyAudit Verify this node's audit log
 	//
@@ -11664,6 +11796,13 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/hit-reports/{adjudication}/acknowledge (the `AcknowledgeHitReport` operationId).
 	AcknowledgeHitReport(ctx context.Context, adjudication AdjudicationId, params *AcknowledgeHitReportParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListMyImports List the caller's imports that can be undone
+	//
+	// The batches of entries and of documents that the caller began, the newest first, and 100 at most.
+	//
+	// Corresponds with GET /v1/imports (the `ListMyImports` operationId).
+	ListMyImports(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ReadListWithBody Read an office's list without writing it
 	//
@@ -13134,7 +13273,7 @@ func (c *Raw) GetReady(ctx context.Context, reqEditors ...RequestEditorFn) (*htt
 
 // GetMetrics Prometheus metrics
 //
-// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between).
+// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between). The setting `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
 //
 // Corresponds with GET /metrics (the `GetMetrics` operationId).
 func (c *Raw) GetMetrics(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -13853,6 +13992,64 @@ func (c *Raw) ReplaySearchWithBody(ctx context.Context, contentType string, body
 // Corresponds with POST /v1/audit/replays (the `ReplaySearch` operationId).
 func (c *Raw) ReplaySearch(ctx context.Context, body ReplaySearchJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewReplaySearchRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// SearchAuditWithBody Who saw and did what, on all nodes
+//
+// The events that `exportAudit` would put into a file, without proofs and with the newest
+// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+// events say nothing of entries that ask for a discreet check.
+//
+// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+// but an id needs a reason and is audited as a search. The answer names no listed person.
+// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+//
+// Every read is in the log. Here, a read of a queue or of its records that shows an account
+// only entries which the same read showed it in the last five minutes is counted in
+// `refreshes` of the earlier event. No client can declare a request a refresh.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+func (c *Raw) SearchAuditWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSearchAuditRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// SearchAudit Who saw and did what, on all nodes
+//
+// The events that `exportAudit` would put into a file, without proofs and with the newest
+// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+// events say nothing of entries that ask for a discreet check.
+//
+// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+// but an id needs a reason and is audited as a search. The answer names no listed person.
+// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+//
+// Every read is in the log. Here, a read of a queue or of its records that shows an account
+// only entries which the same read showed it in the last five minutes is counted in
+// `refreshes` of the earlier event. No client can declare a request a refresh.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+func (c *Raw) SearchAudit(ctx context.Context, body SearchAuditJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewSearchAuditRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -15993,6 +16190,23 @@ func (c *Raw) ListHitReports(ctx context.Context, params *ListHitReportsParams, 
 // Corresponds with POST /v1/hit-reports/{adjudication}/acknowledge (the `AcknowledgeHitReport` operationId).
 func (c *Raw) AcknowledgeHitReport(ctx context.Context, adjudication AdjudicationId, params *AcknowledgeHitReportParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewAcknowledgeHitReportRequest(c.Server, adjudication, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListMyImports List the caller's imports that can be undone
+//
+// The batches of entries and of documents that the caller began, the newest first, and 100 at most.
+//
+// Corresponds with GET /v1/imports (the `ListMyImports` operationId).
+func (c *Raw) ListMyImports(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListMyImportsRequest(c.Server)
 	if err != nil {
 		return nil, err
 	}
@@ -19790,6 +20004,46 @@ func NewReplaySearchRequestWithBody(server string, contentType string, body io.R
 	return req, nil
 }
 
+// NewSearchAuditRequest calls the generic SearchAudit builder with application/json body
+func NewSearchAuditRequest(server string, body SearchAuditJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewSearchAuditRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewSearchAuditRequestWithBody constructs an http.Request for the SearchAudit method, with any body, and a specified content type
+func NewSearchAuditRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/audit/searches")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewVerifyAuditRequest constructs an http.Request for the VerifyAudit method
 func NewVerifyAuditRequest(server string) (*http.Request, error) {
 	var err error
@@ -23186,6 +23440,33 @@ func NewAcknowledgeHitReportRequest(server string, adjudication AdjudicationId, 
 
 		req.Header.Set("Idempotency-Key", headerParam0)
 
+	}
+
+	return req, nil
+}
+
+// NewListMyImportsRequest constructs an http.Request for the ListMyImports method
+func NewListMyImportsRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/imports")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
 	}
 
 	return req, nil
@@ -27390,7 +27671,7 @@ type ClientWithResponsesInterface interface {
 
 	// GetMetricsWithResponse Prometheus metrics
 	//
-	// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between).
+	// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between). The setting `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -27846,6 +28127,44 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/audit/replays (the `ReplaySearch` operationId).
 	ReplaySearchWithResponse(ctx context.Context, body ReplaySearchJSONRequestBody, reqEditors ...RequestEditorFn) (*ReplaySearchResponse, error)
+
+	// SearchAuditWithBodyWithResponse Who saw and did what, on all nodes
+	//
+	// The events that `exportAudit` would put into a file, without proofs and with the newest
+	// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+	// events say nothing of entries that ask for a discreet check.
+	//
+	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+	//
+	// Every read is in the log. Here, a read of a queue or of its records that shows an account
+	// only entries which the same read showed it in the last five minutes is counted in
+	// `refreshes` of the earlier event. No client can declare a request a refresh.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+	SearchAuditWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SearchAuditResponse, error)
+
+	// SearchAuditWithResponse Who saw and did what, on all nodes
+	//
+	// The events that `exportAudit` would put into a file, without proofs and with the newest
+	// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+	// events say nothing of entries that ask for a discreet check.
+	//
+	// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+	// but an id needs a reason and is audited as a search. The answer names no listed person.
+	// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+	//
+	// Every read is in the log. Here, a read of a queue or of its records that shows an account
+	// only entries which the same read showed it in the last five minutes is counted in
+	// `refreshes` of the earlier event. No client can declare a request a refresh.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+	SearchAuditWithResponse(ctx context.Context, body SearchAuditJSONRequestBody, reqEditors ...RequestEditorFn) (*SearchAuditResponse, error)
 
 	// VerifyAuditWithResponse Verify this node's audit log
 	//
@@ -29050,6 +29369,15 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/hit-reports/{adjudication}/acknowledge (the `AcknowledgeHitReport` operationId).
 	AcknowledgeHitReportWithResponse(ctx context.Context, adjudication AdjudicationId, params *AcknowledgeHitReportParams, reqEditors ...RequestEditorFn) (*AcknowledgeHitReportResponse, error)
+
+	// ListMyImportsWithResponse List the caller's imports that can be undone
+	//
+	// The batches of entries and of documents that the caller began, the newest first, and 100 at most.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/imports (the `ListMyImports` operationId).
+	ListMyImportsWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*ListMyImportsResponse, error)
 
 	// ReadListWithBodyWithResponse Read an office's list without writing it
 	//
@@ -31374,6 +31702,47 @@ func (r ReplaySearchResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ReplaySearchResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type SearchAuditResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *AuditTrail
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r SearchAuditResponse) GetJSON200() *AuditTrail {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r SearchAuditResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r SearchAuditResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r SearchAuditResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r SearchAuditResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -33894,6 +34263,47 @@ func (r AcknowledgeHitReportResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r AcknowledgeHitReportResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ListMyImportsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *PastImportList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListMyImportsResponse) GetJSON200() *PastImportList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListMyImportsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListMyImportsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListMyImportsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListMyImportsResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -37278,7 +37688,7 @@ func (c *ClientWithResponses) GetReadyWithResponse(ctx context.Context, reqEdito
 
 // GetMetricsWithResponse Prometheus metrics
 //
-// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between).
+// Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between). The setting `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -37907,6 +38317,56 @@ func (c *ClientWithResponses) ReplaySearchWithResponse(ctx context.Context, body
 		return nil, err
 	}
 	return ParseReplaySearchResponse(rsp)
+}
+
+// SearchAuditWithBodyWithResponse Who saw and did what, on all nodes
+//
+// The events that `exportAudit` would put into a file, without proofs and with the newest
+// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+// events say nothing of entries that ask for a discreet check.
+//
+// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+// but an id needs a reason and is audited as a search. The answer names no listed person.
+// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+//
+// Every read is in the log. Here, a read of a queue or of its records that shows an account
+// only entries which the same read showed it in the last five minutes is counted in
+// `refreshes` of the earlier event. No client can declare a request a refresh.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+func (c *ClientWithResponses) SearchAuditWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*SearchAuditResponse, error) {
+	rsp, err := c.SearchAuditWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSearchAuditResponse(rsp)
+}
+
+// SearchAuditWithResponse Who saw and did what, on all nodes
+//
+// The events that `exportAudit` would put into a file, without proofs and with the newest
+// first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
+// events say nothing of entries that ask for a discreet check.
+//
+// `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
+// but an id needs a reason and is audited as a search. The answer names no listed person.
+// Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
+//
+// Every read is in the log. Here, a read of a queue or of its records that shows an account
+// only entries which the same read showed it in the last five minutes is counted in
+// `refreshes` of the earlier event. No client can declare a request a refresh.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/audit/searches (the `SearchAudit` operationId).
+func (c *ClientWithResponses) SearchAuditWithResponse(ctx context.Context, body SearchAuditJSONRequestBody, reqEditors ...RequestEditorFn) (*SearchAuditResponse, error) {
+	rsp, err := c.SearchAudit(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseSearchAuditResponse(rsp)
 }
 
 // VerifyAuditWithResponse Verify this node's audit log
@@ -39705,6 +40165,21 @@ func (c *ClientWithResponses) AcknowledgeHitReportWithResponse(ctx context.Conte
 		return nil, err
 	}
 	return ParseAcknowledgeHitReportResponse(rsp)
+}
+
+// ListMyImportsWithResponse List the caller's imports that can be undone
+//
+// The batches of entries and of documents that the caller began, the newest first, and 100 at most.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/imports (the `ListMyImports` operationId).
+func (c *ClientWithResponses) ListMyImportsWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*ListMyImportsResponse, error) {
+	rsp, err := c.ListMyImports(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListMyImportsResponse(rsp)
 }
 
 // ReadListWithBodyWithResponse Read an office's list without writing it
@@ -42455,6 +42930,32 @@ func ParseReplaySearchResponse(rsp *http.Response) (*ReplaySearchResponse, error
 	return response, nil
 }
 
+// ParseSearchAuditResponse parses an HTTP response from a SearchAuditWithResponse call
+func ParseSearchAuditResponse(rsp *http.Response) (*SearchAuditResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &SearchAuditResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest AuditTrail
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseVerifyAuditResponse parses an HTTP response from a VerifyAuditWithResponse call
 func ParseVerifyAuditResponse(rsp *http.Response) (*VerifyAuditResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -43993,6 +44494,32 @@ func ParseAcknowledgeHitReportResponse(rsp *http.Response) (*AcknowledgeHitRepor
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest ClearanceWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListMyImportsResponse parses an HTTP response from a ListMyImportsWithResponse call
+func ParseListMyImportsResponse(rsp *http.Response) (*ListMyImportsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListMyImportsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest PastImportList
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

@@ -2910,9 +2910,12 @@ type AuditEvent struct {
 	LeadOutcome LeadOutcome `json:"lead_outcome,omitempty,omitzero"`
 
 	// Limited The entries of other services of which the sharing policy showed a part, and which.
-	Limited   []LimitedView `json:"limited,omitempty,omitzero"`
-	Models    StringMap     `json:"models,omitempty,omitzero"`
-	Operation string        `json:"operation"`
+	Limited []LimitedView `json:"limited,omitempty,omitzero"`
+	Models  StringMap     `json:"models,omitempty,omitzero"`
+
+	// Node In a search of all logs, the name of the node in whose log `seq` counts.
+	Node      string `json:"node,omitempty,omitzero"`
+	Operation string `json:"operation"`
 
 	// Outcome `ok` or the code of the problem.
 	Outcome string `json:"outcome"`
@@ -2921,12 +2924,21 @@ type AuditEvent struct {
 	// Prev The hash of the event before, hexadecimal.
 	Prev      string `json:"prev"`
 	Principal string `json:"principal"`
-	Purpose   string `json:"purpose,omitempty,omitzero"`
-	Query     string `json:"query,omitempty,omitzero"`
-	Reason    string `json:"reason,omitempty,omitzero"`
+
+	// PrincipalName The login, the label of the key or the name of the node, if it is known.
+	PrincipalName string `json:"principal_name,omitempty,omitzero"`
+	Purpose       string `json:"purpose,omitempty,omitzero"`
+	Query         string `json:"query,omitempty,omitzero"`
+	Reason        string `json:"reason,omitempty,omitzero"`
 
 	// Recipient Whom the data was disclosed to, outside of this cluster.
 	Recipient string `json:"recipient,omitempty,omitzero"`
+
+	// RefreshedAt The time of the last of them.
+	RefreshedAt time.Time `json:"refreshed_at,omitempty,omitzero"`
+
+	// Refreshes In a search of all logs, how many later reads repeated this one.
+	Refreshes int `json:"refreshes,omitempty,omitzero"`
 
 	// Reports The reported documents that were shown, read or changed.
 	Reports []string `json:"reports,omitempty,omitzero"`
@@ -2939,6 +2951,9 @@ type AuditEvent struct {
 
 	// Subject The account, key, node or import batch that the operation was about; `index:N` for a replay as of index N.
 	Subject string `json:"subject,omitempty,omitzero"`
+
+	// SubjectName The same for `subject`.
+	SubjectName string `json:"subject_name,omitempty,omitzero"`
 
 	// Suppressed Entries that were found and left out: the traveller had been ruled out before, and the face is another's.
 	Suppressed []string `json:"suppressed,omitempty,omitzero"`
@@ -2970,6 +2985,18 @@ type AuditExport struct {
 	Until time.Time `json:"until,omitempty,omitzero"`
 }
 
+// AuditGap defines model for AuditGap.
+type AuditGap struct {
+	// Node The name of the node or edge post.
+	Node string `json:"node"`
+
+	// Reason `unreachable`, `edge_post`, `removed`, `lost`, `restored`, `damaged`, `begun_anew`, `dropped`, `cut` or `behind`.
+	Reason string `json:"reason"`
+
+	// Since For `restored` and `behind`, from when on events are missing.
+	Since time.Time `json:"since,omitempty,omitzero"`
+}
+
 // AuditPage defines model for AuditPage.
 type AuditPage struct {
 	Items []AuditEvent `json:"items"`
@@ -2977,6 +3004,38 @@ type AuditPage struct {
 	// Missing What this node lacks of the logs of lost and removed nodes.
 	Missing []MissingLog `json:"missing,omitempty,omitzero"`
 	Next    string       `json:"next,omitempty,omitzero"`
+}
+
+// AuditSearch defines model for AuditSearch.
+type AuditSearch struct {
+	// Account Login or id of whoever acted, or the id of an API key.
+	Account string `json:"account,omitempty,omitzero"`
+
+	// Entry An id, a case reference or words of a name. It is not recorded.
+	Entry  string    `json:"entry,omitempty,omitzero"`
+	Post   string    `json:"post,omitempty,omitzero"`
+	Reason string    `json:"reason,omitempty,omitzero"`
+	Since  time.Time `json:"since"`
+
+	// Until Not included; absent, up to now. 92 days at most lie between.
+	Until time.Time `json:"until,omitempty,omitzero"`
+}
+
+// AuditTrail defines model for AuditTrail.
+type AuditTrail struct {
+	// Entries The entries that fit a name or a case reference, 50 at most.
+	Entries []AuditedEntry `json:"entries"`
+	Gaps    []AuditGap     `json:"gaps"`
+	Items   []AuditEvent   `json:"items"`
+
+	// MoreEntries More entries fit than are listed.
+	MoreEntries bool `json:"more_entries,omitempty,omitzero"`
+
+	// NextUntil There are older events: ask again with this as `until`.
+	NextUntil time.Time `json:"next_until,omitempty,omitzero"`
+
+	// Nodes The names of the nodes whose logs were read.
+	Nodes []string `json:"nodes"`
 }
 
 // AuditVerification defines model for AuditVerification.
@@ -3002,6 +3061,14 @@ type AuditVerification struct {
 
 	// Remembered How many of them the other nodes remember as they are here; every six hours, and for a file for a court, they are told how far the log is.
 	Remembered int64 `json:"remembered,omitempty,omitzero"`
+}
+
+// AuditedEntry defines model for AuditedEntry.
+type AuditedEntry struct {
+	Id     EntryId     `json:"id"`
+	Issued time.Time   `json:"issued"`
+	Origin Origin      `json:"origin"`
+	Status EntryStatus `json:"status"`
 }
 
 // Base64Url Base64url without padding.
@@ -3772,6 +3839,9 @@ type DateOrder string
 // Deadlines The cluster's own entries that their owner has to look at. Counted every minute at most, and less often on a long list.
 type Deadlines struct {
 	CountedAt time.Time `json:"counted_at"`
+
+	// Drafts Are drafts, which no search finds.
+	Drafts int `json:"drafts,omitempty,omitzero"`
 
 	// Ending End within 122 days.
 	Ending int `json:"ending"`
@@ -5941,7 +6011,7 @@ type ManifestWarning struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
 
-	// Code Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, or the birth, seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.
+	// Code Such as `unreadable_value`, `person_count`, `cut_short`, or `column_unread`: a part of the name, the birth or a document number seems to stand in a column that was not read. Of a traveller whose search failed: the code of the problem.
 	Code string `json:"code"`
 
 	// Field The value that it is about, such as `birth`.
@@ -6864,6 +6934,27 @@ type PasswordChange struct {
 	// New At least 12 characters.
 	New NewPassword `json:"new"`
 	Old string      `json:"old"`
+}
+
+// PastImport defines model for PastImport.
+type PastImport struct {
+	At    time.Time `json:"at"`
+	Batch string    `json:"batch"`
+
+	// Documents The batch holds reported documents, not entries.
+	Documents bool   `json:"documents,omitempty,omitzero"`
+	Label     string `json:"label"`
+
+	// Undone How many were taken back since.
+	Undone int `json:"undone"`
+
+	// Written How many records it created or changed.
+	Written int `json:"written"`
+}
+
+// PastImportList defines model for PastImportList.
+type PastImportList struct {
+	Items []PastImport `json:"items"`
 }
 
 // PhotoFile defines model for PhotoFile.
@@ -9738,6 +9829,9 @@ type ReplaySearchJSONRequestBody = ReplayRequest
 // ReplaySearchMultipartRequestBody defines body for ReplaySearch for multipart/form-data ContentType.
 type ReplaySearchMultipartRequestBody ReplaySearchMultipartBody
 
+// SearchAuditJSONRequestBody defines body for SearchAudit for application/json ContentType.
+type SearchAuditJSONRequestBody = AuditSearch
+
 // AdoptCalibrationJSONRequestBody defines body for AdoptCalibration for application/json ContentType.
 type AdoptCalibrationJSONRequestBody = CalibrationAdopt
 
@@ -10046,6 +10140,9 @@ type ServerInterface interface {
 	// ReplaySearch Search the faces of an earlier list again
 	// (POST /v1/audit/replays)
 	ReplaySearch(ctx echo.Context) error
+	// SearchAudit Who saw and did what, on all nodes
+	// (POST /v1/audit/searches)
+	SearchAudit(ctx echo.Context) error
 	// VerifyAudit Verify this node's audit log
 	// (GET /v1/audit/verification)
 	VerifyAudit(ctx echo.Context) error
@@ -10235,6 +10332,9 @@ type ServerInterface interface {
 	// AcknowledgeHitReport Tell a partner that its report was read
 	// (POST /v1/hit-reports/{adjudication}/acknowledge)
 	AcknowledgeHitReport(ctx echo.Context, adjudication AdjudicationId, params AcknowledgeHitReportParams) error
+	// ListMyImports List the caller's imports that can be undone
+	// (GET /v1/imports)
+	ListMyImports(ctx echo.Context) error
 	// ReadList Read an office's list without writing it
 	// (POST /v1/imports/read)
 	ReadList(ctx echo.Context) error
@@ -11001,6 +11101,15 @@ func (w *ServerInterfaceWrapper) ReplaySearch(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ReplaySearch(ctx)
+	return err
+}
+
+// SearchAudit converts echo context to params.
+func (w *ServerInterfaceWrapper) SearchAudit(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.SearchAudit(ctx)
 	return err
 }
 
@@ -12703,6 +12812,15 @@ func (w *ServerInterfaceWrapper) AcknowledgeHitReport(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.AcknowledgeHitReport(ctx, adjudication, params)
+	return err
+}
+
+// ListMyImports converts echo context to params.
+func (w *ServerInterfaceWrapper) ListMyImports(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListMyImports(ctx)
 	return err
 }
 
@@ -14646,6 +14764,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/audit", wrapper.ListAudit, options.OperationMiddlewares["listAudit"]...)
 	router.POST(options.BaseURL+"/v1/audit/exports", wrapper.ExportAudit, options.OperationMiddlewares["exportAudit"]...)
 	router.POST(options.BaseURL+"/v1/audit/replays", wrapper.ReplaySearch, options.OperationMiddlewares["replaySearch"]...)
+	router.POST(options.BaseURL+"/v1/audit/searches", wrapper.SearchAudit, options.OperationMiddlewares["searchAudit"]...)
 	router.GET(options.BaseURL+"/v1/audit/verification", wrapper.VerifyAudit, options.OperationMiddlewares["verifyAudit"]...)
 	router.GET(options.BaseURL+"/v1/calibration", wrapper.GetCalibration, options.OperationMiddlewares["getCalibration"]...)
 	router.PUT(options.BaseURL+"/v1/calibration", wrapper.AdoptCalibration, options.OperationMiddlewares["adoptCalibration"]...)
@@ -14709,6 +14828,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/first-steps", wrapper.GetFirstSteps, options.OperationMiddlewares["getFirstSteps"]...)
 	router.GET(options.BaseURL+"/v1/hit-reports", wrapper.ListHitReports, options.OperationMiddlewares["listHitReports"]...)
 	router.POST(options.BaseURL+"/v1/hit-reports/:adjudication/acknowledge", wrapper.AcknowledgeHitReport, options.OperationMiddlewares["acknowledgeHitReport"]...)
+	router.GET(options.BaseURL+"/v1/imports", wrapper.ListMyImports, options.OperationMiddlewares["listMyImports"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/changes", wrapper.ChangeEntries, options.OperationMiddlewares["changeEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/entries", wrapper.ImportEntries, options.OperationMiddlewares["importEntries"]...)
 	router.POST(options.BaseURL+"/v1/imports/:batch/source", wrapper.RememberListSource, options.OperationMiddlewares["rememberListSource"]...)
@@ -15287,6 +15407,28 @@ type ReplaySearchResponseObject interface {
 type ReplaySearch200JSONResponse Replay
 
 func (response ReplaySearch200JSONResponse) VisitReplaySearchResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type SearchAuditRequestObject struct {
+	Body *SearchAuditJSONRequestBody
+}
+
+type SearchAuditResponseObject interface {
+	VisitSearchAuditResponse(w http.ResponseWriter) error
+}
+
+type SearchAudit200JSONResponse AuditTrail
+
+func (response SearchAudit200JSONResponse) VisitSearchAuditResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -16683,6 +16825,27 @@ type AcknowledgeHitReportResponseObject interface {
 type AcknowledgeHitReport200JSONResponse ClearanceWritten
 
 func (response AcknowledgeHitReport200JSONResponse) VisitAcknowledgeHitReportResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ListMyImportsRequestObject struct {
+}
+
+type ListMyImportsResponseObject interface {
+	VisitListMyImportsResponse(w http.ResponseWriter) error
+}
+
+type ListMyImports200JSONResponse PastImportList
+
+func (response ListMyImports200JSONResponse) VisitListMyImportsResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -18613,6 +18776,9 @@ type StrictServerInterface interface {
 	// ReplaySearch Search the faces of an earlier list again
 	// (POST /v1/audit/replays)
 	ReplaySearch(ctx context.Context, request ReplaySearchRequestObject) (ReplaySearchResponseObject, error)
+	// SearchAudit Who saw and did what, on all nodes
+	// (POST /v1/audit/searches)
+	SearchAudit(ctx context.Context, request SearchAuditRequestObject) (SearchAuditResponseObject, error)
 	// VerifyAudit Verify this node's audit log
 	// (GET /v1/audit/verification)
 	VerifyAudit(ctx context.Context, request VerifyAuditRequestObject) (VerifyAuditResponseObject, error)
@@ -18802,6 +18968,9 @@ type StrictServerInterface interface {
 	// AcknowledgeHitReport Tell a partner that its report was read
 	// (POST /v1/hit-reports/{adjudication}/acknowledge)
 	AcknowledgeHitReport(ctx context.Context, request AcknowledgeHitReportRequestObject) (AcknowledgeHitReportResponseObject, error)
+	// ListMyImports List the caller's imports that can be undone
+	// (GET /v1/imports)
+	ListMyImports(ctx context.Context, request ListMyImportsRequestObject) (ListMyImportsResponseObject, error)
 	// ReadList Read an office's list without writing it
 	// (POST /v1/imports/read)
 	ReadList(ctx context.Context, request ReadListRequestObject) (ReadListResponseObject, error)
@@ -19775,6 +19944,52 @@ func (sh *strictHandler) ReplaySearch(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ReplaySearchResponseObject); ok {
 		return validResponse.VisitReplaySearchResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// SearchAudit operation middleware
+func (sh *strictHandler) SearchAudit(ctx echo.Context) error {
+	var request SearchAuditRequestObject
+
+	var body SearchAuditJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.SearchAudit(ctx.Request().Context(), request.(SearchAuditRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "SearchAudit")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(SearchAuditResponseObject); ok {
+		return validResponse.VisitSearchAuditResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -22179,6 +22394,29 @@ func (sh *strictHandler) AcknowledgeHitReport(ctx echo.Context, adjudication Adj
 		return err
 	} else if validResponse, ok := response.(AcknowledgeHitReportResponseObject); ok {
 		return validResponse.VisitAcknowledgeHitReportResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListMyImports operation middleware
+func (sh *strictHandler) ListMyImports(ctx echo.Context) error {
+	var request ListMyImportsRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListMyImports(ctx.Request().Context(), request.(ListMyImportsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListMyImports")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListMyImportsResponseObject); ok {
+		return validResponse.VisitListMyImportsResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

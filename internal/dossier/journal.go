@@ -37,7 +37,7 @@ type Part struct {
 type journalView struct {
 	*Journal
 	Lines []line
-	Gaps  []string
+	Gaps  []gap
 	Parts []Part
 }
 
@@ -50,9 +50,6 @@ func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 		return nil, err
 	}
 	files := map[string][]byte{}
-	if files[journalPageFile], err = render("journal.tmpl", v, j.name); err != nil {
-		return nil, err
-	}
 	var lines bytes.Buffer
 	enc := plaintext.NewJSONEncoder(&lines)
 	for i := range v.Lines {
@@ -67,6 +64,10 @@ func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 		}
 	}
 	files[journalLines] = lines.Bytes()
+	v.Lines = foldRefreshes(v.Lines)
+	if files[journalPageFile], err = render("journal.tmpl", v, j.name); err != nil {
+		return nil, err
+	}
 	return j.pack(journalFile, j, files, authority, s)
 }
 

@@ -25,7 +25,20 @@ type line struct {
 	At   time.Time
 	Node string
 	Who  string
+	// Refreshes counts the later reads that only repeated this one. RefreshedAt is the time of the last, in Unix milliseconds.
+	Refreshes   int
+	RefreshedAt int64
 }
+
+// gap is something that a node's log lacks. Reason and Since are those of the API's AuditGap.
+type gap struct {
+	Node, Reason string
+	Since        int64
+	text         string
+}
+
+// String says in French what is missing.
+func (g gap) String() string { return "le journal de " + g.Node + " " + g.text }
 
 // hitView is the data of a hit's page.
 type hitView struct {
@@ -33,7 +46,7 @@ type hitView struct {
 	Lines  []line
 	Search *line
 	Photos []template.URL
-	Gaps   []string // Gaps says what is missing from the logs.
+	Gaps   []gap // Gaps says what is missing from the logs.
 }
 
 // ComparedFaces reports whether the search had a face.
@@ -51,6 +64,7 @@ func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
 	if v.Lines, v.Gaps, err = h.lines(); err != nil {
 		return nil, err
 	}
+	v.Lines = foldRefreshes(v.Lines)
 	for i := range v.Lines {
 		if v.Lines[i].Kind == watchlist.AuditSearch && v.Lines[i].Query == h.Record.Encounter.Query {
 			v.Search = &v.Lines[i]
@@ -68,7 +82,7 @@ func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
 func (d *Disclosed) name(account string) string { return cmp.Or(d.Accounts[account], account) }
 
 // lines returns all events in order of time, and what is missing from the logs.
-func (d *Disclosed) lines() (out []line, gaps []string, err error) {
+func (d *Disclosed) lines() (out []line, gaps []gap, err error) {
 	for _, l := range d.Logs {
 		node := cmp.Or(d.Nodes[l.Node], string(l.Node))
 		gaps = append(gaps, describeGaps(&l, node)...)
@@ -77,37 +91,40 @@ func (d *Disclosed) lines() (out []line, gaps []string, err error) {
 			if err != nil {
 				return nil, nil, err
 			}
-			out = append(out, line{ev, time.UnixMilli(ev.Time).UTC(), node, d.name(ev.Principal)})
+			out = append(out, line{AuditEvent: ev, At: time.UnixMilli(ev.Time).UTC(), Node: node, Who: d.name(ev.Principal)})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b line) int { return a.At.Compare(b.At) })
 	return out, gaps, nil
 }
 
-// describeGaps says, in French, what a node's log lacks.
-func describeGaps(l *cluster.NodeEvidence, node string) (out []string) {
+// describeGaps says what a node's log lacks.
+func describeGaps(l *cluster.NodeEvidence, node string) (out []gap) {
+	since := map[string]int64{"restored": l.LostFrom, "behind": l.Until}
 	for _, g := range []struct {
-		is   bool
-		text string
+		is           bool
+		reason, text string
 	}{
-		{l.Removed && l.LostUntil != 0, "n'est pas ici : la machine a été perdue avant une restauration, et aucune de celles qui ont " +
+		{l.Removed && l.LostUntil != 0, "lost", "n'est pas ici : la machine a été perdue avant une restauration, et aucune de celles qui ont " +
 			"répondu n'en a de copie"},
-		{l.LostFrom != 0, "manque du " + formatTime(time.UnixMilli(l.LostFrom)) + " au " + formatTime(time.UnixMilli(l.LostUntil)) +
+		{l.LostFrom != 0, "restored", "manque du " + formatTime(time.UnixMilli(l.LostFrom)) + " au " + formatTime(time.UnixMilli(l.LostUntil)) +
 			", entre la sauvegarde et sa restauration, comme celui de toute machine ajoutée entre-temps"},
-		{l.Removed && l.LostUntil == 0, "n'est pas ici : la machine a été retirée du système ; il est sur son disque, s'il existe encore"},
-		{l.Post != "", "est tenu au poste même : demandez-le là-bas"},
+		{l.Removed && l.LostUntil == 0, "removed", "n'est pas ici : la machine a été retirée du système ; " +
+			"il est sur son disque, s'il existe encore"},
+		{l.Post != "", "edge_post", "est tenu au poste même : demandez-le là-bas"},
 		{
-			l.Missing && !l.Removed && !l.Damaged && l.Post == "",
+			l.Missing && !l.Removed && !l.Damaged && l.Post == "", "unreachable",
 			"n'a pu être consulté à temps (machine ou liaison coupée, ou journal très long) ; demandez un nouvel exemplaire plus tard",
 		},
-		{l.Damaged, "est endommagé en partie, ou n'est plus celui dont les autres machines ont gardé l'empreinte : demandez pourquoi"},
-		{l.Anew, "a été recommencé depuis la recherche, et ce qu'il contenait avant manque : demandez pourquoi"},
-		{l.Dropped, "a été effacé en partie, à la fin de sa durée de conservation"},
-		{l.Cut, "compte plus d'événements qu'il n'en figure ici : les plus anciens manquent"},
-		{l.Until > 0, "n'est prouvé que jusqu'au " + formatTime(time.UnixMilli(l.Until))},
+		{l.Damaged, "damaged", "est endommagé en partie, ou n'est plus celui dont les autres machines ont gardé l'empreinte : " +
+			"demandez pourquoi"},
+		{l.Anew, "begun_anew", "a été recommencé depuis la recherche, et ce qu'il contenait avant manque : demandez pourquoi"},
+		{l.Dropped, "dropped", "a été effacé en partie, à la fin de sa durée de conservation"},
+		{l.Cut, gapCut, "compte plus d'événements qu'il n'en figure ici : les plus anciens manquent"},
+		{l.Until > 0, "behind", "n'est prouvé que jusqu'au " + formatTime(time.UnixMilli(l.Until))},
 	} {
 		if g.is {
-			out = append(out, "le journal de "+node+" "+g.text)
+			out = append(out, gap{Node: node, Reason: g.reason, Since: since[g.reason], text: g.text})
 		}
 	}
 	return out
@@ -120,6 +137,7 @@ func render(page string, v any, name func(string) string) ([]byte, error) {
 		"when":    func(ms int64) string { return formatTime(time.UnixMilli(ms)) },
 		"day":     formatTime,
 		"word":    Word,
+		"model":   nameModel,
 		"rate":    formatRate,
 		"photo":   embedPhoto,
 		"shorten": shorten,

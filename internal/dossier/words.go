@@ -49,7 +49,7 @@ var words = map[string]string{
 	"listMyReferrals": "ses propres pistes parcourues", "getMyShift": "ses propres contrôles comptés",
 	"measure": "suite", "arrested": "arrêté", "refused": "entrée refusée", "handed_over": "remis à une autorité", "released": "relâché",
 	"attachment": "pièce jointe", "present": "présente", "absent": "absente", "unreachable": "injoignable", "erased": "effacée",
-	"liftStop": "arrêt d'un compte levé", "stop_lifted": "arrêt levé",
+	"liftStop": "consultation rétablie pour un compte", "stop_lifted": "consultation rétablie",
 	"listThumbnails": "vignette vue dans la liste", "matchManifest": "manifeste refusé",
 	"verdict": "verdict", "until": "jusqu'au", "misused_identity": "identité usurpée", "withdrawn": "retrait", "dry_run": "essai à blanc",
 
@@ -74,9 +74,9 @@ var words = map[string]string{
 	"recognisePersons": "rapprochement d'une liste avec les fiches",
 	"withdrawGone":     "fiche retirée par une édition de sa liste",
 	"getListSource":    "réglages d'une liste lus", "rememberListSource": "réglages d'une liste mémorisés",
-	"createJoinToken": "jeton donné à un nœud", "removeMember": "exclusion d'un nœud",
-	"promoteMember": "un nœud vote désormais", "rotateDataKey": "remplacement d'une clé des nœuds",
-	"transferLeadership": "un autre nœud dirige", "inviteEdgePost": "invitation d'un poste",
+	"createJoinToken": "jeton donné à un serveur", "removeMember": "exclusion d'un serveur",
+	"promoteMember": "un serveur vote désormais", "rotateDataKey": "remplacement d'une clé des serveurs",
+	"transferLeadership": "un autre serveur dirige", "inviteEdgePost": "invitation d'un poste",
 	"removeEdgePost": "exclusion d'un poste", "moveHome": "nouvelle adresse du centre",
 	"switchFaceSearch":   "recherche par visage suspendue ou reprise",
 	"proposeSearchRules": "proposition d'une règle de recherche", "reviewSearchRules": "décision sur une règle de recherche",
@@ -91,7 +91,7 @@ var words = map[string]string{
 	"disclosePartnerEntry": "une fiche montrée davantage à un partenaire",
 	"previewServiceEntry":  "aperçu de ce que voit un service", "proposeFamilyChange": "proposition sur les orthographes",
 	"reviewFamilyChange": "décision sur les orthographes", "followAdjudications": "pistes annoncées à la deuxième ligne",
-	"resetPassword": "mot de passe réinitialisé sur la machine du nœud",
+	"resetPassword": "mot de passe réinitialisé sur la machine du serveur",
 	"takeBackup":    "sauvegarde effectuée", "exportList": "liste exportée", "listErasures": "lecture de ce qui a été effacé",
 	"listIncidents": "lecture des incidents", "openIncident": "signalement d'un incident",
 	"addIncidentStep": "suite donnée à un incident", "setWebhook": "un système extérieur sera prévenu",
@@ -102,13 +102,14 @@ var words = map[string]string{
 	"setPartnerBodyVersion": "champs lus par un partenaire indiqués",
 	"listSubjectRequests":   "lecture des demandes de personnes", "openSubjectRequest": "demande d'une personne notée",
 	"addSubjectRequestStep": "suite donnée à une demande", "getStatistics": "lecture des chiffres",
-	"getToday":  "lecture des chiffres du jour",
+	"getToday":    "lecture des chiffres du jour",
+	"searchAudit": "recherche dans les journaux", "listMyImports": "ses propres imports parcourus", "since": "depuis le",
 	"listAudit": "lecture du journal", "verifyAudit": "vérification du journal", "feed": "envoi à un partenaire",
 	"takeBack": "fiche reprise d'un partenaire", "unrecorded": "recherches permises sans journal",
 	"sealAnew": "journal scellé avec une nouvelle clé", "dropAudit": "vieux événements effacés",
-	"recoverCluster": "nœuds rétablis après une perte", "restoreBackup": "sauvegarde rétablie", "resetClock": "heure des nœuds rétablie",
+	"recoverCluster": "serveurs rétablis après une perte", "restoreBackup": "sauvegarde rétablie", "resetClock": "heure des serveurs rétablie",
 	"reportTheft":  "machine déclarée volée",
-	"confirmClock": "date du nœud confirmée", "trusted_before": "heure retenue jusque-là", "entries_ending": "fiches qui prennent fin",
+	"confirmClock": "date du serveur confirmée", "trusted_before": "heure retenue jusque-là", "entries_ending": "fiches qui prennent fin",
 	"validity_checked": "validité vérifiée auprès du service émetteur",
 	"skipLead":         "piste laissée sans verdict", "getHandover": "fiche de remise établie", "entry_ended": "fin de la fiche",
 	"executed": "exécution", "lifted": "mainlevée", "mistaken": "erreur", "merged": "fusion", "kind": "nature",
@@ -126,6 +127,14 @@ var words = map[string]string{
 	"expires_at": "date de fin", "releasable_to": "pays destinataires", "caveats": "restrictions d'usage",
 	"specimen": "spécimen", "distinct_from": "homonymes distingués", "calibration": "étalonnage",
 }
+
+// modelWords maps the keys of a search's versions to French.
+var modelWords = map[string]string{
+	"encoder": "modèle des visages", "encoder_second": "second modèle des visages", "calibration_second": "étalonnage du second modèle",
+	"evidence": "barème des indices", "names": "table des orthographes",
+}
+
+func nameModel(key string) string { return cmp.Or(modelWords[key], Word(key)) }
 
 // Word returns the French for a code, or the code itself if it is unknown. A code may have a value, as in
 // "verdict=confirmed".

@@ -91,6 +91,9 @@ func (d *deadlineCounter) count(done chan struct{}) {
 		}
 		if e.ID.Origin() == d.country {
 			sum.Count(e)
+			if e.Status == watchlist.StatusDraft {
+				sum.Drafts++
+			}
 			if !e.ReviewWithin(0, sum.At) {
 				if e.ReviewWithin(watchlist.FirstNoticeDays, sum.At) {
 					sum.Reviews++

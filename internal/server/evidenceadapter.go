@@ -116,9 +116,20 @@ func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) (
 	if err != nil {
 		return nil, err
 	}
+	j, err := a.gatherJournal(ctx, setup, q)
+	if err != nil {
+		return nil, err
+	}
+	j.Witnesses = a.node.Witnesses(ctx, j.Checkpoints())
+	return dossier.PackJournal(j, setup.CACert, a.node)
+}
+
+// gatherJournal asks every node for its events, and names their accounts and nodes.
+func (a evidenceAdapter) gatherJournal(ctx context.Context, setup command.ClusterSetup, q api.JournalDisclosure) (*dossier.Journal, error) {
 	j := &dossier.Journal{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
 		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
 	}}
+	var err error
 	if j.Logs, err = a.node.Journal(ctx, j.Asked); err != nil {
 		return nil, err
 	}
@@ -135,8 +146,36 @@ func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) (
 	if err := a.addNames(&j.Disclosed, people); err != nil {
 		return nil, err
 	}
-	j.Witnesses = a.node.Witnesses(ctx, j.Checkpoints())
-	return dossier.PackJournal(j, setup.CACert, a.node)
+	return j, nil
+}
+
+// ReadTrail implements api.TrailReader.
+func (a evidenceAdapter) ReadTrail(ctx context.Context, q api.JournalDisclosure) (api.Trail, error) {
+	setup, err := a.node.Registry().Cluster()
+	if err != nil {
+		return api.Trail{}, err
+	}
+	j, err := a.gatherJournal(ctx, setup, q)
+	if err != nil {
+		return api.Trail{}, err
+	}
+	trail, err := j.ReadTrail()
+	if err != nil {
+		return api.Trail{}, err
+	}
+	out := api.Trail{NextUntil: trail.NextUntil}
+	for _, l := range slices.Backward(trail.Lines) {
+		out.Events = append(out.Events, api.TrailEvent{
+			AuditEvent: l.AuditEvent, Node: l.Node, Refreshes: l.Refreshes, RefreshedAt: l.RefreshedAt,
+		})
+	}
+	for _, g := range trail.Gaps {
+		out.Gaps = append(out.Gaps, api.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+	}
+	for _, p := range j.Parts() {
+		out.Nodes = append(out.Nodes, p.Node)
+	}
+	return out, nil
 }
 
 // addEntry adds the entry as it was at the time of the search, and its photos.
@@ -264,13 +303,19 @@ func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
 	return dossier.PoolFolds(byFold)
 }
 
-// accountName returns the login or key label for an id, or the id itself if it is unknown.
-func (a evidenceAdapter) accountName(id string) string {
+// accountName returns the name for an id, or the id itself if it is unknown.
+func (a evidenceAdapter) accountName(id string) string { return cmp.Or(a.NameActor(id), id) }
+
+// NameActor implements api.TrailReader.
+func (a evidenceAdapter) NameActor(id string) string {
 	if u, err := a.node.Registry().User(watchlist.UserID(id)); err == nil {
 		return u.Login
 	}
 	if k, err := a.node.Registry().APIKey(watchlist.KeyID(id)); err == nil {
 		return k.Label
 	}
-	return cmp.Or(a.node.LocalRecords().FindLogin(id), id)
+	if m, err := a.node.Registry().Member(watchlist.NodeID(id)); err == nil {
+		return m.Name
+	}
+	return a.node.LocalRecords().FindLogin(id)
 }

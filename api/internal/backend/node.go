@@ -111,6 +111,7 @@ type WebhookFaults struct{ SetAside, Disabled, Failing int }
 type Deadlines struct {
 	watchlist.Deadlines
 	Reviews, ReviewsSoon int
+	Drafts               int
 }
 
 // Quorum is how many voters the cluster can still lose.

@@ -127,7 +127,7 @@ func deadlinesOut(d backend.Deadlines) gen.Deadlines {
 		return gen.Deadlines{}
 	}
 	return gen.Deadlines{
-		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon,
+		Ending: d.Ending, EndingSoon: d.Soon, ReviewDue: d.Reviews, ReviewDueSoon: d.ReviewsSoon, Drafts: d.Drafts,
 		ReviewOverdue: d.Overdue, Extended: d.Extended, Extensions: d.Extensions, CountedAt: wire.TimeAt(d.At),
 	}
 }

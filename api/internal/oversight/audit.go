@@ -30,6 +30,8 @@ type Handler struct {
 	Records       *access.Records
 	AuditReader   backend.AuditReader
 	Evidence      backend.Evidence
+	Trails        backend.TrailReader // may be nil
+	Texts         backend.TextSearcher
 	Cases         backend.CaseReader
 	Statistics    backend.Statistician
 	Activity      backend.ActivityCounter // may be nil
@@ -142,37 +144,45 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", personalExportDetail)
 	}
-	now := h.Now()
-	if in.Until.IsZero() || in.Until.After(now) {
-		in.Until = now
-	}
-	switch span := in.Until.Sub(in.Since); {
-	case span <= 0:
-		return nil, request.FailField("invalid", "/since", "out_of_range", "it must lie before until, and before now")
-	case span > maxJournal:
-		return nil, request.FailField("invalid", "/since", "out_of_range", "one file tells of 92 days at most: ask for several")
-	}
-	d := backend.JournalDisclosure{
+	d, err := h.checkJournal(c, backend.JournalDisclosure{
 		From: in.Since, Until: in.Until, Entry: watchlist.EntryID(in.EntryId), Account: in.Account,
 		Post: in.Post, By: c.Caller.ID, Recipient: in.Recipient, Reason: in.Reason,
-	}
-	var err error
-	if d.Account, err = h.resolveAccount(in.Account); err != nil {
+	})
+	if err != nil {
 		return nil, err
 	}
-	if err := h.checkPost(in.Post); err != nil {
-		return nil, err
-	}
-	if d.Entry != "" {
-		c.Event.Entries = []watchlist.EntryID{d.Entry}
-	}
-	c.Event.Subject = d.Account
-	c.Event.Changes = []string{"since=" + in.Since.UTC().Format(time.RFC3339), "until=" + in.Until.UTC().Format(time.RFC3339)}
 	file, err := h.Evidence.Journal(ctx, d)
 	if err != nil {
 		return nil, err
 	}
 	return gen.ExportAudit200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
+}
+
+// checkJournal checks what is asked of the logs, and notes it in the call's audit event. It returns the question with the period's
+// end and the account's id filled in.
+func (h *Handler) checkJournal(c *request.Call, d backend.JournalDisclosure) (backend.JournalDisclosure, error) {
+	if now := h.Now(); d.Until.IsZero() || d.Until.After(now) {
+		d.Until = now
+	}
+	switch span := d.Until.Sub(d.From); {
+	case span <= 0:
+		return d, request.FailField("invalid", "/since", "out_of_range", "it must lie before until, and before now")
+	case span > maxJournal:
+		return d, request.FailField("invalid", "/since", "out_of_range", "one request covers 92 days at most: ask for several")
+	}
+	var err error
+	if d.Account, err = h.resolveAccount(d.Account); err != nil {
+		return d, err
+	}
+	if err := h.checkPost(d.Post); err != nil {
+		return d, err
+	}
+	if d.Entry != "" {
+		c.Event.Entries = []watchlist.EntryID{d.Entry}
+	}
+	c.Event.Subject = d.Account
+	c.Event.Changes = []string{"since=" + d.From.UTC().Format(time.RFC3339), "until=" + d.Until.UTC().Format(time.RFC3339)}
+	return d, nil
 }
 
 // actorID matches the ids of actors in the audit log: an account or a node, an API key, or a partner country.

@@ -84,6 +84,7 @@ func (h *Handler) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (
 			break
 		}
 	}
+	h.nameActors(out.Items)
 	return out, nil
 }
 

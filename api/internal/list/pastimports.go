@@ -1,0 +1,49 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+const (
+	maxPastImports = 100
+	// reportBatchPrefix begins the id under which the state machine stores a batch of reported documents.
+	reportBatchPrefix = "reports/"
+)
+
+// batchLister is what the Importer's Editions may also implement.
+type batchLister interface {
+	Batches() ([]watchlist.Batch, error)
+}
+
+// ListMyImports lists the caller's batches that can still be undone, the newest first.
+func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequestObject) (gen.ListMyImportsResponseObject, error) {
+	out := gen.ListMyImports200JSONResponse{Items: []gen.PastImport{}}
+	lister, ok := h.Editions.(batchLister)
+	if !ok {
+		return out, nil
+	}
+	_ = h.CatchUp(ctx) // A node that is cut off lists the batches that it knows.
+	batches, err := lister.Batches()
+	if err != nil {
+		return nil, err
+	}
+	caller, now := request.CallOf(ctx).Caller.ID, h.Now().UnixMilli()
+	batches = slices.DeleteFunc(batches, func(b watchlist.Batch) bool { return b.Actor != caller || b.UndoUntil <= now })
+	slices.SortFunc(batches, func(a, b watchlist.Batch) int { return cmp.Compare(b.UpdatedAt, a.UpdatedAt) })
+	for _, b := range batches[:min(len(batches), maxPastImports)] {
+		id, isOfDocuments := strings.CutPrefix(string(b.ID), reportBatchPrefix)
+		out.Items = append(out.Items, gen.PastImport{
+			Batch: id, Label: b.Label, Documents: isOfDocuments, At: wire.TimeAt(b.UpdatedAt),
+			Written: int(b.Created + b.Changed), Undone: int(b.Undone),
+		})
+	}
+	return out, nil
+}

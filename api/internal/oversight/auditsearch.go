@@ -1,0 +1,160 @@
+package oversight
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+const (
+	// maxEntryChoices is the most entries that are offered for a name or a case, out of at most maxEntryHits that the index finds.
+	maxEntryChoices = 50
+	maxEntryHits    = 2000
+	// maxEntryWords is the most words that a text query takes.
+	maxEntryWords = 16
+	minReason     = 3
+)
+
+// SearchAudit answers who saw and did what, by the logs of all nodes.
+func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObject) (gen.SearchAuditResponseObject, error) {
+	c, in := request.CallOf(ctx), req.Body
+	c.Event.Reason = strings.TrimSpace(in.Reason)
+	if h.Trails == nil {
+		return nil, errors.New("search the audit logs: the node's Evidence is no TrailReader")
+	}
+	d := backend.JournalDisclosure{From: in.Since, Until: in.Until, Account: in.Account, Post: in.Post}
+	sought := strings.TrimSpace(in.Entry)
+	if id := watchlist.EntryID(sought); id.Valid() {
+		d.Entry = id
+	}
+	d, err := h.checkJournal(c, d)
+	if err != nil {
+		return nil, err
+	}
+	out := gen.SearchAudit200JSONResponse{Items: []gen.AuditEvent{}, Entries: []gen.AuditedEntry{}, Nodes: []string{}, Gaps: []gen.AuditGap{}}
+	if sought != "" && d.Entry == "" {
+		if out.Entries, out.MoreEntries, err = h.offerEntries(ctx, sought); err != nil {
+			return nil, err
+		}
+		if len(out.Entries) != 1 {
+			return out, nil
+		}
+		d.Entry = watchlist.EntryID(out.Entries[0].Id)
+	}
+	trail, err := h.Trails.ReadTrail(ctx, d)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range trail.Events {
+		item := auditOut(e.AuditEvent)
+		item.Node, item.Refreshes, item.RefreshedAt = e.Node, e.Refreshes, wire.OptionalTime(e.RefreshedAt)
+		out.Items = append(out.Items, item)
+	}
+	h.nameActors(out.Items)
+	for _, g := range trail.Gaps {
+		out.Gaps = append(out.Gaps, gen.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
+	}
+	out.Nodes = append(out.Nodes, trail.Nodes...)
+	out.NextUntil = wire.OptionalTime(trail.NextUntil)
+	return out, nil
+}
+
+// nameActors adds the names of the accounts, keys and nodes that the events mention.
+func (h *Handler) nameActors(events []gen.AuditEvent) {
+	if h.Trails == nil {
+		return
+	}
+	known := map[string]string{"": ""}
+	findName := func(id string) string {
+		if _, ok := known[id]; !ok {
+			known[id] = h.Trails.NameActor(id)
+		}
+		return known[id]
+	}
+	for i := range events {
+		events[i].PrincipalName = findName(events[i].Principal)
+		events[i].SubjectName = findName(events[i].Subject)
+	}
+}
+
+// offerEntries lists the entries of a case or with a name, and reports whether there are more. The answer tells whether a person is
+// listed, so the call needs a reason and is audited as a search.
+func (h *Handler) offerEntries(ctx context.Context, sought string) (offered []gen.AuditedEntry, more bool, _ error) {
+	c := request.CallOf(ctx)
+	if utf8.RuneCountInString(c.Event.Reason) < minReason {
+		return nil, false, request.FailField("invalid", "/reason", "too_short", "say in a few words why this name or case is looked up")
+	}
+	c.Event.Kind = watchlist.AuditSearch
+	ids, err := h.findEntries(ctx, sought)
+	if err != nil {
+		return nil, false, err
+	}
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, false, err
+	}
+	offered = []gen.AuditedEntry{}
+	for _, id := range ids {
+		e, err := h.Entries.Entry(id)
+		switch {
+		case errors.Is(err, watchlist.ErrNotFound):
+			continue
+		case err != nil:
+			return nil, false, err
+		case !v.GroupsOf(e).Has(sharing.Whole): // Finding the entry would tell what stands in a field that its service does not show.
+			continue
+		case len(offered) == maxEntryChoices:
+			return offered, true, nil
+		}
+		c.Event.Entries = append(c.Event.Entries, id)
+		offered = append(offered, gen.AuditedEntry{
+			Id: string(id), Origin: wire.OriginOut(e.Origin), Issued: wire.TimeAt(e.Issued),
+			Status: gen.EntryStatus(e.EffectiveStatus(h.Now().UnixMilli())),
+		})
+	}
+	return offered, false, nil
+}
+
+// findEntries asks the text index for a case reference, and for the words of a name in any order. It forgives no wrong letter,
+// because an auditor does not see the name and could not tell that the entry is somebody else's.
+func (h *Handler) findEntries(ctx context.Context, sought string) (ids []watchlist.EntryID, _ error) {
+	sought = strings.ReplaceAll(sought, `"`, " ")
+	words := slices.DeleteFunc(strings.Fields(sought), func(word string) bool {
+		return !strings.ContainsFunc(word, unicode.IsLetter) && !strings.ContainsFunc(word, unicode.IsDigit)
+	})
+	unreadable := request.FailField("invalid", "/entry", "malformed", "give an entry's id, a case reference or up to 16 words of a name")
+	if len(words) == 0 || len(words) > maxEntryWords {
+		return nil, unreadable
+	}
+	waiting, cancel := context.WithTimeout(ctx, h.ReadTimeout)
+	defer cancel()
+	if err := h.Texts.Wait(waiting, h.Consistency.Stamp().AppliedIndex); err != nil {
+		if waiting.Err() != nil && ctx.Err() == nil {
+			return nil, watchlist.ErrTextBuilding
+		}
+		return nil, err
+	}
+	for _, text := range []string{`case:"` + sought + `"`, `name:"` + strings.Join(words, `" name:"`) + `"`} {
+		found, err := h.Texts.Search(ctx, watchlist.TextQuery{Text: text, K: maxEntryHits})
+		if errors.As(err, new(watchlist.FieldError)) {
+			return nil, unreadable
+		} else if err != nil {
+			return nil, err
+		}
+		for _, m := range found.Matches {
+			ids = append(ids, m.Entry)
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids), nil
+}

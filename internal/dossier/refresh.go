@@ -1,0 +1,74 @@
+package dossier
+
+import (
+	"slices"
+	"time"
+
+	"vigie/watchlist"
+)
+
+// refreshWindow is the longest pause after which a repeated read is still a refresh. The console repeats its reads every minute at
+// the latest, and locks itself after five.
+const refreshWindow = 5 * time.Minute
+
+// refreshedOperations are the reads that an open screen repeats by itself. None of them opens an entry, a photo or a traveller.
+var refreshedOperations = []string{
+	"listAdjudications", "followAdjudications", "getAdjudication", "listMyReferrals", "listHitReports", "listStops", "listClearances",
+	"getToday",
+}
+
+// sighting says that one kind of read showed an account one entry or document. A queue names an entry once for each traveller, and
+// nth tells these apart. Every read also has a sighting without an id, for the screen itself.
+type sighting struct {
+	node, account, post, operation, subject, id string
+	query                                       watchlist.QueryID
+	nth                                         int
+}
+
+func listSightings(l *line) []sighting {
+	base := sighting{node: l.Node, account: l.Principal, post: l.Post, operation: l.Operation, subject: l.Subject, query: l.Query}
+	out := []sighting{base}
+	counts := map[string]int{}
+	add := func(id string) {
+		counts[id]++
+		s := base
+		s.id, s.nth = id, counts[id]
+		out = append(out, s)
+	}
+	for _, id := range l.Entries {
+		add(string(id))
+	}
+	for _, id := range l.Reports {
+		add(string(id))
+	}
+	return out
+}
+
+// foldRefreshes counts each read that showed nothing new on the line of the read that it repeats. The lines are in order of time.
+// Only what the node recorded decides, so a client cannot pass a look off as a refresh.
+func foldRefreshes(lines []line) (out []line) {
+	lastSeen := map[sighting]time.Time{}
+	shownOn := map[sighting]int{}
+	for _, l := range lines {
+		if l.Outcome != "ok" || !slices.Contains(refreshedOperations, l.Operation) {
+			out = append(out, l)
+			continue
+		}
+		sightings := listSightings(&l)
+		isNew, repeated := false, shownOn[sightings[len(sightings)-1]]
+		for _, s := range sightings {
+			isNew = isNew || l.At.Sub(lastSeen[s]) > refreshWindow
+			lastSeen[s] = l.At
+		}
+		if !isNew {
+			out[repeated].Refreshes++
+			out[repeated].RefreshedAt = l.Time
+			continue
+		}
+		for _, s := range sightings {
+			shownOn[s] = len(out)
+		}
+		out = append(out, l)
+	}
+	return out
+}
