@@ -29,17 +29,17 @@ export type Screen = {
   watch?: () => Promise<void>
 }
 
-/** Every screen, in the order that it has in its section. One starts at the first that one may use. */
+/** Every screen, in the order that it has in its section. One starts at the first that one may use, an auditor at the log. */
 export const screens: Screen[] = [
   { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('./office/today/Today.svelte') },
+  {
+    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
+    waiting: () => session.waiting, watch: async () => (await import('./second/queue.svelte')).queue.start(),
+  },
   { at: 'search', in: 'border', title: 'nav.search', may: 'match.run', load: async () => ({ default: Officer }) },
   {
     at: 'shift', in: 'border', title: 'nav.shift', may: 'verdicts.give', role: 'officer', load: () => import('./shift/Shift.svelte'),
     waiting: () => referrals.unseen.length,
-  },
-  {
-    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
-    waiting: () => session.waiting, watch: async () => (await import('./second/queue.svelte')).queue.start(),
   },
   { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: () => import('./second/Reports.svelte') },
   { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'match.run', load: () => import('./manifest/Screen.svelte') },

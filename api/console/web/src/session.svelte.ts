@@ -3,8 +3,8 @@ import { rememberOtherNodes } from './othernodes'
 
 export type Phase = 'starting' | 'out' | 'change' | 'enrol' | 'in' | 'locked'
 
-/** Why a screen is locked; leaving: the session ends as soon as that can be done. */
-export type Reason = 'idle' | 'chosen' | 'leaving'
+/** Why a screen is locked; opened: the tab is new; leaving: the session ends as soon as that can be done. */
+export type Reason = 'idle' | 'opened' | 'chosen' | 'leaving'
 
 /** Minutes without a touch after which the screen locks itself. */
 export const idleMinutes = 5
@@ -43,8 +43,9 @@ class Session {
   unsent = $state(0)
   /** How many travellers are on their way after their referrals. A sign-out that has waited for the link waits for them too. */
   attaching = 0
-  /** How many leads wait for the second line, to whom it may be told. */
+  /** How many records need the second line, to whom it may be told, and how many of them are orders and need no decision. */
   waiting = $state(0)
+  orders = $state(0)
   /** A password that was just typed at the sign-in, for the change that it demands. */
   once = ''
   /** The password was changed, and whoever did so has to sign in with it. */
@@ -148,7 +149,7 @@ class Session {
     if (me.must_change && !leaving) this.phase = 'change'
     else if (me.must_enrol && !leaving) this.phase = 'enrol'
     else if (this.phase !== 'in' && this.phase !== 'locked') {
-      this.reason = (sessionStorage.getItem('locked') as Reason | null) ?? 'idle'
+      this.reason = (sessionStorage.getItem('locked') as Reason | null) ?? (sessionStorage.getItem('open') === me.id ? 'idle' : 'opened')
       this.phase = sessionStorage.getItem('open') === me.id && !this.left ? 'in' : 'locked'
       if (this.phase === 'in') this.touched = this.noted = Number(sessionStorage.getItem('touched'))
       else sessionStorage.removeItem('open')

@@ -64,7 +64,7 @@ test('the office counts the entries by when they alert, lists those to complete,
   await page.getByRole('link', { name: wanted }).waitFor({ state: 'detached' })
   await page.getByRole('link', { name: 'Fatou NDIAYE' }).waitFor()
   assert.deepEqual((await page.locator('.person a').allInnerTexts()).sort(), ['Fatou NDIAYE', 'Moussa FALL'])
-  assert.equal(await page.getByLabel('Échéance').inputValue(), 'indistinct')
+  assert.equal(await page.getByLabel('À traiter').inputValue(), 'indistinct')
 
   await page.getByRole('link', { name: 'Fatou NDIAYE' }).click()
   await page.getByText(/Cette fiche n’alerte jamais.*Ajoutez si possible/s).waitFor()

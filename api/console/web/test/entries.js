@@ -89,7 +89,7 @@ test('a list whose import was undone is not said to be there, and can be importe
   await page.getByLabel('Nom du lot').fill(batch)
   await page.getByLabel('Motif').fill('Mauvaise mesure')
   await press(page, 'Annuler l’import')
-  await page.getByText('1 lignes annulées').waitFor()
+  await page.getByText('1 ligne annulée').waitFor()
   assert.ok(!(await listed()))
   await press(page, 'Un autre fichier')
   await check()

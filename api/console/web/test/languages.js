@@ -66,8 +66,7 @@ for (const lang of ['en', 'pt']) {
 
 for (const lang of ['fr', 'en', 'pt']) {
   test(`an auditor finds the log whole, and what somebody searched for, ${lang}`, async () => {
-    const { page, label, open, w, done } = await seated(lang, 'auditor', new RegExp(languages[lang][2]['nav.second'], 'i'))
-    await open('nav.log')
+    const { page, label, w, done } = await seated(lang, 'auditor', new RegExp(`^${languages[lang][2]['nav.log']}$`))
     await page.getByText(w['verify.intact'].split('}')[1].trim()).waitFor()
     await label('audit.kind').selectOption('login')
     await page.getByRole('row').nth(1).getByRole('button').click()

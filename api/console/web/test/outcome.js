@@ -40,7 +40,7 @@ test('the list of entries filters those that single nobody out, and says when th
   await world.cluster.entry({ names: [{ kind: 'primary', full: 'Amadou DIOP' }] })
   const { page, context, wrong } = await admin('Fiches')
   await page.getByRole('link', { name: wanted }).waitFor()
-  await page.getByLabel('Échéance').selectOption('indistinct')
+  await page.getByLabel('À traiter').selectOption('indistinct')
   await page.getByRole('form').getByRole('button').click()
   await page.getByRole('link', { name: wanted }).waitFor({ state: 'detached' })
   assert.match(await page.getByRole('row', { name: /Amadou DIOP/ }).innerText(), /Jamais/)

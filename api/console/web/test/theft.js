@@ -4,7 +4,7 @@ import { fits } from './browser.js'
 import { admin, pictures, press } from './office.js'
 
 test('a stolen post is reported, and the screen says what is left to do', async () => {
-  const { page, context, wrong } = await admin('Nœuds')
+  const { page, context, wrong } = await admin('Serveurs')
   await press(page, 'Déclarer le vol de kidira')
   await page.getByRole('dialog').getByRole('button', { name: 'Déclarer le vol' }).click()
   const tasks = page.getByRole('region', { name: /Vol de kidira/ })

@@ -48,7 +48,7 @@ test('an administrator sees a key that ends, and confirms the date of a clock in
   const { page: admin } = await seated('jour.horloge', { role: 'administrator' })
   await post(admin, '/v1/keys', { label: 'borne', role: 'officer', expires_at: new Date(Date.now() + 86_400_000).toISOString() })
   // The released program's clock can't be shifted, so the doubt is added to its answers.
-  const words = { fr: 'Texte du nœud.', en: '', pt: '' }
+  const words = { fr: 'Texte du serveur.', en: '', pt: '' }
   let doubt = { machine: '2099-03-14T12:00:00Z', trusted: new Date().toISOString(), advice: words, remedy: words }
   const me = await (await admin.request.get(`${world.url}/v1/me`)).json()
   await admin.route('**/v1/me', (route) => route.fulfill({ json: { ...me, stamp: { ...me.stamp, clock_doubt: doubt } } }))
@@ -61,7 +61,7 @@ test('an administrator sees a key that ends, and confirms the date of a clock in
   await accessible(admin, 'clock in doubt')
   await shot(admin, 'today-clock', { fullPage: true })
   await question.getByRole('button').click()
-  await question.getByText('La date du nœud a changé').waitFor()
+  await question.getByText('La date du serveur a changé').waitFor()
 
   doubt.machine = new Date().toISOString()
   await admin.reload()

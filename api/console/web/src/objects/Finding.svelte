@@ -1,21 +1,37 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import Warnings from '../parts/Warnings.svelte'
+  import { to } from '../route.svelte'
+  import { session } from '../session.svelte'
+  import { traveller } from '../traveller.svelte'
   import { advice, country, date } from '../words.svelte'
   import { t } from './words'
 
   let { found }: { found: Schemas['ObjectFinding'] } = $props()
   const person = $derived([found.names[0]?.full, ...found.births.map((b) => date(b.date)), t(`category.${found.category}`)])
+
+  /** Opens the traveller's form. The last traveller's "no lead" must not pass for this person's, but an open lead is never dropped. */
+  function checkUser() {
+    if (traveller.lead?.outcome === 'none' && !session.hasUntreatedLead()) traveller.clear()
+    location.hash = to('search')
+  }
 </script>
 
-<section>
+<section class="finding">
+  <strong><span aria-hidden="true">▲</span> {t('objects.found')}</strong>
   <h2>{t(`object.${found.object.kind}`)} <bdi>{found.object.value}</bdi></h2>
   {#if found.specimen}<p><span class="mark">{t('card.specimen')}</span></p>{/if}
-  <p class="caveats"><strong>{advice(found.notice)}</strong></p>
+  <Warnings candidate={found} />
+  <p class="problem">{advice(found.notice)}</p>
   <dl class="read">
     <div><dt>{t('objects.person')}</dt><dd><bdi>{person.filter(Boolean).join(' · ')}</bdi></dd></div>
     <div><dt>{t('objects.owner')}</dt><dd>{country(found.origin.country)}, {found.origin.authority}</dd></div>
   </dl>
-  <Warnings candidate={found} />
+  {#if found.object.kind === 'boat'}<p class="hint">{t('objects.spelling')}</p>{/if}
   {#if found.limited}<p>{advice(found.limited.notice)}</p>{/if}
+  <button type="button" class="main" onclick={checkUser}>{t('objects.user')}</button>
 </section>
+
+<style>
+  h2 { margin: .2rem 0; }
+</style>

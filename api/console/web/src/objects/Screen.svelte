@@ -32,6 +32,7 @@
       <label for="object-value">{t(`object.value.${kind}`)}</label>
       <input id="object-value" bind:value required maxlength="80" inputmode={kind === 'phone' ? 'tel' : 'text'} spellcheck="false"
         dir="auto" />
+      {#if kind === 'boat'}<p class="hint">{t('objects.boat.hint')}</p>{/if}
     </div>
     <Why usual={usualReason()} />
     <button class="main">{t('form.search')}</button>

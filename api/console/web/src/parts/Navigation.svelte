@@ -4,6 +4,7 @@
   import type { Screen } from '../screens'
   import { session } from '../session.svelte'
   import { sections } from '../shell/sections'
+  import { describeWaiting } from '../shell/waiting'
   import { t } from '../shell/words'
 
   const all = $derived(allowed())
@@ -59,5 +60,5 @@
       <button type="button" class="quiet" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>{t('nav.more')}</button>
     {/if}
   </nav>
-  <p class="unseen" role="status">{#if session.waiting}{t('nav.waiting', { n: session.waiting })}{/if}</p>
+  <p class="unseen" role="status">{describeWaiting()}</p>
 {/if}

@@ -2,6 +2,7 @@
   import Password from '../parts/Password.svelte'
   import Problem from '../parts/Problem.svelte'
   import { idleMinutes, session } from '../session.svelte'
+  import { describeWaiting } from '../shell/waiting'
   import { t } from '../words.svelte'
 
   let password = $state('')
@@ -24,8 +25,8 @@
 
 <main class="narrow">
   <h1>{t('lock.title')}</h1>
-  <p>{session.reason === 'idle' ? t('lock.why', { minutes: idleMinutes }) : session.reason === 'leaving' ? t('lock.leaving') : t('lock.chosen')}</p>
-  {#if session.waiting}<p class="mark" role="status">{t('nav.waiting', { n: session.waiting })}</p>{/if}
+  <p>{session.reason === 'idle' ? t('lock.why', { minutes: idleMinutes }) : t(`lock.${session.reason}`)}</p>
+  {#if session.waiting}<p class="mark" role="status">{describeWaiting()}</p>{/if}
   <form onsubmit={go}>
     <p class="who">{session.me?.name}</p>
     {#if !session.me?.provider}

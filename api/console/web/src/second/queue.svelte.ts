@@ -77,7 +77,7 @@ class Queue {
     this.running = this.live = false
     this.records = undefined
     this.since = ''
-    session.waiting = 0
+    session.waiting = session.orders = 0
     keepPreviews([])
   }
 
@@ -143,7 +143,8 @@ class Queue {
     if (this.records) announce([...all.values()].filter((a) => !before.has(a.id) || findGroup(before.get(a.id)!) !== findGroup(a)))
     this.records = [...all.values()].sort((a, b) => (after(a.place, b.place) ? -1 : 1))
     const waiting = this.list('waiting')
-    session.waiting = waiting.length + this.list('release').length + this.list('call_owner').length
+    session.orders = this.list('release').length + this.list('call_owner').length
+    session.waiting = waiting.length + session.orders
     keepPreviews(waiting)
   }
 }

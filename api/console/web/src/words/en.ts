@@ -36,6 +36,7 @@ const en: Words = {
   'lock.go': 'Unlock',
   'lock.other': 'End this session',
   'lock.next': 'Sign in as somebody else',
+  'lock.opened': 'Confirm that it is you.',
 
   'nav.label': 'Screens',
   'nav.search': 'Traveller',
@@ -52,9 +53,10 @@ const en: Words = {
   'nav.accounts': 'Accounts',
   'nav.nodes': 'Nodes',
   'nav.figures': 'Figures',
-  'nav.cases': 'Deadlines',
+  'nav.cases': 'Incidents',
   'nav.log': 'Log',
   'nav.failed': 'This part could not be loaded. Check the tablet’s network.',
+  'nav.orders': 'Orders to carry out: {n}.',
 
   'menu.open': 'Menu',
   'menu.language': 'Language',

@@ -36,6 +36,7 @@ const fr = {
   'lock.go': 'Déverrouiller',
   'lock.other': 'Fermer cette session',
   'lock.next': 'Se connecter avec un autre compte',
+  'lock.opened': 'Confirmez que c’est bien vous.',
 
   'nav.label': 'Écrans',
   'nav.search': 'Voyageur',
@@ -50,11 +51,12 @@ const fr = {
   'nav.documents': 'Documents',
   'nav.partners': 'Partenaires',
   'nav.accounts': 'Comptes',
-  'nav.nodes': 'Nœuds',
+  'nav.nodes': 'Serveurs',
   'nav.figures': 'Chiffres',
-  'nav.cases': 'Délais',
+  'nav.cases': 'Incidents',
   'nav.log': 'Journal',
   'nav.failed': 'Cette partie n’a pas pu être chargée. Vérifiez le réseau de la tablette.',
+  'nav.orders': 'Consignes à exécuter : {n}.',
 
   'menu.open': 'Menu',
   'menu.language': 'Langue',
@@ -67,7 +69,7 @@ const fr = {
   'menu.leave': 'Se déconnecter',
 
   'status.label': 'État du poste',
-  'status.nopost': 'Sans poste',
+  'status.nopost': 'Poste non précisé',
   'status.connected': 'Connecté',
   'status.cut': 'Coupé du réseau depuis {age}',
   'status.cut.help': 'Le poste répond avec la liste qu’il a.',
@@ -81,7 +83,7 @@ const fr = {
   'status.diverged': 'Liste en désaccord avec les autres postes : demandez à un autre poste.',
   'status.provisional': '{n, plural, one {PROVISOIRE : # fiche connue de ce poste seul} other {PROVISOIRE : # fiches connues de ce poste seul}}',
   'status.specimen': 'SPÉCIMEN : données de démonstration',
-  'status.node': 'Nœud {name}',
+  'status.node': 'Serveur {name}',
 
   'date.pattern': 'jj/mm/aaaa',
   'date.unreadable': 'Écrivez la date ainsi : {example}.',
@@ -101,7 +103,7 @@ const fr = {
   'form.empty': 'Il faut une photo, un document, un nom ou un numéro.',
   'form.waiting': 'Poste injoignable. La recherche partira d’elle-même, une fois, au retour du lien.',
   'form.meanwhile': 'En attendant, faites chercher le voyageur par un autre poste, par téléphone ou radio. Sinon, voyez le chef de poste.',
-  'away.nodes': 'Continuez sur un autre nœud :',
+  'away.nodes': 'Continuez sur un autre serveur :',
   'away.radio': 'Sinon, appelez un autre poste par téléphone ou radio.',
   'form.upload': 'Envoi de la photo ({size} ko) : {seconds} s',
   'form.cancel': 'Ne pas envoyer',
@@ -480,7 +482,7 @@ const fr = {
   'cue.photo_backlit': 'Tournez le voyageur vers la lumière et reprenez la photo.',
   'cue.photo_blurred': 'Photo floue : reprenez-la en tenant l’appareil immobile.',
   'cue.photo_poor': 'Photo insuffisante : photographiez le voyageur de face et de près.',
-  'cue.document_expired': 'Le document présenté est expiré. Cela seul ne justifie pas un renvoi en deuxième ligne.',
+  'cue.document_expired': 'Le document présenté est expiré. Cela seul ne justifie pas un passage en deuxième ligne.',
   'cue.minor_cut_off': 'Cette piste concerne un mineur, et la liaison est coupée : accompagnez l’enfant à la deuxième ligne, sans le traiter en suspect.',
   'finding.title': 'Document signalé',
 

@@ -36,6 +36,7 @@ const pt: Words = {
   'lock.go': 'Desbloquear',
   'lock.other': 'Terminar esta sessão',
   'lock.next': 'Entrar com outra conta',
+  'lock.opened': 'Confirme a sua identidade.',
 
   'nav.label': 'Ecrãs',
   'nav.search': 'Viajante',
@@ -52,9 +53,10 @@ const pt: Words = {
   'nav.accounts': 'Contas',
   'nav.nodes': 'Nós',
   'nav.figures': 'Números',
-  'nav.cases': 'Prazos',
+  'nav.cases': 'Incidentes',
   'nav.log': 'Registo',
   'nav.failed': 'Esta parte não pôde ser carregada. Verifique a rede do tablet.',
+  'nav.orders': 'Ordens a cumprir: {n}.',
 
   'menu.open': 'Menu',
   'menu.language': 'Língua',

@@ -5,4 +5,8 @@ export default {
   'objects.unreadable': 'Nothing was searched. Type one whole name or number.',
   'objects.person': 'Linked person',
   'objects.owner': 'Listing service',
+  'objects.found': 'Listed object',
+  'objects.user': 'Check whoever uses it',
+  'objects.spelling': 'Spellings vary, and two boats may share a name: compare the registration too.',
+  'objects.boat.hint': 'Give the whole name, with its number. Try the registration too.',
 }

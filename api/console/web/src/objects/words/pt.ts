@@ -5,4 +5,8 @@ export default {
   'objects.unreadable': 'Nada foi procurado. Escreva um só nome ou número, completo.',
   'objects.person': 'Pessoa ligada',
   'objects.owner': 'Serviço que assinalou',
+  'objects.found': 'Objeto assinalado',
+  'objects.user': 'Controlar quem o utiliza',
+  'objects.spelling': 'A grafia pode variar, e duas embarcações ter o mesmo nome: compare também a matrícula.',
+  'objects.boat.hint': 'Indique o nome inteiro, com o seu número. Tente também a matrícula.',
 }

@@ -42,8 +42,10 @@
     if (got) void users.look()
     return !!got
   }
-  /** Another node may have stopped an account that this one has not. Administrators are never stopped. */
-  const mayBeStopped = (u: Schemas['User']) => !u.disabled && u.role !== 'administrator'
+  function offerLift(user: Schemas['User']) {
+    lifting = user
+    editing = null
+  }
   const standing = (u: Schemas['User']) => t(u.disabled ? 'account.disabled' : u.must_change ? 'account.new' : 'account.active')
 </script>
 
@@ -68,8 +70,8 @@
           </td>
           <td>{day(u.created_at)}</td>
           <td class="act">
-            {#if mayBeStopped(u)}
-              <button type="button" class:quiet={!u.stopped} aria-label={t('account.lift.of', { login: u.login })}
+            {#if u.stopped}
+              <button type="button" aria-label={t('account.lift.of', { login: u.login })}
                 onclick={() => (lifting = u)}>{t('account.lift')}</button>
             {/if}
             <button type="button" class="quiet" aria-label={t('account.change.of', { login: u.login })}
@@ -82,7 +84,7 @@
   <Keys changed={() => offices.look()} />
   <Webhooks />
 </main>
-{#if editing}<User user={editing === 'new' ? null : editing} {done} close={() => (editing = null)} />
+{#if editing}<User user={editing === 'new' ? null : editing} {done} {offerLift} close={() => (editing = null)} />
 {:else if lifting}
   <Ask title={t('account.lift.of', { login: lifting.login })} go={t('account.lift')} {sending} submit={lift} close={() => (lifting = null)}
     reason={t('reason')} hint={t('reason.hint')}><p>{t('account.lift.help')}</p></Ask>

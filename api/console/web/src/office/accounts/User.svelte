@@ -11,8 +11,13 @@
   import Service from './Service.svelte'
 
   /** The account to change, null for a new one; done is told the password that was drawn. */
-  type Props = { user: Schemas['User'] | null; done: (written: Schemas['UserWritten'], password?: string) => void; close: () => void }
-  let { user, done, close }: Props = $props()
+  type Props = {
+    user: Schemas['User'] | null
+    done: (written: Schemas['UserWritten'], password?: string) => void
+    offerLift: (user: Schemas['User']) => void
+    close: () => void
+  }
+  let { user, done, offerLift, close }: Props = $props()
   const sending = new Sending()
   // The dialog is made anew for each account.
   const was = (() => user)()
@@ -60,5 +65,9 @@
     <label class="check"><input type="checkbox" bind:checked={renew} /> {t('account.renew')}</label>
     <label class="check"><input type="checkbox" bind:checked={disabled} /> {t('account.disable')}</label>
     <Lost user={was} />
+    <!-- Another node may have stopped an account that this one has not. Administrators are never stopped. -->
+    {#if !was.disabled && !was.stopped && was.role !== 'administrator'}
+      <button type="button" class="quiet" onclick={() => offerLift(was)}>{t('account.lift.elsewhere')}</button>
+    {/if}
   {/if}
 </Ask>

@@ -1,81 +1,88 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
-  import { answer, api, type Schemas } from '../../api'
+  import { tick } from 'svelte'
+  import type { Schemas } from '../../api'
   import { to } from '../../route.svelte'
-  import { session } from '../../session.svelte'
-  import { moment, word } from '../../words.svelte'
-  import Fault from '../parts/Fault.svelte'
+  import { country } from '../../words.svelte'
+  import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
-  import Shown from '../parts/Shown.svelte'
-  import Table from '../parts/Table.svelte'
-  import { knowPeople, who } from '../people.svelte'
-  import { Reading } from '../read.svelte'
-  import { Sending } from '../send.svelte'
-  import { t } from '../words'
+  import { day, t } from '../words'
+  import Found from './Found.svelte'
+  import { clearInquiry, form, trail } from './inquiry.svelte'
+  import NodeLog from './NodeLog.svelte'
+  import { spanDays } from './trail.svelte'
   import { t as own } from './words'
-  import Event from './Event.svelte'
-  import Verification from './Verification.svelte'
 
-  type Page = Schemas['AuditPage']
-  type Kind = Schemas['AuditEvent']['kind']
-  const kinds: Kind[] = ['search', 'read', 'write', 'policy', 'cluster', 'login', 'logout', 'export', 'denied', 'alert']
-  const log = new Reading<Page>(() => answer(api.GET('/v1/audit', { params: { query: { newest: true, limit: 200 } } })))
-  const more = new Sending()
-  let kind = $state('')
-  let text = $state('')
-  let open = $state.raw<Schemas['AuditEvent'] | null>(null)
-  onMount(() => {
-    void knowPeople()
-    void log.look()
-  })
+  let heading = $state<HTMLElement>()
+  /** The entries of the last name or case, which stay on offer while one of them is read. */
+  let offer = $state.raw(trail.found)
 
-  async function further(from: Page) {
-    const query = { newest: true, limit: 500, cursor: from.next! }
-    const got = await more.run(query, (_, signal) => answer(api.GET('/v1/audit', { params: { query }, signal })))
-    if (got) log.value = { ...got, items: [...from.items, ...got.items] }
+  async function search() {
+    await trail.search({
+      ...spanDays(form.since, form.until), entry: form.entry.trim(), account: form.account.trim().toLowerCase(),
+      post: form.post.trim(), reason: form.reason.trim(),
+    })
+    offer = trail.found
+    await tick()
+    heading?.focus({ preventScroll: true })
+    heading?.scrollIntoView()
   }
-  /** Those of what was read that hold the words, in any field. */
-  const kept = (items: Schemas['AuditEvent'][]) => {
-    const words = text.trim().toLowerCase()
-    return items.filter((e) => (!kind || e.kind === kind) && (!words || [e.principal, who(e.principal), e.post, e.reason, e.operation, word('operation', e.operation), e.subject, e.outcome, e.query, ...(e.entries ?? []), ...(e.reports ?? [])].some((f) => f?.toLowerCase().includes(words))))
+
+  function describeEntry({ id, origin, status, issued }: Schemas['AuditedEntry']) {
+    const owner = `${country(origin.country)}, ${origin.authority}`
+    return own('trail.entry.is', { id: id.slice(-6), day: day(issued), owner, status: t(`status.${status}`) })
   }
-  const about = (e: Schemas['AuditEvent']) => (e.entries?.length ? t('audit.entries', { n: e.entries.length }) : e.subject ? who(e.subject) : '–')
 </script>
 
-<h1>{t('audit.title', { name: session.me?.node_name ?? '' })}</h1>
-<p>{t('audit.help')} <a class="back" href={to('log', 'erasures')}>{t('erasures.title')}</a> <a class="back" href={to('log', 'journal')}>{t('journal.title')}</a></p>
-<Verification />
-<section class="panel"><div class="grid">
-  <Input label={t('audit.kind')} at="/kind" bind:value={kind} options={[['', t('all')], ...kinds.map((k) => [k, t(`audit.kind.${k}`)] as const)]} />
-  <Input label={t('audit.filter')} at="/filter" bind:value={text} type="search" hint={t('audit.filter.hint')} />
-</div></section>
-<Shown of={log}>
-  {#snippet children(l)}
-    {@const shown = kept(l.items)}
-    {#each l.missing ?? [] as gap (gap)}
-      {@const facts = { name: gap.name, until: moment(gap.until) }}
-      <p class="warn">
-        ▲ {gap.since ? own('former.part', { ...facts, since: moment(gap.since) }) : own('former.all', facts)}
-      </p>
-    {/each}
-    <p role="status">{t('audit.shown', { n: shown.length, all: l.items.length })}</p>
-    <Table label={t('audit.title', { name: '' })}
-        heads={[t('audit.time'), t('audit.who'), t('audit.what'), t('reason'), t('audit.about'), t('audit.outcome')]}
-        rows={shown} key={(e) => `${e.former_node ?? ''}/${e.seq}`} none={t('audit.none')}>
-      {#snippet row(e)}
-        <th scope="row">
-            <button type="button" class="link" onclick={() => (open = e)}>{moment(e.time)}</button>
-            {#if e.former_node}<span class="note">{own('former.event')}</span>{/if}
-          </th>
-        <td>{who(e.principal)}<span class="note">{[e.role && word('role', e.role), e.post].filter(Boolean).join(', ')}</span></td>
-        <td>{t(`audit.kind.${e.kind}`)}<span class="note">{word('operation', e.operation)}</span></td>
-        <td><bdi>{e.reason || '–'}</bdi></td>
-        <td>{about(e)}</td>
-        <td class:bad={e.outcome !== 'ok'}>{e.outcome === 'ok' ? t('audit.ok') : `✕ ${e.outcome}`}</td>
-      {/snippet}
-    </Table>
-    {#if l.next}<button type="button" aria-disabled={more.busy} onclick={() => further(l)}>{t('audit.older')}</button>{/if}
-    <Fault of={more.problem} />
-  {/snippet}
-</Shown>
-{#if open}<Event event={open} close={() => (open = null)} />{/if}
+<header class="top">
+  <h1>{t('nav.log')}</h1>
+  <div class="does">
+    <a class="back" href={to('log', 'erasures')}>{t('erasures.title')}</a>
+    <a class="back" href={to('log', 'journal')}>{t('journal.title')}</a>
+  </div>
+</header>
+<section class="panel">
+  <Form sending={trail.sending} go={own('trail.go')} submit={search} label={own('trail.go')}>
+    <div class="halves">
+      <Input label={own('trail.entry')} at="/entry" bind:value={form.entry} maxlength={200} spellcheck="false"
+        hint={own('trail.entry.hint')} />
+      <Input label={t('reason')} at="/reason" bind:value={form.reason} maxlength={300} hint={own('trail.reason.hint')} />
+    </div>
+    <div class="grid">
+      <Input label={t('account.login')} at="/account" bind:value={form.account} maxlength={200} autocapitalize="off" spellcheck="false" />
+      <Input label={t('journal.post')} at="/post" bind:value={form.post} maxlength={200} />
+      <Input label={t('journal.since')} at="/since" type="date" bind:value={form.since} />
+      <Input label={t('journal.until')} at="/until" type="date" bind:value={form.until} />
+    </div>
+    {#snippet buttons()}
+      {#if trail.found || trail.sending.problem}<button type="button" onclick={clearInquiry}>{own('trail.clear')}</button>{/if}
+    {/snippet}
+  </Form>
+</section>
+{#if trail.found && trail.asked}
+  {@const { found, asked } = trail}
+  {@const entries = (offer ?? found).entries}
+  <h2 tabindex="-1" bind:this={heading}>{own('trail.title')}</h2>
+  {#if entries.length > 1}
+    <p>{own(offer?.more_entries ? 'trail.entry.many' : 'trail.entry.choose', { n: entries.length })}</p>
+    <div class="does">
+      {#each entries as entry (entry.id)}
+        {@const isChosen = entry.id === asked.entry}
+        <button type="button" class:main={isChosen} aria-pressed={isChosen} onclick={() => trail.search({ ...asked, entry: entry.id })}>
+          {describeEntry(entry)}
+        </button>
+      {/each}
+    </div>
+  {:else if entries[0]}
+    <p>{describeEntry(entries[0])}</p>
+  {/if}
+  {#if found.nodes.length || found.gaps.length}<Found {trail} {found} />
+  {:else if !entries.length}<p class="problem" role="alert">{own('trail.entry.none')}</p>{/if}
+{:else if !trail.sending.busy && !trail.sending.problem}
+  <NodeLog />
+{/if}
+
+<style>
+  h2 { scroll-margin-top: 4rem; outline: 0; }
+  button { max-width: 100%; }
+  header .does { gap: 0 1.2rem; }
+</style>

@@ -4,7 +4,6 @@
   import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
   import { moment, word } from '../../words.svelte'
-  import { who } from '../people.svelte'
   import { number, t } from '../words'
   import Replay from './Replay.svelte'
 
@@ -14,9 +13,9 @@
   onMount(() => dialog.showModal())
 
   const facts = $derived<[string, string | undefined][]>([
-    [t('audit.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), who(e.principal)], [t('account.post'), e.post],
+    [t('audit.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal], [t('account.post'), e.post],
     [t('audit.what'), `${t(`audit.kind.${e.kind}`)} · ${word('operation', e.operation)} (${e.operation})`], [t('audit.purpose'), e.purpose && word('why.purpose', e.purpose)], [t('reason'), e.reason], [t('audit.outcome'), e.outcome === 'ok' ? t('audit.ok') : e.outcome],
-    [t('audit.about'), e.subject && who(e.subject)], [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index === undefined ? undefined : number(e.index)],
+    [t('audit.about'), e.subject_name ?? e.subject], [t('audit.changes'), e.changes?.join(', ')], [t('audit.query'), e.query], [t('audit.index'), e.index === undefined ? undefined : number(e.index)],
     [t('audit.threshold'), e.threshold === undefined ? undefined : String(e.threshold)], [t('audit.models'), e.models && Object.entries(e.models).map(([k, v]) => `${k} ${v}`).join(', ')],
     [t('lead.decision'), e.decision && `${e.lead_outcome} · LLR ≥ ${e.decision.threshold} · ${t('lead.out', { n: e.decision.ruled_out })}`],
     [t('audit.reports'), e.reports?.join(', ')], [t('audit.withheld'), e.withheld?.join(', ')], [t('audit.suppressed'), e.suppressed?.join(', ')], [t('audit.prev'), e.prev],
@@ -29,7 +28,7 @@
     {#each facts as [label, text] (label)}{#if text}<dt>{label}</dt><dd><bdi>{text}</bdi></dd>{/if}{/each}
     {#if e.entries?.length}
       <dt>{t('entries.title')}</dt>
-      <dd>{#each e.entries as id (id)}{#if session.may('entries.read')}<a class="line" href={to('entries', id)} onclick={() => dialog.close()}>{id}</a>{:else}<span class="line">{id}</span>{/if}{/each}</dd>
+      <dd>{#each new Set(e.entries) as id (id)}{#if session.may('entries.read')}<a class="line" href={to('entries', id)} onclick={() => dialog.close()}>{id}</a>{:else}<span class="line">{id}</span>{/if}{/each}</dd>
     {/if}
   </dl>
   {#if e.operation === 'match' && e.index && e.outcome === 'ok' && session.may('audit.replay')}<Replay event={e} leave={() => dialog.close()} />{/if}

@@ -1,31 +1,33 @@
 <script lang="ts">
   import { answer, api } from '../../api'
   import { to } from '../../route.svelte'
+  import { session } from '../../session.svelte'
   import Post from '../accounts/Post.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { trail } from './inquiry.svelte'
   import { save } from './save'
+  import { findDay, spanDays } from './trail.svelte'
 
   /** Writes what the logs of all nodes say of some days, signed for a court. */
   const sending = new Sending()
-  const day = 86_400_000
-  const today = new Date().toISOString().slice(0, 10)
-  let since = $state(today)
-  let until = $state(today)
-  let entry = $state('')
-  let account = $state('')
-  let post = $state('')
+  const today = findDay(session.nodeNow)
+  // The extract begins as the search that is on the screen.
+  const { asked, found } = trail
+  let since = $state(asked?.since.slice(0, 10) ?? today)
+  let until = $state(asked?.until ? findDay(Date.parse(asked.until), 1) : today)
+  let entry = $state((found?.nodes.length && asked?.entry) || '')
+  let account = $state(asked?.account ?? '')
+  let post = $state(asked?.post ?? '')
   let recipient = $state('')
   let reason = $state('')
   let written = $state('')
 
   async function write() {
-    // The last day belongs to it.
-    const end = Date.parse(until) + day
     const body = {
-      since: since ? `${since}T00:00:00Z` : '', ...(end && { until: new Date(end).toISOString() }), recipient: recipient.trim(), reason: reason.trim(),
+      ...spanDays(since, until), recipient: recipient.trim(), reason: reason.trim(),
       ...(entry.trim() && { entry_id: entry.trim() }), ...(account.trim() && { account: account.trim() }), ...(post.trim() && { post: post.trim() }),
     }
     const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/audit/exports', { body, parseAs: 'blob', signal })))

@@ -7,8 +7,8 @@
   let { draft }: { draft: Draft } = $props()
 </script>
 
-<Input label={t('entry.category')} at="/category" bind:value={draft.category} options={listCategories()} />
-<Input label={t('entry.action')} at="/action" bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
+<Input label={t('entry.category')} at="/category" required bind:value={draft.category} options={listCategories()} />
+<Input label={t('entry.action')} at="/action" required bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
 <fieldset>
   <legend>{t('entry.warnings')}</legend>
   <div class="grid">
@@ -18,14 +18,14 @@
   </div>
 </fieldset>
 <Input label={t('entry.contact')} at="/contact" bind:value={draft.contact} maxlength={200} hint={t('edit.contact.hint')} />
-<Input label={t('entry.offence')} at="/offence" bind:value={draft.offence} maxlength={4000} />
-<Input label={t('entry.basis')} at="/legal_basis" bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
-<Input label={t('entry.reference')} at="/case_reference" bind:value={draft.reference} maxlength={200} />
+<Input label={t('entry.offence')} at="/offence" required bind:value={draft.offence} maxlength={4000} />
+<Input label={t('entry.basis')} at="/legal_basis" required bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
+<Input label={t('entry.reference')} at="/case_reference" required bind:value={draft.reference} maxlength={200} />
 <div class="grid">
-  <Input label={t('entry.issued')} at="/issued" bind:value={draft.issued} maxlength={100} />
-  <Input label={t('entry.review')} at="/review_by" bind:value={draft.review} maxlength={100}
+  <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
+  <Input label={t('entry.review')} at="/review_by" required bind:value={draft.review} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.review)} />
-  <Input label={t('entry.expires')} at="/expires_at" bind:value={draft.expires} maxlength={100}
+  <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
     onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
 </div>
 <details open={!!(draft.facts || draft.assessments || draft.caveats || draft.releasable)}>

@@ -156,6 +156,7 @@
 <Fault of={problem} />
 {#if draft}
   {#if apart}<p class="problem">{t('provisional.apart')}</p>{:else if !id}<p>{t('edit.steps')}</p>{/if}
+  <p class="hint">{t('edit.required')}</p>
   <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'edit.create')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
     <div class="halves">
       <section class="panel" aria-labelledby="who"><h2 id="who">{t('edit.person')}</h2><Person {draft} /></section>

@@ -32,9 +32,10 @@
   import { Thumbnails } from './thumbnails.svelte'
 
   /** A link from the counts names the filter with which the list opens. */
-  let { only }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' } = $props()
+  let { only }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' | 'drafts' } = $props()
   untrack(() => {
     if (only === 'review' || only === 'ending') Object.assign(sought, nothing, { due: only === 'ending' ? '15' : only })
+    else if (only === 'drafts') Object.assign(sought, nothing, { status: 'draft' })
     else if (only) Object.assign(sought, nothing, { status: 'active', due: only })
   })
 

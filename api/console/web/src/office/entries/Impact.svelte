@@ -3,6 +3,7 @@
   import Candidate from '../../parts/Candidate.svelte'
   import { word } from '../../words.svelte'
   import Condition from '../alerts/Condition.svelte'
+  import { fields } from '../faults'
   import { isSameOwner } from '../lifecycle/owner'
   import { t as lifecycle } from '../lifecycle/words'
   import Fault from '../parts/Fault.svelte'
@@ -17,7 +18,7 @@
   type Props = { entry: Schemas['Entry']; activate: (reason: string) => Promise<boolean>; merge: (into: string) => void; sending: Sending }
   let { entry, activate, merge, sending }: Props = $props()
   const looking = new Sending()
-  let reason = $state('')
+  let reason = $state(t('impact.reason'))
   let impact = $state.raw<Schemas['Impact'] | null>(null)
 
   async function look() {
@@ -29,7 +30,8 @@
   const common = (i: Schemas['Impact']) => i.alerts_per_day > 3 * i.typical_alerts_per_day
   // What was looked at is the revision of that time.
   const current = $derived(impact?.revision === entry.revision ? impact : null)
-  const fails = $derived(!current && !!looking.problem)
+  // A refused reason is to be corrected, and is no ground to go without the check.
+  const fails = $derived(!current && !!looking.problem && !fields(looking.problem).some(({ pointer }) => pointer === '/reason'))
 </script>
 
 <section class="panel first" aria-labelledby="impact">

@@ -2,7 +2,7 @@
   import { listDocumentTypes, listSexes } from '../choices'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
-  import type { Draft } from './draft.svelte'
+  import { type Draft, joinName } from './draft.svelte'
 
   let { draft }: { draft: Draft } = $props()
   const kinds = (['primary', 'alias', 'weak'] as const).map((k) => [k, t(`name.${k}`)] as const)
@@ -13,12 +13,13 @@
 {#each draft.names as name, i (i)}
   <fieldset class="item">
     <legend>{t('edit.name', { n: i + 1 })}</legend>
-    <Input label={t('name.full')} at="/names/{i}/full" bind:value={name.full} maxlength={200} spellcheck="false" />
     <div class="grid">
       <Input label={t('name.surname')} at="/names/{i}/surname" bind:value={name.surname} maxlength={200} spellcheck="false" />
       <Input label={t('name.given')} at="/names/{i}/given" bind:value={name.given} maxlength={200} spellcheck="false" />
       <Input label={t('name.kind')} at="/names/{i}/kind" bind:value={name.kind as string} options={kinds} />
     </div>
+    <Input label={t('name.full')} at="/names/{i}/full" bind:value={name.full} maxlength={200} spellcheck="false"
+      placeholder={joinName(name)} hint={t('name.full.hint')} />
   </fieldset>
 {/each}
 <button type="button" class="quiet" onclick={draft.addName}>+ {t('edit.name.add')}</button>

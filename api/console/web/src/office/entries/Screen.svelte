@@ -37,7 +37,7 @@
     <p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
     <h1>{t('import.entries')}</h1>
     <Import kind={entries} />
-  {:else if entry === 'indistinct' || entry === 'displaced' || entry === 'review' || entry === 'ending'}
+  {:else if entry === 'indistinct' || entry === 'displaced' || entry === 'review' || entry === 'ending' || entry === 'drafts'}
     {#key entry}<Entries only={entry} />{/key}
   {:else if what === 'edit'}{#key entry}<Edit id={entry} />{/key}
   {:else if entry}{#key entry}<Entry id={entry} />{/key}

@@ -26,6 +26,8 @@ export const safetyWarnings = ['armed', 'violent', 'escape_risk'] as const
 export type Portrait = { photo: Photo; face: Schemas['Box'] | null; verdict: Schemas['PhotoVerdict'] | null; problem: unknown }
 
 const name = (n?: Schemas['Name']) => ({ kind: n?.kind ?? 'primary', full: n?.full ?? '', surname: n?.surname ?? '', given: n?.given ?? '', script: n?.script })
+/** The full name of a person for whom only the parts were typed. */
+export const joinName = (n: { given: string; surname: string }) => `${n.given.trim()} ${n.surname.trim()}`.trim()
 const birth = () => ({ date: '', to: '', place: '' })
 const paper = () => ({
   type: 'passport' as Schemas['DocumentType'], number: '', issuer: '', expiry: '', status: 'valid' as Schemas['Document']['status'],
@@ -200,7 +202,7 @@ export class Draft {
     const set = <T extends object>(o: T) => Object.fromEntries(Object.entries(o).filter(([, v]) => v !== '' && v !== undefined)) as T
     return {
       category: this.category as Input['category'], action: this.action as Input['action'],
-      names: this.names.filter((n) => has(n, 'full', 'surname', 'given')).map((n) => set({ ...n, full: n.full.trim() })),
+      names: this.names.filter((n) => has(n, 'full', 'surname', 'given')).map((n) => set({ ...n, full: n.full.trim() || joinName(n) })),
       births: this.births.filter(this.hasBirth).map((b) => {
         const read = typed.get('birth', b.date).birth
         return set({ date: read?.date ?? '', to: typed.get('past_date', b.to).date ?? read?.to, place: b.place.trim() || read?.place })

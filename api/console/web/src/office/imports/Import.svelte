@@ -50,4 +50,4 @@
   </section>
   {#if upload}{#key upload}<Questions {upload} />{/key}{/if}
 {/if}
-<Undo {kind} />
+<Undo {kind} phase={upload?.run?.phase} />

@@ -3,7 +3,7 @@
   import Change from '../alerts/Change.svelte'
   import Fault from '../parts/Fault.svelte'
   import { number, t } from '../words'
-  import { countLines, type Finding, isHeld, nameUnused } from './findings'
+  import { countLines, type Finding, isHeld, isProtected, nameUnused } from './findings'
   import Findings from './Findings.svelte'
   import Gone from './Gone.svelte'
   import Holds from './Holds.svelte'
@@ -17,7 +17,10 @@
   const { reading, kind, batch } = $derived(run.job)
   const isComplete = $derived(run.phase === 'checked' || run.phase === 'written')
   const unused = $derived(nameUnused(reading))
-  const faults = $derived(run.problems.filter((problem) => !isHeld(problem)))
+  const leftOut = $derived(run.problems.filter(isProtected))
+  const leftOutLines = $derived(new Set(leftOut.map(({ line }) => line)))
+  const problems = $derived(run.problems.filter(({ line }) => !leftOutLines.has(line)))
+  const faults = $derived(problems.filter((problem) => !isHeld(problem)))
   const held = $derived(countLines(run.problems.filter(isHeld)))
 </script>
 
@@ -43,6 +46,7 @@
         <li>{t(run.phase === 'checked' ? 'run.good' : 'run.done', { n: run.good })}</li>
         {#if run.unchanged}<li>{t('run.unchanged', { n: run.unchanged })}</li>{/if}
         {#if faults.length}<li class="wrong">{t('run.bad', { n: countLines(faults) })}</li>{/if}
+        {#if leftOut.length}<li>{t('run.protected', { n: leftOutLines.size })}</li>{/if}
         {#if held}<li class="wrong">{t('run.held', { n: held })}</li>{/if}
         {#if run.phase === 'checked' && run.good && run.departures?.withdrawal?.needs_confirmation}
           {@const { count, list_size } = run.departures.withdrawal}
@@ -87,7 +91,8 @@
       {/if}
     </div>
     <Fault of={upload.sending.problem} />
-    {@render table(t('run.problems'), run.problems.filter(({ code }) => code !== 'held'))}
+    {@render table(t('run.problems'), problems.filter(({ code }) => code !== 'held'))}
+    {@render table(t('run.protected.title'), leftOut)}
     {@render table(t('run.photos.title'), run.refusedPhotos)}
     {@render table(t('run.warnings'), run.warnings)}
     {#if isComplete}

@@ -1,16 +1,37 @@
 <script lang="ts">
+  import { untrack } from 'svelte'
+  import { answer, api, type Schemas } from '../../api'
+  import { moment } from '../../words.svelte'
+  import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
+  import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
   import type { Kind } from './kinds'
   import { t as edition } from './words'
 
-  let { kind }: { kind: Kind } = $props()
+  /** phase is that of the import on the screen, which joins the past ones when it is written. */
+  let { kind, phase }: { kind: Kind; phase?: string } = $props()
   const sending = new Sending()
-  let batch = $state('')
+  const past = new Reading<Schemas['PastImportList']>(() => answer(api.GET('/v1/imports')))
+  const offered = $derived((past.value?.items ?? []).filter((one) => !!one.documents === (kind.name === 'documents')))
+  let open = $state(false)
+  let chosen = $state('')
+  let typed = $state('')
+  const batch = $derived(chosen || typed)
   let reason = $state('')
   let done = $state('')
+
+  $effect(() => {
+    void [phase, done]
+    if (open) void untrack(() => past.look())
+  })
+
+  function describeImport({ batch, label, at, written, undone }: Schemas['PastImport']) {
+    const text = t('undo.past', { label: label || batch, at: moment(at), n: written })
+    return [batch, undone ? `${text} ${t('undo.already', { n: undone })}` : text] as const
+  }
 
   async function undo() {
     done = ''
@@ -21,12 +42,18 @@
   }
 </script>
 
-<details>
+<details bind:open>
   <summary>{t('undo.title')}</summary>
   <div class="panel">
     <p>{t('undo.help')}</p>
+    <Fault of={past.problem} />
     <Form {sending} go={t('undo.go')} submit={undo} label={t('undo.title')}>
-      <Input label={t('undo.batch')} at="/batch" bind:value={batch} maxlength={64} spellcheck="false" />
+      {#if offered.length}
+        <Input label={t('undo.which')} at="/past" bind:value={chosen} options={[['', t('choose')], ...offered.map(describeImport)]} />
+      {/if}
+      {#if !chosen}
+        <Input label={t('undo.batch')} at="/batch" bind:value={typed} maxlength={64} spellcheck="false" hint={t('undo.other')} />
+      {/if}
       <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={500} hint={t('reason.hint')} />
     </Form>
     {#if done}<p class="fine" role="status">✓ {done}</p>{/if}

@@ -58,3 +58,6 @@ export const isHeld = ({ code }: { code?: string }) => code === 'held' || code =
 
 /** Returns the row of a line. Further sheets and blocks side by side add multiples of ten million. */
 export const findRow = (line: number) => line % 10_000_000
+
+/** Tells the line of a victim, a witness or a migrant, which nobody must correct to get it listed. */
+export const isProtected = ({ code }: Finding) => code === 'never_listed'

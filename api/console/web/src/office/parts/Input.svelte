@@ -15,17 +15,20 @@
     /** Several lines. */
     rows?: number
   } & Omit<HTMLInputAttributes, 'value'>
-  let { label, at, value = $bindable(), hint, options, rows, ...rest }: Props = $props()
+  let { label, at, value = $bindable(), hint, options, rows, required, ...rest }: Props = $props()
   const form = shared()
   const id = $derived(form.idAt(at))
   // What was refused counts until it is changed.
   const refused = $derived.by(() => (form.wrongAt(at), untrack(() => value)))
   const wrong = $derived(value === refused ? form.wrongAt(at) : '')
-  const about = $derived({ id, 'aria-invalid': wrong ? ('true' as const) : undefined, 'aria-describedby': wrong || hint ? `${id}-more` : undefined })
+  const about = $derived({
+    id, 'aria-required': required, 'aria-invalid': wrong ? ('true' as const) : undefined,
+    'aria-describedby': wrong || hint ? `${id}-more` : undefined,
+  })
 </script>
 
 <div class="field">
-  <label for={id}>{label}</label>
+  <label for={id} class:required>{label}</label>
   {#if options}
     <select {...about} bind:value>{#each options as [code, words] (code)}<option value={code}>{words}</option>{/each}</select>
   {:else if rows}

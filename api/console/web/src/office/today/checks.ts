@@ -62,11 +62,12 @@ export function checkSupervisors(home?: Schemas['Home'], posts: Schemas['EdgePos
   }))
 }
 
-/** Counts the own entries that are due for review, about to end or unable to alert. */
+/** Counts the own entries that are drafts, due for review, about to end or unable to alert. */
 export function checkEntries({ deadlines, alerts, home }: Status): Item[] {
   if (home) return [{ level: 'unknown', text: t('today.at_home') }]
   const reviewQueue = session.may('entries.write') && 'due'
   const counts = [
+    ['drafts', deadlines?.drafts, 'drafts'],
     ['overdue', deadlines?.review_overdue, reviewQueue || 'review'],
     ['ending', deadlines?.ending_soon, reviewQueue || 'ending'],
     ['never', alerts?.own.never, 'indistinct'],

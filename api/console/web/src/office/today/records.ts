@@ -1,7 +1,8 @@
 import type { Schemas } from '../../api'
+import { readFacts } from '../../facts'
 import { to } from '../../route.svelte'
 import { nameSubject } from '../../second/names'
-import { findGroup } from '../../second/triage'
+import { compareUrgency, findGroup } from '../../second/triage'
 import { t as second } from '../../second/words'
 import { session } from '../../session.svelte'
 import { findOverride } from '../../standing'
@@ -23,13 +24,17 @@ function shortenList(items: Item[], none: string): Item[] {
   return n ? [...shown, { level: 'warn', text: t('today.more', { n }), href: to('second') }] : shown
 }
 
-/** Lists the referrals, the longest wait first. Nobody waits on a discreet alert or a skipped lead. */
+function describeWait(record: Adjudication): Item {
+  const warnings = (readFacts(record)?.warnings ?? []).map((warning) => t(`card.warning.${warning}`))
+  const since = t('today.waiting.since', { post: namePost(record), age: age(session.nodeNow - Date.parse(record.searched_at)) })
+  const text = [...warnings, since].join(' · ')
+  return { level: warnings.length ? 'bad' : 'warn', text, note: nameLead(record), href: to('second', record.id) }
+}
+
+/** Lists the referrals in the queue's order. Nobody waits on a discreet alert or a skipped lead. */
 export function listWaiting(records: Adjudication[]): Item[] {
-  const waited = (record: Adjudication) => session.nodeNow - Date.parse(record.searched_at)
-  const waiting = records.filter((r) => findGroup(r) === 'waiting' && !r.discreet).sort((a, b) => waited(b) - waited(a))
-  return shortenList(waiting.map((r) => ({
-    level: 'warn', text: t('today.waiting.since', { post: namePost(r), age: age(waited(r)) }), note: nameLead(r), href: to('second', r.id),
-  })), t('today.waiting.none'))
+  const waiting = records.filter((r) => findGroup(r) === 'waiting' && !r.discreet).sort(compareUrgency)
+  return shortenList(waiting.map(describeWait), t('today.waiting.none'))
 }
 
 function describeAttention(record: Adjudication): Item[] {

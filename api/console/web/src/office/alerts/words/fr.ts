@@ -17,8 +17,8 @@ export default {
   'alerts.word.help':
     'En mentant sur ses parents ou son lieu de naissance, la personne passerait. Une photo ou une date de naissance complète aiderait.',
   'alerts.remedy': 'Ajoutez une date de naissance, une photo ou les noms des parents.',
-  'alerts.filter.indistinct': 'À compléter : manquent un nouveau passeport',
-  'alerts.filter.displaced': 'À compléter : évincées par d’autres listes',
+  'alerts.filter.indistinct': 'À compléter : sans alerte si le passeport change',
+  'alerts.filter.displaced': 'À compléter : affaiblies par d’autres listes',
   'alerts.lists': 'Fiches actives',
   'alerts.own': 'Fiches du pays',
   'alerts.public_lists': 'Listes publiques',
@@ -27,16 +27,16 @@ export default {
   'alerts.count.indistinct':
     '{n, plural, one {# fiche du pays laisse} other {# fiches du pays laissent}} passer la personne avec un nouveau passeport.',
   'alerts.count.displaced':
-    '{n, plural, one {# fiche du pays est évincée} other {# fiches du pays sont évincées}} par les fiches des partenaires et les listes publiques.',
-  'alerts.none.displaced': 'Aucune fiche du pays n’est évincée par les fiches des partenaires ou les listes publiques.',
+    '{n, plural, one {# fiche du pays est affaiblie} other {# fiches du pays sont affaiblies}} par les fiches des partenaires et les listes publiques.',
+  'alerts.none.displaced': 'Aucune fiche du pays n’est affaiblie par les fiches des partenaires ou les listes publiques.',
   'alerts.partners.later':
     'Les fiches d’un nouveau partenaire arrivent plus tard et partagent le budget de fausses alertes avec les vôtres : revenez voir ici.',
   'alerts.show.indistinct': 'Voir les fiches à compléter',
-  'alerts.show.displaced': 'Voir les fiches évincées',
+  'alerts.show.displaced': 'Voir les fiches affaiblies',
   'alerts.change': 'Quand les fiches alertent, avant et après',
-  'alerts.change.displaced': 'Fiches du pays évincées : {before} avant, {after} après.',
+  'alerts.change.displaced': 'Fiches du pays affaiblies : {before} avant, {after} après.',
   'alerts.change.worse':
     'Au moins {n, plural, one {# fiche déjà inscrite alerte} other {# fiches déjà inscrites alertent}} moins facilement, car la liste est plus longue.',
   'alerts.counting': 'Comptage des fiches selon leur alerte…',
-  'alerts.uncounted': 'Le nœud n’a pas compté quand les fiches alertent, avant et après. Voyez la liste des fiches.',
+  'alerts.uncounted': 'Le serveur n’a pas compté quand les fiches alertent, avant et après. Voyez la liste des fiches.',
 }

@@ -26,7 +26,7 @@ export default {
   'obstacles.clock': '{name} : vérifiez les horloges.',
   'obstacle.clock_ahead': 'Son horloge avance, ou la nôtre retarde. Des fiches peuvent manquer.',
   'obstacle.clock_behind': 'Son horloge retarde ou est douteuse, ou la nôtre avance.',
-  'obstacle.clock_here': 'L’horloge de ce nœud est fausse ou douteuse.',
+  'obstacle.clock_here': 'L’horloge de ce serveur est fausse ou douteuse.',
   'obstacle.clock_dropped': 'Notre horloge a avancé, et des fiches manquent. Lancez « vigie clock reset ».',
   'obstacle.not_certified': 'Ce pays n’a pas de certificat valable. Faites-en signer un par la clé hors ligne, et installez-le plus bas.',
   'obstacle.another_history': 'Quelqu’un d’autre a une clé en ligne de ce pays. Révoquez-la : « vigie country --help ».',
@@ -34,7 +34,7 @@ export default {
   'obstacle.no_address':
     'La carte de ce pays n’a pas d’adresse. Ajoutez-en une plus bas et renvoyez la carte, ou envoyez un fichier par porteur.',
   'obstacle.no_listener':
-    'Ce nœud n’écoute pas les partenaires. Faites régler listen.partners sur les nœuds que nomme la carte, puis redémarrez-les.',
+    'Ce serveur n’écoute pas les partenaires. Faites régler listen.partners sur les serveurs que nomme la carte, puis redémarrez-les.',
   'obstacle.never_fetched':
     'Le partenaire n’a pas encore demandé la liste. A-t-il ajouté la carte de ce pays ? Le pare-feu le laisse-t-il passer ?',
   'obstacle.not_fetching':
@@ -49,7 +49,7 @@ export default {
   'obstacle.nothing_left': 'Les mises en garde retiennent tout ce qui lui est accordé. Accordez une autre partie des fiches.',
   'obstacle.no_report':
     'Il ne voit que les documents signalés, et aucun ne lui est destiné. Destinez-lui-en, ou accordez aussi des fiches.',
-  'obstacle.quarantine': 'Sa liste n’a pas passé la vérification. Le nœud réessaie ; si cela dure, appelez le partenaire.',
+  'obstacle.quarantine': 'Sa liste n’a pas passé la vérification. Le serveur réessaie ; si cela dure, appelez le partenaire.',
   'obstacle.no_file':
     'Sa liste vient par porteur, et aucun fichier n’a été lu. Lisez-en un plus bas, ou demandez une carte avec une adresse.',
   'obstacle.unreachable':

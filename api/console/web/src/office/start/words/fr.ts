@@ -13,6 +13,6 @@ export default {
   'start.search': 'Un premier essai',
   'start.search.help': 'Tapez le nom d’une personne de la liste, même mal écrit, et sa naissance. Vous verrez ce que verra l’agent.',
   'start.search.go': 'Faire un essai',
-  'start.ready': 'Vigie est prête pour les agents. Ensuite, avec le guide d’exploitation : les sauvegardes, puis deux nœuds de plus.',
+  'start.ready': 'Vigie est prête pour les agents. Ensuite, avec le guide d’exploitation : les sauvegardes, puis deux serveurs de plus.',
   'start.hide': 'Ne plus afficher',
 }

@@ -88,4 +88,5 @@ export default {
   'today.cleared': 'Cleared travellers',
   'today.cleared.of': 'On the entry of {name}',
   'today.cleared.none': 'None at present.',
+  'today.entries.drafts': '{n, plural, one {# draft} other {# drafts}} to activate: no alert until then',
 }

@@ -88,4 +88,5 @@ export default {
   'today.cleared': 'Viajantes ilibados',
   'today.cleared.of': 'No registo de {name}',
   'today.cleared.none': 'Nenhum de momento.',
+  'today.entries.drafts': '{n, plural, one {# rascunho} other {# rascunhos}} por ativar: sem alerta até lá',
 }

@@ -1,0 +1,42 @@
+<!-- This node's own log as it stands. It can be read while the node is cut off. -->
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { answer, api, type Schemas } from '../../api'
+  import { session } from '../../session.svelte'
+  import { moment } from '../../words.svelte'
+  import Fault from '../parts/Fault.svelte'
+  import Shown from '../parts/Shown.svelte'
+  import { Reading } from '../read.svelte'
+  import { Sending } from '../send.svelte'
+  import { t } from '../words'
+  import Events from './Events.svelte'
+  import Verification from './Verification.svelte'
+  import { t as own } from './words'
+
+  type Page = Schemas['AuditPage']
+  const log = new Reading<Page>(() => answer(api.GET('/v1/audit', { params: { query: { newest: true, limit: 200 } } })))
+  const more = new Sending()
+  const title = $derived(t('audit.title', { name: session.me?.node_name ?? '' }))
+  onMount(() => log.look())
+
+  async function readOlder(from: Page) {
+    const query = { newest: true, limit: 500, cursor: from.next! }
+    const got = await more.run(query, (_, signal) => answer(api.GET('/v1/audit', { params: { query }, signal })))
+    if (got) log.value = { ...got, items: [...from.items, ...got.items] }
+  }
+</script>
+
+<h2>{title}</h2>
+<p class="hint">{t('audit.help')}</p>
+<Verification />
+<Shown of={log}>
+  {#snippet children(page)}
+    {#each page.missing ?? [] as gap (gap)}
+      {@const facts = { name: gap.name, until: moment(gap.until) }}
+      <p class="warn">▲ {gap.since ? own('former.part', { ...facts, since: moment(gap.since) }) : own('former.all', facts)}</p>
+    {/each}
+    <Events events={page.items} label={title} />
+    {#if page.next}<button type="button" aria-disabled={more.busy} onclick={() => readOlder(page)}>{t('audit.older')}</button>{/if}
+    <Fault of={more.problem} />
+  {/snippet}
+</Shown>

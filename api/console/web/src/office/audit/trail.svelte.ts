@@ -1,0 +1,47 @@
+import { answer, api, type Schemas } from '../../api'
+import { Sending } from '../send.svelte'
+
+const dayLength = 86_400_000
+
+/** The day so many days before an instant, as YYYY-MM-DD. */
+export const findDay = (now: number, daysBefore = 0) => new Date(now - daysBefore * dayLength).toISOString().slice(0, 10)
+
+/** The period from the beginning of one day to the end of another. */
+export function spanDays(first: string, last: string) {
+  const end = Date.parse(last) + dayLength
+  return { since: first && `${first}T00:00:00Z`, until: end ? new Date(end).toISOString() : undefined }
+}
+
+/** A search of the logs of all nodes, and what it has found. */
+export class Trail {
+  found = $state.raw<Schemas['AuditTrail'] | null>(null)
+  /** What was asked, with the entry's id in place of the words that found it. */
+  asked = $state.raw<Schemas['AuditSearch'] | null>(null)
+  readonly sending = new Sending()
+
+  async search(asked: Schemas['AuditSearch']) {
+    this.clear()
+    const found = await this.ask(asked)
+    if (!found) return
+    this.asked = found.entries.length === 1 ? { ...asked, entry: found.entries[0]!.id } : asked
+    this.found = found
+  }
+
+  async readOlder() {
+    const { asked, found } = this
+    if (!asked || !found) return
+    const older = await this.ask({ ...asked, until: found.next_until })
+    if (!older) return
+    const gaps = older.gaps.filter((gap) => !found.gaps.some(({ node, reason }) => node === gap.node && reason === gap.reason))
+    this.found = { ...found, items: [...found.items, ...older.items], gaps: [...found.gaps, ...gaps], next_until: older.next_until }
+  }
+
+  clear() {
+    this.sending.cancel()
+    this.found = this.asked = this.sending.problem = null
+  }
+
+  private ask(body: Schemas['AuditSearch']) {
+    return this.sending.run(body, (_, signal) => answer(api.POST('/v1/audit/searches', { body, signal })))
+  }
+}

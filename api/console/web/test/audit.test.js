@@ -1,0 +1,4 @@
+// The auditor's search of all logs, and the office's screens on a phone and a laptop.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./everyday.js', './audit.js')
