@@ -30,7 +30,6 @@ type Handler struct {
 	Records       *access.Records
 	AuditReader   backend.AuditReader
 	Evidence      backend.Evidence
-	Trails        backend.TrailReader // may be nil
 	Texts         backend.TextSearcher
 	Cases         backend.CaseReader
 	Statistics    backend.Statistician

@@ -29,7 +29,8 @@ const (
 func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObject) (gen.SearchAuditResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason = strings.TrimSpace(in.Reason)
-	if h.Trails == nil {
+	trails, ok := h.Evidence.(backend.TrailReader)
+	if !ok {
 		return nil, errors.New("search the audit logs: the node's Evidence is no TrailReader")
 	}
 	d := backend.JournalDisclosure{From: in.Since, Until: in.Until, Account: in.Account, Post: in.Post}
@@ -51,7 +52,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 		}
 		d.Entry = watchlist.EntryID(out.Entries[0].Id)
 	}
-	trail, err := h.Trails.ReadTrail(ctx, d)
+	trail, err := trails.ReadTrail(ctx, d)
 	if err != nil {
 		return nil, err
 	}
@@ -71,13 +72,14 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 
 // nameActors adds the names of the accounts, keys and nodes that the events mention.
 func (h *Handler) nameActors(events []gen.AuditEvent) {
-	if h.Trails == nil {
+	trails, ok := h.Evidence.(backend.TrailReader)
+	if !ok {
 		return
 	}
 	known := map[string]string{"": ""}
 	findName := func(id string) string {
 		if _, ok := known[id]; !ok {
-			known[id] = h.Trails.NameActor(id)
+			known[id] = trails.NameActor(id)
 		}
 		return known[id]
 	}

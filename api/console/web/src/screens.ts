@@ -34,7 +34,9 @@ export const screens: Screen[] = [
   { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('./office/today/Today.svelte') },
   {
     at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
-    waiting: () => session.waiting, watch: async () => (await import('./second/queue.svelte')).queue.start(),
+    waiting: () => session.waiting,
+    // An auditor's console reads the queue only when it is opened, since each read stands in the log.
+    watch: async () => (session.may('verdicts.decide') ? (await import('./second/queue.svelte')).queue.start() : undefined),
   },
   { at: 'search', in: 'border', title: 'nav.search', may: 'match.run', load: async () => ({ default: Officer }) },
   {

@@ -56,7 +56,7 @@ test('looks on every node are found by name, case and login, and refreshes make 
     assert.equal(await findRows(/dakar-1 moussa\.fall.*Consultation d’une fiche/).count(), 2)
     assert.equal(await page.getByText('Réponse incomplète').count(), 0)
   }
-  assert.match(await findRows(/moussa\.fall.*Lecture de la file/).innerText(), /Actualisé 3 fois/)
+  assert.match(await findRows(/Lecture de la file/).innerText(), /Actualisé 3 fois/)
   await inspect(page, 'audit-found', heading)
   const log = JSON.stringify(await cluster.vigie('audit', 'list', '--newest'))
   assert.match(log, /Plainte 17/)

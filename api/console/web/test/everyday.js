@@ -15,6 +15,17 @@ async function refer(full) {
   return post('/v1/adjudications', { receipt, entry_id: candidates[0].entry_id, verdict: 'possible' })
 }
 
+async function checkVerdicts(page, name) {
+  await page.getByRole('button', { name: 'Sans conclusion' }).waitFor()
+  for (const size of [phone, sizes.tablet, laptop]) {
+    await page.setViewportSize(size)
+    await page.locator('.offer').scrollIntoViewIfNeeded()
+    await shot(page, `${name}-${size.width}`)
+    const over = await page.locator('.offer, .offer button').evaluateAll((all) => all.filter((e) => e.scrollWidth > e.clientWidth).length)
+    assert.equal(over, 0, `${size.width} px`)
+  }
+}
+
 test('a warrant needs no full name and no typed reason, and an empty reason does not skip the check', async () => {
   await open('#/entries/new')
   await page.getByLabel('Nom de famille').fill('XOLBADJI')
@@ -54,14 +65,12 @@ test('an armed man heads those who wait, and the navigation and the verdicts fit
   assert.ok(badge.x + badge.width <= (await page.getByRole('button', { name: 'Plus', exact: true }).boundingBox()).x)
 
   await open(`#/second/${armed.id}`)
-  await page.getByRole('button', { name: 'Sans conclusion' }).waitFor()
-  for (const size of [phone, sizes.tablet, laptop]) {
-    await page.setViewportSize(size)
-    await page.locator('.offer').scrollIntoViewIfNeeded()
-    await shot(page, `verdicts-${size.width}`)
-    const over = await page.locator('.offer, .offer button').evaluateAll((all) => all.filter((e) => e.scrollWidth > e.clientWidth).length)
-    assert.equal(over, 0, `${size.width} px`)
-  }
+  await checkVerdicts(page, 'second-line')
+  const officer = await seated('ali.guichet')
+  await officer.page.getByLabel('Nom et prénoms').fill('Aminata KEITA-SPECIMEN')
+  await officer.page.getByRole('button', { name: 'Chercher' }).click()
+  await checkVerdicts(officer.page, 'first-line')
+  await officer.context.close()
   await liftEntry(armed.entry_id)
 })
 
@@ -77,7 +86,7 @@ test('the lock counts leads and orders apart, and a new tab claims no idle minut
 test('a boat is found in another spelling, and leads to an empty form for its user', async () => {
   await world.cluster.entry({ names: [{ kind: 'primary', full: 'Ibou Xolpirog' }], objects: [{ kind: 'boat', value: 'Jambar 2' }] })
   await open('#/search')
-  await page.getByLabel('Nom', { exact: true }).fill('Qwertz Innocent')
+  await page.getByLabel('Nom et prénoms').fill('Qwertz Innocent')
   await press('Chercher')
   await page.getByRole('heading', { name: 'Aucune piste' }).waitFor()
   await open('#/objects')
@@ -87,7 +96,7 @@ test('a boat is found in another spelling, and leads to an empty form for its us
   await page.getByRole('heading', { name: 'Jambar 2' }).waitFor()
   await inspect(page, 'boat', page.locator('.finding'))
   await press('Contrôler son utilisateur')
-  assert.equal(await page.getByLabel('Nom', { exact: true }).inputValue(), '')
+  assert.equal(await page.getByLabel('Nom et prénoms').inputValue(), '')
 })
 
 test('a victim is not a line to correct, and an import is undone from a list', async () => {

@@ -8,7 +8,7 @@ export async function inspect(page, name, top) {
   await fits(page, name)
   for (const size of [phone, laptop]) {
     await page.setViewportSize(size)
-    await top?.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 80))
+    await top?.evaluate((element) => scrollBy(0, element.getBoundingClientRect().top - 95))
     await shot(page, `${name}-${size.width}`)
   }
   await accessible(page, name)

@@ -82,7 +82,7 @@
 {/if}
 
 <style>
-  h2 { scroll-margin-top: 4rem; outline: 0; }
+  h2 { scroll-margin-top: 5.5rem; outline: 0; }
   button { max-width: 100%; }
   header .does { gap: 0 1.2rem; }
 </style>

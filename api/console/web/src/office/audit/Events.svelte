@@ -66,10 +66,11 @@
 
 <style>
   @media (max-width: 40rem) {
+    .events :global(.scroll table) { width: 100%; }
     .events :global(thead) { display: none; }
-    .events :global(tr) { display: grid; grid-template-columns: 1fr 1fr; align-items: end; padding-bottom: .5rem; }
+    .events :global(tr) { display: grid; grid-template-columns: auto 1fr; padding-block: .5rem; }
     .events :global(tr + tr) { border-top: 1px solid var(--rule); }
-    .events :global(tr > *) { padding-block: 0; border: 0; overflow-wrap: anywhere; }
+    .events :global(.scroll tr > *) { max-width: none; padding-block: 0; border: 0; overflow-wrap: anywhere; }
     .events :global(td + td) { grid-column: 1 / -1; }
   }
 </style>

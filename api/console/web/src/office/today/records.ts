@@ -28,7 +28,8 @@ function describeWait(record: Adjudication): Item {
   const warnings = (readFacts(record)?.warnings ?? []).map((warning) => t(`card.warning.${warning}`))
   const since = t('today.waiting.since', { post: namePost(record), age: age(session.nodeNow - Date.parse(record.searched_at)) })
   const text = [...warnings, since].join(' · ')
-  return { level: warnings.length ? 'bad' : 'warn', text, note: nameLead(record), href: to('second', record.id) }
+  const note = [nameLead(record), ...(readFacts(record)?.caveats ?? [])].join(' · ')
+  return { level: warnings.length ? 'bad' : 'warn', text, note, href: to('second', record.id) }
 }
 
 /** Lists the referrals in the queue's order. Nobody waits on a discreet alert or a skipped lead. */
