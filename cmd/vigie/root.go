@@ -52,38 +52,34 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return cli.AsUsage(err) })
 	root.PersistentFlags().BoolVar(&env.JSON, "json", false, "print JSON instead of tables")
 	env.AddLanguageFlag(root)
-	root.AddGroup(
-		&cobra.Group{ID: "start", Title: "Start:"},
-		&cobra.Group{ID: "ask", Title: "Ask and keep the list (needs a node, see --server):"},
-		&cobra.Group{ID: "run", Title: "Run a node:"},
-		&cobra.Group{ID: "models", Title: "Models and measurements:"},
-	)
-	add := func(group string, cmds ...*cobra.Command) {
+	env.FitHelp(root)
+	add := func(title string, cmds ...*cobra.Command) {
+		root.AddGroup(&cobra.Group{ID: title, Title: title})
 		for _, c := range cmds {
-			c.GroupID = group
+			c.GroupID = title
 			root.AddCommand(c)
 		}
 	}
-	add("start", demo.DemoCmd(env), node.InitCmd(env), node.JoinCmd(env), node.ServeCmd(env))
-	add("ask",
-		cli.Translated(search.MatchCmd(env)), cli.Translated(search.HitCmd(env)),
-		cli.Translated(search.MRZCmd(env)), cli.Translated(search.PhotoCmd(env)),
-		cli.Translated(list.EntryCmd(env)), cli.Translated(list.ProvisionalCmd(env)),
-		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env),
-		list.NamesCmd(env), list.FacesCmd(env),
-		oversight.TodayCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env), oversight.RequestCmd(env),
-		admin.StatusCmd(env), admin.UserCmd(env, node.ResetPasswordCmd(env)), admin.KeyCmd(env), admin.LoginCmd(env),
-		partner.CountryCmd(env), partner.PartnerCmd(env),
-	)
-	add("run",
+	add("Every day:",
+		cli.Translated(search.MatchCmd(env)), cli.Translated(search.HitCmd(env)), cli.Translated(list.EntryCmd(env)),
+		oversight.TodayCmd(env), admin.StatusCmd(env), admin.LoginCmd(env), admin.LogoutCmd(env))
+	add("Start:", demo.DemoCmd(env), node.InitCmd(env), node.JoinCmd(env), node.ServeCmd(env))
+	add("For the border post:",
+		cli.Translated(search.MRZCmd(env)), cli.Translated(search.PhotoCmd(env)), cli.Translated(list.ProvisionalCmd(env)))
+	add("For those who keep the list:",
+		list.DocumentCmd(env), list.ImportCmd(env), list.ExportCmd(env), list.NamesCmd(env), list.FacesCmd(env))
+	add("For administrators:",
+		admin.UserCmd(env, node.ResetPasswordCmd(env)), admin.KeyCmd(env), partner.CountryCmd(env), partner.PartnerCmd(env),
+		search.CalibrationCmd(env), search.SearchRulesCmd(env))
+	add("For auditors and data protection:",
+		oversight.AuditCmd(env), oversight.DossierCmd(env), oversight.StatisticsCmd(env), oversight.IncidentCmd(env),
+		oversight.RequestCmd(env))
+	add("For those who run the nodes:",
 		admin.TokenCmd(env), admin.ClusterCmd(env),
 		node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.VersionCmd(env),
 		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env),
-		cli.Group("clock", "Deal with a clock that is or was wrong", "", admin.ClockConfirmCmd(env), node.ClockResetCmd(env)),
-		oversight.AuditCmd(env), oversight.DossierCmd(env),
-		search.CalibrationCmd(env), search.SearchRulesCmd(env),
-	)
-	add("models", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
+		cli.Group("clock", "Deal with a clock that is or was wrong", "", admin.ClockConfirmCmd(env), node.ClockResetCmd(env)))
+	add("For those who measure accuracy:", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
 	root.AddCommand(node.FaceWorkerCmd(env), node.TPMCmd(env))
 	return root
 }

@@ -5,11 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/google/uuid"
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"vigie/watchlist/plaintext"
 )
@@ -50,20 +48,6 @@ func Args(rule cobra.PositionalArgs, need string) cobra.PositionalArgs {
 	}
 }
 
-// The values that flags accept, as the API contract lists them.
-var (
-	Purposes      = []string{"border_check", "second_line_check", "investigation", "test"}
-	DocumentTypes = []string{"passport", "identity_card", "residence_permit", "visa", "driving_licence", "other"}
-)
-
-// OneOf returns a usage error unless value is among the known values of a flag.
-func OneOf(flag, value string, known []string) error {
-	if slices.Contains(known, value) {
-		return nil
-	}
-	return Usagef("%s: use %s or %s", flag, strings.Join(known[:len(known)-1], ", "), known[len(known)-1])
-}
-
 // IdempotencyKey returns a new idempotency key.
 func IdempotencyKey() string { return "cli-" + uuid.NewString() }
 
@@ -78,23 +62,20 @@ func CompleteFlag(cmd *cobra.Command, flag string, words []string) {
 	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(words, cobra.ShellCompDirectiveNoFileComp))
 }
 
-// CheckFlags refuses an unknown language, and control characters in any flag: some texts, such as the name of a new
-// cluster's authority, are stored without passing the API.
-func (env *Env) CheckFlags(cmd *cobra.Command, _ []string) (err error) {
-	cmd.Flags().Visit(func(f *pflag.Flag) {
-		text := f.Value.String()
-		if list, ok := f.Value.(pflag.SliceValue); ok {
-			text = strings.Join(list.GetSlice(), ",")
-		}
-		if control, place := plaintext.Find(text); place > 0 && err == nil {
-			err = Usagef("--%s: character %d is the invisible control character %U: remove it, or type the text anew",
-				f.Name, place, control)
-		}
-	})
-	if err != nil || env.lang == "" {
-		return err
+// CheckFlags checks the characters of each flag that was given, and rewrites those that have a Reader.
+func (env *Env) CheckFlags(cmd *cobra.Command, _ []string) error {
+	typed := env.Typed()
+	cmd.Flags().Visit(typed.rewriteFlag)
+	return typed.Err
+}
+
+// checkCharacters refuses control characters: some texts, such as the name of a new cluster's authority, are stored without
+// passing the API.
+func checkCharacters(flag, text string) error {
+	if control, place := plaintext.Find(text); place > 0 {
+		return Usagef("%s: character %d is the invisible control character %U: remove it, or type the text anew", flag, place, control)
 	}
-	return OneOf("--lang", env.lang, languages)
+	return nil
 }
 
 // addCheck has cmd run a check of its flags before its work, after the checks that were added earlier.
@@ -116,12 +97,6 @@ func RequireFlags(cmd *cobra.Command, complaint string, flags ...string) {
 		}
 		return nil
 	})
-}
-
-// RestrictFlag makes cmd refuse any other value of a flag than words, and offers the words as completions.
-func RestrictFlag(cmd *cobra.Command, flag string, words []string) {
-	CompleteFlag(cmd, flag, words)
-	addCheck(cmd, func() error { return OneOf("--"+flag, cmd.Flag(flag).Value.String(), words) })
 }
 
 // AddReasonFlag adds the required flag --reason. complaint is the usage error without it.

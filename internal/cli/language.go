@@ -44,7 +44,7 @@ var translations = sync.OnceValue(func() map[string]map[Language]string {
 // AddLanguageFlag adds --lang to a command and its subcommands.
 func (env *Env) AddLanguageFlag(cmd *cobra.Command) {
 	cmd.PersistentFlags().StringVar(&env.lang, "lang", "", "language of leads, hits and entries: en, fr or pt (default: the locale's)")
-	CompleteFlag(cmd, "lang", languages)
+	ChoiceFlag(cmd, "lang", Choose(languages...))
 }
 
 // Language returns the language that --lang or the locale asks for, and English for any other.

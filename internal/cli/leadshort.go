@@ -6,16 +6,12 @@ import (
 	"io"
 	"strings"
 
-	"github.com/spf13/pflag"
-
 	"vigie/api/client"
 	"vigie/internal/cli/terminal"
 )
 
-// AddExplainFlag adds --explain to a command that prints candidates.
-func (env *Env) AddExplainFlag(flags *pflag.FlagSet) {
-	flags.BoolVar(&env.Explain, "explain", false, "show the figures behind each candidate, and how names were compared")
-}
+// FiguresUsage is the help of --explain, which sets Env.Explain.
+const FiguresUsage = "show the figures behind each candidate on a terminal too"
 
 // WriteShortLead writes a lead as a terminal shows it without --explain: the instruction, the persons and the reasons in words.
 func WriteShortLead(out io.Writer, lead *client.Lead, l Language, screen terminal.Screen) error {
@@ -29,7 +25,9 @@ func WriteFindings(out io.Writer, lead *client.Lead, l Language, screen terminal
 
 // writeShortCandidate says all that writeFullCandidate says in words, and leaves out figures and codes.
 func (p *Printer) writeShortCandidate(c client.Candidate) {
-	Highlight(p, terminal.Strong, fmt.Sprintf("%d. %s", c.Rank, p.describeCandidate(c)))
+	for _, line := range findPage(p).Wrap(fmt.Sprintf("%d. ", c.Rank), "     ", Printable(p.describeCandidate(c))) {
+		Highlight(p, terminal.Strong, line)
+	}
 	p.writeDetail("%s: %s", strings.ToUpper(p.Word(c.Band)), p.describeAction(c))
 	p.writeCandidateNotes(c)
 	var sides []client.EvidenceSide

@@ -249,7 +249,7 @@ func (env *Env) Progress(n int, what string) *progressbar.ProgressBar {
 	}
 	return progressbar.NewOptions(n, progressbar.OptionSetWriter(env.Err), progressbar.OptionSetDescription(what),
 		progressbar.OptionShowCount(), progressbar.OptionShowIts(), progressbar.OptionClearOnFinish(),
-		progressbar.OptionThrottle(100*time.Millisecond))
+		progressbar.OptionFullWidth(), progressbar.OptionThrottle(100*time.Millisecond))
 }
 
 // Rowf writes a row of one formatted cell.

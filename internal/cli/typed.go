@@ -33,8 +33,15 @@ func (t *Typed) check(flag string, err *cell.Error) {
 	if err == cell.ErrDateAmbiguous {
 		err = &cell.Error{Detail: "day and month can be read either way: write the date like 1984-03-17 or '17 mars 1984'"}
 	}
-	if err != nil && t.Err == nil {
-		t.Err = fmt.Errorf("%s: %w", flag, err)
+	if err != nil {
+		t.fail(fmt.Errorf("%s: %w", flag, err))
+	}
+}
+
+// fail keeps err, unless there is an earlier error.
+func (t *Typed) fail(err error) {
+	if t.Err == nil {
+		t.Err = err
 	}
 }
 
@@ -81,4 +88,19 @@ func (t *Typed) Countries(flag string, texts []string) (codes []string) {
 		}
 	}
 	return codes
+}
+
+// Documents reads document numbers. kind and issuer count where the text itself names none.
+func (t *Typed) Documents(flag string, texts []string, kind client.DocumentType, issuer string) (documents []client.Document) {
+	for _, text := range texts {
+		found, err := cell.Documents(text)
+		t.check(flag, err)
+		for _, d := range found {
+			documents = append(documents, client.Document{
+				Number: d.Number, Type: cmp.Or(client.DocumentType(d.Type), kind), Issuer: cmp.Or(string(d.Issuer), issuer),
+				Status: client.DocumentStatus(d.Status), Expiry: d.Expiry.String(),
+			})
+		}
+	}
+	return documents
 }

@@ -22,7 +22,7 @@ no quorum, and is refused while other voters or the post's home go by another ti
 		RunE: func(cmd *cobra.Command, args []string) error {
 			day, err := time.Parse(time.DateOnly, args[0])
 			if err != nil {
-				return cli.Usagef("give today's date as YYYY-MM-DD")
+				return err
 			}
 			reply := cli.Receive[client.Clock](env.Client().ConfirmClock(cmd.Context(), client.ClockConfirmation{Date: args[0]}))
 			return reply.Emit(env, func(w io.Writer, c *client.Clock) {
@@ -31,5 +31,6 @@ no quorum, and is refused while other voters or the post's home go by another ti
 			})
 		},
 	}
+	env.ReadArg(cmd, 0, "today's date", cli.AsUsageReader(cli.ReadDay))
 	return env.WithLinkFlags(cmd)
 }

@@ -134,9 +134,6 @@ func faceSearchCmd(env *cli.Env) *cobra.Command {
 that left photos out says so. A node that is cut off hears of it when it is back.`,
 		Example: "  vigie cluster face-search off --reason 'false alerts since the new cameras'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if args[0] != "on" && args[0] != "off" {
-				return cli.Usagef("use on or off")
-			}
 			if reason == "" {
 				return cli.Usagef("--reason is required")
 			}
@@ -145,7 +142,7 @@ that left photos out says so. A node that is cut off hears of it when it is back
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
-	return cmd
+	return env.ReadArg(cmd, 0, "face-search", cli.AsUsageReader(cli.Choose("on", "off").Read))
 }
 
 // TokenCmd returns the command 'vigie token'.
@@ -157,9 +154,6 @@ func TokenCmd(env *cli.Env) *cobra.Command {
 so the new node can't be fooled into another cluster. Treat it as a password.`,
 		Example: "  vigie token create --role voter\n  vigie token create --role nonvoter --ttl 10m",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if role != "voter" && role != "nonvoter" {
-				return cli.Usagef("--role: use voter (counts for the majority) or nonvoter (only receives)")
-			}
 			if ttl < time.Minute || ttl > 24*time.Hour {
 				return cli.Usagef("--ttl: use 1m to 24h")
 			}
@@ -182,9 +176,9 @@ so the new node can't be fooled into another cluster. Treat it as a password.`,
 			})
 		},
 	}
-	create.Flags().StringVar(&role, "role", role, "voter or nonvoter")
+	create.Flags().StringVar(&role, "role", role, "voter (counts for the majority) or nonvoter (only receives)")
 	create.Flags().DurationVar(&ttl, "ttl", ttl, "how long the token works, 1m to 24h")
-	cli.CompleteFlag(create, "role", []string{"voter", "nonvoter"})
+	cli.RestrictFlag(create, "role", cli.Choose("voter", "nonvoter"))
 	return cli.Group("token", "Admit new nodes", "", env.WithLinkFlags(create))
 }
 

@@ -61,7 +61,7 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 		"let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the machine works for")
 	cmd.Flags().IntVar(&days, "days", 365, "days until the key ends, 0 for never")
-	cli.RestrictFlag(cmd, "role", roles)
+	cli.RestrictFlag(cmd, "role", cli.Choose(roles...))
 	return cmd
 }
 

@@ -22,7 +22,7 @@ func LoginCmd(env *cli.Env) *cobra.Command {
 		Use: "login [LOGIN]", Short: "Sign in and remember the session in the context file",
 		Long: `Asks for the password (or reads it as one line from standard input) and keeps the
 session's token in the context file, mode 0600. A one-time password is changed on the
-way. 'vigie login --out' ends the session; an API key in that file counts again then.`,
+way. 'vigie logout' ends the session; an API key in that file counts again then.`,
 		Example: "  vigie login a.diop --server https://10.0.0.1:8443 --ca ca.pem",
 		Args:    cli.Args(cobra.MaximumNArgs(1), "at most one login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -39,9 +39,23 @@ way. 'vigie login --out' ends the session; an API key in that file counts again 
 			return runLogin(cmd.Context(), env, f, args[0], change)
 		},
 	}
-	cmd.Flags().BoolVar(&logout, "out", false, "end the session")
+	cmd.Flags().BoolVar(&logout, "out", false, "end the session, as 'vigie logout' does")
 	cmd.Flags().BoolVar(&change, "new-password", false, "also change the password, which ends your other sessions")
 	return env.WithLinkFlags(cmd)
+}
+
+// LogoutCmd returns the command 'vigie logout'.
+func LogoutCmd(env *cli.Env) *cobra.Command {
+	return env.WithLinkFlags(&cobra.Command{
+		Use: "logout", Short: "End the session, on the node and in the context file", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			f, err := env.ResolveLink()
+			if err != nil {
+				return err
+			}
+			return runLogout(cmd.Context(), env, f)
+		},
+	})
 }
 
 func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string, change bool) error {
@@ -105,15 +119,26 @@ func runLogout(ctx context.Context, env *cli.Env, f cli.Link) error {
 	if err := cli.Check(c.EndSession(ctx)); err != nil && cli.ProblemCode(err) != "unauthenticated" {
 		return err
 	}
-	f.Token = ""
-	err = cli.WriteContext(env.ContextPath(), f)
-	return env.Confirm(err, "Signed out.")
+	return env.Confirm(forgetSession(env, f.Token), "Signed out.")
+}
+
+// forgetSession takes a token out of the context file, and changes nothing else there.
+func forgetSession(env *cli.Env, token string) error {
+	kept, err := cli.ReadContext(env.ContextPath())
+	if err != nil || kept.Token != token {
+		return err
+	}
+	if kept.Key != "" && cli.IsTerminal(env.Err) {
+		env.Note("%s still holds an API key, which commands use from now on.", env.ContextPath())
+	}
+	kept.Token = ""
+	return cli.WriteContext(env.ContextPath(), kept)
 }
 
 // readSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.
 func readSecret(env *cli.Env, lines *bufio.Reader, prompt string) (string, error) {
 	if f, ok := env.In.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
-		fmt.Fprint(env.Err, prompt)
+		fmt.Fprint(env.Err, env.Fit(env.Err, prompt))
 		b, err := term.ReadPassword(int(f.Fd()))
 		fmt.Fprintln(env.Err)
 		return string(b), err

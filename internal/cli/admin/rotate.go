@@ -127,9 +127,6 @@ func rotateCmd(env *cli.Env) *cobra.Command {
   vigie cluster rotate authority --finish --reason 'all clients have the new certificate'`,
 		Args: cli.ExactArgs(1, "node, cluster, tls or authority"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("the key", args[0], []string{"node", "cluster", "tls", "authority"}); err != nil {
-				return err
-			}
 			switch {
 			case reason == "":
 				return cli.Usagef("--reason is required")
@@ -167,7 +164,7 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
 	cmd.Flags().BoolVar(&finish, "finish", false, "end the authority that was replaced")
 	cmd.Flags().StringSliceVar(&without, "without", nil, "a node not to wait for, by name or id")
-	return cmd
+	return env.ReadArg(cmd, 0, "the key", cli.AsUsageReader(cli.Choose("node", "cluster", "tls", "authority").Read))
 }
 
 func rotationMessage(key string, finish bool) string {

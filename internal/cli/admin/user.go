@@ -64,7 +64,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
 	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the person works for")
-	cli.RestrictFlag(cmd, "role", roles)
+	cli.RestrictFlag(cmd, "role", cli.Choose(roles...))
 	return cmd
 }
 

@@ -1,8 +1,6 @@
 package eval
 
 import (
-	"io"
-
 	"github.com/spf13/cobra"
 
 	"vigie/benchmarks/evalquality"
@@ -43,8 +41,7 @@ non-match rate. Counts and intervals stand beside every figure.`,
 			if env.JSON {
 				return r.WriteJSON(env.Out)
 			}
-			_, err = io.WriteString(env.Out, r.Markdown())
-			return err
+			return printMarkdown(env, r.Markdown())
 		},
 	}
 	cmd.Flags().StringVar(&calibration, "calibration", "", "calibration file (default: the built-in one)")

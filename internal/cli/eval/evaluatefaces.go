@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -127,7 +126,7 @@ func evaluateFaces(ctx context.Context, env *cli.Env, dir string, f evaluateFlag
 	if env.JSON {
 		err = r.WriteJSON(env.Out)
 	} else {
-		_, err = io.WriteString(env.Out, r.Markdown())
+		err = printMarkdown(env, r.Markdown())
 	}
 	return errors.Join(unwritten, err)
 }

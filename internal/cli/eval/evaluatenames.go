@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -80,6 +81,7 @@ sourceID, yente's id. Names leave this machine for that address.`,
 	f.StringVar(&pairs, "pairs", "", "labelled pairs")
 	f.StringVar(&against, "against", "", "the address of another engine with the same targets")
 	f.StringVar(&engine.Name, "engine", evalnames.EngineWatchman, "what answers there: watchman or yente")
+	cli.ReadFlags(cmd, func(_ *cli.Typed, _, text string) string { return strings.ToLower(text) }, "engine")
 	f.Float64Var(&engine.Threshold, "against-threshold", 0.7, "the score from which its answer is an alert")
 	f.StringVar(&plot, "plot", "", "draw missed against false alerts to this SVG file")
 	f.BoolVar(&rulesOnly, "rules-only", false, "search without the table of spelling families")

@@ -9,6 +9,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/internal/cli"
+	"vigie/watchlist/cell"
 )
 
 // documentStatuses are the values of --status, as the API contract lists them.
@@ -53,8 +54,8 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&in.NumberTo, "to", "", "last number of a run: as long as the first, and different only in the digits at its end")
-	f.StringVar(&kind, "type", kind, strings.Join(cli.DocumentTypes, ", "))
-	f.StringVar(&in.Issuer, "issuer", "", "ISO 3166-1 alpha-3 or ICAO code of who issued it (required)")
+	f.StringVar(&kind, "type", kind, strings.Join(cli.DocumentTypes.Words, ", "))
+	f.StringVar(&in.Issuer, "issuer", "", "who issued it: a country's name or code, or an ICAO code (required)")
 	f.StringVar(&status, "status", "", strings.Join(documentStatuses, ", ")+" (required)")
 	f.StringVar(&in.Reported, "reported", "", "when it was reported: YYYY, YYYY-MM or YYYY-MM-DD (required)")
 	f.StringVar(&in.Reference, "reference", "", "of the report, such as a police file; not a name (required)")
@@ -64,7 +65,7 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 		"countries that may get it, if the sharing policy grants them reports")
 	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
 	cli.RequireFlags(cmd, "a report needs --issuer, --status, --reported and --reference", "issuer", "status", "reported", "reference")
-	cli.RestrictFlag(cmd, "status", documentStatuses)
+	cli.RestrictFlag(cmd, "status", cli.ChooseTerm(cell.ReportStatuses, documentStatuses...))
 	cli.RestrictFlag(cmd, "type", cli.DocumentTypes)
 	return cmd
 }
@@ -101,7 +102,6 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 		Long:    "In the order of their ids. To look a number up, use 'vigie match document'.",
 		Example: "  vigie document list --status stolen_blank --issuer SEN",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			params.Issuer = strings.ToUpper(params.Issuer)
 			reply := cli.Receive[client.ReportList](env.Client().ListReports(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, list *client.ReportList) {
 				cli.Head(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
@@ -116,6 +116,8 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar((*string)(&params.Status), "status", "", strings.Join(documentStatuses, ", "))
 	f.StringVar(&params.Issuer, "issuer", "", "only documents of this issuer")
+	cli.FilterFlag(cmd, "status", cli.ChooseTerm(cell.ReportStatuses, documentStatuses...))
+	cli.ReadFlags(cmd, cli.ReadOrigin, "issuer")
 	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most reports")
 	return cmd
 }

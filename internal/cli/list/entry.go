@@ -98,30 +98,25 @@ func readJSON(env *cli.Env, path string, into any) error {
 	return nil
 }
 
-// readEntry reads the files of a new entry.
-func readEntry(env *cli.Env, path string, photoPaths []string) (in client.EntryInput, photos [][]byte, err error) {
-	if err = readJSON(env, path, &in); err == nil {
-		photos, err = cli.ReadPhotos(photoPaths)
-	}
-	return in, photos, err
-}
-
 func entryAddCmd(env *cli.Env) *cobra.Command {
-	var photos []string
+	flags := &entryFlags{env: env}
 	cmd := &cobra.Command{
-		Use: "add FILE", Short: "Create an entry from JSON, with photos if there are any",
-		Long: `Creates an entry. With "status": "draft" in the file it does not match yet, and what it
+		Use: "add [FILE]", Short: "Create an entry from flags or JSON, with photos if there are any",
+		Long: `Creates an entry from flags, or from a file. As a draft it does not match yet, and what it
 would do to the list is shown as by 'vigie entry impact' (not with --json), which is
 audited like a search; activate it with 'vigie entry edit'.
 
 "parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
 whom to call, are shown to the officer with a lead. "objects" are boats, vehicles and phones:
 [{"kind": "vehicle", "value": "DK-1234-AB"}].`,
-		Example: "  vigie entry example > e.json   # then edit it\n  vigie entry add e.json --photo front.jpg\n  vigie entry add - < " +
-			"e.json",
-		Args: cli.ExactArgs(1, "a JSON file, or -"),
+		Example: `  vigie entry add --name 'DIALLO, Mamadou' --birth 17/05/1984 --nationality Guinée --photo front.jpg \
+    --category smuggler --action locate --legal-basis 'warrant 12/2026' --offence 'smuggling of migrants' \
+    --case DKR-2026-0012 --until 31/12/2028
+  vigie entry example > e.json   # then edit it
+  vigie entry add e.json --photo front.jpg
+  vigie entry add - < e.json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			in, files, err := readEntry(env, args[0], photos)
+			in, files, err := flags.readEntry(args)
 			if err != nil {
 				return err
 			}
@@ -135,12 +130,12 @@ whom to call, are shown to the officer with a lead. "objects" are boats, vehicle
 				params := &client.AddFaceParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true}
 				f, err := cli.Answer[client.FaceWritten](c.AddPhoto(cmd.Context(), w.Id, params, b))
 				if err != nil {
-					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, photos[i], err),
+					return hint.Wrap(fmt.Errorf("entry %s is written, but %s was refused: %w", w.Id, flags.photos[i], err),
 						"Add another photo: vigie entry face-add %s FILE", w.Id)
 				}
 				w.Revision, w.Index = f.Revision, f.Index
 				for _, x := range f.Warnings {
-					w.Warnings = append(w.Warnings, client.Warning{Pointer: photos[i], Code: x.Code, Detail: x.Detail})
+					w.Warnings = append(w.Warnings, client.Warning{Pointer: flags.photos[i], Code: x.Code, Detail: x.Detail})
 				}
 			}
 			if err := env.Print(w, func(p *cli.Printer) { writeWritten(p, w) }); err != nil || env.JSON || in.Status != "draft" {
@@ -154,8 +149,7 @@ whom to call, are shown to the officer with a lead. "objects" are boats, vehicle
 			return nil
 		},
 	}
-	cmd.Flags().StringArrayVar(&photos, "photo", nil, "a photo of the person; may be repeated")
-	_ = cmd.MarkFlagFilename("photo", cli.PhotoExtensions...)
+	flags.add(cmd)
 	return cmd
 }
 

@@ -80,11 +80,16 @@ func buildPatch(ctx context.Context, env *cli.Env, e *client.Entry, set []string
 				return nil, cli.Usagef("--set: use FIELD=VALUE")
 			}
 			if !json.Valid([]byte(v)) {
+				v, err := readChoiceField(env, k, v)
+				if err != nil {
+					return nil, err
+				}
 				quoted, err := json.Marshal(v)
 				if err != nil {
 					return nil, err
 				}
-				v = string(quoted)
+				patch[k] = json.RawMessage(quoted)
+				continue
 			}
 			patch[k] = json.RawMessage(v)
 		}
@@ -198,4 +203,15 @@ func diffMergePatch(before, after []byte) ([]byte, error) {
 func sameJSON(a, b json.RawMessage) bool {
 	var x, y bytes.Buffer
 	return json.Compact(&x, a) == nil && json.Compact(&y, b) == nil && bytes.Equal(x.Bytes(), y.Bytes())
+}
+
+// readChoiceField reads the text of --set for a field that takes a choice. It returns the text of any other field as it is.
+func readChoiceField(env *cli.Env, field, text string) (string, error) {
+	choice, ok := map[string]cli.Choice{"category": categories, "action": actions, "status": openStatuses}[field]
+	if !ok {
+		return text, nil
+	}
+	typed := env.Typed()
+	value := choice.Read(typed, "--set "+field, text)
+	return value, typed.Err
 }

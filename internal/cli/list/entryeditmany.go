@@ -59,6 +59,8 @@ would change. 'vigie import undo BATCH' takes the change back.`,
 	f := cmd.Flags()
 	f.StringVar((*string)(&in.Filter.Status), "status", "", "only entries that are draft, active or suspended")
 	f.StringVar((*string)(&in.Filter.Category), "category", "", "only smuggler, trafficker, document_fraud or facilitator")
+	cli.FilterFlag(cmd, "status", entryStatuses)
+	cli.FilterFlag(cmd, "category", categories)
 	f.StringVar(&in.Filter.CaseReference, "case", "", "only entries whose case reference begins so")
 	f.IntVar(&in.Filter.EndingWithin, "ending-within", 0, "only entries that end within so many days")
 	f.IntVar(&in.Filter.ReviewWithin, "review-within", 0, "only entries that must be reviewed within so many days, or should have been")

@@ -41,17 +41,12 @@ expired, or without a kind, the post calls you. A terminal asks for a missing ki
 confirmation if somebody is held. For a duplicate, use 'vigie entry merge'.`,
 		Example: "  vigie entry withdraw SEN-0192… --kind lifted --reason 'warrant lifted by the court'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if in.Kind != "" {
-				if err := cli.OneOf("--kind", string(in.Kind), endKinds); err != nil {
-					return err
-				}
-			}
 			return withdrawEntry(cmd.Context(), newDialogue(env), args[0], in, yes)
 		},
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "a withdrawal needs --reason; it is kept with the entry")
 	cmd.Flags().StringVar((*string)(&in.Kind), "kind", "", "how the alert has ended: executed, lifted, mistaken or expired")
-	cli.CompleteFlag(cmd, "kind", endKinds)
+	cli.ChoiceFlag(cmd, "kind", cli.Choose(endKinds...))
 	addYesFlag(cmd, &yes)
 	return cmd
 }

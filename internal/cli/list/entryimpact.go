@@ -46,6 +46,7 @@ a search.`,
 	fl := cmd.Flags()
 	fl.StringVar(&req.Reason, "reason", "", "why the entry is looked at (required)")
 	fl.StringVar(&purpose, "purpose", "investigation", "border_check, second_line_check, investigation or test")
+	cmd.Flags().BoolVar(&env.Explain, "explain", false, cli.FiguresUsage)
 	fl.Float64Var(&req.TravellersPerDay, "travellers", 0, "searches a day at all posts together; default: as the node is configured")
 	cli.RequireFlags(cmd, "give --reason: it is kept in the audit log", "reason")
 	cli.RestrictFlag(cmd, "purpose", cli.Purposes)

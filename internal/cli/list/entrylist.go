@@ -26,13 +26,13 @@ and --reason, which are audited.
 
 In --text, all words must be found, in any field, without regard to case, accents
 and punctuation, and with a wrong letter or two unless they have digits:
-  faux passeport gao     all three words
-  "faux passeport"       these words in this order
-  pass*                  words that begin so, three letters at least
-  case:DKR-2026-0012     in one field: name, case, offence, basis, facts, assessment,
-                         document, nationality, birth, category, authority, caveat,
-                         parent, warning, contact, withdrawn, id, action, status
-  faux -status:withdrawn entries without it`,
+  faux passeport gao      all three words
+  "faux passeport"        these words in this order
+  pass*                   words that begin so, three letters at least
+  case:DKR-2026-0012      in one field: name, case, offence, basis, facts, assessment,
+                          document, nationality, birth, category, authority, caveat,
+                          parent, warning, contact, withdrawn, id, action, status
+  faux -status:withdrawn  entries without it`,
 		Example: `  vigie entry list --status active --limit 500
   vigie entry list --ending-within 122
   vigie entry list --name 'djallo' --purpose investigation --reason 'review of case 12'
@@ -55,12 +55,14 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.StringVar(&f.reason, "reason", "", "why this person is searched now (required with --name and --text)")
 	fl.StringVar(&f.status, "status", "", "draft, active, suspended, withdrawn or expired")
 	fl.StringVar(&f.category, "category", "", "smuggler, trafficker, document_fraud or facilitator")
+	cli.FilterFlag(cmd, "status", entryStatuses)
+	cli.FilterFlag(cmd, "category", categories)
 	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "most entries")
 	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
 	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
 	fl.BoolVar(&f.indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
 	fl.BoolVar(&f.displaced, "displaced", false, "only your own that would alert more readily without partners' entries and public lists")
-	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
+	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
 	return cmd
 }
 
@@ -87,7 +89,7 @@ func (f *listFlags) check() error {
 	case f.cursor != "":
 		return cli.Usagef("--cursor doesn't go with --name or --text: a search has one page")
 	}
-	return cli.OneOf("--purpose", f.purpose, cli.Purposes)
+	return nil
 }
 
 // isSearch reports whether the flags search for a person rather than list entries.

@@ -60,14 +60,17 @@ them back. With --photos the file is a ZIP archive of the list and its photos.
 	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "public key of whoever may read it, age1…; may be repeated")
 	fl.StringVar((*string)(&in.Status), "status", "", "only draft, active, suspended, withdrawn or expired")
 	fl.StringVar((*string)(&in.Category), "category", "", "only smuggler, trafficker, document_fraud or facilitator")
+	cli.FilterFlag(cmd, "status", entryStatuses)
+	cli.FilterFlag(cmd, "category", categories)
 	fl.StringVar((*string)(&in.Source), "source", "", "only those imported from another service's list: un, ftm or nist")
+	cli.FilterFlag(cmd, "source", cli.Choose("un", "ftm", "nist"))
 	fl.IntVar(&in.EndingWithin, "ending-within", 0, "only those that end within so many days")
 	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only those that must be reviewed within so many days, or should have been")
 	fl.BoolVar(&in.Indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
 	fl.BoolVar(&in.Displaced, "displaced", false, "only those that would alert more readily without partners' entries and public lists")
 	cli.RequireFlags(cmd, "say how to write it, where and why: --format jsonl|csv|xlsx|ftm --to FILE --reason TEXT",
 		"format", "to", "reason")
-	cli.RestrictFlag(cmd, "format", exportFormats)
+	cli.RestrictFlag(cmd, "format", cli.Choose(exportFormats...))
 	return env.WithLinkFlags(cmd)
 }
 

@@ -60,7 +60,7 @@ func (f *readFlags) options() (opt listfile.Options, err error) {
 	if len(f.sheets) > 0 {
 		opt.Sheet, opt.Sheets = f.sheets[0], f.sheets[1:]
 	}
-	switch order := cell.Order(strings.ReplaceAll(f.dates, "-", "_")); {
+	switch order := cell.Order(strings.ReplaceAll(strings.ToLower(f.dates), "-", "_")); {
 	case order == cell.DayFirst || order == cell.MonthFirst || order == cell.UnknownOrder:
 		opt.Order = order
 	case strings.Contains(f.dates, "06"):

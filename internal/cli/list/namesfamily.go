@@ -50,9 +50,6 @@ Nothing changes before another administrator has accepted the proposal.`,
 			case part == "":
 				return cli.Usagef("say what a new family is, --part surname or given; or which family the spellings join, --family")
 			}
-			if err := cli.OneOf("--part", part, familyParts); err != nil && part != "" {
-				return err
-			}
 			in.Part = client.FamilyPart(part)
 			return proposeFamily(cmd.Context(), env, in)
 		},
@@ -64,7 +61,7 @@ Nothing changes before another administrator has accepted the proposal.`,
 		"how many of a million names hold one of a new family's spellings; without it the name counts as rare, and weighs more than a common one")
 	f.BoolVar(&in.AllowShared, "allow-shared", false, "spellings may belong to another family too")
 	addJustificationFlags(cmd, &in, "proposal")
-	cli.CompleteFlag(cmd, "part", familyParts)
+	cli.ChoiceFlag(cmd, "part", cli.Choose(familyParts...))
 	return cmd
 }
 
@@ -174,9 +171,6 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 		Long:    "Who proposed it, who decided, and the table's revision from then on. Nothing is ever removed.",
 		Example: "  vigie names family history --status proposed",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := cli.OneOf("--status", string(params.Status), familyStatuses); err != nil && params.Status != "" {
-				return err
-			}
 			reply := cli.Receive[client.FamilyChangeList](env.Client().ListFamilyChanges(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, list *client.FamilyChangeList) {
 				cli.Head(w, "NUMBER", "KIND", "WHAT", "STATUS", "REVISION", "PROPOSED", "BY", "REVIEWED BY", "REASON")
@@ -189,6 +183,7 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar((*string)(&params.Status), "status", "", strings.Join(familyStatuses, ", "))
+	cli.ChoiceFlag(cmd, "status", cli.Choose(familyStatuses...))
 	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most changes")
 	return cmd
 }

@@ -25,13 +25,12 @@ func ProvisionalCmd(env *cli.Env) *cobra.Command {
 }
 
 func provisionalAddCmd(env *cli.Env) *cobra.Command {
-	var photos []string
+	flags := &entryFlags{env: env}
 	cmd := &cobra.Command{
-		Use: "add FILE", Short: "Take an entry on this node alone", Long: provisionalLong,
+		Use: "add [FILE]", Short: "Take an entry on this node alone", Long: provisionalLong,
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie provisional add e.json --photo front.jpg",
-		Args:    cli.ExactArgs(1, "a JSON file, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			in, files, err := readEntry(env, args[0], photos)
+			in, files, err := flags.readEntry(args)
 			if err != nil {
 				return err
 			}
@@ -51,8 +50,7 @@ func provisionalAddCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().StringArrayVar(&photos, "photo", nil, "a photo of the person; may be repeated")
-	_ = cmd.MarkFlagFilename("photo", cli.PhotoExtensions...)
+	flags.add(cmd)
 	return cmd
 }
 

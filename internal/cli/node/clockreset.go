@@ -47,6 +47,7 @@ func ClockResetCmd(env *cli.Env) *cobra.Command {
 	env.AddConfigFlag(cmd)
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log")
 	cmd.Flags().StringVar(&today, "today", "", todayUsage)
+	cli.ReadFlags(cmd, cli.ReadDay, "today")
 	return cmd
 }
 

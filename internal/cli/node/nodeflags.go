@@ -32,7 +32,7 @@ type nodeFlags struct {
 var nodeFlagKeys = []struct{ flag, key, help string }{
 	{"name", "node.name", "what operators call the node, such as dakar-1"},
 	{"data-dir", "node.data_dir", "folder for the node's data"},
-	{"country", "origin.country", "country that owns the entries, ISO 3166-1 alpha-3"},
+	{"country", "origin.country", "country that owns the entries: its name or code"},
 	{"authority", "origin.authority", "office that owns the entries"},
 	{"api", "listen.api", "ADDRESS:PORT of the HTTPS interface"},
 	{"cluster", "listen.cluster", "ADDRESS:PORT for the other nodes"},
@@ -45,6 +45,8 @@ func addNodeFlags(env *cli.Env, cmd *cobra.Command) *nodeFlags {
 		n.values[f.flag] = cmd.Flags().String(f.flag, "", f.help)
 	}
 	cmd.Flags().StringArrayVar(&n.set, "set", nil, "KEY=VALUE, any other key of the configuration, such as faces.engine=off; may be repeated")
+	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadOrigin), "country")
+	cli.ChoiceFlag(cmd, "profile", cli.Choose("lan", "regional", "satellite"))
 	_ = cmd.MarkFlagDirname("data-dir")
 	env.AddConfigFlag(cmd)
 	return n

@@ -68,6 +68,7 @@ func RestoreCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key (required)")
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log (required)")
 	cmd.Flags().StringVar(&today, "today", "", todayUsage)
+	cli.ReadFlags(cmd, cli.ReadDay, "today")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		out, err := runRestore(cmd.Context(), env, args[0], identity, reason, today, flags)

@@ -79,7 +79,9 @@ func printAuditLines(ctx context.Context, env *cli.Env, c *client.Client, params
 			}
 		}
 		if params.Cursor = page.Next; page.Next == "" {
-			writeMissingLogs(env.Err, page.Missing)
+			var missing strings.Builder
+			writeMissingLogs(&missing, page.Missing)
+			fmt.Fprint(env.Err, env.Fit(env.Err, missing.String()))
 			return nil
 		}
 	}

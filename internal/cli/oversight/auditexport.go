@@ -29,10 +29,10 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
   vigie audit export --post rosso --since 2026-03-03T14:00 --until 2026-03-03T16:00 …`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			var err error
-			if in.Since, err = parseTimeFlag("--since", since, in.Since); err != nil {
+			if in.Since, err = parseTimeFlag(since, in.Since); err != nil {
 				return err
 			}
-			if in.Until, err = parseTimeFlag("--until", until, in.Until); err != nil {
+			if in.Until, err = parseTimeFlag(until, in.Until); err != nil {
 				return err
 			}
 			if len(until) == len(time.DateOnly) {
@@ -50,6 +50,7 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 	f := cmd.Flags()
 	f.StringVar(&since, "since", "", "from when on: a day, or a time such as 2026-03-03T14:00, UTC (required)")
 	f.StringVar(&until, "until", "", "until when, at most 92 days later (default: now)")
+	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "since", "until")
 	f.StringVar(&in.EntryId, "entry", "", "only what concerns this entry")
 	f.StringVar(&in.Account, "account", "", "only what this login, or the API key of this id, did")
 	f.StringVar(&in.Post, "post", "", "only what was done at this post")

@@ -27,9 +27,6 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 			if file == "" && !env.JSON {
 				return cli.Usagef("say where to write it: --to FILE")
 			}
-			if _, err := time.Parse("2006-01", params.Since); params.Since != "" && err != nil {
-				return cli.Usagef("--since is a month, such as 2026-01")
-			}
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
@@ -62,6 +59,7 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 	f.StringVar(&file, "to", "", "file to write (HTML)")
 	f.StringVar(&contact, "contact", "", "where people write to about their data")
 	f.StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
+	cli.ReadFlags(cmd, cli.ReadMonth, "since")
 	f.BoolVar(&year, "by-year", false, "whole years")
 	_ = cmd.MarkFlagFilename("to", "html")
 	return cmd

@@ -39,7 +39,7 @@ func incidentOpenCmd(env *cli.Env) *cobra.Command {
 				return cli.Usagef("say what is known: --text TEXT (which data, about how many people, what may follow)")
 			}
 			var err error
-			if in.KnownAt, err = parseTimeFlag("--known", known, time.Now()); err != nil {
+			if in.KnownAt, err = parseTimeFlag(known, time.Now()); err != nil {
 				return err
 			}
 			params := &client.OpenIncidentParams{IdempotencyKey: cli.IdempotencyKey()}
@@ -51,21 +51,20 @@ func incidentOpenCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&known, "known", "", "when somebody noticed, UTC, such as 2026-11-24T08:00 (default: now)")
+	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "known")
 	cmd.Flags().StringVar(&in.Text, "text", "", "what is known (required)")
 	return cmd
 }
 
-// parseTimeFlag reads a time in UTC from a flag.
-func parseTimeFlag(flag, text string, otherwise time.Time) (time.Time, error) {
-	if text == "" {
+// parseTimeFlag returns the time of a flag that cli.ReadTime has rewritten.
+func parseTimeFlag(text string, otherwise time.Time) (time.Time, error) {
+	switch len(text) {
+	case 0:
 		return otherwise, nil
+	case len(time.DateOnly):
+		return time.Parse(time.DateOnly, text)
 	}
-	for _, layout := range []string{time.RFC3339, "2006-01-02T15:04", time.DateOnly} {
-		if t, err := time.Parse(layout, text); err == nil {
-			return t, nil
-		}
-	}
-	return time.Time{}, cli.Usagef("%s: use a date or a time in UTC, such as 2026-11-24T08:00", flag)
+	return time.Parse(time.RFC3339, text)
 }
 
 func incidentListCmd(env *cli.Env) *cobra.Command {
@@ -145,7 +144,7 @@ func showCase(env *cli.Env, id string, list cli.Reply[client.CaseList]) error {
 }
 
 func incidentAddCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
+	cmd := &cobra.Command{
 		Use: "add ID ACT TEXT", Short: "Record what was done about an incident",
 		Args: cli.ExactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
 		Long: `notified (the authority was told) and harmless (why nobody is at risk) stop the clock; after
@@ -159,12 +158,10 @@ that it can be closed.`,
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("ACT", args[1], incidentActs); err != nil {
-				return err
-			}
 			reply := cli.Receive[client.CaseWritten](env.Client().AddIncidentStep(cmd.Context(), args[0],
 				&client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
 			return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) { cli.Row(w, out.Id, "recorded") })
 		},
 	}
+	return env.ReadArg(cmd, 1, "ACT", cli.AsUsageReader(cli.Choose(incidentActs...).Read))
 }

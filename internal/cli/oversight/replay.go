@@ -63,7 +63,7 @@ replay, and each replay is audited with purpose and reason.`,
 	fl.IntVar(&f.limit, "limit", 20, "most entries to list, 1 to 200")
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	fl.StringVar(&f.reason, "reason", "", "why the search is looked at again (required)")
-	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
+	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
 	return env.WithLinkFlags(cmd)
 }
 
@@ -78,9 +78,6 @@ func (f *replayFlags) buildRequest(cmd *cobra.Command, env *cli.Env) (req client
 		return req, nil, cli.Usagef("give --as-of: the index of the search's audit event; 'vigie audit list' shows it")
 	case f.purpose == "" || f.reason == "":
 		return req, nil, cli.Usagef("every replay needs --purpose and --reason; both are audited")
-	}
-	if err := cli.OneOf("--purpose", f.purpose, cli.Purposes); err != nil {
-		return req, nil, err
 	}
 	req = client.ReplayRequest{
 		AsOfIndex: f.asOf, MaxCandidates: f.limit, Purpose: client.Purpose(f.purpose),

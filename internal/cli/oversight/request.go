@@ -38,13 +38,10 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 			if len(names) == 0 || in.Claimant.Contact == "" || in.Claimant.Proof == "" {
 				return cli.Usagef("say who asks, where the answer goes, and how you know that it is them: --name, --contact, --proof")
 			}
-			if err := cli.OneOf("--kind", string(in.Kind), []string{"access", "rectification"}); err != nil {
+			if in.ReceivedAt, err = parseTimeFlag(received, time.Now()); err != nil {
 				return err
 			}
-			if in.ReceivedAt, err = parseTimeFlag("--received", received, time.Now()); err != nil {
-				return err
-			}
-			if in.Due, err = parseTimeFlag("--due", due, time.Time{}); err != nil {
+			if in.Due, err = parseTimeFlag(due, time.Time{}); err != nil {
 				return err
 			}
 			for _, n := range names {
@@ -74,6 +71,8 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&in.Claimant.Proof, "proof", "", "how their identity was checked (required)")
 	f.StringVar(&received, "received", "", "when it came in (default: now)")
 	f.StringVar(&due, "due", "", "deadline (default: 30 days after it came in)")
+	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "received", "due")
+	cli.RestrictFlag(cmd, "kind", cli.Choose("access", "rectification"))
 	return cmd
 }
 
@@ -124,6 +123,7 @@ decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry
 		},
 	}
 	cmd.Flags().StringArrayVar(&photos, "photo", nil, "photo of whoever asks; may be repeated")
+	cmd.Flags().BoolVar(&env.Explain, "explain", false, cli.FiguresUsage)
 	_ = cmd.MarkFlagFilename("photo", "jpg", "jpeg", "png")
 	return cmd
 }
@@ -140,7 +140,7 @@ func requestExtendCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "extend ID", Short: "Put the deadline off, with the reason", Args: cli.ExactArgs(1, "the id of a request"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			due, err := parseTimeFlag("--until", until, time.Time{})
+			due, err := parseTimeFlag(until, time.Time{})
 			if err != nil {
 				return err
 			}
@@ -149,6 +149,7 @@ func requestExtendCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&until, "until", "", "new deadline, 92 days after the request at most (required)")
+	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "until")
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
 	cli.RequireFlags(cmd, "say until when and why: --until YYYY-MM-DD --reason TEXT; tell the person too", "until", "reason")
 	return cmd
@@ -164,9 +165,6 @@ what --text says; use it when telling harms no investigation, and the owner agre
 		Example: "  vigie request answer D-2026-0001 --to letter.html --office 'DPAF, Dakar'\n" +
 			"  vigie request answer D-2026-0001 --reply disclosed --text 'Votre fiche a été effacée.' --to letter.html --office 'DPAF, Dakar'",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--reply", reply, []string{"restricted", "disclosed"}); err != nil {
-				return err
-			}
 			if file == "" || office == "" || (reply == "disclosed") != (text != "") {
 				return cli.Usagef("give --to FILE and --office NAME, and --text with --reply disclosed only")
 			}
@@ -197,6 +195,7 @@ what --text says; use it when telling harms no investigation, and the owner agre
 	}
 	f := cmd.Flags()
 	f.StringVar(&reply, "reply", reply, "restricted or disclosed")
+	cli.RestrictFlag(cmd, "reply", cli.Choose("restricted", "disclosed"))
 	f.StringVar(&text, "text", "", "what is disclosed, in French")
 	f.StringVar(&file, "to", "", "file for the letter (HTML, required)")
 	f.StringVar(&office, "office", "", "who answers: office and address (required)")

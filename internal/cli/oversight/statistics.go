@@ -22,9 +22,6 @@ With --exact a supervisor or administrator gets the counts as they are; do not p
 What a node that is cut off has answered is added when it is back; the last lines name it.`,
 		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if _, err := time.Parse("2006-01", params.Since); params.Since != "" && err != nil {
-				return cli.Usagef("--since is a month, such as 2026-01")
-			}
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
@@ -32,6 +29,7 @@ What a node that is cut off has answered is added when it is back; the last line
 		},
 	}
 	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
+	cli.ReadFlags(cmd, cli.ReadMonth, "since")
 	cmd.Flags().BoolVar(&year, "by-year", false, "whole years")
 	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (supervisors and administrators; not for publication)")
 	return env.WithLinkFlags(cmd)

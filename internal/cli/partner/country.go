@@ -24,7 +24,7 @@ import (
 func CountryCmd(env *cli.Env) *cobra.Command {
 	online := []*cobra.Command{
 		countrySetupCmd(env), countryShowCmd(env), countryRequestCmd(env), countryInstallCmd(env), countryEpochCmd(env), countryReturnedCmd(env),
-		countryResumeCmd(env),
+		readCountryArg(env, countryResumeCmd(env)),
 		countryReplaceKeysCmd(env),
 	}
 	for _, cmd := range online {

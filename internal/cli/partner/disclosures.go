@@ -33,9 +33,6 @@ Later versions of the entry are disclosed likewise, until --end. What was told s
 			}
 			in := client.PartnerDisclosureInput{Reason: reason, End: end}
 			for _, g := range groups {
-				if err := cli.OneOf("--group", g, []string{"identity", "templates", "documents", "photo", "case"}); err != nil {
-					return err
-				}
 				in.Groups = append(in.Groups, client.FieldGroup(g))
 			}
 			params := &client.DisclosePartnerEntryParams{IdempotencyKey: cli.IdempotencyKey()}
@@ -47,8 +44,10 @@ Later versions of the entry are disclosed likewise, until --end. What was told s
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&partner, "partner", "", "the partner's country code (required)")
+	f.StringVar(&partner, "partner", "", "the partner's country, by name or code (required)")
+	cli.ReadFlags(cmd, cli.ReadOrigin, "partner")
 	f.StringSliceVar(&groups, "group", nil, "identity, templates, documents, photo or case (required)")
+	cli.ChoiceFlag(cmd, "group", cli.Choose("identity", "templates", "documents", "photo", "case"))
 	f.StringVar(&reason, "reason", "", "why; kept, and in the audit log (required)")
 	f.BoolVar(&end, "end", false, "disclose later versions no more")
 	return cmd

@@ -29,9 +29,16 @@ What a partner sees is the sharing policy ('vigie partner policy'), and never mo
 an entry's releasable_to allows. 'vigie country' sets a country up with offline keys.`,
 		partnerInitCmd(env), partnerCardCmd(env), partnerAddCmd(env),
 		partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status",
-			"What each partner is told, and how far it has got"), partnerShowCmd(env),
-		partnerRotateCmd(env), partnerRemoveCmd(env), partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env),
-		partnerDisclosuresCmd(env), partnerExportCmd(env), partnerImportCmd(env), partnerBodyVersionCmd(env))
+			"What each partner is told, and how far it has got"),
+		partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env), partnerImportCmd(env),
+		readCountryArg(env, partnerShowCmd(env)), readCountryArg(env, partnerRotateCmd(env)), readCountryArg(env, partnerRemoveCmd(env)),
+		readCountryArg(env, partnerDisclosuresCmd(env)), readCountryArg(env, partnerExportCmd(env)),
+		readCountryArg(env, partnerBodyVersionCmd(env)))
+}
+
+// readCountryArg lets the first argument of cmd be a country as people type it.
+func readCountryArg(env *cli.Env, cmd *cobra.Command) *cobra.Command {
+	return env.ReadArg(cmd, 0, "COUNTRY", cli.ReadOrigin)
 }
 
 func partnerCardCmd(env *cli.Env) *cobra.Command {
@@ -106,7 +113,7 @@ documents), or nothing. Only entries whose releasable_to names the partner leave
 	f := cmd.Flags()
 	f.StringVar(&in.Fingerprint, "fingerprint", "", "as the partner's people read it out (required)")
 	f.StringSliceVar(&share, "share", nil, "what the partner gets, between commas: "+strings.Join(shareWords, ", "))
-	cli.CompleteFlag(cmd, "share", shareWords)
+	cli.ChoiceFlag(cmd, "share", cli.Choose(shareWords...))
 	f.BoolVar(&in.Replace, "replace", false, "the card of a partner that is there already has changed")
 	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
 	f.IntVar(&in.QuotaMb, "quota-mb", 0, "the most that the partner's records take here, in MiB (256 unless said otherwise)")

@@ -199,14 +199,15 @@ func partnerPreviewCmd(env *cli.Env) *cobra.Command {
 					cli.Row(w, who+" sees nothing of it", v.Detail)
 					return
 				}
-				cli.Row(w, "GROUP", who+" SEES IT", "WHY")
+				cli.Head(w, "GROUP", who+" SEES IT", "WHY")
 				for _, g := range v.Groups {
 					cli.Row(w, g.Group, map[bool]string{true: "yes", false: "no"}[g.Shown], g.Detail)
 				}
 			})
 		},
 	}
-	cmd.Flags().StringVar(&partner, "partner", "", "the partner's country code")
+	cmd.Flags().StringVar(&partner, "partner", "", "the partner's country, by name or code")
+	cli.ReadFlags(cmd, cli.ReadOrigin, "partner")
 	cmd.Flags().StringVar(&service, "service", "", "a service of this country, as its entries name it")
 	return cmd
 }

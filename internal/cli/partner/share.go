@@ -14,9 +14,6 @@ var shareWords = []string{"identity", "documents", "templates", "photo", "case",
 // parseShare returns the grant that the values of --share describe, without its partner.
 func parseShare(words []string) (grant client.SharingGrant, err error) {
 	for _, word := range words {
-		if err := cli.OneOf("--share", word, shareWords); err != nil {
-			return grant, err
-		}
 		switch group := client.FieldGroup(word); {
 		case word == "nothing" && len(words) > 1:
 			return grant, cli.Usagef("--share: give nothing alone, or leave it out of the list")

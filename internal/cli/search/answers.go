@@ -15,23 +15,30 @@ var (
 	statedFields = []string{"parents", "birth_place"}
 )
 
-func parseQuestions(values []string) (out []client.Question, _ error) {
-	for _, value := range values {
-		value = strings.TrimSuffix(value, cli.QuestionSuffix)
-		if err := cli.OneOf("--cannot-answer", value, questions); err != nil {
-			return nil, err
-		}
-		out = append(out, client.Question(value+cli.QuestionSuffix))
-	}
-	return out, nil
+// readQuestion reads a question, with or without the end of its code.
+func readQuestion(t *cli.Typed, flag, text string) string {
+	return cli.Choose(questions...).Read(t, flag, strings.TrimSuffix(strings.ToLower(text), cli.QuestionSuffix))
 }
 
-func parseStatedFields(values []string) (out []client.StatedField, _ error) {
+// readStatedFields reads fields between commas.
+func readStatedFields(t *cli.Typed, flag, text string) string {
+	fields := strings.Split(text, ",")
+	for i, field := range fields {
+		fields[i] = cli.Choose(statedFields...).Read(t, flag, field)
+	}
+	return strings.Join(fields, ",")
+}
+
+func toQuestions(values []string) (out []client.Question) {
 	for _, value := range values {
-		if err := cli.OneOf("--from-document", value, statedFields); err != nil {
-			return nil, err
-		}
+		out = append(out, client.Question(value+cli.QuestionSuffix))
+	}
+	return out
+}
+
+func toStatedFields(values []string) (out []client.StatedField) {
+	for _, value := range values {
 		out = append(out, client.StatedField(value))
 	}
-	return out, nil
+	return out
 }

@@ -41,25 +41,19 @@ func (f *verdictFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
 	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "what it rests on: "+strings.Join(grounds, ", ")+"; may be repeated")
 	cmd.Flags().StringVar(&f.note, "note", "", "more, if need be; never who the traveller is")
-	cli.CompleteFlag(cmd, "verdict", verdicts)
-	cli.CompleteFlag(cmd, "ground", grounds)
+	cli.ChoiceFlag(cmd, "verdict", cli.Choose(verdicts...))
+	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
 }
 
 func (f *verdictFlags) input() (in client.DecisionInput, err error) {
 	if f.verdict == "" {
 		return in, cli.Usagef("say what became of the candidate: --verdict %s", strings.Join(verdicts, "|"))
 	}
-	if err := cli.OneOf("--verdict", f.verdict, verdicts); err != nil {
-		return in, err
-	}
 	if len(f.grounds) == 0 && f.verdict != "possible" {
 		return in, cli.Usagef("say what the verdict rests on: --ground %s", strings.Join(grounds, "|"))
 	}
 	in.Verdict, in.Note = client.Verdict(f.verdict), f.note
 	for _, g := range f.grounds {
-		if err := cli.OneOf("--ground", g, grounds); err != nil {
-			return in, err
-		}
 		in.Grounds = append(in.Grounds, client.Ground(g))
 	}
 	return in, nil

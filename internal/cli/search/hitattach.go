@@ -27,12 +27,14 @@ func (f *travellerFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.photo, "photo", "", "photo of the traveller, for the second line")
 	cmd.Flags().StringVar(&f.documentPhoto, "document-photo", "", "the photo in the traveller's document, for the second line")
 	cmd.Flags().StringVar(&f.name, "name", "", "the traveller's name, for the second line")
-	cmd.Flags().StringVar(&f.birth, "birth", "", "the traveller's date of birth, YYYY[-MM[-DD]], for the second line")
+	cmd.Flags().StringVar(&f.birth, "birth", "", "the traveller's date of birth, such as 17/03/1984 or 1984, for the second line")
 	cmd.Flags().StringVar(&f.number, "number", "", "number of the traveller's document, for the second line")
 	cmd.Flags().StringVar(&f.birthPlace, "birth-place", "", "the traveller's place of birth")
 	cmd.Flags().StringVar(&f.father, "father", "", "the name of the traveller's father")
 	cmd.Flags().StringVar(&f.mother, "mother", "", "the name of the traveller's mother")
 	cmd.Flags().StringVar(&f.fromDocument, "from-document", "", fromDocumentUsage)
+	cli.ReadFlags(cmd, cli.AsUsageReader(readStatedFields), "from-document")
+	cli.ReadFlags(cmd, cli.ReadPastDate, "birth")
 }
 
 // readTraveller joins the flags and the lead's MRZ, and reads the photos.
@@ -40,11 +42,7 @@ func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, zo
 	t := client.Traveller{Birth: cmp.Or(f.birth, zone.Birth.Date), Sex: zone.Sex, Nationality: zone.Nationality}
 	t.BirthPlace, t.Parents = f.birthPlace, client.Parents{Father: f.father, Mother: f.mother}
 	if f.fromDocument != "" {
-		fields, err := parseStatedFields(strings.Split(f.fromDocument, ","))
-		if err != nil {
-			return t, err
-		}
-		t.FromDocument = fields
+		t.FromDocument = toStatedFields(strings.Split(f.fromDocument, ","))
 	}
 	for _, name := range []string{zone.Surname + " " + zone.Given, f.name} {
 		if name = strings.TrimSpace(name); name != "" {

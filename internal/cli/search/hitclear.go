@@ -65,11 +65,12 @@ administrator of the entry's owner.`,
 	fl.StringSliceVar(&f.in.Documents, "document", nil, "number of a document of the traveller; may be repeated")
 	fl.BoolVar(&f.decide, "decide", false, "first decide not_same_person; without --document, take the numbers from the referral")
 	fl.StringSliceVar(&f.grounds, "ground", nil, "with --decide, what the verdict rests on: "+strings.Join(grounds, ", "))
-	fl.StringVar(&f.until, "until", "", "the last day, YYYY-MM-DD, less than a year ahead")
+	fl.StringVar(&f.until, "until", "", "the last day, such as 31/12/2027, less than a year ahead")
+	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadDay), "until")
 	fl.BoolVar(&f.in.MisusedIdentity, "misused-identity", false, "the wanted person uses the traveller's identity")
 	fl.BoolVar(&f.withdraw, "withdraw", false, "forget the traveller again")
 	fl.StringVar(&f.in.Reason, "reason", "", "why (required); never who the traveller is")
-	cli.CompleteFlag(cmd, "ground", grounds)
+	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
 	cmd.MarkFlagsMutuallyExclusive("decide", "withdraw")
 	return cmd
 }
@@ -92,7 +93,7 @@ func (f *clearFlags) clearTraveller(ctx context.Context, record string) error {
 	}
 	day, err := time.Parse(time.DateOnly, f.until)
 	if err != nil {
-		return cli.Usagef("--until: use YYYY-MM-DD")
+		return err
 	}
 	f.in.Until = listfile.EndOf(day)
 	if f.decide {

@@ -3,7 +3,6 @@ package search
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -44,7 +43,9 @@ officer sent is kept, and the handover page shows both.`,
 	}
 	f.add(cmd)
 	cmd.Flags().StringVar(&f.sex, "sex", "", "M, F or X")
-	cmd.Flags().StringVar(&f.nationality, "nationality", "", "three letters, such as SEN")
+	cmd.Flags().StringVar(&f.nationality, "nationality", "", "a country's code, name or demonym")
+	cli.ReadFlags(cmd, func(t *cli.Typed, flag, text string) string { return string(t.Sex(flag, text)) }, "sex")
+	cli.ReadFlags(cmd, (*cli.Typed).Country, "nationality")
 	return cmd
 }
 
@@ -71,7 +72,7 @@ func (f *correctionFlags) correct(t, given client.Traveller) client.Traveller {
 		return isReplaced[field] || slices.Contains(given.FromDocument, field)
 	})
 	t.FromDocument = append(t.FromDocument, given.FromDocument...)
-	t.Sex = cmp.Or(client.Sex(strings.ToUpper(f.sex)), t.Sex)
-	t.Nationality = cmp.Or(strings.ToUpper(f.nationality), t.Nationality)
+	t.Sex = cmp.Or(client.Sex(f.sex), t.Sex)
+	t.Nationality = cmp.Or(f.nationality, t.Nationality)
 	return t
 }

@@ -29,6 +29,6 @@ func hitFollowUpCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&measure, "measure", "", strings.Join(measures, ", ")+" (required)")
 	cmd.Flags().BoolVar(&checked, "validity-checked", false, "the owner was called about an alert that has or may have ended, and agrees")
 	cli.RequireFlags(cmd, "say what was done: --measure "+strings.Join(measures, "|"), "measure")
-	cli.RestrictFlag(cmd, "measure", measures)
+	cli.RestrictFlag(cmd, "measure", cli.Choose(measures...))
 	return cmd
 }

@@ -23,8 +23,6 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if all || attention {
 				status = ""
-			} else if err := cli.OneOf("--status", status, verdicts); err != nil {
-				return err
 			}
 			params := &client.ListAdjudicationsParams{
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
@@ -41,6 +39,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&status, "status", status, strings.Join(verdicts, ", "))
+	cli.RestrictFlag(cmd, "status", cli.Choose(verdicts...))
 	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
 	f.StringVar(&post, "post", "", "only the records of this post")
 	f.BoolVar(&all, "all", false, "records of every status")

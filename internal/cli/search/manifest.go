@@ -61,7 +61,7 @@ The exit code is 1 if the node broke off before it had searched everybody.`,
 		},
 	}
 	cmd.Flags().StringVar(&dateOrder, "date-order", "", "dmy or mdy: how a table's dates such as 01/02/1990 are read")
-	cli.CompleteFlag(cmd, "date-order", []string{"dmy", "mdy"})
+	cli.ChoiceFlag(cmd, "date-order", cli.Choose("dmy", "mdy"))
 	return cmd
 }
 
@@ -76,9 +76,6 @@ func (f *probeFlags) manifestRequest(cmd *cobra.Command, dateOrder string) (clie
 		}
 	}
 	probe, err := f.request()
-	if err == nil && dateOrder != "" {
-		err = cli.OneOf("--date-order", dateOrder, []string{"dmy", "mdy"})
-	}
 	return client.ManifestRequest{
 		Purpose: probe.Purpose, Reason: probe.Reason, Limit: probe.Limit, Explain: probe.Explain, MinIndex: probe.MinIndex,
 		DateOrder: client.ManifestRequestDateOrder(dateOrder),

@@ -53,11 +53,12 @@ decides. Every search is audited with purpose and reason.`,
 	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	pf.StringVar(&f.reason, "reason", "", "why this person is searched now (required)")
 	pf.IntVar(&f.limit, "limit", 10, "most candidates to show, 1 to 50")
-	env.AddExplainFlag(pf)
+	pf.BoolVar(&env.Explain, "explain", false, cli.FiguresUsage+", and how names were compared, word by word")
 	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
-	cli.CompleteFlag(cmd, "purpose", cli.Purposes)
-	cli.CompleteFlag(cmd, "from-document", statedFields)
+	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
+	cli.ChoiceFlag(cmd, "from-document", cli.Choose(statedFields...))
 	cli.CompleteFlag(cmd, "cannot-answer", questions)
+	cli.ReadFlags(cmd, cli.AsUsageReader(readQuestion), "cannot-answer")
 	return env.WithLinkFlags(cmd)
 }
 
@@ -167,26 +168,16 @@ func (f *probeFlags) request() (client.MatchRequest, error) {
 	if f.purpose == "" || f.reason == "" {
 		return client.MatchRequest{}, cli.Usagef("every search needs --purpose and --reason; both are audited")
 	}
-	if err := cli.OneOf("--purpose", f.purpose, cli.Purposes); err != nil {
-		return client.MatchRequest{}, err
-	}
 	if f.birthTo != "" && f.birth == "" {
 		return client.MatchRequest{}, cli.Usagef("--birth-to ends the range that --birth begins: give both")
 	}
 	if f.birthPlace != "" && f.birth == "" {
 		return client.MatchRequest{}, cli.Usagef("--birth-place goes with --birth: give the year at least")
 	}
-	cannotAnswer, err := parseQuestions(f.cannotAnswer)
-	if err != nil {
-		return client.MatchRequest{}, err
-	}
-	fromDocument, err := parseStatedFields(f.fromDocument)
-	if err != nil {
-		return client.MatchRequest{}, err
-	}
 	typed := f.env.Typed()
 	req := client.MatchRequest{
-		Parents: client.Parents{Father: f.father, Mother: f.mother}, CannotAnswer: cannotAnswer, FromDocument: fromDocument,
+		Parents:      client.Parents{Father: f.father, Mother: f.mother},
+		CannotAnswer: toQuestions(f.cannotAnswer), FromDocument: toStatedFields(f.fromDocument),
 		Purpose: client.Purpose(f.purpose), Reason: f.reason, Limit: f.limit, Explain: f.env.Explain, MinIndex: f.minIndex,
 		Sex: typed.Sex("--sex", f.sex), Nationality: typed.Country("--nationality", f.nationality),
 	}

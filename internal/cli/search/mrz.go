@@ -59,9 +59,6 @@ document.`,
 		Example: "  vigie match document A00123456 --issuer SEN --type passport --purpose border_check --reason 'primary inspection'",
 		Args:    cli.ExactArgs(1, "a document number"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.OneOf("--type", kind, cli.DocumentTypes); err != nil && kind != "" {
-				return err
-			}
 			req, err := f.request()
 			if err != nil {
 				return err
@@ -75,8 +72,9 @@ document.`,
 			return f.matchWithPhotos(cmd.Context(), req)
 		},
 	}
-	cmd.Flags().StringVar(&kind, "type", "", strings.Join(cli.DocumentTypes, ", "))
-	cmd.Flags().StringVar(&issuer, "issuer", "", "ISO 3166-1 alpha-3 or ICAO code of who issued it")
+	cmd.Flags().StringVar(&kind, "type", "", strings.Join(cli.DocumentTypes.Words, ", "))
+	cli.ChoiceFlag(cmd, "type", cli.DocumentTypes)
+	cmd.Flags().StringVar(&issuer, "issuer", "", "who issued it: a country's name or code, or an ICAO code")
 	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
 	f.addPhotoFlag(cmd)
 	return cmd

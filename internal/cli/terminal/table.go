@@ -5,6 +5,9 @@ import (
 	"strings"
 )
 
+// between separates cells that have lost their columns.
+const between = " · "
+
 // narrowestText is the least width to which a column of text is wrapped.
 const narrowestText = 24
 
@@ -19,7 +22,7 @@ func (s Screen) chooseLayout(block []row) func(row) []string {
 	case block[0].isHead:
 		return s.layOutTable(block, widths)
 	}
-	return s.layOutFields(block)
+	return s.layOutFields(block, widths)
 }
 
 // measureColumns returns the width of each column's widest part, of the parts into which split divides a cell.
@@ -92,7 +95,6 @@ func (s Screen) layOutTable(block []row, full []int) func(row) []string {
 
 // listCells writes the cells that are not empty after their headings, as many on a line as fit.
 func (s Screen) listCells(headings, cells []string) (lines []string) {
-	const between = " · "
 	hasRoom := false
 	for i, cell := range cells {
 		if cell == "" || cell == "-" {
@@ -114,18 +116,25 @@ func (s Screen) listCells(headings, cells []string) (lines []string) {
 }
 
 // layOutFields wraps the values of each row beside its label, or under a label that takes more than a third of the width.
-func (s Screen) layOutFields(block []row) func(row) []string {
+// Narrow columns after the first are part of the label.
+func (s Screen) layOutFields(block []row, widths []int) func(row) []string {
+	labels := 1
+	for labels < len(widths)-1 && sumColumns(widths[:labels+1]) <= s.Width/3 {
+		labels++
+	}
+	splitRow := func(r row) (label, text string) {
+		n := min(labels, len(r.cells))
+		return strings.Join(alignCells(r.cells[:n], widths), "\n"), joinValues(r.cells[n:])
+	}
 	isShort := func(label string) bool { return Measure(label) <= s.Width/3 && !strings.Contains(label, "\n") }
 	column := len(gap)
 	for _, r := range block {
-		if isShort(r.cells[0]) {
-			column = max(column, Measure(r.cells[0]+gap))
+		if label, _ := splitRow(r); isShort(label) {
+			column = max(column, Measure(label+gap))
 		}
 	}
 	return func(r row) []string {
-		label := r.cells[0]
-		values := slices.DeleteFunc(slices.Clone(r.cells[1:]), func(cell string) bool { return cell == "" })
-		text := strings.Join(values, gap)
+		label, text := splitRow(r)
 		switch {
 		case text == "":
 			return s.wrapCell("", label)
@@ -135,4 +144,13 @@ func (s Screen) layOutFields(block []row) func(row) []string {
 		indent, _ := cutIndent(label)
 		return append(s.wrapCell("", label), s.wrapCell(pad(indent+gap+gap, column), text)...)
 	}
+}
+
+// joinValues makes one text of the cells that are not empty. A command shares its line with no other cell.
+func joinValues(cells []string) string {
+	values := slices.DeleteFunc(slices.Clone(cells), func(cell string) bool { return cell == "" })
+	if slices.ContainsFunc(values, commandStart.MatchString) {
+		return strings.Join(values, "\n")
+	}
+	return strings.Join(values, between)
 }

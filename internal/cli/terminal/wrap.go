@@ -13,7 +13,7 @@ const gap = "  "
 var (
 	// phrase matches what is best kept on one line, with the spaces before it: a quoted command, a time, or a word with its French
 	// punctuation.
-	phrase = regexp.MustCompile(` *(?:\(?'vigie [^']*'|« |\d{4}-\d\d-\d\d \d\d:|[^ ])[^ ]*(?: [:;?!»][^ ]*)*`)
+	phrase = regexp.MustCompile(` *(?:\(?'vigie [^']*'|« |\d{4}-\d\d-\d\d \d\d:|[^ ])[^ ]*(?: [:;?!»·][^ ]*)*`)
 	word   = regexp.MustCompile(` *[^ ]+`)
 	// argument matches a word as a shell reads it, with the flag before it.
 	argument  = regexp.MustCompile(` *(?:--[a-z-]+ (?:'[^']*'|"[^"]*"|\\.|[^ -])` + shellPart + `*|` + shellPart + `+)`)
