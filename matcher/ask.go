@@ -85,7 +85,10 @@ func (q *query) isWorthAsking(c *scored) (photo, others bool) {
 	return photo, photo
 }
 
-func disagrees(ev watchlist.Evidence) bool { return ev.LLR <= -undecided }
+// disagrees reports whether a line speaks against the entry, or shows another nationality, which may count for nothing.
+func disagrees(ev watchlist.Evidence) bool {
+	return ev.LLR <= -undecided || ev.Code == score.CodeNationalityDiffers
+}
 
 // rulesOutQuestions reports whether a line disagrees in a way that no second passport and no estimated or forged date explains.
 func rulesOutQuestions(ev watchlist.Evidence) bool {

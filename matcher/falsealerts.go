@@ -179,7 +179,7 @@ func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeSha
 		}
 		same, others := cal.NameChancesByNationality(words, short, e.Nationality)
 		add(same, compatriot, true)
-		add(others, foreigner, foreigner > -undecided)
+		add(others, foreigner, !shape.nationality)
 	}
 }
 
