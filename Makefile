@@ -74,7 +74,7 @@ check-prefix:
 
 install-data: $(MODELS) $(RUNTIME) $(FACES) install-manual
 	install -D -m 0644 -t "$(ROOT)/share/vigie/models" $(MODELS) $(RUNTIME)
-	install -D -m 0644 -t "$(ROOT)/share/vigie/demo-faces" $(FACES)
+	install -D -m 0644 -t "$(ROOT)/share/vigie/demo-faces" $(wordlist 1,4,$(FACES))
 	install -m 0644 packaging/*.copyright "$(DOC)"
 	install -D -m 0644 -t "$(DOC)/vigie-decode" cmd/vigie-decode/*
 
@@ -174,7 +174,7 @@ $(EVAL) &: | $(RUNTIME)
 	$(GO) run -tags nodlib ./cmd/vigie models add --recipe faceplugin-0.0.1 --file var/npm-eval/faceplugin/model/fr_feature.onnx --to var/models-eval
 	@rm -rf var/npm-eval
 
-# demo-faces: the portraits of the demo
+# demo-faces: the four portraits of the demo, and two profiles for tests
 demo-faces: $(FACES)
 # The models come first, so that two runs of npm never share its folder.
 $(FACES) &: | $(MODELS)
@@ -192,7 +192,7 @@ var/npm-oracle/mrz/package.json:
 	tar -xzmf var/npm-oracle/mrz-5.0.2.tgz -C var/npm-oracle/mrz --strip-components=1
 	@rm var/npm-oracle/mrz-5.0.2.tgz
 
-demo: build models demo-faces ## three nodes on this machine, with a watchlist, until Ctrl-C
+demo: build models demo-faces ## a border post and its neighbour on this machine, with their consoles, until Ctrl-C
 	bin/vigie demo $(DEMO)
 
 generate: ## code made from api/openapi.yaml, and the assembly of the face search

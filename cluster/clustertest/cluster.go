@@ -56,6 +56,7 @@ type Cluster struct {
 // node is one place of the cluster: its files, and the process when it runs.
 type node struct {
 	name, dir, api, cluster string
+	partners                string // "" without Options.Partners
 	binary                  string // "" for Options.Binary
 	host                    int    // in Options.Network
 
@@ -101,12 +102,19 @@ func (c *Cluster) place() (*node, error) {
 		n.api, n.cluster = c.opt.Network.addrs(n.host)
 		return n, nil
 	}
-	addrs, release, err := Reserve(2)
+	ports := 2
+	if c.opt.Partners {
+		ports++
+	}
+	addrs, release, err := Reserve(ports)
 	if err != nil {
 		return nil, err
 	}
 	c.release = append(c.release, release)
 	n.api, n.cluster = addrs[0], addrs[1]
+	if c.opt.Partners {
+		n.partners = addrs[2]
+	}
 	return n, nil
 }
 
@@ -199,6 +207,9 @@ func (c *Cluster) newNodeArgs(n *node) []string {
 		"--set", "faces.engine=" + engine, "--set", "faces.models_dir=" + c.opt.ModelsDir,
 		"--set", fmt.Sprintf("faces.workers=%d", c.opt.Workers), "--set", "log.format=text",
 	}
+	if n.partners != "" {
+		args = append(args, "--set", "listen.partners="+n.partners)
+	}
 	for k, v := range c.opt.Set {
 		args = append(args, "--set", k+"="+v)
 	}
@@ -231,6 +242,14 @@ func (c *Cluster) vigie(ctx context.Context, n *node, into any, args ...string) 
 	}
 	return nil
 }
+
+// Run runs a vigie command as the cluster's administrator, and decodes its JSON output unless into is nil.
+func (c *Cluster) Run(ctx context.Context, into any, args ...string) error {
+	return c.vigie(ctx, nil, into, args...)
+}
+
+// PartnerAddr is the address of node i for partners, host:port. It is empty without Options.Partners.
+func (c *Cluster) PartnerAddr(i int) string { return c.nodes[i].partners }
 
 // Len is the number of nodes, running or not.
 func (c *Cluster) Len() int { return len(c.nodes) }

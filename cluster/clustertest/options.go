@@ -31,6 +31,8 @@ type Options struct {
 	// Network, when set, gives each node a host of its own instead of ports of
 	// loopback; it has Nodes hosts or more, and outlives the cluster.
 	Network *Network
+	// Partners has each node serve partners on a port of loopback, which PartnerAddr returns. It cannot go with Network.
+	Partners bool
 	// Set gives further configuration values by dotted path, such as
 	// "link.profile": "regional".
 	Set map[string]string
@@ -62,6 +64,9 @@ func (o *Options) fill() error {
 	o.Nodes = cmp.Or(o.Nodes, 3)
 	if o.Nodes < 1 || o.Nodes > 9 {
 		return fmt.Errorf("clustertest: %d nodes; 1 to 9 are possible", o.Nodes)
+	}
+	if o.Partners && o.Network != nil {
+		return errors.New("clustertest: Partners needs loopback; with Network, give listen.partners in Set")
 	}
 	o.Workers = cmp.Or(o.Workers, 1)
 	o.Country = cmp.Or(o.Country, "SEN")

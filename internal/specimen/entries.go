@@ -78,12 +78,6 @@ func Person(i int, label string, now time.Time) watchlist.Entry {
 	return e
 }
 
-// PersonName returns the i-th fictional name for a portrait.
-func PersonName(i int) string {
-	r := regions[i%len(regions)]
-	return fmt.Sprintf("%s %s", r.women[(3*i+7)%len(r.women)], r.surnames[(5*i+9)%len(r.surnames)])
-}
-
 func newEntry(i int, now time.Time) watchlist.Entry {
 	day := now.UTC().Truncate(24 * time.Hour)
 	categories := []watchlist.Category{

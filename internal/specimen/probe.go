@@ -12,9 +12,6 @@ import (
 	"golang.org/x/image/draw"
 )
 
-// Transformation describes for the user what Probe does to a photo.
-const Transformation = "cropped by 6 %, resized to 85 %, darker (gamma 1.25) with a light gradient, JPEG quality 70"
-
 // Probe returns a transformed copy of an enrolled photo, for when there is no second photo of the person. A search
 // with the copy tests the pipeline and not recognition, and the caller must say so with the result.
 func Probe(photo []byte) ([]byte, error) {

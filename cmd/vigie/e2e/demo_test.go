@@ -6,18 +6,15 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"crypto/tls"
-	"encoding/json"
-	"net/http"
+	"image"
+	"image/png"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
-	"vigie/api/client"
-	"vigie/api/console"
+	"vigie/internal/specimen"
 	"vigie/matcher/face/dlib"
 )
 
@@ -38,7 +35,10 @@ func demoCommand(t *testing.T, args ...string) (cmd *exec.Cmd, tmp string, faces
 			loudSkip(t, missing)
 		}
 	}
-	tmp = t.TempDir()
+	// The demo prints paths, and those of t.TempDir would fill a line.
+	tmp, err = os.MkdirTemp("", "demo")
+	must(t, err)
+	t.Cleanup(func() { must(t, os.RemoveAll(tmp)) })
 	ctx, cancel := context.WithTimeout(t.Context(), 5*patience)
 	t.Cleanup(cancel)
 	cmd = exec.CommandContext(ctx, exe, append([]string{"demo"}, args...)...)
@@ -65,38 +65,52 @@ func checkGone(t *testing.T, tmp string) {
 	}
 }
 
-// TestDemoOnce runs `vigie demo --once --json`: all of it must go as it should,
-// the story on standard error and the outcome on standard output.
-func TestDemoOnce(t *testing.T) {
+// TestDemoTakesOwnPortraits gives the demo a person with two photos, one with a single photo, and a picture without a face.
+func TestDemoTakesOwnPortraits(t *testing.T) {
+	skipIfShort(t)
 	t.Parallel()
-	cmd, tmp, faces := demoCommand(t, "--once", "--json")
-	var story bytes.Buffer
-	cmd.Stderr = &story
-	b, err := cmd.Output()
-	text := story.String()
+	own, data := t.TempDir(), t.TempDir()
+	cmd, _, faces := demoCommand(t, "--once", "--faces", own, "--data", data)
+	if !faces {
+		loudSkip(t, "this build has no face engine")
+	}
+	stock, _ := demoFaces()
+	portrait := readFile(t, filepath.Join(stock, "profile-picture-4.jpg"))
+	second, err := specimen.Probe(portrait)
+	must(t, err)
+	var blank bytes.Buffer
+	must(t, png.Encode(&blank, image.NewGray(image.Rect(0, 0, 400, 400))))
+	must(t, os.Mkdir(filepath.Join(own, "Zoran Twice"), 0o700))
+	writeFile(t, filepath.Join(own, "Zoran Twice", "1.jpg"), portrait)
+	writeFile(t, filepath.Join(own, "Zoran Twice", "2.jpg"), second)
+	writeFile(t, filepath.Join(own, "Ada Once.jpg"), readFile(t, filepath.Join(stock, "profile-picture-3.jpg")))
+	writeFile(t, filepath.Join(own, "Nobody.png"), blank.Bytes())
+	story, err := cmd.CombinedOutput()
 	if err != nil {
-		t.Fatalf("%v\n%s", err, text)
+		t.Fatalf("%v\n%s", err, story)
 	}
-	t.Log(text)
-	var s demoSummary
-	if err := json.Unmarshal(b, &s); err != nil || !s.OK || len(s.Nodes) != 3 || s.TookMS <= 0 || !strings.Contains(s.Curl, s.Nodes[0]) {
-		t.Errorf("%v in %s", err, b)
+	checkStory(t, string(story), "Nobody is left out", "lists 202 persons", "another photo of Zoran Twice", "1. SPECIMEN Zoran Twice")
+
+	again, _, _ := demoCommand(t, "--once", "--data", data)
+	if out, err := again.CombinedOutput(); err == nil || !strings.Contains(string(out), "holds a cluster already") {
+		t.Errorf("a second run in the same folder: %v\n%s", err, out)
 	}
-	want := []string{"DEMO DEMO", "A misspelt name", "machine readable zone", "kill -9 of the leader", "A write on the survivors succeeded", "curl --silent", "All went as it should"}
-	if faces {
-		want = append(want, "A photo, on", "TRANSFORMED COPY")
-	} else {
-		want = append(want, "WITHOUT FACES")
-	}
-	for _, w := range want {
-		if !strings.Contains(text, w) {
-			t.Errorf("the output lacks %q", w)
-		}
-	}
-	checkGone(t, tmp)
+	checkGone(t, data)
 }
 
-// TestDemoWaitsForCtrlC runs the curl line that the demonstration prints, while
+// checkStory checks that the demo told these things, in this order.
+func checkStory(t *testing.T, story string, parts ...string) {
+	t.Helper()
+	rest := story
+	for _, part := range parts {
+		var found bool
+		if _, rest, found = strings.Cut(rest, part); !found {
+			t.Fatalf("the story lacks %q in its place:\n%s", part, story)
+		}
+	}
+}
+
+// TestDemoWaitsForCtrlC runs the commands that the demonstration prints, while
 // it waits, and then ends it as Ctrl-C does.
 func TestDemoWaitsForCtrlC(t *testing.T) {
 	skipIfShort(t)
@@ -113,80 +127,25 @@ func TestDemoWaitsForCtrlC(t *testing.T) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	curl, text, opened := "", "", false
+	story := ""
 	for sc := bufio.NewScanner(out); sc.Scan(); {
-		text += sc.Text() + "\n"
-		if strings.HasPrefix(sc.Text(), "curl ") {
-			curl = sc.Text()
-		}
-		if m := consoleLine.FindStringSubmatch(sc.Text()); m != nil {
-			opened = true
-			tryExample(t, m[1], m[2], m[3])
-		}
+		story += sc.Text() + "\n"
 		if !strings.Contains(sc.Text(), "until you press Ctrl-C") {
 			continue
 		}
-		answer, err := exec.Command("sh", "-c", curl).CombinedOutput()
-		if err != nil || !strings.Contains(string(answer), "Mamadou Sékou Diallo") {
-			t.Errorf("%v from %s\n%s", err, curl, answer)
+		for label, want := range map[string]string{"curl": "Mamadou Sékou Diallo", "commands": "node3"} {
+			_, rest, _ := strings.Cut(strings.ReplaceAll(story, "\\\n", ""), "\n   "+label+" ")
+			line, _, _ := strings.Cut(rest, "\n")
+			answer, err := exec.Command("sh", "-c", line).CombinedOutput()
+			if err != nil || !strings.Contains(string(answer), want) {
+				t.Errorf("%v from %s\n%s", err, line, answer)
+			}
 		}
-		if err := cmd.Process.Signal(os.Interrupt); err != nil {
-			t.Error(err)
-		}
+		must(t, cmd.Process.Signal(os.Interrupt))
 	}
 	if err := cmd.Wait(); err != nil {
 		t.Errorf("Ctrl-C: %v", err)
 	}
-	if curl == "" || opened != console.Built() {
-		t.Errorf("curl line %q, console opened: %t, in\n%s", curl, opened, text)
-	}
+	checkStory(t, story, "All went as it should", "until you press Ctrl-C")
 	checkGone(t, tmp)
-}
-
-// consoleLine is how the demonstration says where its web console is, and who may sign in.
-var consoleLine = regexp.MustCompile(`^ +(https://\S+) +login (\S+), password (\S+)$`)
-
-// tryExample signs in as the demonstration says, and searches what the console's one touch
-// for newcomers does (Example.svelte): there is a lead.
-func tryExample(t *testing.T, url, login, password string) {
-	t.Helper()
-	example := readFile(t, filepath.Join(repoRoot, "api/console/web/src/parts/Example.svelte"))
-	typed := regexp.MustCompile(`traveller\.(?:name|year) = '([^']+)'`).FindAllSubmatch(example, -1)
-	if len(typed) != 2 {
-		t.Fatalf("the example types %q", typed)
-	}
-	browser := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} // as whoever lets their browser go on
-	var session client.Session
-	post := func(path string, body, answer any) {
-		t.Helper()
-		b, err := json.Marshal(body)
-		if err != nil {
-			t.Fatal(err)
-		}
-		req, err := http.NewRequestWithContext(t.Context(), http.MethodPost, url+path, bytes.NewReader(b))
-		if err != nil {
-			t.Fatal(err)
-		}
-		req.Header.Set("Content-Type", "application/json")
-		if session.Token != "" {
-			req.Header.Set("Authorization", "Bearer "+session.Token)
-		}
-		r, err := browser.Do(req)
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer r.Body.Close()
-		if err := json.NewDecoder(r.Body).Decode(answer); err != nil || r.StatusCode >= 300 {
-			t.Fatalf("%s: %s, %v", path, r.Status, err)
-		}
-	}
-	post("/v1/sessions", map[string]any{"login": login, "password": password}, &session)
-	var lead client.Lead
-	post("/v1/match", map[string]any{
-		"names": []map[string]any{{"full": string(typed[0][1])}}, "birth": map[string]any{"date": string(typed[1][1])},
-		"purpose": "border_check", "reason": "the first touch in the console",
-	}, &lead)
-	if session.User.MustChange || len(lead.Candidates) == 0 || !lead.Candidates[0].Specimen {
-		t.Errorf("must change the password: %t, candidates %+v", session.User.MustChange, lead.Candidates)
-	}
 }

@@ -101,7 +101,7 @@ func TestInstallFromClone(t *testing.T) {
 	if out := runOutside(t, elsewhere, vigie, "models", "verify"); !strings.Contains(out, prefix) {
 		t.Errorf("the models are not the installed ones: %s", out)
 	}
-	if out := runOutside(t, elsewhere, vigie, "demo", "--once"); !strings.Contains(out, "A photo, on") {
+	if out := runOutside(t, elsewhere, vigie, "demo", "--once"); !strings.Contains(out, "A face is found") {
 		t.Errorf("the demo ran without faces:\n%s", out)
 	}
 	if _, missing := os.Stat(filepath.Join(prefix, "share/vigie/models/libonnxruntime.so.1")); missing != nil {

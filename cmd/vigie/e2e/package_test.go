@@ -85,7 +85,7 @@ run() {
 cd /tmp
 dpkg -i /package.deb
 vigie demo --once >demo.log 2>&1 || { cat demo.log; false; }
-grep -q 'A photo, on' demo.log
+grep -q 'A face is found' demo.log
 test -L /etc/systemd/system/timers.target.wants/vigie-backup.timer
 test "$(stat -c %U:%a /var/backups/vigie)" = vigie:700
 test "$(stat -c %U:%a /var/lib/vigie)" = vigie:700

@@ -180,7 +180,7 @@ cd /src
 export CXX=/src/matcher/face/dlib/cxx-v3 GOFLAGS=-trimpath
 make deps
 make install DOWNLOAD=no
-(cd /tmp && vigie demo --once >demo.log 2>&1 && grep 'A photo, on' demo.log || { cat demo.log; false; })
+(cd /tmp && vigie demo --once >demo.log 2>&1 && grep 'A face is found' demo.log || { cat demo.log; false; })
 VIGIE_BINARY=/usr/local/bin/vigie go test ./cmd/vigie/e2e -tags e2e -v -run '^Test(LinkedLibraries|E2EEveryFormat|E2EGoFace)$'
 make deb
 dpkg-deb --field bin/*.deb Version Architecture Depends

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
-import { Cluster } from './cluster.js'
 import { enter, fr, password, seated, until, world } from './world.js'
 
 test('the sign-in can be used before the scripts are here, and keeps what is typed', async () => {
@@ -230,23 +229,6 @@ test('a photo is made small and upright before it is sent, without what the came
   assert.ok(bytes.length < 150_000 && !Buffer.from(bytes).includes('Exif'), `${bytes.length} bytes`)
   assert.deepEqual(wrong, [])
   await context.close()
-})
-
-test('whoever opens a demonstration comes to a lead by one touch', async () => {
-  const utopia = await Cluster.neighbour('UTO', 'Demo')
-  try {
-    await utopia.entry({ names: [{ kind: 'primary', full: 'Mamadou Sékou DIALLO' }], births: [{ date: '1984-05-17' }] })
-    const { page, context, wrong } = await seated('officer', { at: utopia })
-    await page.getByText('SPÉCIMEN').waitFor()
-    await accessible(page, 'demonstration')
-    await shot(page, 'demo')
-    await page.getByRole('button', { name: 'Essayer un exemple' }).tap()
-    await page.getByRole('heading', { name: fr.lead }).waitFor()
-    assert.deepEqual(wrong, [])
-    await context.close()
-  } finally {
-    await utopia.close()
-  }
 })
 
 test('the main screens fit a phone, a tablet and a desktop, by day and by night', async () => {

@@ -1,14 +1,6 @@
 <script lang="ts">
-  import { traveller } from '../traveller.svelte'
-  import { t } from '../words.svelte'
-
-  /** In a demonstration: one touch searches a made-up person of its list, misspelt as somebody types who only heard the name. */
+  // Only a demonstration shows examples, so no real post downloads them.
   let { search }: { search: () => void } = $props()
-  function go() {
-    traveller.name = 'Mamadu Seku Jallow'
-    traveller.year = '1984'
-    search()
-  }
 </script>
 
-<p class="problem">{t('example.help')} <button type="button" onclick={go}>{t('example.go')}</button></p>
+{#await import('../examples/Examples.svelte') then examples}<examples.default {search} />{:catch}<!-- The link is down. -->{/await}
