@@ -3,10 +3,8 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"vigie/api/client"
 	"vigie/internal/cli/terminal"
@@ -15,13 +13,6 @@ import (
 // PrintLead prints the outcome of a search, the candidates with their evidence, and the list and thresholds that were used.
 func (env *Env) PrintLead(lead *client.Lead) error {
 	return env.Print(lead, func(w *Printer) { w.writeLead(lead) })
-}
-
-// WriteLead is PrintLead for a command that prints English.
-func WriteLead(out io.Writer, lead *client.Lead) error {
-	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	(&Printer{Writer: w, Language: English}).writeLead(lead)
-	return w.Flush()
 }
 
 func (p *Printer) writeLead(lead *client.Lead) {
