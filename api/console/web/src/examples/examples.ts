@@ -27,7 +27,10 @@ export const examples: Example[] = [
 /** Gives a listed man's portrait. The console ships no face, so it gets one as any officer does: by an audited search of his name. */
 export async function fetchPortrait() {
   const { candidates, receipt } = await answer(api.POST('/v1/match', {
-    body: { names: [{ full: 'Victor Almeran' }], birth: { date: '1993-02-11' }, purpose: 'border_check', reason: 'demonstration of vigie' },
+    body: {
+      names: [{ full: 'Victor Almeran' }], birth: { date: '1993-02-11' }, limit: 1, explain: false,
+      purpose: 'border_check', reason: 'demonstration of vigie',
+    },
   }))
   const listed = candidates.find((candidate) => candidate.specimen)
   const face = listed?.faces[0]
