@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bufio"
 	"cmp"
 	"fmt"
 	"io"
@@ -27,9 +28,14 @@ func (env *Env) Emit(v any, table func(w io.Writer)) error {
 	if screen, ok := terminal.Detect(env.Out, env.Getenv); ok {
 		return writePage(env.Out, screen, table)
 	}
-	w := tabwriter.NewWriter(neutralWriter{env.Out}, 0, 4, 2, ' ', 0)
+	// The table's writer sends each cell by itself, which would be a system call each.
+	out := bufio.NewWriter(env.Out)
+	w := tabwriter.NewWriter(neutralWriter{out}, 0, 4, 2, ' ', 0)
 	table(w)
-	return w.Flush()
+	if err := w.Flush(); err != nil {
+		return err
+	}
+	return out.Flush()
 }
 
 func writePage(out io.Writer, screen terminal.Screen, table func(w io.Writer)) error {
