@@ -13,12 +13,7 @@ import (
 // FiguresUsage is the help of --explain, which sets Env.Explain.
 const FiguresUsage = "show the figures behind each candidate on a terminal too"
 
-// WriteShortLead writes a lead as a terminal shows it without --explain: the instruction, the persons and the reasons in words.
-func WriteShortLead(out io.Writer, lead *client.Lead, l Language, screen terminal.Screen) error {
-	return writePage(out, screen, func(w io.Writer) { (&Printer{Writer: w, Language: l, isShort: true}).writeLead(lead) })
-}
-
-// WriteFindings is WriteShortLead without the closing lines: the reminder that a person decides, the lists' state and the query's id.
+// WriteFindings writes the instruction, the persons and the reasons of a lead, as a terminal shows them without --explain.
 func WriteFindings(out io.Writer, lead *client.Lead, l Language, screen terminal.Screen) error {
 	return writePage(out, screen, func(w io.Writer) { (&Printer{Writer: w, Language: l, isShort: true}).writeFindings(lead) })
 }

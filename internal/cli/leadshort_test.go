@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"io"
 	"strings"
 	"testing"
 
@@ -28,7 +29,8 @@ func TestAShortLeadKeepsWhatBearsOnADecision(t *testing.T) {
 		t.Fatal(err)
 	}
 	var out strings.Builder
-	if err := WriteShortLead(&out, &lead, English, terminal.Screen{Width: 60}); err != nil {
+	write := func(w io.Writer) { (&Printer{Writer: w, Language: English, isShort: true}).writeLead(&lead) }
+	if err := writePage(&out, terminal.Screen{Width: 60}, write); err != nil {
 		t.Fatal(err)
 	}
 	shown := strings.Join(strings.Fields(out.String()), " ")

@@ -3,42 +3,18 @@
 package e2e
 
 import (
-	"fmt"
-	"io"
-	"os"
-	"os/exec"
 	"strings"
 	"testing"
 	"time"
-
-	"golang.org/x/sys/unix"
 
 	"vigie/api/client"
 	"vigie/watchlist"
 )
 
-// runOnTerminal runs a command on a terminal of its own, types the answers and then Ctrl-D, and returns all that was shown.
+// runOnTerminal returns what typeOnTerminal shows, with single spaces between the words.
 func (c *cli) runOnTerminal(answers []string, args ...string) string {
-	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
-	must(c.t, err)
-	defer keyboard.Close()
-	must(c.t, unix.IoctlSetPointerInt(int(keyboard.Fd()), unix.TIOCSPTLCK, 0))
-	number, err := unix.IoctlGetUint32(int(keyboard.Fd()), unix.TIOCGPTN)
-	must(c.t, err)
-	terminal, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_RDWR|unix.O_NOCTTY, 0)
-	must(c.t, err)
-	cmd := exec.CommandContext(c.t.Context(), vigieBinary(c.t), args...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
-	for name, value := range c.env {
-		cmd.Env = append(cmd.Env, name+"="+value)
-	}
-	must(c.t, cmd.Start())
-	must(c.t, terminal.Close())
-	_, err = keyboard.WriteString(strings.Join(answers, "\n") + "\n\x04")
-	must(c.t, err)
-	shown, _ := io.ReadAll(keyboard) // Reading ends with an error once the command has ended.
-	_ = cmd.Wait()
-	return string(shown)
+	_, shown := c.typeOnTerminal(answers, args...)
+	return strings.Join(strings.Fields(shown), " ")
 }
 
 func TestE2EEntryReview(t *testing.T) {

@@ -201,10 +201,7 @@ func TestE2ETerminalAloneGetsColourAndShortLeads(t *testing.T) {
 }
 
 func TestE2EPipesGetWhatTheLastReleasePrinted(t *testing.T) {
-	released := os.Getenv("VIGIE_LAST_RELEASE")
-	if released == "" {
-		loudSkip(t, "VIGIE_LAST_RELEASE does not name the binary of release a905abc0")
-	}
+	released := findRelease(t, lastRelease)
 	t.Parallel()
 	o := newListOffice(t)
 	entry := o.addLongName()

@@ -185,7 +185,7 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 		w.Fieldf("", "KEPT AT THIS NODE, which is cut off")
 	}
 	w.Field("next", w.Advice(v.Advice))
-	writeEntryNow(w, v.EntryNow)
+	writeEntryNow(w, v.EntryNow, v.Status)
 }
 
 func hitDecideCmd(env *cli.Env) *cobra.Command {

@@ -11,14 +11,17 @@ import (
 )
 
 // writeEntryNow prints what a person must know of the entry before acting. A node of an earlier release sends none.
-func writeEntryNow(w *cli.Printer, now *client.EntryNow) {
+func writeEntryNow(w *cli.Printer, now *client.EntryNow, status client.Verdict) {
 	if now == nil {
 		return
 	}
 	w.OptionalField("WARNING", cli.Words(w.Language, now.Warnings))
 	cli.FieldEach(w, w.Word("caveat"), now.Caveats)
 	w.OptionalField("whom to call", cmp.Or(now.Contact, now.Owner))
-	w.OptionalField("action now", w.Word(now.Action))
+	// Beside a traveller who is somebody else, the action would read as an order.
+	if status != "not_same_person" {
+		w.OptionalField("action now", w.Word(now.Action))
+	}
 	if now.Changed {
 		w.Fieldf("CHANGED", "the entry has changed since the search")
 		w.OptionalField("revision", formatRevision(now.Revision))

@@ -177,7 +177,7 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 	} else if a.EntryNow != nil {
 		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
 	}
-	writeEntryNow(w, a.EntryNow)
+	writeEntryNow(w, a.EntryNow, a.Status)
 	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
 	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
 	w.Fieldf("came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),

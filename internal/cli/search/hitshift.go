@@ -123,7 +123,7 @@ func printAnswer(env *cli.Env, r *client.Referral) error {
 		w.Field("record", r.Id)
 		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow))
 		w.Field("next", w.Advice(r.Advice))
-		writeEntryNow(w, r.EntryNow)
+		writeEntryNow(w, r.EntryNow, r.Status)
 	})
 }
 
