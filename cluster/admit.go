@@ -9,6 +9,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"vigie/cluster/internal/doubles"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
@@ -76,6 +77,13 @@ func (n *Node) admit(ctx context.Context, req joinRequest) (joinReply, error) {
 	burn := command.TokenBurn{Hash: pki.SecretHash(req.Secret), Member: watchlist.Member{
 		ID: node, Name: req.Name, Role: req.Role, ClusterAddr: req.ClusterAddr, APIAddr: req.APIAddr, SPKI: pki.SPKI(cert),
 	}}
+	members, err := n.book.members()
+	if err != nil {
+		return joinReply{}, err
+	}
+	if err := doubles.CheckJoin(members.Members, burn.Member); err != nil {
+		return joinReply{}, err
+	}
 	env := command.New(actorNode, burn)
 	if env.IdemKey, err = req.name(); err != nil {
 		return joinReply{}, err

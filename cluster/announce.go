@@ -51,6 +51,7 @@ func (n *Node) announceLoop(ctx context.Context) {
 	var shut time.Time // since when nobody lets this node in; zero if somebody does
 	for {
 		err := n.announceOnce(ctx)
+		n.copies.NoteAnswer(err)
 		isRefused := errors.Is(err, errShutOut)
 		unknown := errors.As(err, &x509.UnknownAuthorityError{})
 		// A node that went away halfway through a replacement knows both authorities, and is
@@ -196,6 +197,11 @@ func (n *Node) announceTargets() []watchlist.NodeID {
 // serveAnnounce takes an announcement as the leader, or passes it on.
 func (n *Node) serveAnnounce(ctx context.Context, a announcement) (got roster, err error) {
 	if peer, ok := transport.Peer(ctx); ok && peer.Node == a.Node {
+		if m, err := n.book.member(a.Node); err == nil {
+			if err := n.copies.CheckMove(ctx, m, a.ClusterAddr); err != nil {
+				return got, err
+			}
+		}
 		// A member without a leader repeats its announcement well within this time.
 		n.book.hearAddress(a.Node, a.ClusterAddr, 100*n.timing.heartbeat)
 	}
@@ -209,6 +215,15 @@ func (n *Node) serveAnnounce(ctx context.Context, a announcement) (got roster, e
 	a.Forwarded = true
 	err = n.post(ctx, leader, pathAnnounce, a, &got)
 	return got, err
+}
+
+// askAddress implements doubles.Watch.AskAddress. A member of an earlier release states no address.
+func (n *Node) askAddress(ctx context.Context, id watchlist.NodeID) string {
+	// The announcer waits only so long, and a member that has moved must not lose its turn to its old address.
+	ctx, cancel := context.WithTimeout(ctx, n.electionWait()/2)
+	defer cancel()
+	p, _ := n.askProgress(ctx, id)
+	return p.ClusterAddr
 }
 
 // admitAnnounced is the leader's part: it brings the member's record up to date,

@@ -30,6 +30,8 @@ var (
 	// ErrTokenRefused: the cluster does not know the token, or it was used, or it
 	// has ended, or it is for another role.
 	ErrTokenRefused = rpc.ErrTokenRefused
+	// ErrAddressTaken means that a node wants to join at the address of a member.
+	ErrAddressTaken = rpc.ErrAddressTaken
 	// ErrNoIdentity: the data folder holds no node yet.
 	ErrNoIdentity = datadir.ErrNoIdentity
 	// ErrNotEmpty: Init and Join only write into a missing or empty data folder.

@@ -140,7 +140,7 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 				return got.Roster, acceptJoin(id, token, got)
 			}
 			errs = append(errs, fmt.Errorf("%s: %w", addr, err))
-			if errors.Is(err, ErrTokenRefused) || ctx.Err() != nil {
+			if errors.Is(err, ErrTokenRefused) || errors.Is(err, ErrAddressTaken) || ctx.Err() != nil {
 				elects = false
 				break
 			}

@@ -20,6 +20,7 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/doubles"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/referral"
@@ -71,9 +72,10 @@ type Node struct {
 	clock        *clockGuard
 	states       *divergence
 	moved        moved
-	clockBad     atomic.Bool   // told to the operator
-	clockDoubted atomic.Bool   // so is this
-	shutOut      atomic.Bool   // so is this: the others do not count this node among them
+	clockBad     atomic.Bool // told to the operator
+	clockDoubted atomic.Bool // so is this
+	shutOut      atomic.Bool // so is this: the others do not count this node among them
+	copies       doubles.Watch
 	refused      atomic.Bool   // the others refused its last announcement
 	repairing    atomic.Bool   // the raft log is set aside: the node takes no part in raft
 	scrubNow     chan struct{} // asks for everything to be read back now
@@ -273,6 +275,7 @@ func (n *Node) openNetwork(ctx context.Context, control, join http.Handler) erro
 		return err
 	}
 	n.net, n.tls = net, net
+	n.copies = doubles.Watch{AskAddress: n.askAddress, Memory: 100 * n.timing.heartbeat, Log: n.log}
 	if n.cfg.ClusterAdvertise == "" {
 		n.cfg.ClusterAdvertise = net.Addr().String()
 	}
@@ -309,7 +312,8 @@ func (n *Node) startRaft() error {
 	}
 	n.fresh = newFreshness(n.dir, n.estimateTime, last, n.cfg.uptime, n.rep.FSM.Applied)
 	trans := n.rep.NewTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: gate{n.net.Raft(), &n.repairing}, MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
+		Stream:  n.copies.Guard(gate{n.net.Raft(), &n.repairing}),
+		MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
 	}))
 	if !n.cfg.noTransfer {
 		trans.OfferState = n.offerState

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -83,4 +84,15 @@ func (q *Quorum) advise(silent, dead string) string {
 		return text + fmt.Sprintf(". %s has been silent for a day or more: if it is gone for good, 'vigie cluster remove' makes the others count alone. If it is only cut off, leave it", dead)
 	}
 	return text + fmt.Sprintf(". %s has been silent for a day or more: if it is gone for good, join another voter ('vigie token create') and then 'vigie cluster remove' it. If it is only cut off, leave it", dead)
+}
+
+// adviseOnNamesakes names a silent member whose name another member bears, as happens when a wiped machine joins at a new address.
+func adviseOnNamesakes(members []MemberStatus) string {
+	for _, m := range members {
+		isSuccessor := func(other MemberStatus) bool { return other.Reachable && other.Name == m.Name }
+		if !m.Reachable && m.Name != "" && slices.ContainsFunc(members, isSuccessor) {
+			return fmt.Sprintf("several members are called %s: if the silent one was replaced, run 'vigie cluster remove %s'", m.Name, m.ID)
+		}
+	}
+	return ""
 }

@@ -58,6 +58,8 @@ type progressReply struct {
 	// ClockDistrusted tells that Clock is no witness: the node's clock is in doubt, or was set back.
 	ClockDistrusted bool                 `cbor:"21,keyasint,omitempty"`
 	Doubt           watchlist.ClockDoubt `cbor:"22,keyasint,omitzero"`
+	// ClusterAddr is the address that the member advertises.
+	ClusterAddr string `cbor:"23,keyasint,omitempty"`
 }
 
 func (n *Node) ownProgress() progressReply {
@@ -71,6 +73,7 @@ func (n *Node) ownProgress() progressReply {
 		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
 	}
 	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.repairing.Load()
+	p.ClusterAddr = n.cfg.ClusterAdvertise
 	p.CheckIndex, p.CheckHash = n.rep.FSM.LastCheck()
 	if n.cfg.Calibration != nil {
 		p.Calibration = n.cfg.Calibration()
@@ -284,6 +287,11 @@ func (n *Node) Status() Status {
 		n.log.Warn("the reader version in force could not be read", "error", err)
 	}
 	s.Quorum = quorumOf(s.Members, time.Since(processStart))
+	for _, advice := range []string{adviseOnNamesakes(s.Members), n.copies.Advise()} {
+		if advice != "" {
+			s.Quorum.Advice = strings.TrimSuffix(advice+"; "+s.Quorum.Advice, "; ")
+		}
+	}
 	if n.shutOut.Load() {
 		s.Quorum.Advice = shutOutAdvice
 	}

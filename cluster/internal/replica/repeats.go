@@ -2,6 +2,7 @@ package replica
 
 import (
 	"fmt"
+	"strings"
 	"sync"
 	"time"
 )
@@ -23,15 +24,15 @@ type repeat struct {
 }
 
 // allow reports whether to log a message, and how many repeats were dropped before it. A message that names no peer is
-// always logged.
+// always logged, except that of a failed election, which a voter without a majority repeats every second.
 func (r *repeatFilter) allow(msg string, args []any) (dropped int, write bool) {
 	member := ""
 	for i := 0; i+1 < len(args); i += 2 {
-		if args[i] == "peer" {
+		if args[i] == "peer" || args[i] == "target" || args[i] == "from" {
 			member = fmt.Sprint(args[i+1])
 		}
 	}
-	if member == "" {
+	if member == "" && !strings.HasPrefix(msg, "Election timeout reached") {
 		return 0, true
 	}
 	r.mu.Lock()

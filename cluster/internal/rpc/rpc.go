@@ -39,6 +39,11 @@ var (
 	ErrOlderRelease = errors.New("this release is older than what the cluster writes: install the release of the other nodes")
 	// ErrTokenRefused means that a join token is unknown, used, expired or for another role.
 	ErrTokenRefused = errors.New("the join token was refused: unknown, used, ended, or for another role; ask for a new one")
+	// ErrAddressTaken means that a node wants to join at the address of a member.
+	ErrAddressTaken = errors.New("a member has this cluster address already")
+	// ErrCopy means that a node announced itself while the same member answers elsewhere.
+	ErrCopy = errors.New("this node is a copy of a member that runs at another address: stop one of the two, and use 'vigie join' " +
+		"with an empty data folder to add a node")
 )
 
 // codes maps errors to wire codes. The first match counts, so an error comes before the errors that it wraps.
@@ -62,6 +67,8 @@ var codes = []struct {
 	{"member_away", http.StatusServiceUnavailable, watchlist.ErrMemberAway},
 	{"older_release", http.StatusConflict, ErrOlderRelease},
 	{"bad_token", http.StatusForbidden, ErrTokenRefused},
+	{"address_taken", http.StatusConflict, ErrAddressTaken},
+	{"copy", http.StatusConflict, ErrCopy},
 }
 
 // errorReply is the body of a failed answer.
@@ -157,7 +164,9 @@ func ReadRequest(r *http.Request, v any) error {
 
 // Redact strips an error of the details that an unauthenticated caller must not see.
 func Redact(err error) error {
-	public := []error{ErrTokenRefused, ErrOlderRelease, watchlist.ErrNoLeader, watchlist.ErrOutcomeUnknown, watchlist.ErrOverloaded}
+	public := []error{
+		ErrTokenRefused, ErrOlderRelease, ErrAddressTaken, watchlist.ErrNoLeader, watchlist.ErrOutcomeUnknown, watchlist.ErrOverloaded,
+	}
 	for _, known := range public {
 		if errors.Is(err, known) {
 			return known

@@ -166,6 +166,9 @@ func joinCluster(ctx context.Context, c *config.Config, token string) (owner wat
 func explainJoinError(c *config.Config, err error) error {
 	if errors.Is(err, cluster.ErrNotEmpty) {
 		return hint.Wrap(fmt.Errorf("%s: %w", c.Node.DataDir, err), "Choose another node.data_dir, or move the old one away.")
+	} else if errors.Is(err, cluster.ErrAddressTaken) {
+		return hint.Wrap(fmt.Errorf("%s: %w", c.Advertise.Cluster, cluster.ErrAddressTaken),
+			"If this machine was that member, first run 'vigie cluster remove NAME' on the cluster. The token still works.")
 	} else if errors.Is(err, os.ErrExist) {
 		return hint.Wrap(fmt.Errorf("join the cluster: %w", err),
 			"Without it, data that it belongs to can't be read, such as an audit log: move it to where that is. The token still works.")
