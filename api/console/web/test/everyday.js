@@ -52,7 +52,7 @@ test('a warrant needs no full name and no typed reason, and an empty reason does
 })
 
 test('an armed man heads those who wait, and the navigation and the verdicts fit', async () => {
-  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Bakary Wxarmand' }], warnings: ['armed'] })
+  const entry = await world.cluster.entry({ names: [{ kind: 'primary', full: 'Bakary Wxarmand' }], warnings: ['armed'] })
   for (let n = 0; n < 3; n++) await refer(wanted)
   const armed = await refer('Bakary Wxarmand')
   await open('#/today')
@@ -71,7 +71,7 @@ test('an armed man heads those who wait, and the navigation and the verdicts fit
   await officer.page.getByRole('button', { name: 'Chercher' }).click()
   await checkVerdicts(officer.page, 'first-line')
   await officer.context.close()
-  await liftEntry(armed.entry_id)
+  await liftEntry(entry.id)
 })
 
 test('the lock counts leads and orders apart, and a new tab claims no idle minutes', async () => {

@@ -9,7 +9,7 @@
   import Found from './Found.svelte'
   import { clearInquiry, form, trail } from './inquiry.svelte'
   import NodeLog from './NodeLog.svelte'
-  import { spanDays } from './trail.svelte'
+  import { spanDays } from './days'
   import { t as own } from './words'
 
   let heading = $state<HTMLElement>()

@@ -9,7 +9,7 @@
   import { t } from '../words'
   import { trail } from './inquiry.svelte'
   import { save } from './save'
-  import { findDay, spanDays } from './trail.svelte'
+  import { findDay, spanDays } from './days'
 
   /** Writes what the logs of all nodes say of some days, signed for a court. */
   const sending = new Sending()

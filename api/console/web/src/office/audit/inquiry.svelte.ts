@@ -1,5 +1,6 @@
 import { session } from '../../session.svelte'
-import { findDay, Trail } from './trail.svelte'
+import { findDay } from './days'
+import { Trail } from './trail.svelte'
 
 const usualDays = 30
 

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { session } from '../../session.svelte'
   import Found from '../audit/Found.svelte'
-  import { findDay, spanDays, Trail } from '../audit/trail.svelte'
+  import { findDay, spanDays } from '../audit/days'
+  import { Trail } from '../audit/trail.svelte'
   import Fault from '../parts/Fault.svelte'
   import { t } from '../words'
 
