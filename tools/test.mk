@@ -13,7 +13,7 @@ SLOW_UNIT := AgainstPlainScan CodesGiveWay DetailsAfterALoss FitIsDeterministic 
 QUICK_RACE := ./cluster/audit ./cluster/feedserve ./cluster/internal/... ./cluster/transport
 # End-to-end tests that are quick, without "Test".
 QUICK_E2E := AlertRulesAndDashboard DemoOnce E2EDesk E2EEndedEntry E2EEntryFields E2EFirstDay E2EGoldenLeads E2EPartners \
-  E2EQuestions ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
+  E2EQuestions E2ETerminalFitsTheCommonCommands ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
 # The console's test files that are quick, without ".test.js". The longest comes first.
 QUICK_CONSOLE := desk start reach words
 

@@ -144,7 +144,13 @@ func runCommonCommands(t *testing.T, locale string) {
 	second.see(exitOK, "hit", "correct", record, "--sex", "Homme", "--nationality", "Gambie")
 	o.has(second.see(exitOK, "hit", "traveller", record), "1984-05-17", "GMB")
 	o.has(second.see(exitOK, "hit", "show", record), entry)
-	second.see(exitOK, "hit", "decide", record, "--verdict", "Not same person", "--ground", "Fingerprints")
+	cleared := second.see(exitOK, "hit", "decide", record, "--verdict", "Not same person", "--ground", "Fingerprints")
+	if strings.Contains(cleared, "action now") {
+		t.Errorf("an action stands beside somebody else: %s", cleared)
+	}
+	search := []string{"audit", "search", "--since", time.Now().AddDate(0, 0, -1).Format("02/01/2006"), "--reason", "complaint", "--entry"}
+	o.has(o.see(exitOK, append(search, longName)...), " awa match ", "Logs read: node1.")
+	o.has(o.see(exitOK, append(search, "Nobody Known")...), "No entry has")
 	day := time.Date(time.Now().Year(), time.Now().Month()+2, 25, 0, 0, 0, 0, time.UTC)
 	second.see(exitOK, "hit", "clear", record, "--document", "C5519077", "--until", day.Format("02/01/2006"), "--reason", "un homonyme")
 	o.has(second.see(exitOK, "hit", "clearances"), day.Format(time.DateOnly))

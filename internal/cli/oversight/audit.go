@@ -25,7 +25,7 @@ import (
 // AuditCmd returns the command 'vigie audit'.
 func AuditCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("audit", "List and verify the record of who did what, and replay a search", "", auditListCmd(env), auditExportCmd(env),
-		auditVerifyCmd(env), auditReplayCmd(env), erasuresCmd(env), canaryCmd(env))
+		auditSearchCmd(env), auditVerifyCmd(env), auditReplayCmd(env), erasuresCmd(env), canaryCmd(env))
 }
 
 func auditListCmd(env *cli.Env) *cobra.Command {
@@ -37,7 +37,7 @@ lowest face score that a search admitted. 'vigie audit replay' takes both, as --
 and --min-score; a second encoder's threshold follows a slash (--second-min-score).
 VERSIONS names the encoder, the calibration and the name rules of a
 search. --json shows every field; --lines prints all events to the end, one JSON object a
-line, for another system. 'vigie audit export' asks all nodes.`,
+line, for another system. 'vigie audit search' asks all nodes.`,
 		Example: "  vigie audit list --newest\n  vigie audit list --entry SEN-0192… --json\n  vigie audit list --lines >events.jsonl",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()

@@ -1,8 +1,6 @@
 package oversight
 
 import (
-	"time"
-
 	"github.com/spf13/cobra"
 
 	"vigie/api/client"
@@ -10,7 +8,7 @@ import (
 )
 
 func auditExportCmd(env *cli.Env) *cobra.Command {
-	in, file, since, until := client.AuditExport{}, "", "", ""
+	in, file, period := client.AuditExport{}, "", periodFlags{}
 	cmd := &cobra.Command{
 		Use: "export", Short: "Write who saw and did what, on all nodes, as a signed file for a court", Args: cli.NoArgs,
 		Long: `One ZIP archive of what the audit logs of all nodes say of a time: who searched, read or
@@ -29,14 +27,8 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
   vigie audit export --post rosso --since 2026-03-03T14:00 --until 2026-03-03T16:00 …`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			var err error
-			if in.Since, err = parseTimeFlag(since, in.Since); err != nil {
+			if in.Since, in.Until, err = period.read(); err != nil {
 				return err
-			}
-			if in.Until, err = parseTimeFlag(until, in.Until); err != nil {
-				return err
-			}
-			if len(until) == len(time.DateOnly) {
-				in.Until = in.Until.AddDate(0, 0, 1)
 			}
 			body, err := cli.Download(env.Client().ExportAudit(cmd.Context(), in))
 			if err != nil {
@@ -48,9 +40,7 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&since, "since", "", "from when on: a day, or a time such as 2026-03-03T14:00, UTC (required)")
-	f.StringVar(&until, "until", "", "until when, at most 92 days later (default: now)")
-	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "since", "until")
+	period.add(cmd)
 	f.StringVar(&in.EntryId, "entry", "", "only what concerns this entry")
 	f.StringVar(&in.Account, "account", "", "only what this login, or the API key of this id, did")
 	f.StringVar(&in.Post, "post", "", "only what was done at this post")

@@ -94,7 +94,6 @@ const en: Words = {
   'age.days': '{n, plural, one {# day} other {# days}}',
   'age.never': 'an unknown time',
 
-  'example.help': 'This is a demonstration: none of these people exist.',
   'example.go': 'Try an example',
   'form.title': 'Traveller',
   'form.search': 'Search',

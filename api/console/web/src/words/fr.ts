@@ -94,7 +94,6 @@ const fr = {
   'age.days': '{n, plural, one {# jour} other {# jours}}',
   'age.never': 'une durée inconnue',
 
-  'example.help': 'Ceci est une démonstration : aucune de ces personnes n’existe.',
   'example.go': 'Essayer un exemple',
   'form.title': 'Voyageur',
   'form.search': 'Chercher',

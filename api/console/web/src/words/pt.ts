@@ -94,7 +94,6 @@ const pt: Words = {
   'age.days': '{n, plural, one {# dia} other {# dias}}',
   'age.never': 'um tempo desconhecido',
 
-  'example.help': 'Isto é uma demonstração: nenhuma destas pessoas existe.',
   'example.go': 'Experimentar um exemplo',
   'form.title': 'Viajante',
   'form.search': 'Procurar',
