@@ -10,7 +10,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"runtime"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -124,7 +124,8 @@ func RunLarge(ctx context.Context, o LargeOptions) (*Large, error) {
 	if err := x.Save(ctx); err != nil {
 		return nil, err
 	}
-	runtime.GC()
+	// The build leaves hundreds of MiB of garbage, which Go would give back only by and by.
+	debug.FreeOSMemory()
 	r.RSSMiB = memory("VmRSS")
 	sets := largeSets(list, o)
 	if err := r.latencies(ctx, x.Index, sets); err != nil {
