@@ -99,7 +99,7 @@ func (m *Matcher) expect(e *watchlist.Entry, out *watchlist.Impact) error {
 		}
 		out.Faces = append(out.Faces, face)
 	}
-	out.Alerts, out.TypicalAlerts = -math.Expm1(none)*out.Travellers, -math.Expm1(typical)*out.Travellers
+	out.Alerts, out.TypicalAlerts = math.Abs(math.Expm1(none))*out.Travellers, math.Abs(math.Expm1(typical))*out.Travellers
 	return nil
 }
 

@@ -185,7 +185,7 @@ with such a file (matcher/score/calibration.json); every lead names its version.
 
 It is tested on people and surname families that the fit did not see: the bins of the
 posterior, and the expected calibration error.`,
-		Example: "  vigie calibrate names ../shared/data/names --out matcher/score/calibration.json",
+		Example: "  vigie calibrate names data/names --out matcher/score/calibration.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := fitnames.Fit(cmd.Context(), args[0], fitnames.Options{Progress: func(step string) { env.Note("%s", step) }})
 			if err != nil {

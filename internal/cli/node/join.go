@@ -38,7 +38,7 @@ shows how far it is. If the other nodes run the second face encoder, install it 
 ('vigie models add reid-0095'): a new configuration then turns it on.
 
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
-The machine becomes an edge post: it follows the cluster's list at a tenth of the traffic,
+The machine becomes an edge post: it follows the cluster's list with little traffic,
 and has accounts and an audit log of its own ('vigie cluster post --help').`,
 		Example: `  vigie join --token vigie1.… --name dakar-2 --api 10.0.0.2:8443 --cluster 10.0.0.2:8444
   vigie join --token - < token.txt
