@@ -311,7 +311,7 @@ func TestAgreeingPapersKeepTheirQuestions(t *testing.T) {
 	}
 	short := limits{refer: 4, ask: 3}
 	short.divideQuestions(all, agreeing)
-	if short.ask != 2.3 || short.askDisagreeing != 3.7 {
+	if short.ask != leastToPrefer || short.askDisagreeing != 3.6 {
 		t.Errorf("a short budget gives %+v", short)
 	}
 	ample := limits{refer: 4, ask: leastToAsk}

@@ -23,6 +23,9 @@ const (
 	// agreeingShare is the share of the questions that papers without any disagreement keep. On a long list, namesakes of
 	// other nationalities would otherwise use up the questions that find a person under his own papers.
 	agreeingShare = 0.85
+	// leastToPrefer is the LLR below which agreeing papers lose that preference. The commonest names would cost many
+	// questions, and find fewer persons than the same questions do among the holders of second passports.
+	leastToPrefer = 2.4
 	// predictedQuestions is the share of the budget for questions that the prediction spends. The rest is left for what
 	// it omits: merely similar names, and married names.
 	predictedQuestions = 0.95
@@ -125,7 +128,7 @@ func (l *limits) divideQuestions(all, agreeing prediction) {
 	first, rest := agreeing.questions(l.refer), all.questions(l.refer)
 	_, budget := rest.thresholdFor(math.Inf(1), l.ask)
 	l.askDisagreeing = l.ask
-	llr, spent := first.thresholdFor(agreeingShare*budget, leastToAsk)
+	llr, spent := first.thresholdFor(agreeingShare*budget, leastToPrefer)
 	if llr >= l.ask {
 		return
 	}
