@@ -65,7 +65,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 	records := &access.Records{
 		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
-		Thefts: d.Thefts,
+		Thefts: d.Thefts, Recovery: findRecovery(d),
 	}
 	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys}
 	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
@@ -101,7 +101,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
-		Editions: d.Editions,
+		Editions: d.Editions, Losses: d.Losses,
 	}
 	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports}
 	h.hitsHandler = &hits.Handler{
@@ -127,7 +127,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
-		Offices: directory,
+		Offices: directory, Recovery: findRecovery(d),
 	}
 
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
@@ -144,6 +144,12 @@ func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
 		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
 		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
 	}
+}
+
+// findRecovery returns nil if the node does not tell of restores.
+func findRecovery(d *Deps) backend.Recovery {
+	recovery, _ := d.Losses.(backend.Recovery)
+	return recovery
 }
 
 func newDirectory(d *Deps, env *request.Env) *offices.Directory {

@@ -61,6 +61,7 @@ var matrix = map[string][]watchlist.Role{
 	"getFamilyChange":     {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"proposeFamilyChange": {admin}, "reviewFamilyChange": {admin},
 	"resumeFeed":         {admin},
+	"confirmRestore":     {admin},
 	"replaceCountryKeys": {admin},
 
 	"getCountry": {admin}, "listReturned": {admin}, "setUpCountry": {admin}, "certifyCountry": {admin}, "openEpoch": {admin}, "getSharingPolicy": {admin}, "setSharingPolicy": {admin},

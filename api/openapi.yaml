@@ -4269,6 +4269,51 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/cluster/confirmations:
+    post:
+      operationId: confirmRestore
+      tags: [cluster]
+      summary: Confirm an edge post, or the accounts and keys, after a restore
+      description: |
+        A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+        post gets new records again. Without it, the accounts, API keys and partners leave
+        the cluster's `recovery_tasks`.
+      x-permission: cluster.manage
+      x-audit: policy
+      x-max-body: 65536
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RestoreConfirmation'}
+            example: {post: kidira, reason: called its chief}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Written'}
+              example: {index: 43, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/country/resumptions:
     post:
       operationId: resumeFeed
@@ -7827,6 +7872,7 @@ components:
         action: {$ref: '#/components/schemas/Action'}
         status: {$ref: '#/components/schemas/Verdict'}
         stolen_machine: {type: string, description: 'The thief of this machine may have made the record, or a verdict in it.'}
+        predates_restore: {type: boolean, description: 'The record is undecided and of a search before the last restore, which may have lost its decision.'}
         awaits: {type: boolean, description: 'Somebody has confirmed; another person must.'}
         discreet: {type: boolean, description: 'The first line was not shown the candidate.'}
         query_id: {type: string, description: 'Of the search; its audit event is on `node`.'}
@@ -8270,7 +8316,24 @@ components:
         revoked_keys: {type: array, items: {type: string}}
         posts: {type: array, description: 'The posts that the machine served, whose keys are revoked.', items: {type: string}}
         disabled_accounts: {type: array, description: 'Logins of administrators who were made since then.', items: {type: string}}
+        changes: {type: array, description: 'Only in the answer to a report: what anybody changed in the list while the thief of a node could.', items: {$ref: '#/components/schemas/TheftChange'}}
         tasks: {type: array, items: {$ref: '#/components/schemas/TheftTask'}}
+    TheftChange:
+      type: object
+      additionalProperties: false
+      required: [record, op, at]
+      properties:
+        record: {type: string, description: 'The id of an entry or a reported document.'}
+        op: {type: string, description: 'As in the history of an entry, or `erase`.'}
+        by: {type: string, description: 'A login, or the id of an API key. It is not kept for reported documents.'}
+        at: {type: string, format: date-time}
+    RestoreConfirmation:
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        post: {type: string, minLength: 1, maxLength: 64}
+        reason: {type: string, minLength: 1, maxLength: 200}
     TheftTask:
       description: Something that a person must still do.
       type: object
@@ -10441,6 +10504,7 @@ components:
         reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person''s.'}
         kind: {$ref: '#/components/schemas/EndKind'}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
+        returned: {type: boolean, description: 'The entry came back after a restore without its source. It is `unsure`, since it may be of another list.'}
         source: {$ref: '#/components/schemas/EntrySource'}
     WithdrawalPlan:
       type: object
@@ -10627,6 +10691,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ExportNotice'}
         thefts: {type: array, description: 'For administrators: the stolen machines with open tasks.', items: {$ref: '#/components/schemas/Theft'}}
+        recovery_tasks: {type: array, description: 'For administrators: what a restore, a snapshot or a recovery has left to do, and the posts in quarantine.', items: {$ref: '#/components/schemas/TheftTask'}}
         service_flags: {type: array, description: 'For administrators: the services on which somebody must decide.', items: {$ref: '#/components/schemas/OfficeWarning'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
@@ -10703,6 +10768,8 @@ components:
         verified_size: {type: integer, format: int64, description: 'Steps that the post had when it last asked this node, less one for each record that it lacks.'}
         lacks_keys: {type: boolean, description: 'The post has not taken the new keys of this cluster yet.'}
         late_findings: {type: integer, description: 'Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.'}
+        unconfirmed: {type: boolean, description: 'Since a restore it gets no new records, until somebody confirms it.'}
+        in_quarantine: {type: boolean, description: 'It refused the list when it last asked this node, so `records` and `verified_size` do not say what it holds.'}
         clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock when it last asked this node.'}
         asked_at: {type: string, format: date-time, description: 'When it last asked this node since the node started. A post that has all steps asks every minute.'}
         accounts:
@@ -10726,6 +10793,7 @@ components:
         addresses: {type: array, items: {type: string}}
         linked: {type: boolean, description: 'Whether it answered the last time that it was asked.'}
         removed: {type: boolean, description: 'It has removed this post, whose list is deleted.'}
+        unconfirmed: {type: boolean, description: 'It was restored, and sends no new records until somebody there confirms this post.'}
         supervisors: {type: integer, description: 'How many accounts the home has appointed to decide here.'}
         photos_held: {type: integer, description: 'The listed photos of which this post has a small copy.'}
         photos_missing: {type: integer, description: 'Those that it has not fetched yet.'}

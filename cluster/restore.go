@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -63,6 +64,8 @@ type RestoreResult struct {
 	Index, Entries uint64
 	// Clock tells how the backup's time was set back, and is nil if it was not.
 	Clock *ClockPlan
+	// Admitted names everybody to whom the backup gives access.
+	Admitted *registry.Admitted
 }
 
 // Restore makes a new cluster of one node with the state of a backup, in an empty
@@ -106,6 +109,9 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 			return err
 		}
 		out.Index, out.Entries = st.Index, st.Entries
+		if out.Admitted, err = listAdmitted(tmp, id); err != nil {
+			return err
+		}
 		key, err := restoreFiles(tmp, id, src, cfg.Logger)
 		if err != nil {
 			return err
@@ -186,6 +192,16 @@ func restoreState(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, n
 	return v.State(), replica.Seed(tmp, id, v)
 }
 
+// listAdmitted reads who has access by the restored state.
+func listAdmitted(tmp datadir.Layout, id *datadir.Identity) (*registry.Admitted, error) {
+	reg, err := registry.Open(tmp.Registry(), id.NodeKey)
+	if err != nil {
+		return nil, err
+	}
+	admitted, err := reg.ListAdmitted(math.MaxInt64)
+	return admitted, errors.Join(err, reg.Close())
+}
+
 // restoreFiles takes over the blobs and the old audit log, and gives that one's key.
 func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, log *slog.Logger) (key []byte, err error) {
 	blobs, err := blob.Open(tmp.Blobs(), blob.Options{Sealer: id.NodeKey, Logger: log})
@@ -242,15 +258,15 @@ func (c *lostCluster) Records(add func(registry.Record) error) (registry.State, 
 	return c.RestoreSource.Records(func(r registry.Record) error { return errors.Join(c.Note(r), add(r)) })
 }
 
-// listCommands returns the commands that record whose audit logs were lost. They raise the feature level first, which the only
+// listCommands returns the commands that record the restore and the lost audit logs. They raise the feature level first, which the only
 // member would do soon anyway, so that no partner is served before by the rules of an older release.
 func (c *lostCluster) listCommands(backup, now time.Time) (out []command.Envelope) {
-	if c.Reader < command.RecoveryReader {
-		out = append(out, command.New(actorNode, command.ReaderPut{Version: command.RecoveryReader}))
+	if c.Reader < command.LifecycleReader {
+		out = append(out, command.New(actorNode, command.ReaderPut{Version: command.LifecycleReader}))
 	}
 	logs := []command.FormerLog{}
 	for _, m := range c.Members {
 		logs = append(logs, command.FormerLog{Node: m.ID, Name: m.Name, Backup: backup.UnixMilli(), Until: now.UnixMilli()})
 	}
-	return append(out, command.New(actorNode, command.LogsLost{Logs: logs}))
+	return append(out, command.New(actorNode, command.LogsLost{Logs: logs}), command.New(actorNode, command.StateRestored{}))
 }

@@ -71,6 +71,8 @@ type Home struct {
 	FaceSearch FaceSearch `cbor:"13,keyasint,omitzero"`
 	// Accounts are those of this post's accounts that the home has appointed or disabled.
 	Accounts []PostAccount `cbor:"14,keyasint,omitempty"`
+	// UnconfirmedAt is since when the home, which was restored, withholds new records from this post, or 0. It is in Unix milliseconds.
+	UnconfirmedAt int64 `cbor:"15,keyasint,omitempty"`
 	// Stolen tells that the home has reported this post as stolen.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

@@ -67,3 +67,11 @@ type Task struct {
 	// Code names the task for translations, and Subject says whom or what it concerns. Detail is the instruction in English.
 	Code, Detail, Subject string
 }
+
+// RecordChange says that an entry or a reported document was changed, without its content.
+type RecordChange struct {
+	// Op is as in EntryChange, or "erase". By is "" where it is not kept.
+	Record, Op, By string
+	// At is in Unix milliseconds.
+	At int64
+}

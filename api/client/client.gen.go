@@ -2690,6 +2690,9 @@ type Adjudication struct {
 	Place ChangePlace `json:"place"`
 	Post  string      `json:"post,omitempty,omitzero"`
 
+	// PredatesRestore The record is undecided and of a search before the last restore, which may have lost its decision.
+	PredatesRestore bool `json:"predates_restore,omitempty,omitzero"`
+
 	// QueryId Of the search; its audit event is on `node`.
 	QueryId string `json:"query_id"`
 
@@ -3632,6 +3635,9 @@ type ClusterStatus struct {
 	// Reader The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.
 	Reader int `json:"reader,omitempty,omitzero"`
 
+	// RecoveryTasks For administrators: what a restore, a snapshot or a recovery has left to do, and the posts in quarantine.
+	RecoveryTasks []TheftTask `json:"recovery_tasks,omitempty,omitzero"`
+
 	// Replication How replication does on this node, counted since it started.
 	Replication Replication `json:"replication,omitempty,omitzero"`
 
@@ -4033,6 +4039,9 @@ type EdgePost struct {
 	// ClockInDoubt The post distrusted its own clock when it last asked this node.
 	ClockInDoubt bool `json:"clock_in_doubt,omitempty,omitzero"`
 
+	// InQuarantine It refused the list when it last asked this node, so `records` and `verified_size` do not say what it holds.
+	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
+
 	// InvitationEndsAt Of an invited post.
 	InvitationEndsAt time.Time `json:"invitation_ends_at,omitempty,omitzero"`
 	JoinedAt         time.Time `json:"joined_at,omitempty,omitzero"`
@@ -4051,6 +4060,9 @@ type EdgePost struct {
 	// Size Steps of the feed.
 	Size  int64         `json:"size"`
 	State EdgePostState `json:"state"`
+
+	// Unconfirmed Since a restore it gets no new records, until somebody confirms it.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 
 	// VerifiedSize Steps that the post had when it last asked this node, less one for each record that it lacks.
 	VerifiedSize int64 `json:"verified_size"`
@@ -5098,6 +5110,9 @@ type GoneEntry struct {
 	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
 	Reason string `json:"reason,omitempty,omitzero"`
 
+	// Returned The entry came back after a restore without its source. It is `unsure`, since it may be of another list.
+	Returned bool `json:"returned,omitempty,omitzero"`
+
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
@@ -5215,6 +5230,9 @@ type Home struct {
 
 	// Supervisors How many accounts the home has appointed to decide here.
 	Supervisors int `json:"supervisors,omitempty,omitzero"`
+
+	// Unconfirmed It was restored, and sends no new records until somebody there confirms this post.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
 // HomeInput defines model for HomeInput.
@@ -7681,6 +7699,12 @@ type ReportWritten struct {
 	Warnings *[]Warning `json:"warnings,omitempty"`
 }
 
+// RestoreConfirmation defines model for RestoreConfirmation.
+type RestoreConfirmation struct {
+	Post   string `json:"post,omitempty,omitzero"`
+	Reason string `json:"reason"`
+}
+
 // ReturnedList defines model for ReturnedList.
 type ReturnedList struct {
 	Items []ReturnedRecord `json:"items"`
@@ -8273,6 +8297,9 @@ type TextIndexState string
 
 // Theft defines model for Theft.
 type Theft struct {
+	// Changes Only in the answer to a report: what anybody changed in the list while the thief of a node could.
+	Changes []TheftChange `json:"changes,omitempty,omitzero"`
+
 	// DisabledAccounts Logins of administrators who were made since then.
 	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
 
@@ -8286,6 +8313,20 @@ type Theft struct {
 	RevokedKeys []string    `json:"revoked_keys,omitempty,omitzero"`
 	Since       time.Time   `json:"since,omitempty,omitzero"`
 	Tasks       []TheftTask `json:"tasks"`
+}
+
+// TheftChange defines model for TheftChange.
+type TheftChange struct {
+	At time.Time `json:"at"`
+
+	// By A login, or the id of an API key. It is not kept for reported documents.
+	By string `json:"by,omitempty,omitzero"`
+
+	// Op As in the history of an entry, or `erase`.
+	Op string `json:"op"`
+
+	// Record The id of an entry or a reported document.
+	Record string `json:"record"`
 }
 
 // TheftReport defines model for TheftReport.
@@ -9002,6 +9043,12 @@ type ListClearancesParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+}
+
+// ConfirmRestoreParams defines parameters for ConfirmRestore.
+type ConfirmRestoreParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
 // TransferLeadershipParams defines parameters for TransferLeadership.
@@ -9842,6 +9889,9 @@ type ReadChipJSONRequestBody = ChipInput
 
 // ConfirmClockJSONRequestBody defines body for ConfirmClock for application/json ContentType.
 type ConfirmClockJSONRequestBody = ClockConfirmation
+
+// ConfirmRestoreJSONRequestBody defines body for ConfirmRestore for application/json ContentType.
+type ConfirmRestoreJSONRequestBody = RestoreConfirmation
 
 // MoveHomeJSONRequestBody defines body for MoveHome for application/json ContentType.
 type MoveHomeJSONRequestBody = HomeInput
@@ -10805,6 +10855,28 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/cluster (the `GetCluster` operationId).
 	GetCluster(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConfirmRestoreWithBody Confirm an edge post, or the accounts and keys, after a restore
+	//
+	// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+	// post gets new records again. Without it, the accounts, API keys and partners leave
+	// the cluster's `recovery_tasks`.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+	ConfirmRestoreWithBody(ctx context.Context, params *ConfirmRestoreParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+	//
+	// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+	// post gets new records again. Without it, the accounts, API keys and partners leave
+	// the cluster's `recovery_tasks`.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+	ConfirmRestore(ctx context.Context, params *ConfirmRestoreParams, body ConfirmRestoreJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// MoveHomeWithBody Tell an edge post where its home is reached
 	//
@@ -14349,6 +14421,48 @@ func (c *Raw) ConfirmClock(ctx context.Context, body ConfirmClockJSONRequestBody
 // Corresponds with GET /v1/cluster (the `GetCluster` operationId).
 func (c *Raw) GetCluster(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewGetClusterRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConfirmRestoreWithBody Confirm an edge post, or the accounts and keys, after a restore
+//
+// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+// post gets new records again. Without it, the accounts, API keys and partners leave
+// the cluster's `recovery_tasks`.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+func (c *Raw) ConfirmRestoreWithBody(ctx context.Context, params *ConfirmRestoreParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConfirmRestoreRequestWithBody(c.Server, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+//
+// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+// post gets new records again. Without it, the accounts, API keys and partners leave
+// the cluster's `recovery_tasks`.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+func (c *Raw) ConfirmRestore(ctx context.Context, params *ConfirmRestoreParams, body ConfirmRestoreJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewConfirmRestoreRequest(c.Server, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -20441,6 +20555,59 @@ func NewGetClusterRequest(server string) (*http.Request, error) {
 	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
 	if err != nil {
 		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewConfirmRestoreRequest calls the generic ConfirmRestore builder with application/json body
+func NewConfirmRestoreRequest(server string, params *ConfirmRestoreParams, body ConfirmRestoreJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewConfirmRestoreRequestWithBody(server, params, "application/json", bodyReader)
+}
+
+// NewConfirmRestoreRequestWithBody constructs an http.Request for the ConfirmRestore method, with any body, and a specified content type
+func NewConfirmRestoreRequestWithBody(server string, params *ConfirmRestoreParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/cluster/confirmations")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
 	}
 
 	return req, nil
@@ -28337,6 +28504,28 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/cluster (the `GetCluster` operationId).
 	GetClusterWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetClusterResponse, error)
 
+	// ConfirmRestoreWithBodyWithResponse Confirm an edge post, or the accounts and keys, after a restore
+	//
+	// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+	// post gets new records again. Without it, the accounts, API keys and partners leave
+	// the cluster's `recovery_tasks`.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+	ConfirmRestoreWithBodyWithResponse(ctx context.Context, params *ConfirmRestoreParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConfirmRestoreResponse, error)
+
+	// ConfirmRestoreWithResponse Confirm an edge post, or the accounts and keys, after a restore
+	//
+	// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+	// post gets new records again. Without it, the accounts, API keys and partners leave
+	// the cluster's `recovery_tasks`.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+	ConfirmRestoreWithResponse(ctx context.Context, params *ConfirmRestoreParams, body ConfirmRestoreJSONRequestBody, reqEditors ...RequestEditorFn) (*ConfirmRestoreResponse, error)
+
 	// MoveHomeWithBodyWithResponse Tell an edge post where its home is reached
 	//
 	// For a home whose nodes have other addresses now. Its keys stay as they are, so no other cluster can take its place. Asked of the edge post itself; any other cluster answers 409 `no_edge_post`.
@@ -32153,6 +32342,47 @@ func (r GetClusterResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r GetClusterResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ConfirmRestoreResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Written
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ConfirmRestoreResponse) GetJSON200() *Written {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ConfirmRestoreResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ConfirmRestoreResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ConfirmRestoreResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ConfirmRestoreResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -38624,6 +38854,40 @@ func (c *ClientWithResponses) GetClusterWithResponse(ctx context.Context, reqEdi
 	return ParseGetClusterResponse(rsp)
 }
 
+// ConfirmRestoreWithBodyWithResponse Confirm an edge post, or the accounts and keys, after a restore
+//
+// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+// post gets new records again. Without it, the accounts, API keys and partners leave
+// the cluster's `recovery_tasks`.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+func (c *ClientWithResponses) ConfirmRestoreWithBodyWithResponse(ctx context.Context, params *ConfirmRestoreParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConfirmRestoreResponse, error) {
+	rsp, err := c.ConfirmRestoreWithBody(ctx, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseConfirmRestoreResponse(rsp)
+}
+
+// ConfirmRestoreWithResponse Confirm an edge post, or the accounts and keys, after a restore
+//
+// A backup or a snapshot does not know who was shut out after it. With `post`, that edge
+// post gets new records again. Without it, the accounts, API keys and partners leave
+// the cluster's `recovery_tasks`.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
+func (c *ClientWithResponses) ConfirmRestoreWithResponse(ctx context.Context, params *ConfirmRestoreParams, body ConfirmRestoreJSONRequestBody, reqEditors ...RequestEditorFn) (*ConfirmRestoreResponse, error) {
+	rsp, err := c.ConfirmRestore(ctx, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseConfirmRestoreResponse(rsp)
+}
+
 // MoveHomeWithBodyWithResponse Tell an edge post where its home is reached
 //
 // For a home whose nodes have other addresses now. Its keys stay as they are, so no other cluster can take its place. Asked of the edge post itself; any other cluster answers 409 `no_edge_post`.
@@ -43206,6 +43470,32 @@ func ParseGetClusterResponse(rsp *http.Response) (*GetClusterResponse, error) {
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest ClusterStatus
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseConfirmRestoreResponse parses an HTTP response from a ConfirmRestoreWithResponse call
+func ParseConfirmRestoreResponse(rsp *http.Response) (*ConfirmRestoreResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ConfirmRestoreResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Written
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

@@ -2691,6 +2691,9 @@ type Adjudication struct {
 	Place ChangePlace `json:"place"`
 	Post  string      `json:"post,omitempty,omitzero"`
 
+	// PredatesRestore The record is undecided and of a search before the last restore, which may have lost its decision.
+	PredatesRestore bool `json:"predates_restore,omitempty,omitzero"`
+
 	// QueryId Of the search; its audit event is on `node`.
 	QueryId string `json:"query_id"`
 
@@ -3633,6 +3636,9 @@ type ClusterStatus struct {
 	// Reader The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.
 	Reader int `json:"reader,omitempty,omitzero"`
 
+	// RecoveryTasks For administrators: what a restore, a snapshot or a recovery has left to do, and the posts in quarantine.
+	RecoveryTasks []TheftTask `json:"recovery_tasks,omitempty,omitzero"`
+
 	// Replication How replication does on this node, counted since it started.
 	Replication Replication `json:"replication,omitempty,omitzero"`
 
@@ -4034,6 +4040,9 @@ type EdgePost struct {
 	// ClockInDoubt The post distrusted its own clock when it last asked this node.
 	ClockInDoubt bool `json:"clock_in_doubt,omitempty,omitzero"`
 
+	// InQuarantine It refused the list when it last asked this node, so `records` and `verified_size` do not say what it holds.
+	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
+
 	// InvitationEndsAt Of an invited post.
 	InvitationEndsAt time.Time `json:"invitation_ends_at,omitempty,omitzero"`
 	JoinedAt         time.Time `json:"joined_at,omitempty,omitzero"`
@@ -4052,6 +4061,9 @@ type EdgePost struct {
 	// Size Steps of the feed.
 	Size  int64         `json:"size"`
 	State EdgePostState `json:"state"`
+
+	// Unconfirmed Since a restore it gets no new records, until somebody confirms it.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 
 	// VerifiedSize Steps that the post had when it last asked this node, less one for each record that it lacks.
 	VerifiedSize int64 `json:"verified_size"`
@@ -5099,6 +5111,9 @@ type GoneEntry struct {
 	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
 	Reason string `json:"reason,omitempty,omitzero"`
 
+	// Returned The entry came back after a restore without its source. It is `unsure`, since it may be of another list.
+	Returned bool `json:"returned,omitempty,omitzero"`
+
 	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
@@ -5216,6 +5231,9 @@ type Home struct {
 
 	// Supervisors How many accounts the home has appointed to decide here.
 	Supervisors int `json:"supervisors,omitempty,omitzero"`
+
+	// Unconfirmed It was restored, and sends no new records until somebody there confirms this post.
+	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
 // HomeInput defines model for HomeInput.
@@ -7682,6 +7700,12 @@ type ReportWritten struct {
 	Warnings *[]Warning `json:"warnings,omitempty"`
 }
 
+// RestoreConfirmation defines model for RestoreConfirmation.
+type RestoreConfirmation struct {
+	Post   string `json:"post,omitempty,omitzero"`
+	Reason string `json:"reason"`
+}
+
 // ReturnedList defines model for ReturnedList.
 type ReturnedList struct {
 	Items []ReturnedRecord `json:"items"`
@@ -8274,6 +8298,9 @@ type TextIndexState string
 
 // Theft defines model for Theft.
 type Theft struct {
+	// Changes Only in the answer to a report: what anybody changed in the list while the thief of a node could.
+	Changes []TheftChange `json:"changes,omitempty,omitzero"`
+
 	// DisabledAccounts Logins of administrators who were made since then.
 	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
 
@@ -8287,6 +8314,20 @@ type Theft struct {
 	RevokedKeys []string    `json:"revoked_keys,omitempty,omitzero"`
 	Since       time.Time   `json:"since,omitempty,omitzero"`
 	Tasks       []TheftTask `json:"tasks"`
+}
+
+// TheftChange defines model for TheftChange.
+type TheftChange struct {
+	At time.Time `json:"at"`
+
+	// By A login, or the id of an API key. It is not kept for reported documents.
+	By string `json:"by,omitempty,omitzero"`
+
+	// Op As in the history of an entry, or `erase`.
+	Op string `json:"op"`
+
+	// Record The id of an entry or a reported document.
+	Record string `json:"record"`
 }
 
 // TheftReport defines model for TheftReport.
@@ -9003,6 +9044,12 @@ type ListClearancesParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+}
+
+// ConfirmRestoreParams defines parameters for ConfirmRestore.
+type ConfirmRestoreParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
 // TransferLeadershipParams defines parameters for TransferLeadership.
@@ -9844,6 +9891,9 @@ type ReadChipJSONRequestBody = ChipInput
 // ConfirmClockJSONRequestBody defines body for ConfirmClock for application/json ContentType.
 type ConfirmClockJSONRequestBody = ClockConfirmation
 
+// ConfirmRestoreJSONRequestBody defines body for ConfirmRestore for application/json ContentType.
+type ConfirmRestoreJSONRequestBody = RestoreConfirmation
+
 // MoveHomeJSONRequestBody defines body for MoveHome for application/json ContentType.
 type MoveHomeJSONRequestBody = HomeInput
 
@@ -10173,6 +10223,9 @@ type ServerInterface interface {
 	// GetCluster The cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx echo.Context) error
+	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+	// (POST /v1/cluster/confirmations)
+	ConfirmRestore(ctx echo.Context, params ConfirmRestoreParams) error
 	// MoveHome Tell an edge post where its home is reached
 	// (PUT /v1/cluster/home)
 	MoveHome(ctx echo.Context) error
@@ -11265,6 +11318,35 @@ func (w *ServerInterfaceWrapper) GetCluster(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.GetCluster(ctx)
+	return err
+}
+
+// ConfirmRestore converts echo context to params.
+func (w *ServerInterfaceWrapper) ConfirmRestore(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ConfirmRestoreParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ConfirmRestore(ctx, params)
 	return err
 }
 
@@ -14775,6 +14857,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/clock", wrapper.GetClock, options.OperationMiddlewares["getClock"]...)
 	router.POST(options.BaseURL+"/v1/clock/confirm", wrapper.ConfirmClock, options.OperationMiddlewares["confirmClock"]...)
 	router.GET(options.BaseURL+"/v1/cluster", wrapper.GetCluster, options.OperationMiddlewares["getCluster"]...)
+	router.POST(options.BaseURL+"/v1/cluster/confirmations", wrapper.ConfirmRestore, options.OperationMiddlewares["confirmRestore"]...)
 	router.PUT(options.BaseURL+"/v1/cluster/home", wrapper.MoveHome, options.OperationMiddlewares["moveHome"]...)
 	router.GET(options.BaseURL+"/v1/cluster/keys", wrapper.GetDataKeys, options.OperationMiddlewares["getDataKeys"]...)
 	router.POST(options.BaseURL+"/v1/cluster/keys", wrapper.RotateDataKey, options.OperationMiddlewares["rotateDataKey"]...)
@@ -15647,6 +15730,29 @@ type GetClusterResponseObject interface {
 type GetCluster200JSONResponse ClusterStatus
 
 func (response GetCluster200JSONResponse) VisitGetClusterResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type ConfirmRestoreRequestObject struct {
+	Params ConfirmRestoreParams
+	Body   *ConfirmRestoreJSONRequestBody
+}
+
+type ConfirmRestoreResponseObject interface {
+	VisitConfirmRestoreResponse(w http.ResponseWriter) error
+}
+
+type ConfirmRestore200JSONResponse Written
+
+func (response ConfirmRestore200JSONResponse) VisitConfirmRestoreResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -18809,6 +18915,9 @@ type StrictServerInterface interface {
 	// GetCluster The cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx context.Context, request GetClusterRequestObject) (GetClusterResponseObject, error)
+	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+	// (POST /v1/cluster/confirmations)
+	ConfirmRestore(ctx context.Context, request ConfirmRestoreRequestObject) (ConfirmRestoreResponseObject, error)
 	// MoveHome Tell an edge post where its home is reached
 	// (PUT /v1/cluster/home)
 	MoveHome(ctx context.Context, request MoveHomeRequestObject) (MoveHomeResponseObject, error)
@@ -20320,6 +20429,54 @@ func (sh *strictHandler) GetCluster(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(GetClusterResponseObject); ok {
 		return validResponse.VisitGetClusterResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ConfirmRestore operation middleware
+func (sh *strictHandler) ConfirmRestore(ctx echo.Context, params ConfirmRestoreParams) error {
+	var request ConfirmRestoreRequestObject
+
+	request.Params = params
+
+	var body ConfirmRestoreJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ConfirmRestore(ctx.Request().Context(), request.(ConfirmRestoreRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ConfirmRestore")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ConfirmRestoreResponseObject); ok {
+		return validResponse.VisitConfirmRestoreResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -113,16 +113,10 @@ func copyBodies(l *Leaf, e *watchlist.Entry, r *watchlist.ReportedDocument) ([][
 // gives the checkpoint and for each bucket its records; those that are elided have an id and a
 // hash. What is refused is a *Rejection.
 func (h HandIn) Open(id ID, keys []string, lost, now uint64) (Checkpoint, [][]Change, error) {
-	text, _, err := openNote(h.Checkpoint, keys)
-	if err != nil {
-		return Checkpoint{}, nil, err
-	}
-	c, err := parseCheckpoint(text)
+	c, err := h.OpenCheckpoint(id, keys)
 	switch {
 	case err != nil:
 		return c, nil, err
-	case c.Feed != id:
-		return c, nil, reject(WrongFeed, "")
 	case c.Epoch < lost || c.Epoch >= now:
 		return c, nil, reject(OldEpoch, "what is handed in is of another epoch")
 	}
@@ -133,6 +127,19 @@ func (h HandIn) Open(id ID, keys []string, lost, now uint64) (Checkpoint, [][]Ch
 		}
 	}
 	return c, out, nil
+}
+
+// OpenCheckpoint verifies that one of keys has signed the checkpoint for this feed. What is refused is a *Rejection.
+func (h HandIn) OpenCheckpoint(id ID, keys []string) (Checkpoint, error) {
+	text, _, err := openNote(h.Checkpoint, keys)
+	if err != nil {
+		return Checkpoint{}, err
+	}
+	c, err := parseCheckpoint(text)
+	if err == nil && c.Feed != id {
+		err = reject(WrongFeed, "")
+	}
+	return c, err
 }
 
 func (b HeldBucket) open(id ID, state []byte) ([]Change, error) {

@@ -31,10 +31,13 @@ var errInsatiable = errors.New("the partner asks again and again for what it has
 
 // offers says in a question for news that this cluster can hand in what it holds.
 func (f *follower) offers(k *kept) string {
-	if !k.agrees() || len(k.Note) == 0 || f.keeps == k.r.Epoch {
+	verified := *k
+	verified.Quarantine = registry.ReceivedMark{} // What was verified before a quarantine can still be given back.
+	if !verified.agrees() || len(k.Note) == 0 || f.keeps == k.r.Epoch {
 		return ""
 	}
-	return "&held=1"
+	head, _ := k.r.HeadCheckpoint()
+	return fmt.Sprintf("&held=1&index=%d", head.Index)
 }
 
 // handIn gives the origin what it has lost of its own feed. An origin that refuses it is

@@ -72,13 +72,17 @@ func (f *follower) orders() string {
 	return "&orders=" + own.Mark()
 }
 
-// describePost says in a question for news how many of the home's records cannot be found here, and whether the clock is in doubt.
+// describePost says in a question for news how many of the home's records cannot be found here, whether the clock is in doubt,
+// and whether the feed is in quarantine.
 func (f *follower) describePost(k *kept) (query string) {
 	if lacks := k.Live - k.Entries - k.Reports - k.Revoked; f.home && lacks > 0 {
 		query = fmt.Sprintf("&lacks=%d", lacks)
 	}
 	if _, trusted := f.in.c.Clock(); f.home && !trusted {
 		query += "&doubt=1"
+	}
+	if f.home && k.Quarantine.Reason != "" {
+		query += "&quarantine=1"
 	}
 	return query
 }
@@ -107,10 +111,11 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 			return err
 		}
 	}
-	hasSameAccess := bytes.Equal(own.Between, want.Between) && slices.Equal(own.Accounts, want.Accounts)
+	hasSameAccess := bytes.Equal(own.Between, want.Between) && slices.Equal(own.Accounts, want.Accounts) &&
+		own.UnconfirmedAt == want.UnconfirmedAt
 	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !hasSameAccess {
 		err := f.change(ctx, func(h *watchlist.Home) {
-			h.Accounts = want.Accounts
+			h.Accounts, h.UnconfirmedAt = want.Accounts, want.UnconfirmedAt
 			h.Rules, h.Between, h.FaceSearch = want.Rules, want.Between, watchlist.FaceSearch{}
 			if want.FacesOff {
 				h.FaceSearch = watchlist.FaceSearch{Off: true, By: f.in.actor, Reason: cmp.Or(want.Reason, "as at home")}

@@ -2,6 +2,7 @@ package feedserve
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -30,7 +31,10 @@ func lacks(f *registry.Feed, epoch, from uint64) bool {
 
 // remains tells a recipient what is left here of the feed: the number of leaves (8 bytes)
 // and the table of bucket hashes.
-func remains(_ *request, n *moment) (answer, error) {
+func (s *Server) remains(r *request, n *moment) (answer, error) {
+	if s.held(r.to).owesProof.Load() {
+		return answer{body: append(binary.BigEndian.AppendUint64(nil, 0), n.m.live.Table()...)}, nil
+	}
 	if n.f.Lost == nil || n.f.Fork == nil {
 		return answer{}, errBadRequest
 	}
@@ -38,13 +42,16 @@ func remains(_ *request, n *moment) (answer, error) {
 }
 
 // serveHandIn takes what a recipient holds beyond what is left here.
-func (s *Server) serveHandIn(w http.ResponseWriter, req *http.Request, g guest, _ *held) error {
+func (s *Server) serveHandIn(w http.ResponseWriter, req *http.Request, g guest, in *held) error {
 	b, err := io.ReadAll(http.MaxBytesReader(w, req.Body, feed.MaxHandIn))
 	if err != nil {
 		return errBadRequest
 	}
 	h, err := feed.DecodeHandIn(b)
-	if err == nil {
+	if err == nil && in.owesProof.Load() {
+		// The recipient hands in anew, once it can be told what is left.
+		err = cmp.Or(s.takeProof(req.Context(), g.to, h), error(errUnfinished))
+	} else if err == nil {
 		b, err = s.handedIn(req.Context(), g.to, h)
 	}
 	if feed.ReasonOf(err) != "" {
@@ -123,14 +130,9 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 	if n.f.Lost == nil || n.f.Fork == nil {
 		return nil, errBadRequest
 	}
-	b, err := n.border()
+	keys, err := n.listOwnKeys()
 	if err != nil {
 		return nil, err
-	}
-	// A key that was revoked has signed nothing that comes back.
-	var keys []string
-	for _, s := range b.Signers {
-		keys = append(keys, s.Verifier)
 	}
 	c, buckets, err := h.Open(n.f.ID, keys, n.f.Fork.Epoch, n.f.Epoch)
 	if err != nil {
@@ -159,6 +161,15 @@ func (n *moment) back(h feed.HandIn, log *slog.Logger) ([]command.TakeBack, erro
 		list[i].AsOf, list[i].PolicyLost = c.Issued, n.hasLostPolicy(&c)
 	}
 	return list, nil
+}
+
+// listOwnKeys returns the online keys in force. A key that was revoked has signed nothing that comes back.
+func (n *moment) listOwnKeys() (keys []string, _ error) {
+	b, err := n.border()
+	for _, s := range b.Signers {
+		keys = append(keys, s.Verifier)
+	}
+	return keys, err
 }
 
 // hasLostPolicy reports whether a partner's checkpoint follows a sharing policy that was set after the state that is left.

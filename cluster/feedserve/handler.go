@@ -71,7 +71,7 @@ func (s *Server) handler() http.Handler {
 		"state/frontier": frontier,
 		"state/table":    stateTable,
 		"state/buckets":  buckets,
-		"remains":        remains,
+		"remains":        s.remains,
 		"witness/proof":  headsProof,
 		"disclosures":    disclosures,
 		"lost":           s.lost,
@@ -154,7 +154,7 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 			h.Set("Vigie-Lost", "1")
 		}
 		if g.post != nil {
-			h.Set("Vigie-Orders", s.mark(g.post.Name, n.f.BodyVersion()))
+			h.Set("Vigie-Orders", s.mark(&n.f))
 			s.tellTime(h)
 			if n.f.Walk == "" {
 				h.Set("Vigie-Lists", s.lists(n.v))
@@ -305,7 +305,10 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 	}
 	s.note(r.to, epoch, from)
 	if r.post != nil {
-		s.notePost(r.to, r.number("lacks"), r.q.Has("doubt"))
+		s.notePost(r.to, r.number("lacks"), r.q.Has("doubt"), r.q.Has("quarantine"))
+	}
+	if err := s.checkHistory(ctx, r); err != nil {
+		return err
 	}
 	patient, cancel := context.WithTimeout(ctx, min(patience, maxWait))
 	defer cancel()
@@ -328,7 +331,7 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		if err != nil || f.Size > from || f.Epoch != epoch || patience <= 0 {
 			return err
 		}
-		if r.post != nil && orders != "" && orders != s.mark(r.post.Name, f.BodyVersion()) {
+		if r.post != nil && orders != "" && orders != s.mark(&f) {
 			return nil
 		}
 		if r.post != nil && r.q.Has("records") && r.q.Get("records") != s.markRecords(r.post, f.Epoch) {

@@ -33,6 +33,8 @@ type Orders struct {
 	// Accounts are those of the post's accounts that the home has appointed or disabled. A post that would refuse this field has
 	// reported no accounts, and so never gets it.
 	Accounts []watchlist.PostAccount `cbor:"6,keyasint,omitempty"`
+	// UnconfirmedAt is as in watchlist.Home. Only a post that reads feed.BodiesV4 gets it.
+	UnconfirmedAt int64 `cbor:"7,keyasint,omitempty"`
 }
 
 // OrderedCalibration names a calibration; its file is fetched like a photo.
@@ -58,7 +60,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	case !errors.Is(err, watchlist.ErrNotFound):
 		return Orders{}, err
 	}
-	o := Orders{Accounts: h.Accounts}
+	o := Orders{Accounts: h.Accounts, UnconfirmedAt: h.UnconfirmedAt}
 	if f.Off {
 		o.FacesOff, o.Reason = true, f.Reason
 	}
@@ -119,15 +121,19 @@ func (o Orders) Mark() string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// readOrders gives the orders for a post that reads a version of the bodies. A post that gets no objects would refuse rules
+// readOrders gives the orders for the post of a feed. A post that gets no objects would refuse rules
 // that name them.
-func (s *Server) readOrders(post string, bodies uint8) (Orders, error) {
-	p, err := s.cfg.Registry.EdgePost(post)
+func (s *Server) readOrders(f *registry.Feed) (Orders, error) {
+	p, err := s.cfg.Registry.EdgePost(f.ID.Post())
 	if err != nil {
 		return Orders{}, err
 	}
 	o, err := OrdersOf(s.cfg.Registry, "")
 	o.Accounts = registry.ListAccountOrders(p.Accounts)
+	bodies := f.BodyVersion()
+	if bodies >= feed.BodiesV4 {
+		o.UnconfirmedAt = f.UnconfirmedAt
+	}
 	if err != nil || bodies >= feed.BodiesV3 || len(o.Between) == 0 {
 		return o, err
 	}
@@ -139,8 +145,8 @@ func (s *Server) readOrders(post string, bodies uint8) (Orders, error) {
 }
 
 // mark is that of this cluster's orders, "" where they can't be read.
-func (s *Server) mark(post string, bodies uint8) string {
-	o, err := s.readOrders(post, bodies)
+func (s *Server) mark(f *registry.Feed) string {
+	o, err := s.readOrders(f)
 	if err != nil {
 		s.cfg.Logger.Warn("what holds for edge posts can't be read", "error", err)
 		return ""
@@ -198,7 +204,7 @@ func (s *Server) serveOrders(w http.ResponseWriter, req *http.Request) {
 		if err != nil {
 			return nil, err
 		}
-		o, err := s.readOrders(g.post.Name, f.BodyVersion())
+		o, err := s.readOrders(&f)
 		if err != nil {
 			return nil, err
 		}

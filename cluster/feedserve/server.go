@@ -75,7 +75,7 @@ type Config struct {
 	// leaves.
 	Disclosed func(ctx context.Context, to watchlist.Country, part string) error
 	// TakenBack, if set, is told of the records that a recipient (feed.ID.To) gave back after a
-	// loss, and of what became of each: c is a command.TakeBack or a command.PhotosBack.
+	// loss, and of what became of each: c is a command.TakeBack, a command.PhotosBack or a command.StateRestored.
 	TakenBack func(ctx context.Context, to string, c command.Body, r command.Result) error
 	// Held gives a photo that a node of this cluster has, Keep stores one on a majority of
 	// the voters. Without them the photos of records that come back are not asked for.
@@ -96,6 +96,8 @@ type Config struct {
 	SmallPhoto func(ctx context.Context, e watchlist.EntryID, f watchlist.Face) ([]byte, error)
 	// Refused, if set, completes and writes the audit event for something that was not accepted from a recipient.
 	Refused func(ctx context.Context, to string, e watchlist.AuditEvent) error
+	// CatchUp returns once this node has applied all that is committed. Without it, a rollback is not noticed.
+	CatchUp func(context.Context) error
 }
 
 // Server answers partners and edge posts. It is safe for concurrent use.
@@ -104,6 +106,9 @@ type Server struct {
 	codec *feed.Codec
 	web   *http.Server
 	began time.Time
+	// firstIndex and firstTime are the raft index and the node's time when the server was made.
+	firstIndex uint64
+	firstTime  time.Time
 
 	attempts atomic.Uint64
 	tail     recordsTail
@@ -128,6 +133,8 @@ type held struct {
 	referralWaits chan struct{}
 	// attempts paces the records of refused requests.
 	attempts rate.Sometimes
+	// owesProof tells that the recipient was asked to hand in only to prove a rollback.
+	owesProof atomic.Bool
 	// photo is what has come of one that is handed in.
 	photo incoming
 	// rest drops the mirror when nobody has asked for mirrorLife.
@@ -195,6 +202,8 @@ type Contact struct {
 	// Lacks counts the records of those leaves that an edge post cannot find, and ClockInDoubt is what it says of its own time.
 	Lacks        uint64
 	ClockInDoubt bool
+	// InQuarantine tells that an edge post says that it refuses the feed.
+	InQuarantine bool
 }
 
 // New makes a Server; Serve begins to answer.
@@ -204,6 +213,10 @@ func New(cfg Config) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{cfg: cfg, codec: codec, began: time.Now(), feeds: map[string]*held{}, seen: map[string]Contact{}}
+	if cfg.CatchUp != nil {
+		s.firstIndex, _, _ = cfg.Registry.Position()
+		s.firstTime, _ = s.Clock()
+	}
 	s.web = &http.Server{
 		Handler: s.guard(s.handler()), ConnContext: trackConnection,
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: maxWait + 10*time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 8 << 10,
@@ -302,21 +315,21 @@ func (s *Server) note(to string, epoch, size uint64) {
 	defer s.mu.Unlock()
 	k := s.seen[to]
 	if k.Epoch != epoch {
-		k.Held = 0
+		k.Held, k.Another = 0, false
 	}
 	k.At, k.Size, k.Epoch = time.Now(), size, epoch
 	s.seen[to] = k
 }
 
 // notePost notes what an edge post says of its copy and its clock.
-func (s *Server) notePost(to string, lacks uint64, inDoubt bool) {
+func (s *Server) notePost(to string, lacks uint64, inDoubt, inQuarantine bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	k := s.seen[to]
 	if inDoubt && !k.ClockInDoubt {
 		s.cfg.Logger.Warn("an edge post's clock is in doubt: see 'vigie status' there", "event", "post_clock_in_doubt", "post", to)
 	}
-	k.Lacks, k.ClockInDoubt = lacks, inDoubt
+	k.Lacks, k.ClockInDoubt, k.InQuarantine = lacks, inDoubt, inQuarantine
 	s.seen[to] = k
 }
 

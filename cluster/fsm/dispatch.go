@@ -140,6 +140,10 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.feedsLost()
 	case command.FeedResume:
 		return s.resumeFeed(body.To)
+	case command.StateRestored:
+		return s.noteRestored(body)
+	case command.RestoreConfirm:
+		return s.confirmRestored(body.Post)
 	case command.LogsLost:
 		return command.Result{Code: command.OK}, s.tx.AddFormerLogs(body.Logs...)
 	case command.TakeBack:

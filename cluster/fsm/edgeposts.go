@@ -169,6 +169,7 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 			return command.Result{}, err
 		}
 		old.Accounts = h.Accounts
+		old.UnconfirmedAt = h.UnconfirmedAt
 		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true

@@ -112,6 +112,8 @@ type record struct {
 	anew bool
 	// unchanged: it is only looked at again, and says what it said at its last leaf.
 	unchanged bool
+	// isSuccessor means that an entry which the recipient holds is merged into this one.
+	isSuccessor bool
 }
 
 func (r record) id() string {
@@ -166,8 +168,16 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+	if !known {
+		if isWithheld, err := s.isWithheld(f, r); err != nil || isWithheld {
+			return false, err
+		}
+	}
 	var last *feed.Last
 	if old.Live() {
+		if err := s.publishSuccessor(f, r.entry); err != nil {
+			return false, err
+		}
 		last = &feed.Last{Revision: old.Leaf.Revision, Groups: old.Leaf.Groups, Extras: old.Extras}
 		if r.anew || !r.unchanged && watchlist.EntryID(r.id()).Origin() != s.setup.origin.Country {
 			last.Groups = 0 // a partner may show more or less of the same revision

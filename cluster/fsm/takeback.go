@@ -87,6 +87,9 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 	if lost.Unclear += c.Unclear; c.Size > 0 {
 		lost.Size, lost.At, lost.AsOf = c.Size, s.now, max(lost.AsOf, c.AsOf)
 	}
+	if f.UnconfirmedAt != 0 && lost.AsOf > f.Lost.AsOf {
+		s.open(f) // The post keeps the partners' records that it held by then.
+	}
 	f.Lost, f.changed = &lost, true
 	return out, nil
 }

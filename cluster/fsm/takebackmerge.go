@@ -112,10 +112,15 @@ func (s *step) mergeCopy(f *outFeed, got record, fill func(*returning) bool) (co
 	if code == command.Exists && released {
 		code = command.OK
 	}
-	if code == command.Exists && x.mark.Own && f.Country == "" {
+	if code == command.Exists && x.mark.Own && f.Country == "" && f.UnconfirmedAt == 0 {
 		return code, nil
 	}
-	return code, s.storeReturning(x)
+	if err := s.storeReturning(x); err != nil || f.UnconfirmedAt == 0 {
+		return code, err
+	}
+	// The record was withheld from the post until its mark was stored.
+	_, err = s.publishTo(f, record{entry: x.entry, report: x.report})
+	return code, err
 }
 
 // mergeReport takes a recipient's copy of a reported document back.

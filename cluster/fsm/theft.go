@@ -40,6 +40,11 @@ func (s *step) openTheft(r command.TheftReport) (command.Result, error) {
 		if old := c.Theft; old != nil && old.Done[watchlist.TheftFinished] == 0 &&
 			old.Machine == t.Machine && old.Node == t.Node && old.IsPost == t.IsPost {
 			old.Since = cmp.Or(t.Since, old.Since)
+			if t.Since > 0 && old.Done[watchlist.TheftCredentials] > 0 && s.hasLifecycle() {
+				if err := s.shutOutNewcomers(old); err != nil {
+					return command.Result{}, err
+				}
+			}
 			return command.Result{Code: command.OK, Case: c.ID}, s.tx.PutCase(c)
 		}
 	}
@@ -95,21 +100,88 @@ func (s *step) advanceTheft(a command.TheftAdvance) (command.Result, error) {
 // exposeAccounts marks every password as one to change, ends the sessions that the machine may know, and disables the
 // administrators who were made while the thief had it. The oldest administrator and the one who reports stay, so nobody is locked out.
 func (s *step) exposeAccounts(t *watchlist.Theft) error {
-	users, err := s.tx.Users()
+	users, oldest, err := s.listUsersByAge()
 	if err != nil {
 		return err
 	}
-	slices.SortStableFunc(users, func(a, b watchlist.User) int { return cmp.Compare(a.CreatedAt, b.CreatedAt) })
-	oldest := slices.IndexFunc(users, func(u watchlist.User) bool { return u.Administers() })
 	for i, u := range users {
 		u.PasswordExposed = u.PasswordHash != ""
 		if err := cmp.Or(s.tx.PutUser(u), s.endExposedSessions(t, &u)); err != nil {
 			return err
 		}
-		if u.Role == watchlist.RoleAdministrator && !u.Disabled && t.Since > 0 && u.CreatedAt >= t.Since && i != oldest &&
-			string(u.ID) != t.By {
-			u.Disabled, t.Accounts = true, append(t.Accounts, u.ID)
-			if _, err := s.userPut(u, false); err != nil {
+		if i == oldest {
+			continue
+		}
+		if err := s.disableIfSuspect(t, u); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// listUsersByAge returns the accounts, the oldest first, and the place of the oldest administrator.
+func (s *step) listUsersByAge() (users []watchlist.User, oldest int, err error) {
+	users, err = s.tx.Users()
+	slices.SortStableFunc(users, func(a, b watchlist.User) int { return cmp.Compare(a.CreatedAt, b.CreatedAt) })
+	return users, slices.IndexFunc(users, func(u watchlist.User) bool { return u.Administers() }), err
+}
+
+// disableIfSuspect disables an administrator whom the thief may have made.
+func (s *step) disableIfSuspect(t *watchlist.Theft, u watchlist.User) error {
+	if u.Role != watchlist.RoleAdministrator || u.Disabled || t.Since == 0 || u.CreatedAt < t.Since || string(u.ID) == t.By {
+		return nil
+	}
+	u.Disabled, t.Accounts = true, append(t.Accounts, u.ID)
+	_, err := s.userPut(u, false)
+	return err
+}
+
+// shutOutNewcomers applies a time that was given after the credentials had been ended. It disables the administrators who were made in
+// between, and ends the keys and invitations that they may have made since. An account that somebody has enabled again stays.
+func (s *step) shutOutNewcomers(t *watchlist.Theft) error {
+	users, oldest, err := s.listUsersByAge()
+	if err != nil {
+		return err
+	}
+	before := len(t.Accounts)
+	for i, u := range users {
+		isSpared := i == oldest || string(u.ID) == s.env.Actor || slices.Contains(t.Accounts, u.ID)
+		if isSpared || u.CreatedAt > t.Done[watchlist.TheftCredentials] {
+			continue
+		}
+		if err := s.disableIfSuspect(t, u); err != nil {
+			return err
+		}
+	}
+	if len(t.Accounts) == before {
+		return nil
+	}
+	for _, id := range t.Accounts[before:] {
+		if err := s.revokeKeysMadeBy(t, string(id)); err != nil {
+			return err
+		}
+	}
+	return s.endInvitations()
+}
+
+// revokeKeysMadeBy revokes the keys that an account or a key has made, and those that were made with them.
+func (s *step) revokeKeysMadeBy(t *watchlist.Theft, maker string) error {
+	keys, err := s.tx.APIKeys()
+	if err != nil {
+		return err
+	}
+	for makers := []string{maker}; len(makers) > 0; makers = makers[1:] {
+		for i, k := range keys {
+			if k.By != makers[0] {
+				continue
+			}
+			keys[i].By = "" // Each key is visited once.
+			makers = append(makers, string(k.ID))
+			if k.Revoked {
+				continue
+			}
+			k.Revoked, t.Keys = true, append(t.Keys, k.ID)
+			if _, err := s.apiKeyPut(k); err != nil {
 				return err
 			}
 		}

@@ -129,6 +129,8 @@ func decodeCluster(b bucket, r Record) (key []byte, err error) {
 		_, err = decodeAs[watchlist.FaceSearch](b, r)
 	case bytes.Equal(r.Key, keyFormerLogs):
 		_, err = decodeAs[[]command.FormerLog](b, r)
+	case bytes.Equal(r.Key, keyRestoration):
+		_, err = decodeAs[Restoration](b, r)
 	case bytes.Equal(r.Key, keyReader):
 		_, err = decodeAs[uint16](b, r)
 	case !bytes.Equal(r.Key, keyClock) || len(r.Value) != 8:

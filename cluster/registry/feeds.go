@@ -55,6 +55,9 @@ type Feed struct {
 	// changed, in stamped time. Both are 0 until the first change; see BodyVersion.
 	Bodies   uint8 `cbor:"31,keyasint,omitempty"`
 	BodiesAt int64 `cbor:"32,keyasint,omitempty"`
+	// UnconfirmedAt is the stamped time of the restore since which an edge post gets no new records. It is 0 once a person has confirmed
+	// the post.
+	UnconfirmedAt int64 `cbor:"33,keyasint,omitempty"`
 }
 
 // BodyVersion is the version of the bodies that the feed is published in.

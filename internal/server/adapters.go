@@ -247,11 +247,13 @@ func (a edgeAdapter) EdgePosts() ([]api.EdgePostStatus, error) {
 		}
 		f := &feeds[at]
 		out[i].Records, out[i].Size = f.Live, f.Size
+		out[i].Unconfirmed = f.UnconfirmedAt != 0
 		if c, ok := a.server.Seen(f.ID.To()); ok {
 			// Each record that the post lacks is a step that it has to fetch again.
 			out[i].Asked, out[i].Verified = c.At, c.Size-min(c.Lacks, c.Size)
 			out[i].Records -= min(c.Lacks, f.Live)
 			out[i].ClockInDoubt = c.ClockInDoubt
+			out[i].InQuarantine = refusesFeed(c, f)
 		}
 	}
 	return out, nil

@@ -43,11 +43,12 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 	},
 	"another_history": {
 		"PARTNER holds a history that this country never signed",
-		"somebody else has an online key: 'vigie country --help' says how to revoke it",
+		"unless this cluster was put back to a snapshot, somebody else has an online key: 'vigie country --help' says how to revoke it",
 	},
 	"lost_history": {
 		"PARTNER holds steps that this cluster has lost, and refuses what it says",
-		"vigie country new-epoch --reason TEXT",
+		"a sole voter takes them back by itself within minutes; otherwise back this node up and restore that backup. " +
+			"'vigie country new-epoch' would give them up",
 	},
 	"held_back": {
 		"since the restore or recovery, the list could take records from PARTNER, so it gets nothing new, not even withdrawals",

@@ -24,6 +24,7 @@ func (s *server) openFeeds(context.Context) (err error) {
 	s.partners, err = feedserve.New(feedserve.Config{
 		Registry:    s.node.Registry(),
 		Wait:        s.node.WaitIndex,
+		CatchUp:     s.node.Linearizable,
 		Propose:     s.node.Propose,
 		Clock:       s.node.TrustedTime,
 		Fetch:       s.node.Fetch,
@@ -97,6 +98,9 @@ func (a feedAuditor) recordBackfill(ctx context.Context, to string, body command
 	if p, ok := body.(command.PhotosBack); ok {
 		return a.recordPhotos(ctx, to, &p, r)
 	}
+	if _, ok := body.(command.StateRestored); ok {
+		return a.recordRollback(ctx, to, r)
+	}
 	c, ok := body.(command.TakeBack)
 	if !ok {
 		return nil
@@ -140,6 +144,15 @@ func (a feedAuditor) recordBackfill(ctx context.Context, to string, body command
 		}
 	}
 	return nil
+}
+
+// recordRollback records that a recipient has proved that this node went back in time.
+func (a feedAuditor) recordRollback(ctx context.Context, to string, r command.Result) error {
+	_, err := a.node.Audit().Append(ctx, watchlist.AuditEvent{
+		Kind: watchlist.AuditCluster, Operation: "restoreBackup", Principal: string(watchlist.RoleNode), Outcome: "ok", Index: r.Index,
+		Reason: "the node was put back to a snapshot: what this log held after that snapshot is lost", Changes: []string{"proved_by=" + to},
+	})
+	return err
 }
 
 // recordPhotos records the entries whose photos came back.

@@ -52,6 +52,7 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 	if h := a.node.Home(); h != nil {
 		out.Home = &api.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
 		out.Home.Supervisors = countSupervisors(a.node.Registry(), h)
+		out.Home.Unconfirmed = h.UnconfirmedAt != 0
 		out.Home.PhotosHeld, out.Home.PhotosMissing = a.node.PhotoCopies().Count()
 	}
 	if f, err := a.node.FaceSearch(); err == nil {

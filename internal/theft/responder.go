@@ -35,7 +35,8 @@ type Responder struct {
 	Federation Federation
 	Log        *slog.Logger
 
-	known atomic.Pointer[[]watchlist.Case]
+	known   atomic.Pointer[[]watchlist.Case]
+	changes changeCache
 }
 
 // Run follows up thefts while this node leads, until ctx ends.
@@ -99,6 +100,9 @@ func (r *Responder) advance(ctx context.Context, id watchlist.CaseID) error {
 		}
 		step := findOpenStep(c.Theft)
 		if step == "" {
+			if c.ClosedAt == 0 {
+				return nil // Closing the incident is a task.
+			}
 			if tasks, err := r.ListTasks(&c); err != nil || len(tasks) > 0 {
 				return err
 			}

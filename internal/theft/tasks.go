@@ -25,6 +25,11 @@ var instructions = map[string]string{
 	"webhooks": "Within a day, run 'vigie hit webhook rotate NAME' and give the receiver that secret in place of the old one: %s.",
 	"since":    "Nothing that it sent is marked yet. Say when it was last in your hands: 'vigie cluster stolen %s --since TIME'.",
 	"records":  "These records are marked, since the thief may have made them. Check each with 'vigie hit show ID': %s.",
+	"withdrawn": "These entries and documents were withdrawn or erased while the thief had the machine. Add anew those that nobody of " +
+		"yours took off: %s.",
+	"changed": "These entries and documents were added or changed while the thief had the machine. " +
+		"Check each with 'vigie entry history ID'; 'vigie cluster stolen NAME' lists all: %s.",
+	"backup": "Make a backup now. Restoring an earlier one would undo this report about %s.",
 	"newcomers": "These accounts, keys, nodes and posts were made while the thief had the machine. Remove those you don't know, " +
 		"and report such a node as stolen too: %s.",
 	"other_secrets": "Revoke officers' API keys that were used at %s, and replace the identity provider's client secret and any password " +
@@ -34,7 +39,7 @@ var instructions = map[string]string{
 	"post_accounts": "Whoever had an account at %s must change that password wherever else they use it.",
 	"notify": "The thief can read the list. Tell the partners, and within 72 hours the data protection authority: " +
 		"'vigie incident add %s notified TEXT'.",
-	"close": "When the checks above are done, make a backup and close the incident: 'vigie incident add %s closed TEXT'.",
+	"close": "When the checks above are done, make another backup and close the incident: 'vigie incident add %s closed TEXT'.",
 }
 
 type taskList []watchlist.Task
@@ -63,6 +68,10 @@ func (r *Responder) ListTasks(c *watchlist.Case) ([]watchlist.Task, error) {
 	}
 	if c.ClosedAt > 0 {
 		return tasks, nil
+	}
+	tasks.add("backup", t.Machine)
+	if err := r.addChangeTasks(&tasks, c); err != nil {
+		return nil, err
 	}
 	if err := r.addPostsTask(&tasks, t); err != nil {
 		return nil, err
@@ -129,14 +138,15 @@ func (r *Responder) addReviewTasks(tasks *taskList, t *watchlist.Theft) error {
 	keys, errKeys := reg.APIKeys()
 	members, errMembers := reg.Members()
 	posts, errPosts := reg.EdgePosts()
-	isNew := func(at int64) bool { return at >= t.Since && at <= t.Done[watchlist.TheftCredentials] }
+	exposed, errWindow := r.findWindow(t)
+	isNew := exposed.contains
 	tasks.add("newcomers", slices.Concat(
 		pick(members, func(m watchlist.Member) (string, bool) { return m.Name, isNew(m.JoinedAt) }),
 		pick(posts, func(p watchlist.EdgePost) (string, bool) { return p.Name, p.RemovedAt == 0 && isNew(p.AddedAt) }),
 		pick(keys, func(k watchlist.APIKey) (string, bool) { return string(k.ID), !k.Revoked && isNew(k.CreatedAt) }),
 		pick(users, func(u watchlist.User) (string, bool) { return u.Login, !u.Disabled && isNew(u.CreatedAt) }),
 	)...)
-	return errors.Join(errUsers, errKeys, errMembers, errPosts)
+	return errors.Join(errUsers, errKeys, errMembers, errPosts, errWindow)
 }
 
 // pick returns the names of the items that name chooses.

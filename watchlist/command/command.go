@@ -106,6 +106,9 @@ const (
 	KindHomeRekey     Kind = 144
 	KindEdgePostLate  Kind = 145
 
+	KindStateRestored  Kind = 152
+	KindRestoreConfirm Kind = 153
+
 	KindPostAccountPut     Kind = 160
 	KindPostAccountsReport Kind = 165
 	KindHomeNotes          Kind = 166

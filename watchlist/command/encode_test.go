@@ -112,6 +112,10 @@ func samples() map[string]command.Envelope {
 	bodies["take_back_photos"] = command.TakeBack{Feed: "SEN/partner/MLI/0123456789abcdef", Size: 5, Photos: true}
 	bodies["feed_resume"] = command.FeedResume{To: "MLI"}
 	bodies["logs_lost"] = command.LogsLost{Logs: []command.FormerLog{{Node: "n1", Name: "dakar", Until: 2, Backup: 1}}}
+	bodies["state_restored"] = command.StateRestored{Rollback: &command.Rollback{
+		Feed: "f", IfEpoch: 1, Epoch: 2, Forks: []command.FeedFork{{Feed: "f", Size: 3, Root: []byte{4}}},
+	}}
+	bodies["restore_confirm"] = command.RestoreConfirm{Post: "kidira"}
 	bodies["feeds_lost"] = command.FeedsLost{}
 	bodies["take_back"] = command.TakeBack{
 		Feed: "SEN/partner/MLI/0123456789abcdef", Entries: []command.ReturnedEntry{{Entry: e, Groups: 3}}, Ended: []watchlist.EntryID{e.ID}, Unclear: 4, Size: 5,

@@ -66,6 +66,8 @@ var kinds = map[Kind]kindInfo{
 	KindHomePut:             {decodeAs[HomePut], 3},
 	KindFeedResume:          {decodeAs[FeedResume], RecoveryReader},
 	KindLogsLost:            {decodeAs[LogsLost], RecoveryReader},
+	KindStateRestored:       {decodeAs[StateRestored], LifecycleReader},
+	KindRestoreConfirm:      {decodeAs[RestoreConfirm], LifecycleReader},
 	KindFeedsLost:           {decodeAs[FeedsLost], FeedsReader},
 	KindTakeBack:            {decodeAs[TakeBack], FeedsReader},
 	KindHeadsSeen:           {decodeAs[HeadsSeen], FeedsReader},
@@ -158,6 +160,8 @@ func (EdgePostDrop) Kind() Kind        { return KindEdgePostDrop }
 func (HomePut) Kind() Kind             { return KindHomePut }
 func (FeedResume) Kind() Kind          { return KindFeedResume }
 func (LogsLost) Kind() Kind            { return KindLogsLost }
+func (StateRestored) Kind() Kind       { return KindStateRestored }
+func (RestoreConfirm) Kind() Kind      { return KindRestoreConfirm }
 func (FeedsLost) Kind() Kind           { return KindFeedsLost }
 func (TakeBack) Kind() Kind            { return KindTakeBack }
 func (HeadsSeen) Kind() Kind           { return KindHeadsSeen }

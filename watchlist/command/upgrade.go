@@ -24,7 +24,7 @@ func fieldsReader(b Body) uint16 {
 		return v.Version
 	case HomePut:
 		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader),
-			since(v.Home.Stolen, TheftsReader), since(len(v.Home.Accounts) > 0, LifecycleReader))
+			since(v.Home.Stolen, TheftsReader), since(len(v.Home.Accounts) > 0 || v.Home.UnconfirmedAt != 0, LifecycleReader))
 	case KeySwitch:
 		return since(len(v.Replaces) > 0, AuthorityReader)
 	case UserPut:

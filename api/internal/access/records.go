@@ -24,6 +24,8 @@ type Records struct {
 	// Thefts and Local may be nil.
 	Thefts backend.Thefts
 	Local  backend.LocalRecords
+	// Recovery may be nil.
+	Recovery backend.Recovery
 }
 
 // AboutDocumentDetail explains the refusal of an action that needs a record on an entry.
@@ -48,6 +50,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out.Instruction = wire.InstructionOut(next)
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
 	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
+	out.PredatesRestore = rs.predatesRestore(&a)
 	if rs.Thefts != nil {
 		out.StolenMachine = rs.Thefts.FindStolenSender(&a)
 	}
@@ -144,4 +147,13 @@ func (rs *Records) Find(ctx context.Context, id string) (watchlist.Adjudication,
 		return watchlist.Adjudication{}, watchlist.ErrNotFound
 	}
 	return a, err
+}
+
+// predatesRestore reports whether an undecided record is of a search before the last restore, which may have lost its decision.
+func (rs *Records) predatesRestore(a *watchlist.Adjudication) bool {
+	if rs.Recovery == nil || a.DecidedAt != 0 {
+		return false
+	}
+	restored, err := rs.Recovery.RestoredAt()
+	return err == nil && a.Encounter.At < restored
 }

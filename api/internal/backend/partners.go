@@ -183,6 +183,8 @@ type EdgePostStatus struct {
 	Asked                   time.Time
 	// ClockInDoubt is what the post then said of its own clock.
 	ClockInDoubt bool
+	// Unconfirmed and InQuarantine are as in the contract.
+	Unconfirmed, InQuarantine bool
 }
 
 // HomeStatus is the cluster that an edge post follows.
@@ -191,6 +193,8 @@ type HomeStatus struct {
 	Addresses []string
 	// Linked is true if the home answered the last request.
 	Linked, Removed bool
+	// Unconfirmed is true while a restored home withholds new records.
+	Unconfirmed bool
 	// Supervisors counts the accounts that may decide here.
 	Supervisors int
 	// PhotosHeld and PhotosMissing count the listed photos of which the post has, and still lacks, a small copy.

@@ -8,6 +8,14 @@ type UnsettledLister interface {
 	Unsettled() ([]UnsettledRecipient, error)
 }
 
+// Recovery knows what a loss has left to do. A Losses may implement it.
+type Recovery interface {
+	// RestoredAt returns when the cluster last went back to an earlier state, in Unix milliseconds, or 0.
+	RestoredAt() (int64, error)
+	// ListRecoveryTasks returns what people must still do.
+	ListRecoveryTasks() ([]watchlist.Task, error)
+}
+
 // UnsettledRecipient is as in the contract.
 type UnsettledRecipient struct {
 	Recipient, Cause string

@@ -19,3 +19,9 @@ type ServedPosts interface {
 	// ListNodePosts returns the posts that the members' configurations name.
 	ListNodePosts() ([]string, error)
 }
+
+// TheftChanges knows what a thief may have done to the list. A Thefts may implement it.
+type TheftChanges interface {
+	// ListChanges returns what was changed while the thief could write, the oldest first.
+	ListChanges(*watchlist.Case) ([]watchlist.RecordChange, error)
+}

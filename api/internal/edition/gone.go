@@ -43,7 +43,7 @@ func listGone(lines, members []*person, shared map[watchlist.EntryID]bool, isExc
 		switch {
 		case g.Reason == "", isAbsent && isExcerpt:
 			continue
-		case shared[id], isAbsent && doubtsAbsence:
+		case shared[id], e.entry.HasLostSource, isAbsent && doubtsAbsence:
 			g.Reason = listfile.GoneUnsure
 		case g.Reason == listfile.GoneClosed:
 			g.Kind = findKind(byEntry[id], byName)

@@ -19,13 +19,17 @@ type Stored struct {
 	IsWithdrawn bool
 	// IsMerged marks a merged entry as it is now, and IsPart one of the entries that it was made of. They have the same ID.
 	IsMerged, IsPart bool
+	// LacksCreation marks an entry that does not tell how it was made. HasLostSource marks such an entry that came back after a
+	// restore, and so may belong to any list.
+	LacksCreation, HasLostSource bool
 }
 
 // Summarise returns what Recognise needs of an entry that has not ended, and of its parts if it was merged.
 func Summarise(e *watchlist.Entry, parts []watchlist.MergedPart) []*Stored {
-	creation, _ := e.Created()
+	creation, hasCreation := e.Created()
 	all := []*Stored{{
 		Identity: listfile.IdentityOf(e), ID: e.ID, Revision: e.Revision, Source: e.Source, Batch: creation.Batch, IsMerged: len(parts) > 0,
+		LacksCreation: !hasCreation,
 	}}
 	for _, p := range parts {
 		all = append(all, &Stored{
@@ -93,6 +97,9 @@ func Recognise(
 				Relation: relate(l, e, name, listed[e.entry.ID]),
 			})
 		}
+	}
+	if name != "" {
+		members = append(members, filter(live, func(e *person) bool { return e.entry.HasLostSource })...)
 	}
 	return matches, listGone(lines, members, shared, isExcerpt)
 }

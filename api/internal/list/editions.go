@@ -3,6 +3,7 @@ package list
 import (
 	"context"
 	"maps"
+	"math"
 	"slices"
 	"time"
 
@@ -37,6 +38,9 @@ func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, n
 	if err != nil {
 		return out, err
 	}
+	if err := h.markLostSources(own.live); err != nil {
+		return out, err
+	}
 	names := map[string]bool{}
 	for _, s := range own.live {
 		if s.Source.Format == watchlist.SourceOffice {
@@ -54,6 +58,22 @@ func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, n
 		return gen.ListMatch(m)
 	})
 	return out, nil
+}
+
+// markLostSources marks the entries that exist only as a post or a partner gave them back. No copy names an entry's list.
+func (h *Importer) markLostSources(live []*edition.Stored) error {
+	if h.Losses == nil {
+		return nil
+	}
+	returned, _, err := h.Losses.Returned("", math.MaxInt)
+	isReturned := map[watchlist.EntryID]bool{}
+	for _, r := range returned {
+		isReturned[watchlist.EntryID(r.ID)] = true
+	}
+	for _, s := range live {
+		s.HasLostSource = isReturned[s.ID] && s.LacksCreation && s.Source == watchlist.Source{}
+	}
+	return err
 }
 
 // patchEntry returns a stored entry with what a line of a newer edition states.

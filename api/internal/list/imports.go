@@ -33,6 +33,7 @@ type Importer struct {
 	Blobs    backend.Blobs
 	Holders  backend.DocumentHolders
 	Editions backend.EditionNotes
+	Losses   backend.Losses
 }
 
 // ImportEntries writes the lines of one request of a batch.

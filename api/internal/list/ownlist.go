@@ -111,7 +111,7 @@ func goneOut(g edition.Gone) gen.GoneEntry {
 	source := cmp.Or(g.Source, watchlist.Source{Format: watchlist.SourceOffice, ID: cmp.Or(string(g.Batch), string(g.ID))})
 	return gen.GoneEntry{
 		EntryId: string(g.ID), Source: wire.SourceOut(source), Name: g.Name, Birth: g.Birth, Reason: g.Reason,
-		Kind: gen.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged,
+		Kind: gen.EndKind(g.Kind), Merged: g.IsPart || g.IsMerged, Returned: g.HasLostSource,
 	}
 }
 

@@ -33,7 +33,8 @@ type Handler struct {
 	AccountList  backend.AccountLister
 	Statistics   backend.Statistician
 	EdgePosts    backend.EdgePosts
-	// Thefts may be nil.
+	// Recovery and Thefts may be nil.
+	Recovery    backend.Recovery
 	Thefts      backend.Thefts
 	SessionLife time.Duration
 
@@ -55,6 +56,10 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		return nil, err
 	}
 	thefts, err := h.listOpenThefts(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	recovery, err := h.listRecoveryTasks(request.CallOf(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +102,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
 		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
-		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags,
+		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
 	}, nil
 }
 
@@ -367,7 +372,7 @@ func homeOut(h *backend.HomeStatus) gen.Home {
 		return gen.Home{}
 	}
 	return gen.Home{
-		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed,
+		Post: h.Post, Addresses: h.Addresses, Linked: h.Linked, Removed: h.Removed, Unconfirmed: h.Unconfirmed,
 		Supervisors: h.Supervisors, PhotosHeld: h.PhotosHeld, PhotosMissing: h.PhotosMissing,
 	}
 }

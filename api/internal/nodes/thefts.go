@@ -53,7 +53,28 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 		return nil, err
 	}
 	out, err := h.describeTheft(incident)
+	if err != nil {
+		return nil, err
+	}
+	out.Changes, err = h.listChanges(incident)
 	return gen.ReportTheft200JSONResponse(out), err
+}
+
+// listChanges returns the changes that the thief may have made, with logins in place of the ids of accounts.
+func (h *Handler) listChanges(incident *watchlist.Case) ([]gen.TheftChange, error) {
+	lister, ok := h.Thefts.(backend.TheftChanges)
+	if !ok {
+		return nil, nil
+	}
+	changes, errChanges := lister.ListChanges(incident)
+	users, errUsers := h.AccountList.Users()
+	logins := map[string]string{}
+	for _, u := range users {
+		logins[string(u.ID)] = u.Login
+	}
+	return wire.MapOrNil(changes, func(c watchlist.RecordChange) gen.TheftChange {
+		return gen.TheftChange{Record: c.Record, Op: c.Op, By: cmp.Or(logins[c.By], c.By), At: wire.TimeAt(c.At)}
+	}), errors.Join(errChanges, errUsers)
 }
 
 // checkPosts refuses a post that has never had a key, because a mistyped name would revoke nothing.

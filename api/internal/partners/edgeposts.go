@@ -29,6 +29,7 @@ func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		Name: p.Name, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt),
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
 		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
+		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine,
 	}
 	if len(p.Accounts) > 0 {
 		out.Accounts = new(wire.Map(p.Accounts, postAccountOut))

@@ -155,6 +155,9 @@ func (s *Service) AdjustStamp(st *watchlist.ListStamp) {
 	})
 	st.Partners = append(st.Partners, s.relayedAges()...)
 	st.AgeMillis = max(st.AgeMillis, age)
+	if since := s.home().UnconfirmedAt; since != 0 {
+		st.AgeMillis = max(st.AgeMillis, s.Now().UnixMilli()-since) // Nobody who was listed since then is found here.
+	}
 	st.Connected = st.Connected && s.puller.Linked() && heardLately(s.Replica.FSM.Received(), own, s.Now())
 }
 

@@ -192,6 +192,7 @@ func TestE2ECountryKeysAtPost(t *testing.T) {
 	o.join()
 	o.until("the list", func() bool { return o.finds(wanted) })
 	thief := serveStolenCopy(t, o.home, stolen)
+	thief.ok("cluster", "confirm", "--post", "kidira", "--reason", "the thief wants it served")
 	thief.ok("entry", "withdraw", o.entries[wanted], "--reason", "a friend")
 	var forged client.EntryWritten
 	file := writeFile(t, filepath.Join(t.TempDir(), "entry.json"), []byte(exampleEntry(t)))

@@ -48,6 +48,7 @@ func TestE2EEdgePostHomeRestored(t *testing.T) {
 			return strings.Contains(list, given.Id) && strings.Contains(list, o.entries[watched])
 		})
 		restored.has(restored.ok("hit", "show", given.Id), "kidira/")
+		restored.has(restored.ok("hit", "list"), "FROM BEFORE A RESTORE")
 		o.until("the note", func() bool {
 			return strings.Count(string(readFile(t, o.post.LogFile(0))), "home_told_again") == times
 		})

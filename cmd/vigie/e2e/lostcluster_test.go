@@ -30,11 +30,16 @@ type disaster struct {
 
 const grantToMali = "grants:\n  - partner: MLI\n    groups: [identity, documents]\n    reports: true\ncaveats: []\n"
 
-func newDisaster(t *testing.T) *disaster {
+func newDisaster(t *testing.T) *disaster { return newDisasterWith(t, "") }
+
+// newDisasterWith runs the post and the partner on another program, unless binary is "".
+func newDisasterWith(t *testing.T, binary string) *disaster {
 	t.Helper()
 	d := &disaster{outpost: newOutpost(t), maliLink: newLink(t)}
 	d.maliLink.to(d.served)
-	d.mali = startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
+	d.opt.Binary = binary
+	listening := map[string]string{"listen.partners": "127.0.0.1:0"}
+	d.mali = startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: listening, Binary: binary})
 	d.maliV = newCLI(t, d.mali)
 	first, _ := countrySetup(t, d.home)
 	d.countryKey = filepath.Join(filepath.Dir(first), "country.key")
@@ -137,6 +142,7 @@ func TestE2ELostCluster(t *testing.T) {
 				d.reconnect(v, who)
 			}
 			d.waitMaliFollows(v)
+			v.ok("cluster", "confirm", "--post", "kidira", "--reason", "still ours")
 			var last client.EntryWritten
 			file := writeFile(t, filepath.Join(t.TempDir(), "entry.json"), []byte(exampleEntry(t)))
 			must(t, json.Unmarshal([]byte(v.ok("entry", "add", file, "--json")), &last))

@@ -88,7 +88,7 @@ func TestE2ELostEnd(t *testing.T) {
 		t.Errorf("what came back: %+v", l)
 	}
 	v.has(v.ok("partner", "show", "MLI"), "came back on", "3 records as signed, 1 photos, 1 taken off the list")
-	v.has(v.ok("country", "returned"), later, "write anew: case", photographed, "enrol anew: 1 photos", gone, "suspended", "MLI")
+	v.has(v.ok("country", "returned"), later, "write anew: case", photographed, "nobody gave back (1)", gone, "suspended", "MLI")
 	v.has(v.ok("entry", "get", changed), "SPECIMENCHANGE")
 	v.has(v.ok("entry", "get", gone), "suspended")
 	v.has(v.ok("audit", "list", "--newest", "--json"), "takeBack", later, "missing=case", "off_list", `"photo"`)

@@ -24,7 +24,7 @@ type operator struct {
 }
 
 var (
-	placeholder   = regexp.MustCompile(`\b(LOGIN|URL|NAME|SINCE|INCIDENT|PHRASE|TODAY|KEYFILE)\b`)
+	placeholder   = regexp.MustCompile(`\b(LOGIN|URL|NAME|SINCE|INCIDENT|PHRASE|TODAY|KEYFILE|ADDRESS|FINGERPRINT)\b`)
 	printedPhrase = regexp.MustCompile(`--confirm ['"]([^'"]+)['"]`)
 	printedCase   = regexp.MustCompile(`I-\d{4}-\d{4}`)
 )

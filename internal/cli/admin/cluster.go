@@ -81,7 +81,7 @@ no way back but 'remove'.`,
 		},
 	}
 	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove,
-		promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env), stolenCmd(env))
+		promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env), stolenCmd(env), confirmRestoreCmd(env))
 	cmd.Aliases = []string{"node"}
 	return env.WithLinkFlags(cmd)
 }

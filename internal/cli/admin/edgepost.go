@@ -74,7 +74,11 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 					if x.ClockInDoubt {
 						asked += ", CLOCK IN DOUBT: see 'vigie status' there"
 					}
-					cli.Row(w, x.Name, string(x.State), fmt.Sprint(x.Records), behind, asked)
+					state, records := string(x.State), fmt.Sprint(x.Records)
+					if x.InQuarantine {
+						state, records, behind = "IN QUARANTINE", "-", "-"
+					}
+					cli.Row(w, x.Name, state, records, behind, asked)
 				}
 				writePostAccounts(w, list.Items)
 				writePostAdvice(w, list.Items)
@@ -87,6 +91,9 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 func writePostAdvice(w io.Writer, posts []client.EdgePost) {
 	for _, p := range posts {
 		warnOfNoSupervisor(w, p)
+		if p.Unconfirmed {
+			cli.Rowf(w, "%s gets NO NEW ENTRIES since the restore: 'vigie status' says how to confirm it.", p.Name)
+		}
 		if p.LacksKeys {
 			cli.Rowf(w, "%s has not taken the new keys. It does when it next asks; on an older release, upgrade it first. "+
 				"If it has a link and this stays, remove it and set it up anew.", p.Name)

@@ -103,6 +103,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	if f := st.FaceSearch; f.Reason != "" && !f.On {
 		cli.Rowf(w, "FACE SEARCH IS OFF since %s: %s. 'vigie cluster face-search on' ends that.", cli.FormatTime(f.Since), f.Reason)
 	}
+	writeRecovery(w, st)
 	for i := range st.Thefts {
 		writeTheftTasks(w, &st.Thefts[i])
 	}

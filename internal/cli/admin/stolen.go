@@ -26,6 +26,9 @@ the sessions that the node may know. Sign in at another node first, to keep your
 A node serves its node.post, the post in its name (rosso-1: rosso), and those for which it has
 lately answered a tenth of the searches. The other posts with live keys are listed for you.
 
+For a node it lists what was changed in the list since --since, and disables the administrators
+who were made since. Run it again to give or correct that time.
+
 The cluster goes on by itself if you are interrupted, and running it again does no harm.
 It ends with what people must still do; 'vigie status' shows that until it is done.`,
 		Example: "  vigie cluster stolen rosso-1 --since 12h\n  vigie cluster stolen kidira --since 2026-11-22T18:00:00Z",
@@ -81,6 +84,12 @@ func writeTheft(w io.Writer, t *client.Theft) {
 	}
 	if len(t.DisabledAccounts) > 0 {
 		cli.Rowf(w, "Disabled, since the thief may have made them: %s.", strings.Join(t.DisabledAccounts, ", "))
+	}
+	if len(t.Changes) > 0 {
+		cli.Head(w, "CHANGED SINCE THE THEFT", "HOW", "WHEN", "BY")
+	}
+	for _, c := range t.Changes {
+		cli.Row(w, c.Record, c.Op, cli.FormatTime(c.At), cli.Dash(c.By))
 	}
 	writeTheftTasks(w, t)
 }

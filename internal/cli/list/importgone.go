@@ -30,6 +30,8 @@ func (g *goneEntry) explain() string {
 	switch {
 	case g.Withdrawn:
 		return "withdrawn"
+	case g.Returned:
+		return "came back after a restore without its list, so it stays: if it was on this list, use 'vigie entry withdraw'"
 	case !g.isSure() && g.Merged:
 		return "merged, so it stays: if no other row or list wants the person, use 'vigie entry withdraw'"
 	case !g.isSure():

@@ -49,6 +49,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	for _, flag := range st.ServiceFlags {
 		d.warn("services", "'vigie user edit LOGIN --service NAME', or 'vigie partner policy set'", "%s", flag.Advice.En)
 	}
+	d.checkRecovery(st)
 	d.checkCalibration(ctx, c)
 	d.checkCalendar(st)
 	d.checkDisks(st)

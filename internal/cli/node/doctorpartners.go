@@ -25,3 +25,13 @@ func (d *doctor) checkPartners(ctx context.Context, c *client.Client) {
 		}
 	}
 }
+
+// checkRecovery repeats what a loss has left to do, and names the posts that refuse the list.
+func (d *doctor) checkRecovery(st *client.ClusterStatus) {
+	if h := st.Home; h.Unconfirmed && !h.Removed {
+		d.warn("recovery", "at home: 'vigie cluster confirm --post "+h.Post+" --reason TEXT'", "this post gets no new entries")
+	}
+	for _, task := range st.RecoveryTasks {
+		d.warn("recovery", "'vigie status' lists this until it is done", "%s", task.Detail)
+	}
+}

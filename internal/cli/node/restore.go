@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"vigie/cluster"
 	"vigie/cluster/backup"
+	"vigie/cluster/registry"
 	"vigie/internal/cli"
 	"vigie/internal/config"
 	"vigie/internal/hint"
@@ -28,6 +30,9 @@ What was written after the backup is lost. The new audit log begins with the res
 the old one lies in DATA_DIR/audit-before, its key beside the node's ('vigie audit verify
 --dir'), and logs of earlier restores inside it. Passwords and API keys of the old cluster
 work; an API key for you is written into the context file, as 'vigie init' does.
+
+Whoever was shut out after the backup is back, so the posts, partners, accounts and keys are
+listed. An edge post gets no new entries before 'vigie cluster confirm --post NAME'.
 
 A backup whose time lies ahead of this machine's clock needs --today. Its time is then set
 back, as by 'vigie clock reset'.`
@@ -48,6 +53,8 @@ type restoreOutput struct {
 	ContextFile   string    `json:"context_file"`
 
 	Clock *cluster.ClockPlan `json:"clock_reset,omitempty"`
+	// Admitted names everybody to whom the backup gives access.
+	Admitted *registry.Admitted `json:"brought_back"`
 
 	created     bool // created reports that a configuration with default values was written.
 	contextFlag string
@@ -145,7 +152,7 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	}
 	out := &restoreOutput{
 		ClusterID: res.Cluster, NodeID: string(res.Node), FromCluster: m.Cluster, Taken: m.Taken, Current: m.Current,
-		Index: res.Index, Entries: res.Entries, Clock: res.Clock,
+		Index: res.Index, Entries: res.Entries, Clock: res.Clock, Admitted: res.Admitted,
 		ConfigFile: c.Path(), DataDir: c.Node.DataDir,
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
@@ -168,13 +175,25 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	}
 	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
+	writeAdmitted(w, out.Admitted)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	if out.created {
 		cli.Row(w, "  "+adviceRestoreConfig)
 	}
 	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
+	cli.Row(w, "  vigie status"+out.contextFlag, "what to check and confirm; until then, edge posts get no new entries")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
 	cli.Row(w, "  vigie country returned"+out.contextFlag,
 		"what partner countries and edge posts give back, once they come: entries and photos written after the backup")
+}
+
+// writeAdmitted lists who has access again.
+func writeAdmitted(w io.Writer, a *registry.Admitted) {
+	cli.Row(w, "")
+	cli.Row(w, "Brought back, even if stolen, disabled or revoked after the backup:")
+	cli.Row(w, "  edge posts", cli.Dash(strings.Join(a.Posts, ", ")))
+	cli.Row(w, "  partners", cli.Dash(strings.Join(a.Partners, ", ")))
+	cli.Row(w, "  accounts", cli.Dash(strings.Join(a.Accounts, ", ")))
+	cli.Row(w, "  API keys", cli.Dash(strings.Join(a.Keys, ", ")))
 }

@@ -329,7 +329,8 @@ func countryEpochCmd(env *cli.Env) *cobra.Command {
 also how a cluster looks that lost the end of its history. 'vigie
 partner status' shows it. In a new epoch they take this cluster's word again, once the
 offline key has signed for it: 'vigie country request', 'sign', 'install'. 'vigie restore'
-and 'vigie recover' open a new epoch by themselves.`,
+and 'vigie recover' open a new epoch by themselves, and so does a sole voter that was put
+back to a snapshot. Those take back what partners and posts hold. This command gives it up.`,
 		Example: "  vigie country new-epoch --reason 'the list was put back by hand after the fire in Tambacounda'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := fetchCountryStatus(env, cmd)

@@ -107,7 +107,7 @@ func describeSending(f client.PartnerSending) string {
 	case f.AnotherHistory:
 		return "HOLDS A HISTORY THAT THIS COUNTRY NEVER SIGNED: somebody else has an online key. 'vigie country --help' says how to revoke it"
 	case f.Ahead:
-		return "holds steps that this cluster has lost, and refuses what it says: 'vigie country new-epoch'"
+		return "holds steps that this cluster has lost, and refuses what it says"
 	case !f.Certified:
 		return "no certificate is good for it: 'vigie country show'"
 	case f.Unfinished:

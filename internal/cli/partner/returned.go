@@ -56,7 +56,7 @@ func describeReturned(r *client.ReturnedRecord) string {
 		words = append(words, "write anew: "+cli.Join(r.Missing))
 	}
 	if r.LostPhotos > 0 {
-		words = append(words, fmt.Sprintf("enrol anew: %d photos that nobody has who came", r.LostPhotos))
+		words = append(words, fmt.Sprintf("enrol anew: photos that nobody gave back (%d)", r.LostPhotos))
 	}
 	if len(r.Leaves) > 0 {
 		words = append(words, "no longer shown to "+strings.Join(r.Leaves, ", ")+": check the sharing policy")
@@ -80,7 +80,7 @@ func writeUnsettled(w io.Writer, u *client.UnsettledRecipient) {
 	case "would_lose":
 		cli.Row(w, u.Recipient+" holds records that are off the list because another partner had lost them. Decide on each.")
 	case "no_answer":
-		cli.Row(w, u.Recipient+" has not answered yet with what it holds.")
+		cli.Row(w, u.Recipient+" has not answered yet with what it holds. If this cluster has a new address, see 'vigie status'.")
 	}
 	if len(u.Unread) > 0 {
 		cli.Row(w, u.Recipient+" holds records that could not be recovered: "+strings.Join(u.Unread, " "))
@@ -101,8 +101,8 @@ func countryResumeCmd(env *cli.Env) *cobra.Command {
 		Use: "resume COUNTRY", Short: "After a loss: serve a partner the list as it is now",
 		Args: cli.ExactArgs(1, "a country code, such as MLI, or post/NAME"),
 		Long: `Read 'vigie country returned' first. The partner loses the records that it has not given
-back, and gets what the sharing policy in force shows it. An edge post is always served:
-post/NAME only ends the wait for its answer.`,
+back, and gets what the sharing policy in force shows it. For an edge post,
+post/NAME only ends the wait for its answer; 'vigie cluster confirm' gives it new entries.`,
 		Example: "  vigie country resume MLI --reason 'the sharing policy is as before the fire'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in.Recipient = args[0]

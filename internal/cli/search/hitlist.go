@@ -71,6 +71,9 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	if a.StolenMachine != "" {
 		out += l.Text(", FROM A STOLEN MACHINE")
 	}
+	if a.PredatesRestore {
+		out += l.Text(", FROM BEFORE A RESTORE: may be decided already")
+	}
 	if a.Conflict != "" {
 		out += l.Text(", CONFLICT")
 	}

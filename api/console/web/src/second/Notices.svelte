@@ -56,6 +56,7 @@
     {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   </div>
 {/if}
+{#if record.predates_restore}<p class="problem"><span aria-hidden="true">▲</span> {t('record.restored')}</p>{/if}
 {#if record.stolen_machine}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>
 {/if}

@@ -37,6 +37,7 @@
     group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),
     a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
+    a.predates_restore && t('record.restored'),
     a.attention === 'dismissed' && t('attention.dismissed'),
     a.instruction?.order === 'act' && !a.follow_ups?.length && t('follow.missing'),
     ...(waits ? [a.awaits && t('queue.awaits'), now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),

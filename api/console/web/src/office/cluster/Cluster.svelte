@@ -19,6 +19,7 @@
   import Member from './Member.svelte'
   import Posts from './Posts.svelte'
   import Safety from './Safety.svelte'
+  import Recovery from './Recovery.svelte'
   import Stolen from './Stolen.svelte'
   import Thefts from './Thefts.svelte'
   import Token from './Token.svelte'
@@ -51,6 +52,7 @@
   <Shown of={cluster}>
     {#snippet children(c)}
       <Thefts thefts={c.thefts} changed={() => cluster.look()} />
+      <Recovery tasks={c.recovery_tasks} changed={() => cluster.look()} />
       <Notices notices={c.exports} />
       {#if c.quorum && !c.home}
         <p class={c.quorum.answering > c.quorum.needed ? 'fine' : 'problem'}><span aria-hidden="true">{c.quorum.answering > c.quorum.needed ? '✓' : '▲'}</span>

@@ -13,6 +13,7 @@
     <p class="problem">{t('home.removed')}</p>
   {:else}
     <p class:problem={!home.linked}>{t(link)}</p>
+    {#if home.unconfirmed}<p class="problem">{t('home.unconfirmed')}</p>{/if}
     {#if home.supervisors}<p>{t('home.supervisors', { n: home.supervisors })}</p>{:else}<p class="problem">{t('home.nobody')}</p>{/if}
     <p>{t('home.photos', { n: home.photos_held ?? 0 })}</p>
     {#if home.photos_missing}<p class="problem">{t('home.photos.missing', { n: home.photos_missing })}</p>{/if}

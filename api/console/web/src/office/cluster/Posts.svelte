@@ -54,7 +54,7 @@
           {#if p.lacks_keys}<span class="note">▲ {t('post.keys')}</span>{/if}
           {#if p.late_findings}<span class="note">▲ {t('post.late', { n: p.late_findings })}</span>{/if}
         </td>
-        <td>{p.state === 'joined' ? number(p.size - p.verified_size) : '–'}</td>
+        <td>{p.state === 'joined' && !p.in_quarantine ? number(p.size - p.verified_size) : '–'}</td>
         <td>{p.asked_at ? moment(p.asked_at) : '–'}</td>
         <td class="act">
           {#if p.state !== 'removed'}

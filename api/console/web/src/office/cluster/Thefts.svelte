@@ -7,7 +7,7 @@
   let { thefts = [], changed }: { thefts?: Schemas['Theft'][]; changed: () => unknown } = $props()
   const codes = [
     'under_way', 'member_away', 'offline_signature', 'partner_keys', 'post_keys', 'authority', 'passwords', 'webhooks', 'since',
-    'records', 'newcomers', 'other_posts', 'other_secrets', 'post_accounts', 'notify', 'close',
+    'records', 'newcomers', 'other_posts', 'other_secrets', 'post_accounts', 'notify', 'close', 'backup', 'withdrawn', 'changed',
   ] as const
 
   function describeTask({ code, subject = '', detail }: Schemas['TheftTask']): string {

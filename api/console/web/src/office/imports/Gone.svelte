@@ -77,7 +77,11 @@
       <li>
         <a href={to('entries', entry.entry_id)}><bdi>{entry.name ?? entry.source.id}</bdi></a>
         {entry.birth && date(entry.birth)} ·
-        {entry.merged && entry.reason === 'unsure' ? leaving('leaving.merged') : word('gone', findState(entry))}
+        {#if entry.returned}
+          {leaving('leaving.returned')}
+        {:else}
+          {entry.merged && entry.reason === 'unsure' ? leaving('leaving.merged') : word('gone', findState(entry))}
+        {/if}
         {@render consequences(entry)}
       </li>
     {/each}

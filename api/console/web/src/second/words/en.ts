@@ -89,6 +89,7 @@ const en: Words = {
   'record.back': 'All leads',
   'record.title': '{post}, {time}',
   'record.stolen': 'May come from the thief of {name}: check before acting',
+  'record.restored': 'From before a restore: may be decided already',
   'record.discreet': 'Discreet check: the first line saw nothing of this lead. The traveller is, or was, at that post and must notice nothing.',
   'record.entry': 'The entry',
   'record.inactive': 'This entry is no longer active.',

@@ -87,6 +87,7 @@ const fr = {
   'record.back': 'Toutes les pistes',
   'record.title': '{post}, {time}',
   'record.stolen': 'Peut venir du voleur de {name} : vérifiez avant d’agir',
+  'record.restored': 'D’avant une restauration : peut-être déjà décidé',
   'record.discreet': 'Contrôle discret : l’agent de première ligne n’a rien vu de cette piste. Le voyageur est, ou était, à ce poste et ne doit rien remarquer.',
   'record.entry': 'La fiche',
   'record.inactive': 'Cette fiche n’est plus active.',

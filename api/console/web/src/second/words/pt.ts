@@ -89,6 +89,7 @@ const pt: Words = {
   'record.back': 'Todas as pistas',
   'record.title': '{post}, {time}',
   'record.stolen': 'Pode vir do ladrão de {name}: verifique antes de agir',
+  'record.restored': 'Anterior a um restauro: pode já estar decidido',
   'record.discreet': 'Controlo discreto: a primeira linha nada viu desta pista. O viajante está, ou esteve, nesse posto e não deve notar nada.',
   'record.entry': 'A ficha',
   'record.inactive': 'Este registo já não está ativo.',

@@ -86,6 +86,7 @@ const en: Words = {
   'operation.addPartner': 'Partner added',
   'operation.removePartner': 'Partner removed',
   'operation.resumeFeed': 'Sending resumed after a restore',
+  'operation.confirmRestore': 'Access confirmed after a restore',
   'former.all': 'The log of {name} is missing here, up to {until}.',
   'former.part': 'The log of {name} is missing from {since} to {until}, between the backup and its restore.',
   'former.event': 'before the restore',

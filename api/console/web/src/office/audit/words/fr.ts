@@ -86,6 +86,7 @@ const fr = {
   'operation.addPartner': 'Ajout d’un partenaire',
   'operation.removePartner': 'Exclusion d’un partenaire',
   'operation.resumeFeed': 'Reprise des envois après une restauration',
+  'operation.confirmRestore': 'Accès confirmés après une restauration',
   'former.all': 'Le journal de {name} manque ici, jusqu’au {until}.',
   'former.part': 'Le journal de {name} manque du {since} au {until}, entre la sauvegarde et sa restauration.',
   'former.event': 'avant la restauration',

@@ -86,6 +86,7 @@ const pt: Words = {
   'operation.addPartner': 'Parceiro adicionado',
   'operation.removePartner': 'Parceiro removido',
   'operation.resumeFeed': 'Envios retomados após um restauro',
+  'operation.confirmRestore': 'Acessos confirmados após um restauro',
   'former.all': 'Falta aqui o registo de {name}, até {until}.',
   'former.part': 'Falta o registo de {name} de {since} a {until}, entre a cópia de segurança e o restauro.',
   'former.event': 'antes do restauro',

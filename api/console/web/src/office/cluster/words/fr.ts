@@ -19,6 +19,27 @@ export default {
   'theft.title': 'Vol de {name} : reste à faire',
   'theft.revoked': 'Clés d’API révoquées : {subject}.',
   'theft.disabled': 'Comptes désactivés : {subject}.',
+  'theft.backup': 'Faites une sauvegarde : une plus ancienne annulerait cette déclaration.',
+  'theft.withdrawn': 'Retraits et effacements depuis le vol ; recréez ce que vous n’avez pas retiré : {subject}.',
+  'theft.changed': 'Ajouts et modifications depuis le vol ; vérifiez leur historique : {subject}.',
+  'recovery.title': 'Reprise : reste à faire',
+  'recovery.go': 'Confirmer',
+  'recovery.went_back': 'Ce nœud est revenu en arrière, {subject} l’a prouvé. Si personne n’a remis un instantané, ses clés sont volées.',
+  'recovery.accounts': 'Ces comptes sont actifs, avec leurs anciens mots de passe. Désactivez ceux qui avaient été exclus : {subject}.',
+  'recovery.keys': 'Parmi ces clés d’API, révoquez celles qui l’avaient été : {subject}.',
+  'recovery.partners': 'Parmi ces partenaires, retirez ceux qui l’avaient été : {subject}.',
+  'recovery.confirm':
+    'Refaites les effacements et déclarations de vol perdus. Confirmez ensuite comptes, clés et partenaires, puis sauvegardez.',
+  'recovery.post_unconfirmed':
+    'Le poste {subject} reçoit les retraits, mais aucune nouvelle fiche. Confirmez-le s’il est entre vos mains, ou déclarez son vol.',
+  'recovery.post_silent': 'Le poste {subject} n’a pas répondu. Si votre adresse a changé, lancez-y « vigie cluster post home ».',
+  'recovery.post_quarantine':
+    'Le poste {subject} a mis la liste en quarantaine : fiches et retraits peuvent y manquer. Voyez « vigie status ».',
+  'recovery.partner_silent':
+    '{subject} n’a pas répondu et ne reçoit aucun retrait. Si votre adresse a changé, envoyez-lui une nouvelle carte.',
+  'recovery.partner_held': '{subject} ne reçoit rien avant votre décision sur l’écran des partenaires.',
+  'recovery.unsigned': '{subject} ne reçoit rien avant la signature de la clé hors ligne.',
+  'home.unconfirmed': 'Ce poste ne reçoit aucune nouvelle fiche depuis la restauration du centre. Demandez au centre de le confirmer.',
   'stolen.go': 'Déclarer le vol',
   'stolen.of': 'Déclarer le vol de {name}',
   'stolen.node':

@@ -5,6 +5,7 @@ export default {
   'leaving.expired': 'Expired: a post that holds somebody calls you.',
   'leaving.unstated': 'No kind stated: a post that holds somebody calls you.',
   'leaving.merged': 'merged entry: withdraw it yourself if no other row or list wants it',
+  'leaving.returned': 'came back after a restore: withdraw it yourself if it was on this list',
   'leaving.held': 'Somebody is held: {place}, {day}',
   'leaving.waiting': 'Somebody waits for a decision: {place}, {day}',
   'leaving.unknown': 'It could not be read who is held: ask the posts.',

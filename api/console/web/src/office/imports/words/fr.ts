@@ -5,6 +5,7 @@ export default {
   'leaving.expired': 'Expiré : le poste qui retient quelqu’un vous appelle.',
   'leaving.unstated': 'Fin non précisée : le poste qui retient quelqu’un vous appelle.',
   'leaving.merged': 'fiche fusionnée : retirez-la vous-même si aucune autre ligne ou liste ne la demande',
+  'leaving.returned': 'revenue après une restauration : retirez-la vous-même si elle était sur cette liste',
   'leaving.held': 'Une personne est retenue : {place}, {day}',
   'leaving.waiting': 'Une personne attend une décision : {place}, {day}',
   'leaving.unknown': 'Impossible de savoir qui est retenu : demandez aux postes.',

@@ -5,6 +5,7 @@ export default {
   'leaving.expired': 'Expirado: o posto que retém alguém liga-lhe.',
   'leaving.unstated': 'Fim não indicado: o posto que retém alguém liga-lhe.',
   'leaving.merged': 'ficha fundida: retire-a se nenhuma outra linha ou lista a pedir',
+  'leaving.returned': 'devolvida após um restauro: retire-a se estava nesta lista',
   'leaving.held': 'Há uma pessoa retida: {place}, {day}',
   'leaving.waiting': 'Há uma pessoa à espera de decisão: {place}, {day}',
   'leaving.unknown': 'Não foi possível saber quem está retido: pergunte aos postos.',

@@ -30,7 +30,7 @@ export default {
   'obstacle.clock_dropped': 'Our clock ran ahead, and entries are missing. Run ‘vigie clock reset’.',
   'obstacle.not_certified': 'This country has no valid certificate. Have the offline key sign one, and install it below.',
   'obstacle.another_history': 'Somebody else has an online key of this country. Revoke it: ‘vigie country --help’.',
-  'obstacle.lost_history': 'The partner has received what this country has since lost. Open the next epoch, below.',
+  'obstacle.lost_history': 'The partner has received what this country has since lost. See ‘vigie partner status’.',
   'obstacle.no_address': 'This country’s card has no address. Add one below and send the card again, or send a file by courier.',
   'obstacle.no_listener':
     'This node does not listen for partners. Have listen.partners set on the nodes that the card names, and restart them.',

@@ -30,7 +30,7 @@ export default {
   'obstacle.clock_dropped': 'Notre horloge a avancé, et des fiches manquent. Lancez « vigie clock reset ».',
   'obstacle.not_certified': 'Ce pays n’a pas de certificat valable. Faites-en signer un par la clé hors ligne, et installez-le plus bas.',
   'obstacle.another_history': 'Quelqu’un d’autre a une clé en ligne de ce pays. Révoquez-la : « vigie country --help ».',
-  'obstacle.lost_history': 'Le partenaire a reçu ce que ce pays a perdu depuis. Ouvrez l’époque suivante, plus bas.',
+  'obstacle.lost_history': 'Le partenaire a reçu ce que ce pays a perdu depuis. Voyez « vigie partner status ».',
   'obstacle.no_address':
     'La carte de ce pays n’a pas d’adresse. Ajoutez-en une plus bas et renvoyez la carte, ou envoyez un fichier par porteur.',
   'obstacle.no_listener':

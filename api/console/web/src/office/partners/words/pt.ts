@@ -30,7 +30,7 @@ export default {
   'obstacle.clock_dropped': 'O nosso relógio adiantou-se, e faltam fichas. Execute «vigie clock reset».',
   'obstacle.not_certified': 'Este país não tem certificado válido. Mande assinar um com a chave do país e instale-o mais abaixo.',
   'obstacle.another_history': 'Outra pessoa tem uma chave em linha deste país. Revogue-a: «vigie country --help».',
-  'obstacle.lost_history': 'O parceiro recebeu o que este país entretanto perdeu. Abra a época seguinte, mais abaixo.',
+  'obstacle.lost_history': 'O parceiro recebeu o que este país entretanto perdeu. Veja «vigie partner status».',
   'obstacle.no_address':
     'O cartão deste país não tem endereço. Junte um mais abaixo e reenvie o cartão, ou envie um ficheiro por estafeta.',
   'obstacle.no_listener': 'Este nó não escuta os parceiros. Mande definir listen.partners nos nós indicados no cartão e reinicie-os.',

@@ -1,0 +1,55 @@
+<!-- What people must still do after a restore, a snapshot or a recovery. -->
+<script lang="ts">
+  import { answer, api, type Schemas } from '../../api'
+  import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
+  import { Sending } from '../send.svelte'
+  import { t as office } from '../words'
+  import { t } from './words'
+
+  type Task = Schemas['TheftTask']
+  let { tasks = [], changed }: { tasks?: Task[]; changed: () => unknown } = $props()
+  const codes = [
+    'went_back', 'accounts', 'keys', 'partners', 'confirm', 'post_unconfirmed', 'post_silent', 'post_quarantine', 'partner_silent',
+    'partner_held', 'unsigned',
+  ] as const
+  const sending = new Sending()
+  let confirming = $state<Task | null>(null)
+  let reason = $state('')
+
+  function describeTask({ code, subject = '', detail }: Task): string {
+    const known = codes.find((one) => one === code)
+    return known ? t(`recovery.${known}`, { subject }) : detail
+  }
+
+  async function confirmTask() {
+    const body = confirming?.subject ? { post: confirming.subject, reason } : { reason }
+    const got = await sending.run(body, (key, signal) =>
+      answer(api.POST('/v1/cluster/confirmations', { params: { header: { 'Idempotency-Key': key } }, body, signal })),
+    )
+    if (got) void changed()
+    return !!got
+  }
+</script>
+
+{#if tasks.length}
+  <section class="panel first" aria-labelledby="recovery" style:overflow-wrap="anywhere">
+    <h2 id="recovery"><span aria-hidden="true">▲</span> {t('recovery.title')}</h2>
+    <ol>
+      {#each tasks as task, i (i)}
+        <li>
+          {describeTask(task)}
+          {#if task.code === 'confirm' || task.code === 'post_unconfirmed'}
+            <button type="button" onclick={() => (confirming = task)}>{t('recovery.go')} {task.subject}</button>
+          {/if}
+        </li>
+      {/each}
+    </ol>
+  </section>
+{/if}
+{#if confirming}
+  <Ask title={t('recovery.go')} go={t('recovery.go')} {sending} submit={confirmTask} close={() => (confirming = null)}>
+    <p>{describeTask(confirming)}</p>
+    <Input label={office('reason')} at="/reason" bind:value={reason} />
+  </Ask>
+{/if}

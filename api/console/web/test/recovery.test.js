@@ -1,0 +1,58 @@
+// A home is put back to a snapshot, and its administrator confirms who stays.
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { cp, rename, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { test } from 'node:test'
+import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
+import { binary, Cluster, portraits } from './cluster.js'
+
+const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
+const password = 'une longue phrase de poste'
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+
+async function putBack(home, post) {
+  const [data, snapshot] = ['data', 'snapshot'].map((folder) => join(home.dir, home.nodes[0].name, folder))
+  await home.stop(0)
+  await cp(data, snapshot, { recursive: true })
+  await home.run(0)
+  const { id } = await home.entry({ names: [{ kind: 'primary', full: 'Oumar BALDÉ' }] })
+  await post.waitFor(0, () => post.vigie('entry', 'get', id))
+  await home.stop(0)
+  await rm(data, { recursive: true })
+  await rename(snapshot, data)
+  await home.run(0)
+  await home.waitFor(0, () => home.vigie('entry', 'get', id))
+}
+
+test('a post and the accounts are confirmed after a snapshot', { skip: missing && `missing ${missing}` }, async (t) => {
+  const home = await Cluster.neighbour('SEN', 'Rosso')
+  t.after(() => home.close())
+  const post = await Cluster.joinAsPost(home, 'kidira', home.nodes[0].partners)
+  t.after(() => post.close())
+  await putBack(home, post)
+  const browser = await browse(portraits[0], home.dir)
+  t.after(() => browser.close())
+  const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
+  await page.getByLabel('Identifiant', { exact: true }).fill('admin')
+  await page.getByLabel('Mot de passe', { exact: true }).fill(home.nodes[0].printed.admin_password)
+  await press(page, 'Se connecter')
+  await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
+  await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
+  await page.getByRole('button', { name: 'Enregistrer' }).click()
+  await page.getByRole('navigation').getByRole('link', { name: 'Serveurs', exact: true }).click()
+
+  const tasks = page.getByRole('region', { name: /Reprise/ })
+  await tasks.getByText('revenu en arrière').waitFor()
+  await accessible(page, 'recovery')
+  await fits(page, 'recovery')
+  await shot(page, 'recovery')
+  for (const name of ['Confirmer kidira', 'Confirmer']) {
+    await press(tasks, name)
+    await page.getByRole('dialog').getByRole('textbox').fill('vérifié par téléphone')
+    await press(page.getByRole('dialog'), 'Confirmer')
+    await page.getByRole('dialog').waitFor({ state: 'detached' })
+  }
+  await tasks.waitFor({ state: 'detached' })
+  assert.deepEqual(wrong, [])
+})

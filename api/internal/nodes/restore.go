@@ -1,0 +1,32 @@
+package nodes
+
+import (
+	"context"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// ConfirmRestore records that a post, or everybody else whom a restore brought back, may stay.
+func (h *Handler) ConfirmRestore(ctx context.Context, req gen.ConfirmRestoreRequestObject) (gen.ConfirmRestoreResponseObject, error) {
+	c, in := request.CallOf(ctx), req.Body
+	c.Event.Subject, c.Event.Reason = "accounts", in.Reason
+	if in.Post != "" {
+		c.Event.Subject = "edge-post:" + in.Post
+	}
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), command.RestoreConfirm{Post: in.Post})
+	return gen.ConfirmRestore200JSONResponse(wire.WrittenOut(r)), err
+}
+
+// listRecoveryTasks returns, for an administrator, what a loss has left to do.
+func (h *Handler) listRecoveryTasks(c *request.Call) ([]gen.TheftTask, error) {
+	if h.Recovery == nil || !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+		return nil, nil
+	}
+	tasks, err := h.Recovery.ListRecoveryTasks()
+	return wire.MapOrNil(tasks, func(task watchlist.Task) gen.TheftTask { return gen.TheftTask(task) }), err
+}

@@ -1,0 +1,68 @@
+package registry
+
+import (
+	"errors"
+	"slices"
+)
+
+var keyRestoration = []byte("restoration")
+
+// Restoration is the last time that the cluster went back to an earlier state.
+type Restoration struct {
+	// At is stamped time, and 0 if the cluster never went back.
+	At int64 `cbor:"1,keyasint"`
+	// ProvedBy names the recipient that showed that the node was put back to a snapshot. It is "" for a backup.
+	ProvedBy string `cbor:"2,keyasint,omitempty"`
+	// Confirmed means that a person has checked the accounts, API keys and partners.
+	Confirmed bool `cbor:"3,keyasint,omitempty"`
+}
+
+// Restoration returns the last one, or the zero value.
+func (s *Store) Restoration() (Restoration, error) { return read(s, (*View).Restoration) }
+
+// Restoration returns the last one, or the zero value.
+func (v *View) Restoration() (Restoration, error) {
+	return getOr(v, bucketCluster, keyRestoration, Restoration{})
+}
+
+// PutRestoration replaces what Restoration returns.
+func (t *Tx) PutRestoration(r Restoration) error { return t.putAs(bucketCluster, keyRestoration, r) }
+
+// Admitted names who has access to the list: posts by name, partners by country, accounts by login and API keys by id.
+type Admitted struct {
+	Posts    []string `json:"posts,omitempty"`
+	Partners []string `json:"partners,omitempty"`
+	Accounts []string `json:"accounts,omitempty"`
+	Keys     []string `json:"keys,omitempty"`
+}
+
+// ListAdmitted returns those who were let in up to a time, in Unix milliseconds, and have not been shut out.
+func (s *Store) ListAdmitted(until int64) (*Admitted, error) {
+	feeds, errFeeds := s.Feeds()
+	users, errUsers := s.Users()
+	keys, errKeys := s.APIKeys()
+	out := &Admitted{}
+	for _, f := range feeds {
+		switch {
+		case f.Ended || f.Began > until:
+		case f.ID.Post() != "":
+			out.Posts = append(out.Posts, f.ID.Post())
+		default:
+			out.Partners = append(out.Partners, f.ID.To())
+		}
+	}
+	for _, u := range users {
+		if !u.Disabled && u.CreatedAt <= until {
+			out.Accounts = append(out.Accounts, u.Login)
+		}
+	}
+	for _, k := range keys {
+		if !k.Revoked && k.CreatedAt <= until {
+			out.Keys = append(out.Keys, string(k.ID))
+		}
+	}
+	for _, names := range [][]string{out.Posts, out.Partners, out.Accounts} {
+		slices.Sort(names)
+	}
+	return out, errors.Join(errFeeds, errUsers, errKeys)
+}

@@ -1,0 +1,131 @@
+package server
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"vigie/cluster/feedserve"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+)
+
+// contactLife is how long a post's last request counts. The post may have turned to another node since.
+const contactLife = 45 * time.Minute
+
+// recoveryInstructions has the English text of each task after a loss. Its subject takes the place of SUBJECT.
+var recoveryInstructions = map[string]string{
+	"went_back": "THIS NODE HAS GONE BACK IN TIME, as to a snapshot of its disk: SUBJECT held a later list that it had signed. " +
+		"If nobody put it back, its keys are stolen: see 'vigie country --help'.",
+	"accounts": "These accounts can sign in, with their earlier passwords. Disable again those that were shut out since: SUBJECT.",
+	"keys":     "These API keys are not revoked. Revoke again those that were revoked since: SUBJECT.",
+	"partners": "These countries are partners. Remove again those that were removed since: SUBJECT.",
+	"confirm": "Repeat later erasures and reports of stolen nodes, and read 'vigie country returned'. " +
+		"Then run 'vigie cluster confirm --reason TEXT', and make a backup.",
+	"post_unconfirmed": "Post SUBJECT gets withdrawals but NO NEW ENTRIES. If it is still in your hands: " +
+		"'vigie cluster confirm --post SUBJECT --reason TEXT'. If not: 'vigie cluster stolen SUBJECT'.",
+	"post_silent": "Post SUBJECT has not given back what it holds. If this cluster has a new address, run " +
+		"'vigie cluster post home HOST:PORT' there. To wait no longer: 'vigie country resume post/SUBJECT --reason TEXT'.",
+	"post_quarantine": "Post SUBJECT has this cluster's list IN QUARANTINE, and may miss entries and withdrawals. " +
+		"'vigie status' there says why. If this stays, note what only the post holds, remove it and set it up anew.",
+	"partner_silent": "SUBJECT has not answered, and gets no withdrawals. If this cluster has a new address: " +
+		"'vigie country setup --name NAME --address HOST:PORT', 'vigie partner card FILE', " +
+		"and there 'vigie partner add FILE --fingerprint F --replace'.",
+	"partner_held": "SUBJECT gets nothing, not even withdrawals, until you decide: see 'vigie country returned'.",
+	"unsigned":     "SUBJECT gets nothing until the offline key signs: 'vigie country request FILE', 'sign', 'install'.",
+}
+
+func makeRecoveryTask(code string, subjects ...string) watchlist.Task {
+	subject := strings.Join(subjects, ", ")
+	return watchlist.Task{Code: code, Subject: subject, Detail: strings.ReplaceAll(recoveryInstructions[code], "SUBJECT", subject)}
+}
+
+// RestoredAt returns when the cluster last went back to an earlier state, in Unix milliseconds, or 0.
+func (a partnerAdapter) RestoredAt() (int64, error) {
+	r, err := a.reg.Restoration()
+	return r.At, err
+}
+
+// ListRecoveryTasks returns what people must do since a restore, a rollback or a recovery, and about posts that refuse the list.
+func (a partnerAdapter) ListRecoveryTasks() ([]watchlist.Task, error) {
+	tasks, errReview := a.listReviewTasks()
+	feeds, errFeeds := a.reg.Feeds()
+	border, errBorder := a.reg.Border()
+	if errors.Is(errBorder, watchlist.ErrNotFound) {
+		errBorder = nil
+	}
+	if err := errors.Join(errReview, errFeeds, errBorder); err != nil {
+		return nil, fmt.Errorf("list the tasks after a loss: %w", err)
+	}
+	for _, f := range feeds {
+		switch {
+		case f.Ended:
+		case f.ID.Post() != "":
+			tasks = append(tasks, a.listPostTasks(&f)...)
+		case f.Lost != nil:
+			tasks = append(tasks, listPartnerTasks(&f, border)...)
+		}
+	}
+	return tasks, nil
+}
+
+// listReviewTasks names who has access by the earlier state, until somebody has confirmed them.
+func (a partnerAdapter) listReviewTasks() (tasks []watchlist.Task, _ error) {
+	r, err := a.reg.Restoration()
+	if err != nil || r.At == 0 || r.Confirmed {
+		return nil, err
+	}
+	admitted, err := a.reg.ListAdmitted(r.At)
+	if err != nil {
+		return nil, err
+	}
+	add := func(code string, subjects ...string) {
+		if task := makeRecoveryTask(code, subjects...); task.Subject != "" {
+			tasks = append(tasks, task)
+		}
+	}
+	add("went_back", r.ProvedBy)
+	add("accounts", admitted.Accounts...)
+	add("keys", admitted.Keys...)
+	add("partners", admitted.Partners...)
+	return append(tasks, makeRecoveryTask("confirm")), nil
+}
+
+func (a partnerAdapter) listPostTasks(f *registry.Feed) (tasks []watchlist.Task) {
+	if f.UnconfirmedAt != 0 {
+		tasks = append(tasks, makeRecoveryTask("post_unconfirmed", f.ID.Post()))
+	}
+	if isSilent(f) {
+		tasks = append(tasks, makeRecoveryTask("post_silent", f.ID.Post()))
+	}
+	if contact, _ := a.server.Seen(f.ID.To()); refusesFeed(contact, f) {
+		tasks = append(tasks, makeRecoveryTask("post_quarantine", f.ID.Post()))
+	}
+	return tasks
+}
+
+func listPartnerTasks(f *registry.Feed, own watchlist.Border) (tasks []watchlist.Task) {
+	if isSilent(f) {
+		tasks = append(tasks, makeRecoveryTask("partner_silent", f.ID.To()))
+	} else if f.IsHeldBack() {
+		tasks = append(tasks, makeRecoveryTask("partner_held", f.ID.To()))
+	}
+	if !isCertified(own, f.Epoch, f.Size, f.Issued) {
+		tasks = append(tasks, makeRecoveryTask("unsigned", f.ID.To()))
+	}
+	return tasks
+}
+
+// isSilent reports whether the recipient's answer after a loss is still awaited.
+func isSilent(f *registry.Feed) bool { return f.Unsettled() != "" && f.Lost.At == 0 }
+
+// refusesFeed reports whether an edge post takes nothing from this node. A post of an older release does not say so, but shows that it
+// has another history or a longer one.
+func refusesFeed(c feedserve.Contact, f *registry.Feed) bool {
+	if time.Since(c.At) > contactLife {
+		return false
+	}
+	hasOtherLeaves := c.Epoch == f.Epoch && (c.Another || c.Size > f.Size)
+	return c.InQuarantine || hasOtherLeaves || c.Epoch > f.Epoch
+}
