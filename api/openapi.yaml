@@ -9019,7 +9019,9 @@ components:
       properties:
         kind:
           type: string
-          description: '`authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority` or `api_key`.'
+          description: |
+            `authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority`,
+            `api_certificate` or `api_key`.
         name: {type: string, description: 'The node, the country, or a key''s label for those who manage keys.'}
         at: {type: string, format: date-time}
         ended: {type: boolean}

@@ -4572,7 +4572,8 @@ type Expiry struct {
 	At     time.Time `json:"at"`
 	Ended  bool      `json:"ended"`
 
-	// Kind `authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority` or `api_key`.
+	// Kind `authority`, `node_certificate`, `country_certificate`, `partner_certificate`, `provider_authority`,
+	// `api_certificate` or `api_key`.
 	Kind string `json:"kind"`
 
 	// Name The node, the country, or a key's label for those who manage keys.

@@ -26,7 +26,7 @@ travel back. It has officers' accounts and an audit log of its own.
 The address is that of 'listen.partners' on nodes of this cluster.`
 
 func edgePostCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("post", "Posts on poor links, which follow the list at a tenth of the traffic", edgePostLong,
+	return cli.Group("post", "Posts on poor links, which follow the list with little traffic", edgePostLong,
 		edgePostAddCmd(env), edgePostListCmd(env), postAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
 }
 
