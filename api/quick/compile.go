@@ -80,7 +80,8 @@ func compile(ref *openapi3.SchemaRef, depth int) *Schema {
 		s.kind = text
 		s.least, s.most = bounds(v.MinLength, v.MaxLength)
 		return s.textual(v)
-	case v.Type.Is("integer") && v.Format == "", v.Type.Is("number") && (v.Format == "" || v.Format == "float" || v.Format == "double"):
+	case v.Type.Is("integer") && (v.Format == "" || v.Format == "int64"),
+		v.Type.Is("number") && (v.Format == "" || v.Format == "float" || v.Format == "double"):
 		s.kind = number
 		if v.Type.Is("integer") {
 			s.kind = integer

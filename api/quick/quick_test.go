@@ -178,3 +178,13 @@ func TestBoundsToTheLastDigit(t *testing.T) {
 		}
 	}
 }
+
+// TestAcceptsARevision checks that the lines of an edition, each of which has a revision, take the fast path.
+func TestAcceptsARevision(t *testing.T) {
+	s := quick.Compile(contract(t).Components.Schemas["LineUpdate"])
+	for revision, want := range map[string]bool{"7": true, "-1": false, "1.5": false, "9223372036854775808": false} {
+		if got := s.Accepts([]byte(`{"revision":`+revision+`}`), 100); got != want {
+			t.Errorf("revision %s is accepted: %v", revision, got)
+		}
+	}
+}
