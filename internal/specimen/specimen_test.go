@@ -51,7 +51,7 @@ func TestEntriesAreValidMarkedAndTheSame(t *testing.T) {
 
 // TestConsolesExample: what the console offers to whoever opens a demonstration is on its list.
 func TestConsolesExample(t *testing.T) {
-	page, err := os.ReadFile("../../api/console/web/src/parts/Example.svelte")
+	page, err := os.ReadFile("../../api/console/web/src/examples/examples.ts")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -36,6 +36,7 @@ func checkManual(t *testing.T, prefix string) {
 			return err
 		}
 		text, err := fs.ReadFile(doc, page)
+		text = regexp.MustCompile("(?s)```go.*?```").ReplaceAll(text, nil) // A call of a generic function looks like a link.
 		for _, m := range link.FindAllStringSubmatch(string(text), -1) {
 			if _, err := fs.Stat(doc, filepath.Join(filepath.Dir(page), m[1])); err != nil {
 				t.Errorf("%s links to %s, which is not installed", page, m[1])
