@@ -916,7 +916,7 @@ paths:
         probe live in memory only and are gone after the answer.
 
         As multipart: one `probe` part (JSON, the same object without `photos`),
-        which comes first, and one to four `photo` parts of at most 30 MiB each
+        and, in any order, one to four `photo` parts of at most 30 MiB each
         and 32 MiB together with the rest of the form. A part named `live_photo`
         or `document_photo` also says what was photographed. A photo's format is read from its bytes,
         so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -6556,7 +6556,7 @@ paths:
         takes its place.
 
         As multipart: one `probe` part (JSON, the same object without `photos`),
-        which comes first, and one to four photo parts, as in a match. Name their
+        and one to four photo parts, as in a match. Name their
         sources (`live_photo`, `document_photo`, or `source`) as the search did:
         photos are compared as one only when their sources allow it.
       x-permission: audit.replay

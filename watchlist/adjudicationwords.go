@@ -87,9 +87,9 @@ func VerdictAdvice(code string) (a Advice, ok bool) {
 	switch code {
 	case "people_only":
 		return Advice{
-			"Un verdict est celui d'une personne : connectez-vous avec votre compte.",
-			"A verdict is a person's: sign in with your account.",
-			"Um veredicto é de uma pessoa: entre com a sua conta.",
+			"Seule une personne peut le faire : connectez-vous avec votre compte.",
+			"Only a person may do this: sign in with your account.",
+			"Só uma pessoa pode fazer isto: entre com a sua conta.",
 		}, true
 	case "same_person":
 		return Advice{

@@ -33,13 +33,33 @@ var photoAdvice = map[string]Advice{
 	FaceEngineOverload: {"Le poste est occupé : réessayez dans quelques secondes.", "The post is busy: try again in a few seconds.", "O posto está ocupado: tente de novo dentro de segundos."},
 
 	FlagLowResolution: {"Approchez.", "Come closer.", "Aproxime-se."},
-	FlagBlurred:       {"Photo floue : tenez l'appareil immobile.", "Blurred: hold the camera still.", "Foto desfocada: segure a câmara firme."},
-	FlagDark:          {"Des ombres sans détail : éclairez le visage de face.", "Shadows without detail: light the face from the front.", "Sombras sem detalhe: ilumine o rosto de frente."},
-	FlagBright:        {"Des reflets sans détail : réduisez la lumière ou le flash.", "Highlights without detail: less light, or no flash.", "Reflexos sem detalhe: reduza a luz ou o flash."},
-	FlagSideLit:       {"Lumière de côté : placez la lumière devant le visage.", "Light from the side: have the light before the face.", "Luz de lado: ponha a luz diante do rosto."},
-	FlagTurned:        {"Regardez l'objectif, de face.", "Look straight at the lens.", "Olhe de frente para a objetiva."},
-	FlagTilted:        {"Redressez la tête ou l'appareil.", "Straighten the head or the camera.", "Endireite a cabeça ou a câmara."},
-	FlagCropped:       {"Visage trop près du bord : cadrez toute la tête.", "The face is too near the edge: have the whole head in the picture.", "Rosto perto demais da borda: enquadre a cabeça inteira."},
+	FlagBlurred: {
+		"Photo floue : tenez l'appareil immobile.",
+		"Blurred: hold the camera still.",
+		"Foto desfocada: segure a câmara firme.",
+	},
+	FlagDark: {
+		"Des ombres sans détail : éclairez le visage de face.",
+		"Shadows without detail: light the face from the front.",
+		"Sombras sem detalhe: ilumine o rosto de frente.",
+	},
+	FlagBright: {
+		"Des reflets sans détail : réduisez la lumière ou le flash.",
+		"Highlights without detail: less light, or no flash.",
+		"Reflexos sem detalhe: reduza a luz ou o flash.",
+	},
+	FlagSideLit: {
+		"Lumière de côté : placez la lumière devant le visage.",
+		"Light from the side: have the light before the face.",
+		"Luz de lado: ponha a luz diante do rosto.",
+	},
+	FlagTurned: {"Regardez l'objectif, de face.", "Look straight at the lens.", "Olhe de frente para a objetiva."},
+	FlagTilted: {"Redressez la tête ou l'appareil.", "Straighten the head or the camera.", "Endireite a cabeça ou a câmara."},
+	FlagCropped: {
+		"Visage trop près du bord : cadrez toute la tête.",
+		"The face is too near the edge: have the whole head in the picture.",
+		"Rosto perto demais da borda: enquadre a cabeça inteira.",
+	},
 	FlagLowQualityReference: {
 		"Référence faible, à remplacer : elle peut retrouver la personne, mais n'écarte personne.",
 		"Weak reference, to be replaced: it can still find the person, but rules nobody out.",

@@ -68,7 +68,8 @@ func (a *Adjudication) refuses(s *VerdictStep) VerdictRefusal {
 	switch {
 	case a.DecidedAt != 0 && (s.Verdict != VerdictPossible || s.Kept || !s.Role.SecondLine()):
 		return VerdictDecided
-	case s.Verdict == VerdictConfirmed && a.DecidedAt == 0 && slices.ContainsFunc(a.Confirmations(), func(x VerdictStep) bool { return x.By == s.By }):
+	case s.Verdict == VerdictConfirmed && a.DecidedAt == 0 &&
+		slices.ContainsFunc(a.Confirmations(), func(x VerdictStep) bool { return x.By == s.By }):
 		return VerdictSamePerson
 	}
 	return ""

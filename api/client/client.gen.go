@@ -10614,7 +10614,7 @@ type ClientInterface interface {
 	// takes its place.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four photo parts, as in a match. Name their
+	// and one to four photo parts, as in a match. Name their
 	// sources (`live_photo`, `document_photo`, or `source`) as the search did:
 	// photos are compared as one only when their sources allow it.
 	//
@@ -10651,7 +10651,7 @@ type ClientInterface interface {
 	// takes its place.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four photo parts, as in a match. Name their
+	// and one to four photo parts, as in a match. Name their
 	// sources (`live_photo`, `document_photo`, or `source`) as the search did:
 	// photos are compared as one only when their sources allow it.
 	//
@@ -12138,7 +12138,7 @@ type ClientInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and, in any order, one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 	// so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -12182,7 +12182,7 @@ type ClientInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and, in any order, one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 	// so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -14009,7 +14009,7 @@ func (c *Raw) ExportAudit(ctx context.Context, body ExportAuditJSONRequestBody, 
 // takes its place.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four photo parts, as in a match. Name their
+// and one to four photo parts, as in a match. Name their
 // sources (`live_photo`, `document_photo`, or `source`) as the search did:
 // photos are compared as one only when their sources allow it.
 //
@@ -14056,7 +14056,7 @@ func (c *Raw) ReplaySearchWithBody(ctx context.Context, contentType string, body
 // takes its place.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four photo parts, as in a match. Name their
+// and one to four photo parts, as in a match. Name their
 // sources (`live_photo`, `document_photo`, or `source`) as the search did:
 // photos are compared as one only when their sources allow it.
 //
@@ -16833,7 +16833,7 @@ func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEdi
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and, in any order, one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 // so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -16887,7 +16887,7 @@ func (c *Raw) MatchWithBody(ctx context.Context, contentType string, body io.Rea
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and, in any order, one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 // so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -28250,7 +28250,7 @@ type ClientWithResponsesInterface interface {
 	// takes its place.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four photo parts, as in a match. Name their
+	// and one to four photo parts, as in a match. Name their
 	// sources (`live_photo`, `document_photo`, or `source`) as the search did:
 	// photos are compared as one only when their sources allow it.
 	//
@@ -28287,7 +28287,7 @@ type ClientWithResponsesInterface interface {
 	// takes its place.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four photo parts, as in a match. Name their
+	// and one to four photo parts, as in a match. Name their
 	// sources (`live_photo`, `document_photo`, or `source`) as the search did:
 	// photos are compared as one only when their sources allow it.
 	//
@@ -29838,7 +29838,7 @@ type ClientWithResponsesInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and, in any order, one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 	// so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -29882,7 +29882,7 @@ type ClientWithResponsesInterface interface {
 	// probe live in memory only and are gone after the answer.
 	//
 	// As multipart: one `probe` part (JSON, the same object without `photos`),
-	// which comes first, and one to four `photo` parts of at most 30 MiB each
+	// and, in any order, one to four `photo` parts of at most 30 MiB each
 	// and 32 MiB together with the rest of the form. A part named `live_photo`
 	// or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 	// so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -38492,7 +38492,7 @@ func (c *ClientWithResponses) ExportAuditWithResponse(ctx context.Context, body 
 // takes its place.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four photo parts, as in a match. Name their
+// and one to four photo parts, as in a match. Name their
 // sources (`live_photo`, `document_photo`, or `source`) as the search did:
 // photos are compared as one only when their sources allow it.
 //
@@ -38535,7 +38535,7 @@ func (c *ClientWithResponses) ReplaySearchWithBodyWithResponse(ctx context.Conte
 // takes its place.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four photo parts, as in a match. Name their
+// and one to four photo parts, as in a match. Name their
 // sources (`live_photo`, `document_photo`, or `source`) as the search did:
 // photos are compared as one only when their sources allow it.
 //
@@ -40860,7 +40860,7 @@ func (c *ClientWithResponses) RevokeKeyWithResponse(ctx context.Context, key Key
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and, in any order, one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 // so its part needs neither a file name nor a content type. As JSON the body takes at
@@ -40910,7 +40910,7 @@ func (c *ClientWithResponses) MatchWithBodyWithResponse(ctx context.Context, con
 // probe live in memory only and are gone after the answer.
 //
 // As multipart: one `probe` part (JSON, the same object without `photos`),
-// which comes first, and one to four `photo` parts of at most 30 MiB each
+// and, in any order, one to four `photo` parts of at most 30 MiB each
 // and 32 MiB together with the rest of the form. A part named `live_photo`
 // or `document_photo` also says what was photographed. A photo's format is read from its bytes,
 // so its part needs neither a file name nor a content type. As JSON the body takes at

@@ -62,7 +62,7 @@ func (p *Printer) WriteStamp(s client.Stamp) {
 		style = terminal.Caution
 	}
 	if p.isShort {
-		Highlight(p, style, p.Text("List: %d entries, %s old, %s", s.Entries, p.formatAge(s.AgeMs), p.describeListState(s)))
+		Highlight(p, style, p.Text("List: %d entries, age %s, %s", s.Entries, p.formatAge(s.AgeMs), p.describeListState(s)))
 	} else {
 		Highlight(p, style, p.StampLine(s))
 	}

@@ -485,7 +485,7 @@ func FailWithAdvice(code string) *Error {
 		e.Advice = wire.AdviceOut(a)
 	}
 	if code == "people_only" {
-		e.Detail = "A verdict is a person's: sign in with an account."
+		e.Detail = "Only a person may do this, not an API key: sign in with an account."
 	}
 	return e
 }

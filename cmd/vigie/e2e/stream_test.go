@@ -119,7 +119,8 @@ func TestE2EStreamBehindNginx(t *testing.T) {
 	d.enrols(referredName, watchlist.ActionArrest)
 	address := freeAddr(t)
 	// This block leaves nginx its default buffering.
-	startNginx(t, address, fmt.Sprintf("server { listen %s; location / { proxy_pass %s; proxy_ssl_protocols TLSv1.3; } }", address, stream.url))
+	const proxy = "server { listen %s; location / { proxy_pass %s; proxy_ssl_protocols TLSv1.3; } }"
+	startNginx(t, address, fmt.Sprintf(proxy, address, stream.url))
 	stream.client, stream.url = &http.Client{}, "http://"+address
 	stream.checkResumes(d, func() {})
 }

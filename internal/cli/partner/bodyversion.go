@@ -17,15 +17,14 @@ func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 read them (version 2). One with a link says so by itself once all of its nodes are upgraded, and
 what it says holds.
 
-For one that is served by courier, ask its operator whether 'vigie partner body-version' exists
-on all of its nodes, and set 2 only then: an older release sets aside every entry that has one of
-these fields, and does not find that person. The next file brings those entries again.
+For one that is served by courier, ask its operator which release its oldest node runs:
 
-Version 3 adds boats, vehicles and phones, where the policy grants them. Set it only if
-'vigie match boat' exists on all of the partner's nodes.
+  2  from release 0.2.0: parents, warnings and contact
+  3  from release 1.0.0: boats, vehicles and phones, where the policy grants them
+  4  from release 1.1.0: how an alert ended; measures and clearances in hit reports
 
-Version 4 adds how an alert ended, and the measure and the clearance in hit reports. Set it only
-if 'vigie hit clearances' exists on all of the partner's nodes.`,
+Never set a higher version: an older release sets aside every entry that has a field it does not
+know, and does not find that person. After a change, the next file brings the affected entries again.`,
 		Example: "  vigie partner body-version MLI 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			version, err := strconv.Atoi(args[1])

@@ -252,7 +252,8 @@ const en: Words = {
   'rule.name_part_missing': 'This part of the name is given as unknown, and left out.',
   'rule.name_encoding': 'Another program has changed letters: save the original list as xlsx.',
   'rule.name_digits': 'A number or date stands in the name: have the cells shifted?',
-  'rule.object_unread': 'A boat, plate or phone was not read, so no search finds it. Put a boat’s name in quotation marks, and / between numbers.',
+  'rule.object_unread':
+    'A boat, plate or phone was not read, so no search finds it. Put a boat’s name in quotation marks, and / between numbers.',
   'rule.name_alone': 'A name and nothing else: delete the row if it is a title, or else complete it.',
   'rule.names_joined': 'Several names seem to stand in one: separate them.',
   'rule.parents_form': 'Father and mother can’t be told apart: write ‘Modou and Awa DIOP’.',
@@ -465,7 +466,8 @@ const en: Words = {
   'hold.forget': '{n, plural, one {Take back my answer} other {Take back my # answers}}',
   'hold.heading': 'This title, note or sheet is not known to mean “wanted”.',
   'hold.label': 'This role or status is not known to mean “wanted”.',
-  'hold.column_unread': 'This column seems to hold document numbers or dates of birth. Choose its field, or list the persons without comparing it.',
+  'hold.column_unread':
+    'This column seems to hold document numbers or dates of birth. Choose its field, or list the persons without comparing it.',
   'hold.not_a_person': 'The row has no birth, and may be a company or a ship.',
   'hold.row_of_another': 'The row may be another name of a person in another row.',
   'hold.death': 'This speaks of a death, which may be the person’s.',

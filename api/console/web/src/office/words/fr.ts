@@ -251,7 +251,8 @@ const fr = {
   'rule.name_part_missing': 'Cette partie du nom est donnée comme inconnue : elle est omise.',
   'rule.name_encoding': 'Un autre logiciel a changé des lettres : enregistrez la liste d’origine en xlsx.',
   'rule.name_digits': 'Un nombre ou une date figure dans le nom : les cellules sont-elles décalées ?',
-  'rule.object_unread': 'Embarcation, plaque ou téléphone non lu, donc introuvable. Mettez le nom entre guillemets, et / entre les numéros.',
+  'rule.object_unread':
+    'Embarcation, plaque ou téléphone non lu, donc introuvable. Mettez le nom entre guillemets, et / entre les numéros.',
   'rule.name_alone': 'Un nom et rien d’autre : supprimez la ligne si c’est un titre, sinon complétez-la.',
   'rule.names_joined': 'Plusieurs noms semblent réunis en un seul : séparez-les.',
   'rule.parents_form': 'Le père et la mère ne se distinguent pas : écrivez « de Modou et de Awa DIOP ».',
@@ -336,7 +337,8 @@ const fr = {
     'marquez leur colonne « Non importée » ; sinon ces lignes sont laissées de côté.',
   'import.check': 'Vérifier, sans rien écrire',
   'import.help.entries':
-    'Un tableau (xlsx, xls, ods, CSV, docx) ou la liste d’un autre service (ONU, FollowTheMoney, NIST). Rien n’est écrit sans votre accord.',
+    'Un tableau (xlsx, xls, ods, CSV, docx) ou la liste d’un autre service (ONU, FollowTheMoney, NIST). Rien n’est écrit sans votre ' +
+    'accord.',
   'import.help.documents': 'Un tableau (xlsx, xls, ods, CSV, docx). Rien n’est écrit sans votre accord.',
   'import.continue': 'Continuer',
   'import.sheet': 'Feuille à lire',
@@ -468,11 +470,15 @@ const fr = {
   'hold.forget': '{n, plural, one {Revenir sur ma réponse} other {Revenir sur mes # réponses}}',
   'hold.heading': 'Ce titre, cette note ou cette feuille ne dit pas clairement « recherché ».',
   'hold.label': 'Ce rôle ou ce statut ne dit pas clairement « recherché ».',
-  'hold.column_unread': 'Cette colonne semble contenir des numéros de documents ou des dates de naissance. Choisissez son champ, ou inscrivez les personnes sans la comparer.',
+  'hold.column_unread':
+    'Cette colonne semble contenir des numéros de documents ou des dates de naissance. Choisissez son champ, ou inscrivez les personnes' +
+    ' sans la comparer.',
   'hold.not_a_person': 'La ligne est sans naissance : ce peut être une société ou un navire.',
   'hold.row_of_another': 'La ligne peut être un autre nom de la personne d’une autre ligne.',
   'hold.death': 'Il est question d’un décès, peut-être celui de la personne.',
-  'hold.protected': 'Il est question d’une victime, d’un migrant, d’un témoin ou d’un enfant. Lisez chaque ligne : ces personnes ne sont jamais inscrites.',
+  'hold.protected':
+    'Il est question d’une victime, d’un migrant, d’un témoin ou d’un enfant. Lisez chaque ligne : ces personnes ne sont jamais ' +
+    'inscrites.',
   'hold.label_empty': 'La case est vide, et d’autres dans cette colonne ne sont pas recherchés.',
   'hold.remark': 'Il est peut-être question d’arrestation, de décès, de mainlevée, de victime ou d’enfant.',
   'hold.remark_unknown': 'Cette observation n’est pas comprise. Lisez si la personne est toujours recherchée.',

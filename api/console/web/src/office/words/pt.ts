@@ -252,7 +252,8 @@ const pt: Words = {
   'rule.name_part_missing': 'Esta parte do nome é dada como desconhecida: fica de fora.',
   'rule.name_encoding': 'Outro programa alterou letras: guarde a lista original como xlsx.',
   'rule.name_digits': 'Há um número ou uma data no nome: as células estão desalinhadas?',
-  'rule.object_unread': 'Embarcação, matrícula ou telefone não lido: nenhuma pesquisa o encontra. Ponha o nome entre aspas, e / entre os números.',
+  'rule.object_unread':
+    'Embarcação, matrícula ou telefone não lido: nenhuma pesquisa o encontra. Ponha o nome entre aspas, e / entre os números.',
   'rule.name_alone': 'Um nome e mais nada: apague a linha se for um título, senão complete-a.',
   'rule.names_joined': 'Vários nomes parecem estar juntos num só: separe-os.',
   'rule.parents_form': 'Não se distingue o pai da mãe: escreva «de Modou e de Awa DIOP».',
@@ -467,7 +468,9 @@ const pt: Words = {
   'hold.forget': '{n, plural, one {Anular a minha resposta} other {Anular as minhas # respostas}}',
   'hold.heading': 'Este título, nota ou folha não diz claramente «procurado».',
   'hold.label': 'Este papel ou estado não diz claramente «procurado».',
-  'hold.column_unread': 'Esta coluna parece conter números de documentos ou datas de nascimento. Escolha o seu campo, ou inscreva as pessoas sem a comparar.',
+  'hold.column_unread':
+    'Esta coluna parece conter números de documentos ou datas de nascimento. Escolha o seu campo, ou inscreva as pessoas sem a ' +
+    'comparar.',
   'hold.not_a_person': 'A linha não tem nascimento: pode ser uma empresa ou um navio.',
   'hold.row_of_another': 'A linha pode ser outro nome da pessoa de outra linha.',
   'hold.death': 'Fala-se de uma morte, talvez a da pessoa.',

@@ -27,7 +27,8 @@ export default {
   'alerts.count.indistinct':
     '{n, plural, one {# fiche du pays laisse} other {# fiches du pays laissent}} passer la personne avec un nouveau passeport.',
   'alerts.count.displaced':
-    '{n, plural, one {# fiche du pays est affaiblie} other {# fiches du pays sont affaiblies}} par les fiches des partenaires et les listes publiques.',
+    '{n, plural, one {# fiche du pays est affaiblie} other {# fiches du pays sont affaiblies}} par les fiches des partenaires et les ' +
+    'listes publiques.',
   'alerts.none.displaced': 'Aucune fiche du pays n’est affaiblie par les fiches des partenaires ou les listes publiques.',
   'alerts.partners.later':
     'Les fiches d’un nouveau partenaire arrivent plus tard et partagent le budget de fausses alertes avec les vôtres : revenez voir ici.',

@@ -19,7 +19,8 @@ export default {
   'end.expired.effect': 'Un poste qui retient quelqu’un doit vous appeler.',
   'end.merged': 'Doublon',
   'end.merged.effect': 'À fusionner : la personne retenue le reste, sur l’autre fiche.',
-  'warning.kind_not_kept': 'Un serveur n’est pas à jour : les postes ignorent comment la fiche a fini. Appelez ceux qui retiennent quelqu’un.',
+  'warning.kind_not_kept':
+    'Un serveur n’est pas à jour : les postes ignorent comment la fiche a fini. Appelez ceux qui retiennent quelqu’un.',
   'merge.go': 'Fusionner',
   'merge.into': 'Fusionner dans cette fiche',
   'merge.title': 'Fusionner ce doublon pour de bon ?',

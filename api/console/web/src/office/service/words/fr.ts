@@ -17,12 +17,15 @@ const fr = {
   'cluster.version': 'Version',
   'cluster.partners': 'Listes reçues des partenaires',
   'cluster.diverged': 'Des serveurs n’ont pas la même liste. Appelez le service informatique : « vigie status » dit lesquels.',
-  'cluster.clock': 'L’horloge de ce serveur est fausse ; son heure ne compte pas. Appelez le service informatique : « vigie status » dit que faire.',
+  'cluster.clock':
+    'L’horloge de ce serveur est fausse ; son heure ne compte pas. Appelez le service informatique : « vigie status » dit que faire.',
   'text.building': 'en préparation',
   'text.ready': 'prête',
   'text.refreshing': 'prête, en cours de nettoyage',
   'quorum.good': '{answering} serveurs votants sur {voters} répondent : les changements sont possibles, même si l’un s’arrête.',
-  'quorum.edge': '{answering} serveurs votants sur {voters} répondent : les changements sont possibles, mais si l’un s’arrête, ils ne le seront plus.',
+  'quorum.edge':
+    '{answering} serveurs votants sur {voters} répondent : les changements sont possibles, mais si l’un s’arrête, ils ne le seront ' +
+    'plus.',
   'quorum.lost': '{answering} serveurs votants sur {voters} répondent : rien ne peut être changé. Les postes continuent de chercher.',
   'disk.healthy': 'Bon',
   'disk.slow': 'Lent',
@@ -472,7 +475,9 @@ const fr = {
   'courier.help': 'Le fichier est chiffré pour le partenaire : il peut voyager par clé USB ou par courrier.',
   'courier.write': 'Fichier pour lui',
   'courier.read': 'Lire son fichier',
-  'courier.fields.help': 'Demandez d’abord au partenaire si tous ses serveurs sont à jour. Une version plus ancienne écarte toute fiche qui porte ces champs.',
+  'courier.fields.help':
+    'Demandez d’abord au partenaire si tous ses serveurs sont à jour. Une version plus ancienne écarte toute fiche qui porte ces ' +
+    'champs.',
   'courier.from': 'Fichier reçu de : {name}',
   'courier.taken': '{name} : {n} fiches tenues ici.',
 
@@ -496,7 +501,9 @@ const fr = {
   'dossier.unconfirmed': 'Aussi sans confirmation : la justice examine une erreur',
   'dossier.written': '{name} est enregistré sur cet appareil. Remettez-le, puis effacez-le d’ici.',
   'journal.title': 'Extrait pour la justice',
-  'journal.help': 'Une archive signée : ce que les journaux de tous les serveurs disent de ces jours, avec la preuve que rien n’en manque. « vigie audit verify » la contrôle sans réseau.',
+  'journal.help':
+    'Une archive signée : ce que les journaux de tous les serveurs disent de ces jours, avec la preuve que rien n’en manque. « vigie ' +
+    'audit verify » la contrôle sans réseau.',
   'journal.go': 'Écrire l’extrait',
   'journal.since': 'Premier jour',
   'journal.until': 'Dernier jour',
@@ -595,7 +602,9 @@ const fr = {
   'canary.entry.hint': 'Inscrivez d’abord une personne inventée, au nom que nul ne porte.',
 
   'rules.title': 'Jusqu’où chercher par visage',
-  'rules.point': 'Voyageurs étrangers à la liste qui peuvent recevoir une piste par le visage : au plus {one}. Pour les fiches de mineurs : {minors}. Ce serveur : {node}.',
+  'rules.point':
+    'Voyageurs étrangers à la liste qui peuvent recevoir une piste par le visage : au plus {one}. Pour les fiches de mineurs : ' +
+    '{minors}. Ce serveur : {node}.',
   'rules.help': 'Au-delà de {floor}, deux administrateurs doivent le décider.',
   'rules.never': 'jamais',
   'rules.none': 'Aucune décision : c’est le réglage du programme.',
