@@ -5,6 +5,7 @@ package e2e
 import (
 	"encoding/json"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -43,6 +44,8 @@ func pairKeyHolders(
 func (k *keyHolder) share(name string) string {
 	entry := strings.NewReplacer(`"specimen": true`, `"specimen": true, "releasable_to": ["`+k.partner+`"]`,
 		"DIALLO", name, "O00012345", "L"+name).Replace(exampleEntry(k.t))
+	// The first release knows none of these fields.
+	entry = regexp.MustCompile(`(?m)^ *"(parents|warnings|contact)":.*$`).ReplaceAllString(entry, "")
 	var w client.EntryWritten
 	r := call(k.t, k.nodes, 0, "POST", "/v1/entries", []byte(entry), "Idempotency-Key", "country-keys-"+name)
 	if r.decode(k.t, &w); w.Id == "" {

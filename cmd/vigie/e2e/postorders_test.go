@@ -71,9 +71,13 @@ func TestE2EHomeDisablesPostAccounts(t *testing.T) {
 	}
 
 	restoreLink()
-	o.homeV.ok(account("post.chief", "--disabled=false")...)
 	o.homeV.ok(account("kiosk", "--disabled=false")...)
-	o.until("the new order", func() bool { return useKey() == http.StatusOK })
+	o.homeV.ok(account("post.chief", "--disabled=false")...)
+	// Polling with the disabled key would use up this address's failed attempts.
+	o.untilSays(o.postV, "decide at this post: 1", "status")
+	if useKey() != http.StatusOK {
+		t.Error("the key is not back")
+	}
 	chief.fails(exitFailure, "401", "hit", "list")
 	if signIn() != exitOK || o.readHome().Supervisors != 1 {
 		t.Error("the supervisor is not back")
