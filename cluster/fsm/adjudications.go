@@ -127,7 +127,7 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 	}
 	// A record without an extract is new, or is from before feature level 10.
 	if old.Compared == nil && len(a.Siblings) == 0 {
-		if a.Siblings, err = s.findSiblings(a); err != nil {
+		if a.Siblings, err = lifecycle.FindSiblings(a, s.tx); err != nil {
 			return err
 		}
 	}

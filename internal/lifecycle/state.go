@@ -2,7 +2,6 @@ package lifecycle
 
 import (
 	"cmp"
-	"slices"
 
 	"vigie/watchlist"
 )
@@ -191,11 +190,6 @@ func Admits(q watchlist.AdjudicationQuery, a *watchlist.Adjudication) bool {
 	attentionAt := q.AttentionAt
 	q.AttentionAt = 0
 	return q.Admits(a) && (attentionAt == 0 || FindAttention(a, attentionAt) != "")
-}
-
-// HasOtherLead reports whether another of the records of one search keeps the traveller of a.
-func HasOtherLead(a *watchlist.Adjudication, ofSearch []*watchlist.Adjudication) bool {
-	return slices.ContainsFunc(ofSearch, func(other *watchlist.Adjudication) bool { return other.ID != a.ID && KeepsTraveller(other) })
 }
 
 // findAction returns what the record's entry asked for last, or "" if that was never known.

@@ -23,8 +23,14 @@ func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert {
 	if rs.IsAboutDocument(a) {
 		a.Document, a.Action = true, watchlist.ActionSeizeDocument
 	}
-	alert := rs.FindAlert(a)
-	lifecycle.Refresh(a, alert, rs.Now().UnixMilli())
+	alert, now := rs.FindAlert(a), rs.Now().UnixMilli()
+	lifecycle.Refresh(a, alert, now)
+	findAlert := func(sibling *watchlist.Adjudication, _ int64) (lifecycle.Alert, error) {
+		return rs.FindAlert(sibling), nil
+	}
+	if err := lifecycle.RefreshOtherLead(a, rs.Adjudications, findAlert, now); err != nil {
+		rs.Logger.Warn("the other records of a search could not be read", "error", err)
+	}
 	return alert
 }
 

@@ -125,7 +125,14 @@ func (v *View) refreshAll(records recordSet, now int64) error {
 		lifecycle.Refresh(a, alert, now)
 	}
 	for _, a := range records {
-		a.OtherLead = lifecycle.HasOtherLead(a, bySearch[a.Encounter.Query])
+		ofSearch := bySearch[a.Encounter.Query]
+		a.OtherLead = lifecycle.HasOtherLead(a, ofSearch)
+		a.Siblings = nil // The stored ones lack the records that are still in the outbox.
+		for _, other := range ofSearch {
+			if other != a {
+				a.Siblings = append(a.Siblings, other.ID)
+			}
+		}
 	}
 	return nil
 }

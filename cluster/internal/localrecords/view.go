@@ -105,9 +105,13 @@ func (v *View) FindOrOpen(e *watchlist.Encounter) (watchlist.Adjudication, error
 
 func (v *View) openRecord(id watchlist.AdjudicationID, e *watchlist.Encounter) (watchlist.Adjudication, error) {
 	a, err := v.Registry.OpenAdjudication(id, e, e.At)
+	if err != nil {
+		return a, err
+	}
 	if entry := v.findEntry(e.Entry); entry != nil {
 		a.Action = entry.Action
 	}
+	a.Siblings, err = lifecycle.FindSiblings(&a, v.Registry)
 	return a, err
 }
 

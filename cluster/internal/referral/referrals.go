@@ -97,12 +97,16 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 	if isColleague && (!samePost || a.Action == watchlist.ActionDiscreetCheck || !lifecycle.WasPassedOn(a)) {
 		return r, false, nil
 	}
-	if now := s.Now().UnixMilli(); lifecycle.IsWatched(a, now) {
+	now := s.Now().UnixMilli()
+	if lifecycle.IsWatched(a, now) {
 		alert, err := s.Registry.Alert(a, now)
 		if err != nil {
 			return r, false, err
 		}
 		lifecycle.Refresh(a, alert, now)
+	}
+	if err := lifecycle.RefreshOtherLead(a, s.Records, s.Registry.Alert, now); err != nil {
+		return r, false, err
 	}
 	// The second line's own searches also find minors and serve investigations, which are no business of the desk.
 	if isColleague && a.Steps[0].Role.SecondLine() && a.Steps[0].By == e.By && !q.Open && a.Ended == "" {

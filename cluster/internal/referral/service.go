@@ -26,12 +26,6 @@ const (
 // fetchTimeout is how long the other members have to send an attachment.
 const fetchTimeout = 15 * time.Second
 
-// Records reads the records as this node knows them, with what is still in its outbox.
-type Records interface {
-	Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication, error)
-	Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error)
-}
-
 // Registry is the part of the replicated state that the service reads.
 type Registry interface {
 	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
@@ -52,7 +46,8 @@ type Service struct {
 	Log      *slog.Logger
 	Store    *Store
 	Registry Registry
-	Records  Records
+	// Records reads the records as this node knows them, with what is still in its outbox.
+	Records lifecycle.RecordReader
 	// IsLoaded reports whether Records has the outbox of earlier runs.
 	IsLoaded func() bool
 	Copies   *localrecords.Copies

@@ -4,12 +4,14 @@ package e2e
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
@@ -136,4 +138,51 @@ func TestE2EEdgePostFinishesACase(t *testing.T) {
 	admin.until([]string{"CALL THE OWNER", referredName, "kidira/second.line"}, "hit", "show", hit)
 	d.second.until([]string{"CALL THE OWNER", referredName}, "hit", "show", hit)
 	newCLI(t, w.partner).until([]string{hit, "confirmed, arrested"}, "hit", "reports")
+}
+
+// TestE2ECutOffVoterWeighsBothAlerts: two travellers are each referred on two alerts, and alerts expire while the node is cut off.
+func TestE2ECutOffVoterWeighsBothAlerts(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 3})
+	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
+	listTwice := func(name string) (lead, first, second string) {
+		first, second = d.enrols(name, watchlist.ActionArrest), d.enrols(name+"e", watchlist.ActionArrest)
+		return d.match(d.officer, name), first, second
+	}
+	refer := func(lead, entry string) string {
+		var taken client.VerdictTaken
+		code, out, errs := d.officer.run(t.Context(), lead, "hit", "report", "--lead", "-", "--entry", entry, "--verdict", "possible", "--json")
+		if code != exitOK || json.Unmarshal([]byte(out), &taken) != nil {
+			t.Fatalf("refer: exit %d %s%s", code, out, errs)
+		}
+		return taken.Id
+	}
+	freeLead, first, second := listTwice("Pantaleone Wxoother")
+	free := refer(freeLead, first)
+	refer(freeLead, second)
+	wantedLead, ending, lasting := listTwice("Quirinella Wxowatch")
+	wanted := refer(wantedLead, ending)
+
+	// The orders below are the same if a slow machine lets the alerts expire before the cut.
+	end := time.Now().Add(5 * time.Second)
+	for _, entry := range []string{first, second, ending} {
+		d.patchEntry(entry, string(mustJSON(t, object{"review_by": end, "expires_at": end})))
+	}
+	c.Kill9(1)
+	c.Kill9(2)
+	until(t, patience, "the node does not notice", func() bool { return !d.readRecord(wanted).EntryNow.Stamp.Connected })
+	refer(wantedLead, lasting)
+	until(t, patience, "the alerts do not expire", func() bool { return d.readRecord(wanted).EntryNow.Ended != "" })
+
+	var shift struct{ Referrals []client.Referral }
+	must(t, json.Unmarshal([]byte(d.officer.ok("hit", "shift", "--json")), &shift))
+	toOfficer := map[string]client.Order{}
+	for _, r := range shift.Referrals {
+		toOfficer[r.Id] = r.Instruction.Order
+	}
+	for id, want := range map[string]client.Order{free: client.OrderRelease, wanted: client.OrderOtherLead} {
+		if got := d.readRecord(id).Instruction.Order; got != want || toOfficer[id] != want {
+			t.Errorf("the second line gets %q and the officer %q, want %q", got, toOfficer[id], want)
+		}
+	}
 }
