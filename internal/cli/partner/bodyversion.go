@@ -17,7 +17,8 @@ func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 read them (version 2). One with a link says so by itself once all of its nodes are upgraded, and
 what it says holds.
 
-For one that is served by courier, ask its operator which release its oldest node runs:
+For one that is served by courier, ask its operator what 'vigie version' prints on its oldest node.
+Releases before 1.0.0 print only a commit, whose number is in the changelog.
 
   2  from release 0.2.0: parents, warnings and contact
   3  from release 1.0.0: boats, vehicles and phones, where the policy grants them
