@@ -36,7 +36,7 @@ func TestAShortLeadKeepsWhatBearsOnADecision(t *testing.T) {
 	shown := strings.Join(strings.Fields(out.String()), " ")
 	for _, want := range []string{
 		"NEED MORE", "Ask for the parents.", "--cannot-answer parents", "raise --limit", "A person decides.", "Face search is suspended",
-		"SEN-open", "Examine the document.", "Look at the boat.", "10 h old, CUT OFF", "DIVERGED", "Check the date.", "NOTHING NEW",
+		"SEN-open", "Examine the document.", "Look at the boat.", "age 10 h, CUT OFF", "DIVERGED", "Check the date.", "NOTHING NEW",
 		"may have expired", "PROVISIONAL", "below the threshold", "ARMED", "informant", "a copy of an entry of MLI", "A minor.",
 		"Cleared before.", "another person's document", "Fingerprints.", "reported stolen",
 		"against: The parents' names differ. (stated by the traveller)",
