@@ -37,6 +37,18 @@ func (n *testNode) putAll(from, to int) {
 	wg.Wait()
 }
 
+// putEach writes entries from to to-1, each in a log entry of its own, and more than one raft request carries. A request that a leader
+// read before it compacted its log may arrive afterwards, and must not be enough for a stopped node to catch up.
+func (n *testNode) putEach(from, to int) {
+	n.c.t.Helper()
+	if carried := n.node.timing.batch + int(n.node.cfg.TrailingLogs); to-from <= carried {
+		n.c.t.Fatalf("one request and the log's tail carry %d entries, so %d are too few", carried, to-from)
+	}
+	for i := from; i < to; i++ {
+		n.mustPut(i)
+	}
+}
+
 // TestJoinFetchesState: a new node has the state before raft sends it anything, through a
 // link that is cut again and again.
 func TestJoinFetchesState(t *testing.T) {
@@ -206,7 +218,8 @@ func tryLaggingNodeCatchesUpWithIdleLeader(t *testing.T) (keptLeader bool) {
 	first, others := c.split()
 	n, next := others[0], others[1]
 	n.stop()
-	c.leader().putAll(0, 300)
+	c.leader().putAll(0, 200)
+	c.leader().putEach(200, 300)
 	c.transferTo(next)
 	next.waitEntry(299)
 	if err := next.node.rep.Raft.Barrier(0).Error(); err != nil {
@@ -242,7 +255,7 @@ func tryNodesThatFetchedLead(t *testing.T) (keptLeader bool) {
 	leader, others := c.split()
 	for i, n := range others {
 		n.stop()
-		c.leader().putAll(100*i, 100*i+100)
+		c.leader().putEach(100*i, 100*i+100)
 		if c.leader() != leader {
 			return false
 		}
