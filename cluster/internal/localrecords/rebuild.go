@@ -27,7 +27,11 @@ func (v *View) rebuild() error {
 	// The backlog is read first: a finding leaves it only once the stored records have it.
 	findings, backlogVersion := v.Backlog.list()
 	copies, copiesVersion := v.Copies.list()
-	if len(findings)+len(copies) == 0 {
+	isCutOff := !v.IsEdgePost() && !v.Stamp().Connected
+	if !isCutOff {
+		v.expiries = expiryFinder{}
+	}
+	if len(findings)+len(copies) == 0 && !isCutOff {
 		v.local, v.builtFrom = nil, sources{}
 		return nil
 	}
@@ -42,8 +46,17 @@ func (v *View) rebuild() error {
 		a.Local.IsCopy = true
 		records[a.ID] = &a
 	}
+	if isCutOff {
+		expired, err := v.expiries.findExpired(v.Registry, index, now.UnixMilli())
+		if err != nil {
+			return err
+		}
+		for _, a := range expired {
+			records[a.ID] = &a
+		}
+	}
 	// On a connected member, a discreet alert or a skipped lead is replicated within a second, and is shown then.
-	showsAll := v.IsEdgePost() || !v.Stamp().Connected
+	showsAll := v.IsEdgePost() || isCutOff
 	for i := range findings {
 		if f := &findings[i]; showsAll || f.Basis != nil {
 			if err := v.applyFinding(records, f); err != nil {

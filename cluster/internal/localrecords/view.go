@@ -38,6 +38,7 @@ type View struct {
 	local     map[watchlist.AdjudicationID]*watchlist.Adjudication
 	builtFrom sources
 	lastPlace uint32
+	expiries  expiryFinder
 }
 
 // NewView returns the view of a node whose outbox has not been read yet.

@@ -186,3 +186,28 @@ func TestE2ECutOffVoterWeighsBothAlerts(t *testing.T) {
 		}
 	}
 }
+
+// TestE2ECutOffVoterAnnouncesExpiry: no leader marks the hit whose alert expires during an outage, and nobody has its record open.
+func TestE2ECutOffVoterAnnouncesExpiry(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 3})
+	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 0))
+	ending := d.enrols("Pantaleone Wxoother", watchlist.ActionArrest)
+	d.enrols("Quirinella Wxowatch", watchlist.ActionArrest)
+	free, wanted := d.arrestByName("Pantaleone Wxoother"), d.arrestByName("Quirinella Wxowatch")
+
+	// The list below is the same if a slow machine lets the alert expire before the cut.
+	end := time.Now().Add(5 * time.Second)
+	d.patchEntry(ending, string(mustJSON(t, object{"review_by": end, "expires_at": end})))
+	c.Kill9(1)
+	c.Kill9(2)
+	d.second.until([]string{free, "CALL THE OWNER"}, "hit", "list", "--attention")
+	if list := d.second.ok("hit", "list", "--attention"); strings.Contains(list, wanted) {
+		t.Errorf("a hit whose alert is in force calls for attention:\n%s", list)
+	}
+
+	d.second.ok("hit", "follow-up", free, "--measure", "released")
+	if list := d.second.ok("hit", "list", "--attention"); strings.Contains(list, free) {
+		t.Errorf("the release does not end the call:\n%s", list)
+	}
+}
