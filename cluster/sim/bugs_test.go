@@ -15,14 +15,18 @@ import (
 	"vigie/cluster/planted"
 )
 
-// gateLimit is how long the ring may take to find a planted bug.
-const gateLimit = 2 * time.Minute
+const (
+	// controlSeeds is how many seeds run without a bug.
+	controlSeeds = 10
+	// seedTimeout ends a seed that hangs.
+	seedTimeout = 2 * time.Minute
+)
 
 // TestPlantedBugs runs the ring against each planted bug; two at a time, one
 // worker each. Without a bug the same binary must find nothing.
 func TestPlantedBugs(t *testing.T) {
 	template := newTemplate(t)
-	control := hunt(t, template, "", 20*time.Second)
+	control := hunt(t, template, "", controlSeeds)
 	if control.Caught {
 		t.Fatalf("without a bug the ring complains of seed %d: %s", control.Seed, control.By)
 	}
@@ -34,7 +38,7 @@ func TestPlantedBugs(t *testing.T) {
 		wg.Go(func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			g.Bugs[i] = hunt(t, template, (planted.NoFsync + planted.Bug(i)).String(), gateLimit)
+			g.Bugs[i] = hunt(t, template, (planted.NoFsync + planted.Bug(i)).String(), gateSeeds)
 		})
 	}
 	wg.Wait()
@@ -42,7 +46,7 @@ func TestPlantedBugs(t *testing.T) {
 		if c.Caught {
 			g.Caught++
 		} else {
-			t.Errorf("%s was not found in %.0f s", c.Bug, c.Seconds)
+			t.Errorf("%s was not found in %d seeds", c.Bug, c.Seeds)
 		}
 	}
 	t.Logf("%d of %d planted bugs caught\n%s", g.Caught, len(g.Bugs), g.table())
@@ -58,12 +62,12 @@ func TestPlantedBugs(t *testing.T) {
 	}
 }
 
-// hunt runs seeds from 1 on until one complains or the time is up.
-func hunt(t *testing.T, template, bug string, limit time.Duration) caught {
+// hunt runs seeds from 1 to last, until one complains.
+func hunt(t *testing.T, template, bug string, last uint64) caught {
 	out := caught{Bug: bug}
 	began := time.Now()
 	var w *worker
-	for seed := uint64(1); time.Since(began) < limit; seed++ {
+	for seed := uint64(1); seed <= last; seed++ {
 		if w == nil {
 			var err error
 			if w, err = startWorker(template, "VIGIE_PLANTED_BUG="+bug); err != nil {
@@ -72,7 +76,7 @@ func hunt(t *testing.T, template, bug string, limit time.Duration) caught {
 			}
 		}
 		out.Seeds++
-		r, err := w.one(seed, limit)
+		r, err := w.one(seed, seedTimeout)
 		if err != nil {
 			out.Caught, out.Seed, out.By = true, seed, brief(err.Error())
 			w = nil

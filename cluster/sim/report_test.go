@@ -72,6 +72,9 @@ func (s *total) String() string {
 // bugsFile is where the mutation gate leaves its table, below the repository.
 const bugsFile = "../../var/sim/bugs.json"
 
+// gateSeeds is how many seeds may run to find a planted bug. The rarest bug shows only once in several dozen seeds.
+const gateSeeds = 300
+
 // gate is the outcome of the mutation gate.
 type gate struct {
 	Commit string   `json:"commit"`
@@ -127,8 +130,8 @@ func report(m benchmarks.Machine, s *total) error {
 		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.AckedLost, s.Unknown, s.Refused, s.Reads, s.Histories, s.Undecided,
 		s.Violations, s.Hashes, s.Mismatches, s.Matches, s.Unavailable, s.Unstamped)
 	if len(g.Bugs) > 0 {
-		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within 2 minutes.\n",
-			g.Commit, g.Date, g.Caught, len(g.Bugs))
+		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within %d seeds.\n",
+			g.Commit, g.Date, g.Caught, len(g.Bugs), gateSeeds)
 		b.WriteString(benchmarks.Details + g.table())
 	}
 	return benchmarks.WriteSection("../../docs/benchmarks", "sim", b.String())
