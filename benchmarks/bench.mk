@@ -95,7 +95,7 @@ bench-names: ## name search: recall, false alerts, speed at a million names
 	mkdir -p var/bench && CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-names ./benchmarks/cmd/bench && \
 	var/bench/bench-names -area names -names "$(VIGIE_TESTDATA)/names" $(BENCH)
 
-bench-cluster: ## three real nodes beside bare raft: writes, fail-over, restarts, idle traffic; 12 minutes (root for the last)
+bench-cluster: ## three real nodes beside bare raft: writes, fail-over, restarts, idle traffic; 20 minutes (root for the last)
 	@mkdir -p var/bench
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -ldflags '$(LDFLAGS)' -o var/bench/vigie-nodlib ./cmd/vigie
 	CGO_ENABLED=0 $(GO) build -trimpath -tags nodlib -o var/bench/bench-cluster ./benchmarks/cmd/bench
