@@ -38,7 +38,7 @@ var/bench/peers: benchmarks/peers/peers.cc | deps
 	$(CXX) -std=c++20 -O3 -march=native -fno-signed-zeros -ffinite-math-only -fopenmp -o $@ $< -lfaiss -lopenblas
 
 bench-search: APT += libfaiss-dev libhnswlib-dev
-bench-search: models var/faces var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans
+bench-search: models var/faces var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans; 35 minutes
 	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
 
 bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)
