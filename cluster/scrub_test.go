@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"vigie/cluster/blob"
 	"vigie/cluster/disk"
 	"vigie/watchlist"
 )
@@ -49,12 +50,13 @@ func TestScrubMendsPhotos(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	n := c.followers()[0]
-	id, err := c.leader().node.Blobs().Put(ctxFor(t), photo(7, 50_000))
-	if err != nil {
-		t.Fatal(err)
+	// Each node is handed the photo. A copy that is still on its way from the leader would mend the damage before the scrub.
+	id := blob.Name(photo(7, 50_000))
+	for _, member := range c.nodes {
+		if err := member.node.Blobs().Accept(id, photo(7, 50_000)); err != nil {
+			t.Fatal(err)
+		}
 	}
-	n.node.Blobs().Want(id)
-	c.eventually("the photo does not arrive", func() bool { return n.node.Blobs().Has(id) })
 	damage(t, one(t, n, "blobs/??/"+string(id)))
 	if _, err := n.node.Blobs().Local(id); err == nil {
 		t.Fatal("the damage is not seen")
