@@ -86,18 +86,27 @@ func (j *journal) write(n int, seed uint64) {
 // have the same results and the same state hash. The hash is pinned: when it
 // changes, nodes of two releases in one cluster drift apart.
 func TestReplicasAgree(t *testing.T) {
-	t.Run("first reader", func(t *testing.T) { pin(t, "state.golden", replicasAgree(t)) })
+	t.Run("first reader", func(t *testing.T) { pin(t, "state.golden", replicasAgree(t, 0)) })
 	t.Run("creations", func(t *testing.T) {
-		pin(t, "creations.golden", replicasAgree(t, command.ReaderPut{Version: command.CreationsReader}))
+		pin(t, "creations.golden", replicasAgree(t, command.CreationsReader))
 	})
+	t.Run("level 9", func(t *testing.T) { pin(t, "level9.golden", replicasAgree(t, command.EndingsReader)) })
+	t.Run("level 10", func(t *testing.T) { pin(t, "level10.golden", replicasAgree(t, command.LifecycleReader)) })
 }
 
-func replicasAgree(t *testing.T, first ...command.Body) string {
+func replicasAgree(t *testing.T, level uint16) string {
 	key := newKey(t)
 	j := newJournal(t, key)
 	j.add(setupBody())
-	for _, b := range first {
-		j.add(b)
+	if level != 0 {
+		j.add(command.ReaderPut{Version: level})
+	}
+	var trail string
+	if level >= command.EndingsReader {
+		t.Parallel()
+		writer := newNode(t, t.TempDir(), key)
+		defer writer.close()
+		trail = writeRecords(t, j, writer, level)
 	}
 	j.write(600, 42)
 	a, b := newNode(t, t.TempDir(), key), newNode(t, t.TempDir(), key)
@@ -152,7 +161,7 @@ func replicasAgree(t *testing.T, first ...command.Body) string {
 			t.Errorf("vigie fsck would find %v, %v", got.Problems, err)
 		}
 	}
-	return a.fsm.StateHash()
+	return a.fsm.StateHash() + trail
 }
 
 // model is what a reader of the documentation expects of entries.
