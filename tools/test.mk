@@ -18,7 +18,7 @@ QUICK_E2E := AlertRulesAndDashboard DemoOnce E2EDesk E2EEndedEntry E2EEntryField
 QUICK_CONSOLE := desk start reach words
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
-RELEASES := 0060e6d0 53427f55 a905abc0
+RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src

@@ -193,12 +193,12 @@ func restoreAfterFsck(t *testing.T, c *clustertest.Cluster) *cli {
 // TestE2EEndingsWithTheLastRelease: a partner and a post on the last release take our withdrawals and hit reports, and we take theirs.
 func TestE2EEndingsWithTheLastRelease(t *testing.T) {
 	t.Parallel()
-	mali, o := startLastRelease(t, describeMali()), newOutpost(t)
+	mali, o := startThirdRelease(t, describeMali()), newOutpost(t)
 	pairCountries(t, o.home, mali)
 	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity]\ncaveats: []\n")
 	var in client.EdgePostInvitation
 	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.served, "--json")), &in))
-	post := startLastRelease(t, clustertest.Options{Feed: in.Invitation})
+	post := startThirdRelease(t, clustertest.Options{Feed: in.Invitation})
 	we := &listOwner{t, o.home, "MLI", []*clustertest.Cluster{mali, post}}
 	they := &listOwner{t, mali, "SEN", []*clustertest.Cluster{o.home, post}}
 	openDesk := func(c *clustertest.Cluster) *desk {
@@ -221,7 +221,7 @@ func TestE2EEndingsWithTheLastRelease(t *testing.T) {
 // TestE2EEndingsByCourierToTheLastRelease: a partner that is wrongly said to read version 4 takes the withdrawals of a file.
 func TestE2EEndingsByCourierToTheLastRelease(t *testing.T) {
 	t.Parallel()
-	mali, o := startLastRelease(t, describeMali()), newOutpost(t)
+	mali, o := startThirdRelease(t, describeMali()), newOutpost(t)
 	pairCountries(t, o.home, mali, "--courier")
 	we, maliV := &listOwner{t: t, c: o.home, partner: "MLI"}, newCLI(t, mali)
 	export := func(from, records int64) (file string, size int64) {

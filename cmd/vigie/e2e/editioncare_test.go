@@ -169,7 +169,7 @@ func TestE2EUndoneEditionReachesAPostThatHoldsSomebody(t *testing.T) {
 
 func TestE2EEditionBesideTheLastRelease(t *testing.T) {
 	t.Parallel()
-	c, rows := startLastRelease(t, clustertest.Options{}), makeRows(4)
+	c, rows := startThirdRelease(t, clustertest.Options{}), makeRows(4)
 	awaitReader(t, c)
 	o := &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
 	o.has(o.ok(o.makeEdition("mbour", rows...)...), "does not remember")

@@ -104,7 +104,7 @@ func TestE2EPictureAtLastRelease(t *testing.T) {
 	models, _ := needFaces(t)
 	opt := describeMali()
 	opt.Faces, opt.ModelsDir = true, models
-	mali := startLastRelease(t, opt)
+	mali := startThirdRelease(t, opt)
 	home := newOutpostOf(t, clustertest.Options{Faces: true, ModelsDir: models}).home
 	checkPicture(t, mali, sharePicture(t, home, mali))
 }

@@ -136,7 +136,7 @@ func TestE2EPostBesideTheLastRelease(t *testing.T) {
 	t.Parallel()
 	type starter func(*testing.T, clustertest.Options) *clustertest.Cluster
 	for name, start := range map[string]struct{ home, post starter }{
-		"old home": {startLastRelease, startNodes}, "old post": {startNodes, startLastRelease},
+		"old home": {startThirdRelease, startNodes}, "old post": {startNodes, startThirdRelease},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := &outpost{t: t, entries: map[string]string{}, link: newLink(t)}

@@ -10,11 +10,12 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// The commits of the releases, with the feature levels 7, 8 and 9.
+// The commits of the releases, with the feature levels 7 to 10.
 const (
 	firstRelease  = "0060e6d0"
 	secondRelease = "53427f55"
-	lastRelease   = "a905abc0"
+	thirdRelease  = "a905abc0"
+	fourthRelease = "cf1cf5e1"
 )
 
 // findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.
@@ -43,9 +44,9 @@ func startReleased(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	return startRelease(t, firstRelease, opt)
 }
 
-// startLastRelease starts one node of the last release.
-func startLastRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
+// startThirdRelease starts one node of the third release.
+func startThirdRelease(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()
 	opt.Nodes = 1
-	return startRelease(t, lastRelease, opt)
+	return startRelease(t, thirdRelease, opt)
 }

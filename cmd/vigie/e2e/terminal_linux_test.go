@@ -207,7 +207,7 @@ func TestE2ETerminalAloneGetsColourAndShortLeads(t *testing.T) {
 }
 
 func TestE2EPipesGetWhatTheLastReleasePrinted(t *testing.T) {
-	released := findRelease(t, lastRelease)
+	released := findRelease(t, thirdRelease)
 	t.Parallel()
 	o := newListOffice(t)
 	entry := o.addLongName()

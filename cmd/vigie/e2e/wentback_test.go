@@ -66,7 +66,7 @@ func TestE2ESnapshotPutBack(t *testing.T) {
 func TestE2ESnapshotBesideTheLastRelease(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
-	checkSnapshotPutBack(newDisasterWith(t, findRelease(t, lastRelease)), []string{"FAYEXI", "BAXO", "SOWXE"}, 0)
+	checkSnapshotPutBack(newDisasterWith(t, findRelease(t, thirdRelease)), []string{"FAYEXI", "BAXO", "SOWXE"}, 0)
 }
 
 // checkSnapshotPutBack loses a new entry and a withdrawal. writes are the persons who are listed before the home learns of that.
