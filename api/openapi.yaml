@@ -5056,6 +5056,7 @@ paths:
           in: query
           description: Seconds to wait for something to list.
           schema: {type: integer, minimum: 0, maximum: 50, default: 0}
+        - {name: ticket, in: query, description: 'Only the records of that stop, among those that changed in the last 30 days.', schema: {$ref: '#/components/schemas/Ticket'}}
       responses:
         '200':
           description: One page.
@@ -7686,6 +7687,10 @@ components:
         verdict: {$ref: '#/components/schemas/Verdict'}
         grounds: &grounds {type: array, maxItems: 5, description: 'Needed with every verdict but `possible`.', items: {$ref: '#/components/schemas/Ground'}}
         note: &note {type: string, maxLength: 300, description: 'More, if need be. Never who the traveller is: it is kept.'}
+        same_as:
+          type: string
+          maxLength: 64
+          description: The traveller is at this post already, under this ticket or record id. The leads of this search join that stop.
     DecisionInput:
       type: object
       additionalProperties: false
@@ -7708,6 +7713,7 @@ components:
         replayed: {type: boolean}
         advice: {$ref: '#/components/schemas/Advice'}
         attach_token: {type: string, description: 'Lets the account that searched attach the traveller, if the verdict passed the candidate on.'}
+        stop: {$ref: '#/components/schemas/TravellerStop'}
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         instruction: {$ref: '#/components/schemas/Instruction'}
     Traveller:
@@ -7823,6 +7829,7 @@ components:
         receipt: {type: string, description: 'Present while the record awaits this account''s confirmation. It serves as the lead''s receipt.'}
         colleague: {type: boolean, description: 'Another account of this post searched.'}
         instruction: {$ref: '#/components/schemas/Instruction'}
+        stop: {$ref: '#/components/schemas/TravellerStop'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
         unsettled: {type: boolean, description: 'A mere namesake. Until the second line confirms, officers get no `entry_name`, and
           nothing of the entry in `entry_now`.'}
@@ -7860,6 +7867,7 @@ components:
         late: {type: boolean, description: 'Others had decided, or the entry had ended, when it arrived; it changed nothing.'}
         revision: {type: integer, format: int64, description: 'The revision of the entry that was compared.'}
         void: {type: boolean, description: 'It does not count, because the entry''s identity has changed or an opposite decision met it.'}
+        given_on: {type: string, description: 'The record of the same stop and listed person on which the verdict was given, if not this one.'}
     Adjudication:
       description: What people made of one candidate of one lead. It holds nothing of the traveller.
       type: object
@@ -7906,6 +7914,7 @@ components:
             `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
             the same verdict to agree, or `possible` to reopen it.
         instruction: {$ref: '#/components/schemas/Instruction'}
+        stop: {$ref: '#/components/schemas/TravellerStop'}
         merged_from: {$ref: '#/components/schemas/EntryId'}
         compared_revision: {type: integer, format: int64, description: 'The revision that was last confirmed, or else referred.'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
@@ -7931,6 +7940,45 @@ components:
         and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
         `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
         held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+    Ticket:
+      description: The number by which people name a stop. Two stops can share one, so programs go by ids.
+      type: string
+      pattern: '^[0-9]{3}-[0-9]{3}$'
+      example: 482-913
+
+    TravellerStop:
+      description: |
+        One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
+        record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      required: [id, ticket, record_id, instruction, since, at_post, held, leads]
+      properties:
+        id: {type: string, description: 'The id of the stop''s first search.'}
+        ticket: {$ref: '#/components/schemas/Ticket'}
+        record_id: {$ref: '#/components/schemas/EntryId'}
+        instruction: {$ref: '#/components/schemas/Instruction'}
+        since: {type: string, format: date-time, description: 'The time of the first search.'}
+        at_post: {type: boolean, description: 'The traveller waits or is held, or his release is ordered and not yet recorded.'}
+        held: {type: boolean, description: 'He is at the post on a hit, or under arrest.'}
+        measure: {$ref: '#/components/schemas/Measure'}
+        leads: {type: array, description: 'The records of the stop that the reader may know of.', items: {$ref: '#/components/schemas/StopLead'}}
+
+    StopLead:
+      description: One record of a stop.
+      type: object
+      additionalProperties: false
+      required: [id, entry_id, status, order, title]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        entry_name: {type: string, description: 'The listed person''s name, for readers who may see it.'}
+        status: {$ref: '#/components/schemas/Verdict'}
+        order: {$ref: '#/components/schemas/Order'}
+        title: {$ref: '#/components/schemas/Advice'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/SafetyWarning'}}
+
     Instruction:
       description: |
         What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
@@ -8064,6 +8112,7 @@ components:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         searched_at: {type: string, format: date-time}
         colleague: {type: boolean, description: 'Another account searched.'}
+        ticket: {$ref: '#/components/schemas/Ticket'}
 
     SkipInput:
       type: object

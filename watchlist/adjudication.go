@@ -97,6 +97,10 @@ type VerdictStep struct {
 	// not count, because the entry describes another identity by now or an opposite decision met it.
 	Revision uint64 `json:"revision,omitempty" cbor:"11,keyasint,omitempty"`
 	Void     bool   `json:"void,omitempty" cbor:"12,keyasint,omitempty"`
+	// GivenOn is set if the verdict was given on another record of the stop, and counts here because both are about one listed person.
+	GivenOn AdjudicationID `json:"given_on,omitempty" cbor:"13,keyasint,omitempty"`
+	// Corrected marks the verdict possible by which the second line has given the traveller another identity.
+	Corrected bool `json:"corrected,omitempty" cbor:"14,keyasint,omitempty"`
 }
 
 // Finding is what is added to the adjudication of a candidate: the encounter, which
@@ -108,6 +112,18 @@ type Finding struct {
 	Measure *FollowUp `json:"measure,omitempty" cbor:"3,keyasint,omitempty"`
 	// Basis is set if the verdict or measure took effect on its node before the cluster got it.
 	Basis *Basis `json:"basis,omitempty" cbor:"4,keyasint,omitempty"`
+	// SameAs names a record of the same traveller, whose stop this record joins.
+	SameAs AdjudicationID `json:"same_as,omitempty" cbor:"5,keyasint,omitempty"`
+	// IsOtherLead marks a lead that goes to the second line because its traveller does. Its Step counts only as the record's first.
+	IsOtherLead bool `json:"other_lead,omitempty" cbor:"6,keyasint,omitempty"`
+	// Search is set on a finding without Step and Measure.
+	Search *ReleaseSearch `json:"search,omitempty" cbor:"7,keyasint,omitempty"`
+}
+
+// NeedsStops reports whether the finding has a field that nodes before feature level 11 refuse.
+func (f *Finding) NeedsStops() bool {
+	hasNewStep := f.Step != nil && (f.Step.Corrected || f.Step.GivenOn != "")
+	return hasNewStep || f.SameAs != "" || f.IsOtherLead || f.Search != nil
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -138,7 +154,7 @@ type Adjudication struct {
 	// FollowUps are what was done after the hit, oldest first. They stay when the record is opened again.
 	FollowUps []FollowUp `json:"follow_ups,omitempty" cbor:"14,keyasint,omitempty"`
 	// Ended says why the entry stopped supporting a measure, and EndedAt when the record learned it. Both are cleared if the
-	// entry is in force again and the second line reopens the record.
+	// entry is in force again.
 	Ended   Ending `json:"ended,omitempty" cbor:"15,keyasint,omitempty"`
 	EndedAt int64  `json:"ended_at,omitempty" cbor:"16,keyasint,omitempty"`
 	// EndKind says how the alert ended.
@@ -153,14 +169,21 @@ type Adjudication struct {
 	ComparedSince uint64 `json:"-" cbor:"21,keyasint,omitempty"`
 	// VoidedAt is when a change of the entry's identity last called for a new comparison, in Unix milliseconds.
 	VoidedAt int64 `json:"voided_at,omitempty" cbor:"22,keyasint,omitempty"`
-	// Siblings are the other records of the same search, and so of the same traveller. OtherLead tells that one of them keeps the
+	// Siblings are the other records of the same stop, and so of the same traveller. OtherLead tells that one of them keeps the
 	// traveller at the post.
 	Siblings  []AdjudicationID `json:"-" cbor:"23,keyasint,omitempty"`
 	OtherLead bool             `json:"other_lead,omitempty" cbor:"24,keyasint,omitempty"`
 	// Conflict is the last thing that a post did not know when it decided alone. Disputes counts how often two opposite decisions
 	// have opened the record again.
-	Conflict Conflict   `json:"conflict,omitempty" cbor:"25,keyasint,omitempty"`
-	Disputes int        `json:"disputes,omitempty" cbor:"26,keyasint,omitempty"`
+	Conflict Conflict `json:"conflict,omitempty" cbor:"25,keyasint,omitempty"`
+	Disputes int      `json:"disputes,omitempty" cbor:"26,keyasint,omitempty"`
+	// ConflictAt is when the cluster last noted a conflict, or 0 before feature level 11.
+	ConflictAt int64     `json:"-" cbor:"27,keyasint,omitempty"`
+	Stop       StopFacts `json:"-" cbor:"28,keyasint,omitzero"`
+	// EndUnclear tells that the alert was closed as executed, and that the owner may have meant another arrest than this stop's.
+	EndUnclear bool `json:"-" cbor:"29,keyasint,omitempty"`
+	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
+	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`
 }
 
@@ -196,11 +219,16 @@ type AdjudicationQuery struct {
 	AttentionAt int64
 	// Post lists only the records of that post; "" lists all.
 	Post string
+	// Ticket lists only the records of that stop; "" lists all.
+	Ticket string
 }
 
 // Admits reports whether a record is one that the query asks for.
 func (q *AdjudicationQuery) Admits(a *Adjudication) bool {
 	e := &a.Encounter
+	if q.Ticket != "" && q.Ticket != a.Ticket() {
+		return false
+	}
 	isOnEntry := q.Entry == "" || q.Entry == e.Entry || q.Entry == a.MergedInto
 	return (q.Status == "" || q.Status == a.Status) && isOnEntry && (q.By == "" || q.By == e.By) &&
 		(q.Post == "" || SameOffice(q.Post, e.Post)) && (q.AttentionAt == 0 || a.Attention(q.AttentionAt) != "")

@@ -141,9 +141,9 @@ func (a *Adjudication) AttachmentUntil() int64 {
 		return !s.Late && !s.Void && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
 	}
 	switch {
-	case slices.ContainsFunc(a.Steps, ends), a.Status == VerdictInconclusive:
+	case slices.ContainsFunc(a.Steps, ends), a.Status == VerdictInconclusive && !a.HadCustody():
 		return 0
-	case a.Status == VerdictConfirmed, (a.VoidedAt != 0 || a.Conflict != "") && len(a.FollowUps) > 0:
+	case a.Status == VerdictConfirmed, a.HadCustody(), (a.VoidedAt != 0 || a.Conflict != "") && len(a.FollowUps) > 0:
 		return a.KeepUntil()
 	case a.Round > 0:
 		return max(a.Steps[a.Round].At, a.VoidedAt) + KeepAttachment

@@ -119,6 +119,8 @@ type Entry struct {
 	Objects []Object `json:"objects,omitempty" cbor:"35,keyasint,omitempty"`
 	// End says how a withdrawn entry ended. It is zero if the owner did not say.
 	End AlertEnd `json:"end,omitzero" cbor:"36,keyasint,omitzero"`
+	// Person links the warrants of one person. It is the id of that person's first entry, on which it is "".
+	Person EntryID `json:"person,omitempty" cbor:"37,keyasint,omitempty"`
 }
 
 // HasDetails reports whether the entry has parents, warnings or a contact. Older releases
@@ -223,3 +225,11 @@ type Face struct {
 // quality that is kept all the same, since it may be the only one. A reference of
 // such photos alone is held to a stricter threshold.
 const FlagLowQualityReference = "low_quality_reference"
+
+// PersonID returns the id that all linked warrants of the entry's person share.
+func (e *Entry) PersonID() EntryID {
+	if e.Person != "" {
+		return e.Person
+	}
+	return e.ID
+}

@@ -37,4 +37,6 @@ type LocalState struct {
 	IsCopy bool
 	// Unsent tells that some of the record's verdicts or measures are still in this node's outbox.
 	Unsent bool
+	// EndInDoubt tells that the alert has ended on this node alone, and may go on at its owner's.
+	EndInDoubt bool
 }

@@ -65,6 +65,8 @@ type ReferralState struct {
 	Unsent    bool
 	// Namesake is Encounter.IsUnsettled, and Concealed is Adjudication.IsConcealed.
 	Namesake, Concealed bool
+	// Ticket is that of the stop, or "" if an older home has sent the referral.
+	Ticket string
 }
 
 // Referral returns what the account that searched may know of the record. ok is false for a discreet alert, of which

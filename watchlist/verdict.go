@@ -105,7 +105,8 @@ func (a *Adjudication) Knows(step string) bool {
 
 // KeepUntil is when the record is deleted, Unix milliseconds.
 func (a *Adjudication) KeepUntil() int64 {
-	if a.Status == VerdictConfirmed {
+	isEvidence := a.Stop.ID != "" && a.HadCustody()
+	if a.Status == VerdictConfirmed || isEvidence {
 		return a.ChangedAt + KeepHit
 	}
 	return a.ChangedAt + KeepOpen
@@ -131,6 +132,13 @@ func (f *Finding) Validate() ValidationError {
 	if s := f.Step; s != nil {
 		s.check(k)
 	}
+	if f.Search != nil && (f.Step != nil || f.Measure != nil) {
+		k.add("/search", "malformed", "a search comes without a verdict or a measure")
+	}
+	if f.IsOtherLead && (f.Step == nil || f.Step.Verdict != VerdictPossible) {
+		k.add("/verdict", "malformed", "another lead of the traveller comes with the verdict possible")
+	}
+	k.text("/same_as", string(f.SameAs), MaxShort, false)
 	if m := f.Measure; m != nil {
 		k.text("/id", m.ID, MaxShort, true)
 		k.text("/by", m.By, MaxShort, true)

@@ -2712,6 +2712,10 @@ type Adjudication struct {
 	// StolenMachine The thief of this machine may have made the record, or a verdict in it.
 	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
 
+	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
+	// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+	Stop *TravellerStop `json:"stop,omitempty"`
+
 	// Unsent Some of it is still in this node's outbox, and unknown to the cluster.
 	Unsent bool `json:"unsent,omitempty,omitzero"`
 
@@ -6530,6 +6534,11 @@ type OpenReferral struct {
 	EntryId    EntryId   `json:"entry_id"`
 	Id         EntryId   `json:"id"`
 	SearchedAt time.Time `json:"searched_at"`
+
+	// Ticket The number by which people name a stop. Two stops can share one, so programs go by ids.
+	//
+	// Example: 482-913
+	Ticket Ticket `json:"ticket,omitempty,omitzero"`
 }
 
 // OperatingPoint defines model for OperatingPoint.
@@ -7407,6 +7416,10 @@ type Referral struct {
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict `json:"status"`
 
+	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
+	// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+	Stop *TravellerStop `json:"stop,omitempty"`
+
 	// Unsettled A mere namesake. Until the second line confirms, officers get no `entry_name`, and nothing of the entry in `entry_now`.
 	Unsettled bool `json:"unsettled,omitempty,omitzero"`
 }
@@ -8237,6 +8250,28 @@ type Stop struct {
 	Task bool `json:"task"`
 }
 
+// StopLead One record of a stop.
+type StopLead struct {
+	EntryId EntryId `json:"entry_id"`
+
+	// EntryName The listed person's name, for readers who may see it.
+	EntryName string  `json:"entry_name,omitempty,omitzero"`
+	Id        EntryId `json:"id"`
+
+	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
+	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	Order Order `json:"order"`
+
+	// Status What became of a candidate; a confirmed one is a hit.
+	Status Verdict `json:"status"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title    Advice          `json:"title"`
+	Warnings []SafetyWarning `json:"warnings,omitempty,omitzero"`
+}
+
 // StopList defines model for StopList.
 type StopList struct {
 	Items []Stop `json:"items"`
@@ -8373,6 +8408,11 @@ type ThumbnailRequest struct {
 	Entries []EntryId `json:"entries"`
 }
 
+// Ticket The number by which people name a stop. Two stops can share one, so programs go by ids.
+//
+// Example: 482-913
+type Ticket = string
+
 // Today defines model for Today.
 type Today struct {
 	All       PostActivity      `json:"all"`
@@ -8453,6 +8493,38 @@ type TravellerPhoto struct {
 
 	// OfDocument It is the photo in the document, not one of the person present.
 	OfDocument bool `json:"of_document,omitempty,omitzero"`
+}
+
+// TravellerStop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
+// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+type TravellerStop struct {
+	// AtPost The traveller waits or is held, or his release is ordered and not yet recorded.
+	AtPost bool `json:"at_post"`
+
+	// Held He is at the post on a hit, or under arrest.
+	Held bool `json:"held"`
+
+	// Id The id of the stop's first search.
+	Id string `json:"id"`
+
+	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
+	// The fields after `advice` come only with an `Adjudication`.
+	Instruction Instruction `json:"instruction"`
+
+	// Leads The records of the stop that the reader may know of.
+	Leads []StopLead `json:"leads"`
+
+	// Measure What was done after a hit.
+	Measure  Measure `json:"measure,omitempty,omitzero"`
+	RecordId EntryId `json:"record_id"`
+
+	// Since The time of the first search.
+	Since time.Time `json:"since"`
+
+	// Ticket The number by which people name a stop. Two stops can share one, so programs go by ids.
+	//
+	// Example: 482-913
+	Ticket Ticket `json:"ticket"`
 }
 
 // TypedValue defines model for TypedValue.
@@ -8609,6 +8681,9 @@ type VerdictInput struct {
 	Note    string `json:"note,omitempty,omitzero"`
 	Receipt string `json:"receipt"`
 
+	// SameAs The traveller is at this post already, under this ticket or record id. The leads of this search join that stop.
+	SameAs string `json:"same_as,omitempty,omitzero"`
+
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
 }
@@ -8621,7 +8696,10 @@ type VerdictStep struct {
 	By string `json:"by"`
 
 	// ByLogin POST/LOGIN for an account of an edge post. Absent for one that is not known here.
-	ByLogin string   `json:"by_login,omitempty,omitzero"`
+	ByLogin string `json:"by_login,omitempty,omitzero"`
+
+	// GivenOn The record of the same stop and listed person on which the verdict was given, if not this one.
+	GivenOn string   `json:"given_on,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
 	// Kept It was given at a post that was cut off; `at` is that post's clock.
@@ -8670,6 +8748,10 @@ type VerdictTaken struct {
 
 	// Status What became of a candidate; a confirmed one is a hit.
 	Status Verdict `json:"status"`
+
+	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
+	// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+	Stop *TravellerStop `json:"stop,omitempty"`
 }
 
 // Warning Something to look at in what was written all the same.
@@ -8921,6 +9003,9 @@ type ListAdjudicationsParams struct {
 
 	// Wait Seconds to wait for something to list.
 	Wait int `form:"wait,omitempty" json:"wait,omitempty,omitzero"`
+
+	// Ticket Only the records of that stop, among those that changed in the last 30 days.
+	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
 }
 
 // GiveVerdictParams defines parameters for GiveVerdict.
@@ -10733,6 +10818,13 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "wait", ctx.QueryParams(), &params.Wait, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter wait: %s", err))
+	}
+
+	// ------------- Optional query parameter "ticket" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "ticket", ctx.QueryParams(), &params.Ticket, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter ticket: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments

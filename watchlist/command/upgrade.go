@@ -48,7 +48,7 @@ func fieldsReader(b Body) uint16 {
 		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader))
 	case Adjudicate:
 		for _, f := range v.Findings {
-			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader))
+			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader), since(f.NeedsStops(), StopsReader))
 		}
 	case Checkpoint:
 		return since(v.Post != "", LifecycleReader)
