@@ -72,6 +72,8 @@ type Encounter struct {
 	By string `json:"by" cbor:"9,keyasint"`
 	// Discreet tells that the first line was not shown the candidate.
 	Discreet bool `json:"discreet,omitempty" cbor:"10,keyasint,omitempty"`
+	// Restricted tells that the second line found the candidate in an investigation, or that it is a minor. No officer is shown the record.
+	Restricted bool `json:"restricted,omitempty" cbor:"11,keyasint,omitempty"`
 }
 
 // VerdictStep is one verdict of one person.
@@ -123,7 +125,8 @@ type Finding struct {
 // NeedsStops reports whether the finding has a field that nodes before feature level 11 refuse.
 func (f *Finding) NeedsStops() bool {
 	hasNewStep := f.Step != nil && (f.Step.Corrected || f.Step.GivenOn != "")
-	return hasNewStep || f.SameAs != "" || f.IsOtherLead || f.Search != nil
+	hasNewMeasure := f.Measure != nil && f.Measure.ByFirstLine
+	return hasNewStep || hasNewMeasure || f.Encounter.Restricted || f.SameAs != "" || f.IsOtherLead || f.Search != nil
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -182,6 +185,10 @@ type Adjudication struct {
 	Stop       StopFacts `json:"-" cbor:"28,keyasint,omitzero"`
 	// EndUnclear tells that the alert was closed as executed, and that the owner may have meant another arrest than this stop's.
 	EndUnclear bool `json:"-" cbor:"29,keyasint,omitempty"`
+	// CorrectedAt is the time of the last correction that the home has made of an edge post's traveller, or 0.
+	CorrectedAt int64 `json:"-" cbor:"40,keyasint,omitempty"`
+	// Service is the one for which the account that searched worked then. It is "" before feature level 11, or if that was not known.
+	Service string `json:"-" cbor:"41,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

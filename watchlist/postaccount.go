@@ -17,6 +17,8 @@ type PostAccount struct {
 	// Key tells that it is an API key, whose label is in Login. Closed tells that the post itself has disabled, revoked or deleted it.
 	Key    bool `cbor:"6,keyasint,omitempty"`
 	Closed bool `cbor:"7,keyasint,omitempty"`
+	// Service is as User.Authority. A post reports it from feature level 11 on.
+	Service string `cbor:"8,keyasint,omitempty"`
 }
 
 // MaxPostAccounts bounds the accounts that a post reports, and also those that its home appoints or disables.
@@ -30,6 +32,7 @@ func (a PostAccount) Validate() ValidationError {
 	k := &checker{}
 	k.text("/id", a.ID, MaxShort, true)
 	k.text("/login", a.Login, MaxShort, false)
+	k.text("/service", a.Service, MaxShort, false)
 	oneOf(k, "/role", a.Role, RoleOfficer, RoleSupervisor, RoleAdministrator, RolePartner, RoleAuditor, RoleNode)
 	return k.errs
 }

@@ -114,6 +114,13 @@ type ReferralQuery struct {
 	Open bool `cbor:"-"`
 	// Stateless tells that an edge post asks which keeps no copies of records, and so gets no ReferralState.
 	Stateless bool `cbor:"-"`
+	// Filter leaves out what the account's service may not read. It may be nil.
+	Filter RecordFilter `cbor:"-"`
+}
+
+// RecordFilter knows which records one reader must not learn of.
+type RecordFilter interface {
+	Hides(a *Adjudication) bool
 }
 
 // ReferralsVersion returns a digest of a list of referrals. An edge post and its home must get the same digest whatever their

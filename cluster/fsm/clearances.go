@@ -15,12 +15,12 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	u, known, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
+	role, err := s.findClearingRole(&a)
 	if err != nil {
 		return command.Result{}, err
 	}
 	switch {
-	case !known || u.Disabled || !u.Role.SecondLine():
+	case !role.SecondLine():
 		return refused(command.PeopleOnly)
 	case !found:
 		return refused(command.NotFound)
@@ -44,7 +44,7 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		return command.Result{Code: command.Invalid, Fields: v[:min(len(v), maxFields)]}, nil
 	}
 	if s.hasLifecycle() {
-		if refusal, err := s.checkClearance(&a, &c, u.Role); err != nil || refusal.Code != command.OK {
+		if refusal, err := s.checkClearance(&a, &c, role); err != nil || refusal.Code != command.OK {
 			return refusal, err
 		}
 	}
@@ -55,6 +55,25 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.reportClearance(a.ID)
+}
+
+// findClearingRole returns the role in which the sender may clear a record's traveller, or "". An appointed account of an edge post
+// is a supervisor for that post's records. It never speaks for an entry's owner, since the post itself sets its role and service.
+func (s *step) findClearingRole(a *watchlist.Adjudication) (watchlist.Role, error) {
+	name, account := watchlist.SplitAccount(s.env.Actor)
+	if name == "" || s.reader < command.StopsReader {
+		u, _, err := optional(s.tx.User(watchlist.UserID(s.env.Actor)))
+		if err != nil || u.Disabled {
+			return "", err
+		}
+		return u.Role, nil
+	}
+	post, _, err := optional(s.tx.EdgePost(name))
+	stoppedAt, _ := watchlist.SplitAccount(a.Encounter.By)
+	if err != nil || stoppedAt != name || post.RemovedAt > 0 || !watchlist.FindPostAccount(post.Accounts, account).MayDecide() {
+		return "", err
+	}
+	return watchlist.RoleSupervisor, nil
 }
 
 // checkClearance notes in a new clearance whether the entry's owner gives it, and checks it against the entry as it is now.

@@ -9,4 +9,6 @@ const EndingsReader uint16 = 9
 // Recheck brings records up to date with their entries. The state machine checks each entry itself, by the stamped time.
 type Recheck struct {
 	Records []watchlist.AdjudicationID `cbor:"1,keyasint"`
+	// CorrectedAt, if set, is noted in the records instead; see watchlist.Adjudication. It needs StopsReader.
+	CorrectedAt int64 `cbor:"4,keyasint,omitempty"`
 }

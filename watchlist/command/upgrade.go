@@ -52,6 +52,12 @@ func fieldsReader(b Body) uint16 {
 		}
 	case Checkpoint:
 		return since(v.Post != "", LifecycleReader)
+	case Recheck:
+		return since(v.CorrectedAt != 0, StopsReader)
+	case PostAccountsReport:
+		for _, a := range v.Accounts {
+			least = max(least, since(a.Service != "", StopsReader))
+		}
 	case TheftReport:
 		return since(v.Posts != nil, LifecycleReader)
 	case FollowUpAdd:
