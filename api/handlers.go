@@ -93,11 +93,13 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
 		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster,
 	}
+	tasks, _ := d.Notes.(backend.OwnerTasks)
+	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks}
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Slots: slots, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Stopped: h.FindStoppedEntries,
 	}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
@@ -109,7 +111,6 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 	}
-	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: adjudications, Notes: d.Notes}
 	h.policyHandler = &policy.Handler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
 		TargetFPIR: opt.TargetFPIR,
@@ -121,7 +122,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.oversightHandler = &oversight.Handler{
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
-		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts,
+		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
 	}
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,

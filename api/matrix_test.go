@@ -75,6 +75,7 @@ var matrix = map[string][]watchlist.Role{
 	"correctTraveller":   {watchlist.RoleSupervisor, admin},
 	"listClearances":     {watchlist.RoleSupervisor, admin},
 	"listStops":          {admin},
+	"relistEntry":        {admin},
 	"mergeEntry":         {admin},
 	"setPostAccount":     {admin},
 	"skipLead":           {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},

@@ -1893,6 +1893,42 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/entries/{entry}/relist:
+    post:
+      operationId: relistEntry
+      tags: [entries]
+      summary: List the person of an ended entry again
+      description: |
+        Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+        and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+        It is 409 for an entry that has not ended, was merged, or was listed again before.
+      x-permission: entries.write
+      x-audit: write
+      x-max-body: 16384
+      parameters:
+        - {$ref: '#/components/parameters/EntryId'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RelistInput'}
+            example: {reason: the prisoner was another man}
+      responses:
+        '200': {$ref: '#/components/responses/EntryWritten'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/entries/{entry}/merge:
     post:
       operationId: mergeEntry
@@ -1936,13 +1972,16 @@ paths:
     post:
       operationId: withdrawEntry
       tags: [entries]
-      summary: Withdraw an entry
+      summary: Withdraw an entry, or correct its ending
       description: |
         The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
         since a withdrawal must not fail because somebody corrected a spelling.
 
         Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
         call the owner. A duplicate is merged, not withdrawn.
+
+        On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+        changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
       x-permission: entries.write
       x-audit: write
       x-max-body: 16384
@@ -5661,8 +5700,9 @@ paths:
       tags: [adjudications]
       summary: Who waits or is held on the caller's entries
       description: |
-        Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
-        have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+        Travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have reported.
+        It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever was handed
+        over on an entry that has ended since is listed only with `entry_id`.
       x-permission: entries.write
       x-audit: read
       parameters:
@@ -6286,6 +6326,8 @@ paths:
 
         It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
         waited for up to five seconds; `missing` names whatever could not be counted.
+
+        A caller who may write entries also gets `tasks`: those of `listStops` that wait for the owner, without names.
       x-permission: statistics.exact
       x-audit: read
       responses:
@@ -7926,8 +7968,8 @@ components:
       type: string
       enum: [executed, lifted, mistaken, merged, expired]
       description: |
-        How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-        `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+        How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+        its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
     RecordConflict:
       type: string
       enum: [alert_ended, alert_changed, decided_otherwise, account_revoked]
@@ -8001,6 +8043,15 @@ components:
         verdicts: {type: array, description: 'The second line''s verdicts that would count.', items: {$ref: '#/components/schemas/Verdict'}}
         can_print: {type: boolean, description: 'There is a handover page.'}
         can_clear: {type: boolean, description: 'The reader can give the traveller a clearance.'}
+    RelistInput:
+      description: The dates default to those of the ended entry. `expires_at` is required if that one has passed.
+      type: object
+      additionalProperties: false
+      required: [reason]
+      properties:
+        reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
+        review_by: {type: string, format: date-time}
+        expires_at: {type: string, format: date-time}
     MergeInput:
       type: object
       additionalProperties: false
@@ -8039,12 +8090,22 @@ components:
         held: {type: boolean, description: 'Held on a hit or in custody; otherwise waiting for a decision.'}
         measure: {$ref: '#/components/schemas/Measure'}
         task: {type: boolean, description: 'The owner must act on this arrest: end the entry, or keep it by a later review date.'}
+        calls_owner: {type: boolean, description: 'The post must call the owner, who says whether the traveller is to be kept.'}
+        ticket: {type: string, description: 'The number of the stop. A partner reports none.'}
+        since: {type: string, format: date-time, description: 'When the traveller was stopped or, at a partner, last decided on.'}
+        erased: {type: boolean, description: 'The entry is no longer stored.'}
     StopList:
       type: object
       additionalProperties: false
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Stop'}}
+        list_again:
+          type: array
+          description: |
+            Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
+            listed again or the ending is corrected, and meanwhile its entry is not erased by age.
+          items: {$ref: '#/components/schemas/Stop'}
     ListedClearance:
       description: A clearance. Of one that a `partner` gave, only the post and the dates are known.
       type: object
@@ -8577,6 +8638,7 @@ components:
       additionalProperties: false
       required: [since, counted_at, all, posts, missing]
       properties:
+        tasks: {$ref: '#/components/schemas/StopList'}
         since: {type: string, format: date-time, description: 'The start of the first hour.'}
         counted_at: {type: string, format: date-time}
         all: {$ref: '#/components/schemas/PostActivity'}
@@ -10172,6 +10234,8 @@ components:
           `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched.
           `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s
           ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth.
+          `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the
+          entry had ended before. `list_row`: the next edition of its list may end the entry again.
           `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and
           no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}

@@ -4100,8 +4100,8 @@ type EdgePostList struct {
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
 
-// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 type EndKind string
 
 // Entry defines model for Entry.
@@ -4135,8 +4135,8 @@ type Entry struct {
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
 
-	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	EndKind   EndKind   `json:"end_kind,omitempty,omitzero"`
 	ExpiresAt time.Time `json:"expires_at"`
 
@@ -4347,8 +4347,8 @@ type EntryNow struct {
 	Changes []FieldChange `json:"changes,omitempty,omitzero"`
 	Contact string        `json:"contact,omitempty,omitzero"`
 
-	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	EndKind EndKind `json:"end_kind,omitempty,omitzero"`
 
 	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
@@ -5104,8 +5104,8 @@ type GoneEntry struct {
 	Birth   string  `json:"birth,omitempty,omitzero"`
 	EntryId EntryId `json:"entry_id"`
 
-	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 
 	// Merged The entry was merged. It is `unsure` while another row or list may want the person.
@@ -7306,8 +7306,8 @@ type Quorum struct {
 
 // ReasonInput Only the withdrawal of an entry reads `kind`.
 type ReasonInput struct {
-	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind   EndKind `json:"kind,omitempty,omitzero"`
 	Reason string  `json:"reason"`
 }
@@ -7444,6 +7444,13 @@ type ReferredDocument struct {
 
 	// Withdrawn The report counts no more.
 	Withdrawn bool `json:"withdrawn,omitempty,omitzero"`
+}
+
+// RelistInput The dates default to those of the ended entry. `expires_at` is required if that one has passed.
+type RelistInput struct {
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
+	Reason    string    `json:"reason"`
+	ReviewBy  time.Time `json:"review_by,omitempty,omitzero"`
 }
 
 // Replay defines model for Replay.
@@ -8230,9 +8237,15 @@ type StatisticsRow struct {
 // Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
 type Stop struct {
 	// At The time of the last verdict or measure.
-	At        time.Time `json:"at"`
-	EntryId   EntryId   `json:"entry_id"`
-	EntryName string    `json:"entry_name,omitempty,omitzero"`
+	At time.Time `json:"at"`
+
+	// CallsOwner The post must call the owner, who says whether the traveller is to be kept.
+	CallsOwner bool    `json:"calls_owner,omitempty,omitzero"`
+	EntryId    EntryId `json:"entry_id"`
+	EntryName  string  `json:"entry_name,omitempty,omitzero"`
+
+	// Erased The entry is no longer stored.
+	Erased bool `json:"erased,omitempty,omitzero"`
 
 	// Held Held on a hit or in custody; otherwise waiting for a decision.
 	Held bool    `json:"held"`
@@ -8245,8 +8258,14 @@ type Stop struct {
 	Partner Country `json:"partner,omitempty,omitzero"`
 	Post    string  `json:"post,omitempty,omitzero"`
 
+	// Since When the traveller was stopped or, at a partner, last decided on.
+	Since time.Time `json:"since,omitempty,omitzero"`
+
 	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
 	Task bool `json:"task"`
+
+	// Ticket The number of the stop. A partner reports none.
+	Ticket string `json:"ticket,omitempty,omitzero"`
 }
 
 // StopLead One record of a stop.
@@ -8274,6 +8293,10 @@ type StopLead struct {
 // StopList defines model for StopList.
 type StopList struct {
 	Items []Stop `json:"items"`
+
+	// ListAgain Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
+	// listed again or the ending is corrected, and meanwhile its entry is not erased by age.
+	ListAgain []Stop `json:"list_again,omitempty,omitzero"`
 }
 
 // StringMap defines model for StringMap.
@@ -8423,6 +8446,7 @@ type Today struct {
 
 	// Since The start of the first hour.
 	Since time.Time `json:"since"`
+	Tasks StopList  `json:"tasks,omitempty,omitzero"`
 }
 
 // Token defines model for Token.
@@ -8755,7 +8779,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -8864,8 +8888,8 @@ type WithdrawalRequest struct {
 type WithdrawnEntry struct {
 	EntryId EntryId `json:"entry_id"`
 
-	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 }
 
@@ -9456,6 +9480,12 @@ type ListEntryHoldersParamsConsistency string
 
 // MergeEntryParams defines parameters for MergeEntry.
 type MergeEntryParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// RelistEntryParams defines parameters for RelistEntry.
+type RelistEntryParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -10059,6 +10089,9 @@ type EntryImpactJSONRequestBody = ImpactRequest
 
 // MergeEntryJSONRequestBody defines body for MergeEntry for application/json ContentType.
 type MergeEntryJSONRequestBody = MergeInput
+
+// RelistEntryJSONRequestBody defines body for RelistEntry for application/json ContentType.
+type RelistEntryJSONRequestBody = RelistInput
 
 // WithdrawEntryJSONRequestBody defines body for WithdrawEntry for application/json ContentType.
 type WithdrawEntryJSONRequestBody = ReasonInput
@@ -11752,26 +11785,54 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
 	MergeEntry(ctx context.Context, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// WithdrawEntryWithBody Withdraw an entry
+	// RelistEntryWithBody List the person of an ended entry again
+	//
+	// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+	// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+	// It is 409 for an entry that has not ended, was merged, or was listed again before.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+	RelistEntryWithBody(ctx context.Context, entry EntryId, params *RelistEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// RelistEntry List the person of an ended entry again
+	//
+	// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+	// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+	// It is 409 for an entry that has not ended, was merged, or was listed again before.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+	RelistEntry(ctx context.Context, entry EntryId, params *RelistEntryParams, body RelistEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// WithdrawEntryWithBody Withdraw an entry, or correct its ending
 	//
 	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 	// call the owner. A duplicate is merged, not withdrawn.
+	//
+	// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+	// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with POST /v1/entries/{entry}/withdraw (the `WithdrawEntry` operationId).
 	WithdrawEntryWithBody(ctx context.Context, entry EntryId, params *WithdrawEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// WithdrawEntry Withdraw an entry
+	// WithdrawEntry Withdraw an entry, or correct its ending
 	//
 	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 	// call the owner. A duplicate is merged, not withdrawn.
+	//
+	// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+	// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -13103,8 +13164,9 @@ type ClientInterface interface {
 
 	// ListStops Who waits or is held on the caller's entries
 	//
-	// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
-	// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+	// Travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have reported.
+	// It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever was handed
+	// over on an entry that has ended since is listed only with `entry_id`.
 	//
 	// Corresponds with GET /v1/stops (the `ListStops` operationId).
 	ListStops(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -13188,6 +13250,8 @@ type ClientInterface interface {
 	//
 	// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 	// waited for up to five seconds; `missing` names whatever could not be counted.
+	//
+	// A caller who may write entries also gets `tasks`: those of `listStops` that wait for the owner, without names.
 	//
 	// Corresponds with GET /v1/today (the `GetToday` operationId).
 	GetToday(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -16027,13 +16091,58 @@ func (c *Raw) MergeEntry(ctx context.Context, entry EntryId, params *MergeEntryP
 	return c.Client.Do(req)
 }
 
-// WithdrawEntryWithBody Withdraw an entry
+// RelistEntryWithBody List the person of an ended entry again
+//
+// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+// It is 409 for an entry that has not ended, was merged, or was listed again before.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+func (c *Raw) RelistEntryWithBody(ctx context.Context, entry EntryId, params *RelistEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRelistEntryRequestWithBody(c.Server, entry, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// RelistEntry List the person of an ended entry again
+//
+// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+// It is 409 for an entry that has not ended, was merged, or was listed again before.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+func (c *Raw) RelistEntry(ctx context.Context, entry EntryId, params *RelistEntryParams, body RelistEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewRelistEntryRequest(c.Server, entry, params, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// WithdrawEntryWithBody Withdraw an entry, or correct its ending
 //
 // The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 // call the owner. A duplicate is merged, not withdrawn.
+//
+// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 //
 // Takes any type of body and a specified content type.
 //
@@ -16050,13 +16159,16 @@ func (c *Raw) WithdrawEntryWithBody(ctx context.Context, entry EntryId, params *
 	return c.Client.Do(req)
 }
 
-// WithdrawEntry Withdraw an entry
+// WithdrawEntry Withdraw an entry, or correct its ending
 //
 // The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 // call the owner. A duplicate is merged, not withdrawn.
+//
+// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -18548,8 +18660,9 @@ func (c *Raw) GetStatistics(ctx context.Context, params *GetStatisticsParams, re
 
 // ListStops Who waits or is held on the caller's entries
 //
-// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
-// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+// Travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have reported.
+// It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever was handed
+// over on an entry that has ended since is listed only with `entry_id`.
 //
 // Corresponds with GET /v1/stops (the `ListStops` operationId).
 func (c *Raw) ListStops(ctx context.Context, params *ListStopsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -18713,6 +18826,8 @@ func (c *Raw) AddSubjectRequestStep(ctx context.Context, pCase CaseId, params *A
 //
 // It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 // waited for up to five seconds; `missing` names whatever could not be counted.
+//
+// A caller who may write entries also gets `tasks`: those of `listStops` that wait for the owner, without names.
 //
 // Corresponds with GET /v1/today (the `GetToday` operationId).
 func (c *Raw) GetToday(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -23126,6 +23241,66 @@ func NewMergeEntryRequestWithBody(server string, entry EntryId, params *MergeEnt
 	}
 
 	operationPath := fmt.Sprintf("/v1/entries/%s/merge", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
+// NewRelistEntryRequest calls the generic RelistEntry builder with application/json body
+func NewRelistEntryRequest(server string, entry EntryId, params *RelistEntryParams, body RelistEntryJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewRelistEntryRequestWithBody(server, entry, params, "application/json", bodyReader)
+}
+
+// NewRelistEntryRequestWithBody constructs an http.Request for the RelistEntry method, with any body, and a specified content type
+func NewRelistEntryRequestWithBody(server string, entry EntryId, params *RelistEntryParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "entry", entry, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/entries/%s/relist", pathParam0)
 	if operationPath[0] == '/' {
 		operationPath = "." + operationPath
 	}
@@ -29440,26 +29615,54 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/entries/{entry}/merge (the `MergeEntry` operationId).
 	MergeEntryWithResponse(ctx context.Context, entry EntryId, params *MergeEntryParams, body MergeEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*MergeEntryResponse, error)
 
-	// WithdrawEntryWithBodyWithResponse Withdraw an entry
+	// RelistEntryWithBodyWithResponse List the person of an ended entry again
+	//
+	// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+	// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+	// It is 409 for an entry that has not ended, was merged, or was listed again before.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+	RelistEntryWithBodyWithResponse(ctx context.Context, entry EntryId, params *RelistEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RelistEntryResponse, error)
+
+	// RelistEntryWithResponse List the person of an ended entry again
+	//
+	// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+	// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+	// It is 409 for an entry that has not ended, was merged, or was listed again before.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+	RelistEntryWithResponse(ctx context.Context, entry EntryId, params *RelistEntryParams, body RelistEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*RelistEntryResponse, error)
+
+	// WithdrawEntryWithBodyWithResponse Withdraw an entry, or correct its ending
 	//
 	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 	// call the owner. A duplicate is merged, not withdrawn.
+	//
+	// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+	// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/entries/{entry}/withdraw (the `WithdrawEntry` operationId).
 	WithdrawEntryWithBodyWithResponse(ctx context.Context, entry EntryId, params *WithdrawEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*WithdrawEntryResponse, error)
 
-	// WithdrawEntryWithResponse Withdraw an entry
+	// WithdrawEntryWithResponse Withdraw an entry, or correct its ending
 	//
 	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 	// call the owner. A duplicate is merged, not withdrawn.
+	//
+	// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+	// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -30865,8 +31068,9 @@ type ClientWithResponsesInterface interface {
 
 	// ListStopsWithResponse Who waits or is held on the caller's entries
 	//
-	// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
-	// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+	// Travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have reported.
+	// It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever was handed
+	// over on an entry that has ended since is listed only with `entry_id`.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -30954,6 +31158,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 	// waited for up to five seconds; `missing` names whatever could not be counted.
+	//
+	// A caller who may write entries also gets `tasks`: those of `listStops` that wait for the owner, without names.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -34150,6 +34356,47 @@ func (r MergeEntryResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r MergeEntryResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type RelistEntryResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *EntryWritten
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r RelistEntryResponse) GetJSON200() *EntryWritten {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r RelistEntryResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r RelistEntryResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r RelistEntryResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r RelistEntryResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -40210,13 +40457,50 @@ func (c *ClientWithResponses) MergeEntryWithResponse(ctx context.Context, entry 
 	return ParseMergeEntryResponse(rsp)
 }
 
-// WithdrawEntryWithBodyWithResponse Withdraw an entry
+// RelistEntryWithBodyWithResponse List the person of an ended entry again
+//
+// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+// It is 409 for an entry that has not ended, was merged, or was listed again before.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+func (c *ClientWithResponses) RelistEntryWithBodyWithResponse(ctx context.Context, entry EntryId, params *RelistEntryParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*RelistEntryResponse, error) {
+	rsp, err := c.RelistEntryWithBody(ctx, entry, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRelistEntryResponse(rsp)
+}
+
+// RelistEntryWithResponse List the person of an ended entry again
+//
+// Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
+// and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
+// It is 409 for an entry that has not ended, was merged, or was listed again before.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/entries/{entry}/relist (the `RelistEntry` operationId).
+func (c *ClientWithResponses) RelistEntryWithResponse(ctx context.Context, entry EntryId, params *RelistEntryParams, body RelistEntryJSONRequestBody, reqEditors ...RequestEditorFn) (*RelistEntryResponse, error) {
+	rsp, err := c.RelistEntry(ctx, entry, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseRelistEntryResponse(rsp)
+}
+
+// WithdrawEntryWithBodyWithResponse Withdraw an entry, or correct its ending
 //
 // The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 // call the owner. A duplicate is merged, not withdrawn.
+//
+// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -40229,13 +40513,16 @@ func (c *ClientWithResponses) WithdrawEntryWithBodyWithResponse(ctx context.Cont
 	return ParseWithdrawEntryResponse(rsp)
 }
 
-// WithdrawEntryWithResponse Withdraw an entry
+// WithdrawEntryWithResponse Withdraw an entry, or correct its ending
 //
 // The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
 // call the owner. A duplicate is merged, not withdrawn.
+//
+// On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
+// changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -42337,8 +42624,9 @@ func (c *ClientWithResponses) GetStatisticsWithResponse(ctx context.Context, par
 
 // ListStopsWithResponse Who waits or is held on the caller's entries
 //
-// Travellers who wait for a decision or are held on an entry of the caller's service that is not withdrawn, here or as partners
-// have reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed.
+// Travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have reported.
+// It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever was handed
+// over on an entry that has ended since is listed only with `entry_id`.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -42474,6 +42762,8 @@ func (c *ClientWithResponses) AddSubjectRequestStepWithResponse(ctx context.Cont
 //
 // It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 // waited for up to five seconds; `missing` names whatever could not be counted.
+//
+// A caller who may write entries also gets `tasks`: those of `listStops` that wait for the owner, without names.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -44605,6 +44895,32 @@ func ParseMergeEntryResponse(rsp *http.Response) (*MergeEntryResponse, error) {
 	}
 
 	response := &MergeEntryResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest EntryWritten
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseRelistEntryResponse parses an HTTP response from a RelistEntryWithResponse call
+func ParseRelistEntryResponse(rsp *http.Response) (*RelistEntryResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &RelistEntryResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
 	}

@@ -4101,8 +4101,8 @@ type EdgePostList struct {
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
 
-// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 type EndKind string
 
 // Entry defines model for Entry.
@@ -4136,8 +4136,8 @@ type Entry struct {
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
 
-	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	EndKind   EndKind   `json:"end_kind,omitempty,omitzero"`
 	ExpiresAt time.Time `json:"expires_at"`
 
@@ -4348,8 +4348,8 @@ type EntryNow struct {
 	Changes []FieldChange `json:"changes,omitempty,omitzero"`
 	Contact string        `json:"contact,omitempty,omitzero"`
 
-	// EndKind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	EndKind EndKind `json:"end_kind,omitempty,omitzero"`
 
 	// Ended `removed`: a copy from a partner or the home cluster, or a provisional entry, has left the list. Absent where the alert
@@ -5105,8 +5105,8 @@ type GoneEntry struct {
 	Birth   string  `json:"birth,omitempty,omitzero"`
 	EntryId EntryId `json:"entry_id"`
 
-	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 
 	// Merged The entry was merged. It is `unsure` while another row or list may want the person.
@@ -7307,8 +7307,8 @@ type Quorum struct {
 
 // ReasonInput Only the withdrawal of an entry reads `kind`.
 type ReasonInput struct {
-	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind   EndKind `json:"kind,omitempty,omitzero"`
 	Reason string  `json:"reason"`
 }
@@ -7445,6 +7445,13 @@ type ReferredDocument struct {
 
 	// Withdrawn The report counts no more.
 	Withdrawn bool `json:"withdrawn,omitempty,omitzero"`
+}
+
+// RelistInput The dates default to those of the ended entry. `expires_at` is required if that one has passed.
+type RelistInput struct {
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
+	Reason    string    `json:"reason"`
+	ReviewBy  time.Time `json:"review_by,omitempty,omitzero"`
 }
 
 // Replay defines model for Replay.
@@ -8231,9 +8238,15 @@ type StatisticsRow struct {
 // Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
 type Stop struct {
 	// At The time of the last verdict or measure.
-	At        time.Time `json:"at"`
-	EntryId   EntryId   `json:"entry_id"`
-	EntryName string    `json:"entry_name,omitempty,omitzero"`
+	At time.Time `json:"at"`
+
+	// CallsOwner The post must call the owner, who says whether the traveller is to be kept.
+	CallsOwner bool    `json:"calls_owner,omitempty,omitzero"`
+	EntryId    EntryId `json:"entry_id"`
+	EntryName  string  `json:"entry_name,omitempty,omitzero"`
+
+	// Erased The entry is no longer stored.
+	Erased bool `json:"erased,omitempty,omitzero"`
 
 	// Held Held on a hit or in custody; otherwise waiting for a decision.
 	Held bool    `json:"held"`
@@ -8246,8 +8259,14 @@ type Stop struct {
 	Partner Country `json:"partner,omitempty,omitzero"`
 	Post    string  `json:"post,omitempty,omitzero"`
 
+	// Since When the traveller was stopped or, at a partner, last decided on.
+	Since time.Time `json:"since,omitempty,omitzero"`
+
 	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
 	Task bool `json:"task"`
+
+	// Ticket The number of the stop. A partner reports none.
+	Ticket string `json:"ticket,omitempty,omitzero"`
 }
 
 // StopLead One record of a stop.
@@ -8275,6 +8294,10 @@ type StopLead struct {
 // StopList defines model for StopList.
 type StopList struct {
 	Items []Stop `json:"items"`
+
+	// ListAgain Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
+	// listed again or the ending is corrected, and meanwhile its entry is not erased by age.
+	ListAgain []Stop `json:"list_again,omitempty,omitzero"`
 }
 
 // StringMap defines model for StringMap.
@@ -8424,6 +8447,7 @@ type Today struct {
 
 	// Since The start of the first hour.
 	Since time.Time `json:"since"`
+	Tasks StopList  `json:"tasks,omitempty,omitzero"`
 }
 
 // Token defines model for Token.
@@ -8756,7 +8780,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -8865,8 +8889,8 @@ type WithdrawalRequest struct {
 type WithdrawnEntry struct {
 	EntryId EntryId `json:"entry_id"`
 
-	// Kind How an alert ended. `lifted` and `mistaken` release whoever is held. After `executed` the case goes on to its handover. After
-	// `expired`, or without a kind, a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 }
 
@@ -9457,6 +9481,12 @@ type ListEntryHoldersParamsConsistency string
 
 // MergeEntryParams defines parameters for MergeEntry.
 type MergeEntryParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// RelistEntryParams defines parameters for RelistEntry.
+type RelistEntryParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -10061,6 +10091,9 @@ type EntryImpactJSONRequestBody = ImpactRequest
 // MergeEntryJSONRequestBody defines body for MergeEntry for application/json ContentType.
 type MergeEntryJSONRequestBody = MergeInput
 
+// RelistEntryJSONRequestBody defines body for RelistEntry for application/json ContentType.
+type RelistEntryJSONRequestBody = RelistInput
+
 // WithdrawEntryJSONRequestBody defines body for WithdrawEntry for application/json ContentType.
 type WithdrawEntryJSONRequestBody = ReasonInput
 
@@ -10438,7 +10471,10 @@ type ServerInterface interface {
 	// MergeEntry Merge a duplicate into another entry
 	// (POST /v1/entries/{entry}/merge)
 	MergeEntry(ctx echo.Context, entry EntryId, params MergeEntryParams) error
-	// WithdrawEntry Withdraw an entry
+	// RelistEntry List the person of an ended entry again
+	// (POST /v1/entries/{entry}/relist)
+	RelistEntry(ctx echo.Context, entry EntryId, params RelistEntryParams) error
+	// WithdrawEntry Withdraw an entry, or correct its ending
 	// (POST /v1/entries/{entry}/withdraw)
 	WithdrawEntry(ctx echo.Context, entry EntryId, params WithdrawEntryParams) error
 	// ListErasures List what was erased
@@ -12758,6 +12794,42 @@ func (w *ServerInterfaceWrapper) MergeEntry(ctx echo.Context) error {
 	return err
 }
 
+// RelistEntry converts echo context to params.
+func (w *ServerInterfaceWrapper) RelistEntry(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "entry" -------------
+	var entry EntryId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "entry", ctx.Param("entry"), &entry, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params RelistEntryParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.RelistEntry(ctx, entry, params)
+	return err
+}
+
 // WithdrawEntry converts echo context to params.
 func (w *ServerInterfaceWrapper) WithdrawEntry(ctx echo.Context) error {
 	var err error
@@ -14991,6 +15063,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/entries/:entry/holders", wrapper.ListEntryHolders, options.OperationMiddlewares["listEntryHolders"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/impact", wrapper.EntryImpact, options.OperationMiddlewares["entryImpact"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/merge", wrapper.MergeEntry, options.OperationMiddlewares["mergeEntry"]...)
+	router.POST(options.BaseURL+"/v1/entries/:entry/relist", wrapper.RelistEntry, options.OperationMiddlewares["relistEntry"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/withdraw", wrapper.WithdrawEntry, options.OperationMiddlewares["withdrawEntry"]...)
 	router.POST(options.BaseURL+"/v1/entries/search", wrapper.SearchEntries, options.OperationMiddlewares["searchEntries"]...)
 	router.POST(options.BaseURL+"/v1/entries/thumbnails", wrapper.ListThumbnails, options.OperationMiddlewares["listThumbnails"]...)
@@ -16778,6 +16851,30 @@ type MergeEntryResponseObject interface {
 type MergeEntry200JSONResponse struct{ EntryWrittenJSONResponse }
 
 func (response MergeEntry200JSONResponse) VisitMergeEntryResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type RelistEntryRequestObject struct {
+	Entry  EntryId `json:"entry"`
+	Params RelistEntryParams
+	Body   *RelistEntryJSONRequestBody
+}
+
+type RelistEntryResponseObject interface {
+	VisitRelistEntryResponse(w http.ResponseWriter) error
+}
+
+type RelistEntry200JSONResponse struct{ EntryWrittenJSONResponse }
+
+func (response RelistEntry200JSONResponse) VisitRelistEntryResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -19137,7 +19234,10 @@ type StrictServerInterface interface {
 	// MergeEntry Merge a duplicate into another entry
 	// (POST /v1/entries/{entry}/merge)
 	MergeEntry(ctx context.Context, request MergeEntryRequestObject) (MergeEntryResponseObject, error)
-	// WithdrawEntry Withdraw an entry
+	// RelistEntry List the person of an ended entry again
+	// (POST /v1/entries/{entry}/relist)
+	RelistEntry(ctx context.Context, request RelistEntryRequestObject) (RelistEntryResponseObject, error)
+	// WithdrawEntry Withdraw an entry, or correct its ending
 	// (POST /v1/entries/{entry}/withdraw)
 	WithdrawEntry(ctx context.Context, request WithdrawEntryRequestObject) (WithdrawEntryResponseObject, error)
 	// ListErasures List what was erased
@@ -22230,6 +22330,55 @@ func (sh *strictHandler) MergeEntry(ctx echo.Context, entry EntryId, params Merg
 		return err
 	} else if validResponse, ok := response.(MergeEntryResponseObject); ok {
 		return validResponse.VisitMergeEntryResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// RelistEntry operation middleware
+func (sh *strictHandler) RelistEntry(ctx echo.Context, entry EntryId, params RelistEntryParams) error {
+	var request RelistEntryRequestObject
+
+	request.Entry = entry
+	request.Params = params
+
+	var body RelistEntryJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.RelistEntry(ctx.Request().Context(), request.(RelistEntryRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "RelistEntry")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(RelistEntryResponseObject); ok {
+		return validResponse.VisitRelistEntryResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

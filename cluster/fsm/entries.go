@@ -7,6 +7,7 @@ import (
 
 	"vigie/cluster/planted"
 	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -18,7 +19,7 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if err != nil {
 		return command.Result{}, err
 	}
-	if p.TermsOnly && found {
+	if found && (p.TermsOnly || s.correctsEnding(p, old)) {
 		whole := *p
 		whole.Entry = *old.WithTerms(&p.Entry)
 		p = &whole
@@ -74,7 +75,10 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision}, nil
+	if batch == nil { // A look at the tasks for each row would hold an import up.
+		err = s.settleRelistings(e, old)
+	}
+	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision}, err
 }
 
 // refuseEntry checks owner, precondition and lifecycle, in this order.
@@ -97,10 +101,15 @@ func (s *step) refuseEntry(p *command.EntryPut, old *watchlist.Entry) command.Co
 	switch {
 	case e.Status == watchlist.StatusWithdrawn && old == nil,
 		p.Op == command.OpWithdraw && e.Status != watchlist.StatusWithdrawn,
-		validStatus(e.Status) && !before.CanBecome(e.Status):
+		validStatus(e.Status) && !before.CanBecome(e.Status) && !s.correctsEnding(p, old):
 		return command.BadTransition
 	}
 	return command.OK
+}
+
+// correctsEnding reports whether a write corrects the ending of old, which is nil for a new entry.
+func (s *step) correctsEnding(p *command.EntryPut, old *watchlist.Entry) bool {
+	return s.reader >= command.StopsReader && p.Op == command.OpWithdraw && old != nil && lifecycle.CorrectsEnding(&p.Entry, old)
 }
 
 // validStatus leaves unknown statuses to the validation, which names the field.

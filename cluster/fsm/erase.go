@@ -79,6 +79,11 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 			return r, err
 		}
 	}
+	if s.reader >= command.StopsReader {
+		if err := s.tx.PutErasedOwner(e); err != nil {
+			return r, err
+		}
+	}
 	s.tx.At(s.index)
 	if err := s.tx.DropEntry(id); err != nil {
 		return r, err

@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -13,17 +14,24 @@ const day int64 = 24 * 3600 * 1000
 // placedReportsReader is the feature level from which a partner's report gets a place in the order that webhooks follow.
 const placedReportsReader uint16 = 9
 
-// reportHit tells the owner of a partner's entry what became of it here: each decision,
+// reportHit tells the owner of an entry what became of it here: each decision,
 // that one is open again, and what followed. Hit reports are about entries, so none is made on a document.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
 	to := a.Encounter.Entry.Origin()
-	if to == s.setup.origin.Country || len(a.Steps) == 0 || a.Document {
+	if len(a.Steps) == 0 || a.Document {
 		return nil
+	}
+	if to == s.setup.origin.Country {
+		return s.noteRuledOutHere(a)
 	}
 	old, err := s.tx.HitReport(a.ID)
 	found, err := exists(err)
 	// What a post did while it was cut off is news to the owner, even if the alert has ended or the record is open again.
 	isNews := (a.DecidedAt != 0 && a.Ended == "") || a.Conflict != ""
+	if s.reader >= command.StopsReader {
+		isWrongPerson := a.EndKind == watchlist.EndExecuted && lifecycle.IsRuledOut(a)
+		isNews = isNews || lifecycle.CallsOwner(a) || a.HadCustody() || isWrongPerson
+	}
 	if err != nil || (!found && !isNews) {
 		return err
 	}
@@ -140,6 +148,9 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			h.Index, h.Place = s.index, s.placed
 		}
 		if err := s.replaceArrest(&old, h); err != nil {
+			return err
+		}
+		if err := s.noteRuledOutAbroad(&old, h); err != nil {
 			return err
 		}
 		return s.tx.PutHitReport(*h)

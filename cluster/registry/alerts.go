@@ -11,6 +11,8 @@ import (
 type endNote struct {
 	Entry watchlist.EntryID  `cbor:"1,keyasint"`
 	End   watchlist.AlertEnd `cbor:"2,keyasint"`
+	// Owner is the service of an own entry that was erased at feature level 11 or later.
+	Owner string `cbor:"3,keyasint,omitempty"`
 }
 
 // AlertEnd returns how an erased entry or a deleted copy ended, or the zero value if nobody said.

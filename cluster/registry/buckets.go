@@ -111,6 +111,8 @@ var (
 	// How entries ended that have left the registry, and who is in custody on which entry.
 	bucketEndNotes = bucket{name: "end_notes", since: 20}
 	bucketArrests  = bucket{name: "arrests", note: true, since: 20}
+	// The travellers whom an owner may wrongly take for the wanted person.
+	bucketRuledOut = bucket{name: "ruled_out", since: 21}
 	// What later editions of a list must know: who was taken off, and what merged entries were made of.
 	bucketDigestKey   = bucket{name: "digest_key", since: 20}
 	bucketTakenOff    = bucket{name: "taken_off", since: 20}
@@ -135,6 +137,7 @@ func buckets() []bucket {
 		bucketSearchRules, bucketWebhooks,
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
 		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
+		bucketRuledOut,
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"vigie/cluster/feed"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -61,6 +62,7 @@ var decoders = map[string]decoder{
 	bucketEndNotes.name:      keyedBy(func(x endNote) []byte { return []byte(x.Entry) }),
 	bucketNodePosts.name:     keyedBy(func(x NodePosts) []byte { return []byte(x.Node) }),
 	bucketArrests.name:       keyedBy(func(x watchlist.Arrest) []byte { return arrestKey(x.Entry, x.Record) }),
+	bucketRuledOut.name:      keyedBy(func(x lifecycle.RuledOut) []byte { return []byte(x.Record) }),
 	bucketDigestKey.name:     keyedBy(func([]byte) []byte { return keyDigestKey }),
 	bucketTakenOff.name:      keyedBy(func(x watchlist.TakenOff) []byte { return []byte(x.Entry) }),
 	bucketListSources.name:   keyedBy(listSourceKey),

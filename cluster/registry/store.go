@@ -34,8 +34,9 @@ import (
 // format 17 with the first change of an entry whose history is kept, format 18 with the first
 // head of a feed to a partner, format 19 with the first feed whose beginning will be
 // forgotten, or the first photo that is missing after a loss, format 20 with the first arrest,
-// or the first note of how an entry ended that is gone.
-const Format uint16 = 20
+// or the first note of how an entry ended that is gone, format 21 with the first note of a
+// traveller who was ruled out.
+const Format uint16 = 21
 
 // firstFormat is the layout of a file without such records.
 const firstFormat uint16 = 1

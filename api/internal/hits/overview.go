@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"math"
 	"slices"
 
 	"vigie/api/gen"
@@ -16,89 +15,14 @@ import (
 	"vigie/watchlist"
 )
 
-// Overview shows owners what their entries do to travellers, here and in partner countries. Notes may be nil.
+// Overview shows owners what their entries do to travellers, here and in partner countries. Notes and Tasks may be nil.
 type Overview struct {
 	*request.Env
 	Access        *access.Filter
 	Records       *access.Records
 	Adjudications backend.AdjudicationReader
 	Notes         backend.AlertNotes
-}
-
-// ListStops lists who waits or is held on the entries of the caller's service.
-func (h *Overview) ListStops(ctx context.Context, req gen.ListStopsRequestObject) (gen.ListStopsResponseObject, error) {
-	c, now := request.CallOf(ctx), h.Now().UnixMilli()
-	v, err := h.Access.BeginRead(ctx, false, req.Params.MinIndex)
-	if err != nil {
-		return nil, err
-	}
-	owner, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, err
-	}
-	stops, err := h.collectStops(now)
-	if err != nil {
-		return nil, err
-	}
-	out := gen.ListStops200JSONResponse{Items: []gen.Stop{}}
-	for _, stop := range stops {
-		e := h.Records.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: watchlist.EntryID(stop.EntryId)}}).Entry
-		if e == nil || !h.Access.SameOwner(e.Origin, owner) || e.Status == watchlist.StatusWithdrawn || !isAskedFor(e, req.Params.EntryId) {
-			continue
-		}
-		if country := watchlist.AdjudicationID(stop.Id).Origin(); country != owner.Country {
-			stop.Partner = string(country)
-			if !e.Action.NeedsTwo() && stop.Measure == "" {
-				continue // Nobody is held on such a hit.
-			}
-		}
-		stop.EntryId, stop.EntryName = string(e.ID), access.VisibleName(v, e)
-		stop.Task = stop.Task && lifecycle.AwaitsOwner(stop.At.UnixMilli(), e, now)
-		c.RecordSubject(e.ID, false)
-		out.Items = append(out.Items, stop)
-	}
-	slices.SortFunc(out.Items, func(a, b gen.Stop) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.Id, b.Id)) })
-	return out, nil
-}
-
-// collectStops returns the stops on all entries. Each arrest is marked as a task.
-func (h *Overview) collectStops(now int64) (map[watchlist.AdjudicationID]gen.Stop, error) {
-	stops := map[watchlist.AdjudicationID]gen.Stop{}
-	add := func(x watchlist.Arrest, held, isArrest bool) {
-		stops[x.Record] = gen.Stop{
-			Id: string(x.Record), EntryId: string(x.Entry), Post: x.Post, At: wire.TimeAt(x.At), Measure: gen.Measure(x.Measure),
-			Held: held, Task: isArrest,
-		}
-	}
-	reports, err := h.listReceivedReports()
-	if err != nil {
-		return nil, err
-	}
-	for _, r := range reports {
-		if isStopped, held := lifecycle.JudgeReport(&r, now); isStopped {
-			add(watchlist.Arrest{Entry: r.Entry, Record: r.ID, Post: r.Post, Measure: r.Measure, At: r.At}, held, false)
-		}
-	}
-	if h.Notes != nil {
-		arrests, err := h.Notes.Arrests("")
-		if err != nil {
-			return nil, err
-		}
-		for _, arrest := range arrests {
-			add(arrest, true, true)
-		}
-	}
-	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
-	})
-	for i := range records {
-		if a := &records[i]; lifecycle.KeepsTraveller(a) {
-			stop, isArrest := lifecycle.FindArrest(a)
-			stop.At = cmp.Or(stop.At, a.ChangedAt)
-			add(stop, lifecycle.IsHeld(a), isArrest)
-		}
-	}
-	return stops, err
+	Tasks         backend.OwnerTasks
 }
 
 // listReceivedReports returns what partners have reported on this country's entries.

@@ -11,7 +11,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// WithdrawEntry ends an entry.
+// WithdrawEntry ends an entry, or corrects its ending.
 func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequestObject) (gen.WithdrawEntryResponseObject, error) {
 	c := request.CallOf(ctx)
 	idem := newConditionalIdempotency(req.Params.IdempotencyKey, req.Entry, req.Params.IfMatch, req.Body)
@@ -20,21 +20,54 @@ func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequest
 		if err != nil {
 			return nil, err
 		}
-		if e.Status == watchlist.StatusWithdrawn && idem.Key == "" {
-			return nil, request.Fail("bad_transition")
-		}
+		before := *e
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, req.Body.Reason
 		c.Event.Reason = req.Body.Reason
 		e.End = watchlist.AlertEnd{Kind: watchlist.EndKind(req.Body.Kind)}
 		if e.End.Kind != "" {
 			c.Event.Changes = []string{"kind=" + string(e.End.Kind)}
 		}
-		w, err := h.putWithdrawal(ctx, idem.ForPart(try), command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision})
+		var w gen.EntryWritten
+		put := command.EntryPut{Op: command.OpWithdraw, Entry: *e, IfRevision: e.Revision}
+		if before.Status == watchlist.StatusWithdrawn {
+			w, err = h.correctEnding(ctx, idem.ForPart(try), put, &before)
+		} else {
+			w, err = h.putWithdrawal(ctx, idem.ForPart(try), put)
+		}
 		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
 		}
 		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 	}
+}
+
+// correctEnding proposes the withdrawal of an entry that is withdrawn already: a correction, or the repetition of a request.
+func (h *Editor) correctEnding(
+	ctx context.Context, idem request.Idempotency, p command.EntryPut, before *watchlist.Entry,
+) (w gen.EntryWritten, err error) {
+	isCorrection := lifecycle.CorrectsEnding(&p.Entry, before)
+	err = request.Fail("bad_transition")
+	if isCorrection || idem.Key != "" {
+		w, err = h.putWithdrawal(ctx, idem, p)
+	}
+	switch isRefused := request.HasCode(err, "bad_transition"); {
+	case isRefused && before.End.Kind == watchlist.EndMerged:
+		return w, explainMerged(before)
+	case isRefused && isCorrection:
+		return w, request.FailDetail("upgrade_unfinished", "An ending can be corrected once the operator has updated the nodes that "+
+			"'vigie cluster members' names. Until then, call the posts that hold somebody.")
+	case isRefused:
+		return w, request.FailDetail("bad_transition", "The entry is withdrawn already. To correct its ending, give a kind and a new reason.")
+	case err != nil || w.Replayed:
+		return w, err
+	}
+	event := &request.CallOf(ctx).Event
+	event.Changes = append(event.Changes, "ending_corrected")
+	w.Warnings = append(w.Warnings, gen.Warning{
+		Pointer: "/kind", Code: "ending_corrected",
+		Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older release, where the old order stays",
+	})
+	return w, nil
 }
 
 // putWithdrawal proposes a withdrawal. Nobody must stay wanted until an upgrade ends, so the kind is left out while some member

@@ -39,6 +39,7 @@ type Editor struct {
 	Blobs        backend.Blobs
 	StoredPhotos backend.StoredPhotos
 	Cluster      backend.ClusterInfo
+	Stopped      stoppedEntries
 	// ConvertToJPEG makes an upright JPEG without metadata.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
 }
@@ -177,7 +178,7 @@ func (h *Editor) changeEntry(
 	}
 	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: pickAssessment(e, &before, in), Reason: in.Reason}
 	w, err := put(ctx, idem, p)
-	w.Warnings = slices.Concat(warnOfWords(e, &before), h.warnOfMisses(e), warnOfEndedOverride(e, &before))
+	w.Warnings = slices.Concat(warnOfWords(e, &before), h.warnOfMisses(e), warnOfEndedOverride(e, &before), h.Stopped.warn(e, &before))
 	return w, err
 }
 

@@ -157,7 +157,7 @@ func (h *Editor) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObject
 		return nil, err
 	}
 	i := indexFace(e, req.Face)
-	revision := e.Revision
+	revision, before := e.Revision, e.Clone()
 	switch {
 	case i >= 0:
 		e.Faces = append(e.Faces[:i], e.Faces[i+1:]...)
@@ -175,6 +175,7 @@ func (h *Editor) RemoveFace(ctx context.Context, req gen.RemoveFaceRequestObject
 	if err != nil && i < 0 && request.AsError(err).Code == "revision_conflict" {
 		return nil, watchlist.ErrNotFound
 	}
+	w.Warnings = h.Stopped.warn(e, before)
 	return gen.RemoveFace200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
 

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"vigie/api/gen"
@@ -51,8 +52,9 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	idem := request.Idempotency{
 		Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Batch, Body: req.Body}, CachedHash: new([]byte),
 	}
+	stopped := sync.OnceValues(h.Editor.Stopped)
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
-		it, err := h.prepareEntry(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun)
+		it, err := h.prepareEntry(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun, stopped)
 		it.result.Line = req.Body.Lines[i].Line
 		return it, err
 	})
@@ -81,7 +83,7 @@ func makeEntryBatch(batch, label string) func([]command.EntryPut) command.Body {
 
 // prepareEntry makes the write of one line, or only its result if there is nothing to write.
 func (h *Importer) prepareEntry(
-	ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem request.Idempotency, dry bool,
+	ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem request.Idempotency, dry bool, stopped stoppedEntries,
 ) (it entryItem, _ error) {
 	id, err := resolveID(h.Env, line.Id, origin)
 	if err != nil {
@@ -164,7 +166,7 @@ func (h *Importer) prepareEntry(
 		it.result.Warnings = h.Editor.warnOfFaces(e)
 	}
 	it.result.Changes = changes
-	it.result.Warnings = slices.Concat(it.result.Warnings, kept, warnOfWords(e, old), h.Editor.warnOfMisses(e))
+	it.result.Warnings = slices.Concat(it.result.Warnings, kept, warnOfWords(e, old), h.Editor.warnOfMisses(e), stopped.warn(e, old))
 	if dry && old == nil { // a search for each line would hold up the import itself
 		it.result.Warnings = append(it.result.Warnings, h.Editor.warnOfPerson(ctx, e)...)
 	}

@@ -40,6 +40,8 @@ type Handler struct {
 	Accounts      auth.Accounts
 	AccountList   backend.AccountLister
 	Cluster       backend.ClusterInfo
+	// Tasks returns the stops that wait for the caller's service.
+	Tasks func(*request.Call) (gen.StopList, error)
 
 	verifying sync.Mutex // held while the whole audit log is read
 }
@@ -105,7 +107,9 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if h.Records.IsAboutDocument(&a) {
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
-	if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
+	if a.HadCustody() {
+		h.Records.Refresh(&a) // The file must tell of an ending that came after the post stopped following the record.
+	} else if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
 	}
 	v, err := h.Access.VisibilityOf(c)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -57,7 +58,10 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	for _, name := range slices.Sorted(maps.Keys(day.posts)) {
 		out.Posts = append(out.Posts, day.posts[name].convert(name, everywhere))
 	}
-	return gen.GetToday200JSONResponse(out), nil
+	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesWrite) && status.Home == nil {
+		out.Tasks, err = h.Tasks(c)
+	}
+	return gen.GetToday200JSONResponse(out), err
 }
 
 // addSearches adds the members' searches to day, and returns the nodes whose searches are missing.

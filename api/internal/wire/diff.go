@@ -39,7 +39,8 @@ func encodeFields(e *watchlist.Entry) (map[string]any, error) {
 		gen.EntryInput
 		Faces    []string               `json:"faces,omitempty"`
 		Override gen.AlertOverrideState `json:"alert_override,omitempty"`
-	}{EditableOut(e), faces, OverrideOut(e).State})
+		EndKind  watchlist.EndKind      `json:"end_kind,omitempty"`
+	}{EditableOut(e), faces, OverrideOut(e).State, e.End.Kind})
 	out := map[string]any{}
 	if err == nil {
 		err = json.Unmarshal(b, &out)

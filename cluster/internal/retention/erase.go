@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"vigie/cluster/internal/replica"
@@ -78,6 +79,13 @@ func (s *Service) EraseEnded(ctx context.Context, actor, reason string, all bool
 	due, total, err := listEnded(s.Replica.Registry, now-s.Retention.Milliseconds())
 	if err != nil {
 		return 0, err
+	}
+	relistings, err := s.Replica.Registry.Relistings(now)
+	if err != nil {
+		return 0, err
+	}
+	for _, task := range relistings { // The owner needs the entry to list its person again.
+		due.Entries = slices.DeleteFunc(due.Entries, func(id watchlist.EntryID) bool { return id == task.Entry })
 	}
 	count := len(due.Entries) + len(due.Reports)
 	if !all && count > max(AlwaysErased, total/eraseDivisor) {

@@ -553,6 +553,8 @@ const en: Words = {
     'The text seems to mention the person’s ethnicity, religion, politics or health. Remove this unless the law allows it and the ' +
     'case requires it.',
   'warning.likely_duplicate': 'Another entry has a very similar name and the same date of birth. The check below shows which.',
+  'warning.person_stopped':
+    'Somebody waits, is held or was handed over under the former identity. Call the post: it must compare again or tell the authority.',
   'warning.letters_changed': 'Some letters in this name were garbled by another program. Retype it from the source.',
   'warning.already_ended': 'The end date has already passed, so no search finds this. Correct the date.',
   'warning.may_have_expired': 'The end date has passed by the node’s clock, which is in doubt. Check both.',
@@ -619,6 +621,7 @@ const en: Words = {
   'did.undoImport': 'Import undone',
   'did.acceptProvisional': 'Provisional entry accepted',
   'change.merge': 'Merged',
+  'did.relistEntry': 'Listed again',
   'did.mergeEntry': 'Merged',
   'rule.required.extension_assessment': 'Say why, in 20 characters or more.',
 }

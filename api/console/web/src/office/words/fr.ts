@@ -558,6 +558,8 @@ const fr = {
   'longer.hint': 'Une appréciation de ce cas-ci, en une phrase au moins. Elle reste dans la fiche.',
   'warning.sensitive_words': 'Le texte semble parler de l’origine, de la religion, des opinions ou de la santé de la personne. Ôtez-le, sauf si la loi le permet et si le dossier l’exige.',
   'warning.likely_duplicate': 'Une autre fiche a presque le même nom et la même date de naissance : le contrôle ci-dessous la montre.',
+  'warning.person_stopped':
+    'Quelqu’un attend, est retenu ou a été remis sous l’ancienne identité. Appelez le poste : il doit recomparer ou avertir l’autorité.',
   'warning.letters_changed': 'Un autre logiciel a changé des lettres de ce nom : écrivez-le comme à la source.',
   'warning.already_ended': 'La date de fin est déjà passée : aucune recherche ne trouvera ceci. Corrigez la date.',
   'warning.may_have_expired': 'La date de fin est passée selon l’horloge du serveur, qui est douteuse. Vérifiez les deux.',
@@ -624,6 +626,7 @@ const fr = {
   'did.undoImport': 'Import annulé',
   'did.acceptProvisional': 'Fiche provisoire acceptée',
   'change.merge': 'Fusion',
+  'did.relistEntry': 'Réinscription',
   'did.mergeEntry': 'Fusion',
   'rule.required.extension_assessment': 'Dites pourquoi, en 20 caractères au moins.',
 }

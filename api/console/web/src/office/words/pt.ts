@@ -554,6 +554,8 @@ const pt: Words = {
   'longer.hint': 'Avalie este caso concreto em pelo menos uma frase. O texto fica na ficha.',
   'warning.sensitive_words': 'O texto parece falar da origem, religião, política ou saúde da pessoa. Retire-o, salvo se a lei o permitir e o processo o exigir.',
   'warning.likely_duplicate': 'Outra ficha tem quase o mesmo nome e a mesma data de nascimento: a verificação abaixo mostra-a.',
+  'warning.person_stopped':
+    'Alguém aguarda, está retido ou foi entregue com a identidade anterior. Ligue ao posto: deve comparar de novo ou avisar a autoridade.',
   'warning.letters_changed': 'Outro programa danificou algumas letras deste nome. Escreva-o de novo a partir da fonte.',
   'warning.already_ended': 'A data de fim já passou: nenhuma pesquisa encontrará isto. Corrija a data.',
   'warning.may_have_expired': 'A data de fim passou segundo o relógio do nó, que está em dúvida. Verifique ambos.',
@@ -620,6 +622,7 @@ const pt: Words = {
   'did.undoImport': 'Importação anulada',
   'did.acceptProvisional': 'Ficha provisória aceite',
   'change.merge': 'Fusão',
+  'did.relistEntry': 'Nova inscrição',
   'did.mergeEntry': 'Fusão',
   'rule.required.extension_assessment': 'Diga porquê, em 20 caracteres ou mais.',
 }

@@ -152,6 +152,7 @@ const en: Words = {
   'operation.resetClock': 'Time of the nodes set back',
   'operation.recoverCluster': 'Nodes recovered after a loss',
   'operation.restoreBackup': 'Backup restored',
+  'operation.relistEntry': 'Person listed again',
   'operation.mergeEntry': 'Entries merged',
   'operation.correctTraveller': 'Traveller’s data corrected',
   'operation.listStops': 'List of held travellers read',

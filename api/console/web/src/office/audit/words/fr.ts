@@ -152,6 +152,7 @@ const fr = {
   'operation.resetClock': 'Heure des serveurs rétablie',
   'operation.recoverCluster': 'Serveurs rétablis après une perte',
   'operation.restoreBackup': 'Sauvegarde rétablie',
+  'operation.relistEntry': 'Personne réinscrite',
   'operation.mergeEntry': 'Fiches fusionnées',
   'operation.correctTraveller': 'Données d’un voyageur corrigées',
   'operation.listStops': 'Liste des personnes retenues lue',

@@ -152,6 +152,7 @@ const pt: Words = {
   'operation.resetClock': 'Hora dos nós reposta',
   'operation.recoverCluster': 'Nós restabelecidos após uma perda',
   'operation.restoreBackup': 'Cópia de segurança reposta',
+  'operation.relistEntry': 'Pessoa inscrita de novo',
   'operation.mergeEntry': 'Fusão de registos',
   'operation.correctTraveller': 'Correção dos dados de um viajante',
   'operation.listStops': 'Leitura da lista de pessoas retidas',

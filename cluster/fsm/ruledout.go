@@ -1,0 +1,112 @@
+package fsm
+
+import (
+	"slices"
+
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// noteRuledOutHere keeps or drops the note of a record on an own entry, before the record is stored.
+func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
+	if s.reader < command.StopsReader {
+		return nil
+	}
+	if a.Status == watchlist.VerdictConfirmed {
+		return s.tx.DropRuledOut(a.ID)
+	}
+	if !lifecycle.IsRuledOut(a) {
+		return nil
+	}
+	old, _, err := optional(s.tx.Adjudication(a.ID))
+	if err != nil || lifecycle.IsRuledOut(&old) {
+		return err
+	}
+	wasConfirmed := slices.ContainsFunc(a.Steps, func(v watchlist.VerdictStep) bool { return v.Verdict == watchlist.VerdictConfirmed })
+	note := lifecycle.RuledOut{Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Ticket: a.Ticket(), HadCustody: a.HadCustody()}
+	return s.putRuledOut(note, wasConfirmed)
+}
+
+// noteRuledOutAbroad keeps or drops the note of a partner's report. old is the report before, or zero.
+func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
+	switch {
+	case s.reader < command.StopsReader:
+		return nil
+	case h.Verdict == watchlist.VerdictConfirmed:
+		return s.tx.DropRuledOut(h.ID)
+	case !lifecycle.IsNoHit(h.Verdict), lifecycle.IsNoHit(old.Verdict):
+		return nil
+	}
+	// After an outage only the last report arrives, and its release is then the only trace of an arrest.
+	hadCustody := lifecycle.IsCustody(old.Measure) || h.Measure != ""
+	note := lifecycle.RuledOut{Entry: h.Entry, Record: h.ID, Post: h.Post, HadCustody: hadCustody}
+	return s.putRuledOut(note, hadCustody || old.Verdict == watchlist.VerdictConfirmed)
+}
+
+// putRuledOut stores a note if the owner may take its traveller for the wanted person, and drops the obsolete notes.
+func (s *step) putRuledOut(note lifecycle.RuledOut, wasConfirmed bool) error {
+	alert, err := s.tx.AlertOfRuledOut(&note, s.now)
+	if err != nil {
+		return err
+	}
+	if !wasConfirmed && alert.End.Kind != watchlist.EndExecuted {
+		return nil
+	}
+	_, isRelisted, err := optional(s.tx.Entry(lifecycle.DeriveRelistedID(alert.ID)))
+	if err != nil || isRelisted {
+		return err
+	}
+	if err := s.dropRuledOut(""); err != nil {
+		return err
+	}
+	note.At = s.now
+	return s.tx.PutRuledOut(note)
+}
+
+// settleRelistings ends the tasks that the write of an entry answers: the owner lists the person again, or states once more that the
+// alert was executed. old is nil for a new entry.
+func (s *step) settleRelistings(e, old *watchlist.Entry) error {
+	if s.reader < command.StopsReader {
+		return nil
+	}
+	if old != nil && old.End.Kind == watchlist.EndExecuted && e.End == old.End {
+		return s.dropRuledOut(e.ID)
+	}
+	isNew := old == nil || old.Status == watchlist.StatusDraft
+	if !isNew || e.Ending(s.now) != "" {
+		return nil
+	}
+	tasks, err := s.tx.Relistings(s.now)
+	if err != nil {
+		return err
+	}
+	for _, task := range tasks {
+		ended, found, err := optional(s.tx.Entry(task.Entry))
+		if err == nil && found && s.sameOwner(e.Origin, ended.Origin) && lifecycle.ListsAgain(e, ended) {
+			err = s.dropRuledOut(ended.ID)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// dropRuledOut drops the obsolete notes, and those on an entry unless it is "".
+func (s *step) dropRuledOut(entry watchlist.EntryID) error {
+	notes, err := s.tx.RuledOut()
+	if err != nil {
+		return err
+	}
+	for _, note := range notes {
+		alert, err := s.tx.AlertOfRuledOut(&note, s.now)
+		if err == nil && (alert.ID == entry || note.IsObsolete(alert, s.now)) {
+			err = s.tx.DropRuledOut(note.Record)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,97 @@
+package lifecycle
+
+import (
+	"slices"
+
+	"github.com/google/uuid"
+
+	"vigie/watchlist"
+)
+
+// closeAfterCall is how long after a post's "we have him" an owner may still close the alert on that word, in milliseconds.
+const closeAfterCall int64 = 72 * 3600 * 1000
+
+// RuledOut notes that a traveller whom the owner may take for the wanted person was another, or could not be identified. It holds
+// nothing of the traveller.
+type RuledOut struct {
+	Entry watchlist.EntryID `cbor:"1,keyasint"`
+	// Record is the record or the partner's hit report.
+	Record watchlist.AdjudicationID `cbor:"2,keyasint"`
+	Post   string                   `cbor:"3,keyasint,omitempty"`
+	Ticket string                   `cbor:"4,keyasint,omitempty"`
+	// At is when the owner's cluster learned it, in Unix milliseconds.
+	At         int64 `cbor:"5,keyasint"`
+	HadCustody bool  `cbor:"6,keyasint,omitempty"`
+}
+
+// IsRuledOut reports whether a person has closed a referral without a hit. A lead that its officer dismissed at once stopped nobody.
+func IsRuledOut(a *watchlist.Adjudication) bool {
+	if a.Document || len(a.Steps) < 2 || !IsNoHit(a.Status) {
+		return false
+	}
+	return slices.ContainsFunc(a.Steps[a.Round:], func(s watchlist.VerdictStep) bool { return s.Verdict == a.Status && !s.Late && !s.Void })
+}
+
+// IsNoHit reports whether a verdict closes a record without a hit.
+func IsNoHit(v watchlist.Verdict) bool {
+	return v == watchlist.VerdictNotSamePerson || v == watchlist.VerdictInconclusive
+}
+
+// NeedsRelisting reports whether the alert may have been closed as executed on this traveller. arrests are those that stand on it.
+func (r *RuledOut) NeedsRelisting(alert Alert, arrests []watchlist.Arrest, now int64) bool {
+	// An arrest of long ago says nothing of whom the owner meant.
+	hasPrisoner := slices.ContainsFunc(arrests, func(x watchlist.Arrest) bool { return !r.HadCustody || x.At > r.At-watchlist.WatchHit })
+	return alert.End.Kind == watchlist.EndExecuted && !hasPrisoner && !r.IsObsolete(alert, now)
+}
+
+// IsObsolete reports whether the note can give no task any more. Nobody can settle the task of an erased entry, so that one lapses.
+func (r *RuledOut) IsObsolete(alert Alert, now int64) bool {
+	switch {
+	case alert.Entry == nil:
+		return now > r.At+watchlist.WatchHit
+	case r.HadCustody:
+		return false
+	case alert.End.Kind == watchlist.EndExecuted:
+		return alert.Entry.UpdatedAt > r.At+closeAfterCall
+	}
+	return now > r.At+closeAfterCall
+}
+
+// DeriveRelistedID returns the id under which the person of an ended entry is listed again. Two administrators who act on one task
+// thus make one entry.
+func DeriveRelistedID(ended watchlist.EntryID) watchlist.EntryID {
+	return watchlist.NewEntryID(ended.Origin(), uuid.NewSHA1(uuid.Nil, []byte("vigie/relisted/1\n"+ended)).String())
+}
+
+// ListsAgain reports whether a new entry asks for the same action on the person of an ended one.
+func ListsAgain(e, ended *watchlist.Entry) bool {
+	sharesDocument := slices.ContainsFunc(e.Documents, func(d watchlist.Document) bool { return slices.ContainsFunc(ended.Documents, d.Same) })
+	sharesName := len(ended.Names) > 0 && keepsAll(e.Names, ended.Names[:1], keepsName)
+	sharesFacts := keepsAll(e.Births, ended.Births, keepsBirth) && e.CaseReference == ended.CaseReference
+	isSamePerson := e.PersonID() == ended.PersonID() || sharesDocument || (sharesName && sharesFacts)
+	return isSamePerson && e.Action == ended.Action && !e.DistinctFrom(ended)
+}
+
+// CallsOwner reports whether the traveller of a refreshed record waits for the owner's word.
+func CallsOwner(a *watchlist.Adjudication) bool { return StateOf(a) == Unsettled && KeepsTraveller(a) }
+
+// ReportCallsOwner reports whether the traveller whom a partner keeps waits for the owner's word. A report carries no order, so this
+// goes by the alert, and by the arrests that stand on it.
+func ReportCallsOwner(r *watchlist.HitReport, alert Alert, arrests []watchlist.Arrest) bool {
+	switch {
+	case r.Measure == watchlist.MeasureHandedOver, IsNoHit(r.Verdict), freesEverybody(alert.End.Kind):
+		return false
+	case alert.Ended == "":
+		return IsCustody(r.Measure) && alert.Entry != nil && alert.Entry.Action != watchlist.ActionArrest
+	}
+	isOnlyArrest := len(arrests) == 1 && arrests[0].Record == r.ID
+	cameFirst := alert.Entry == nil || r.CreatedAt <= alert.Entry.UpdatedAt
+	return alert.End.Kind != watchlist.EndExecuted || !isOnlyArrest || !cameFirst
+}
+
+// CorrectsEnding reports whether a withdrawal gives a withdrawn entry another kind or reason. A merge is final.
+func CorrectsEnding(e, old *watchlist.Entry) bool {
+	isMerge := old.End.Kind == watchlist.EndMerged || e.End.Kind == watchlist.EndMerged
+	differs := e.End != old.End || e.WithdrawnReason != old.WithdrawnReason
+	return old.Status == watchlist.StatusWithdrawn && e.End.Kind != "" && !isMerge && differs
+}
