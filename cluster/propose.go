@@ -46,6 +46,9 @@ func (n *Node) Propose(ctx context.Context, env command.Envelope) (command.Resul
 	if n.diverged() {
 		return command.Result{}, watchlist.ErrDiverged
 	}
+	if c, ok := env.Body.(command.Clear); ok && n.Home() != nil {
+		return n.upstream.ClearAtHome(ctx, &env, c.Clearance)
+	}
 	if err := n.ensureReadable(ctx, &env); err != nil {
 		return command.Result{}, err
 	}

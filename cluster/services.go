@@ -130,6 +130,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		Reachable:   func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
 		Provisional: n.provisional.All,
 		Home:        n.upstream,
+		Propose:     n.Propose,
 		IsEdgePost:  func() bool { return n.Home() != nil },
 		Stamp:       n.Stamp,
 		WaitIndex:   n.WaitIndex,

@@ -30,7 +30,7 @@ const (
 	// post notes it.
 	listsEvery = 10 * time.Minute
 	// maxResult is the most bytes of the home's answer to what it is sent.
-	maxResult = 1 << 20
+	maxResult = watchlist.MaxAttachment
 )
 
 // homeCard makes an edge post's home look like a partner that is followed.

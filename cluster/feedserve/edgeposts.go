@@ -204,7 +204,9 @@ func ofPost(post *watchlist.EdgePost, list []watchlist.Finding) {
 			step.Void = step.Void && f.Basis != nil
 		}
 		if m := f.Measure; m != nil {
-			isAuthorised = watchlist.FindPostAccount(post.Accounts, m.By).MayDecide()
+			// An officer records what was ordered. The state machine notes a conflict if the record does not allow the measure.
+			account := watchlist.FindPostAccount(post.Accounts, m.By)
+			isAuthorised = account.MayDecide() || (m.ByFirstLine && !account.Disabled)
 			m.By = accountAtPost(post.Name, m.By)
 		}
 		if f.Basis != nil {

@@ -96,6 +96,10 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/notes", s.serveNotes)
 	mux.HandleFunc("POST /feed/1/held", s.admitted(true, s.serveHandIn))
 	mux.HandleFunc("POST /feed/1/witness", s.admitted(false, s.serveWitness))
+	mux.HandleFunc("POST /feed/1/clearance", s.serveClearance)
+	if s.cfg.Attachment != nil {
+		mux.HandleFunc("POST /feed/1/correction", s.serveCorrection)
+	}
 	if s.cfg.Attach != nil && s.cfg.Referrals != nil {
 		mux.HandleFunc("POST /feed/1/attachment", s.serveAttachment)
 		mux.HandleFunc("POST /feed/1/referrals", s.serveReferrals)

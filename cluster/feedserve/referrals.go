@@ -26,6 +26,9 @@ func (s *Server) serveAttachment(w http.ResponseWriter, req *http.Request) {
 	} else {
 		in.Correction = nil
 	}
+	if in.Correction == nil && in.Traveller.IsZero() {
+		return // The post holds only a correction that came from here, or that does not count.
+	}
 	err := s.cfg.Attach(&in)
 	_, isInvalid := errors.AsType[watchlist.ValidationError](err)
 	switch {

@@ -92,6 +92,8 @@ type Config struct {
 	// post what became of its referrals. Without them neither is served.
 	Attach    func(a *watchlist.Attachment) error
 	Referrals func(ctx context.Context, q watchlist.ReferralQuery) (list []watchlist.Referral, current bool, err error)
+	// Attachment reads an attachment from whichever member holds it. Without it no correction reaches an edge post.
+	Attachment func(context.Context, *watchlist.Adjudication) (*watchlist.Attachment, watchlist.AttachmentState, error)
 	// SmallPhoto makes the copy of a listed photo that edge posts hold. Without it they hold none.
 	SmallPhoto func(ctx context.Context, e watchlist.EntryID, f watchlist.Face) ([]byte, error)
 	// Refused, if set, completes and writes the audit event for something that was not accepted from a recipient.

@@ -34,6 +34,7 @@ func (s *server) openFeeds(context.Context) (err error) {
 		Lost:        blobs.Lost,
 		SmallPhoto:  small.Make,
 		Attach:      s.node.Attach,
+		Attachment:  s.node.Attachment,
 		Referrals:   s.node.Referrals,
 		Disclosed:   audit.recordFetch,
 		TakenBack:   audit.recordBackfill,

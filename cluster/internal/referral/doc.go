@@ -5,6 +5,7 @@
 // the registry, the blobs and the audit log, so that deleting the file erases it. Other members fetch it for each look
 // and store nothing. An edge post also sends its files to its home, and keeps its own while the traveller may be there.
 //
-// The replicated record decides how long the file stays. Each node applies that rule to its own files by its own
+// All referred records of a stop show the file, and it stays as long as one of them needs it.
+// Each node applies that rule to its own files by its own
 // clock, so a node that is cut off erases them after 72 hours too.
 package referral

@@ -1,42 +1,77 @@
 package referral
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
 
-// location is the result of a look for a record's attachment.
-type location struct {
-	attachment *watchlist.Attachment
-	state      watchlist.AttachmentState
-	// holder is the member that has the attachment or its correction, or "" for this node.
+// heldFile is the attachment that was sent for one record, or a part of it.
+type heldFile struct {
+	*watchlist.Attachment
+	search watchlist.QueryID
+	// holder is the member that has the file, or "" for this node.
 	holder watchlist.NodeID
 }
 
-// add takes in what one node holds.
-func (l *location) add(a *watchlist.Attachment, holder watchlist.NodeID) {
-	if l.attachment == nil || a.Correction != nil {
-		l.holder = holder
-	}
-	if l.attachment == nil {
-		l.attachment = a
-	} else {
-		addPart(l.attachment, a)
-	}
-	l.state = watchlist.AttachmentPresent
+// location is the result of a look for the attachments of a stop.
+type location struct {
+	files []heldFile
+	state watchlist.AttachmentState
 }
 
-// isComplete reports whether no other node can have a part of the attachment. An edge post sends the officer's part to any member,
-// and another member may have taken a correction by then.
-func (l *location) isComplete(record *watchlist.Adjudication) bool {
-	if l.attachment == nil || l.attachment.Traveller.IsZero() {
-		return false
+// isComplete reports whether no other node can have a part of the attachment. Each search of a stop may have brought one. An edge
+// post sends the officer's part to any member, and another member may have taken a correction by then.
+func (l *location) isComplete(st stop) bool {
+	isCorrected := slices.ContainsFunc(l.files, func(f heldFile) bool { return f.Correction != nil })
+	for _, record := range st {
+		post, _ := watchlist.SplitAccount(record.Encounter.By)
+		isSent := slices.ContainsFunc(l.files, func(f heldFile) bool { return f.search == record.Encounter.Query && !f.Traveller.IsZero() })
+		if !isSent || (post != "" && !isCorrected) {
+			return false
+		}
 	}
-	post, _ := watchlist.SplitAccount(record.Encounter.By)
-	return post == "" || l.attachment.Correction != nil
+	return true
+}
+
+// combine returns a record's own traveller, or else the first that was sent for its stop, with the corrections of the whole stop.
+// It returns nil if there are no files.
+func (l *location) combine(record *watchlist.Adjudication) *watchlist.Attachment {
+	if len(l.files) == 0 {
+		return nil
+	}
+	files := slices.SortedFunc(slices.Values(l.files), compareSent)
+	out := &watchlist.Attachment{Record: record.ID, By: record.Encounter.By, At: files[0].At}
+	for _, f := range files {
+		if !f.Traveller.IsZero() && (out.Traveller.IsZero() || f.Record == record.ID) {
+			out.Traveller, out.At = f.Traveller, f.At
+		}
+	}
+	slices.SortStableFunc(files, compareCorrected)
+	for _, f := range files {
+		addPart(out, f.Attachment)
+	}
+	return out
+}
+
+func compareSent(a, b heldFile) int {
+	return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Record, b.Record))
+}
+
+func compareCorrected(a, b heldFile) int {
+	return cmp.Compare(findCorrectedAt(a.Attachment), findCorrectedAt(b.Attachment))
+}
+
+// findCorrectedAt returns the time of an attachment's correction, or 0.
+func findCorrectedAt(a *watchlist.Attachment) int64 {
+	if a == nil || a.Correction == nil {
+		return 0
+	}
+	return a.Correction.At
 }
 
 // addPart adds the officer's traveller or a correction to an attachment, and reports whether that changed it. The officer's first
@@ -57,58 +92,86 @@ func addPart(a, part *watchlist.Attachment) (changed bool) {
 	return true
 }
 
-// locate looks for a record's attachment on this node, and then on the others.
+// locate looks for the attachments of a record's stop on this node, and then on the others.
 func (s *Service) locate(ctx context.Context, record *watchlist.Adjudication) (location, error) {
-	if keeps, err := s.keepsAttachment(record); err != nil || !keeps {
+	st, err := s.readStop(new(*record)) // A request to another member may outlast this call.
+	if err != nil {
+		return location{}, err
+	}
+	if keeps, err := s.keepsAttachment(st); err != nil || !keeps {
 		return location{state: watchlist.AttachmentErased}, err
 	}
 	found := location{state: watchlist.AttachmentAbsent}
-	a, err := s.Store.get(record.ID)
-	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+	found.files, err = collectFiles(st, "", s.Store.get)
+	if err != nil {
 		return location{}, err
 	}
-	if err == nil && a.By == record.Encounter.By {
-		found.add(a, "")
+	if !found.isComplete(st) {
+		s.fetch(ctx, st, &found)
 	}
-	if !found.isComplete(record) {
-		s.fetch(ctx, record, &found)
+	if len(found.files) > 0 {
+		found.state = watchlist.AttachmentPresent
 	}
 	return found, nil
 }
 
-// fetch asks all other members for an attachment at once, and adds their answers to found until it is complete.
-func (s *Service) fetch(ctx context.Context, record *watchlist.Adjudication, found *location) {
-	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
+// collectFiles reads what one node holds of a stop. With an error it returns what it has read until then.
+func collectFiles(
+	st stop, holder watchlist.NodeID, read func(watchlist.AdjudicationID) (*watchlist.Attachment, error),
+) (files []heldFile, _ error) {
+	for _, record := range st {
+		a, err := read(record.ID)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return files, err
+		}
+		if err == nil && a.By == record.Encounter.By {
+			files = append(files, heldFile{Attachment: a, search: record.Encounter.Query, holder: holder})
+		}
+	}
+	return files, nil
+}
+
+// fetch asks all other members at once, and adds their answers to found until it is complete.
+func (s *Service) fetch(ctx context.Context, st stop, found *location) {
+	timeout := fetchTimeout
+	if len(found.files) > 0 && !s.Stamp().Connected {
+		timeout = cutOffTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	type reply struct {
-		from       watchlist.NodeID
-		attachment watchlist.Attachment
-		err        error
+		files []heldFile
+		err   error
 	}
-	const maxCorrected = 2 * watchlist.MaxAttachment
-	id, searchedOn := record.ID, record.Encounter.Node
 	others := s.Others()
 	replies := make(chan reply, len(others))
 	for _, m := range others {
 		go func() {
-			r := reply{from: m.ID, err: watchlist.ErrMemberAway}
-			// The node that searched is the likely holder, so it is worth a try even if it did not answer lately.
-			if s.Reachable(m.ID) || m.ID == searchedOn {
-				r.err = rpc.PostLimit(ctx, s.Net.Client(), m.ID, pathAttachment, id, &r.attachment, maxCorrected)
-			}
-			replies <- r
+			files, err := s.askMember(ctx, m.ID, st)
+			replies <- reply{files, err}
 		}()
 	}
 	for range others {
 		r := <-replies
-		hasFailed := r.err != nil && !errors.Is(r.err, watchlist.ErrNotFound) && !errors.Is(r.err, rpc.ErrUnknownRequest)
-		if r.err == nil && r.attachment.By == record.Encounter.By {
-			found.add(&r.attachment, r.from)
-		} else if hasFailed && found.attachment == nil {
+		found.files = append(found.files, r.files...)
+		if r.err != nil && !errors.Is(r.err, rpc.ErrUnknownRequest) {
 			found.state = watchlist.AttachmentUnreachable
 		}
-		if found.isComplete(record) {
+		if found.isComplete(st) {
 			return
 		}
 	}
+}
+
+func (s *Service) askMember(ctx context.Context, member watchlist.NodeID, st stop) ([]heldFile, error) {
+	// A node that searched is a likely holder, so it is worth a try even if it did not answer lately.
+	hasSearched := slices.ContainsFunc(st, func(a *watchlist.Adjudication) bool { return a.Encounter.Node == member })
+	if !hasSearched && !s.Reachable(member) {
+		return nil, watchlist.ErrMemberAway
+	}
+	const maxCorrected = 2 * watchlist.MaxAttachment
+	return collectFiles(st, member, func(id watchlist.AdjudicationID) (*watchlist.Attachment, error) {
+		a := &watchlist.Attachment{}
+		return a, rpc.PostLimit(ctx, s.Net.Client(), member, pathAttachment, id, a, maxCorrected)
+	})
 }

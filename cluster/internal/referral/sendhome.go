@@ -7,7 +7,6 @@ import (
 	"os"
 
 	"vigie/cluster/internal/rpc"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -63,9 +62,16 @@ func (s *Service) copyHome(ctx context.Context, f file) error {
 	if err != nil {
 		return err
 	}
-	version := s.describeVersion(f, &record)
-	if !s.IsLoaded() || record.Local.Unsent || record.AttachmentUntil() == 0 || s.Copies.SentVersion(f.record) == version {
+	st, err := s.readStop(&record)
+	if err != nil {
+		return err
+	}
+	version := s.describeVersion(f, st)
+	if !s.IsLoaded() || st.isUnsent() || s.Copies.SentVersion(f.record) == version {
 		return nil
+	}
+	if keeps, err := s.keepsAttachment(st); err != nil || !keeps {
+		return err
 	}
 	a, err := s.Store.get(f.record)
 	if err != nil {
@@ -79,19 +85,25 @@ func (s *Service) copyHome(ctx context.Context, f file) error {
 
 // describeVersion returns a text that changes when the home needs an attachment again: the file has changed, or the home may have
 // erased its copy before it heard of the post's decision.
-func (s *Service) describeVersion(f file, record *watchlist.Adjudication) string {
+func (s *Service) describeVersion(f file, st stop) string {
 	var written int64
 	if info, err := os.Stat(s.Store.path(f)); err == nil {
 		written = info.ModTime().UnixNano()
 	}
-	wasOverdue := record.DecidedAt >= record.ReferredAt()+watchlist.KeepAttachment
-	return fmt.Sprint(written, " ", record.Conflict, " ", record.Disputes, " ", wasOverdue)
+	var conflict watchlist.Conflict
+	disputes, wasOverdue := 0, false
+	for _, record := range st {
+		conflict = max(conflict, record.Conflict)
+		disputes += record.Disputes
+		wasOverdue = wasOverdue || record.DecidedAt >= record.ReferredAt()+watchlist.KeepAttachment
+	}
+	return fmt.Sprint(written, " ", conflict, " ", disputes, " ", wasOverdue)
 }
 
 // isDoneAtPost reports whether an edge post needs an attachment no longer: the home has it, and the case has been over for 72 hours.
-func (s *Service) isDoneAtPost(f file, record *watchlist.Adjudication) bool {
-	if !record.Local.IsCopy || record.Local.Unsent || s.Now().UnixMilli() < record.ChangedAt+watchlist.KeepAttachment {
+func (s *Service) isDoneAtPost(f file, st stop) bool {
+	if !st[0].Local.IsCopy || st.isUnsent() || !st.isOverAtPost(s.Now().UnixMilli()) {
 		return false
 	}
-	return !lifecycle.IsAtPost(record) && s.Copies.SentVersion(f.record) == s.describeVersion(f, record)
+	return s.Copies.SentVersion(f.record) == s.describeVersion(f, st)
 }

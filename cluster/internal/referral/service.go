@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
@@ -23,8 +24,12 @@ const (
 	pathCorrection = "/v1/attachment/correction"
 )
 
-// fetchTimeout is how long the other members have to send an attachment.
-const fetchTimeout = 15 * time.Second
+// fetchTimeout is how long the other members have to send an attachment. A node that is cut off, and holds a part of it, waits only
+// for cutOffTimeout.
+const (
+	fetchTimeout  = 15 * time.Second
+	cutOffTimeout = 2 * time.Second
+)
 
 // Registry is the part of the replicated state that the service reads.
 type Registry interface {
@@ -34,11 +39,12 @@ type Registry interface {
 	Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error)
 }
 
-// Home is an edge post's link to its home cluster. Both calls fail with watchlist.ErrNoLeader, at no cost, while the
+// Home is an edge post's link to its home cluster. All calls fail with watchlist.ErrNoLeader, at no cost, while the
 // link is down.
 type Home interface {
 	SendAttachment(ctx context.Context, a *watchlist.Attachment) error
 	AskReferrals(ctx context.Context, q watchlist.ReferralQuery) ([]watchlist.Referral, error)
+	AskCorrection(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error)
 }
 
 // Service keeps attachments and lists referrals. Set every field first; it is then safe for concurrent use.
@@ -60,7 +66,8 @@ type Service struct {
 	// Home is used only while IsEdgePost reports true.
 	Home       Home
 	IsEdgePost func() bool
-	// Stamp, WaitIndex and Now are those of cluster.Node.
+	// Propose, Stamp, WaitIndex and Now are those of cluster.Node.
+	Propose   func(context.Context, command.Envelope) (command.Result, error)
 	Stamp     func() watchlist.ListStamp
 	WaitIndex func(ctx context.Context, index uint64) error
 	Now       func() time.Time
@@ -105,7 +112,11 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 	} else if err != nil {
 		return err
 	}
-	keeps, err := s.keepsAttachment(&record)
+	st, err := s.readStop(&record)
+	if err != nil {
+		return err
+	}
+	keeps, err := s.keepsAttachment(st)
 	if err != nil {
 		return err
 	}
@@ -129,7 +140,7 @@ func (s *Service) requireLevel(least uint16) error {
 	return nil
 }
 
-// Correct adds the second line's correction to a record's attachment, on the node that holds it. Beside the errors of Attach, it
+// Correct adds the second line's correction to the attachment of a record's stop, on the node that holds it. Beside the errors of Attach, it
 // returns watchlist.ErrMemberAway if that node does not answer.
 func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error {
 	if bad := c.Traveller.Validate(); len(bad) > 0 {
@@ -146,28 +157,30 @@ func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c
 		return watchlist.ErrReferralClosed
 	case found.state == watchlist.AttachmentUnreachable && record.Encounter.Node != s.Stamp().Node:
 		return watchlist.ErrMemberAway
-	case found.attachment == nil:
-		found.holder = record.Encounter.Node // The officer's attachment may still arrive there.
-	case found.attachment.Correction != nil:
-		c.At = max(c.At, found.attachment.Correction.At+1) // The later correction counts, whatever the nodes' clocks say.
 	}
 	a := &watchlist.Attachment{Record: record.ID, By: record.Encounter.By, At: c.At, Correction: &c}
-	if !slices.ContainsFunc(s.Others(), func(m watchlist.Member) bool { return m.ID == found.holder }) {
+	holder := record.Encounter.Node // The officer's attachment may still arrive there.
+	if len(found.files) > 0 {
+		last := slices.MaxFunc(found.files, compareCorrected)
+		a.Record, a.By, holder = last.Record, last.By, last.holder
+		c.At = max(c.At, findCorrectedAt(last.Attachment)+1) // The later correction counts, whatever the nodes' clocks say.
+	}
+	if !slices.ContainsFunc(s.Others(), func(m watchlist.Member) bool { return m.ID == holder }) {
 		return s.Store.put(a)
 	}
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	err = rpc.Post(ctx, s.Net.Client(), found.holder, pathCorrection, a, nil)
+	err = rpc.Post(ctx, s.Net.Client(), holder, pathCorrection, a, nil)
 	if _, isUnanswered := errors.AsType[*rpc.CallError](err); isUnanswered {
 		return errors.Join(watchlist.ErrMemberAway, err)
 	}
 	return err
 }
 
-// Attachment returns the attachment of a record from whichever member holds it, or nil and the reason why not.
+// Attachment returns the attachment of a record's stop from whichever member holds it, or nil and the reason why not.
 func (s *Service) Attachment(
 	ctx context.Context, record *watchlist.Adjudication,
 ) (*watchlist.Attachment, watchlist.AttachmentState, error) {
 	found, err := s.locate(ctx, record)
-	return found.attachment, found.state, err
+	return found.combine(record), found.state, err
 }

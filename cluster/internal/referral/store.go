@@ -62,8 +62,9 @@ type Store struct {
 	dir    string
 	sealer Sealer
 
-	mu    sync.Mutex
-	files map[watchlist.AdjudicationID]file // files is guarded by mu.
+	mu        sync.Mutex
+	files     map[watchlist.AdjudicationID]file // files and corrected are guarded by mu.
+	corrected []watchlist.AdjudicationID
 }
 
 // OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
@@ -76,6 +77,7 @@ func OpenStore(dir string, sealer Sealer) (*Store, error) {
 	for _, item := range list {
 		if f, ok := parseName(item.Name()); ok {
 			s.files[f.record] = f
+			s.corrected = append(s.corrected, f.record)
 		} else if strings.HasPrefix(item.Name(), ".") && item.Type().IsRegular() { // a temporary file of durable.WriteFile
 			if err := shred(filepath.Join(dir, item.Name())); err != nil {
 				return nil, fmt.Errorf("erasing a half-written attachment: %w", err)
@@ -101,6 +103,41 @@ func (s *Store) list() []file {
 func (s *Store) put(a *watchlist.Attachment) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	return s.add(a)
+}
+
+// putFromHome is like put, for a correction that an edge post got from its home. A file keeps its time of writing, so that its
+// photos are not sent home again.
+func (s *Store) putFromHome(a *watchlist.Attachment) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	f, ok := s.files[a.Record]
+	if !ok {
+		return s.add(a)
+	}
+	before, err := os.Stat(s.path(f))
+	if err != nil {
+		return err
+	}
+	if err := s.add(a); err != nil {
+		return err
+	}
+	return os.Chtimes(s.path(f), before.ModTime(), before.ModTime())
+}
+
+// takeCorrected returns the records whose file may have got a correction since the last call.
+func (s *Store) takeCorrected() []watchlist.AdjudicationID {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	ids := s.corrected
+	s.corrected = nil
+	return ids
+}
+
+func (s *Store) add(a *watchlist.Attachment) error {
+	if a.Correction != nil {
+		s.corrected = append(s.corrected, a.Record)
+	}
 	if f, ok := s.files[a.Record]; ok {
 		stored, err := s.read(f)
 		if err != nil || !addPart(stored, a) {

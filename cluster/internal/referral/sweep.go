@@ -3,11 +3,11 @@ package referral
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 	"time"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -22,13 +22,16 @@ const (
 	maxListAge = time.Minute
 	// maxHandOverPause bounds the pause between two tries to send an attachment home. Each try costs the link a photo.
 	maxHandOverPause = 15 * time.Minute
+	// moveAhead is how long before a record is deleted its attachment goes to another record of the stop, in milliseconds.
+	moveAhead = watchlist.KeepOpen / 2
 )
 
-// Run erases attachments when their time has come, and sends those of an edge post home, until ctx ends.
+// Run erases attachments when their time has come, and exchanges them between edge posts and their home, until ctx ends.
 func (s *Service) Run(ctx context.Context) {
 	var handing sync.WaitGroup
 	defer handing.Wait()
 	handing.Go(func() { s.runHandOver(ctx) })
+	handing.Go(func() { s.runCorrections(ctx) })
 	for pause := sweepEvery; rpc.Pause(ctx, pause); {
 		begin := time.Now()
 		err := s.sweep()
@@ -68,32 +71,36 @@ func (s *Service) sweepFile(f file) error {
 	} else if err != nil {
 		return err
 	}
-	keeps, err := s.keepsAttachment(&record)
+	st, err := s.readStop(&record)
 	if err != nil {
 		return err
 	}
-	if !keeps || s.isDoneAtPost(f, &record) {
+	keeps, err := s.keepsAttachment(st)
+	if err != nil {
+		return err
+	}
+	if !keeps || s.isDoneAtPost(f, st) {
 		return s.Store.erase(f.record)
 	}
-	return s.Store.markHit(f.record, record.Status == watchlist.VerdictConfirmed)
+	keeper := lifecycle.FindLastKeeper(st)
+	if keeper.AttachmentUntil() > record.KeepUntil() && s.Now().UnixMilli() >= record.KeepUntil()-moveAhead {
+		return s.moveFile(f, keeper)
+	}
+	return s.Store.markHit(f.record, st.isHit())
 }
 
-// keepsAttachment reports whether a record may have an attachment now: its time is not over, and it is a hit on a person
-// or its entry or reported document has not been erased.
-func (s *Service) keepsAttachment(record *watchlist.Adjudication) (bool, error) {
-	if s.Now().UnixMilli() >= record.AttachmentUntil() {
-		return false, nil
+// moveFile gives an attachment to a record that outlives the one for which it was sent.
+func (s *Service) moveFile(f file, to *watchlist.Adjudication) error {
+	a, err := s.Store.get(f.record)
+	if err != nil {
+		return err
 	}
-	if record.Compared != nil || (record.Status == watchlist.VerdictConfirmed && !record.Document) {
-		return true, nil // An open referral closes by itself when its entry ends, unless the entry was merged.
+	a.Record, a.By = to.ID, to.Encounter.By
+	if err := s.Store.put(a); err != nil {
+		return err
 	}
-	id := record.EntryID()
-	_, err := s.Registry.Entry(id)
-	if errors.Is(err, watchlist.ErrNotFound) {
-		_, err = s.Registry.Report(watchlist.ReportID(id))
+	if err := s.Store.markHit(to.ID, true); err != nil {
+		return err
 	}
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return slices.ContainsFunc(s.Provisional(), func(p watchlist.ProvisionalEntry) bool { return p.Entry.ID == id }), nil
-	}
-	return err == nil, err
+	return s.Store.erase(f.record)
 }

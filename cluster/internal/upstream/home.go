@@ -72,6 +72,15 @@ func (s *Service) AskRecords(ctx context.Context, q feedserve.RecordsQuery) (fee
 	return feedpull.AskRecords(ctx, h, q, feedpull.Options{Logger: s.Log})
 }
 
+// AskCorrection asks this edge post's home for its correction of a traveller. The error is watchlist.ErrNoLeader while the link is down.
+func (s *Service) AskCorrection(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error) {
+	h := s.home()
+	if h == nil || h.Removed || !s.puller.Linked() {
+		return feedserve.HomeCorrection{}, watchlist.ErrNoLeader
+	}
+	return s.puller.AskCorrection(ctx, h, record)
+}
+
 // HomeEpoch returns the epoch of the feed from this edge post's home, or 0. The epoch rises when the home is restored
 // from a backup or loses the end of its log, and may thereby have lost findings.
 func (s *Service) HomeEpoch() uint64 {

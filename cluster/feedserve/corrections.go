@@ -1,0 +1,56 @@
+package feedserve
+
+import (
+	"context"
+	"errors"
+	"net/http"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// HomeCorrection is the home's last correction of an edge post's traveller, if it keeps one, and the login of its author.
+type HomeCorrection struct {
+	Correction *watchlist.Correction `cbor:"1,keyasint,omitempty"`
+	Login      string                `cbor:"2,keyasint,omitempty"`
+}
+
+// serveCorrection sends an edge post the correction of one of its own travellers.
+func (s *Server) serveCorrection(w http.ResponseWriter, req *http.Request) {
+	var id watchlist.AdjudicationID
+	g, ok := s.received(w, req, &id, true)
+	if !ok {
+		return
+	}
+	s.toPost(w, req, func() ([]byte, error) {
+		answer, err := s.readCorrection(req.Context(), g.post, id)
+		if err != nil {
+			return nil, err
+		}
+		return command.Marshal(answer)
+	})
+}
+
+func (s *Server) readCorrection(ctx context.Context, post *watchlist.EdgePost, id watchlist.AdjudicationID) (HomeCorrection, error) {
+	if s.cfg.CatchUp != nil && s.cfg.CatchUp(ctx) != nil {
+		return HomeCorrection{}, errUnfinished
+	}
+	record, err := s.cfg.Registry.Adjudication(id)
+	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		return HomeCorrection{}, err
+	}
+	now, _ := s.Clock()
+	of, _ := watchlist.SplitAccount(record.Encounter.By)
+	if of != post.Name || record.CorrectedAt == 0 || now.UnixMilli() >= record.ChangedAt+watchlist.WatchHit {
+		return HomeCorrection{}, nil
+	}
+	a, state, err := s.cfg.Attachment(ctx, &record)
+	if err != nil || state == watchlist.AttachmentErased || state == watchlist.AttachmentAbsent {
+		return HomeCorrection{}, err
+	}
+	if a == nil || a.Correction == nil || a.Correction.At < record.CorrectedAt {
+		return HomeCorrection{}, errUnfinished // The member that holds it does not answer.
+	}
+	author, _ := s.cfg.Registry.User(watchlist.UserID(a.Correction.By)) // A deleted account has no login.
+	return HomeCorrection{Correction: a.Correction, Login: author.Login}, nil
+}

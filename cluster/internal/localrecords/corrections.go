@@ -1,0 +1,20 @@
+package localrecords
+
+import "vigie/watchlist"
+
+// ListCorrected returns the records whose traveller was corrected at home, each with its CorrectedAt.
+func (c *Copies) ListCorrected() map[watchlist.AdjudicationID]int64 {
+	records, _ := c.list()
+	corrected := map[watchlist.AdjudicationID]int64{}
+	for i := range records {
+		if a := &records[i]; a.CorrectedAt != 0 {
+			corrected[a.ID] = a.CorrectedAt
+		}
+	}
+	return corrected
+}
+
+// NoteLogin notes the login of an account of the home.
+func (c *Copies) NoteLogin(account, login string) error {
+	return c.update(func(f *copiesFile) { f.Logins[account] = login })
+}

@@ -1,0 +1,48 @@
+package lifecycle
+
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// ConcernsDesk reports whether the account of a query may know of a record at the first line: it has searched, or a colleague of
+// its post has passed the traveller on. isEdgePost tells that the node which answers is one.
+func ConcernsDesk(a *watchlist.Adjudication, q *watchlist.ReferralQuery, isEdgePost bool) bool {
+	e := &a.Encounter
+	switch {
+	case e.Discreet || len(a.Steps) == 0:
+		return false
+	case a.IsConcealed() && a.Steps[0].Role.SecondLine() && a.Steps[0].By != e.By:
+		return false // The second line's look at a skipped question must not tell the officer which entry it was about.
+	case e.By == q.By:
+		return true
+	case !isSamePost(e, q, isEdgePost) || !WasPassedOn(a):
+		return false
+	case e.Restricted || a.Action == watchlist.ActionDiscreetCheck: // What a supervisor's own search finds is not marked as withheld.
+		return false
+	case !a.Steps[0].Role.SecondLine() || a.Steps[0].By != e.By:
+		return true
+	case a.Compared != nil && a.Compared.Minor(e.At):
+		return false
+	}
+	// The second line's own search concerns the desk once an officer has something to do. A record without a stop does not say
+	// whether it is of an investigation.
+	isConfirmed := slices.ContainsFunc(a.Steps, func(s watchlist.VerdictStep) bool { return s.Verdict == watchlist.VerdictConfirmed })
+	return q.Open || a.Ended != "" || (isConfirmed && a.Stop.ID != "")
+}
+
+func isSamePost(e *watchlist.Encounter, q *watchlist.ReferralQuery, isEdgePost bool) bool {
+	if (q.Post == "" || e.Post == "") && q.IsPerson && isEdgePost {
+		return true // An edge post is one crossing, whether or not its accounts name it.
+	}
+	edgePost, _ := watchlist.SplitAccount(e.By)
+	return (q.Post != "" && watchlist.SameOffice(e.Post, q.Post)) || (edgePost != "" && edgePost == q.EdgePost)
+}
+
+// ListFirstLineMeasures returns the measures that an officer may record. He releases nobody without the order to.
+func (next *Instruction) ListFirstLineMeasures() []watchlist.Measure {
+	return slices.DeleteFunc(slices.Clone(next.Measures), func(m watchlist.Measure) bool {
+		return m == watchlist.MeasureReleased && next.Order != OrderRelease
+	})
+}

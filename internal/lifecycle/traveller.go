@@ -1,0 +1,41 @@
+package lifecycle
+
+import (
+	"errors"
+
+	"vigie/watchlist"
+)
+
+// ListSharingTraveller returns a record, and after it the others that show the same attachment: the referred records of its stop.
+// A discreet alert and a skipped lead share nothing, so they neither see a traveller's data nor prolong their life.
+func ListSharingTraveller(a *watchlist.Adjudication, records RecordReader) ([]*watchlist.Adjudication, error) {
+	list := []*watchlist.Adjudication{a}
+	if !sharesTraveller(a) {
+		return list, nil
+	}
+	for _, id := range a.Siblings {
+		sibling, err := records.Adjudication(id)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return nil, err
+		}
+		if err == nil && sharesTraveller(&sibling) {
+			list = append(list, &sibling)
+		}
+	}
+	return list, nil
+}
+
+func sharesTraveller(a *watchlist.Adjudication) bool {
+	return len(a.Steps) > 0 && !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck
+}
+
+// FindLastKeeper returns the record that keeps a shared attachment longest.
+func FindLastKeeper(sharing []*watchlist.Adjudication) *watchlist.Adjudication {
+	last := sharing[0]
+	for _, a := range sharing {
+		if a.AttachmentUntil() > last.AttachmentUntil() {
+			last = a
+		}
+	}
+	return last
+}
