@@ -11,13 +11,13 @@ import (
 func ConcernsDesk(a *watchlist.Adjudication, q *watchlist.ReferralQuery, isEdgePost bool) bool {
 	e := &a.Encounter
 	switch {
-	case e.Discreet || len(a.Steps) == 0:
+	case e.Discreet || a.Skipped():
 		return false
-	case a.IsConcealed() && a.Steps[0].Role.SecondLine() && a.Steps[0].By != e.By:
+	case a.IsConcealed() && len(a.Steps) > 0 && a.Steps[0].Role.SecondLine() && a.Steps[0].By != e.By:
 		return false // The second line's look at a skipped question must not tell the officer which entry it was about.
 	case e.By == q.By:
 		return true
-	case !isSamePost(e, q, isEdgePost) || !WasPassedOn(a):
+	case !IsSamePost(e, q, isEdgePost) || !WasPassedOn(a):
 		return false
 	case e.Restricted || a.Action == watchlist.ActionDiscreetCheck: // What a supervisor's own search finds is not marked as withheld.
 		return false
@@ -32,7 +32,8 @@ func ConcernsDesk(a *watchlist.Adjudication, q *watchlist.ReferralQuery, isEdgeP
 	return q.Open || a.Ended != "" || (isConfirmed && a.Stop.ID != "")
 }
 
-func isSamePost(e *watchlist.Encounter, q *watchlist.ReferralQuery, isEdgePost bool) bool {
+// IsSamePost reports whether the account of a query works at the post of a search.
+func IsSamePost(e *watchlist.Encounter, q *watchlist.ReferralQuery, isEdgePost bool) bool {
 	if (q.Post == "" || e.Post == "") && q.IsPerson && isEdgePost {
 		return true // An edge post is one crossing, whether or not its accounts name it.
 	}

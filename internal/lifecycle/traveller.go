@@ -26,7 +26,9 @@ func ListSharingTraveller(a *watchlist.Adjudication, records RecordReader) ([]*w
 }
 
 func sharesTraveller(a *watchlist.Adjudication) bool {
-	return len(a.Steps) > 0 && !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck
+	// A minor is withheld from the first line too, but belongs to the stop.
+	isDiscreet := a.Action == watchlist.ActionDiscreetCheck || (a.Encounter.Discreet && a.Stop.ID == "")
+	return len(a.Steps) > 0 && !isDiscreet
 }
 
 // FindLastKeeper returns the record that keeps a shared attachment longest.

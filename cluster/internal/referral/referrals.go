@@ -88,13 +88,7 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudication) (r watchlist.Referral, ok bool, err error) {
 	e := &a.Encounter
 	isColleague := e.By != q.By
-	edgePost, _ := watchlist.SplitAccount(e.By)
-	samePost := (q.Post != "" && watchlist.SameOffice(e.Post, q.Post)) || (edgePost != "" && edgePost == q.EdgePost)
-	if q.Post == "" || e.Post == "" {
-		samePost = samePost || (q.IsPerson && s.IsEdgePost()) // An edge post is one crossing, whether or not its accounts name it.
-	}
-	// A discreet check that a supervisor's own search found is not marked as withheld.
-	if isColleague && (!samePost || a.Action == watchlist.ActionDiscreetCheck || !lifecycle.WasPassedOn(a)) {
+	if isColleague && !lifecycle.IsSamePost(e, q, s.IsEdgePost()) {
 		return r, false, nil
 	}
 	now := s.Now().UnixMilli()
@@ -108,12 +102,7 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 	if err := lifecycle.RefreshOtherLead(a, s.Records, s.Registry.Alert, now); err != nil {
 		return r, false, err
 	}
-	// The second line's own searches also find minors and serve investigations, which are no business of the desk.
-	if isColleague && a.Steps[0].Role.SecondLine() && a.Steps[0].By == e.By && !q.Open && a.Ended == "" {
-		return r, false, nil
-	}
-	// The second line's look at a skipped question must not tell the officer which entry it was about.
-	if a.IsConcealed() && len(a.Steps) > 0 && a.Steps[0].Role.SecondLine() && a.Steps[0].By != e.By {
+	if !lifecycle.ConcernsDesk(a, q, s.IsEdgePost()) || (q.Filter != nil && q.Filter.Hides(a)) {
 		return r, false, nil
 	}
 	r, ok = lifecycle.MakeReferral(a)

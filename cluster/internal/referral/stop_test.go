@@ -56,6 +56,7 @@ func TestStopKeepsAttachment(t *testing.T) {
 		"ruled out too":      {func(_ *post, a *record) { a.Status = watchlist.VerdictInconclusive }, false},
 		"skipped":            {func(_ *post, a *record) { a.Steps = nil }, false},
 		"withheld":           {func(_ *post, a *record) { a.Encounter.Discreet = true }, false},
+		"referred minor":     {func(_ *post, a *record) { a.Encounter.Discreet, a.Stop.ID = true, "q" }, true},
 		"discreet check":     {func(_ *post, a *record) { a.Action = watchlist.ActionDiscreetCheck }, false},
 		"awaits the search":  {arrestWrongMan, true},
 		"was searched again": {func(p *post, a *record) { arrestWrongMan(p, a); a.Stop.Searched = true }, false},

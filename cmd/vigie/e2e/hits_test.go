@@ -19,13 +19,14 @@ import (
 )
 
 // newAccount makes an account, signs it in at a node and gives its terminal.
-func newAccount(t *testing.T, c *clustertest.Cluster, login, role string, node int) *cli {
+func newAccount(t *testing.T, c *clustertest.Cluster, login, role string, node int, flags ...string) *cli {
 	t.Helper()
 	var u struct {
 		Index    int64  `json:"index"`
 		Password string `json:"one_time_password"`
 	}
-	if err := json.Unmarshal([]byte(newCLI(t, c).ok("user", "add", login, "--role", role, "--json")), &u); err != nil {
+	add := append([]string{"user", "add", login, "--role", role, "--json"}, flags...)
+	if err := json.Unmarshal([]byte(newCLI(t, c).ok(add...)), &u); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := c.Converge(t.Context(), uint64(u.Index)); err != nil {

@@ -10,6 +10,7 @@
   import { createVerdict } from '../referral'
   import { to } from '../route.svelte'
   import { moment, wordBirths } from '../words.svelte'
+  import Measures from './Measures.svelte'
   import { t } from './words'
 
   // Lets the officer confirm or decline a referral whose lead has left the screen.
@@ -38,6 +39,7 @@
   {/if}
   {#if form.answer?.receipt}<p>{t('shift.compare')}</p>{/if}
   {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
+  {#if referral.instruction?.can_print}<Measures {referral} />{/if}
 </article>
 <a class="button" href={to('search')}>{t('shift.back')}</a>
 

@@ -8,9 +8,12 @@
   import { to } from '../route.svelte'
   import { findOverride } from '../standing'
   import { moment } from '../words.svelte'
+  import Measures from './Measures.svelte'
   import { t } from './words'
 
-  let { referral: r }: { referral: Schemas['Referral'] } = $props()
+  // opened is the id of the row that shows its measures. It is only one, so that two handover pages are never printed together.
+  let { referral: r, opened = $bindable() }: { referral: Schemas['Referral']; opened: string } = $props()
+  const isOpen = $derived(opened === r.id)
 </script>
 
 <li class={findOverride(r) ? '' : r.status}>
@@ -22,6 +25,10 @@
   <Warnings record={r} />
   <EntryNow record={r} />
   {#if r.receipt}<a class="button" href={to('shift', r.id)}>{t('notice.compare')}</a>{:else}<Acknowledge record={r} />{/if}
+  {#if r.instruction?.measures?.length || r.instruction?.can_print}
+    <button type="button" aria-expanded={isOpen} onclick={() => (opened = isOpen ? '' : r.id)}>{t('shift.measure')}</button>
+    {#if isOpen}<Measures referral={r} />{/if}
+  {/if}
 </li>
 
 <style>

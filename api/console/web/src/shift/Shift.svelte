@@ -15,6 +15,7 @@
   let { id }: { id: string } = $props()
   const open = $derived(referrals.items?.find((r) => r.id === id))
   let openings = $state(0)
+  let opened = $state('')
   let shift = $state.raw<Schemas['Shift']>()
   let problem = $state.raw<unknown>(null)
   const waiting = $derived(referrals.items?.filter((r) => r.status === 'possible'))
@@ -27,7 +28,7 @@
   ] as const)
 
   function isFinishedByColleague(r: Schemas['Referral']) {
-    const awaitsMeasure = r.instruction?.order === 'act' && !r.measure
+    const awaitsMeasure = r.id === opened || (r.instruction?.order === 'act' && (!r.measure || r.measure === 'arrested'))
     return r.colleague && r.status !== 'possible' && !awaitsMeasure && !findOverride(r) && !isUnacknowledged(r)
   }
 
@@ -59,7 +60,7 @@
       {#each [['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
         {#if list?.length}
           <h2>{t(`shift.list.${name}`)}</h2>
-          <ul>{#each list as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
+          <ul>{#each list as referral (referral.id)}<ReferralRow {referral} bind:opened />{/each}</ul>
         {/if}
       {/each}
       {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
@@ -67,7 +68,7 @@
     {#if finished.length}
       <details>
         <summary>{t('shift.list.colleagues', { n: finished.length })}</summary>
-        <ul>{#each finished as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
+        <ul>{#each finished as referral (referral.id)}<ReferralRow {referral} bind:opened />{/each}</ul>
       </details>
     {/if}
   {/if}
