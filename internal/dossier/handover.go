@@ -29,6 +29,8 @@ type Handover struct {
 	Entry        *watchlist.Entry
 	EntryPhoto   []byte
 	PhotoMissing bool
+	// Warrants are the other alerts of the stop.
+	Warrants []Warrant
 	// Changed tells that the entry has changed since it was compared.
 	Changed bool
 	// Stale tells that the owner may have changed the entry since KnownAt, which is zero if the list's age is unknown.
@@ -79,6 +81,21 @@ func (h *Handover) Instruction() string {
 	return h.chooseLanguage([3]string{next.Advice.French, next.Advice.English, next.Advice.Portuguese})
 }
 
+// LaterChanges says what has changed since the arrest.
+func (h *Handover) LaterChanges() (sentences []string) {
+	for _, code := range listLaterChanges(&h.Record) {
+		sentences = append(sentences, h.Word(code))
+	}
+	return sentences
+}
+
+// IsGroundless reports whether the page may only tell what happened, because the record is no ground to hold anybody.
+func (h *Handover) IsGroundless() bool {
+	a := &h.Record
+	isVoid := a.EndKind == watchlist.EndLifted || a.EndKind == watchlist.EndMistaken
+	return isVoid || a.Status != watchlist.VerdictConfirmed || isReleased(a)
+}
+
 // IsExecuted reports whether the alert has ended by this arrest.
 func (h *Handover) IsExecuted() bool {
 	next := lifecycle.Instruct(&h.Record, lifecycle.Alert{})
@@ -89,7 +106,7 @@ func (h *Handover) IsExecuted() bool {
 // and the revision that a cut-off post confirmed may be gone.
 func (h *Handover) IsRevisionCertain() bool {
 	var confirmed uint64
-	for _, step := range h.Record.Confirmations() {
+	for _, step := range h.Confirmations() {
 		confirmed = max(confirmed, step.Revision)
 	}
 	if confirmed == 0 {
@@ -122,9 +139,13 @@ func (h *Handover) ExpiryCheck() string {
 	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
 }
 
-// Confirmations returns the last verdicts that made the hit.
+// Confirmations returns the last verdicts that made the hit, even if it no longer stands.
 func (h *Handover) Confirmations() []watchlist.VerdictStep {
-	return lastLines(h.Record.Confirmations())
+	if h.Record.Status == watchlist.VerdictConfirmed {
+		return lastLines(h.Record.Confirmations())
+	}
+	isOther := func(s watchlist.VerdictStep) bool { return s.Verdict != watchlist.VerdictConfirmed || s.Late }
+	return lastLines(slices.DeleteFunc(slices.Clone(h.Record.Steps), isOther))
 }
 
 // Measures returns the last measures.

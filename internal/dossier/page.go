@@ -54,6 +54,11 @@ func (v hitView) ComparedFaces() bool {
 	return v.Search != nil && slices.Contains(v.Search.Evidence, watchlist.EvidenceFace)
 }
 
+// LaterChanges says in French what has changed since the arrest.
+func (v hitView) LaterChanges() []string {
+	return (&Handover{Language: "fr", Record: v.Record}).LaterChanges()
+}
+
 // PhotoFile returns the name of a photo within the archive.
 func PhotoFile(id watchlist.BlobID) string { return "photos/" + string(id) + ".jpg" }
 

@@ -27,6 +27,8 @@ type Stop struct {
 	// TravellerDigest covers the traveller's data and photos, and is "" without them.
 	RecordDigest    string `json:"record_digest"`
 	TravellerDigest string `json:"traveller_digest,omitempty"`
+	// HandoverDigest is what RecordDigest was at the handover, if a verdict has followed.
+	HandoverDigest string `json:"handover_digest,omitempty"`
 	// Correction is nil unless the second line has corrected the traveller.
 	Correction *Correction `json:"correction,omitempty"`
 }
@@ -61,6 +63,9 @@ func NewStop(
 		}
 	}
 	s.Comparison = Compare(table, traveller, cmp.Or(e, new(watchlist.Entry)))
+	if s.HandoverDigest, err = digestAtHandover(record); err != nil {
+		return s, err
+	}
 	s.RecordDigest, err = digestRecord(record)
 	return s, err
 }

@@ -95,3 +95,28 @@ func CorrectsEnding(e, old *watchlist.Entry) bool {
 	differs := e.End != old.End || e.WithdrawnReason != old.WithdrawnReason
 	return old.Status == watchlist.StatusWithdrawn && e.End.Kind != "" && !isMerge && differs
 }
+
+// FindHandover returns the first handover on a record. ok is false if there was none.
+func FindHandover(a *watchlist.Adjudication) (handover watchlist.FollowUp, ok bool) {
+	for _, f := range a.FollowUps {
+		if f.Measure == watchlist.MeasureHandedOver {
+			return f, true
+		}
+	}
+	return handover, false
+}
+
+// NoteLastEnding puts the owner's last word on a copy of a record. A paper must tell of it even if the record no longer follows its alert.
+func NoteLastEnding(a *watchlist.Adjudication, alert Alert, now int64) {
+	isNewKind := alert.End.Kind != "" && alert.End.Kind != a.EndKind
+	if alert.Ended != "" && (a.Ended == "" || isNewKind) {
+		a.Ended, a.EndKind, a.EndedAt = alert.Ended, alert.End.Kind, now
+	}
+}
+
+// IsWarrantOfStop reports whether a handover page may name the alert of a refreshed record. It never names a discreet one, a mere
+// namesake's, or one that was ruled out.
+func IsWarrantOfStop(a *watchlist.Adjudication) bool {
+	isDiscreet := a.Encounter.Discreet || findAction(a) == watchlist.ActionDiscreetCheck
+	return !isDiscreet && !a.Document && !a.IsConcealed() && !isDismissed(a)
+}

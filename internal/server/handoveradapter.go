@@ -37,6 +37,9 @@ func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, 
 		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
 		Record: q.Record, Entry: q.Entry, Changed: q.Changed, Clock: node.ClockDoubt(),
 	}
+	for _, w := range q.Warrants {
+		h.Warrants = append(h.Warrants, dossier.Warrant(w))
+	}
 	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry); err != nil {
 		return nil, err
 	}

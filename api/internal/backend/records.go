@@ -117,6 +117,14 @@ type Handover struct {
 	By, Recipient, Language string
 	// Changed tells that the entry has changed since it was compared.
 	Changed bool
+	// Warrants are the other alerts of the record's stop.
+	Warrants []Warrant
+}
+
+// Warrant is a record, with what the caller may see of its entry or nil.
+type Warrant struct {
+	Record watchlist.Adjudication
+	Entry  *watchlist.Entry
 }
 
 // CaseReader reads this node's copy of what has a deadline by law.

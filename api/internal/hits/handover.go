@@ -3,6 +3,7 @@ package hits
 import (
 	"bytes"
 	"context"
+	"errors"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
@@ -25,6 +26,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	}
 	h.awaitSent(ctx, watchlist.AdjudicationID(req.Adjudication)) // Otherwise the page says that the node is cut off.
 	a, alert, err := h.readRefreshed(ctx, req.Adjudication)
+	_, wasHandedOver := lifecycle.FindHandover(&a)
 	switch {
 	case err != nil:
 		return nil, err
@@ -32,7 +34,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 		return nil, request.FailDetail("not_found", "This server makes no handover pages.")
 	case h.Records.IsAboutDocument(&a):
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
-	case a.Status != watchlist.VerdictConfirmed:
+	case a.Status != watchlist.VerdictConfirmed && !wasHandedOver:
 		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit is handed over: decide first.")
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.EntryID()}
@@ -40,12 +42,49 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	if err != nil {
 		return nil, err
 	}
+	warrants, err := h.listOtherWarrants(c, &a)
+	if err != nil {
+		return nil, err
+	}
+	lifecycle.NoteLastEnding(&a, alert, h.Now().UnixMilli())
 	page, err := h.Handovers.MakePage(ctx, backend.Handover{
 		Record: a, Entry: entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
-		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != entry.Revision,
+		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != entry.Revision, Warrants: warrants,
 	})
 	c.Headers["Content-Security-Policy"] = handoverPolicy
 	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
+}
+
+// listOtherWarrants returns the other alerts of a record's stop, except discreet ones and those that are about somebody else.
+func (h *Handler) listOtherWarrants(c *request.Call, a *watchlist.Adjudication) (warrants []backend.Warrant, _ error) {
+	places := map[watchlist.EntryID]int{}
+	for _, id := range a.Siblings {
+		other, err := h.Adjudications.Adjudication(id)
+		if errors.Is(err, watchlist.ErrNotFound) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		alert := h.Records.Refresh(&other)
+		if other.EntryID() == a.EntryID() || !lifecycle.IsWarrantOfStop(&other) {
+			continue
+		}
+		lifecycle.NoteLastEnding(&other, alert, h.Now().UnixMilli())
+		entry, err := h.limitEntry(c, lifecycle.DescribeCompared(&other, alert))
+		if err != nil {
+			return nil, err
+		}
+		warrant := backend.Warrant{Record: other, Entry: entry}
+		// A second search gives a second record on the same alert.
+		if place, isListed := places[other.EntryID()]; !isListed {
+			places[other.EntryID()] = len(warrants)
+			warrants = append(warrants, warrant)
+			c.RecordSubject(other.EntryID(), false)
+		} else if other.Status == watchlist.VerdictConfirmed {
+			warrants[place] = warrant
+		}
+	}
+	return warrants, nil
 }
 
 // limitEntry returns what the caller's service may see of an entry, which may be nil. As in a lead, the core is always shown.

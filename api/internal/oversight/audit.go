@@ -18,6 +18,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -108,7 +109,8 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
 	if a.HadCustody() {
-		h.Records.Refresh(&a) // The file must tell of an ending that came after the post stopped following the record.
+		alert := h.Records.Refresh(&a)
+		lifecycle.NoteLastEnding(&a, alert, h.Now().UnixMilli())
 	} else if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
 	}
@@ -120,7 +122,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		if err := v.Require(c, e, sharing.Whole); err != nil { // the file has the entry as it stood
 			return nil, err
 		}
-	} else if !v.SeesAll() && c.Caller.Authority != "" {
+	} else if !v.SeesAll() && c.Caller.Authority != "" && a.Compared == nil {
 		return nil, err // whose it was is erased with it
 	}
 	if a.Compared != nil {

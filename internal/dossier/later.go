@@ -1,0 +1,62 @@
+package dossier
+
+import (
+	"slices"
+
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// Warrant is another alert of the same stop. Entry is what the reader may see of it, or nil.
+type Warrant struct {
+	Record watchlist.Adjudication
+	Entry  *watchlist.Entry
+}
+
+// State returns the codes of the words that say where the alert and its comparison stand.
+func (w Warrant) State() []string {
+	alert, identity := "in_force", "unconfirmed"
+	if w.Record.Ended != "" {
+		alert = "ended_" + string(w.Record.EndKind)
+	}
+	if w.Record.Status == watchlist.VerdictConfirmed {
+		identity = "confirmed"
+	}
+	return []string{alert, identity}
+}
+
+// listLaterChanges returns the codes of the sentences that say what has changed since an arrest or a handover.
+func listLaterChanges(a *watchlist.Adjudication) (codes []string) {
+	if !a.HadCustody() {
+		return nil
+	}
+	switch {
+	case a.Status == watchlist.VerdictNotSamePerson:
+		codes = append(codes, "later_ruled_out")
+	case a.Status != watchlist.VerdictConfirmed:
+		codes = append(codes, "later_unconfirmed")
+	}
+	if a.NoticeAt != 0 {
+		codes = append(codes, "later_corrected")
+	}
+	if isReleased(a) {
+		codes = append(codes, "later_released")
+	}
+	return codes
+}
+
+func isReleased(a *watchlist.Adjudication) bool {
+	return a.LastMeasure() == watchlist.MeasureReleased && !lifecycle.IsHeld(a)
+}
+
+// digestAtHandover returns the digest that the record had at its first handover, or "" if no verdict has followed one.
+func digestAtHandover(a *watchlist.Adjudication) (string, error) {
+	handover, ok := lifecycle.FindHandover(a)
+	later := slices.IndexFunc(a.Steps, func(s watchlist.VerdictStep) bool { return s.At > handover.At && !s.Late })
+	if !ok || later < 0 {
+		return "", nil
+	}
+	then := *a
+	then.Steps = a.Steps[:later]
+	return digestRecord(&then)
+}
