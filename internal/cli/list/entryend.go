@@ -17,11 +17,11 @@ var endKinds = []string{"executed", "lifted", "mistaken", "expired"}
 func describeEnding(l cli.Language, kind client.EndKind) string {
 	switch kind {
 	case "executed":
-		return l.Text("executed: the case of a confirmed hit goes on")
+		return l.Text("executed: a recorded arrest goes on to its handover; in doubt the post calls the owner")
 	case "lifted":
-		return l.Text("lifted: whoever is held is released")
+		return l.Text("lifted: whoever is held is released, unless another alert keeps them")
 	case "mistaken":
-		return l.Text("mistaken: whoever is held is released")
+		return l.Text("mistaken: whoever is held is released, unless another alert keeps them")
 	case "expired":
 		return l.Text("expired: a post that holds somebody calls the owner")
 	case "":
@@ -34,11 +34,12 @@ func entryWithdrawCmd(env *cli.Env) *cobra.Command {
 	var in client.ReasonInput
 	yes := false
 	cmd := &cobra.Command{
-		Use: "withdraw ID", Short: "Withdraw an entry: it stops matching at once, for good", Args: cli.ExactArgs(1, "the id of an entry"),
+		Use: "withdraw ID", Short: "Withdraw an entry at once, or correct its ending", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `First prints who waits or is held on the entry. --kind decides what their posts are told:
-lifted and mistaken release; after executed, a confirmed hit goes on to its handover; after
-expired, or without a kind, the post calls you. A terminal asks for a missing kind, and for a
-confirmation if somebody is held. For a duplicate, use 'vigie entry merge'.`,
+lifted and mistaken release, unless another alert keeps the person; after executed, a recorded
+arrest goes on to its handover; in every other case the post calls you. A terminal asks for a
+missing kind, and for a confirmation if somebody is held. On an entry that has ended, the command
+corrects kind and reason. For a duplicate, use 'vigie entry merge'.`,
 		Example: "  vigie entry withdraw SEN-0192… --kind lifted --reason 'warrant lifted by the court'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withdrawEntry(cmd.Context(), newDialogue(env), args[0], in, yes)
@@ -72,7 +73,42 @@ func withdrawEntry(ctx context.Context, d *dialogue, id string, in client.Reason
 		return errors.New(l.Text("nothing was withdrawn"))
 	}
 	params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-	return cli.Receive[client.EntryWritten](env.Client().WithdrawEntry(ctx, id, params, in)).Print(env, writeWritten)
+	written, err := cli.Answer[client.EntryWritten](env.Client().WithdrawEntry(ctx, id, params, in))
+	if err != nil {
+		return err
+	}
+	defer tellTasks(ctx, env, written)
+	return env.Print(written, func(w *cli.Printer) { writeWritten(w, written) })
+}
+
+func entryRelistCmd(env *cli.Env) *cobra.Command {
+	var in client.RelistInput
+	var until, review string
+	cmd := &cobra.Command{
+		Use: "relist ID", Short: "List the person of an ended entry again", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `Makes a new, active entry with the same identity, photos, case and dates. If the end date has
+passed, give --until. Posts that hold somebody on the ended entry still go by its kind of
+ending: 'vigie entry withdraw' corrects that.`,
+		Example: "  vigie entry relist SEN-0192… --reason 'the prisoner was another man'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			typed := env.Typed()
+			if until != "" {
+				in.ExpiresAt = typed.Day("--until", until, true)
+			}
+			if review != "" {
+				in.ReviewBy = typed.Day("--review", review, false)
+			}
+			if typed.Err != nil {
+				return typed.Err
+			}
+			params := &client.RelistEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+			return cli.Receive[client.EntryWritten](env.Client().RelistEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
+		},
+	}
+	cli.AddReasonFlag(cmd, &in.Reason, "say with --reason why the person is still wanted")
+	cmd.Flags().StringVar(&until, "until", "", "the last day of the new entry, YYYY-MM-DD")
+	cmd.Flags().StringVar(&review, "review", "", "when the entry is looked at next, YYYY-MM-DD")
+	return cmd
 }
 
 func entryMergeCmd(env *cli.Env) *cobra.Command {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -15,7 +16,8 @@ func entryStopsCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "stops [ID]", Short: "List who waits or is held on your entries", Args: cli.Args(cobra.MaximumNArgs(1), "at most one id"),
 		Long: `Lists the last 30 days, and older arrests, here and as partners have reported. A post that is
-cut off may hold somebody who is not listed.`,
+cut off may hold somebody who is not listed. Your tasks follow: posts that wait for your word,
+and persons to list again.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id := strings.Join(args, "")
 			if id != "" {
@@ -24,17 +26,18 @@ cut off may hold somebody who is not listed.`,
 					return err
 				}
 			}
-			stops, err := fetchStops(cmd.Context(), env, id)
+			list, err := cli.Answer[client.StopList](env.Client().ListStops(cmd.Context(), &client.ListStopsParams{EntryId: id}))
 			if err != nil {
 				return err
 			}
-			return env.Print(client.StopList{Items: stops}, func(w *cli.Printer) {
-				for _, stop := range stops {
+			return env.Print(list, func(w *cli.Printer) {
+				for _, stop := range list.Items {
 					cli.Row(w, describeStop(w.Language, stop))
 				}
-				if len(stops) == 0 {
+				if len(list.Items) == 0 {
 					w.Rowf("Nobody is known to wait or to be held.")
 				}
+				cli.Lines(w, w.DescribeOwnerTasks(list, time.Now())...)
 			})
 		},
 	}
@@ -68,15 +71,26 @@ func tellStops(env *cli.Env, stops []client.Stop) {
 	}
 }
 
+// tellTasks shows what the owner has to do about an entry that has just ended.
+func tellTasks(ctx context.Context, env *cli.Env, written *client.EntryWritten) {
+	list, err := cli.Answer[client.StopList](env.Client().ListStops(ctx, &client.ListStopsParams{EntryId: written.Id, MinIndex: written.Index}))
+	if err != nil {
+		return // The entry has ended all the same, and 'vigie today' has the tasks.
+	}
+	for _, line := range env.Language().DescribeOwnerTasks(list, time.Now()) {
+		env.Note("%s", cli.Printable(line))
+	}
+}
+
 func describeStop(l cli.Language, s client.Stop) string {
 	state := l.Text("WAITING")
 	if s.Held {
 		state = l.Text("HELD")
 	}
-	if s.Measure != "" {
+	if s.Held && s.Measure != "" {
 		state += " (" + l.Word(s.Measure) + ")"
 	}
-	place := cli.Dash(strings.TrimSpace(s.Partner + " " + s.Post))
+	place := l.DescribeStopPlace(s)
 	return l.Text("%s at %s, %s, on entry %s %s (record %s)", state, place, cli.FormatTime(s.At), s.EntryId, s.EntryName, s.Id)
 }
 

@@ -82,6 +82,7 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 		if v.Hit != nil {
 			cli.Fieldf(w, "record", "%s, %s", v.Hit.Record.ID, v.Hit.Record.Status)
 			cli.OptionalField(w, "digest of the decision", v.Hit.Stop.RecordDigest)
+			cli.OptionalField(w, "digest at the handover", v.Hit.Stop.HandoverDigest)
 			cli.OptionalField(w, "digest of the traveller", v.Hit.Stop.TravellerDigest)
 		} else {
 			writeJournalScope(w, v.Journal)

@@ -38,9 +38,10 @@ Where a node could not be counted, ">=12" means at least 12 and "?" means unknow
 	return env.WithLinkFlags(cmd)
 }
 
-// writeTasks lists the arrests that wait for their entries' owner, and counts the clearances, as far as the caller may see them.
+// writeTasks lists what waits for the owner of entries, and counts the clearances, as far as the caller may see them.
 func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 	if stops, err := cli.Answer[client.StopList](c.ListStops(ctx, &client.ListStopsParams{})); err == nil {
+		cli.Lines(w, cli.English.DescribeOwnerTasks(stops, time.Now())...)
 		for _, s := range stops.Items {
 			if s.Task {
 				cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",

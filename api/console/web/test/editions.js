@@ -52,7 +52,7 @@ test('an edition shows who is held, passes the kind on, and asks before it lists
   await press(page, 'Retirer 1 fiche')
   const dialog = page.getByRole('dialog')
   await dialog.getByText('Une personne est retenue').waitFor()
-  await dialog.getByText('la procédure continue').waitFor()
+  await dialog.getByText('mène à la remise').waitFor()
   await accessible(page, 'edition-held')
   await shot(page, 'office-edition-held')
   await dialog.getByRole('textbox').fill('édition de juin')

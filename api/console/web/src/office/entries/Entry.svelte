@@ -6,6 +6,7 @@
   import Clearances from '../lifecycle/Clearances.svelte'
   import End from '../lifecycle/End.svelte'
   import Merge from '../lifecycle/Merge.svelte'
+  import Relist from '../lifecycle/Relist.svelte'
   import Stops from '../lifecycle/Stops.svelte'
   import { t as lifecycle } from '../lifecycle/words'
   import Ask from '../parts/Ask.svelte'
@@ -29,7 +30,7 @@
   let { id }: { id: string } = $props()
   const entry = new Reading<Schemas['Entry']>((consistency) => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id }, query: { consistency } } })))
   const sending = new Sending()
-  let asking = $state<'suspended' | 'withdrawn' | 'erased' | null>(null)
+  let asking = $state<'suspended' | 'withdrawn' | 'erased' | 'relisted' | null>(null)
   /** The entry to merge this one into, or '' while it is still to be chosen. */
   let mergeInto = $state<string>()
   let stops = $state<Stops>()
@@ -76,7 +77,15 @@
       <div>
         <p><span class="tag {e.status}">{t(`status.${e.status}`)}</span> {t(`category.${e.category}`)} · {t(`action.${e.action}`)}{#if e.specimen}{' '}<span class="mark">{t('card.specimen')}</span>{/if}</p>
       </div>
-      {#if mine(e) && (over(e) || e.status === 'expired')}<button type="button" onclick={() => (asking = 'erased')}>{t('entry.erase')}</button>{/if}
+      {#if mine(e) && (over(e) || e.status === 'expired')}
+        <div class="does">
+          {#if !e.merged_into}
+            <button type="button" onclick={() => (asking = 'relisted')}>{lifecycle('relist.go')}</button>
+            {#if over(e)}<button type="button" onclick={() => (asking = 'withdrawn')}>{lifecycle('correct.go')}</button>{/if}
+          {/if}
+          <button type="button" onclick={() => (asking = 'erased')}>{t('entry.erase')}</button>
+        </div>
+      {/if}
       {#if mine(e) && !over(e)}
         <div class="does">
           <a class="button" href={to('entries', `${e.id}/edit`)}>{t('entry.edit')}</a>
@@ -137,6 +146,8 @@
       </Ask>
     {:else if asking === 'withdrawn'}
       <End entry={e} done={showWritten} close={() => (asking = null)} />
+    {:else if asking === 'relisted'}
+      <Relist entry={e} done={showWritten} close={() => (asking = null)} />
     {:else if mergeInto !== undefined}
       <Merge entry={e} into={mergeInto} done={showWritten} close={() => (mergeInto = undefined)} />
     {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import { listed, moment, word } from '../../words.svelte'
+  import { t as lifecycle } from '../lifecycle/words'
   import Differences from '../parts/Differences.svelte'
   import Fault from '../parts/Fault.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -30,7 +31,10 @@
   }
   type Change = Schemas['EntryChange']
   const side = (c: Change, which: 'before' | 'after') => Object.fromEntries(c.fields.map((f) => [f.field, f[which]])) as unknown as Said
-  const told = (c: Change) => differences(side(c, 'before'), side(c, 'after'))
+  const nameKind = (kind: unknown) => (kind ? [{ text: lifecycle(`end.${kind as Schemas['EndKind']}`) }] : [])
+  const describeEnding = (c: Change) => c.fields.filter((f) => f.field === 'end_kind')
+    .map((f) => ({ key: f.field, label: lifecycle('end.kind'), before: nameKind(f.before), lines: nameKind(f.after) }))
+  const told = (c: Change) => [...differences(side(c, 'before'), side(c, 'after')), ...describeEnding(c)]
 </script>
 
 <details bind:open>

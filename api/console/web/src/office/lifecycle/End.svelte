@@ -10,10 +10,12 @@
   import Stops from './Stops.svelte'
   import { t } from './words'
 
-  // Ends an entry for good. done gets the entry that was written, which after a merge is the one that stays.
+  // Ends an entry, or corrects its ending. done gets the entry that was written: after a merge, the one that stays.
   type Props = { entry: Schemas['Entry']; done: (written: Schemas['EntryWritten']) => void; close: () => void; assessment?: string }
   let { entry, done, close, assessment = '' }: Props = $props()
   const kinds = ['executed', 'lifted', 'mistaken', 'expired', 'merged'] as const
+  const isCorrection = untrack(() => entry.status === 'withdrawn')
+  const offered = kinds.filter((one) => one !== 'merged' || !isCorrection)
   const sending = new Sending()
   let kind = $state<Schemas['EndKind']>()
   let reason = $state(untrack(() => assessment))
@@ -43,12 +45,13 @@
 {#if kind === 'merged'}
   <Merge {entry} {done} {close} />
 {:else}
-  <Ask title={office('entry.withdraw.title')} go={office('entry.withdraw')} {sending} submit={withdraw} {close}>
+  <Ask title={isCorrection ? t('correct.go') : office('entry.withdraw.title')}
+    go={isCorrection ? t('correct.go') : office('entry.withdraw')} {sending} submit={withdraw} {close}>
     <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
     <Stops id={entry.id} bind:this={stops} />
     <fieldset>
       <legend>{t('end.kind')}</legend>
-      {#each kinds as one (one)}
+      {#each offered as one (one)}
         <Option title={t(`end.${one}`)} note={t(`end.${one}.effect`)} chosen={kind === one} choose={() => choose(one)} />
       {/each}
       <p class="hint">{t('end.waiting')}</p>

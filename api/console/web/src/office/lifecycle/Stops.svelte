@@ -2,7 +2,7 @@
   import { untrack } from 'svelte'
   import { session } from '../../session.svelte'
   import { country, listed } from '../../words.svelte'
-  import { describePlace, listPartnersToCall, readStops } from './stops'
+  import { describeCall, describePlace, listPartnersToCall, readStops } from './stops'
   import { t } from './words'
 
   // Who waits or is held on an entry that is about to end, and which partners must be phoned.
@@ -26,6 +26,7 @@
         <p class="problem">
           <strong>{t(stop.held ? 'stops.held' : 'stops.waiting')}</strong> · {describePlace(stop)}
           {#if stop.measure}· {t(`measure.${stop.measure}`)}{/if}
+          {#if stop.calls_owner}· {describeCall(stop)}{/if}
         </p>
       {:else}<p>{t('stops.none')}</p>{/each}
     {/if}

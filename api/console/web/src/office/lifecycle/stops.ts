@@ -1,5 +1,7 @@
 import { answer, api, type Schemas } from '../../api'
-import { country, moment } from '../../words.svelte'
+import { session } from '../../session.svelte'
+import { age, country, moment } from '../../words.svelte'
+import { t } from './words'
 
 /** How long an ending waits to learn who is held, in milliseconds. */
 const timeout = 10_000
@@ -22,5 +24,8 @@ export async function listPartnersToCall(entry: string, mayListPartners: boolean
 }
 
 /** Says where and when a traveller was stopped or cleared. */
-export const describePlace = ({ partner, post, at }: Schemas['Stop'] | Schemas['ListedClearance']) =>
-  [partner && country(partner), post, moment(at)].filter(Boolean).join(', ')
+export const describePlace = ({ partner, post, ticket, at }: Pick<Schemas['Stop'], 'partner' | 'post' | 'ticket' | 'at'>) =>
+  [partner && country(partner), post, moment(at), ticket && t('stops.ticket', { ticket })].filter(Boolean).join(', ')
+
+/** Says that a post waits for the owner's word, and how long its traveller has waited. */
+export const describeCall = ({ since, at }: Schemas['Stop']) => t('stops.calls', { age: age(session.nodeNow - Date.parse(since ?? at)) })

@@ -2,15 +2,27 @@
 import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
 import { session } from '../../session.svelte'
-import { describePlace } from '../lifecycle/stops'
+import { describeCall, describePlace } from '../lifecycle/stops'
 import type { Item } from './item'
 import { t } from './words'
 
-export function listArrests({ items }: Schemas['StopList']): Item[] {
-  const tasks = items.filter((stop) => stop.task).map((stop): Item => ({
+const nameEntry = (stop: Schemas['Stop']) => (stop.erased ? t('today.arrests.erased', { id: stop.entry_id }) : stop.entry_name ?? '–')
+const linkEntry = (stop: Schemas['Stop']) => (stop.erased ? {} : { href: to('entries', stop.entry_id) })
+
+/** Lists the owner's tasks: the posts that wait for an answer, the persons to list again, and the arrests. */
+export function listArrests({ items, list_again = [] }: Schemas['StopList']): Item[] {
+  const calls = items.filter((stop) => stop.calls_owner).map((stop): Item => ({
+    level: 'bad', text: `${nameEntry(stop)} · ${describeCall(stop)}`, note: describePlace(stop), ...linkEntry(stop),
+  }))
+  const relistings = list_again.map((stop): Item => ({
+    level: 'bad', text: t('today.arrests.relist', { name: nameEntry(stop) }), note: `${t('today.arrests.wrong')} ${describePlace(stop)}`,
+    ...linkEntry(stop),
+  }))
+  const arrests = items.filter((stop) => stop.task).map((stop): Item => ({
     level: 'warn', text: t('today.arrests.task', { name: stop.entry_name ?? '–' }), note: describePlace(stop),
     href: to('entries', `due/${stop.entry_id}`),
   }))
+  const tasks = [...calls, ...relistings, ...arrests]
   return tasks.length ? tasks : [{ level: 'good', text: t('today.arrests.none') }]
 }
 

@@ -1,7 +1,7 @@
 export default {
-  'leaving.executed': 'Executed: the case of a confirmed hit goes on.',
-  'leaving.lifted': 'Lifted: whoever is held is released.',
-  'leaving.mistaken': 'Mistaken: whoever is held is released.',
+  'leaving.executed': 'Executed: a recorded arrest goes on to the handover. In doubt, the post calls you.',
+  'leaving.lifted': 'Lifted: whoever is held is released, unless another alert keeps them.',
+  'leaving.mistaken': 'Mistaken: whoever is held is released, unless another alert keeps them.',
   'leaving.expired': 'Expired: a post that holds somebody calls you.',
   'leaving.unstated': 'No kind stated: a post that holds somebody calls you.',
   'leaving.merged': 'merged entry: withdraw it yourself if no other row or list wants it',

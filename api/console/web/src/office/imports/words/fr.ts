@@ -1,7 +1,7 @@
 export default {
-  'leaving.executed': 'Exécuté : la procédure continue si l’identité est confirmée.',
-  'leaving.lifted': 'Levé : toute personne retenue est relâchée.',
-  'leaving.mistaken': 'Erreur : toute personne retenue est relâchée.',
+  'leaving.executed': 'Exécuté : une arrestation notée mène à la remise. Dans le doute, le poste vous appelle.',
+  'leaving.lifted': 'Levé : toute personne retenue est relâchée, sauf si un autre signalement la retient.',
+  'leaving.mistaken': 'Erreur : toute personne retenue est relâchée, sauf si un autre signalement la retient.',
   'leaving.expired': 'Expiré : le poste qui retient quelqu’un vous appelle.',
   'leaving.unstated': 'Fin non précisée : le poste qui retient quelqu’un vous appelle.',
   'leaving.merged': 'fiche fusionnée : retirez-la vous-même si aucune autre ligne ou liste ne la demande',

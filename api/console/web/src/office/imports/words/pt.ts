@@ -1,7 +1,7 @@
 export default {
-  'leaving.executed': 'Executado: o processo continua se a identidade estiver confirmada.',
-  'leaving.lifted': 'Levantado: quem estiver retido é libertado.',
-  'leaving.mistaken': 'Erro: quem estiver retido é libertado.',
+  'leaving.executed': 'Executado: uma detenção registada segue para a entrega. Na dúvida, o posto liga-lhe.',
+  'leaving.lifted': 'Levantado: quem estiver retido é libertado, salvo se outro alerta o retiver.',
+  'leaving.mistaken': 'Erro: quem estiver retido é libertado, salvo se outro alerta o retiver.',
   'leaving.expired': 'Expirado: o posto que retém alguém liga-lhe.',
   'leaving.unstated': 'Fim não indicado: o posto que retém alguém liga-lhe.',
   'leaving.merged': 'ficha fundida: retire-a se nenhuma outra linha ou lista a pedir',

@@ -10,7 +10,7 @@ export default {
   'end.kind': 'Comment le signalement finit-il ?',
   'end.lacking': 'Choisissez comment le signalement finit.',
   'end.executed': 'Exécuté',
-  'end.executed.effect': 'La personne arrêtée reste retenue jusqu’à sa remise.',
+  'end.executed.effect': 'Une arrestation notée mène à la remise. Dans le doute, le poste vous appelle.',
   'end.lifted': 'Levé',
   'end.lifted.effect': 'Plus recherchée : la personne retenue est relâchée.',
   'end.mistaken': 'Erreur',
@@ -21,6 +21,15 @@ export default {
   'end.merged.effect': 'À fusionner : la personne retenue le reste, sur l’autre fiche.',
   'warning.kind_not_kept':
     'Un serveur n’est pas à jour : les postes ignorent comment la fiche a fini. Appelez ceux qui retiennent quelqu’un.',
+  'stops.ticket': 'ticket {ticket}',
+  'stops.calls': 'Le poste attend votre réponse. Attente : {age}',
+  'correct.go': 'Rectifier la fin',
+  'relist.go': 'Réinscrire',
+  'relist.title': 'Réinscrire cette personne ?',
+  'relist.help': 'Une nouvelle fiche, avec les mêmes identité, photos et affaire, alerte aussitôt.',
+  'warning.ending_corrected':
+    'Fin rectifiée. Appelez qui retient quelqu’un sans liaison ou avec une ancienne version : l’ancien ordre y reste.',
+  'warning.list_row': 'Faites corriger la ligne dans sa liste, sinon la prochaine édition peut retirer cette fiche.',
   'merge.go': 'Fusionner',
   'merge.into': 'Fusionner dans cette fiche',
   'merge.title': 'Fusionner ce doublon pour de bon ?',
@@ -59,5 +68,5 @@ export default {
   'due.skipped': 'Laissée pour plus tard : {name}',
   'due.none': 'Aucune fiche de votre service n’est à revoir.',
   'due.left': '{n, plural, one {# fiche reste} other {# fiches restent}} à revoir.',
-  'end.waiting': 'Sauf doublon, un voyageur non confirmé peut repartir.',
+  'end.waiting': 'Personne n’est relâché tant qu’un autre signalement le retient.',
 }

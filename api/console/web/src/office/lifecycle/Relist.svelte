@@ -1,0 +1,34 @@
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import { answer, api, type Schemas } from '../../api'
+  import { instant, through } from '../entries/draft.svelte'
+  import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
+  import { Sending } from '../send.svelte'
+  import { t as office } from '../words'
+  import { proposeDates } from './due'
+  import { t } from './words'
+
+  // Lists the person of an ended entry again. done gets the new entry.
+  type Props = { entry: Schemas['Entry']; done: (written: Schemas['EntryWritten']) => void; close: () => void }
+  let { entry, done, close }: Props = $props()
+  const sending = new Sending()
+  const keepDates = () => ({ review: entry.review_by.slice(0, 10), end: entry.expires_at.slice(0, 10) })
+  const dates = $state(untrack(() => (entry.status === 'expired' ? proposeDates(entry) : keepDates())))
+
+  async function relist(reason: string) {
+    const body = { reason, review_by: instant(dates.review, entry.review_by), expires_at: through(dates.end, entry.expires_at) }
+    const written = await sending.run(body, (key, signal) => answer(api.POST('/v1/entries/{entry}/relist', {
+      params: { path: { entry: entry.id }, header: { 'Idempotency-Key': key } }, body, signal,
+    })))
+    if (written) done(written)
+    return !!written
+  }
+</script>
+
+<Ask title={t('relist.title')} go={t('relist.go')} {sending} submit={relist} {close} reason={office('reason')} hint={office('reason.hint')}>
+  <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
+  <p>{t('relist.help')}</p>
+  <Input label={t('due.review')} at="/review_by" type="date" bind:value={dates.review} />
+  <Input label={t('due.end')} at="/expires_at" type="date" bind:value={dates.end} />
+</Ask>

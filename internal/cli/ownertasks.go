@@ -1,0 +1,37 @@
+package cli
+
+import (
+	"strings"
+	"time"
+
+	"vigie/api/client"
+)
+
+// DescribeStopPlace names the country, the post and the ticket of a stop.
+func (l Language) DescribeStopPlace(s client.Stop) string {
+	place := Dash(strings.TrimSpace(s.Partner + " " + s.Post))
+	if s.Ticket == "" {
+		return place
+	}
+	return l.Text("%s (ticket %s)", place, s.Ticket)
+}
+
+// DescribeOwnerTasks says which posts wait for the owner's word, and who must be listed again.
+func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (lines []string) {
+	for _, s := range list.Items {
+		if s.CallsOwner {
+			lines = append(lines, l.Text("TO DO: call %s and say whether to keep the traveller. Waited: %s. Entry %s",
+				l.DescribeStopPlace(s), l.Duration(max(0, now.Sub(s.Since))), s.EntryId))
+		}
+	}
+	for _, s := range list.ListAgain {
+		lines = append(lines, l.Text("TO DO: entry %s was closed as executed, but the traveller at %s was another person, or was not identified.",
+			s.EntryId, l.DescribeStopPlace(s)))
+		if s.Erased {
+			lines = append(lines, l.Text("The entry is erased. If the person is still wanted: vigie entry add"))
+		} else {
+			lines = append(lines, l.Text("Correct its ending, or list the wanted person again: vigie entry relist %s --reason …", s.EntryId))
+		}
+	}
+	return lines
+}
