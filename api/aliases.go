@@ -56,6 +56,7 @@ type (
 	EdgePostStatus     = backend.EdgePostStatus
 	EdgePosts          = backend.EdgePosts
 	Enroller           = backend.Enroller
+	WarrantIndex       = backend.WarrantIndex
 	EntryFinder        = backend.EntryFinder
 	EntryHolder        = backend.EntryHolder
 	EntryReader        = backend.EntryReader

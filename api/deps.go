@@ -61,6 +61,8 @@ type Deps struct {
 	AlertCounts AlertCounter
 	// Listing may be nil; then a filtered list reads every entry.
 	Listing EntryFinder
+	// Warrants may be nil; then no entry names the other warrants for its person.
+	Warrants WarrantIndex
 	// Pages may be nil; then pictures of documents are refused as on a node without a face engine.
 	Pages PageReader
 	// Handovers may be nil; then an attachment has no comparison, and there is no handover page.
@@ -93,6 +95,6 @@ func (d *Deps) check() error {
 }
 
 var optionalDeps = []string{
-	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity",
+	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity", "Warrants",
 	"Calendar", "Thefts", "Notes", "Corrections", "Local", "Editions",
 }

@@ -89,9 +89,10 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
 		Referrals: d.Referrals,
 	}
+	warrants := &list.Warrants{Env: env, Access: filter, Entries: d.Entries, Index: d.Warrants, Holders: d.Holders}
 	h.Reader = &list.Reader{
 		Env: env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
-		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster,
+		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster, Warrants: warrants,
 	}
 	tasks, _ := d.Notes.(backend.OwnerTasks)
 	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks}
@@ -99,7 +100,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Photos: photos, Slots: slots, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Stopped: h.FindStoppedEntries,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: warrants, Stopped: h.FindStoppedEntries,
 	}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,

@@ -9376,7 +9376,13 @@ components:
         releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         caveats: {type: array, maxItems: 10, items: {type: string, minLength: 1, maxLength: 200}}
         specimen: {type: boolean, default: false}
-        distinct_from: {type: array, maxItems: 20, description: 'Entries with a document of this one whose persons are others. Two entries of one owner with one document are refused without (409 `duplicate_person`).', items: {$ref: '#/components/schemas/Distinction'}}
+        same_person_as:
+          description: |
+            The id of an entry of this country that is another warrant for the same person. A confirmation on one of them then counts
+            for all. `none` removes the link. If absent, the link stays.
+          type: string
+          maxLength: 40
+        distinct_from: {type: array, maxItems: 20, description: 'Entries with a document of this one whose persons are others. Two entries of one owner with one document are refused without this or `same_person_as` (409 `duplicate_person`).', items: {$ref: '#/components/schemas/Distinction'}}
         reason: {type: string, maxLength: 500, description: 'Why it is written, changed, suspended or activated. It is kept in the audit log, not in the entry.'}
         extension_assessment:
           type: string
@@ -9411,6 +9417,7 @@ components:
         releasable_to: {type: array, nullable: true, maxItems: 60, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         caveats: {type: array, nullable: true, maxItems: 10, items: {type: string, minLength: 1, maxLength: 200}}
         specimen: {type: boolean, nullable: true}
+        same_person_as: {type: string, nullable: true, maxLength: 40}
         distinct_from: {type: array, nullable: true, maxItems: 20, items: {$ref: '#/components/schemas/Distinction'}}
         reason: {type: string, maxLength: 500}
         extension_assessment: {type: string, maxLength: 500}
@@ -9819,6 +9826,7 @@ components:
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         withdrawn_reason: {type: string}
+        other_warrants: {type: array, items: {$ref: '#/components/schemas/OtherWarrant'}}
         distinct_from: {type: array, items: {$ref: '#/components/schemas/Distinction'}}
         extensions: {type: array, description: 'When the entry was kept longer than decided before, oldest first.', items: {$ref: '#/components/schemas/Extension'}}
         limited: {$ref: '#/components/schemas/Limited'}
@@ -10223,6 +10231,19 @@ components:
         index: {type: integer, format: int64, description: 'Pass as `min_index` to read this write.'}
         replayed: {type: boolean}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
+        other_warrants: {type: array, items: {$ref: '#/components/schemas/OtherWarrant'}}
+    OtherWarrant:
+      description: A linked entry that has not ended, and whose identity the caller may see.
+      type: object
+      additionalProperties: false
+      required: [entry_id, origin, action, status, expires_at]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        origin: {$ref: '#/components/schemas/Origin'}
+        action: {$ref: '#/components/schemas/Action'}
+        status: {$ref: '#/components/schemas/EntryStatus'}
+        case_reference: {type: string}
+        expires_at: {type: string, format: date-time}
     Warning:
       description: Something to look at in what was written all the same.
       type: object
@@ -10236,6 +10257,8 @@ components:
           ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth.
           `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the
           entry had ended before. `list_row`: the next edition of its list may end the entry again.
+          `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked.
+          `rows_differ`: a merged entry keeps this value, which a row outside the file may still state.
           `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and
           no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
         detail: {type: string}
@@ -10553,6 +10576,7 @@ components:
           maxItems: 256
           items: {type: string, maxLength: 200}
         revision: {type: integer, format: int64, minimum: 0, description: 'A change is refused if the entry has another by now.'}
+        merged_rows: {type: integer, minimum: 0, description: 'The line says what all rows of a merged entry agree on; their number.'}
         compare_only: {type: boolean, description: 'A line that differs is rejected with `already_listed`.'}
         add_documents: {type: boolean, description: 'Keeps the stored documents beside those of the line.'}
     ListedPerson:
@@ -10590,7 +10614,12 @@ components:
         line: {type: integer}
         entry: {$ref: '#/components/schemas/EntryId'}
         revision: {type: integer, format: int64}
-        relation: {type: string, description: '`edition` where the line may update the entry, else `listed`, `other_case` or `withdrawn`.'}
+        merged_rows: {type: integer, description: 'On one line of a merged entry whose rows are all in the file, their number.'}
+        relation:
+          description: |
+            `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
+            entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
+          type: string
     Recognition:
       type: object
       additionalProperties: false
@@ -10618,6 +10647,7 @@ components:
         birth: {type: string}
         reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person''s.'}
         kind: {$ref: '#/components/schemas/EndKind'}
+        other_warrants: {type: array, items: {$ref: '#/components/schemas/OtherWarrant'}}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
         returned: {type: boolean, description: 'The entry came back after a restore without its source. It is `unsure`, since it may be of another list.'}
         source: {$ref: '#/components/schemas/EntrySource'}

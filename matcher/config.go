@@ -161,6 +161,8 @@ type Config struct {
 	// Provisional gives the entries that match here besides the list, at that time in
 	// Unix milliseconds; nil for none. They are not modified.
 	Provisional func(now int64) []*watchlist.Entry
+	// ListWarrants gives the entries that have a watchlist.Entry.PersonID; nil if no entries are linked.
+	ListWarrants func(person watchlist.EntryID) []watchlist.EntryID
 	// Clock gives the time that expiry is measured against, Unix milliseconds.
 	Clock func() int64
 	// NewQueryID makes a UUIDv7, another at each call.

@@ -106,8 +106,8 @@ func (q *query) decide(list []scored) {
 
 	// An officer is told nothing of a person whom the traveller almost certainly is not. Programs rely on the namesakes.
 	shown := q.selectCandidates(visible, !q.probe.FirstLine || q.probe.Program)
-	q.lead.Truncated = q.found.more || len(shown) > q.probe.Limit
 	q.lead.Candidates = ranked(shown, q.probe.Limit)
+	q.lead.Truncated = q.found.more || len(shown) > len(q.lead.Candidates)
 }
 
 // setOutcome says what the officer does next, and marks the unsettled namesakes once no question is left to ask.

@@ -63,6 +63,9 @@ func (q *query) rank(ctx context.Context) error {
 			c.Settles = q.settles(c.Entry, c.Evidence)
 		}
 	}
+	if err := q.addWarrants(ctx); err != nil {
+		return err
+	}
 	link(q.lead.Candidates)
 	link(q.lead.Withheld)
 	q.accompany()
@@ -110,13 +113,18 @@ func (q *query) weigh(s *suspect) (c scored, ok bool) {
 	return c, true
 }
 
-// ranked numbers the first candidates, up to a limit.
+// ranked numbers the candidates of the first persons, up to a limit. The warrants of one person count once, and so displace nobody.
 func ranked(list []watchlist.Candidate, limit int) []watchlist.Candidate {
-	list = list[:min(len(list), limit)]
-	for i := range list {
-		list[i].Rank = i + 1
+	kept, persons := list[:0], map[watchlist.EntryID]bool{}
+	for _, c := range list {
+		person := c.Entry.PersonID()
+		if len(persons) < limit || persons[person] {
+			persons[person] = true
+			c.Rank = len(kept) + 1
+			kept = append(kept, c)
+		}
 	}
-	return list
+	return kept
 }
 
 // nameNearest names, in the face line of each candidate of the lead that was

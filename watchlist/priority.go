@@ -15,7 +15,7 @@ func (a Action) Before(b Action) bool {
 	return slices.Index(byPriority, a) < slices.Index(byPriority, b)
 }
 
-// Links tells that other owners have an entry on the person of a candidate too.
+// Links tells of the other entries on the person of a candidate: linked warrants, and entries of other owners.
 type Links struct {
 	// Entries are theirs, in the order of the lead.
 	Entries []EntryID
@@ -23,10 +23,19 @@ type Links struct {
 	// is what it asks for.
 	First  EntryID
 	Action Action
+	// HasWarrants tells that some of Entries are linked with the candidate's.
+	HasWarrants bool
 }
 
 // Notice tells an officer which of several entries to follow.
 func (l *Links) Notice() Advice {
+	if l.HasWarrants {
+		return Advice{
+			"Plusieurs fiches liées visent la même personne. Suivez d'abord la fiche " + string(l.First) + " ; prévenez chaque propriétaire.",
+			"Several linked entries are about the same person. Follow entry " + string(l.First) + " first, and tell each owner.",
+			"Vários registos ligados visam a mesma pessoa. Siga primeiro o registo " + string(l.First) + "; avise cada proprietário.",
+		}
+	}
 	return Advice{
 		"Plusieurs services recherchent cette personne. Suivez d'abord la fiche " + string(l.First) + " ; prévenez aussi les autres propriétaires.",
 		"Several services look for this person. Follow entry " + string(l.First) + " first, and tell the other owners too.",

@@ -110,6 +110,7 @@ func (e *Entry) Validate() error {
 	e.checkIdentity(c)
 	e.checkLegal(c)
 	e.checkDistinct(c)
+	e.checkPerson(c)
 	c.parents(e.Parents)
 	e.checkWarnings(c)
 	c.source(e.Source)

@@ -4158,6 +4158,7 @@ type Entry struct {
 	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
 	Offence       string         `json:"offence"`
 	Origin        Origin         `json:"origin"`
+	OtherWarrants []OtherWarrant `json:"other_warrants,omitempty,omitzero"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
@@ -4265,7 +4266,7 @@ type EntryInput struct {
 	// Contact Whom to call about a lead: a service and its number.
 	Contact string `json:"contact,omitempty,omitzero"`
 
-	// DistinctFrom Entries with a document of this one whose persons are others. Two entries of one owner with one document are refused without (409 `duplicate_person`).
+	// DistinctFrom Entries with a document of this one whose persons are others. Two entries of one owner with one document are refused without this or `same_person_as` (409 `duplicate_person`).
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
 	ExpiresAt    time.Time     `json:"expires_at"`
@@ -4296,6 +4297,10 @@ type EntryInput struct {
 	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
 	ReviewBy     time.Time `json:"review_by"`
+
+	// SamePersonAs The id of an entry of this country that is another warrant for the same person. A confirmation on one of them then counts
+	// for all. `none` removes the link. If absent, the link stays.
+	SamePersonAs string `json:"same_person_as,omitempty,omitzero"`
 
 	// Sex As in ICAO Doc 9303. Absent means unknown.
 	Sex      Sex  `json:"sex,omitempty,omitzero"`
@@ -4474,10 +4479,11 @@ type EntryWritten struct {
 	Id EntryId `json:"id"`
 
 	// Index Pass as `min_index` to read this write.
-	Index    int64     `json:"index"`
-	Replayed bool      `json:"replayed"`
-	Revision int64     `json:"revision"`
-	Warnings []Warning `json:"warnings,omitempty,omitzero"`
+	Index         int64          `json:"index"`
+	OtherWarrants []OtherWarrant `json:"other_warrants,omitempty,omitzero"`
+	Replayed      bool           `json:"replayed"`
+	Revision      int64          `json:"revision"`
+	Warnings      []Warning      `json:"warnings,omitempty,omitzero"`
 }
 
 // EpochInput defines model for EpochInput.
@@ -5109,8 +5115,9 @@ type GoneEntry struct {
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 
 	// Merged The entry was merged. It is `unsure` while another row or list may want the person.
-	Merged bool   `json:"merged,omitempty,omitzero"`
-	Name   string `json:"name,omitempty,omitzero"`
+	Merged        bool           `json:"merged,omitempty,omitzero"`
+	Name          string         `json:"name,omitempty,omitzero"`
+	OtherWarrants []OtherWarrant `json:"other_warrants,omitempty,omitzero"`
 
 	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
 	Reason string `json:"reason,omitempty,omitzero"`
@@ -5611,6 +5618,9 @@ type LineUpdate struct {
 	// stored aliases, documents, objects or lines of the facts stay beside the line's.
 	Fields []string `json:"fields,omitempty,omitzero"`
 
+	// MergedRows The line says what all rows of a merged entry agree on; their number.
+	MergedRows int `json:"merged_rows,omitempty,omitzero"`
+
 	// Revision A change is refused if the entry has another by now.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 }
@@ -5720,7 +5730,11 @@ type ListMatch struct {
 	Entry EntryId `json:"entry"`
 	Line  int     `json:"line"`
 
-	// Relation `edition` where the line may update the entry, else `listed`, `other_case` or `withdrawn`.
+	// MergedRows On one line of a merged entry whose rows are all in the file, their number.
+	MergedRows int `json:"merged_rows,omitempty,omitzero"`
+
+	// Relation `edition` where the line may update the entry, else `listed`, `withdrawn` or `merged`. A line of another case makes a new
+	// entry. It is `other_warrant` if it has a document of the entry, `other_case` if not, and `new_case` if that was withdrawn.
 	Relation string `json:"relation"`
 	Revision int64  `json:"revision"`
 }
@@ -6577,6 +6591,16 @@ type OtherNode struct {
 
 	// Url The address of its API and console.
 	Url string `json:"url"`
+}
+
+// OtherWarrant A linked entry that has not ended, and whose identity the caller may see.
+type OtherWarrant struct {
+	Action        Action      `json:"action"`
+	CaseReference string      `json:"case_reference,omitempty,omitzero"`
+	EntryId       EntryId     `json:"entry_id"`
+	ExpiresAt     time.Time   `json:"expires_at"`
+	Origin        Origin      `json:"origin"`
+	Status        EntryStatus `json:"status"`
 }
 
 // Parents The parents' names as identity papers of the region carry them; a given name alone will do.
@@ -8779,7 +8803,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 

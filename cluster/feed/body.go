@@ -34,6 +34,9 @@ type (
 
 		// From version 3 on.
 		Objects []watchlist.Object `cbor:"11,keyasint,omitempty"`
+
+		// From version 5 on.
+		Person watchlist.EntryID `cbor:"12,keyasint,omitempty"`
 	}
 	identityBody struct {
 		Names         []watchlist.Name    `cbor:"1,keyasint,omitempty"`
@@ -92,7 +95,7 @@ func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 	b, err := encodeBodies([6]any{
 		coreBody{
 			e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen, e.Warnings, e.Contact, alertsSince,
-			e.Objects,
+			e.Objects, e.Person,
 		},
 		identityBody{e.Names, e.Births, e.Sex, e.Nationalities, e.Parents},
 		faces,
@@ -178,7 +181,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 		ID: id, Origin: watchlist.Origin{Country: id.Origin(), Authority: c.Authority}, Category: c.Category, Action: c.Action,
 		Status: watchlist.StatusActive, Revision: l.Revision, Issued: c.Issued, ReviewBy: c.ReviewBy, ExpiresAt: l.Expires,
 		Caveats: c.Caveats, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time, Warnings: c.Warnings, Contact: c.Contact,
-		Objects: c.Objects,
+		Objects: c.Objects, Person: c.Person,
 	}
 	if c.AlertsSince != 0 {
 		e.AlertOverride = &watchlist.AlertOverride{ApprovedAt: c.AlertsSince}
@@ -192,7 +195,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 // CopyOf is the copy that a partner that reads the newest bodies makes of an entry of which it
 // may see g.
 func CopyOf(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
-	b, err := EntryBodies((ExtraDetails | ExtraObjects).within(g).limit(e))
+	b, err := EntryBodies((ExtraDetails | ExtraObjects | ExtraPerson).within(g).limit(e))
 	if err != nil {
 		return nil, err
 	}
@@ -275,7 +278,8 @@ func Report(l Leaf, b Bodies) (*watchlist.ReportedDocument, error) {
 	if err := errors.Join(exact(b[0], &c), exact(b[3], &d)); err != nil {
 		return nil, errMalformed
 	}
-	if d.Report == nil || len(d.Documents) > 0 || len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 || len(c.Objects) > 0 {
+	hasExtras := len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 || len(c.Objects) > 0 || c.Person != ""
+	if d.Report == nil || len(d.Documents) > 0 || hasExtras {
 		return nil, errMalformed
 	}
 	id, p := watchlist.ReportID(l.Record), d.Report

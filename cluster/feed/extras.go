@@ -15,6 +15,8 @@ const (
 	BodiesV3 uint8 = 3
 	// BodiesV4 adds ExtraOutcome, and the kinds of endings in revocation sets.
 	BodiesV4 uint8 = 4
+	// BodiesV5 adds ExtraPerson.
+	BodiesV5 uint8 = 5
 )
 
 // Extras is a set of the fields that later versions of the bodies add. An entry without any has
@@ -31,6 +33,8 @@ const (
 	ExtraObjects
 	// ExtraOutcome is the measure and the clearance in a hit report, and the revoked clearance in an acknowledgment.
 	ExtraOutcome
+	// ExtraPerson is the link between the warrants of one person.
+	ExtraPerson
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -38,7 +42,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
-	case version >= BodiesV4:
+	case version >= BodiesV5:
+		return ExtrasFor(id, BodiesV4) | ExtraPerson
+	case version == BodiesV4:
 		return ExtrasFor(id, BodiesV3) | ExtraOutcome
 	case version == BodiesV3:
 		return ExtrasFor(id, BodiesV2) | ExtraObjects
@@ -55,6 +61,9 @@ func ExtrasOf(e *watchlist.Entry) (x Extras) {
 	}
 	if len(e.Objects) > 0 {
 		x |= ExtraObjects
+	}
+	if e.Person != "" {
+		x |= ExtraPerson
 	}
 	if e.AlertsAnyway() {
 		x |= ExtraOverride
@@ -85,6 +94,9 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 	}
 	if !x.Has(ExtraOverride) {
 		out.AlertOverride = nil
+	}
+	if !x.Has(ExtraPerson) {
+		out.Person = ""
 	}
 	if !x.Has(ExtraObjects) {
 		out.Objects = nil

@@ -22,6 +22,7 @@ func fullEntry() *watchlist.Entry {
 	e.Extensions, e.Distinct = []watchlist.Extension{{}}, []watchlist.Distinction{{}}
 	e.Source = watchlist.Source{Format: "un", ID: "XXi.001"}
 	e.Objects = []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}}
+	e.Person = person(2).ID
 	e.End.Kind = watchlist.EndLifted
 	return e
 }
@@ -40,7 +41,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 	for group, fields := range map[sharing.Groups][]string{
 		sharing.Core: {
 			"ID", "Origin", "Category", "Action", "Status", "Revision", "Issued", "ReviewBy", "ExpiresAt", "Caveats", "Specimen",
-			"CreatedAt", "UpdatedAt", "Warnings", "Contact",
+			"CreatedAt", "UpdatedAt", "Warnings", "Contact", "Person",
 		},
 		sharing.Identity:  {"Names", "Births", "Sex", "Nationalities", "Parents"},
 		sharing.Templates: {"Faces"},

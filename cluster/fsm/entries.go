@@ -50,7 +50,12 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if v := s.extend(e, old, p.Assessment); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Entry: e.ID, Fields: v}, nil
 	}
-	if twin, v, err := s.twice(e, old); len(v) > 0 || err != nil {
+	if batch != nil && old == nil {
+		if err := s.linkImported(e); err != nil {
+			return command.Result{}, err
+		}
+	}
+	if twin, v, err := s.twice(e, old, batch != nil); len(v) > 0 || err != nil {
 		if !s.guarded() {
 			twin = "" // results under an idempotency key are part of the state
 		}

@@ -16,6 +16,9 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if s.hasLifecycle() {
 		newest, known = feed.BodiesV4, "1, 2, 3 or 4"
 	}
+	if s.hasWarrants() {
+		newest, known = feed.BodiesV5, "1 to 5"
+	}
 	if c.Version < feed.BodiesV1 || c.Version > newest {
 		return invalid("/version", "unknown_value", "the version of the bodies is "+known)
 	}

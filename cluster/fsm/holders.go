@@ -62,14 +62,18 @@ func (h *holders) name(id uuid.UUID) watchlist.EntryID {
 	return watchlist.NewEntryID(h.country, id.String())
 }
 
-// put takes the documents of an entry in, or out once it is withdrawn.
+// put takes the documents of an entry in, or out once it is withdrawn. It files a linked entry under its Person too, which is no
+// normalised number.
 func (h *holders) put(e *watchlist.Entry) {
-	if e.ID.Origin() != h.country || len(e.Documents) == 0 {
+	if e.ID.Origin() != h.country || len(e.Documents) == 0 && e.Person == "" {
 		return
 	}
 	id, err := uuid.Parse(string(e.ID)[len(h.country)+1:])
 	if err != nil {
 		return // no entry has such an id
+	}
+	if e.Person != "" {
+		h.add(maphash.String(h.seed, string(e.Person)), id)
 	}
 	for _, d := range e.Documents {
 		number := docnum.Normalise(d.Number)
@@ -141,5 +145,5 @@ func (h *holders) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint
 // Applied implements Index.
 func (h *holders) Applied() uint64 { return h.index }
 
-// Outlined implements Outlined: an id, a status and documents are read.
+// Outlined implements Outlined: an id, a status, the link and documents are read.
 func (h *holders) Outlined() bool { return true }

@@ -198,7 +198,7 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo, isSuperseded bool)
 	e.Revision, e.CreatedAt, e.UpdatedAt, e.Extensions, e.Creation = now.Revision+1, now.CreatedAt, s.now, now.Extensions, now.Creation
 	e.InheritOverride(now)
 	if s.reader >= command.UndoReader {
-		if _, v, err := s.twice(e, now); len(v) > 0 || err != nil {
+		if _, v, err := s.twice(e, now, true); len(v) > 0 || err != nil {
 			return command.Result{Code: command.Duplicate, Entry: e.ID, Revision: now.Revision, WasWithdrawn: wasWithdrawn}, err
 		}
 	}

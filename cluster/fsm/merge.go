@@ -30,8 +30,16 @@ func (s *step) mergeEntries(c command.EntryMerge) (command.Result, error) {
 		return invalid("/into", "not_allowed", "an entry can't be merged into itself: name the other entry")
 	case !into.Matchable(s.now) || duplicate.Ended(s.now):
 		return refused(command.BadTransition)
+	case s.hasWarrants() && !into.HasSameCase(duplicate):
+		return invalid("/case_reference", "two_cases", "the entries have different cases, and each warrant must end by itself: "+
+			"link them with same_person_as ('vigie entry link'), or give both the same case if they are one warrant")
 	}
 	merged, faults := lifecycle.Merge(into, duplicate)
+	if len(faults) == 0 && s.hasWarrants() {
+		if faults, err = s.mergeLinks(merged, duplicate); err != nil {
+			return command.Result{}, err
+		}
+	}
 	ended := duplicate.Clone()
 	ended.Status, ended.WithdrawnReason = watchlist.StatusWithdrawn, c.Reason
 	ended.End = watchlist.AlertEnd{Kind: watchlist.EndMerged, Into: into.ID}

@@ -183,6 +183,9 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 			last.Groups = 0 // a partner may show more or less of the same revision
 		}
 	}
+	if r.entry, err = s.limitLink(f, r.entry); err != nil {
+		return false, err
+	}
 	next, ok, err := s.nextLeaf(f, r, last, s.now >= r.end())
 	if err != nil {
 		// What can't be put into the format is shown to nobody: a fault in one record

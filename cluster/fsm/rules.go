@@ -46,9 +46,9 @@ func (s *step) extend(e, old *watchlist.Entry, assessment string) watchlist.Vali
 }
 
 // twice looks for another entry of the same owner that counts and has a document of e's,
-// unless somebody said that these are two people (L27). Documents that the version before
+// unless they are two people (L27) or two warrants. Documents that the version before
 // had are not looked at again: what is in the list already can still be changed.
-func (s *step) twice(e, old *watchlist.Entry) (watchlist.EntryID, watchlist.ValidationError, error) {
+func (s *step) twice(e, old *watchlist.Entry, isImported bool) (watchlist.EntryID, watchlist.ValidationError, error) {
 	if !s.ruled() || e.Status == watchlist.StatusWithdrawn {
 		return "", nil, nil
 	}
@@ -56,28 +56,40 @@ func (s *step) twice(e, old *watchlist.Entry) (watchlist.EntryID, watchlist.Vali
 		if old != nil && !old.Ended(s.now) && slices.ContainsFunc(old.Documents, d.Same) {
 			continue
 		}
-		number := docnum.Normalise(d.Number)
-		if !docnum.Identifies(number) {
+		others, err := s.listHolders(docnum.Normalise(d.Number), func(o *watchlist.Entry) bool {
+			mayShare := e.DistinctFrom(o) || s.hasWarrants() && e.MayShareDocument(o, isImported)
+			return o.ID != e.ID && s.sameOwner(o.Origin, e.Origin) && !mayShare && slices.ContainsFunc(o.Documents, d.Same)
+		})
+		if err != nil {
+			return "", nil, err
+		}
+		if len(others) == 0 {
 			continue
 		}
-		ids := append(s.holders.find(number), s.written.find(number)...)
-		slices.Sort(ids) // the first of them is named, on every node
-		for _, id := range slices.Compact(ids) {
-			if id == e.ID {
-				continue
-			}
-			o, err := s.tx.Entry(id)
-			if found, err := exists(err); err != nil {
-				return "", nil, err
-			} else if !found || !s.sameOwner(o.Origin, e.Origin) || o.Ended(s.now) || e.DistinctFrom(o) ||
-				!slices.ContainsFunc(o.Documents, d.Same) {
-				continue
-			}
-			return id, watchlist.ValidationError{{
-				Pointer: fmt.Sprintf("/documents/%d/number", i), Code: "duplicate",
-				Detail: fmt.Sprintf("entry %s of the same owner has this document: change that one, or say in distinct_from why they are two people", id),
-			}}, nil
+		id := others[0].ID
+		detail := fmt.Sprintf("entry %s of the same owner has this document: "+
+			"change that one, or say in distinct_from why they are two people", id)
+		if s.hasWarrants() {
+			detail = watchlist.DescribeSharedDocument(id)
 		}
+		return id, watchlist.ValidationError{{Pointer: fmt.Sprintf("/documents/%d/number", i), Code: "duplicate", Detail: detail}}, nil
 	}
 	return "", nil, nil
+}
+
+// listHolders returns, in order of id, the entries under a key of holders that have not ended and pass keep. The index may name
+// more entries on one node than on another, so keep must check that an entry still has the key.
+func (s *step) listHolders(key string, keep func(*watchlist.Entry) bool) (entries []*watchlist.Entry, _ error) {
+	ids := append(s.holders.find(key), s.written.find(key)...)
+	slices.Sort(ids)
+	for _, id := range slices.Compact(ids) {
+		e, found, err := optional(s.tx.Entry(id))
+		if err != nil {
+			return nil, err
+		}
+		if found && !e.Ended(s.now) && keep(e) {
+			entries = append(entries, e)
+		}
+	}
+	return entries, nil
 }

@@ -143,7 +143,7 @@ func (s *step) mergeReport(f *outFeed, b *watchlist.ReportedDocument) (command.R
 func (s *step) mergeEntry(f *outFeed, b *command.ReturnedEntry, photos bool) (command.Result, error) {
 	carried := feed.ExtrasFor(f.ID, f.BodyVersion())
 	if f.ID.Post() == "" {
-		carried &^= feed.ExtraObjects // The policy may have kept them from a partner.
+		carried &^= feed.ExtraObjects | feed.ExtraPerson // The policy may have kept them from a partner.
 	}
 	code, err := s.mergeCopy(f, record{entry: &b.Entry}, func(x *returning) bool {
 		x.anew = x.fillEntry(b, carried|feed.ExtrasOf(&b.Entry))
@@ -213,6 +213,10 @@ func (x *returning) fillEntry(b *command.ReturnedEntry, carried feed.Extras) (to
 	}
 	if take(partObjects, carried.Has(feed.ExtraObjects)) {
 		e.Objects = got.Objects
+	}
+	// The link has no place of its own in Parts, so only a copy of the newest revision gives it.
+	if carried.Has(feed.ExtraPerson) && got.Revision >= ours && e.Person != got.Person {
+		e.Person, took = got.Person, true
 	}
 	if take(partOverride, carried.Has(feed.ExtraOverride) && got.Revision >= ours) && e.AlertsAnyway() != got.AlertsAnyway() {
 		e.AlertOverride = got.AlertOverride

@@ -8,7 +8,7 @@ import (
 )
 
 // EachOutline is EachAhead for those who read nothing of an entry but its outline: id,
-// category, status, names, births, sex, nationalities, parents, documents, objects, source, the dates of review
+// category, status, names, births, sex, nationalities, parents, documents, objects, source, link, the dates of review
 // and end, extensions, and of its faces the photos' hashes. All other fields are left empty.
 func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] { return s.ahead((*View).outlineOf) }
 
@@ -28,6 +28,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		Nationalities []watchlist.Country   `cbor:"10,keyasint,omitempty"`
 		Documents     []watchlist.Document  `cbor:"11,keyasint,omitempty"`
 		Objects       []watchlist.Object    `cbor:"35,keyasint,omitempty"`
+		Person        watchlist.EntryID     `cbor:"37,keyasint,omitempty"`
 		ReviewBy      int64                 `cbor:"19,keyasint"`
 		ExpiresAt     int64                 `cbor:"20,keyasint"`
 		Extensions    []watchlist.Extension `cbor:"27,keyasint,omitempty"`
@@ -41,6 +42,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 	e := &watchlist.Entry{ID: watchlist.EntryID(r.Key), Status: part.Status, Documents: part.Documents, ReviewBy: part.ReviewBy, ExpiresAt: part.ExpiresAt, Extensions: part.Extensions}
 	e.Category, e.Names, e.Births, e.Nationalities = part.Category, part.Names, part.Births, part.Nationalities
 	e.Sex, e.Parents, e.Source, e.Objects = part.Sex, part.Parents, part.Source, part.Objects
+	e.Person = part.Person
 	for _, f := range part.Faces {
 		e.Faces = append(e.Faces, watchlist.Face{Photo: f.Photo})
 	}

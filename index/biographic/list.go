@@ -28,6 +28,8 @@ type list struct {
 	nationals map[watchlist.Country]int
 	// nationalWords counts the holders of each word by their first nationality.
 	nationalWords map[nationalWord]int
+	// linked has the records that are not their person's first entry, by person.
+	linked map[watchlist.EntryID][]*record
 }
 
 // groupKey tells apart the entries of each owner, and of these the ones from public lists.
@@ -44,7 +46,7 @@ type group struct {
 
 // record is what the index keeps of an entry.
 type record struct {
-	id watchlist.EntryID
+	id, person watchlist.EntryID
 	// names has the spellings of each distinct name, the surname last.
 	names       [][]*spelling
 	births      []watchlist.Birth
@@ -75,6 +77,7 @@ func newList() *list {
 		years:         map[int]int{},
 		nationals:     map[watchlist.Country]int{},
 		nationalWords: map[nationalWord]int{},
+		linked:        map[watchlist.EntryID][]*record{},
 	}
 }
 
@@ -92,28 +95,54 @@ func (l *list) store(r *record) {
 	}
 	g.records[bucket][r.id] = r
 	g.entries++
+	if r.person != r.id {
+		l.linked[r.person] = append(l.linked[r.person], r)
+	}
+}
+
+// find returns the record of an entry, or nil if there is none.
+func (l *list) find(id watchlist.EntryID) *record {
+	bucket := bucketOf(id)
+	for _, public := range []bool{false, true} {
+		if g := l.groups[groupKey{id.Origin(), public}]; g != nil && g.records[bucket][id] != nil {
+			return g.records[bucket][id]
+		}
+	}
+	return nil
 }
 
 // take removes a record from its group and returns it, or nil if there is none.
 func (l *list) take(id watchlist.EntryID) *record {
-	bucket := bucketOf(id)
-	for _, public := range []bool{false, true} {
-		g := l.groups[groupKey{id.Origin(), public}]
-		if g == nil || g.records[bucket][id] == nil {
-			continue
-		}
-		r := g.records[bucket][id]
-		delete(g.records[bucket], id)
-		g.entries--
-		return r
+	r := l.find(id)
+	if r == nil {
+		return nil
 	}
-	return nil
+	g := l.groups[groupKey{id.Origin(), r.public}]
+	delete(g.records[bucketOf(id)], id)
+	g.entries--
+	l.linked[r.person] = slices.DeleteFunc(l.linked[r.person], func(o *record) bool { return o == r })
+	if len(l.linked[r.person]) == 0 {
+		delete(l.linked, r.person)
+	}
+	return r
+}
+
+// listOtherWarrants returns the other records of a record's person.
+func (l *list) listOtherWarrants(r *record) []*record {
+	others := slices.DeleteFunc(slices.Clone(l.linked[r.person]), func(o *record) bool { return o == r })
+	if r.person == r.id {
+		return others
+	}
+	if first := l.find(r.person); first != nil && first.person == r.person {
+		others = append(others, first)
+	}
+	return others
 }
 
 // newRecord describes an entry; spell gives the spelling of each word.
 func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	r := &record{
-		id: e.ID, public: e.Source.IsPublic(),
+		id: e.ID, person: e.PersonID(), public: e.Source.IsPublic(),
 		hasFace: e.CountEncodedFaces() > 0, hasSex: e.Sex != "", isMale: e.Sex == watchlist.SexMale, hasDocument: len(e.Documents) > 0,
 		hasParents: !names.IsPlaceholder(e.Parents.Father) || !names.IsPlaceholder(e.Parents.Mother),
 	}
@@ -163,7 +192,8 @@ func (l *list) remove(id watchlist.EntryID) {
 	}
 }
 
-// count adds a record to the counts (by 1) or takes it out (by -1).
+// count adds a record to the counts (by 1) or takes it out (by -1). A word counts once for a person, so that a further warrant
+// does not make his name seem more common.
 func (l *list) count(r *record, by int) {
 	l.entries += by
 	if b := r.bestBirth(); b.Precision() != watchlist.BirthUnknown {
@@ -174,9 +204,14 @@ func (l *list) count(r *record, by int) {
 		l.nationals[r.nationality] += by
 		l.nationals[""] += by
 	}
+	others := l.listOtherWarrants(r)
 	for _, w := range distinctWords(r.names) {
-		w.holders += by
-		if key := (nationalWord{w, r.nationality}); r.nationality != "" {
+		hasWord := func(o *record) bool { return slices.Contains(distinctWords(o.names), w) }
+		if !slices.ContainsFunc(others, hasWord) {
+			w.holders += by
+		}
+		isCounted := slices.ContainsFunc(others, func(o *record) bool { return o.nationality == r.nationality && hasWord(o) })
+		if key := (nationalWord{w, r.nationality}); r.nationality != "" && !isCounted {
 			if l.nationalWords[key] += by; l.nationalWords[key] == 0 {
 				delete(l.nationalWords, key)
 			}

@@ -14,15 +14,20 @@ type row struct {
 	status              watchlist.Status
 	category            watchlist.Category
 	reviewBy, expiresAt int64
+	person              watchlist.EntryID
 }
 
-func newRow(e *watchlist.Entry) row { return row{e.Status, e.Category, e.ReviewBy, e.ExpiresAt} }
+func newRow(e *watchlist.Entry) row {
+	return row{e.Status, e.Category, e.ReviewBy, e.ExpiresAt, e.Person}
+}
 
 // Index follows the registry. It is safe for concurrent use, and its zero value is empty.
 type Index struct {
 	mu      sync.RWMutex
 	rows    map[watchlist.EntryID]row
 	applied uint64
+	// linked has the entries by their Person, where that is set.
+	linked map[watchlist.EntryID][]watchlist.EntryID
 }
 
 // Apply takes over changed entries, in order.
@@ -31,12 +36,15 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	defer x.mu.Unlock()
 	if x.rows == nil {
 		x.rows = map[watchlist.EntryID]row{}
+		x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
 	}
 	for _, c := range changes {
+		x.unlink(c.ID)
 		if c.Entry == nil {
 			delete(x.rows, c.ID)
 		} else {
 			x.rows[c.ID] = newRow(c.Entry)
+			x.link(c.ID, c.Entry.Person)
 		}
 	}
 	x.applied = index
@@ -55,6 +63,10 @@ func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.rows, x.applied = rows, index
+	x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
+	for id, r := range rows {
+		x.link(id, r.person)
+	}
 	return nil
 }
 
@@ -88,4 +100,33 @@ func (x *Index) Find(after watchlist.EntryID, limit int, keep func(*watchlist.En
 	}
 	slices.Sort(found)
 	return found[:min(len(found), limit)]
+}
+
+// ListWarrants returns, in order, the entries of any status that have a watchlist.Entry.PersonID.
+func (x *Index) ListWarrants(person watchlist.EntryID) []watchlist.EntryID {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	ids := slices.Clone(x.linked[person])
+	if first, found := x.rows[person]; found && first.person == "" {
+		ids = append(ids, person)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+func (x *Index) link(id, person watchlist.EntryID) {
+	if person != "" {
+		x.linked[person] = append(x.linked[person], id)
+	}
+}
+
+func (x *Index) unlink(id watchlist.EntryID) {
+	person := x.rows[id].person
+	if person == "" {
+		return
+	}
+	x.linked[person] = slices.DeleteFunc(x.linked[person], func(other watchlist.EntryID) bool { return other == id })
+	if len(x.linked[person]) == 0 {
+		delete(x.linked, person)
+	}
 }

@@ -25,7 +25,7 @@ func MakeFull(t testing.TB) *watchlist.Entry {
 		Extensions: []watchlist.Extension{{At: at}}, Distinct: []watchlist.Distinction{{Entry: "SEN-x", Reason: "twins"}},
 		Creation: &watchlist.Creation{}, AlertOverride: &watchlist.AlertOverride{ApprovedAt: at},
 		Parents:  watchlist.Parents{Father: "Specimen Père", Mother: "Specimen Mère"},
-		Warnings: []watchlist.SafetyWarning{watchlist.WarningArmed}, Contact: "DPAF",
+		Warnings: []watchlist.SafetyWarning{watchlist.WarningArmed}, Contact: "DPAF", Person: "SEN-0192f0c1-2222-7abc-8def-0123456789ab",
 		Source: watchlist.Source{Format: "un", ID: "XXi.001"}, Objects: []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}},
 	}
 	for f, value := range reflect.ValueOf(*e).Fields() {

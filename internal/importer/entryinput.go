@@ -13,7 +13,7 @@ func EntryInput(e *watchlist.Entry) client.EntryInput {
 		Category: client.Category(e.Category), Action: client.Action(e.Action), Status: client.EntryInputStatus(e.Status), Sex: client.Sex(e.Sex),
 		Facts: e.Facts, Assessments: e.Assessments, LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: time.UnixMilli(e.Issued).UTC(), ReviewBy: time.UnixMilli(e.ReviewBy).UTC(), ExpiresAt: time.UnixMilli(e.ExpiresAt).UTC(),
-		Caveats: e.Caveats, Specimen: e.Specimen,
+		Caveats: e.Caveats, Specimen: e.Specimen, SamePersonAs: string(e.Person),
 		Parents: client.Parents{Father: e.Parents.Father, Mother: e.Parents.Mother}, Contact: e.Contact,
 	}
 	if e.Objects != nil {

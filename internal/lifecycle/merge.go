@@ -22,28 +22,6 @@ func Merge(into, duplicate *watchlist.Entry) (*watchlist.Entry, watchlist.Valida
 	return e, nil
 }
 
-// AddRow returns a merged entry with what one of its rows adds, and the fields in which the entry keeps a value that the row may
-// have meant to replace.
-func AddRow(merged, row *watchlist.Entry) (*watchlist.Entry, watchlist.ValidationError) {
-	e, kept := addDetails(merged, row), listConflicts(merged, row)
-	e.Faces = row.Faces // A row brings photos only to an entry without any.
-	if e.ExpiresAt > merged.ExpiresAt {
-		e.ReviewBy = max(e.ReviewBy, row.ReviewBy)
-	}
-	note := func(field string, isKept bool) {
-		if isKept {
-			kept = append(kept, watchlist.FieldError{Pointer: field})
-		}
-	}
-	note("/names", len(e.Names) > max(len(merged.Names), len(row.Names)))
-	note("/births", len(e.Births) > max(len(merged.Births), len(row.Births)))
-	note("/documents", len(e.Documents) > max(len(merged.Documents), len(row.Documents)))
-	note("/status", e.Status != row.Status)
-	note("/contact", row.Contact != "" && e.Contact != row.Contact)
-	note("/case_reference", e.CaseReference != row.CaseReference && !strings.Contains(e.Facts, row.CaseReference))
-	return e, kept
-}
-
 // addDetails returns the entry into with the details of another. It takes nothing away.
 func addDetails(into, other *watchlist.Entry) *watchlist.Entry {
 	e, d := into.Clone(), other.Clone()

@@ -101,6 +101,7 @@ func (s *server) apiDeps() api.Deps {
 		Local:        node.LocalRecords(),
 
 		Entries:       reg,
+		Warrants:      &s.listing,
 		Listing:       &s.listing,
 		Reports:       reg,
 		Accounts:      ordered,

@@ -204,7 +204,7 @@ func (a evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watch
 		}
 	}
 	h.Entry = now.Clone()
-	h.Entry.Distinct = nil // Distinct names other entries, which the court has not asked for.
+	h.Entry.Distinct, h.Entry.Person = nil, "" // They name other entries, which the court has not asked for.
 	return addPhotos(ctx, a.node.Blobs(), h, files)
 }
 

@@ -33,6 +33,7 @@ func (s *server) openMatcher(context.Context) error {
 		Clearances:    reg,
 		List:          reg.Each,
 		Provisional:   s.node.Provisional().Matchable,
+		ListWarrants:  s.listing.ListWarrants,
 		Stamper:       s.node,
 		Clock:         s.policy.now,
 		Rules:         s.policy.rules,

@@ -36,11 +36,24 @@ func (x *Index) Add(id watchlist.EntryID, digests []uint64) {
 }
 
 // Find returns the withdrawn or erased entry whose person the row may be, or "".
-func (x *Index) Find(row Row) watchlist.EntryID {
+func (x *Index) Find(row Row) watchlist.EntryID { return x.findMarks(markRow(row)...) }
+
+// HasCase reports whether the row's name was taken off under the row's own case.
+func (x *Index) HasCase(row Row) bool {
+	return row.CaseReference != "" && x.findMarks(markCase(reduceName(row.Name), row.CaseReference)) != ""
+}
+
+// IsNewCase reports whether the entry that Find returns surely had another case. Digests tell that only under the same name.
+func (x *Index) IsNewCase(row Row) bool {
+	named := x.findMarks(markName("name", reduceName(row.Name)))
+	return row.CaseReference != "" && named != "" && named == x.Find(row) && !x.HasCase(row)
+}
+
+func (x *Index) findMarks(marks ...string) watchlist.EntryID {
 	if len(x.entries) == 0 {
 		return ""
 	}
-	for _, mark := range markRow(row) {
+	for _, mark := range marks {
 		for _, list := range x.lists {
 			if id := x.entries[digestMark(x.key, x.owner, list, mark)]; id != "" {
 				return id

@@ -156,6 +156,9 @@ const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
+	if e.Person != "" {
+		return StopsReader
+	}
 	if e.End != (watchlist.AlertEnd{}) {
 		return LifecycleReader
 	}

@@ -42,6 +42,7 @@ type Line struct {
 	ReleasableTo    []watchlist.Country       `json:"releasable_to,omitempty"`
 	Specimen        bool                      `json:"specimen,omitempty"`
 	Distinct        []watchlist.Distinction   `json:"distinct_from,omitempty"`
+	Person          watchlist.EntryID         `json:"same_person_as,omitempty"`
 	Source          watchlist.Source          `json:"source,omitzero"`
 	WithdrawnReason string                    `json:"withdrawn_reason,omitempty"`
 	End             watchlist.AlertEnd        `json:"end,omitzero"`
@@ -72,7 +73,7 @@ func toLine(e *field.Record) *Line {
 		ExtensionAssessment: e.ExtensionAssessment, Photos: e.Photos, Objects: e.Objects,
 		Facts: e.Facts, Assessments: e.Assessments, Warnings: e.Warnings, Contact: e.Contact, Caveats: e.Caveats,
 		ReleasableTo: e.ReleasableTo, Specimen: e.Specimen, Distinct: e.Distinct, Source: e.Source, WithdrawnReason: e.WithdrawnReason,
-		End: e.End,
+		End: e.End, Person: e.Person,
 	}
 }
 
@@ -86,7 +87,7 @@ func (l *Line) Entry() watchlist.Entry {
 		LegalBasis: l.LegalBasis, Offence: l.Offence, CaseReference: l.CaseReference, Objects: l.Objects,
 		Facts: l.Facts, Assessments: l.Assessments, Warnings: l.Warnings, Contact: l.Contact, Caveats: l.Caveats,
 		ReleasableTo: l.ReleasableTo, Specimen: l.Specimen, Distinct: l.Distinct, Source: l.Source, WithdrawnReason: l.WithdrawnReason,
-		End: l.End,
+		End: l.End, Person: l.Person,
 	}
 }
 

@@ -41,7 +41,9 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 	headers := s.Rows[at].Cells
 	t := &Table{Sheet: s, Headers: headers, Titles: s.Rows[:at], Body: s.Rows[at+1:]}
 	t.Fields, t.columns = make([]string, len(headers)), make([]field.Field, len(headers))
-	optional := []string{field.ID, field.Revision, field.Assessment, field.Photos, field.Objects, field.EndKind, field.MergedInto}
+	optional := []string{
+		field.ID, field.Revision, field.Assessment, field.Photos, field.Objects, field.EndKind, field.MergedInto, field.SamePerson,
+	}
 	for _, c := range field.Exported(true) {
 		names := func(header string) bool { return header == c.Key || header == c.Header() }
 		switch i := slices.IndexFunc(headers, names); {

@@ -86,7 +86,11 @@ func (l *List) IsExcerpt() bool {
 type Match struct {
 	Entry string
 	Line  int
-	// Relation is "edition" where the line may update the entry, "listed" where it may not, "other_case" or "withdrawn".
+	// MergedRows is set on one line of a merged entry whose rows are all in the file, and counts them.
+	MergedRows int
+	// Relation is "edition" where the line may update the entry, "listed" where it may not, "withdrawn", or "merged" where the match
+	// only brings MergedRows. A line of another case is "other_warrant" if it has a document of the entry, "other_case" if it has
+	// not, and "new_case" if the entry was withdrawn.
 	Relation string
 	Revision int64
 }
@@ -106,8 +110,14 @@ func (l *List) ApplyMatches(matches []Match) {
 		m, s := byLine[r.Line], l.StepAt(r.Line)
 		switch m.Relation {
 		case "other_case":
-			l.askOfPerson(s, m.Relation, "entry "+m.Entry+" has this name and birth under another case, so the row would make a second",
-				false)
+			l.Warnings = append(l.Warnings, Problem{
+				Line: r.Line, Code: m.Relation, Detail: "entry " + m.Entry + " has this name and birth under another case: " + offerOfLink,
+			})
+		case "new_case":
+			l.Warnings = append(l.Warnings, Problem{
+				Line: r.Line, Code: m.Relation,
+				Detail: "entry " + m.Entry + " of this name was withdrawn under another case: check that this row is a new warrant",
+			})
 		case "withdrawn":
 			if s.state == stateNew {
 				l.askOfWithdrawn(s, r, watchlist.EntryID(m.Entry))
@@ -122,5 +132,10 @@ func (l *List) ApplyMatches(matches []Match) {
 			l.heldNames[makeNameKey(IdentityOf(s.Person).Name)] = true
 		}
 	}
+	l.Warnings = slices.DeleteFunc(l.Warnings, func(p Problem) bool {
+		isAboutLink := p.Code == codeLinkedLine || p.Code == codeOtherCaseLine
+		return isAboutLink && l.StepAt(p.Line).state != stateNew
+	})
+	l.joinMergedRows(byLine)
 	l.settlePlan()
 }

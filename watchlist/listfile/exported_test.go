@@ -94,6 +94,7 @@ func (m entryMaker) drawEntry(n int) *watchlist.Entry {
 		Issued: m.drawInstant(-30), ReviewBy: m.drawInstant(100), ExpiresAt: m.drawInstant(400), Specimen: m.IntN(2) == 0,
 		Warnings: pick(m, nil, []watchlist.SafetyWarning{"violent", "armed"}),
 		Source:   pick(m, watchlist.Source{}, watchlist.Source{Format: "un", List: m.drawText(), ID: m.drawRequired()}),
+		Person:   makeID(n + 2),
 		Distinct: repeat(m, 2, func() watchlist.Distinction {
 			return watchlist.Distinction{Entry: makeID(n + 1), Reason: "they are two brothers who share it" + m.drawText()}
 		}),

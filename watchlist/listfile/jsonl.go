@@ -49,6 +49,7 @@ type jsonEntry struct {
 	Objects  []watchlist.Object        `json:"objects"`
 
 	Distinct   []watchlist.Distinction `json:"distinct_from"`
+	Person     watchlist.EntryID       `json:"same_person_as"`
 	Assessment string                  `json:"extension_assessment"`
 }
 
@@ -149,7 +150,7 @@ func decodeJSONRecord(line int, b []byte) (*Record, error) {
 		LegalBasis: in.LegalBasis, Offence: in.Offence, CaseReference: in.CaseReference, Issued: int64(in.Issued),
 		ReviewBy: int64(in.ReviewBy), ExpiresAt: int64(in.ExpiresAt), ReleasableTo: in.ReleasableTo, Caveats: in.Caveats,
 		Specimen: in.Specimen, Distinct: in.Distinct, Parents: in.Parents, Warnings: in.Warnings, Contact: in.Contact,
-		Objects: in.Objects,
+		Objects: in.Objects, Person: in.Person,
 	}}
 	return rec, nil
 }

@@ -18,8 +18,10 @@ type PartialUpdate struct {
 	// FactHeaders are the headers behind which a table keeps cells among the facts.
 	FactHeaders []string
 	// Fields are those of the API's EntryInput that the record sets, or parts of them. Records may share the slice.
-	Fields   []string
-	Revision int64
+	Fields []string
+	// MergedRows is how many rows of a merged entry the record stands for, or 0 if it may have others.
+	MergedRows int
+	Revision   int64
 }
 
 // Apply returns a copy of a stored entry with what the update takes from a row. ok is false if it names an unknown field.

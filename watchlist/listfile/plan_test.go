@@ -65,7 +65,8 @@ func TestDoubtHoldsARow(t *testing.T) {
 		{makeTable("Dossier") + "XOL;Awa;15/06/2012;1\n", "held:child"},
 		{makeTable("Dossier") + "XOL (victime);Awa;1999;1\nXUL (décédé);Ali;1970;1\n", "rejected held:remark"},
 		{makeTable("Statut", "recherché") + "XALA;Omar;14/05/1980;arrêté\n", "held:contradicted rejected"},
-		{makeTable("Dossier", "1") + "XALA;Omar;14/05/1980;1\nXALA;Omar;14/05/1980;2\n", "add unchanged held:namesake"},
+		{makeTable("Dossier", "1") + "XALA;Omar;14/05/1980;1\nXALA;Omar;14/05/1980;2\n", "add unchanged add"},
+		{makeTable("Motif", "trafic") + "XALA;Omar;14/05/1980;faux\n", "add held:namesake"},
 	} {
 		file, want := c[0], c[1]
 		list := readEntries(t, file, withCase())

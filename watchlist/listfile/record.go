@@ -69,6 +69,7 @@ func (r *Record) checkRules(now time.Time) []Problem {
 	e := r.Entry
 	e.Origin = watchlist.Origin{Country: "XXX", Authority: "import"}
 	e.ID = watchlist.NewEntryID(e.Origin.Country, placeholder)
+	e.Person = "" // Only the node can check a link.
 	if len(e.Names) == 0 && len(e.Documents) == 0 && r.CountPhotos() > 0 {
 		// The photos will identify the person, so a placeholder satisfies the rule on identity.
 		e.Documents = []watchlist.Document{{Type: "other", Number: "0"}}

@@ -100,7 +100,7 @@ func Part(e *watchlist.Entry, g Groups) *watchlist.Entry {
 	out := &watchlist.Entry{
 		ID: e.ID, Origin: e.Origin, Category: e.Category, Action: e.Action, Status: e.Status, Revision: e.Revision,
 		Issued: e.Issued, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, Caveats: e.Caveats, Specimen: e.Specimen,
-		CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Warnings: e.Warnings, Contact: e.Contact,
+		CreatedAt: e.CreatedAt, UpdatedAt: e.UpdatedAt, Warnings: e.Warnings, Contact: e.Contact, Person: e.Person,
 	}
 	if g.Has(Identity) {
 		out.Names, out.Births, out.Sex, out.Nationalities = e.Names, e.Births, e.Sex, e.Nationalities

@@ -32,6 +32,12 @@ type EntryFinder interface {
 	Find(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) []watchlist.EntryID
 }
 
+// WarrantIndex finds the linked entries of a person.
+type WarrantIndex interface {
+	// ListWarrants returns a new slice with the entries of any status that have a watchlist.Entry.PersonID.
+	ListWarrants(person watchlist.EntryID) []watchlist.EntryID
+}
+
 // TextSearcher finds entries of any status by what is written in them. Both methods fail with watchlist.ErrTextBuilding while the
 // index can't answer.
 type TextSearcher interface {

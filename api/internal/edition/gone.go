@@ -80,7 +80,8 @@ func findKind(closed []*person, byName map[string][]*person) watchlist.EndKind {
 		isSamePerson := hasSameDetails || shareDocument(l, e)
 		isSameCase := !l.ownCase || shareCase(l, e)
 		isContradicted := slices.ContainsFunc(byName[l.name], func(other *person) bool {
-			return other.birth == l.birth && other.line.Ending != kind
+			isOtherWarrant := l.ownCase && other.ownCase && l.reference != other.reference
+			return !isOtherWarrant && other.birth == l.birth && other.line.Ending != kind
 		})
 		if !isSamePerson || !isSameCase || isContradicted {
 			return ""

@@ -78,6 +78,21 @@ var correctionRules = []rule{
 	},
 }
 
+// withinCase returns rules that pair a line only with an entry of its own case.
+func withinCase(rules []rule) (narrowed []rule) {
+	for _, r := range rules {
+		listKeys := r.keys
+		r.keys = func(p *person) (keys []string) {
+			for _, key := range listKeys(p) {
+				keys = append(keys, keyIf(p.ownCase, key, p.reference)...)
+			}
+			return keys
+		}
+		narrowed = append(narrowed, r)
+	}
+	return narrowed
+}
+
 // pair applies rules, one after the other, to the lines and entries that have no partner yet.
 func pair(lines, entries []*person, rules []rule) {
 	for _, r := range rules {

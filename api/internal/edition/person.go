@@ -32,7 +32,7 @@ func sortWords(text string) string {
 
 func newPerson(id *listfile.Identity) *person {
 	p := &person{name: sortWords(id.Name), father: sortWords(id.Father), mother: sortWords(id.Mother), birth: id.Birth}
-	p.reference, p.ownCase = strings.Join(cell.Words(id.CaseReference), " "), id.OwnCase
+	p.reference, p.ownCase = strings.Join(cell.Words(id.CaseReference), ""), id.OwnCase
 	for _, number := range id.Documents {
 		if number = docnum.Normalise(number); docnum.Identifies(number) && !slices.Contains(p.documents, number) {
 			p.documents = append(p.documents, number)

@@ -15,10 +15,11 @@ type Stored struct {
 	Revision uint64
 	Source   watchlist.Source
 	// Batch is the import that made the entry, or "".
-	Batch       watchlist.BatchID
-	IsWithdrawn bool
+	Batch watchlist.BatchID
 	// IsMerged marks a merged entry as it is now, and IsPart one of the entries that it was made of. They have the same ID.
 	IsMerged, IsPart bool
+	// IsMainPart marks the part into which the others were merged.
+	IsMainPart bool
 	// LacksCreation marks an entry that does not tell how it was made. HasLostSource marks such an entry that came back after a
 	// restore, and so may belong to any list.
 	LacksCreation, HasLostSource bool
@@ -34,6 +35,7 @@ func Summarise(e *watchlist.Entry, parts []watchlist.MergedPart) []*Stored {
 	for _, p := range parts {
 		all = append(all, &Stored{
 			Identity: listfile.IdentityOf(&p.Entry), ID: e.ID, Revision: e.Revision, Source: p.Entry.Source, Batch: p.Batch, IsPart: true,
+			IsMainPart: p.Entry.ID == e.ID,
 		})
 	}
 	return all
@@ -62,24 +64,14 @@ func Recognise(
 			live = append(live, e)
 		}
 	}
-	// A line that keeps its person on the list comes before one that closes the same person.
-	kept := filter(lines, func(l *person) bool { return l.line.State != listfile.LineClosed })
-	for _, some := range [][]*person{kept, lines} {
-		pair(some, filter(live, func(e *person) bool { return e.entry.Source == source }), sureRules)
-		pair(some, live, sureRules)
-		pair(some, merged, sureRules)
-	}
+	open := pairSurely(lines, live, merged, source, takenOff)
 	batches := findEarlierEditions(live, source)
 	isMember := func(e *person) bool {
 		return e.entry.Source == source || e.entry.Source == watchlist.Source{} && batches[e.entry.Batch]
 	}
 	members := filter(live, isMember)
-	pair(lines, members, correctionRules)
-	for _, l := range filter(lines, isSingle) {
-		if id := FindTakenOff(takenOff, l.line); id != "" {
-			l.partner = &person{entry: &Stored{ID: id, IsWithdrawn: true}}
-		}
-	}
+	pair(lines, members, withinCase(correctionRules))
+	pair(open, members, correctionRules)
 	members = slices.Concat(filter(merged, isMember), members)
 	listed, shared := map[watchlist.EntryID]bool{}, map[watchlist.EntryID]bool{}
 	for _, e := range members {
@@ -88,14 +80,26 @@ func Recognise(
 	for _, e := range filter(live, func(e *person) bool { return e.entry.IsPart && !isMember(e) }) {
 		shared[e.entry.ID] = true
 	}
+	mergedRows := countMergedRows(lines)
 	for _, l := range lines {
 		// A rejected line is not written, but its entry counts for the size of the list.
-		keepsEntry := l.line.State == listfile.LineWanted || l.line.State == listfile.LineRejected
-		if e := l.partner; e != nil && keepsEntry {
-			matches = append(matches, listfile.Match{
-				Line: l.line.Line, Entry: string(e.entry.ID), Revision: int64(e.entry.Revision),
-				Relation: relate(l, e, name, listed[e.entry.ID]),
-			})
+		if l.line.State != listfile.LineWanted && l.line.State != listfile.LineRejected {
+			markTakenOff(l, takenOff)
+			continue
+		}
+		m := listfile.Match{Line: l.line.Line}
+		if e := l.partner; e != nil {
+			m.Entry, m.Revision = string(e.entry.ID), int64(e.entry.Revision)
+			m.Relation = relate(l, e, name, listed[e.entry.ID], isExcerpt)
+			if m.Relation == "edition" && !shared[e.entry.ID] && !isExcerpt {
+				m.MergedRows = mergedRows[l]
+			}
+		}
+		if m.Relation != "edition" && m.Relation != "listed" {
+			m = matchTakenOff(m, l, takenOff)
+		}
+		if m.Relation != "" {
+			matches = append(matches, m)
 		}
 	}
 	if name != "" {
@@ -104,16 +108,108 @@ func Recognise(
 	return matches, listGone(lines, members, shared, isExcerpt)
 }
 
-func isOtherCase(l, e *person) bool { return l.ownCase && !shareCase(l, e) && !shareDocument(l, e) }
+// pairSurely pairs lines and entries by sureRules. Each warrant gets the line of its own case first. It returns the lines that may
+// correct the case of an entry, which a line of a case that was taken off may not.
+func pairSurely(lines, live, merged []*person, source watchlist.Source, takenOff *takenoff.Index) (open []*person) {
+	own := filter(live, func(e *person) bool { return e.entry.Source == source })
+	pairLines := func(lines []*person, rules []rule, groups ...[]*person) {
+		// A line that keeps its person on the list comes before one that closes the same person.
+		kept := filter(lines, func(l *person) bool { return l.line.State != listfile.LineClosed })
+		for _, some := range [][]*person{kept, lines} {
+			for _, entries := range groups {
+				pair(some, entries, rules)
+			}
+		}
+	}
+	pairLines(lines, withinCase(sureRules), own)
+	pairLines(lines, withinCase(sureRules), filter(live, func(e *person) bool { return e.entry.Source == watchlist.Source{} }))
+	open = filter(lines, func(l *person) bool { return isSingle(l) && !takenOff.HasCase(makeRow(l.line)) })
+	pairLines(open, sureRules, own)
+	pairLines(lines, withinCase(sureRules), live)
+	// A corrected row belongs to its own list's warrant, even if another list has the person under the new details.
+	pair(open, own, correctionRules)
+	// A merged entry as a whole takes no line of a further case, which would be lost in it.
+	pairLines(open, sureRules, live)
+	pairLines(lines, withinCase(sureRules), merged)
+	pairLines(filter(open, func(l *person) bool { return !l.ownCase }), sureRules, merged)
+	return open
+}
 
-// relate returns the listfile.Match.Relation of a line and its entry.
-func relate(l, e *person, name string, isMember bool) string {
+// markTakenOff returns the withdrawn entry that a line may be about, or "", and makes it the partner of a line without one.
+func markTakenOff(l *person, takenOff *takenoff.Index) watchlist.EntryID {
+	id := FindTakenOff(takenOff, l.line)
+	if id != "" && isSingle(l) {
+		l.partner = &person{entry: &Stored{ID: id}}
+	}
+	return id
+}
+
+// matchTakenOff returns the match of a line that would make a new entry: m, unless its person was taken off the list.
+func matchTakenOff(m listfile.Match, l *person, takenOff *takenoff.Index) listfile.Match {
+	id := markTakenOff(l, takenOff)
 	switch {
-	case e.entry.IsWithdrawn:
-		return "withdrawn"
-	case isMember && (name != "" || shareCase(l, e)):
+	case id == "":
+		return m
+	case takenOff.IsNewCase(makeRow(l.line)):
+		return listfile.Match{Line: m.Line, Entry: string(id), Relation: "new_case"}
+	}
+	return listfile.Match{Line: m.Line, Entry: string(id), Relation: "withdrawn"}
+}
+
+// countMergedRows counts the lines of each merged entry. The count is under the line of its main part, or else under its first.
+func countMergedRows(lines []*person) map[*person]int {
+	rows := map[watchlist.EntryID][]*person{}
+	for _, l := range lines {
+		if e := l.partner; e != nil && (e.entry.IsPart || e.entry.IsMerged) {
+			rows[e.entry.ID] = append(rows[e.entry.ID], l)
+		}
+	}
+	counts := map[*person]int{}
+	for _, some := range rows {
+		at := slices.IndexFunc(some, func(l *person) bool { return l.partner.entry.IsMainPart })
+		counts[some[max(at, 0)]] = len(some)
+	}
+	return counts
+}
+
+// MatchMerged returns a match for each merged entry whose parts all have their line in another service's list.
+func MatchMerged(persons []listfile.Identity, stored []*Stored, format string) (matches []listfile.Match) {
+	lines := map[string]int{}
+	for _, p := range persons {
+		for _, key := range p.SourceKeys {
+			lines[key] = p.Line
+		}
+	}
+	parts, found := map[watchlist.EntryID]int{}, map[watchlist.EntryID]int{}
+	for _, s := range stored {
+		if s.IsPart {
+			parts[s.ID]++
+		}
+		if s.IsPart && s.Source.Format == format && lines[s.Source.ID] > 0 {
+			found[s.ID]++
+		}
+	}
+	for _, s := range stored {
+		if s.IsMainPart && found[s.ID] == parts[s.ID] {
+			m := listfile.Match{Line: lines[s.Source.ID], Entry: string(s.ID), Relation: "merged", MergedRows: parts[s.ID]}
+			matches = append(matches, m)
+		}
+	}
+	return matches
+}
+
+// relate returns the listfile.Match.Relation of a line and its entry. A whole edition may correct the case of its entry. An excerpt
+// may not, because the row of the entry's case may be among those that it lacks.
+func relate(l, e *person, name string, isMember, isExcerpt bool) string {
+	isOfOtherList := name != "" && !isMember && e.entry.Source != watchlist.Source{}
+	isOtherCase := (l.ownCase || isOfOtherList) && l.reference != e.reference
+	mayUpdate := name != "" && (!isExcerpt || !isOtherCase)
+	switch {
+	case isMember && (mayUpdate || shareCase(l, e)):
 		return "edition"
-	case isOtherCase(l, e):
+	case isOtherCase && shareDocument(l, e):
+		return "other_warrant"
+	case isOtherCase:
 		return "other_case"
 	case name != "" && e.entry.Source == watchlist.Source{} && (!l.ownCase || shareCase(l, e)):
 		return "edition" // the entry joins the list

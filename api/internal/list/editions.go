@@ -57,7 +57,7 @@ func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, n
 		c.RecordDisclosed(watchlist.EntryID(m.Entry))
 		return gen.ListMatch(m)
 	})
-	return out, nil
+	return out, h.Editor.Warrants.addToGone(c, out.Gone)
 }
 
 // markLostSources marks the entries that exist only as a post or a partner gave them back. No copy names an entry's list.
@@ -94,6 +94,7 @@ func patchEntry(old *watchlist.Entry, line *gen.ImportLine) (gen.EntryInput, err
 	}
 	in := wire.EditableOut(merged)
 	in.Objects = append([]gen.LinkedObject{}, in.Objects...) // Nil would keep the stored objects.
+	in.SamePersonAs = ""                                     // An edition keeps the link.
 	in.ExtensionAssessment = line.Entry.ExtensionAssessment
 	if old.CountEncodedFaces() == 0 {
 		in.Faces = line.Entry.Faces
@@ -128,7 +129,8 @@ func refuseUpdate(update *gen.LineUpdate, old *watchlist.Entry) error {
 	case update == nil:
 	case update.CompareOnly:
 		return request.FailField("duplicate_person", "", "already_listed", "entry "+string(old.ID)+
-			" has this person with other details: import the file as an edition of that entry's list, or edit the entry")
+			" has this person with other details: import the file as an edition of that entry's list, or edit the entry; "+
+			"a second warrant needs a case reference of its own")
 	case update.Revision > 0 && uint64(update.Revision) != old.Revision:
 		return request.FailField("revision_conflict", "", "changed_since_plan", "the entry was changed meanwhile: check the file again")
 	}

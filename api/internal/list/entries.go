@@ -21,6 +21,7 @@ type Reader struct {
 	Access      *access.Filter
 	Receipts    *access.Receipts
 	Entries     backend.EntryReader
+	Warrants    *Warrants
 	Listing     backend.EntryFinder
 	Names       backend.NameSearcher
 	Texts       backend.TextSearcher
@@ -202,6 +203,11 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	out.Limited, out.Alerts, out.Displaced = limited, gen.AlertCondition(f.When), f.Displaced
 	out.ReliesOnWord = f.ReliesOnWord
 	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
+	if v.GroupsOf(e).Has(sharing.Identity) {
+		if out.OtherWarrants, err = h.Warrants.listOthers(c, e); err != nil {
+			return nil, err
+		}
+	}
 	if out.Disclosed, err = h.listDisclosed(e, v.GroupsOf(e)); err != nil {
 		return nil, err
 	}

@@ -67,7 +67,8 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 			break
 		}
 		if mine {
-			item, err := changeOut(&c, now)
+			c.Before = h.Warrants.hideLink(v, c.Before)
+			item, err := changeOut(&c, h.Warrants.hideLink(v, now))
 			if err != nil {
 				return nil, err
 			}

@@ -24,6 +24,7 @@ import (
 type Editor struct {
 	*request.Env
 	Access       *access.Filter
+	Warrants     *Warrants
 	Photos       *request.Photos
 	Slots        *request.Slots
 	Validator    *request.Validator
@@ -62,7 +63,11 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 	if err := h.fillEntry(ctx, e, req.Body, idem, h.Blobs.Put); err != nil {
 		return nil, err
 	}
-	likely := h.warnOfPerson(ctx, e)
+	likely, err := h.Warrants.warnOfHolders(c, e, false)
+	if err != nil {
+		return nil, err
+	}
+	likely = append(likely, h.warnOfPerson(ctx, e)...)
 	w, err := h.putEntry(ctx, idem, command.EntryPut{Op: command.OpCreate, Entry: *e, Reason: req.Body.Reason})
 	if err != nil {
 		return nil, err
@@ -78,6 +83,9 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 // fillEntry writes an input over an entry, makes its faces and validates the result. keep stores the photos, and may be nil.
 func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.EntryInput, idem request.Idempotency, keep photoStore) error {
 	if err := applyInput(e, in); err != nil {
+		return err
+	}
+	if err := h.Warrants.applyLink(request.CallOf(ctx), e, in.SamePersonAs); err != nil {
 		return err
 	}
 	// What needs no face engine is checked first: photos cost most.
@@ -114,7 +122,10 @@ func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p comma
 	r.Entry = cmp.Or(r.Entry, p.Entry.ID)
 	c.Event.Entries = []watchlist.EntryID{r.Entry}
 	c.Headers["ETag"] = request.FormatETag(r.Revision)
-	return gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}, nil
+	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	p.Entry.ID = r.Entry // A replay names the entry that the first try made.
+	w.OtherWarrants, err = h.Warrants.listOthers(c, &p.Entry)
+	return w, err
 }
 
 // loadEntry returns a copy of the entry that a change starts from, at the revision in If-Match. Without If-Match it returns the
@@ -161,6 +172,9 @@ func (h *Editor) changeEntry(
 	revision, before := e.Revision, *e
 	err := applyInput(e, in)
 	if err != nil {
+		return gen.EntryWritten{}, err
+	}
+	if err := h.Warrants.applyLink(request.CallOf(ctx), e, in.SamePersonAs); err != nil {
 		return gen.EntryWritten{}, err
 	}
 	if err := e.Validate(); err != nil {
@@ -211,6 +225,7 @@ func (h *Editor) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObje
 // applyPatch merges a patch into the editable part of an entry and checks the result against the contract.
 func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.EntryInput, error) {
 	now := wire.EditableOut(e)
+	now.SamePersonAs = "" // The link stays unless the patch names it.
 	if e.Status == watchlist.StatusWithdrawn {
 		now.Status = ""
 	}
@@ -220,6 +235,9 @@ func (h *Editor) applyPatch(e *watchlist.Entry, patch map[string]any) (*gen.Entr
 	}
 	var in gen.EntryInput
 	err = h.Validator.BindPatch("EntryInput", b, patch, &in)
+	if value, isNamed := patch["same_person_as"]; isNamed && value == nil {
+		in.SamePersonAs = noPerson
+	}
 	if in.Objects == nil {
 		in.Objects = []gen.LinkedObject{} // The entry had none, or the patch has cleared them.
 	}

@@ -35,14 +35,15 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	if err != nil {
 		return nil, err
 	}
-	if err := h.PrepareRead(ctx, true, 0); err != nil {
+	v, err := h.Access.BeginRead(ctx, true, 0)
+	if err != nil {
 		return nil, err
 	}
 	keep, err := h.filterForExport(c, in)
 	if err != nil {
 		return nil, err
 	}
-	entries, count := request.WalkEntries(ctx, h.Entries, keep), 0
+	entries, count := h.Warrants.hideLinks(v, request.WalkEntries(ctx, h.Entries, keep)), 0
 	for _, err := range entries {
 		if count++; err != nil {
 			return nil, err

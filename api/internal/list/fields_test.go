@@ -25,6 +25,7 @@ func TestEveryEntryFieldHasItsPlaceInTheAPI(t *testing.T) {
 		if err := errors.Join(err, json.Unmarshal(text, &in), applyInput(&got, &in)); err != nil {
 			t.Fatal(err)
 		}
+		got.Person = watchlist.EntryID(in.SamePersonAs) // Warrants.applyLink looks it up.
 		entrytest.CheckCarried(t, way, &got, notEditable)
 	}
 }

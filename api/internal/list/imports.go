@@ -122,6 +122,9 @@ func (h *Importer) prepareEntry(
 	if line.Source.Id != "" || line.Revision > 0 {
 		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
 	}
+	if err := h.Editor.Warrants.restoreLink(request.CallOf(ctx), e, line); err != nil {
+		return it, err
+	}
 	part := idem
 	if part.Key != "" {
 		part.Key += "/" + strconv.Itoa(n)
@@ -162,15 +165,27 @@ func (h *Importer) prepareEntry(
 		return it, err
 	}
 	it = entryItem{result: previewResult(string(id), put.IfRevision), put: put, size: size, named: line.Id != ""}
-	if len(line.Entry.Faces) > 0 {
-		it.result.Warnings = h.Editor.warnOfFaces(e)
-	}
 	it.result.Changes = changes
-	it.result.Warnings = slices.Concat(it.result.Warnings, kept, warnOfWords(e, old), h.Editor.warnOfMisses(e), stopped.warn(e, old))
-	if dry && old == nil { // a search for each line would hold up the import itself
-		it.result.Warnings = append(it.result.Warnings, h.Editor.warnOfPerson(ctx, e)...)
+	it.result.Warnings, err = h.warnOfLine(ctx, line, e, old, kept, dry)
+	return it, err
+}
+
+// warnOfLine returns the warnings about a line that is written, with kept among them. old is nil for a new entry.
+func (h *Importer) warnOfLine(
+	ctx context.Context, line *gen.ImportLine, e, old *watchlist.Entry, kept []gen.Warning, dry bool,
+) (out []gen.Warning, _ error) {
+	if len(line.Entry.Faces) > 0 {
+		out = h.Editor.warnOfFaces(e)
 	}
-	return it, nil
+	out = slices.Concat(out, kept, warnOfWords(e, old), h.Editor.warnOfMisses(e))
+	if old != nil && slices.Equal(old.Documents, e.Documents) {
+		return out, nil
+	}
+	others, err := h.Editor.Warrants.warnOfHolders(request.CallOf(ctx), e, old == nil)
+	if dry && old == nil && len(others) == 0 { // a search for each line would hold up the import itself
+		others = h.Editor.warnOfPerson(ctx, e)
+	}
+	return append(out, others...), err
 }
 
 // isFromPublishedList reports whether a line comes from neither an export nor an office's own file.
@@ -287,15 +302,14 @@ func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error
 		}
 		for _, id := range h.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number)) {
 			other, err := h.Entries.Entry(id)
-			if err != nil || id == e.ID || !h.Access.SameOwner(other.Origin, e.Origin) || other.Ended(now) || e.DistinctFrom(other) ||
-				!slices.ContainsFunc(other.Documents, d.Same) {
+			if err != nil || id == e.ID || !h.Access.SameOwner(other.Origin, e.Origin) || other.Ended(now) ||
+				e.MayShareDocument(other, true) || !slices.ContainsFunc(other.Documents, d.Same) {
 				continue
 			}
 			c.RecordDisclosed(id)
 			return request.ConvertRefusal(command.Result{Code: command.Duplicate, Fields: watchlist.ValidationError{{
 				Pointer: fmt.Sprintf("/documents/%d/number", i), Code: "duplicate",
-				Detail: fmt.Sprintf("entry %s of the same owner has this document: change that one, "+
-					"or say in distinct_from why they are two people", id),
+				Detail: watchlist.DescribeSharedDocument(id),
 			}}})
 		}
 	}

@@ -50,6 +50,9 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	if err != nil {
 		return nil, err
 	}
+	if err := h.Editor.Warrants.addToGone(request.CallOf(ctx), gone); err != nil {
+		return nil, err
+	}
 	var known gen.Recognition
 	if kind == roster.Entries && read.SourceFormat() == "" && len(in.Rejected) == 0 {
 		if known, err = h.recognise(ctx, read.Identities(), in.Source, read.IsExcerpt() || read.Question != nil); err != nil {

@@ -3,14 +3,11 @@ package list
 import (
 	"cmp"
 	"context"
-	"slices"
-	"strings"
 
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
-	"vigie/internal/lifecycle"
 	"vigie/internal/takenoff"
 	"vigie/watchlist"
 	"vigie/watchlist/listfile"
@@ -104,6 +101,8 @@ func (h *Importer) recogniseForeign(ctx context.Context, persons []listfile.Iden
 			out.Merged = append(out.Merged, gen.MergedSource{EntryId: string(s.ID), Source: wire.SourceOut(s.Source)})
 		}
 	}
+	merged := edition.MatchMerged(persons, own.live, format)
+	out.Matches = append(wire.Map(merged, func(m listfile.Match) gen.ListMatch { return gen.ListMatch(m) }), out.Matches...)
 	return out, nil
 }
 
@@ -116,22 +115,30 @@ func goneOut(g edition.Gone) gen.GoneEntry {
 }
 
 // keepMerged returns what a list's row makes of a stored entry. e is the entry as the row would leave it. A merged entry has several
-// rows, of which none may wipe what another has brought, so a row only adds to it.
+// rows, of which none may wipe what another has brought, so only a line that stands for all of them replaces anything.
 func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*watchlist.Entry, []gen.Warning, error) {
 	isRow := line.Update != nil || line.Source.Id != ""
 	if old == nil || !isRow || line.Revision > 0 {
 		return e, nil, nil
 	}
 	parts, err := h.listMergedParts(old.ID)
-	if err != nil || len(parts) == 0 {
+	rows := 0
+	if line.Update != nil {
+		rows = line.Update.MergedRows
+	}
+	if err != nil || rows >= len(parts) {
 		return e, nil, err
 	}
-	isKnown := func(fact string) bool { return strings.Contains(old.Facts, fact) }
-	e.Facts = strings.Join(slices.DeleteFunc(strings.Split(e.Facts, "\n"), isKnown), "\n")
-	sum, conflicts := lifecycle.AddRow(old, e)
-	const detail = "the entry was merged, so a row only adds to it: to change or remove something, edit the entry itself"
-	warnings := wire.Map(conflicts, func(f watchlist.FieldError) gen.Warning {
-		return gen.Warning{Pointer: f.Pointer, Code: "stored_value_kept", Detail: detail}
-	})
-	return sum, warnings, nil
+	limited, kept, held := listfile.LimitMergedUpdate(old, e, rows == 0)
+	limited.Source = cmp.Or(old.Source, e.Source)
+	var warnings []gen.Warning
+	for _, name := range kept {
+		const detail = "the entry was merged, and keeps what its other rows have brought: to remove that, edit the entry itself"
+		warnings = append(warnings, gen.Warning{Pointer: "/" + name, Code: "stored_value_kept", Detail: detail})
+	}
+	for _, name := range held {
+		const detail = "the entry was merged, and a row outside this file may still state its value: edit the entry, or correct this row"
+		warnings = append(warnings, gen.Warning{Pointer: "/" + name, Code: listfile.CodeRowsDiffer, Detail: detail})
+	}
+	return limited, warnings, nil
 }

@@ -131,14 +131,14 @@ func (h *Editor) warnOfPerson(ctx context.Context, e *watchlist.Entry) (out []ge
 		}
 		o, err := h.Entries.Entry(hit.Entry)
 		if err != nil || !h.Access.SameOwner(o.Origin, e.Origin) || o.Ended(now) || e.DistinctFrom(o) ||
-			!slices.ContainsFunc(o.Births, shared) {
+			o.PersonID() == e.PersonID() || !slices.ContainsFunc(o.Births, shared) {
 			continue
 		}
 		request.CallOf(ctx).RecordDisclosed(o.ID)
 		out = append(out, gen.Warning{
 			Pointer: "/names/0/full", Code: codeLikely,
 			Detail: fmt.Sprintf("entry %s has a name like this and the same date of birth: "+
-				"if that is the same person, withdraw one of the two", o.ID),
+				"if that is the same person, link them with 'vigie entry link', or merge them if they are one warrant", o.ID),
 		})
 	}
 	return out

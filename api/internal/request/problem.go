@@ -79,7 +79,7 @@ var problemKinds = map[string]problemKind{
 
 	"exists": {409, "Already exists", "The id or login is taken.", 0},
 	"duplicate_person": {409, "The person is on the list already", "errors names the entry that has the same document. " +
-		"Change that one, or say in distinct_from why they are two people.", 0},
+		"Change that one, link another case with same_person_as, or say in distinct_from why they are two people.", 0},
 	"list_unreadable": {422, "The list can't be read", "errors names the cause and the remedy.", 0},
 	"list_too_large":  {413, "The list is too large", "errors names the limit.", 0},
 	"duplicate_face": {409, "Face already enrolled", "The entry has this very photo or template: " +

@@ -184,7 +184,7 @@ func EditableOut(e *watchlist.Entry) gen.EntryInput {
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
 		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
-		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects),
+		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Objects: editableObjectsOut(e.Objects), SamePersonAs: string(e.Person),
 		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
 	}
 }

@@ -26,7 +26,7 @@ func EntryCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("entry", "Add, read, change and withdraw entries", "",
 		entryAddCmd(env), entryGetCmd(env), entryImpactCmd(env), alertAnywayCmd(env), entryListCmd(env), entryEditCmd(env),
 		entryExtendCmd(env),
-		entryEditManyCmd(env), entryMergeCmd(env), entryStopsCmd(env), entryReviewCmd(env),
+		entryEditManyCmd(env), entryMergeCmd(env), entryLinkCmd(env), entryStopsCmd(env), entryReviewCmd(env),
 		entryWithdrawCmd(env), entryHistoryCmd(env), entryHoldersCmd(env), entryEraseCmd(env), faceAddCmd(env),
 		faceRemoveCmd(env), entryExampleCmd(env))
 }
@@ -157,6 +157,7 @@ func writeWritten(w *cli.Printer, e *client.EntryWritten) {
 	w.Field("entry", e.Id)
 	w.Field("revision", e.Revision)
 	w.Field("index", e.Index)
+	writeOtherWarrants(w, e.OtherWarrants)
 	writeWarnings(w, e.Warnings)
 }
 
@@ -243,6 +244,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 		w.Fieldf("extended", "%s by %s, until then review by %s, end %s: %s",
 			cli.FormatDate(x.At), x.By, cli.FormatDate(x.ReviewBy), cli.FormatDate(x.ExpiresAt), x.Assessment)
 	}
+	writeOtherWarrants(w, e.OtherWarrants)
 	for _, d := range e.DistinctFrom {
 		w.Field("not the person of", d.Entry+": "+d.Reason)
 	}

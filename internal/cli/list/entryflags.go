@@ -34,6 +34,7 @@ type entryFlags struct {
 	fields *pflag.FlagSet
 	in     client.EntryInput
 
+	samePersonAs                          string
 	name, birth, birthPlace, sex, issuer  string
 	issued, review, until                 string
 	aliases, passports, cards, photos     []string
@@ -78,6 +79,7 @@ func (f *entryFlags) add(cmd *cobra.Command) {
 	cli.ChoiceFlag(cmd, "status", openStatuses)
 	cli.ChoiceFlag(cmd, "warning", safetyWarnings)
 	cmd.Flags().StringArrayVar(&f.photos, "photo", nil, "a photo of the person; may be repeated")
+	cmd.Flags().StringVar(&f.samePersonAs, "same-person-as", "", "the id of another warrant for this person")
 	_ = cmd.MarkFlagFilename("photo", cli.PhotoExtensions...)
 	cmd.Args = f.checkArgs
 }
@@ -109,6 +111,7 @@ func (f *entryFlags) readEntry(args []string) (in client.EntryInput, photos [][]
 	if err != nil {
 		return in, nil, err
 	}
+	in.SamePersonAs = cmp.Or(f.samePersonAs, in.SamePersonAs)
 	photos, err = cli.ReadPhotos(f.photos)
 	return in, photos, err
 }

@@ -123,6 +123,9 @@ func (im *importRun) linkImported(ctx context.Context) error {
 	im.applyMatches(known)
 	for _, e := range im.report.Reading.Gone {
 		gone := client.GoneEntry{EntryId: string(e.Entry), Source: toEntrySource(e.Source), Reason: e.Reason(), Merged: e.IsShared}
+		if gone.OtherWarrants, err = fetchOtherWarrants(ctx, im.env, gone.EntryId); err != nil {
+			return err
+		}
 		im.report.Plan.Gone = append(im.report.Plan.Gone, goneEntry{GoneEntry: gone})
 	}
 	return nil

@@ -47,7 +47,9 @@ type planStep struct {
 // codeListed is the node's refusal of a line that differs from an entry that the file may not update.
 const codeListed = "already_listed"
 
-func isHeld(p listfile.Problem) bool { return p.Code == listfile.CodeHeld || p.Code == codeListed }
+func isHeld(p listfile.Problem) bool {
+	return p.Code == listfile.CodeHeld || p.Code == codeListed || p.Code == listfile.CodeRowsDiffer
+}
 
 // fill makes the steps from the list and from what the node has said of its lines.
 func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
@@ -56,7 +58,8 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 		r := results[s.Line]
 		step := planStep{listfile.RowOf(s.Line), s.Sheet, s.Outcome, string(s.Person.ID), describePerson(s.Person), s.Cells, r.Changes}
 		switch {
-		case len(r.Errors) > 0 && r.Errors[0].Code == codeListed:
+		case len(r.Errors) > 0 && r.Errors[0].Code == codeListed,
+			slices.ContainsFunc(r.Warnings, func(w client.Warning) bool { return w.Code == listfile.CodeRowsDiffer }):
 			step.Outcome = listfile.Held
 		case r.Outcome == "rejected":
 			step.Outcome = listfile.Rejected
@@ -129,6 +132,9 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 			cli.Rowf(w, "%9s %s", "", "on this node's release, any withdrawal is final and tells the posts to release whoever is held")
 		} else if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
+		}
+		for _, other := range g.OtherWarrants {
+			cli.Rowf(w, "%9s other warrant %s", "", describeWarrant(other))
 		}
 		for _, stop := range g.Stops {
 			cli.Rowf(w, "%9s %s", "", describeStop(cli.English, stop))

@@ -219,7 +219,12 @@ func (s *sender) recordWarnings(line int, field string, warnings []client.Warnin
 	for _, x := range warnings {
 		where := cmp.Or(field, x.Pointer)
 		s.updateReport(func(r *importReport) {
-			r.Warnings = append(r.Warnings, listfile.Problem{Line: line, Field: where, Code: x.Code, Detail: x.Detail})
+			finding := listfile.Problem{Line: line, Field: where, Code: x.Code, Detail: x.Detail}
+			if isHeld(finding) {
+				r.Problems = append(r.Problems, finding)
+			} else {
+				r.Warnings = append(r.Warnings, finding)
+			}
 		})
 	}
 }

@@ -168,6 +168,7 @@ const (
 	EndKind    = "end_kind"
 	MergedInto = "merged_into"
 	Assessment = "extension_assessment"
+	SamePerson = "same_person_as"
 	Photos     = "photos"
 	Objects    = "objects"
 )
@@ -188,6 +189,7 @@ func Exported(withPhotos bool) []Field {
 		find("facts"), find("assessments"), find("warnings"), find("contact"), find("caveats"), find("releasable_to"), find("specimen"),
 		objectsColumn(),
 		distinctionsColumn(),
+		textColumn(SamePerson, func(r *Record) *watchlist.EntryID { return &r.Person }),
 		textColumn("source_format", func(r *Record) *string { return &r.Source.Format }),
 		textColumn("source_list", func(r *Record) *string { return &r.Source.List }),
 		textColumn("source_id", func(r *Record) *string { return &r.Source.ID }),

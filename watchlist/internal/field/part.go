@@ -20,6 +20,8 @@ type Part struct {
 	IsSet     func(*watchlist.Entry) bool
 	// Merge writes the part of row into e.
 	Merge func(e, row *watchlist.Entry, how Mode)
+	// Add puts the values of row beside those of e. It is nil for a part that has room for one value only.
+	Add func(e, row *watchlist.Entry)
 }
 
 // Mode says what becomes of the stored values of a part that has several.
@@ -48,8 +50,10 @@ type entry = watchlist.Entry
 var Parts = []Part{
 	namesPart("names.primary", true).published(AlwaysPublished),
 	namesPart("names.alias", false).in("alias").published(AlwaysPublished),
-	{Key: "births.date", Columns: []string{"birth"}, Published: AlwaysPublished, IsSet: hasBirth, Merge: mergeBirthDates},
-	{Key: "births.place", Columns: []string{"birth_place"}, Published: AlwaysPublished, IsSet: hasBirthPlace, Merge: mergeBirthPlaces},
+	Part{Key: "births.date", Columns: []string{"birth"}, Published: AlwaysPublished, IsSet: hasBirth, Merge: mergeBirthDates}.
+		addedBy(addBirths),
+	Part{Key: "births.place", Columns: []string{"birth_place"}, Published: AlwaysPublished, IsSet: hasBirthPlace, Merge: mergeBirthPlaces}.
+		addedBy(addBirths),
 	valuePart("sex", func(e *entry) *watchlist.Sex { return &e.Sex }).in("sex").published(PublishedIfSet),
 	listPart("nationalities", func(e *entry) *[]watchlist.Country { return &e.Nationalities }).in("nationality").published(AlwaysPublished),
 	valuePart("parents.father", func(e *entry) *string { return &e.Parents.Father }).in("father", "parents").published(PublishedIfSet),
@@ -60,13 +64,13 @@ var Parts = []Part{
 	documentsPart("visa"),
 	documentsPart("driving_licence"),
 	documentsPart("other").in("number"),
-	{Key: "documents.issuer", Published: AlwaysPublished, IsSet: hasIssuer, Merge: mergeIssuers},
+	{Key: "documents.issuer", Published: AlwaysPublished, IsSet: hasIssuer, Merge: mergeIssuers, Add: addIssuers},
 	objectsPart(watchlist.ObjectBoat),
 	objectsPart(watchlist.ObjectVehicle),
 	objectsPart(watchlist.ObjectPhone),
-	{Key: "facts", Columns: []string{"facts"}, Published: PublishedIfSet, IsSet: hasFacts, Merge: mergeFacts},
+	{Key: "facts", Columns: []string{"facts"}, Published: PublishedIfSet, IsSet: hasFacts, Merge: mergeFacts, Add: addFacts},
 	{Key: "status", IsSet: func(e *entry) bool { return e.Status != "" }, Merge: mergeStatus},
-	valuePart("assessments", func(e *entry) *string { return &e.Assessments }).in("assessments"),
+	valuePart("assessments", func(e *entry) *string { return &e.Assessments }).in("assessments").addedBy(addAssessments),
 	valuePart("category", func(e *entry) *watchlist.Category { return &e.Category }),
 	valuePart("action", func(e *entry) *watchlist.Action { return &e.Action }),
 	valuePart("legal_basis", func(e *entry) *string { return &e.LegalBasis }),
@@ -76,7 +80,7 @@ var Parts = []Part{
 	valuePart("review_by", func(e *entry) *int64 { return &e.ReviewBy }),
 	valuePart("expires_at", func(e *entry) *int64 { return &e.ExpiresAt }),
 	valuePart("contact", func(e *entry) *string { return &e.Contact }).in("contact"),
-	listPart("releasable_to", func(e *entry) *[]watchlist.Country { return &e.ReleasableTo }).in("releasable_to"),
+	listPart("releasable_to", func(e *entry) *[]watchlist.Country { return &e.ReleasableTo }).in("releasable_to").addedBy(nil),
 	listPart("caveats", func(e *entry) *[]string { return &e.Caveats }).in("caveats"),
 	listPart("warnings", func(e *entry) *[]watchlist.SafetyWarning { return &e.Warnings }).in("warnings"),
 }
@@ -91,6 +95,11 @@ func (p Part) published(how Publication) Part {
 	return p
 }
 
+func (p Part) addedBy(add func(e, row *entry)) Part {
+	p.Add = add
+	return p
+}
+
 func valuePart[T comparable](key string, value func(*entry) *T) Part {
 	var zero T
 	return Part{
@@ -100,11 +109,12 @@ func valuePart[T comparable](key string, value func(*entry) *T) Part {
 	}
 }
 
-func listPart[T any](key string, list func(*entry) *[]T) Part {
+func listPart[T comparable](key string, list func(*entry) *[]T) Part {
 	return Part{
 		Key:   key,
 		IsSet: func(e *entry) bool { return len(*list(e)) > 0 },
 		Merge: func(e, row *entry, _ Mode) { *list(e) = slices.Clone(*list(row)) },
+		Add:   func(e, row *entry) { *list(e) = addMissing(*list(e), *list(row)) },
 	}
 }
 
@@ -113,6 +123,7 @@ func itemsPart[T any](key string, list func(*entry) *[]T, rule itemRule[T]) Part
 		Key:   key,
 		IsSet: func(e *entry) bool { return slices.ContainsFunc(*list(e), rule.belongs) },
 		Merge: func(e, row *entry, how Mode) { *list(e) = rule.merge(*list(e), *list(row), how.Adds) },
+		Add:   func(e, row *entry) { *list(e) = rule.merge(*list(e), *list(row), true) },
 	}
 }
 
@@ -125,7 +136,7 @@ func namesPart(key string, isPrimary bool) Part {
 		merge := p.Merge
 		p.Merge = func(e, row *entry, _ Mode) { merge(e, row, Mode{}) }
 	}
-	return p
+	return p.addedBy(addNames)
 }
 
 func documentsPart(documentType string) Part {

@@ -1,0 +1,216 @@
+package list
+
+import (
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/docnum"
+	"vigie/watchlist/sharing"
+)
+
+// noPerson is the value of same_person_as that removes a link.
+const noPerson = "none"
+
+// Warrants reads and sets the links between the entries of one person. Index and Holders may be nil.
+type Warrants struct {
+	*request.Env
+	Access  *access.Filter
+	Entries backend.EntryReader
+	Index   backend.WarrantIndex
+	Holders backend.DocumentHolders
+}
+
+// loadVisible returns those of some entries that have not ended and whose person the caller may know.
+func (w *Warrants) loadVisible(c *request.Call, ids []watchlist.EntryID) (entries []*watchlist.Entry, _ error) {
+	v, err := w.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range ids {
+		e, err := w.Entries.Entry(id)
+		if errors.Is(err, watchlist.ErrNotFound) {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		isDiscreet := e.Action == watchlist.ActionDiscreetCheck && c.Caller.Role == watchlist.RoleOfficer
+		if g := v.GroupsOf(e); g.Has(sharing.Identity) && !isDiscreet && !e.Ended(w.Now().UnixMilli()) {
+			entries = append(entries, sharing.Part(e, g))
+		}
+	}
+	return entries, nil
+}
+
+// loadOthers returns the visible entries that are linked with an entry.
+func (w *Warrants) loadOthers(c *request.Call, e *watchlist.Entry) ([]*watchlist.Entry, error) {
+	if w.Index == nil {
+		return nil, nil
+	}
+	return w.loadVisible(c, slices.DeleteFunc(w.Index.ListWarrants(e.PersonID()), func(id watchlist.EntryID) bool { return id == e.ID }))
+}
+
+// listOthers converts the other warrants for an entry's person, and names them in the audit event.
+func (w *Warrants) listOthers(c *request.Call, e *watchlist.Entry) ([]gen.OtherWarrant, error) {
+	others, err := w.loadOthers(c, e)
+	return wire.MapOrNil(others, func(o *watchlist.Entry) gen.OtherWarrant {
+		c.RecordDisclosed(o.ID)
+		return gen.OtherWarrant{
+			EntryId: string(o.ID), Origin: wire.OriginOut(o.Origin), Action: gen.Action(o.Action), Status: gen.EntryStatus(o.Status),
+			CaseReference: o.CaseReference, ExpiresAt: wire.TimeAt(o.ExpiresAt),
+		}
+	}), err
+}
+
+// addToGone gives each entry that has left its list the other warrants for its person.
+func (w *Warrants) addToGone(c *request.Call, gone []gen.GoneEntry) error {
+	for i := range gone {
+		e, err := w.Entries.Entry(watchlist.EntryID(gone[i].EntryId))
+		if err == nil {
+			gone[i].OtherWarrants, err = w.listOthers(c, e)
+		}
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
+}
+
+// applyLink does to an entry what same_person_as asks for. "" keeps its link.
+func (w *Warrants) applyLink(c *request.Call, e *watchlist.Entry, target string) (err error) {
+	if target == noPerson {
+		return w.removeLink(e)
+	}
+	if target != "" {
+		if err := w.setLink(c, e, watchlist.EntryID(target)); err != nil {
+			return err
+		}
+	}
+	if target == "" && len(e.Distinct) == 0 {
+		return nil
+	}
+	others, err := w.loadOthers(c, e)
+	if slices.ContainsFunc(others, e.DistinctFrom) {
+		return failLink("link_contradicted", "distinct_from says that a linked entry is about somebody else: remove that, or the link")
+	}
+	return err
+}
+
+func (w *Warrants) setLink(c *request.Call, e *watchlist.Entry, target watchlist.EntryID) error {
+	found, err := w.loadVisible(c, []watchlist.EntryID{target})
+	if err != nil {
+		return err
+	}
+	if len(found) == 0 || target == e.ID || target.Origin() != e.ID.Origin() || found[0].Specimen != e.Specimen {
+		return failLink("not_linkable", "name another entry of this country that has not ended and whose identity your service may see; "+
+			"a specimen is linked only with a specimen")
+	}
+	others, err := w.loadOthers(c, e)
+	if err != nil {
+		return err
+	}
+	if len(others) > 0 && found[0].PersonID() != e.PersonID() {
+		return failLink("linked_elsewhere", "this entry is linked with other warrants already: "+
+			"link the other entry to this one instead, or remove this entry's link first")
+	}
+	e.LinkTo(found[0].PersonID())
+	return nil
+}
+
+// removeLink makes an entry a person of its own. The others stay linked under the first entry's id, so that entry needs a new one.
+func (w *Warrants) removeLink(e *watchlist.Entry) error {
+	e.Person = ""
+	if w.Index == nil || !slices.ContainsFunc(w.Index.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
+		return nil
+	}
+	id, err := w.NewID()
+	e.Person = watchlist.NewEntryID(e.ID.Origin(), id)
+	return err
+}
+
+// restoreLink takes over the link of an exported line. The person's first entry may have ended, or may come later in the file.
+func (w *Warrants) restoreLink(c *request.Call, e *watchlist.Entry, line *gen.ImportLine) error {
+	person := watchlist.EntryID(line.Entry.SamePersonAs)
+	if !person.Valid() {
+		return nil
+	}
+	if person.Origin() != e.ID.Origin() || line.Revision > 0 && person == e.Person {
+		line.Entry.SamePersonAs = ""
+		return nil
+	}
+	if line.Revision == 0 || e.Revision > 0 {
+		return nil // Somebody has written the link by hand, so applyLink checks it.
+	}
+	v, err := w.Access.VisibilityOf(c)
+	e.LinkTo(person)
+	e.Person, line.Entry.SamePersonAs = w.hideLink(v, e).Person, ""
+	return err
+}
+
+func failLink(code, detail string) error {
+	return request.FailField("invalid", "/same_person_as", code, detail)
+}
+
+// hideLink returns an entry, which may be nil, without a link that names an entry whose person the reader may not know.
+func (w *Warrants) hideLink(v access.Visibility, e *watchlist.Entry) *watchlist.Entry {
+	if e == nil || e.Person == "" || v.SeesAll() {
+		return e
+	}
+	first, err := w.Entries.Entry(e.Person)
+	if errors.Is(err, watchlist.ErrNotFound) || err == nil && v.GroupsOf(first).Has(sharing.Identity) {
+		return e
+	}
+	unlinked := *e
+	unlinked.Person = ""
+	return &unlinked
+}
+
+// hideLinks is hideLink for an export.
+func (w *Warrants) hideLinks(v access.Visibility, entries iter.Seq2[*watchlist.Entry, error]) iter.Seq2[*watchlist.Entry, error] {
+	return func(yield func(*watchlist.Entry, error) bool) {
+		for e, err := range entries {
+			if !yield(w.hideLink(v, e), err) {
+				return
+			}
+		}
+	}
+}
+
+// warnOfHolders tells of the entries that have a document of a new entry: that an import links them, or that somebody may.
+func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported bool) (out []gen.Warning, _ error) {
+	if w.Holders == nil {
+		return nil, nil
+	}
+	person, isLinked := e.PersonID(), e.Person != ""
+	seen := map[watchlist.EntryID]bool{e.ID: true}
+	for i, d := range e.Documents {
+		ids := w.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))
+		slices.Sort(ids)
+		holders, err := w.loadVisible(c, ids)
+		if err != nil {
+			return nil, err
+		}
+		for _, o := range holders {
+			if seen[o.ID] || o.PersonID() == person || e.DistinctFrom(o) || !slices.ContainsFunc(o.Documents, d.Same) {
+				continue
+			}
+			seen[o.ID] = true
+			c.RecordDisclosed(o.ID)
+			code, detail := "link_offered", "entry %s has this document too: if that is the same person, link them with 'vigie entry link'"
+			isOpen := o.Action != watchlist.ActionDiscreetCheck || w.Access.SameOwner(o.Origin, e.Origin)
+			if isImported && !isLinked && isOpen && e.IsSurelySamePerson(o) {
+				person, isLinked = o.PersonID(), true
+				code, detail = "linked", "entry %s is another warrant for this person: the two are linked"
+			}
+			out = append(out, gen.Warning{Pointer: fmt.Sprintf("/documents/%d/number", i), Code: code, Detail: fmt.Sprintf(detail, o.ID)})
+		}
+	}
+	return out, nil
+}
