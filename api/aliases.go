@@ -22,6 +22,7 @@ type (
 	AlertForecaster    = backend.AlertForecaster
 	AlertGroup         = backend.AlertGroup
 	Thefts             = backend.Thefts
+	Warrant            = backend.Warrant
 	AlertNotes         = backend.AlertNotes
 	EditionNotes       = backend.EditionNotes
 	Corrections        = backend.Corrections

@@ -72,7 +72,7 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 
 // describeStop fetches the traveller of a hit, and sets them beside the entry.
 func (a evidenceAdapter) describeStop(ctx context.Context, record *watchlist.Adjudication, e *watchlist.Entry) (dossier.Stop, error) {
-	if record.Status != watchlist.VerdictConfirmed {
+	if record.Status != watchlist.VerdictConfirmed && !record.HadCustody() {
 		return dossier.NewStop(a.spellings(), record, nil, dossier.TravellerWithheld, e)
 	}
 	attachment, state, err := a.node.Attachment(ctx, record)
