@@ -63,6 +63,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	if d.Local != nil {
 		adjudications = localReader{AdjudicationReader: d.Adjudications, local: d.Local}
 	}
+	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
 	records := &access.Records{
 		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
 		Thefts: d.Thefts, Recovery: findRecovery(d),

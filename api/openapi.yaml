@@ -5377,12 +5377,15 @@ paths:
       tags: [adjudications]
       summary: Record what followed a hit
       description: |
-        For people of the second line, on a hit or a traveller to release. A hit
+        For people, on a hit or a traveller to release. A hit
         takes up to ten measures, such as an arrest and then a handover. None is ever
         removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
         that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
         `measure_not_allowed` if the entry's action does not allow it.
-      x-permission: verdicts.decide
+
+        An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+        but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+      x-permission: verdicts.give
       x-audit: write
       x-max-body: 1024
       parameters:
@@ -5424,10 +5427,11 @@ paths:
       tags: [adjudications]
       summary: The page that goes with a person who is handed over
       description: |
-        One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+        One A4 page to print, for people, on a confirmed hit on a person (else 409).
         Its digests also stand in the signed file for the court. The page says what it lacks, and if the
         entry has changed or ended since. The disclosure is audited with its recipient.
-      x-permission: verdicts.decide
+        An officer gets it for the referrals of his own post.
+      x-permission: verdicts.give
       x-audit: export
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5588,6 +5592,7 @@ paths:
 
         The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
         entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+        An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
         It ends when the record is opened again, and when a change contradicts the entry's identity.
       x-permission: verdicts.decide
       x-audit: write
@@ -6322,7 +6327,8 @@ paths:
       description: |
         Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
         administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
-        in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+        in the hour of its search. Discreet alerts and verdicts on reported documents are not counted,
+        nor are records that the reader may not see.
 
         It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
         waited for up to five seconds; `missing` names whatever could not be counted.
@@ -7911,7 +7917,10 @@ components:
         void: {type: boolean, description: 'It does not count, because the entry''s identity has changed or an opposite decision met it.'}
         given_on: {type: string, description: 'The record of the same stop and listed person on which the verdict was given, if not this one.'}
     Adjudication:
-      description: What people made of one candidate of one lead. It holds nothing of the traveller.
+      description: |
+        What people made of one candidate of one lead. It holds nothing of the traveller. Only the service that stopped the
+        traveller finds it, and those that may see the entry's identity. `cannot_clear` says why the reader could give no
+        clearance here and now, whatever the verdict.
       type: object
       additionalProperties: false
       required: [id, entry_id, revision, status, awaits, discreet, query_id, band, carried_by, searched_at, searched_by, node, opened_at, changed_at, keep_until, steps, place]
@@ -7939,6 +7948,7 @@ components:
         steps: {type: array, items: {$ref: '#/components/schemas/VerdictStep'}}
         place: {$ref: '#/components/schemas/ChangePlace'}
         clearance: {$ref: '#/components/schemas/Clearance'}
+        cannot_clear: {$ref: '#/components/schemas/Advice'}
         entry_name: {type: string, description: 'The entry''s first name as it is now, for readers who may see it.'}
         searched_by_login: {type: string, description: 'Absent for an API key, or an account that is not known here.'}
         document: {$ref: '#/components/schemas/ReferredDocument'}
@@ -8024,7 +8034,7 @@ components:
     Instruction:
       description: |
         What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-        The fields after `advice` come only with an `Adjudication`.
+        The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
       type: object
       x-go-type-skip-optional-pointer: false
       additionalProperties: false

@@ -2629,7 +2629,9 @@ type ActivityCounts struct {
 	Searches *int64 `json:"searches,omitempty"`
 }
 
-// Adjudication What people made of one candidate of one lead. It holds nothing of the traveller.
+// Adjudication What people made of one candidate of one lead. It holds nothing of the traveller. Only the service that stopped the
+// traveller finds it, and those that may see the entry's identity. `cannot_clear` says why the reader could give no
+// clearance here and now, whatever the verdict.
 type Adjudication struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -2643,10 +2645,13 @@ type Adjudication struct {
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
 
 	// Awaits Somebody has confirmed; another person must.
-	Awaits    bool           `json:"awaits"`
-	Band      CandidateBand  `json:"band"`
-	CarriedBy []EvidenceKind `json:"carried_by"`
-	ChangedAt time.Time      `json:"changed_at"`
+	Awaits bool          `json:"awaits"`
+	Band   CandidateBand `json:"band"`
+
+	// CannotClear One short instruction for whoever takes the photo or reads the document.
+	CannotClear Advice         `json:"cannot_clear,omitempty,omitzero"`
+	CarriedBy   []EvidenceKind `json:"carried_by"`
+	ChangedAt   time.Time      `json:"changed_at"`
 
 	// Clearance The traveller is remembered as another person.
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
@@ -2677,7 +2682,7 @@ type Adjudication struct {
 	Id        EntryId    `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// KeepUntil It is deleted then.
@@ -5397,7 +5402,7 @@ type IncidentInput struct {
 }
 
 // Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-// The fields after `advice` come only with an `Adjudication`.
+// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 type Instruction struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -7426,7 +7431,7 @@ type Referral struct {
 	Id       EntryId   `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Measure What was done after a hit.
@@ -8555,7 +8560,7 @@ type TravellerStop struct {
 	Id string `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction Instruction `json:"instruction"`
 
 	// Leads The records of the stop that the reader may know of.
@@ -8786,7 +8791,7 @@ type VerdictTaken struct {
 	Index    int64     `json:"index,omitempty,omitzero"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Kept The link is down, or this is an edge post: the verdict holds here, and is sent on later.
@@ -10532,6 +10537,7 @@ type ClientInterface interface {
 	//
 	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes any type of body and a specified content type.
@@ -10554,6 +10560,7 @@ type ClientInterface interface {
 	//
 	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes a body of the `application/json` content type.
@@ -10619,11 +10626,14 @@ type ClientInterface interface {
 
 	// AddFollowUpWithBody Record what followed a hit
 	//
-	// For people of the second line, on a hit or a traveller to release. A hit
+	// For people, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 	// `measure_not_allowed` if the entry's action does not allow it.
+	//
+	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+	// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -10632,11 +10642,14 @@ type ClientInterface interface {
 
 	// AddFollowUp Record what followed a hit
 	//
-	// For people of the second line, on a hit or a traveller to release. A hit
+	// For people, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 	// `measure_not_allowed` if the entry's action does not allow it.
+	//
+	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+	// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -10645,9 +10658,10 @@ type ClientInterface interface {
 
 	// GetHandover The page that goes with a person who is handed over
 	//
-	// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+	// One A4 page to print, for people, on a confirmed hit on a person (else 409).
 	// Its digests also stand in the signed file for the court. The page says what it lacks, and if the
 	// entry has changed or ended since. The disclosure is audited with its recipient.
+	// An officer gets it for the referrals of his own post.
 	//
 	// Corresponds with GET /v1/adjudications/{adjudication}/handover (the `GetHandover` operationId).
 	GetHandover(ctx context.Context, adjudication AdjudicationId, params *GetHandoverParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -13270,7 +13284,8 @@ type ClientInterface interface {
 	//
 	// Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
 	// administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
-	// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+	// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted,
+	// nor are records that the reader may not see.
 	//
 	// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 	// waited for up to five seconds; `missing` names whatever could not be counted.
@@ -13808,6 +13823,7 @@ func (c *Raw) CorrectTraveller(ctx context.Context, adjudication AdjudicationId,
 //
 // The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 // entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 // It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes any type of body and a specified content type.
@@ -13840,6 +13856,7 @@ func (c *Raw) ClearTravellerWithBody(ctx context.Context, adjudication Adjudicat
 //
 // The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 // entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 // It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes a body of the `application/json` content type.
@@ -13955,11 +13972,14 @@ func (c *Raw) ExportDossier(ctx context.Context, adjudication AdjudicationId, bo
 
 // AddFollowUpWithBody Record what followed a hit
 //
-// For people of the second line, on a hit or a traveller to release. A hit
+// For people, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 // that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 // `measure_not_allowed` if the entry's action does not allow it.
+//
+// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 //
 // Takes any type of body and a specified content type.
 //
@@ -13978,11 +13998,14 @@ func (c *Raw) AddFollowUpWithBody(ctx context.Context, adjudication Adjudication
 
 // AddFollowUp Record what followed a hit
 //
-// For people of the second line, on a hit or a traveller to release. A hit
+// For people, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 // that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 // `measure_not_allowed` if the entry's action does not allow it.
+//
+// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 //
 // Takes a body of the `application/json` content type.
 //
@@ -14001,9 +14024,10 @@ func (c *Raw) AddFollowUp(ctx context.Context, adjudication AdjudicationId, para
 
 // GetHandover The page that goes with a person who is handed over
 //
-// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+// One A4 page to print, for people, on a confirmed hit on a person (else 409).
 // Its digests also stand in the signed file for the court. The page says what it lacks, and if the
 // entry has changed or ended since. The disclosure is audited with its recipient.
+// An officer gets it for the referrals of his own post.
 //
 // Corresponds with GET /v1/adjudications/{adjudication}/handover (the `GetHandover` operationId).
 func (c *Raw) GetHandover(ctx context.Context, adjudication AdjudicationId, params *GetHandoverParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -18846,7 +18870,8 @@ func (c *Raw) AddSubjectRequestStep(ctx context.Context, pCase CaseId, params *A
 //
 // Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
 // administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
-// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted,
+// nor are records that the reader may not see.
 //
 // It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 // waited for up to five seconds; `missing` names whatever could not be counted.
@@ -28312,6 +28337,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -28334,6 +28360,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 	// entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+	// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 	// It ends when the record is opened again, and when a change contradicts the entry's identity.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -28399,11 +28426,14 @@ type ClientWithResponsesInterface interface {
 
 	// AddFollowUpWithBodyWithResponse Record what followed a hit
 	//
-	// For people of the second line, on a hit or a traveller to release. A hit
+	// For people, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 	// `measure_not_allowed` if the entry's action does not allow it.
+	//
+	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+	// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -28412,11 +28442,14 @@ type ClientWithResponsesInterface interface {
 
 	// AddFollowUpWithResponse Record what followed a hit
 	//
-	// For people of the second line, on a hit or a traveller to release. A hit
+	// For people, on a hit or a traveller to release. A hit
 	// takes up to ten measures, such as an arrest and then a handover. None is ever
 	// removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 	// that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 	// `measure_not_allowed` if the entry's action does not allow it.
+	//
+	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+	// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -28425,9 +28458,10 @@ type ClientWithResponsesInterface interface {
 
 	// GetHandoverWithResponse The page that goes with a person who is handed over
 	//
-	// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+	// One A4 page to print, for people, on a confirmed hit on a person (else 409).
 	// Its digests also stand in the signed file for the court. The page says what it lacks, and if the
 	// entry has changed or ended since. The disclosure is audited with its recipient.
+	// An officer gets it for the referrals of his own post.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -31178,7 +31212,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
 	// administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
-	// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+	// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted,
+	// nor are records that the reader may not see.
 	//
 	// It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 	// waited for up to five seconds; `missing` names whatever could not be counted.
@@ -38536,6 +38571,7 @@ func (c *ClientWithResponses) CorrectTravellerWithResponse(ctx context.Context, 
 //
 // The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 // entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 // It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -38564,6 +38600,7 @@ func (c *ClientWithResponses) ClearTravellerWithBodyWithResponse(ctx context.Con
 //
 // The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
 // entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
+// An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
 // It ends when the record is opened again, and when a change contradicts the entry's identity.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -38659,11 +38696,14 @@ func (c *ClientWithResponses) ExportDossierWithResponse(ctx context.Context, adj
 
 // AddFollowUpWithBodyWithResponse Record what followed a hit
 //
-// For people of the second line, on a hit or a traveller to release. A hit
+// For people, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 // that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 // `measure_not_allowed` if the entry's action does not allow it.
+//
+// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -38678,11 +38718,14 @@ func (c *ClientWithResponses) AddFollowUpWithBodyWithResponse(ctx context.Contex
 
 // AddFollowUpWithResponse Record what followed a hit
 //
-// For people of the second line, on a hit or a traveller to release. A hit
+// For people, on a hit or a traveller to release. A hit
 // takes up to ten measures, such as an arrest and then a handover. None is ever
 // removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
 // that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
 // `measure_not_allowed` if the entry's action does not allow it.
+//
+// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
+// but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -38697,9 +38740,10 @@ func (c *ClientWithResponses) AddFollowUpWithResponse(ctx context.Context, adjud
 
 // GetHandoverWithResponse The page that goes with a person who is handed over
 //
-// One A4 page to print, for people of the second line, on a confirmed hit on a person (else 409).
+// One A4 page to print, for people, on a confirmed hit on a person (else 409).
 // Its digests also stand in the signed file for the court. The page says what it lacks, and if the
 // entry has changed or ended since. The disclosure is audited with its recipient.
+// An officer gets it for the referrals of his own post.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -42782,7 +42826,8 @@ func (c *ClientWithResponses) AddSubjectRequestStepWithResponse(ctx context.Cont
 //
 // Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
 // administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
-// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted.
+// in the hour of its search. Discreet alerts and verdicts on reported documents are not counted,
+// nor are records that the reader may not see.
 //
 // It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
 // waited for up to five seconds; `missing` names whatever could not be counted.

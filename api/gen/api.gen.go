@@ -2630,7 +2630,9 @@ type ActivityCounts struct {
 	Searches *int64 `json:"searches,omitempty"`
 }
 
-// Adjudication What people made of one candidate of one lead. It holds nothing of the traveller.
+// Adjudication What people made of one candidate of one lead. It holds nothing of the traveller. Only the service that stopped the
+// traveller finds it, and those that may see the entry's identity. `cannot_clear` says why the reader could give no
+// clearance here and now, whatever the verdict.
 type Adjudication struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -2644,10 +2646,13 @@ type Adjudication struct {
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
 
 	// Awaits Somebody has confirmed; another person must.
-	Awaits    bool           `json:"awaits"`
-	Band      CandidateBand  `json:"band"`
-	CarriedBy []EvidenceKind `json:"carried_by"`
-	ChangedAt time.Time      `json:"changed_at"`
+	Awaits bool          `json:"awaits"`
+	Band   CandidateBand `json:"band"`
+
+	// CannotClear One short instruction for whoever takes the photo or reads the document.
+	CannotClear Advice         `json:"cannot_clear,omitempty,omitzero"`
+	CarriedBy   []EvidenceKind `json:"carried_by"`
+	ChangedAt   time.Time      `json:"changed_at"`
 
 	// Clearance The traveller is remembered as another person.
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
@@ -2678,7 +2683,7 @@ type Adjudication struct {
 	Id        EntryId    `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// KeepUntil It is deleted then.
@@ -5398,7 +5403,7 @@ type IncidentInput struct {
 }
 
 // Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-// The fields after `advice` come only with an `Adjudication`.
+// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 type Instruction struct {
 	Action Action `json:"action,omitempty,omitzero"`
 
@@ -7427,7 +7432,7 @@ type Referral struct {
 	Id       EntryId   `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Measure What was done after a hit.
@@ -8556,7 +8561,7 @@ type TravellerStop struct {
 	Id string `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction Instruction `json:"instruction"`
 
 	// Leads The records of the stop that the reader may know of.
@@ -8787,7 +8792,7 @@ type VerdictTaken struct {
 	Index    int64     `json:"index,omitempty,omitzero"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
-	// The fields after `advice` come only with an `Adjudication`.
+	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
 	Instruction *Instruction `json:"instruction,omitempty"`
 
 	// Kept The link is down, or this is an edge post: the verdict holds here, and is sent on later.

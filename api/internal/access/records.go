@@ -40,7 +40,10 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out, isDocument := wire.AdjudicationOut(a), a.Document
 	c.RecordSubject(a.EntryID(), isDocument)
 	next := lifecycle.Instruct(&a, alert)
-	next.CanClear = next.CanClear && v.GroupsOf(alert.Entry).Has(GroupsToClear) && !rs.IsEdgePost()
+	if c.Caller.Role.SecondLine() {
+		out.CannotClear = rs.explainNoClearing(c, v, alert.Entry)
+	}
+	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && out.CannotClear == gen.Advice{}
 	if rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
 		next.NoteCutOff()
 	}
@@ -136,7 +139,7 @@ func (rs *Records) FindLatest(ctx context.Context, id string) (watchlist.Adjudic
 	return rs.Find(ctx, id)
 }
 
-// Find reads a record. A discreet alert of another service is not found.
+// Find reads a record. One that HidesRecord keeps from the caller is not found.
 func (rs *Records) Find(ctx context.Context, id string) (watchlist.Adjudication, error) {
 	a, err := rs.Adjudications.Adjudication(watchlist.AdjudicationID(id))
 	if err != nil {

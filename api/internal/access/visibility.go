@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
@@ -21,6 +22,11 @@ type Filter struct {
 	Cluster     backend.ClusterInfo
 	Entries     backend.EntryReader
 	Provisional backend.Provisional
+	// Records, Reports, Accounts and EdgePosts tell what a record is about, and which service has stopped its traveller.
+	Records   backend.RecordReader
+	Reports   backend.ReportReader
+	Accounts  auth.Accounts
+	EdgePosts backend.EdgePosts
 	// Notes may be nil.
 	Notes backend.AlertNotes
 }
@@ -36,16 +42,21 @@ func (fl *Filter) Owner(c *request.Call) (watchlist.Origin, error) {
 type Visibility struct {
 	rules *sharing.Policy
 	to    sharing.Recipient
+	// officer is the caller's account, if the caller is of the first line.
+	officer string
 }
 
 // VisibilityOf returns what the caller's service may see.
 func (fl *Filter) VisibilityOf(c *request.Call) (Visibility, error) {
-	rules := fl.Services.Between()
-	if rules == nil {
-		return Visibility{}, nil
+	v := Visibility{rules: fl.Services.Between()}
+	if c.Caller.Role == watchlist.RoleOfficer {
+		v.officer = c.Caller.ID
 	}
-	to, err := fl.RecipientOf(c.Caller.Authority)
-	return Visibility{rules, to}, err
+	var err error
+	if v.rules != nil {
+		v.to, err = fl.RecipientOf(c.Caller.Authority)
+	}
+	return v, err
 }
 
 // RecipientOf returns a service of this country as the sharing rules take it. The empty name is the service that runs the cluster.
@@ -193,24 +204,6 @@ func groupOfEvidence(k watchlist.EvidenceKind) sharing.Groups {
 		return sharing.Documents
 	}
 	return sharing.Identity
-}
-
-// HidesRecord reports whether a record is about a discreet alert that the reader's service must not learn of. A minor who was
-// withheld from the first line is no such alert, because the second line of any service looks after minors.
-func (fl *Filter) HidesRecord(v Visibility, a *watchlist.Adjudication) bool {
-	if v.rules == nil || !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck {
-		return false
-	}
-	e, err := fl.FindEntry(a.EntryID())
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return fl.hidesErased(v)
-	}
-	return err != nil || v.GroupsOf(e) == 0 && !isWithheldForAge(a, e)
-}
-
-// isWithheldForAge reports whether a candidate was withheld from the first line only for being a minor.
-func isWithheldForAge(a *watchlist.Adjudication, e *watchlist.Entry) bool {
-	return a.Action != watchlist.ActionDiscreetCheck && e.Action != watchlist.ActionDiscreetCheck && e.Minor(a.Encounter.At)
 }
 
 // hidesErased reports whether the reader's service must not see what remains of an erased entry. The owner is erased with the

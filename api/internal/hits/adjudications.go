@@ -56,6 +56,9 @@ func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 		return nil, err
 	}
 	out := h.Records.Disclose(request.CallOf(ctx), v, a)
+	if h.requireClearance(request.CallOf(ctx), &a) != nil {
+		return gen.GetAdjudication200JSONResponse(out), nil
+	}
 	if out.Clearance, err = h.findClearance(&a); err != nil {
 		return nil, err
 	}

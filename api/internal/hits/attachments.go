@@ -12,6 +12,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -94,8 +95,12 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	if a == nil {
 		return out, nil
 	}
+	sharing, err := lifecycle.ListSharingTraveller(&record, h.Adjudications)
+	if err != nil {
+		return nil, err
+	}
 	traveller := a.Current()
-	out.KeepUntil, out.Traveller = wire.TimeAt(record.AttachmentUntil()), attachedTravellerOut(&traveller)
+	out.KeepUntil, out.Traveller = wire.OptionalTime(lifecycle.FindLastKeeper(sharing).AttachmentUntil()), attachedTravellerOut(&traveller)
 	if x := a.Correction; x != nil {
 		out.Original = attachedTravellerOut(&a.Traveller)
 		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)
@@ -116,6 +121,9 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	}
 	record, err := h.Records.FindLatest(ctx, req.Adjudication)
 	if err != nil {
+		return nil, err
+	}
+	if err := h.Records.RequireWholeStop(c, &record); err != nil {
 		return nil, err
 	}
 	if h.Corrections == nil {

@@ -78,11 +78,30 @@ func (h *Handler) WithdrawClearance(
 		}
 		return gen.WithdrawClearance200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, err
 	}
+	if errors.Is(err, watchlist.ErrNotFound) && h.Records.IsEdgePost() {
+		return nil, request.FailDetail("at_home", "This post has only its own records of the last 30 days: revoke other clearances at home.")
+	}
 	if err != nil {
+		return nil, err
+	}
+	if err := h.requireClearance(c, &a); err != nil {
 		return nil, err
 	}
 	out, err := h.putClearance(ctx, req.Adjudication, i, watchlist.Clearance{Adjudication: a.ID, Reason: strings.TrimSpace(in.Reason)})
 	return gen.WithdrawClearance200JSONResponse(out), err
+}
+
+// requireClearance refuses a record's clearance to a service that has not stopped the traveller and could not have given it.
+func (h *Handler) requireClearance(c *request.Call, a *watchlist.Adjudication) error {
+	v, err := h.Access.VisibilityOf(c)
+	e := h.Records.FindAlert(a).Entry
+	if err != nil || e == nil || h.Access.HasStopped(v, a) {
+		return err
+	}
+	if !v.GroupsOf(e).Has(access.GroupsToClear) {
+		return access.FailNotShared(e.Origin)
+	}
+	return nil
 }
 
 // isPartners reports whether a record was made in another country.
@@ -107,6 +126,11 @@ func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reaso
 	if c.Caller.Machine {
 		return watchlist.Adjudication{}, request.FailWithAdvice("people_only")
 	}
+	if h.Records.IsEdgePost() {
+		if err := h.Records.RequireClearingLink(c); err != nil {
+			return watchlist.Adjudication{}, err
+		}
+	}
 	a, err := h.Records.FindLatest(ctx, id)
 	if err == nil && h.Records.IsAboutDocument(&a) {
 		return a, request.FailDetail("bad_transition", access.AboutDocumentDetail)
@@ -118,6 +142,9 @@ func (h *Handler) beginClearance(ctx context.Context, c *request.Call, id, reaso
 }
 
 func (h *Handler) putClearance(ctx context.Context, id string, i request.Idempotency, x watchlist.Clearance) (gen.ClearanceWritten, error) {
+	if !h.awaitSent(ctx, x.Adjudication) {
+		return gen.ClearanceWritten{}, request.FailDetail("no_leader", "The decision has not reached the centre yet: try again in a moment.")
+	}
 	r, err := h.Propose(ctx, i, command.Clear{Clearance: x})
 	if err != nil {
 		if e := request.AsError(err); e.Code == "bad_transition" {

@@ -22,11 +22,14 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Recipient = "adjudication:"+req.Adjudication, req.Params.Recipient
 	if c.Caller.Machine {
-		return nil, request.FailDetail("people_only", "Only a person of the second line prints a handover: sign in with an account.")
+		return nil, request.FailDetail("people_only", "Only a person prints a handover: sign in with an account.")
 	}
 	h.awaitSent(ctx, watchlist.AdjudicationID(req.Adjudication)) // Otherwise the page says that the node is cut off.
 	a, alert, err := h.readRefreshed(ctx, req.Adjudication)
 	_, wasHandedOver := lifecycle.FindHandover(&a)
+	if err == nil {
+		err = h.Records.RequireOwnPost(c, &a, alert)
+	}
 	switch {
 	case err != nil:
 		return nil, err

@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -50,7 +51,11 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		post := day.ensurePost(edge.Name)
 		post.missing = append(post.missing, edge)
 	}
-	if err := h.addVerdicts(day, members, edges); err != nil {
+	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	if err := h.addVerdicts(v, day, members, edges); err != nil {
 		return nil, err
 	}
 	out.Missing = append(out.Missing, edges...)
@@ -104,7 +109,7 @@ func (h *Handler) listEdgeGaps(since time.Time) (gaps []gen.MissingActivity, _ e
 }
 
 // addVerdicts adds referrals and hits to the hour of their search. It reads only the records that changed within the day.
-func (h *Handler) addVerdicts(day *dayCounts, members map[watchlist.NodeID]string, edges []gen.MissingActivity) error {
+func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[watchlist.NodeID]string, edges []gen.MissingActivity) error {
 	// One read, because a record that changes between two pages would be missed.
 	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: day.since.UnixMilli(), Limit: math.MaxInt32,
@@ -112,7 +117,7 @@ func (h *Handler) addVerdicts(day *dayCounts, members map[watchlist.NodeID]strin
 	for i := range records {
 		a := &records[i]
 		t, counted := watchlist.TallyVerdict(a)
-		if !counted {
+		if !counted || h.Access.HidesRecord(v, a) {
 			continue
 		}
 		counts := activity{hits: t.Confirmed}

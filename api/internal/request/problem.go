@@ -97,7 +97,8 @@ var problemKinds = map[string]problemKind{
 	"measure_not_allowed": {409, "The entry does not ask for this measure", "Record one of the measures in the record's instruction.", 0},
 	"not_appointed": {
 		403, "The home cluster has not appointed this account",
-		"An administrator at home says who decides at an edge post: 'vigie cluster post account'. The home needs this release.", 0,
+		"An administrator at home says who decides at an edge post: 'vigie cluster post account'. " +
+			"That needs the link, so appoint every relief supervisor before the link fails.", 0,
 	},
 	"attachment_away": {503, "The node that holds the traveller does not answer", "Send the correction again when it is back.", 5},
 	"not_confirmed": {409, "Nobody has confirmed it", "The record is no hit, and the file holds a listed person's data. " +

@@ -25,10 +25,14 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []
 	if lead.Receipt == "" || c.Caller.Machine {
 		return nil
 	}
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
 	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{
-		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true,
+		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true, Filter: h.Access.FilterRecords(v),
 	})
 	if err != nil {
 		h.Logger.Warn("the open referrals could not be read for a lead", "error", err)

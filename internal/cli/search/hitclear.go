@@ -123,6 +123,9 @@ func (f *clearFlags) decideFirst(ctx context.Context, record string) error {
 	if left := time.Until(f.in.Until).Milliseconds(); left <= 0 || left > watchlist.MaxClearance {
 		return cli.Usagef("give --until YYYY-MM-DD, less than a year ahead")
 	}
+	if err := checkCanClear(ctx, f.env, record); err != nil {
+		return err
+	}
 	typed := len(f.in.Documents) > 0
 	if !typed {
 		if f.in.Documents, err = readReferredNumbers(ctx, f.env, record); err != nil {
@@ -139,6 +142,17 @@ func (f *clearFlags) decideFirst(ctx context.Context, record string) error {
 		f.env.Tell("Decided: not the same person. The referral's document numbers are used: %s.", strings.Join(f.in.Documents, ", "))
 	}
 	return nil
+}
+
+// checkCanClear fails if the node says that it would refuse the clearance whatever the verdict.
+func checkCanClear(ctx context.Context, env *cli.Env, record string) error {
+	a, err := cli.Answer[client.Adjudication](env.Client().GetAdjudication(ctx, record, &client.GetAdjudicationParams{}))
+	if err != nil || a.CannotClear.En == "" {
+		return err
+	}
+	language := env.Language()
+	return hint.Wrap(errors.New(language.Text("nothing was decided. %s", language.Advice(a.CannotClear))),
+		"To let the traveller go now, note the document's number and run 'vigie hit decide RECORD --verdict not_same_person'.")
 }
 
 // readReferredNumbers returns the numbers of a referred traveller's documents that a clearance can hold.

@@ -16,8 +16,9 @@ func hitFollowUpCmd(env *cli.Env) *cobra.Command {
 	measure, checked := "", false
 	cmd := &cobra.Command{
 		Use: "follow-up RECORD", Short: "Record what followed a confirmed hit",
-		Args:    cli.ExactArgs(1, "the id of a hit; 'vigie hit list --status confirmed' shows them"),
-		Long:    "For the second line. A hit may have several measures, such as an arrest and then a handover.\nNone is ever removed.",
+		Args: cli.ExactArgs(1, "the id of a hit; 'vigie hit list --status confirmed' shows them"),
+		Long: `A hit may have several measures, such as an arrest and then a handover. None is ever removed.
+An officer records them at his own post, and a release only when it is ordered.`,
 		Example: "  vigie hit follow-up SEN-0192f0c1-… --measure handed_over",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.ClearanceWritten](env.Client().AddFollowUp(cmd.Context(), args[0],

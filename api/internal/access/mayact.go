@@ -1,0 +1,116 @@
+package access
+
+import (
+	"errors"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+var (
+	otherServiceAdvice = gen.Advice{
+		Fr: "Ce voyageur est aussi retenu pour une fiche que vous ne pouvez pas lire. Appelez la deuxième ligne du service qui l'a contrôlé.",
+		En: "The traveller is also kept on an alert that you may not read. Call the second line of the service that stopped him.",
+		Pt: "O viajante também está retido por um registo que não pode ler. Ligue à segunda linha do serviço que o controlou.",
+	}
+	clearingCutOffAdvice = gen.Advice{
+		Fr: "Sans liaison avec le centre, on ne peut ni mémoriser ni oublier un voyageur écarté. Recommencez au retour de la liaison.",
+		En: "Without a link to the centre, no clearance can be given or revoked. Do that when the link is back.",
+		Pt: "Sem ligação ao centro, não se pode memorizar nem esquecer um viajante excluído. Repita quando a ligação voltar.",
+	}
+	clearingAtHomeAdvice = gen.Advice{
+		Fr: "Le centre a une version plus ancienne : lui seul peut mémoriser ou oublier un voyageur écarté. Demandez-le à sa deuxième ligne.",
+		En: "The centre runs an older release, so clearances are given and revoked only there. Ask its second line.",
+		Pt: "O centro tem uma versão mais antiga: só ele pode memorizar ou esquecer um viajante excluído. Peça à sua segunda linha.",
+	}
+)
+
+// RequireWholeStop refuses an act that holds for the whole stop, unless the caller may read every record that keeps the traveller.
+func (rs *Records) RequireWholeStop(c *request.Call, a *watchlist.Adjudication) error {
+	return rs.requireSiblings(c, a, func(other *watchlist.Adjudication) bool {
+		rs.Refresh(other)
+		return lifecycle.KeepsTraveller(other)
+	})
+}
+
+// RequireVerdict refuses a verdict on a record that the caller may not read. A verdict counts for all warrants of the listed person,
+// so the caller must be allowed to read their records too. The record need not exist yet.
+func (rs *Records) RequireVerdict(c *request.Call, v Visibility, id watchlist.AdjudicationID, e *watchlist.Encounter) error {
+	a, err := rs.Adjudications.Adjudication(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		a = watchlist.Adjudication{Encounter: *e}
+	} else if err != nil {
+		return err
+	}
+	if rs.Access.HidesRecord(v, &a) {
+		return watchlist.ErrNotFound
+	}
+	return rs.requireSiblings(c, &a, func(other *watchlist.Adjudication) bool {
+		own, linked := rs.FindAlert(&a).Entry, rs.FindAlert(other).Entry
+		return own != nil && linked != nil && own.PersonID() == linked.PersonID() && !rs.Access.HasStopped(v, other)
+	})
+}
+
+// requireSiblings refuses an act if it concerns another referred record of the stop that the caller may not read.
+func (rs *Records) requireSiblings(c *request.Call, a *watchlist.Adjudication, concerns func(*watchlist.Adjudication) bool) error {
+	v, err := rs.Access.VisibilityOf(c)
+	if err != nil {
+		return err
+	}
+	for _, id := range a.Siblings {
+		other, err := rs.Adjudications.Adjudication(id)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return err
+		}
+		isReferred := len(other.Steps) > 0 && other.Action != watchlist.ActionDiscreetCheck
+		if isReferred && rs.Access.HidesRecord(v, &other) && concerns(&other) {
+			return &request.Error{Code: "not_shared", Detail: otherServiceAdvice.En, Advice: otherServiceAdvice}
+		}
+	}
+	return nil
+}
+
+// IsFirstLine reports whether the caller acts as an officer, as an edge post's supervisor does until the home appoints him.
+func (rs *Records) IsFirstLine(c *request.Call) bool {
+	return !c.Caller.Role.SecondLine() || rs.RequireAppointed(c) != nil
+}
+
+// RequireOwnPost lets an officer act only on a refreshed record that the desk of his own post is shown.
+func (rs *Records) RequireOwnPost(c *request.Call, a *watchlist.Adjudication, alert lifecycle.Alert) error {
+	if c.Caller.Role.SecondLine() {
+		return nil
+	}
+	desk := watchlist.ReferralQuery{By: c.Caller.ID, Post: rs.ColleaguesPost(c), IsPerson: !c.Caller.Machine}
+	hasMoved := desk.Post != "" && a.Encounter.Post != "" && !watchlist.SameOffice(desk.Post, a.Encounter.Post)
+	isDiscreetNow := alert.Entry != nil && alert.Entry.Action == watchlist.ActionDiscreetCheck
+	isOld := rs.Now().UnixMilli() >= a.ChangedAt+watchlist.WatchHit
+	if hasMoved || isDiscreetNow || isOld || !lifecycle.ConcernsDesk(a, &desk, rs.IsEdgePost()) {
+		return watchlist.ErrNotFound
+	}
+	return nil
+}
+
+// RequireClearingLink refuses a clearance, or its revocation, that could not reach the cluster from here.
+func (rs *Records) RequireClearingLink(c *request.Call) error {
+	switch {
+	case !rs.Consistency.Stamp().Connected:
+		return &request.Error{Code: "no_leader", Detail: clearingCutOffAdvice.En, Advice: clearingCutOffAdvice}
+	case rs.IsEdgePost():
+		return &request.Error{Code: "at_home", Detail: clearingAtHomeAdvice.En, Advice: clearingAtHomeAdvice}
+	}
+	return rs.RequireAppointed(c)
+}
+
+// explainNoClearing returns why the caller could clear nobody of an entry here and now, whatever the verdict, or the zero value.
+func (rs *Records) explainNoClearing(c *request.Call, v Visibility, e *watchlist.Entry) gen.Advice {
+	err := rs.RequireClearingLink(c)
+	if err == nil && e != nil && !v.GroupsOf(e).Has(GroupsToClear) {
+		err = FailNotShared(e.Origin)
+	}
+	if err == nil {
+		return gen.Advice{}
+	}
+	return request.AsError(err).Advice
+}
