@@ -59,7 +59,15 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 }
 
 // listOtherWarrants returns the other alerts of a record's stop, except discreet ones and those that are about somebody else.
+// It fails if the page would lack one that keeps the traveller.
 func (h *Handler) listOtherWarrants(c *request.Call, a *watchlist.Adjudication) (warrants []backend.Warrant, _ error) {
+	if err := h.Records.RequireWholeStop(c, a); err != nil {
+		return nil, err
+	}
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
 	places := map[watchlist.EntryID]int{}
 	for _, id := range a.Siblings {
 		other, err := h.Adjudications.Adjudication(id)
@@ -69,7 +77,7 @@ func (h *Handler) listOtherWarrants(c *request.Call, a *watchlist.Adjudication) 
 			return nil, err
 		}
 		alert := h.Records.Refresh(&other)
-		if other.EntryID() == a.EntryID() || !lifecycle.IsWarrantOfStop(&other) {
+		if other.EntryID() == a.EntryID() || !lifecycle.IsWarrantOfStop(&other) || h.Access.HidesRecord(v, &other) {
 			continue
 		}
 		lifecycle.NoteLastEnding(&other, alert, h.Now().UnixMilli())

@@ -33,6 +33,11 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 		if req.Params.EntryId != "" && req.Params.EntryId != string(hit.Entry) {
 			return true
 		}
+		if !v.SeesAll() {
+			if a, err := h.Adjudications.Adjudication(hit.ID); err == nil && h.Access.HidesRecord(v, &a) {
+				return true
+			}
+		}
 		return h.Access.HidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != "" || req.Params.Waiting && hit.AnsweredAt > 0
 	})
 	slices.SortStableFunc(all, func(a, b watchlist.HitReport) int {
