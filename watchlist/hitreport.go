@@ -50,6 +50,18 @@ type HitReport struct {
 	// ClearedAt is when the clearance was given, which tells it from a later one. An acknowledgment that repeats ClearedAt and
 	// ClearedUntil revokes that clearance.
 	ClearedAt int64 `json:"cleared_at,omitempty" cbor:"18,keyasint,omitempty"`
+	// Stop is zero in the report of a partner before feature level 11.
+	Stop ReportedStop `json:"stop,omitzero" cbor:"19,keyasint,omitzero"`
+}
+
+// ReportedStop is what the owner of an entry learns of a stop in another country.
+type ReportedStop struct {
+	Ticket string `json:"ticket" cbor:"1,keyasint"`
+	// Since is when the traveller was stopped, in Unix milliseconds.
+	Since int64 `json:"since" cbor:"2,keyasint"`
+	// CallsOwner tells that the post waits for the owner's word, and HadCustody that an arrest was made at some time.
+	CallsOwner bool `json:"calls_owner,omitempty" cbor:"3,keyasint,omitempty"`
+	HadCustody bool `json:"had_custody,omitempty" cbor:"4,keyasint,omitempty"`
 }
 
 // HasSameClearance reports whether two reports name the same clearance, or both name none.
@@ -98,6 +110,10 @@ func (h *HitReport) Validate() ValidationError {
 	if min(h.ClearedAt, h.ClearedUntil) < 0 || max(h.ClearedAt, h.ClearedUntil) > maxReportedTime {
 		k.add("/cleared_until", "out_of_range", "a time between the years 1970 and 9999")
 	}
+	if h.Stop.Since < 0 || h.Stop.Since > maxReportedTime {
+		k.add("/stop/since", "out_of_range", "a time between the years 1970 and 9999")
+	}
+	k.text("/stop/ticket", h.Stop.Ticket, MaxShort, false)
 	k.text("/post", h.Post, MaxShort, false)
 	k.text("/officer", h.Officer, MaxShort, true)
 	if h.At <= 0 {

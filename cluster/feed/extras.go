@@ -15,7 +15,7 @@ const (
 	BodiesV3 uint8 = 3
 	// BodiesV4 adds ExtraOutcome, and the kinds of endings in revocation sets.
 	BodiesV4 uint8 = 4
-	// BodiesV5 adds ExtraPerson.
+	// BodiesV5 adds ExtraPerson and ExtraStop.
 	BodiesV5 uint8 = 5
 )
 
@@ -35,6 +35,8 @@ const (
 	ExtraOutcome
 	// ExtraPerson is the link between the warrants of one person.
 	ExtraPerson
+	// ExtraStop is the stop in a hit report.
+	ExtraStop
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -43,7 +45,7 @@ func ExtrasFor(id ID, version uint8) Extras {
 	case version < BodiesV2:
 		return 0
 	case version >= BodiesV5:
-		return ExtrasFor(id, BodiesV4) | ExtraPerson
+		return ExtrasFor(id, BodiesV4) | ExtraPerson | ExtraStop
 	case version == BodiesV4:
 		return ExtrasFor(id, BodiesV3) | ExtraOutcome
 	case version == BodiesV3:
@@ -106,15 +108,22 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 
 // ExtrasOfHit returns the extras that a hit report has.
 func ExtrasOfHit(h *watchlist.HitReport) Extras {
-	if h.HasSameOutcome(&watchlist.HitReport{}) {
-		return 0
+	var x Extras
+	if !h.HasSameOutcome(&watchlist.HitReport{}) {
+		x |= ExtraOutcome
 	}
-	return ExtraOutcome
+	if h.Stop != (watchlist.ReportedStop{}) {
+		x |= ExtraStop
+	}
+	return x
 }
 
 // LimitHit returns a copy of a hit report without the extras that are not in x.
 func (x Extras) LimitHit(h *watchlist.HitReport) *watchlist.HitReport {
 	out := *h
+	if !x.Has(ExtraStop) {
+		out.Stop = watchlist.ReportedStop{}
+	}
 	if !x.Has(ExtraOutcome) {
 		out.Measure, out.ClearedAt, out.ClearedUntil = "", 0, 0
 	}

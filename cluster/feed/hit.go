@@ -23,11 +23,12 @@ type hitBody struct {
 	Measure      watchlist.Measure        `cbor:"7,keyasint,omitempty"`
 	ClearedAt    int64                    `cbor:"8,keyasint,omitempty"`
 	ClearedUntil int64                    `cbor:"9,keyasint,omitempty"`
+	Stop         watchlist.ReportedStop   `cbor:"10,keyasint,omitzero"`
 }
 
 // HitBodies gives the bodies of a report: its core.
 func HitBodies(h *watchlist.HitReport) (Bodies, error) {
-	core := hitBody{h.Entry, h.Verdict, h.Post, h.At, h.Officer, h.Acknowledges, h.Measure, h.ClearedAt, h.ClearedUntil}
+	core := hitBody{h.Entry, h.Verdict, h.Post, h.At, h.Officer, h.Acknowledges, h.Measure, h.ClearedAt, h.ClearedUntil, h.Stop}
 	return encodeBodies([6]any{core, nil, nil, nil, nil, nil})
 }
 
@@ -79,7 +80,7 @@ func Hit(l Leaf, b Bodies) (*watchlist.HitReport, error) {
 	h := &watchlist.HitReport{
 		ID: watchlist.AdjudicationID(l.Record), Revision: l.Revision, Entry: x.Entry, Verdict: x.Verdict, Post: x.Post, At: x.At, Officer: x.Officer,
 		Acknowledges: x.Acknowledges, CreatedAt: l.Time, KeepUntil: l.Expires,
-		Measure: x.Measure, ClearedAt: x.ClearedAt, ClearedUntil: x.ClearedUntil,
+		Measure: x.Measure, ClearedAt: x.ClearedAt, ClearedUntil: x.ClearedUntil, Stop: x.Stop,
 	}
 	if len(h.Validate()) > 0 {
 		return nil, errors.New("a report that its origin could not have written")

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -43,16 +44,17 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	if err := s.addOutcome(&h, a); err != nil {
 		return err
 	}
+	isSameOutcome := old.HasSameOutcome(&h) && old.Entry == h.Entry
 	switch {
 	case !found || old.Verdict != h.Verdict:
 		return s.putHit(h)
-	case old.HasSameOutcome(&h) && old.Entry == h.Entry:
+	case isSameOutcome && old.Stop == h.Stop:
 		return nil
-	case s.readsOutcomes(to):
+	case s.readsBodies(to, feed.BodiesV5), !isSameOutcome && s.readsBodies(to, feed.BodiesV4):
 		return s.putHit(h)
 	}
 	// An older owner would be asked to acknowledge the same words again. It gets the outcome after its upgrade.
-	old.Measure, old.ClearedAt, old.ClearedUntil = h.Measure, h.ClearedAt, h.ClearedUntil
+	old.Measure, old.ClearedAt, old.ClearedUntil, old.Stop = h.Measure, h.ClearedAt, h.ClearedUntil, h.Stop
 	old.KeepUntil = max(old.KeepUntil, h.ClearedUntil)
 	return s.putHit(old)
 }
@@ -89,7 +91,7 @@ func (s *step) acknowledge(c command.Acknowledge) (command.Result, error) {
 	switch {
 	case !found || id.Origin() == own, c.RevokesClearance && h.ClearedUntil == 0:
 		return refused(command.NotFound)
-	case c.RevokesClearance && !s.readsOutcomes(id.Origin()):
+	case c.RevokesClearance && !s.readsBodies(id.Origin(), feed.BodiesV4):
 		return invalid("/adjudication", "not_allowed",
 			"the feed to this partner carries no revocation: call the partner, or set version 4 with 'vigie partner body-version'")
 	case h.AnsweredAt > 0 && !c.RevokesClearance:
@@ -140,7 +142,12 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			return err
 		} else if found && old.Revision == h.Revision && old.Verdict == h.Verdict && old.At == h.At && old.Officer == h.Officer &&
 			old.HasSameOutcome(h) {
-			return nil // seen again; after a loss the partner may say something else at the same revision
+			// Seen again. After a loss the partner may say something else at the same revision, and after an upgrade it adds the stop.
+			if old.Stop == h.Stop {
+				return nil
+			}
+			old.Stop = h.Stop
+			return s.tx.PutHitReport(old)
 		}
 		h.To, h.CreatedAt = own, s.now
 		if s.reader >= placedReportsReader {

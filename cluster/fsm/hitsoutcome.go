@@ -3,14 +3,14 @@ package fsm
 import (
 	"slices"
 
-	"vigie/cluster/feed"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
-// readsOutcomes reports whether the feed to a partner carries measures, clearances and their revocations.
-func (s *step) readsOutcomes(partner watchlist.Country) bool {
-	return slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return !f.Ended && f.Country == partner && f.BodyVersion() >= feed.BodiesV4 })
+// readsBodies reports whether the feed to a partner carries what a version of the bodies adds.
+func (s *step) readsBodies(partner watchlist.Country, version uint8) bool {
+	return slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return !f.Ended && f.Country == partner && f.BodyVersion() >= version })
 }
 
 // addOutcome adds a record's last measure and its clearance to its report. The report's time and officer are those of the last act.
@@ -28,6 +28,12 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 		if last := a.FollowUps[n-1]; lifecycle.IsCustody(last.Measure) || last.At >= a.DecidedAt {
 			h.Measure = last.Measure
 			noteAct(last.At, last.By)
+		}
+	}
+	if s.reader >= command.StopsReader {
+		h.Measure = lifecycle.FindOwnersMeasure(a, h.Measure)
+		h.Stop = watchlist.ReportedStop{
+			Ticket: a.Ticket(), Since: a.ReferredAt(), CallsOwner: lifecycle.CallsOwner(a), HadCustody: a.HadCustody(),
 		}
 	}
 	c, found, err := optional(s.tx.Clearance(a.EntryID(), a.ID))

@@ -38,9 +38,10 @@ func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	case !lifecycle.IsNoHit(h.Verdict), lifecycle.IsNoHit(old.Verdict):
 		return nil
 	}
-	// After an outage only the last report arrives, and its release is then the only trace of an arrest.
-	hadCustody := lifecycle.IsCustody(old.Measure) || h.Measure != ""
-	note := lifecycle.RuledOut{Entry: h.Entry, Record: h.ID, Post: h.Post, HadCustody: hadCustody}
+	// After an outage only the last report arrives. From an older partner, its release is then the only trace of an arrest.
+	hasTrace := h.Stop.Ticket == "" && h.Measure != ""
+	hadCustody := h.Stop.HadCustody || lifecycle.IsCustody(old.Measure) || hasTrace
+	note := lifecycle.RuledOut{Entry: h.Entry, Record: h.ID, Post: h.Post, Ticket: h.Stop.Ticket, HadCustody: hadCustody}
 	return s.putRuledOut(note, hadCustody || old.Verdict == watchlist.VerdictConfirmed)
 }
 

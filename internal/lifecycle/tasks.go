@@ -26,7 +26,13 @@ type RuledOut struct {
 
 // IsRuledOut reports whether a person has closed a referral without a hit. A lead that its officer dismissed at once stopped nobody.
 func IsRuledOut(a *watchlist.Adjudication) bool {
-	if a.Document || len(a.Steps) < 2 || !IsNoHit(a.Status) {
+	isReleased := a.LastMeasure() == watchlist.MeasureReleased || a.Stop.Measure == watchlist.MeasureReleased
+	switch {
+	case a.Document, !IsNoHit(a.Status):
+		return false
+	case isReleased && a.Status == watchlist.VerdictInconclusive && a.EndKind == watchlist.EndExecuted:
+		return true
+	case len(a.Steps) < 2:
 		return false
 	}
 	return slices.ContainsFunc(a.Steps[a.Round:], func(s watchlist.VerdictStep) bool { return s.Verdict == a.Status && !s.Late && !s.Void })
@@ -63,22 +69,33 @@ func DeriveRelistedID(ended watchlist.EntryID) watchlist.EntryID {
 	return watchlist.NewEntryID(ended.Origin(), uuid.NewSHA1(uuid.Nil, []byte("vigie/relisted/1\n"+ended)).String())
 }
 
-// ListsAgain reports whether a new entry asks for the same action on the person of an ended one.
+// ListsAgain reports whether a new entry has the person and the case of an ended one. Another warrant does not take its place.
 func ListsAgain(e, ended *watchlist.Entry) bool {
 	sharesDocument := slices.ContainsFunc(e.Documents, func(d watchlist.Document) bool { return slices.ContainsFunc(ended.Documents, d.Same) })
 	sharesName := len(ended.Names) > 0 && keepsAll(e.Names, ended.Names[:1], keepsName)
-	sharesFacts := keepsAll(e.Births, ended.Births, keepsBirth) && e.CaseReference == ended.CaseReference
-	isSamePerson := e.PersonID() == ended.PersonID() || sharesDocument || (sharesName && sharesFacts)
-	return isSamePerson && e.Action == ended.Action && !e.DistinctFrom(ended)
+	sharesBirth := keepsAll(e.Births, ended.Births, keepsBirth)
+	isSamePerson := e.PersonID() == ended.PersonID() || sharesDocument || (sharesName && sharesBirth)
+	return isSamePerson && e.HasSameCase(ended) && !e.DistinctFrom(ended)
+}
+
+// FindOwnersMeasure returns where the owner is told that a record's traveller is. own is the record's last measure. One on another
+// record of the stop counts too, unless this record is about somebody else.
+func FindOwnersMeasure(a *watchlist.Adjudication, own watchlist.Measure) watchlist.Measure {
+	if a.Stop.ID == "" || (IsNoHit(a.Status) && !a.HadCustody()) {
+		return own
+	}
+	return a.Stop.Measure
 }
 
 // CallsOwner reports whether the traveller of a refreshed record waits for the owner's word.
 func CallsOwner(a *watchlist.Adjudication) bool { return StateOf(a) == Unsettled && KeepsTraveller(a) }
 
-// ReportCallsOwner reports whether the traveller whom a partner keeps waits for the owner's word. A report carries no order, so this
-// goes by the alert, and by the arrests that stand on it.
+// ReportCallsOwner reports whether the traveller whom a partner keeps waits for the owner's word. An older partner does not
+// say so: then this goes by the alert, and by the arrests that stand on it.
 func ReportCallsOwner(r *watchlist.HitReport, alert Alert, arrests []watchlist.Arrest) bool {
 	switch {
+	case r.Stop.Ticket != "":
+		return r.Stop.CallsOwner
 	case r.Measure == watchlist.MeasureHandedOver, IsNoHit(r.Verdict), freesEverybody(alert.End.Kind):
 		return false
 	case alert.Ended == "":

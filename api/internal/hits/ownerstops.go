@@ -194,12 +194,14 @@ func (h *Overview) describeReport(
 	alert := h.findAlert(r.Entry)
 	stop = newOwnerStop(watchlist.Arrest{Record: r.ID, Post: r.Post, Measure: r.Measure, At: r.At}, alert)
 	stop.Held, stop.CallsOwner = isHeld, lifecycle.ReportCallsOwner(r, alert, arrests[alert.ID])
+	stop.Ticket, stop.Since = r.Stop.Ticket, wire.TimeAt(cmp.Or(r.Stop.Since, r.At))
 	stop.Task = inCustody && r.Verdict == watchlist.VerdictConfirmed && stop.awaitsOwner(now)
-	if inCustody {
+	if inCustody || r.Stop.CallsOwner {
 		return stop, true
 	}
 	mayHold := alert.Entry == nil || alert.Entry.Action.NeedsTwo()
-	return stop, mayHold && (alert.Ended == "" || stop.CallsOwner)
+	isFreed := alert.End.Kind == watchlist.EndLifted || alert.End.Kind == watchlist.EndMistaken
+	return stop, mayHold && !isFreed
 }
 
 // describeRecord refreshes a record and returns its stop. ok is false if it keeps nobody.
@@ -212,6 +214,7 @@ func (h *Overview) describeRecord(a *watchlist.Adjudication, now int64) (stop ow
 	if !lifecycle.IsCustody(last.Measure) {
 		last.At = a.ChangedAt
 	}
+	last.Measure = lifecycle.FindOwnersMeasure(a, last.Measure)
 	stop = newOwnerStop(last, alert)
 	stop.Ticket, stop.Since = a.Ticket(), wire.TimeAt(a.ReferredAt())
 	stop.Held, stop.CallsOwner = stop.Held || lifecycle.IsHeld(a), lifecycle.CallsOwner(a)
