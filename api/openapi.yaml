@@ -1974,7 +1974,7 @@ paths:
       tags: [entries]
       summary: Withdraw an entry, or correct its ending
       description: |
-        The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+        The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
         since a withdrawal must not fail because somebody corrected a spelling.
 
         Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -8101,8 +8101,8 @@ components:
         measure: {$ref: '#/components/schemas/Measure'}
         task: {type: boolean, description: 'The owner must act on this arrest: end the entry, or keep it by a later review date.'}
         calls_owner: {type: boolean, description: 'The post must call the owner, who says whether the traveller is to be kept.'}
-        ticket: {type: string, description: 'The number of the stop. A partner reports none.'}
-        since: {type: string, format: date-time, description: 'When the traveller was stopped or, at a partner, last decided on.'}
+        ticket: {type: string, description: 'The number of the stop. A partner on an older release reports none.'}
+        since: {type: string, format: date-time, description: 'When the traveller was stopped or, without a `ticket`, last decided on.'}
         erased: {type: boolean, description: 'The entry is no longer stored.'}
     StopList:
       type: object

@@ -8287,13 +8287,13 @@ type Stop struct {
 	Partner Country `json:"partner,omitempty,omitzero"`
 	Post    string  `json:"post,omitempty,omitzero"`
 
-	// Since When the traveller was stopped or, at a partner, last decided on.
+	// Since When the traveller was stopped or, without a `ticket`, last decided on.
 	Since time.Time `json:"since,omitempty,omitzero"`
 
 	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
 	Task bool `json:"task"`
 
-	// Ticket The number of the stop. A partner reports none.
+	// Ticket The number of the stop. A partner on an older release reports none.
 	Ticket string `json:"ticket,omitempty,omitzero"`
 }
 
@@ -11847,7 +11847,7 @@ type ClientInterface interface {
 
 	// WithdrawEntryWithBody Withdraw an entry, or correct its ending
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -11863,7 +11863,7 @@ type ClientInterface interface {
 
 	// WithdrawEntry Withdraw an entry, or correct its ending
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -16183,7 +16183,7 @@ func (c *Raw) RelistEntry(ctx context.Context, entry EntryId, params *RelistEntr
 
 // WithdrawEntryWithBody Withdraw an entry, or correct its ending
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -16209,7 +16209,7 @@ func (c *Raw) WithdrawEntryWithBody(ctx context.Context, entry EntryId, params *
 
 // WithdrawEntry Withdraw an entry, or correct its ending
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -29697,7 +29697,7 @@ type ClientWithResponsesInterface interface {
 
 	// WithdrawEntryWithBodyWithResponse Withdraw an entry, or correct its ending
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -29713,7 +29713,7 @@ type ClientWithResponsesInterface interface {
 
 	// WithdrawEntryWithResponse Withdraw an entry, or correct its ending
 	//
-	// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+	// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 	// since a withdrawal must not fail because somebody corrected a spelling.
 	//
 	// Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -40561,7 +40561,7 @@ func (c *ClientWithResponses) RelistEntryWithResponse(ctx context.Context, entry
 
 // WithdrawEntryWithBodyWithResponse Withdraw an entry, or correct its ending
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
@@ -40583,7 +40583,7 @@ func (c *ClientWithResponses) WithdrawEntryWithBodyWithResponse(ctx context.Cont
 
 // WithdrawEntryWithResponse Withdraw an entry, or correct its ending
 //
-// The entry stops matching at once on every node that has applied the change. Withdrawal is final. `If-Match` is optional here,
+// The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
 // since a withdrawal must not fail because somebody corrected a spelling.
 //
 // Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to

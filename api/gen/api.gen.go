@@ -8288,13 +8288,13 @@ type Stop struct {
 	Partner Country `json:"partner,omitempty,omitzero"`
 	Post    string  `json:"post,omitempty,omitzero"`
 
-	// Since When the traveller was stopped or, at a partner, last decided on.
+	// Since When the traveller was stopped or, without a `ticket`, last decided on.
 	Since time.Time `json:"since,omitempty,omitzero"`
 
 	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
 	Task bool `json:"task"`
 
-	// Ticket The number of the stop. A partner reports none.
+	// Ticket The number of the stop. A partner on an older release reports none.
 	Ticket string `json:"ticket,omitempty,omitzero"`
 }
 
