@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"slices"
+
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -91,10 +93,14 @@ func (s *step) moveParts(e *watchlist.Entry, into watchlist.EntryID) error {
 		return err
 	}
 	if len(parts) == 0 {
+		reference, err := s.findImportedCase(e)
+		if err != nil {
+			return err
+		}
 		creation, _ := e.Created()
 		parts = []watchlist.MergedPart{{Batch: creation.Batch, Entry: watchlist.Entry{
 			ID: e.ID, Names: e.Names, Births: e.Births, Parents: e.Parents, Documents: e.Documents,
-			CaseReference: e.CaseReference, Source: e.Source,
+			CaseReference: reference, Source: e.Source,
 		}}}
 	}
 	for _, part := range parts {
@@ -104,4 +110,19 @@ func (s *step) moveParts(e *watchlist.Entry, into watchlist.EntryID) error {
 		}
 	}
 	return nil
+}
+
+// findImportedCase returns the case that the last import gave an entry. Its row still has that one if the entry was corrected by hand.
+func (s *step) findImportedCase(e *watchlist.Entry) (string, error) {
+	if !s.hasWarrants() {
+		return e.CaseReference, nil
+	}
+	history, err := s.tx.EntryChanges(e.ID)
+	for _, change := range slices.Backward(history) {
+		if change.Batch != "" || change.Before == nil {
+			break
+		}
+		e = change.Before
+	}
+	return e.CaseReference, err
 }

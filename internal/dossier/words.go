@@ -128,7 +128,8 @@ var words = map[string]string{
 	"category": "catégorie", "facts": "faits", "assessments": "appréciations", "legal_basis": "base légale",
 	"offence": "infraction", "case_reference": "affaire", "issued": "date d'émission", "review_by": "date de révision",
 	"expires_at": "date de fin", "releasable_to": "pays destinataires", "caveats": "restrictions d'usage",
-	"specimen": "spécimen", "distinct_from": "homonymes distingués", "calibration": "étalonnage",
+	"same_person_as": "lien entre mandats",
+	"specimen":       "spécimen", "distinct_from": "homonymes distingués", "calibration": "étalonnage",
 }
 
 // modelWords maps the keys of a search's versions to French.

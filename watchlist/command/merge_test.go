@@ -5,7 +5,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// lifecycleSamples adds the commands and fields that need command.LifecycleReader.
+// lifecycleSamples adds the commands and fields that need command.LifecycleReader or a later level.
 func lifecycleSamples(bodies map[string]command.Body) {
 	bodies["entry_merge"] = command.EntryMerge{Duplicate: "SEN-x", Into: "SEN-y", Reason: "r"}
 	bodies["source_put"] = command.SourcePut{Name: "l", Batch: "b", Settings: []byte(`{"all":true}`)}
@@ -13,6 +13,7 @@ func lifecycleSamples(bodies map[string]command.Body) {
 	bodies["entry_put_ended"] = command.EntryPut{
 		Op: command.OpWithdraw, Entry: watchlist.Entry{ID: "SEN-x", End: watchlist.AlertEnd{Kind: watchlist.EndMerged, Into: "SEN-y"}},
 	}
+	bodies["entry_put_linked"] = command.EntryPut{Op: command.OpCreate, Entry: watchlist.Entry{ID: "SEN-x", Person: "SEN-y"}}
 	bodies["follow_up_add_agreed"] = command.FollowUpAdd{OwnerAgreed: true}
 	bodies["acknowledge_revokes"] = command.Acknowledge{RevokesClearance: true}
 	bodies["feed_bodies_ends"] = command.FeedBodies{Version: 4}

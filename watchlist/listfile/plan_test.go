@@ -66,6 +66,7 @@ func TestDoubtHoldsARow(t *testing.T) {
 		{makeTable("Dossier") + "XOL (victime);Awa;1999;1\nXUL (décédé);Ali;1970;1\n", "rejected held:remark"},
 		{makeTable("Statut", "recherché") + "XALA;Omar;14/05/1980;arrêté\n", "held:contradicted rejected"},
 		{makeTable("Dossier", "1") + "XALA;Omar;14/05/1980;1\nXALA;Omar;14/05/1980;2\n", "add unchanged add"},
+		{"ID;Nom;Prénom;Né le;Dossier\n7;XALA;Omar;14/05/1980;D-1\n7;XALA;Omar;14/05/1980;D-2\n", "add add"},
 		{makeTable("Motif", "trafic") + "XALA;Omar;14/05/1980;faux\n", "add held:namesake"},
 	} {
 		file, want := c[0], c[1]

@@ -122,6 +122,9 @@ func (r *Row) joinSamePerson(earlier []*Row) bool {
 		isSameBirth := hasBirths && r.Births[0].From == first.Births[0].From
 		isOtherBirth := hasBirths && !isSameBirth
 		isSameName := joinWords(r.Names[0].Full) == joinWords(first.Names[0].Full)
+		if isSameName && !t.isPublished && r.hasOtherCase(first) {
+			continue // Each warrant is an entry of its own.
+		}
 		if column.assigned || isSameName && (t.isPublished || !isOtherBirth) || t.trustsIDs && !isOtherBirth {
 			first.absorb(r)
 			return true
@@ -131,6 +134,12 @@ func (r *Row) joinSamePerson(earlier []*Row) bool {
 		}
 	}
 	return false
+}
+
+// hasOtherCase reports whether two rows state case references, and not the same.
+func (r *Row) hasOtherCase(other *Row) bool {
+	own, others := r.Texts(CaseReference), other.Texts(CaseReference)
+	return len(own) > 0 && len(others) > 0 && !slices.Equal(own, others)
 }
 
 // absorb adds what a further row says of the person.

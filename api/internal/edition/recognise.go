@@ -81,6 +81,13 @@ func Recognise(
 		shared[e.entry.ID] = true
 	}
 	mergedRows := countMergedRows(lines)
+	isRenumbered := slices.ContainsFunc(members, func(e *person) bool {
+		return !isSingle(e) && e.partner.ownCase && !shareCase(e.partner, e)
+	})
+	namesakes := map[string][]*person{}
+	for _, e := range filter(live, func(e *person) bool { return isSingle(e) && !listed[e.entry.ID] }) {
+		namesakes[e.name+"|"+e.birth] = append(namesakes[e.name+"|"+e.birth], e)
+	}
 	for _, l := range lines {
 		// A rejected line is not written, but its entry counts for the size of the list.
 		if l.line.State != listfile.LineWanted && l.line.State != listfile.LineRejected {
@@ -95,8 +102,15 @@ func Recognise(
 				m.MergedRows = mergedRows[l]
 			}
 		}
+		if e := findWarrant(l, namesakes); e != nil {
+			m.Entry, m.Revision = string(e.entry.ID), int64(e.entry.Revision)
+			m.Relation = relate(l, e, name, false, isExcerpt)
+			if m.Relation == "edition" {
+				m.Relation = "listed" // The line does not tell which of the warrants it is.
+			}
+		}
 		if m.Relation != "edition" && m.Relation != "listed" {
-			m = matchTakenOff(m, l, takenOff)
+			m = matchTakenOff(m, l, takenOff, isRenumbered)
 		}
 		if m.Relation != "" {
 			matches = append(matches, m)
@@ -135,6 +149,21 @@ func pairSurely(lines, live, merged []*person, source watchlist.Source, takenOff
 	return open
 }
 
+// findWarrant returns an entry of the person of a line that has stayed single because it fits several, or nil.
+func findWarrant(l *person, namesakes map[string][]*person) *person {
+	if !isSingle(l) || l.name == "" {
+		return nil
+	}
+	entries := namesakes[l.name+"|"+l.birth]
+	for _, e := range entries[:min(len(entries), maxPerKey)] {
+		isAlike := l.hasBirthday() && !differInPapers(l, e) && !differInParents(l, e)
+		if isAlike || shareDocument(l, e) {
+			return e
+		}
+	}
+	return nil
+}
+
 // markTakenOff returns the withdrawn entry that a line may be about, or "", and makes it the partner of a line without one.
 func markTakenOff(l *person, takenOff *takenoff.Index) watchlist.EntryID {
 	id := FindTakenOff(takenOff, l.line)
@@ -145,12 +174,13 @@ func markTakenOff(l *person, takenOff *takenoff.Index) watchlist.EntryID {
 }
 
 // matchTakenOff returns the match of a line that would make a new entry: m, unless its person was taken off the list.
-func matchTakenOff(m listfile.Match, l *person, takenOff *takenoff.Index) listfile.Match {
+// Where the file changes the cases of other entries, another reference does not prove another case.
+func matchTakenOff(m listfile.Match, l *person, takenOff *takenoff.Index, isRenumbered bool) listfile.Match {
 	id := markTakenOff(l, takenOff)
 	switch {
 	case id == "":
 		return m
-	case takenOff.IsNewCase(makeRow(l.line)):
+	case !isRenumbered && takenOff.IsNewCase(makeRow(l.line)):
 		return listfile.Match{Line: m.Line, Entry: string(id), Relation: "new_case"}
 	}
 	return listfile.Match{Line: m.Line, Entry: string(id), Relation: "withdrawn"}

@@ -24,6 +24,7 @@ func parse(text string) (all []listfile.Identity) {
 }
 
 func TestRecognise(t *testing.T) {
+	const man = "Ali Xa,1980-03-04,A0123456,"
 	const stays = ";Omar Zy,1970-02-03"
 	for _, c := range []struct{ what, storedAs, stored, name, file, want string }{
 		{"birth corrected", "l", "Ali Xa,1980-03-04", "l", "XA Ali,1981-03-04", "1=a edition"},
@@ -42,6 +43,13 @@ func TestRecognise(t *testing.T) {
 		{"the wrong file", "l", "Ali Xa,1980-03-04", "l", "Awa Xo,1990-05-06", "a unsure"},
 		{"another list's", "k", "Ali Xa,1980-03-04" + stays, "l", "Ali Xa,1980-03-04", "1=a listed"},
 		{"another case", "", "Ali Xa,1980-03-04,,R1", "", "Ali Xa,1980-03-04,,R2", "1=a other_case"},
+		{"another list's warrant", "k", man + "R1", "l", man + "R2", "1=a other_warrant"},
+		{"two warrants", "l", man + "R1;" + man + "R2", "l", man + "R2;" + man + "R1", "1=b edition, 2=a edition"},
+		{"one of two is absent", "l", man + "R1;" + man + "R2", "l", man + "R2", "1=b edition, a absent"},
+		{"one ends as another begins", "l", man + "R1", "l", man + "R2;" + man + "R1,closed", "a closed"},
+		{"case corrected", "l", man + "R1", "l", man + "R2", "1=a edition"},
+		{"a namesake of two warrants", "k", man + "R1;" + man + "R2", "l", "Ali Xa,1980-03-04,,R3", "1=a other_case"},
+		{"no case, beside two warrants", "k", man + "R1;" + man + "R2", "", man, "1=a listed"},
 		{"a register's day", "", "Ali Xa,1980-01-01,,R1", "", "Ali Xa,1980-01-01,,R2", ""},
 		{
 			"named later", "", "Ali Xa,1980-03-04" + stays + ";Awa Xo", "l", "Ali Xa,1980-03-04" + stays,
@@ -69,6 +77,24 @@ func TestRecognise(t *testing.T) {
 		}
 		if strings.Join(got, ", ") != c.want {
 			t.Errorf("%s: %q, want %q", c.what, got, c.want)
+		}
+	}
+}
+
+func TestTakenOffForOneCase(t *testing.T) {
+	list := watchlist.Source{Format: watchlist.SourceOffice, ID: "l"}
+	lifted := &watchlist.Entry{
+		ID: "x", Status: watchlist.StatusWithdrawn, Names: []watchlist.Name{{Full: "Ali Xa"}}, CaseReference: "R1", Source: list,
+	}
+	index := takenoff.NewIndex(nil, lifted.Origin, list)
+	index.Add(lifted.ID, takenoff.Digest(nil, lifted, nil, nil))
+	stored := []*Stored{{Identity: parse("Omar Zy,1970-02-03,,S1")[0], ID: "a", Source: list}}
+	for file, want := range map[string]string{
+		"Ali Xa,,,R1": "withdrawn", "Ali Xa": "withdrawn",
+		"Ali Xa,,,R2;Omar Zy,1970-02-03,,S1": "new_case", "Ali Xa,,,R2;Omar Zy,1970-02-03,,S2": "withdrawn",
+	} {
+		if matches, _ := Recognise(parse(file), stored, index, "l", false); matches[0].Relation != want {
+			t.Errorf("%s: %+v, want %s", file, matches, want)
 		}
 	}
 }

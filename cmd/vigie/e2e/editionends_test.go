@@ -71,6 +71,9 @@ func (o *listOffice) erase(id string) { o.ok("entry", "erase", id, "--reason", "
 
 func (o *listOffice) mergeAndErase(duplicate, into string) {
 	id := o.findActive(duplicate)
+	var stays client.Entry
+	call(o.test, o.nodes, 0, "GET", "/v1/entries/"+o.findActive(into), nil).decode(o.test, &stays)
+	o.ok("entry", "edit", id, "--set", "case_reference="+stays.CaseReference)
 	o.ok("entry", "merge", id, "--into", o.findActive(into), "--reason", "same person")
 	o.has(o.ok("entry", "show", id), "merged into", o.findActive(into))
 	o.erase(id)

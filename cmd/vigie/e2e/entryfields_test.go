@@ -24,6 +24,7 @@ var (
 	untypedFields = []string{
 		"ID", "Origin", "Revision", "Faces", "CreatedAt", "UpdatedAt", "WithdrawnReason", "Extensions", "Creation", "AlertOverride",
 		"Source", "End",
+		"Person", // The node derives it from same_person_as.
 	}
 	// homeFields are the typed fields that no partner is told.
 	homeFields = []string{"releasable_to", "distinct_from"}
@@ -94,6 +95,14 @@ func TestE2EEntryFields(t *testing.T) {
 	checkFields(t, "after PATCH", sen, w.Id, posted)
 	awaitEntry(t, mali, "the entry at the partner", w.Id, func(e *client.Entry) bool { return e.Contact == posted["contact"] })
 	checkFields(t, "at the partner", mali, w.Id, posted, homeFields...)
+
+	second := makeFullEntry(t, "POSTED", other)
+	second["case_reference"], second["same_person_as"] = "another case", w.Id
+	var linked client.EntryWritten
+	call(t, sen, 0, "POST", "/v1/entries", mustJSON(t, second)).decode(t, &linked)
+	awaitEntry(t, mali, "the link at the partner", w.Id, func(e *client.Entry) bool {
+		return len(e.OtherWarrants) == 1 && e.OtherWarrants[0].EntryId == linked.Id
+	})
 
 	imported := makeFullEntry(t, "IMPORTED", other)
 	newCLI(t, sen).ok("import", "jsonl", writeFile(t, filepath.Join(t.TempDir(), "list.jsonl"), mustJSON(t, imported)))

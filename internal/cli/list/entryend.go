@@ -117,7 +117,7 @@ func entryMergeCmd(env *cli.Env) *cobra.Command {
 		Use: "merge DUPLICATE", Short: "Merge a duplicate into the entry that stays", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `Names, papers, photos, source and open referrals pass to the entry that stays, and nobody is
 released. It can't be undone. Where the two differ in sex, parents, category, action or
-countries, correct them first.`,
+countries, correct them first. For two cases of one person, use 'vigie entry link'.`,
 		Example: "  vigie entry merge SEN-0193… --into SEN-0192… --reason 'same person, entered twice'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			stops, _ := lookForStops(cmd.Context(), env, args[0])

@@ -129,6 +129,7 @@
     theirs = differences(base, now)
     const next = new Draft({ ...value, id, revision: now.revision }, true)
     next.sending.problem = conflict
+    next.samePersonAs = draft.samePersonAs
     next.reason = draft.reason
     next.assessment = draft.assessment
     keep({ draft: next, base: now })
@@ -172,11 +173,21 @@
         <section class="panel" aria-labelledby="case"><h2 id="case">{t('edit.case')}</h2><Case {draft} /></section>
       </div>
     </div>
-    {#if other && draft.distinct.every((d) => d.entry !== other)}
+    {#if other && other !== draft.samePersonAs && draft.distinct.every((d) => d.entry !== other)}
       <section class="panel">
         <h2>{t('twice.title')}</h2>
         <p>{t('twice.help')}</p>
-        <div class="does"><a class="button" href={to('entries', other)}>{t('entry.open')}</a><button type="button" onclick={() => draft.distinct.push({ entry: other, reason: '' })}>{t('twice.others')}</button></div>
+        <div class="does">
+          <a class="button" href={to('entries', other)}>{t('entry.open')}</a>
+          <button type="button" onclick={() => (draft.samePersonAs = other)}>{t('twice.same')}</button>
+          <button type="button" onclick={() => draft.distinct.push({ entry: other, reason: '' })}>{t('twice.others')}</button>
+        </div>
+      </section>
+    {/if}
+    {#if draft.samePersonAs}
+      <section class="panel">
+        <p>{t('twice.linked', { id: draft.samePersonAs })} {t('link.help')}</p>
+        <button type="button" onclick={() => (draft.samePersonAs = '')}>{t('link.remove')}</button>
       </section>
     {/if}
     {#each draft.distinct as d, i (d.entry)}<Input label={t('twice.why', { id: d.entry })} at="/distinct_from/{i}/reason" bind:value={d.reason} maxlength={300} />{/each}

@@ -25,12 +25,14 @@
   import Holders from './Holders.svelte'
   import Impact from './Impact.svelte'
   import Looks from './Looks.svelte'
+  import Warrants from './Warrants.svelte'
+  import { writeLink } from './link'
   import { told } from './told'
 
   let { id }: { id: string } = $props()
   const entry = new Reading<Schemas['Entry']>((consistency) => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id }, query: { consistency } } })))
   const sending = new Sending()
-  let asking = $state<'suspended' | 'withdrawn' | 'erased' | 'relisted' | null>(null)
+  let asking = $state<'suspended' | 'withdrawn' | 'erased' | 'linked' | 'unlinked' | 'relisted' | null>(null)
   /** The entry to merge this one into, or '' while it is still to be chosen. */
   let mergeInto = $state<string>()
   let stops = $state<Stops>()
@@ -62,6 +64,11 @@
     sending.problem = lifecycle('stops.wait')
     return false
   }
+  async function removeLink(reason: string, e: Schemas['Entry']) {
+    const written = await writeLink(sending, e, null, reason)
+    if (written) showWritten(written)
+    return !!written
+  }
   function showWritten(written: Schemas['EntryWritten']) {
     keepWarnings(written)
     if (written.id === id) void entry.look()
@@ -91,6 +98,8 @@
           <a class="button" href={to('entries', `${e.id}/edit`)}>{t('entry.edit')}</a>
           {#if e.status === 'active'}<button type="button" onclick={() => (asking = 'suspended')}>{t('entry.suspend')}</button>{/if}
           {#if e.status !== 'expired'}<button type="button" onclick={() => (mergeInto = '')}>{lifecycle('merge.go')}</button>{/if}
+          {#if e.other_warrants}<button type="button" onclick={() => (asking = 'unlinked')}>{t('link.remove')}</button>
+          {:else}<button type="button" onclick={() => (asking = 'linked')}>{t('link.go')}</button>{/if}
           <button type="button" onclick={() => (asking = 'withdrawn')}>{t('entry.withdraw')}</button>
         </div>
       {/if}
@@ -104,6 +113,7 @@
       </p>
     {/if}
     {#if e.merged_into}<p><a class="button" href={to('entries', e.merged_into)}>{lifecycle('merge.open')}</a></p>{/if}
+    <Warrants of={e.other_warrants} />
     <Condition entry={e} />
 
     {#if mine(e) && (e.status === 'draft' || e.status === 'suspended')}
@@ -148,6 +158,11 @@
       <End entry={e} done={showWritten} close={() => (asking = null)} />
     {:else if asking === 'relisted'}
       <Relist entry={e} done={showWritten} close={() => (asking = null)} />
+    {:else if asking === 'linked'}
+      <Merge entry={e} asLink done={showWritten} close={() => (asking = null)} />
+    {:else if asking === 'unlinked'}
+      <Ask title={t('link.remove')} go={t('link.remove')} {sending} submit={(reason) => removeLink(reason, e)}
+        close={() => (asking = null)} reason={t('reason')} hint={t('reason.hint')}><p>{t('link.remove.help')}</p></Ask>
     {:else if mergeInto !== undefined}
       <Merge entry={e} into={mergeInto} done={showWritten} close={() => (mergeInto = undefined)} />
     {/if}

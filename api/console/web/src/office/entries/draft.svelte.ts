@@ -69,6 +69,8 @@ export class Draft {
   assessment = $state('')
   /** Entries with a document of this one whose persons are others, and why. */
   distinct = $state<Schemas['Distinction'][]>([])
+  /** The entry that is another warrant for this person, if the link is to be made. */
+  samePersonAs = $state('')
   sending = new Sending()
   /** What it started from. */
   private readonly from: Source | undefined
@@ -221,6 +223,7 @@ export class Draft {
       ...(this.warnings.length && { warnings: [...this.warnings] }),
       ...(this.contact.trim() && { contact: this.contact.trim() }),
       ...(this.sex && { sex: this.sex as Schemas['Sex'] }),
+      ...(this.samePersonAs && { same_person_as: this.samePersonAs }),
       ...(this.distinct.length && { distinct_from: $state.snapshot(this.distinct) }),
       ...(this.reason.trim() && { reason: this.reason.trim() }), ...(this.assessment.trim() && { extension_assessment: this.assessment.trim() }),
     }

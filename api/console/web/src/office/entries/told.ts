@@ -44,6 +44,7 @@ export function told(e: Said): Told[] {
     ['entry.expires', e.expires_at ? [{ text: day(e.expires_at) }] : []],
     ['entry.extensions', (e.extensions ?? []).map((x) => ({ text: x.assessment, note: t('entry.extended', { at: day(x.at), until: day(x.expires_at) }) }))],
     ['entry.distinct', (e.distinct_from ?? []).map((d) => ({ text: d.reason, note: d.entry }))],
+    ['column.same_person_as', some(e.same_person_as)],
     ['entry.facts', some(e.facts)],
     ['entry.assessments', some(e.assessments)],
     ['entry.releasable', many(e.releasable_to?.map(country))],

@@ -4,6 +4,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { to } from '../../route.svelte'
   import { date, word } from '../../words.svelte'
+  import Warrants from '../entries/Warrants.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Reading } from '../read.svelte'
@@ -55,6 +56,7 @@
 
 {#snippet consequences(entry: Schemas['GoneEntry'])}
   {#if findState(entry) !== 'unsure'}<p class="note">{leaving(`leaving.${entry.kind ?? 'unstated'}`)}</p>{/if}
+  <Warrants of={entry.other_warrants} />
   {#each findStops(entry) as stop (stop.id)}
     {@const place = [stop.partner, stop.post].filter(Boolean).join(' ') || '–'}
     <p class="problem">

@@ -25,6 +25,9 @@
     <fieldset class="item hold">
       <legend><bdi>{hold.text ?? listPersons(hold.lines)}</bdi> {t('import.lines', { n: hold.lines.length })}</legend>
       <p>{hold.code === 'withdrawn' ? leaving('leaving.takenOff') : word('hold', hold.code, hold.detail)}</p>
+      {#if hold.code === 'rows_differ'}
+        <p class="note">{hold.column?.split(', ').map((key) => word('column', key.split('.').at(-1)!, key)).join(', ')}</p>
+      {/if}
       {#if hold.text}<p class="note"><bdi>{listPersons(hold.lines)}</bdi></p>{/if}
       <div class="does">
         <button type="button" disabled={upload.sending.busy} onclick={() => upload.answerHolds({ ...upload.wanted, [hold.id]: true })}>

@@ -7,7 +7,10 @@ import { t } from '../words'
 export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice'] }
 
 /** The codes whose detail holds a count or a line number, which their translation repeats. */
-const withNumber = ['line_repeated', 'duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused'] as const
+const withNumber = [
+  'linked_line', 'other_case_line',
+  'line_repeated', 'duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused',
+] as const
 /** The codes with many causes, which only the node's English detail tells apart. */
 const withDetail = ['file_unreadable', 'value_set_aside']
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
+  import Warrants from '../entries/Warrants.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
@@ -49,6 +50,7 @@
     go={isCorrection ? t('correct.go') : office('entry.withdraw')} {sending} submit={withdraw} {close}>
     <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
     <Stops id={entry.id} bind:this={stops} />
+    <Warrants of={entry.other_warrants} />
     <fieldset>
       <legend>{t('end.kind')}</legend>
       {#each offered as one (one)}

@@ -2,6 +2,7 @@
   import { onMount, untrack } from 'svelte'
   import { answer, api, Refused, type Schemas } from '../../api'
   import { date, listed, word } from '../../words.svelte'
+  import { writeLink } from '../entries/link'
   import { differences } from '../entries/told'
   import { fields } from '../faults'
   import Ask from '../parts/Ask.svelte'
@@ -15,21 +16,29 @@
   import { isSameOwner } from './owner'
   import { t } from './words'
 
-  // Merges an entry into another. Without into, the entry that stays is searched by name.
-  type Props = { entry: Schemas['Entry']; into?: string; done: (written: Schemas['EntryWritten']) => void; close: () => void }
-  let { entry, into = '', done, close }: Props = $props()
+  // Merges an entry into another, or with asLink links the two. Without into, the other entry is searched by name.
+  type Props = {
+    entry: Schemas['Entry']; into?: string; asLink?: boolean; done: (written: Schemas['EntryWritten']) => void; close: () => void
+  }
+  let { entry, into = '', asLink = false, done, close }: Props = $props()
+  /** The node has refused to merge two cases, so the link is offered. */
+  let hasTwoCases = $state(false)
+  const isLink = $derived(asLink || hasTwoCases)
   const sending = new Sending()
   let name = $state(untrack(() => entry.names[0]?.full ?? ''))
   let chosen = $state('')
   const target = new Reading<Schemas['Entry']>(() => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: chosen } } })))
   const found = new Reading(async () => {
-    const body = { q: name.trim(), status: 'active', purpose: 'investigation', reason: t('merge.purpose'), limit: 10 } as const
+    const reason = isLink ? office('link.go') : t('merge.purpose')
+    const body = { q: name.trim(), status: 'active', purpose: 'investigation', reason, limit: 10 } as const
     const { items } = await answer(api.POST('/v1/entries/search', { body }))
-    return items.filter((other) => other.id !== entry.id && isSameOwner(other.origin, entry.origin))
+    const fits = (origin: Schemas['Origin']) => (isLink ? origin.country === entry.origin.country : isSameOwner(origin, entry.origin))
+    return items.filter((other) => other.id !== entry.id && fits(other.origin))
   })
 
   function choose(id: string) {
     chosen = id
+    hasTwoCases = false
     sending.problem = null
     target.value = null
     void target.look()
@@ -42,6 +51,10 @@
   }
 
   function explainRefusal(e: unknown) {
+    if (fields(e).some((f) => f.code === 'two_cases')) {
+      hasTwoCases = true
+      return office('link.twoCases')
+    }
     const names = fields(e).filter((f) => f.code === 'differs').map((f) => word('column', f.pointer?.split('/').pop() ?? ''))
     if (names.length) return t('merge.differs', { fields: listed(names) })
     return e instanceof Refused && e.problem.code === 'bad_transition' ? t('merge.ended') : e
@@ -61,17 +74,29 @@
     return !!written
   }
 
+  async function link(reason: string) {
+    if (!target.value) {
+      sending.problem = office('link.lacking')
+      return false
+    }
+    const written = await writeLink(sending, entry, target.value.id, reason)
+    if (written) done(written)
+    return !!written
+  }
+
   onMount(() => {
     if (into) choose(into)
     else if (name) void found.look()
   })
 </script>
 
-<Ask title={t('merge.title')} go={t('merge.go')} {sending} submit={merge} {close} reason={office('reason')} hint={office('reason.hint')}>
-  <p>{t('merge.help')}</p>
+<Ask title={isLink ? office('link.title') : t('merge.title')} go={isLink ? office('link.go') : t('merge.go')} {sending}
+  submit={isLink ? link : merge} {close} reason={office('reason')} hint={office('reason.hint')}>
+  <p>{isLink ? office('link.help') : t('merge.help')}</p>
   {#if !into}
     <div class="search">
-      <Input label={t('merge.name')} at="/q" bind:value={name} maxlength={200} onkeydown={searchOnEnter} />
+      <Input label={isLink ? office('link.name') : t('merge.name')}
+        at="/q" bind:value={name} maxlength={200} onkeydown={searchOnEnter} />
       <button type="button" onclick={() => found.look()}>{t('form.search')}</button>
     </div>
     <Shown of={found}>
@@ -88,7 +113,13 @@
       {@const rows = differences(entry, other)}
       {#if rows.length}
         <table>
-          <thead><tr><th>{t('merge.field')}</th><th>{t('merge.this')}</th><th>{t('merge.other')}</th></tr></thead>
+          <thead>
+            <tr>
+              <th>{t('merge.field')}</th>
+              <th>{isLink ? office('link.this') : t('merge.this')}</th>
+              <th>{isLink ? office('link.other') : t('merge.other')}</th>
+            </tr>
+          </thead>
           <tbody>
             {#each rows as row (row.key)}
               <tr><th scope="row">{row.label}</th><td><Lines lines={row.before} /></td><td><Lines lines={row.lines} /></td></tr>
