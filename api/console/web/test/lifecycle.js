@@ -276,6 +276,24 @@ test('a duplicate is merged with its referral, and so is a draft from its check'
   await owner.getByText('Brigade de Podor').waitFor()
 })
 
+test('two cases are linked instead of merged, and a wrong link is removed', async () => {
+  await listPerson('Wexolar Samba', { case_reference: 'Dakar 12' })
+  await openEntry(await listPerson('Wexolar Sambe', { case_reference: 'Kolda 7' }))
+  await press(owner, 'Fusionner')
+  await press(dialog, /^Wexolar Samba/)
+  await dialog.getByRole('table').waitFor()
+  await dialog.getByLabel('Motif').fill('Mêmes empreintes')
+  await press(dialog, 'Fusionner')
+  await dialog.getByText('Les dossiers diffèrent').waitFor()
+  await press(dialog, 'Lier à un mandat')
+  await owner.getByRole('link', { name: 'Dakar 12' }).waitFor()
+  await inspect(owner, 'warrants')
+  await press(owner, 'Défaire le lien')
+  await dialog.getByLabel('Motif').fill('Son frère')
+  await press(dialog, 'Défaire le lien')
+  await owner.getByRole('link', { name: 'Dakar 12' }).waitFor({ state: 'detached' })
+})
+
 test('a listed document is not cleared, and the owner sees and revokes a clearance', async () => {
   const person = await listPerson('Yxtambel Oumar', { documents: [{ type: 'passport', number: 'K58203917', issuer: 'UTO' }] })
   await visit(office, `second/${await giveVerdict(person, { verdict: 'not_same_person', grounds: ['interview'] })}`)
