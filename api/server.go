@@ -9,12 +9,14 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"sync"
 
 	"github.com/klauspost/compress/gzhttp"
 	"github.com/labstack/echo/v4"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"vigie/api/console"
+	"vigie/api/internal/hits"
 	"vigie/api/internal/request"
 )
 
@@ -26,6 +28,7 @@ type Server struct {
 	pipeline *request.Pipeline
 	handler  http.Handler
 	http     *http.Server
+	releases *hits.ReleaseSearcher
 }
 
 // New builds a server. It fails when a dependency is missing or when an operation of the contract has no known permission, audit
@@ -47,7 +50,7 @@ func New(deps Deps, options Options) (*Server, error) {
 		return nil, err
 	}
 	pipeline.Operations = request.FitPhoto(rules.operations, opt.MaxPhotoBytes)
-	s := &Server{opt: opt, pipeline: pipeline}
+	s := &Server{opt: opt, pipeline: pipeline, releases: handlers.hitsHandler.Releases}
 	e := s.newRouter(handlers)
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
 		return nil, err
@@ -127,6 +130,11 @@ func (s *Server) Handler() http.Handler { return s.handler }
 // Serve accepts connections on ln until Shutdown is called or ctx ends; it then finishes the requests in flight, for at most
 // Options.StopGrace, and returns nil. It closes ln. It may be called once.
 func (s *Server) Serve(ctx context.Context, ln net.Listener) error {
+	watching, stopWatching := context.WithCancel(ctx)
+	var watcher sync.WaitGroup
+	defer watcher.Wait()
+	defer stopWatching()
+	watcher.Go(func() { hits.WatchReleases(watching, s.releases) })
 	failed := make(chan error, 1)
 	go func() {
 		if s.http.TLSConfig != nil {

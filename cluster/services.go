@@ -124,7 +124,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		Records:     n.records,
 		Copies:      local.Copies,
 		IsLoaded:    n.records.Backlog.IsLoaded,
-		Registry:    n.rep.Registry,
+		Registry:    localrecords.NewList(local),
 		Net:         n.net,
 		Others:      n.book.others,
 		Reachable:   func(id watchlist.NodeID) bool { return n.progress.get(id).ok },

@@ -23,14 +23,23 @@ const (
 
 // RecordsMark tells an edge post how far its records at home have got: the epoch of its feed, and the raft index of their last
 // change. It is zero if the home sends no records.
-type RecordsMark struct{ Epoch, Index uint64 }
+type RecordsMark struct {
+	Epoch, Index uint64
+	// Level is the home's feature level, or 0 if that is below command.StopsReader.
+	Level uint16
+}
 
 // String returns the mark as it travels.
-func (m RecordsMark) String() string { return fmt.Sprintf("%d.%d", m.Epoch, m.Index) }
+func (m RecordsMark) String() string {
+	if m.Level == 0 {
+		return fmt.Sprintf("%d.%d", m.Epoch, m.Index)
+	}
+	return fmt.Sprintf("%d.%d.%d", m.Epoch, m.Index, m.Level) // A post of release 1.1.0 reads the first two numbers.
+}
 
 // ParseRecordsMark is the inverse of String. Any other text gives the zero value.
 func ParseRecordsMark(text string) (m RecordsMark) {
-	if _, err := fmt.Sscanf(text, "%d.%d", &m.Epoch, &m.Index); err != nil {
+	if read, _ := fmt.Sscanf(text, "%d.%d.%d", &m.Epoch, &m.Index, &m.Level); read < 2 {
 		return RecordsMark{}
 	}
 	return m
@@ -95,14 +104,19 @@ func scanRecords(reg *registry.Store, after *watchlist.AdjudicationPlace, visit 
 
 // markRecords returns the mark of an edge post's records, or the zero mark while some member could not take what the post decides.
 func (s *Server) markRecords(post *watchlist.EdgePost, epoch uint64) string {
-	if level, err := s.cfg.Registry.Reader(); err != nil || level < command.LifecycleReader {
+	level, err := s.cfg.Registry.Reader()
+	if err != nil || level < command.LifecycleReader {
 		return RecordsMark{}.String()
 	}
 	index, err := s.tail.findLastChange(s.cfg.Registry, post.Name)
 	if err != nil {
 		s.cfg.Logger.Warn("the records of edge posts can't be read", "error", err)
 	}
-	return RecordsMark{Epoch: epoch, Index: index}.String()
+	mark := RecordsMark{Epoch: epoch, Index: index}
+	if level >= command.StopsReader {
+		mark.Level = level
+	}
+	return mark.String()
 }
 
 // serveRecords sends an edge post the records of its own searches.

@@ -2,7 +2,9 @@ package fsm
 
 import (
 	"errors"
+	"slices"
 
+	"vigie/cluster/internal/level10"
 	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -16,13 +18,7 @@ func (s *step) adjudicate(c *command.Adjudicate) (command.Result, error) {
 		return refused(command.ForeignOrigin)
 	}
 	if c.Node == "" {
-		if len(c.Findings) != 1 || c.Findings[0].Step == nil || c.Findings[0].Step.Kept || c.Findings[0].Basis != nil {
-			return invalid("/findings", "required", "without a node there is one verdict, given now")
-		}
-		if c.Findings[0].Step.By != s.env.Actor {
-			return refused(command.PeopleOnly)
-		}
-		return s.finding(&c.Findings[0])
+		return s.takeLiveVerdict(c.Findings)
 	}
 	out := command.Result{Code: command.OK}
 	for i := range c.Findings {
@@ -40,6 +36,25 @@ func (s *step) adjudicate(c *command.Adjudicate) (command.Result, error) {
 	return out, s.tx.PutSentOn(c.Node, c.Seq)
 }
 
+// takeLiveVerdict adds the verdict of a person at work, and then refers the traveller's other leads that follow it.
+func (s *step) takeLiveVerdict(findings []watchlist.Finding) (command.Result, error) {
+	isMalformed := len(findings) == 0
+	for i, f := range findings {
+		isMalformed = isMalformed || f.Step == nil || f.Step.Kept || f.Basis != nil || f.IsOtherLead != (i > 0)
+	}
+	if isMalformed {
+		return invalid("/findings", "required", "without a node there is one verdict, given now")
+	}
+	if slices.ContainsFunc(findings, func(f watchlist.Finding) bool { return f.Step.By != s.env.Actor }) {
+		return refused(command.PeopleOnly)
+	}
+	result, err := s.finding(&findings[0])
+	for i := 1; i < len(findings) && err == nil && result.Code == command.OK; i++ {
+		_, err = s.finding(&findings[i])
+	}
+	return result, err
+}
+
 // finding adds to the record of a candidate, which it may open. One that is sent again
 // changes nothing.
 func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
@@ -53,33 +68,30 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 	if found && lifecycle.Knows(&a, f) {
 		return s.adjudicated(&a, true), nil
 	}
-	clearedOn := a.EntryID() // A verdict may move the record to the entry into which this one was merged.
-	if f.Basis != nil {
-		if refusal, err := s.takeKept(&a, f); err != nil || refusal.Code != command.OK {
-			return refusal, err
-		}
-	} else if f.Step != nil {
-		step := *f.Step
-		if code, err := s.signs(&step); err != nil || code != command.OK {
+	signed := *f
+	if f.Step != nil && f.Basis == nil {
+		signed.Step = new(*f.Step)
+		if code, err := s.signs(signed.Step); err != nil || code != command.OK {
 			return command.Result{Code: code}, err
 		}
-		refusal, err := s.takeVerdict(&a, step, f.Encounter.Revision)
-		if err != nil {
-			return command.Result{}, err
-		}
-		switch refusal {
-		case watchlist.VerdictSamePerson:
-			return refused(command.SamePerson)
-		case watchlist.VerdictDecided:
-			return refused(command.BadTransition)
-		case watchlist.VerdictTooMany:
-			return invalid("/verdict", "too_many", "the record is full")
-		}
 	}
-	if err := s.unclear(&a, clearedOn); err != nil {
-		return command.Result{}, err
+	if s.reader < command.StopsReader {
+		return s.takeFindingAtLevel10(&a, &signed)
 	}
-	return s.storeAdjudication(&a)
+	if !found && f.Search != nil {
+		return refused(command.NotFound)
+	}
+	return s.takeFinding(&a, &signed)
+}
+
+func refuseVerdict(refusal watchlist.VerdictRefusal) (command.Result, error) {
+	switch refusal {
+	case watchlist.VerdictSamePerson:
+		return refused(command.SamePerson)
+	case watchlist.VerdictDecided:
+		return refused(command.BadTransition)
+	}
+	return invalid("/verdict", "too_many", "the record is full")
 }
 
 // storeAdjudication stores a changed record at the end of the order of changes, and renews what depends on it.
@@ -120,21 +132,25 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 			return err
 		}
 	}
-	if arrest, ok := lifecycle.FindArrest(a); ok {
+	arrest, isArrest := lifecycle.FindArrest(a)
+	if s.reader < command.StopsReader {
+		arrest, isArrest = level10.FindArrest(a)
+		// A record without an extract is new, or is from before feature level 10.
+		if old.Compared == nil && len(a.Siblings) == 0 {
+			if a.Siblings, err = lifecycle.FindSiblings(a, s.tx); err != nil {
+				return err
+			}
+		}
+		if err := s.updateSiblings(a); err != nil {
+			return err
+		}
+	}
+	if isArrest {
 		if err := s.tx.PutArrest(arrest); err != nil {
 			return err
 		}
 	}
-	// A record without an extract is new, or is from before feature level 10.
-	if old.Compared == nil && len(a.Siblings) == 0 {
-		if a.Siblings, err = lifecycle.FindSiblings(a, s.tx); err != nil {
-			return err
-		}
-	}
-	if err := s.updateSiblings(a); err != nil {
-		return err
-	}
-	until := lifecycle.KeepComparedUntil(a)
+	until := level10.KeepComparedUntil(a)
 	if until <= s.now {
 		a.Compared = nil
 	}
@@ -248,7 +264,7 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 
 // expireCompared deletes a record's extract of its entry if that extract's time is over.
 func (s *step) expireCompared(a watchlist.Adjudication) error {
-	if a.Compared == nil || lifecycle.KeepComparedUntil(&a) > s.now {
+	if a.Compared == nil || level10.KeepComparedUntil(&a) > s.now {
 		return nil
 	}
 	a.Compared = nil

@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -29,18 +28,10 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	if !s.hasLifecycle() {
 		return s.takeMeasureAtLevel9(&a, f)
 	}
-	alert, err := s.tx.Alert(&a, s.now)
-	if err != nil {
-		return command.Result{}, err
+	if s.reader < command.StopsReader {
+		return s.takeMeasureAtLevel10(&a, f)
 	}
-	lifecycle.Refresh(&a, alert, s.now)
-	if lifecycle.CheckMeasure(&a, alert, f) != "" {
-		return command.Result{Code: command.BadTransition, Reason: string(a.Ended)}, nil
-	}
-	if !lifecycle.TakeMeasure(&a, f) {
-		return s.adjudicated(&a, true), nil
-	}
-	return s.storeMeasure(&a)
+	return s.takeMeasure(&a, f)
 }
 
 // storeMeasure stores a record that has gained a measure.

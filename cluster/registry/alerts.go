@@ -41,7 +41,7 @@ func (s *Store) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, er
 
 // Alert returns what is known at now of the entry or reported document of a record.
 func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error) {
-	return lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
+	alert, err := lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
 		alert := lifecycle.Alert{ID: id}
 		e, err := v.Entry(id)
 		if err == nil {
@@ -59,6 +59,10 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 		alert.End, err = v.AlertEnd(id)
 		return alert, err
 	})
+	if err == nil && alert.End.Kind == watchlist.EndExecuted {
+		alert.Arrests, err = allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(alert.ID, ""))
+	}
+	return alert, err
 }
 
 // OpenAdjudication returns a new record of an encounter, without storing it.

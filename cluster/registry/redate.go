@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"vigie/cluster/internal/level10"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -124,11 +125,11 @@ func (r *redating) redateDecisions() {
 		return x.KeepUntil()
 	})
 	redateBucket(r, bucketAdjudications, func(x *watchlist.Adjudication) int64 {
-		if r.moveBack(&x.OpenedAt, &x.ChangedAt, &x.DecidedAt, &x.EndedAt, &x.VoidedAt); r.moved {
+		if r.moveBack(&x.OpenedAt, &x.ChangedAt, &x.DecidedAt, &x.EndedAt, &x.VoidedAt, &x.NoticeAt, &x.ConflictAt); r.moved {
 			// The queue names these records by their id, which is not their key.
 			r.ends = append(r.ends, Due{At: x.KeepUntil(), Bucket: DueAdjudication, Key: []byte(x.ID)})
 			if x.Compared != nil {
-				r.ends = append(r.ends, Due{At: lifecycle.KeepComparedUntil(x), Bucket: DueAdjudication, Key: []byte(x.ID)})
+				r.ends = append(r.ends, Due{At: level10.KeepComparedUntil(x), Bucket: DueAdjudication, Key: []byte(x.ID)})
 			}
 		}
 		return 0

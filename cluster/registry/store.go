@@ -80,9 +80,13 @@ type Store struct {
 	// writer is held by Update, Replace and Close.
 	writer sync.Mutex
 	// watch is told of each commit; set once, before the store is used.
-	watch  func(sync bool) (end func(error))
-	doubts chan struct{}
+	watch       func(sync bool) (end func(error))
+	doubts      chan struct{}
+	entryWrites atomic.Uint64
 }
+
+// CountEntryWrites returns how many transactions have added or changed an entry since the store was opened.
+func (s *Store) CountEntryWrites() uint64 { return s.entryWrites.Load() }
 
 // Open opens the registry at path, or makes an empty one. It removes what an
 // interrupted Replace left. The folder must exist. It fails with ErrFormat on a

@@ -33,6 +33,8 @@ type Tx struct {
 	accounts int
 	// changesNotes tells that a bucket was written whose records edge posts copy.
 	changesNotes bool
+	// putsEntries tells that an entry was written.
+	putsEntries bool
 }
 
 // Update runs fn and makes its changes, the raft position and the state hash
@@ -89,6 +91,9 @@ func (s *Store) Update(index, term uint64, fn func(*Tx) error) (err error) {
 	if tx.changesNotes {
 		g.notes.version.Add(1)
 	}
+	if tx.putsEntries {
+		s.entryWrites.Add(1)
+	}
 	done := tx.state
 	g.state.Store(&done)
 	return nil
@@ -100,6 +105,7 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 		t.accounts++
 	}
 	t.changesNotes = t.changesNotes || b.note
+	t.putsEntries = t.putsEntries || b.name == bucketEntries.name
 	fk, err := t.g.fileKey(b, key)
 	if err != nil {
 		return err

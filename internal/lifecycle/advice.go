@@ -11,40 +11,73 @@ import (
 
 // advise returns the words of a state's order, with its cause in front.
 func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
-	cause := cmp.Or(kindWords[a.EndKind], a.Ended.Notice())
-	if isDismissed(a) {
-		cause = unconfirmedAdvice
-	}
-	switch state {
-	case Voided:
-		if a.Conflict == watchlist.ConflictDecided {
-			return disputedAdvice
-		}
+	cause := findCause(a)
+	switch {
+	case state == Voided && a.Conflict == watchlist.ConflictDecided:
+		return disputedAdvice
+	case state == Voided:
 		return voidedAdvice
-	case Executed:
-		if !isInCustody(a) {
-			return joinAdvice(cause, handOverAdvice, noArrestAdvice)
-		}
+	case state == Executed:
 		return joinAdvice(cause, handOverAdvice)
-	case Unsettled:
-		return joinAdvice(cmp.Or(cause, actionChangedAdvice), callOwnerAdvice)
-	case Ended:
-		// A prisoner who was searched twice has a second record, and Vigie can't tell that it is his.
-		if a.Status == watchlist.VerdictInconclusive && !a.Document && a.Ended != "" && !freesEverybody(a.EndKind) {
-			return joinAdvice(cause, prisonerStaysAdvice, watchlist.ReleaseAdvice(""))
-		}
+	case state == Unsettled:
+		return adviseToCall(a)
+	case state == Ended:
 		return joinAdvice(cause, watchlist.ReleaseAdvice(""))
-	case Superseded:
-		return joinAdvice(cause, otherLeadAdvice)
-	case HandedOver:
+	case state == HandedOver, state == Dismissed && isHandedOver(a):
 		return joinAdvice(cause, handedOverAdvice)
-	case Closed:
+	case state == Superseded, state == Dismissed && a.OtherLead && !a.Document:
+		return joinAdvice(cause, otherLeadAdvice)
+	case state == Closed:
 		return joinAdvice(cause, closedAdvice)
-	}
-	if a.Document {
+	case a.Document:
 		return watchlist.DocumentNextStep(a.Status, a.Awaits)
 	}
 	return watchlist.NextStep(a.Status, a.Awaits, a.Single())
+}
+
+// findCause says why a record no longer supports its action. It is zero while the record does.
+func findCause(a *watchlist.Adjudication) watchlist.Advice {
+	if isDismissed(a) {
+		return unconfirmedAdvice
+	}
+	return cmp.Or(kindWords[a.EndKind], a.Ended.Notice())
+}
+
+// adviseToCall says why the post must call the owner, and what it does meanwhile.
+func adviseToCall(a *watchlist.Adjudication) watchlist.Advice {
+	advice := cmp.Or(findCause(a), actionChangedAdvice)
+	if a.EndKind == watchlist.EndExecuted {
+		advice = joinAdvice(advice, otherArrestAdvice)
+	}
+	if a.Local.EndInDoubt {
+		advice = joinAdvice(advice, mayGoOnAdvice)
+	}
+	if a.Status == watchlist.VerdictPossible {
+		return joinAdvice(advice, callOwnerAdvice, compareOnAdvice)
+	}
+	return joinAdvice(advice, callOwnerAdvice)
+}
+
+// findNotice returns what the reader must know beside an order to release, or after a handover.
+func findNotice(order Order, a *watchlist.Adjudication, alert Alert) (notice watchlist.Advice) {
+	if order == OrderRelease && a.Stop.LacksPapers {
+		return searchByHandAdvice
+	}
+	if StateOf(a) != HandedOver {
+		return notice
+	}
+	if isInCustody(a) && (a.NoticeAt != 0 || alert.Contradicts(a.Compared)) {
+		notice = correctedSinceAdvice
+	}
+	switch {
+	case !mustTellAuthority(a):
+		return notice
+	case findGround(a) == Ended:
+		return joinAdvice(notice, otherGroundAdvice)
+	case a.Status == watchlist.VerdictPossible:
+		return joinAdvice(notice, uncomparedAdvice)
+	}
+	return joinAdvice(notice, tellAuthorityAdvice)
 }
 
 // adviseOnDoubt returns the advice for an alert of which the node can't say whether it holds. ok is false if there is no doubt.
@@ -69,6 +102,9 @@ func AdviseOnArrest(arrest watchlist.Arrest) watchlist.Advice {
 func joinAdvice(parts ...watchlist.Advice) (out watchlist.Advice) {
 	join := func(a, b string) string { return frozen.TrimSpace(a + " " + frozen.TrimSpace(b)) }
 	for _, p := range parts {
+		if p == (watchlist.Advice{}) {
+			continue
+		}
 		out.French = join(out.French, p.French)
 		out.English = join(out.English, p.English)
 		out.Portuguese = join(out.Portuguese, p.Portuguese)

@@ -23,6 +23,19 @@ type Alert struct {
 	Unknown bool
 	// MayHaveExpired tells that the alert has ended by a clock in doubt. Ended goes first.
 	MayHaveExpired bool
+	// IsEndInDoubt tells that the alert has ended on this node alone, and may go on at its owner's.
+	IsEndInDoubt bool
+	// Arrests are those that are known on an alert that was closed as executed.
+	Arrests []watchlist.Arrest
+}
+
+// DoubtEnd notes whether a node can't rely on the end of a record's alert. The owner may have extended an alert that has expired
+// during an outage, and may have replaced a provisional entry by one of the list.
+func (alert *Alert) DoubtEnd(a *watchlist.Adjudication, isCutOff bool) {
+	hasExpired := alert.Ended == watchlist.EndingExpired || alert.End.Kind == watchlist.EndExpired
+	isListed := alert.Entry != nil && alert.Entry.Revision > 0
+	isProvisional := a.Encounter.Revision == 0 && !isListed && alert.End.Kind == ""
+	alert.IsEndInDoubt = alert.Ended != "" && (isProvisional || (hasExpired && isCutOff))
 }
 
 // AlertOf returns the alert of an entry at now, without its history.
@@ -84,8 +97,8 @@ func (alert *Alert) FindRevision(revision uint64) *watchlist.Entry {
 	return nil
 }
 
-// findVersionAt returns the entry as it was at a time. Without a history it returns the entry as it is.
-func (alert *Alert) findVersionAt(at int64) *watchlist.Entry {
+// FindVersionAt returns the entry as it was at a time. Without a history it returns the entry as it is.
+func (alert *Alert) FindVersionAt(at int64) *watchlist.Entry {
 	for _, c := range alert.History {
 		if c.At > at && c.Before != nil {
 			return c.Before
@@ -94,19 +107,19 @@ func (alert *Alert) findVersionAt(at int64) *watchlist.Entry {
 	return alert.Entry
 }
 
-// contradicts reports whether the entry has changed since a version, so that it no longer describes that identity.
-func (alert *Alert) contradicts(version *watchlist.Entry) bool {
+// Contradicts reports whether the entry has changed since a version, so that it no longer describes that identity.
+func (alert *Alert) Contradicts(version *watchlist.Entry) bool {
 	return alert.Entry != nil && version != nil && Contradicts(alert.Entry, version)
 }
 
-// extract returns what a record keeps of a version of the entry: the identity, and what a court needs to know of the alert.
-func (alert *Alert) extract(version *watchlist.Entry) *watchlist.Entry {
+// Extract returns what a record keeps of a version of the entry: the identity, and what a court needs to know of the alert.
+func (alert *Alert) Extract(version *watchlist.Entry) *watchlist.Entry {
 	v := version.Clone()
 	out := &watchlist.Entry{
 		ID: v.ID, Origin: v.Origin, Revision: v.Revision, Status: watchlist.StatusActive, Category: v.Category, Action: v.Action,
 		Names: v.Names, Births: v.Births, Sex: v.Sex, Nationalities: v.Nationalities, Parents: v.Parents, Documents: v.Documents,
 		LegalBasis: v.LegalBasis, Offence: v.Offence, CaseReference: v.CaseReference, Issued: v.Issued, ExpiresAt: v.ExpiresAt,
-		Contact: v.Contact, Warnings: v.Warnings, Caveats: v.Caveats, Specimen: v.Specimen,
+		Contact: v.Contact, Warnings: v.Warnings, Caveats: v.Caveats, Specimen: v.Specimen, Person: v.Person,
 	}
 	for _, f := range v.Faces {
 		// The history keeps only the ids of faces.

@@ -15,11 +15,11 @@ func CanClear(a *watchlist.Adjudication, alert Alert) bool {
 		if step.Verdict != watchlist.VerdictNotSamePerson || step.Late {
 			continue
 		}
-		seen := alert.findVersionAt(step.At)
+		seen := alert.FindVersionAt(step.At)
 		if step.Revision != 0 {
 			seen = alert.FindRevision(step.Revision)
 		}
-		return seen != nil && !alert.contradicts(seen)
+		return seen != nil && !alert.Contradicts(seen)
 	}
 	return false
 }

@@ -1,7 +1,8 @@
-// Package lifecycle holds the rules of an alert's life, from the referral to the handover or release.
+// Package lifecycle holds the rules of a stop, from the referral to the handover or release.
 //
-// To learn what a post must do, look the entry up with FindAlert, bring a copy of the record up to date with Refresh, and call
-// Instruct. To change a record, call TakeVerdict or TakeMeasure. docs/guide/lifecycle.md shows the states.
+// Read a record's stop with ReadStop, and bring it up to date with Refresh. Instruct then says what to do about each record, and
+// ChooseOrder which of these is the one order for the traveller. To change a stop, call Unite and then Take or TakeMeasure, and store
+// the records that have changed. docs/guide/lifecycle.md states the rules, and TestEverySequenceKeepsTheRules holds the code to them.
 //
 // The package is pure: it reads no clock and no store, and times are Unix milliseconds. The state machine applies these rules on
 // every node, so a change to what they store needs a new feature level.

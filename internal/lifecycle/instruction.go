@@ -63,9 +63,10 @@ type Instruction struct {
 func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
 	next := instructFor(StateOf(a), a, alert)
 	next.Measures = listMeasures(a, alert)
-	next.NeedsOwner = next.State == Unsettled || (alert.MayHaveExpired && a.Ended == "")
+	next.NeedsOwner = needsOwner(a, alert)
 	next.Verdicts = listVerdicts(a, alert)
-	next.CanPrint = a.Status == watchlist.VerdictConfirmed && !a.Document
+	_, wasHandedOver := FindHandover(a)
+	next.CanPrint = (a.Status == watchlist.VerdictConfirmed || wasHandedOver) && !a.Document
 	next.CanClear = CanClear(a, alert)
 	return next
 }
@@ -74,9 +75,13 @@ func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
 func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instruction {
 	next := Instruction{State: state, Order: orders[state], Advice: advise(state, a), Ended: a.Ended, EndKind: a.EndKind}
 	doubt, isInDoubt := adviseOnDoubt(alert)
-	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible
+	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible && state != HandedOver
 	switch {
-	case state == Hit && alert.contradicts(a.Compared): // The hit is too old to be opened again by itself.
+	case state == Ended && AwaitsSearch(a):
+		next.Order, next.Advice = OrderCheckValidity, joinAdvice(findCause(a), searchAgainAdvice)
+	case state == Ended && isWantedAgain(a, alert):
+		next.Order, next.Advice = OrderNone, wantedAgainAdvice
+	case state == Hit && alert.Contradicts(a.Compared): // The hit is too old to be opened again by itself.
 		next.Order, next.Advice = OrderNone, outdatedAdvice
 	case state == Hit && isInDoubt:
 		next.Order, next.Advice = OrderCheckValidity, doubt
@@ -88,8 +93,13 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Action = findAction(a)
 	}
 	next.Title = titles[next.Order]
-	next.Notice = conflictWords[a.Conflict]
+	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert))
 	return next
+}
+
+// isWantedAgain reports whether an alert has come back long after it ended for a record.
+func isWantedAgain(a *watchlist.Adjudication, alert Alert) bool {
+	return !isDismissed(a) && alert.Entry != nil && alert.Ended == "" && !isBehindHome(a, alert)
 }
 
 // JoinWords returns advice, notice and any further words as one text, for programs that show nothing else.
@@ -123,7 +133,7 @@ func DescribeCompared(a *watchlist.Adjudication, alert Alert) *watchlist.Entry {
 	if was == nil || alert.Entry == nil {
 		return cmp.Or(was, alert.Entry)
 	}
-	e := alert.extract(alert.Entry)
+	e := alert.Extract(alert.Entry)
 	e.Revision, e.Names, e.Births, e.Sex = was.Revision, was.Names, was.Births, was.Sex
 	e.Nationalities, e.Parents, e.Documents, e.Faces = was.Nationalities, was.Parents, was.Documents, was.Faces
 	return e

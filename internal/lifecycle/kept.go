@@ -8,23 +8,21 @@ import (
 )
 
 // A node that is cut off, and every edge post, takes verdicts and measures by itself and keeps them in its outbox. The node and,
-// later, the cluster both add them to the record with TakeKept, so both arrive at the same state.
+// later, the cluster both add them to the record with Stop.Take, so both arrive at the same state.
 
 // NewBasis returns what a node knows of a refreshed record before it keeps a finding.
 func NewBasis(a *watchlist.Adjudication, alert Alert) *watchlist.Basis {
-	return &watchlist.Basis{
-		InForce: a.Ended == "" && alert.Ended == "", Action: findAction(a), Confirmations: len(a.Confirmations()), Disputes: a.Disputes,
-	}
+	mayBeInForce := (a.Ended == "" && alert.Ended == "") || a.Local.EndInDoubt
+	return &watchlist.Basis{InForce: mayBeInForce, Action: findAction(a), Confirmations: len(a.Confirmations()), Disputes: a.Disputes}
 }
 
 // PrepareKeptVerdict tries a finding's verdict on a node's own view of the record, and notes the outcome in the finding.
 func PrepareKeptVerdict(a watchlist.Adjudication, alert Alert, f *watchlist.Finding) watchlist.VerdictRefusal {
 	v := *f.Step
 	v.Kept, v.Revision = false, f.Encounter.Revision
-	Refresh(&a, alert, v.At)
+	refresh(&a, alert, v.At)
 	f.Basis = NewBasis(&a, alert)
-	a.Steps = slices.Clone(a.Steps)
-	if refusal := TakeVerdict(&a, alert, v, v.At); refusal != "" {
+	if refusal := takeVerdict(&a, alert, v, v.At); refusal != "" {
 		return refusal
 	}
 	taken := a.Steps[len(a.Steps)-1]
@@ -34,11 +32,15 @@ func PrepareKeptVerdict(a watchlist.Adjudication, alert Alert, f *watchlist.Find
 }
 
 // Extract returns what a record keeps of an entry.
-func Extract(e *watchlist.Entry) *watchlist.Entry { return (&Alert{Entry: e}).extract(e) }
+func Extract(e *watchlist.Entry) *watchlist.Entry { return (&Alert{Entry: e}).Extract(e) }
 
 // Knows reports whether a record has all that a finding says.
 func Knows(a *watchlist.Adjudication, f *watchlist.Finding) bool {
 	switch {
+	case f.Search != nil:
+		return a.Stop.SearchedAt == f.Search.At
+	case f.IsOtherLead:
+		return len(a.Steps) > 0
 	case f.Step != nil:
 		return a.Knows(f.Step.ID)
 	case f.Measure != nil:
@@ -47,10 +49,11 @@ func Knows(a *watchlist.Adjudication, f *watchlist.Finding) bool {
 	return true
 }
 
-// TakeKept adds a verdict or a measure that has taken effect at its post. What was done there stays on record, whatever has happened
-// since. TakeKept reports false if the record is full. It writes to no memory that a shallow copy of the record shares.
-func TakeKept(a *watchlist.Adjudication, alert Alert, f *watchlist.Finding, now int64) bool {
+// takeKept adds a verdict or a measure that has taken effect at its post. What was done there stays on record, whatever has happened
+// since. takeKept reports false if the record is full. It writes to no memory that a shallow copy of the record shares.
+func takeKept(a *watchlist.Adjudication, alert Alert, f *watchlist.Finding, now int64) bool {
 	a.Steps, a.FollowUps = slices.Clone(a.Steps), slices.Clone(a.FollowUps)
+	known := a.Conflict
 	switch {
 	case f.Step != nil && len(a.Steps) < watchlist.MaxVerdicts:
 		takeKeptVerdict(a, alert, f, now)
@@ -62,7 +65,10 @@ func TakeKept(a *watchlist.Adjudication, alert Alert, f *watchlist.Finding, now 
 	if f.Basis.Unauthorised {
 		a.Conflict = watchlist.ConflictAccount
 	}
-	Refresh(a, alert, now)
+	if a.Conflict != known || f.Basis.Unauthorised {
+		a.ConflictAt = now
+	}
+	refresh(a, alert, now)
 	return true
 }
 
@@ -83,17 +89,23 @@ func takeKeptVerdict(a *watchlist.Adjudication, alert Alert, f *watchlist.Findin
 	}
 	adoptBasis(a, alert, f, now)
 	pursues := v.Verdict == watchlist.VerdictPossible || v.Verdict == watchlist.VerdictConfirmed
-	if pursues && !v.Late && basis.InForce && (a.Ended != "" || alert.Ended != "") {
+	hasEnded := (a.Ended != "" || alert.Ended != "") && !alert.IsEndInDoubt
+	if pursues && !v.Late && basis.InForce && hasEnded {
 		if v.Verdict == watchlist.VerdictConfirmed {
 			a.Conflict = watchlist.ConflictEnded
 		}
-		undoEnding(a)
+		forgetEnding(a) // The verdict was given without that knowledge.
+		reopenReferral(a)
 		alert.Ended, alert.End = "", watchlist.AlertEnd{}
+	}
+	// Where its alert had ended, a post has ruled the person of a hit out without reopening the record.
+	if basis.Decided && !pursues && !v.Late && v.Role.SecondLine() && a.Status == watchlist.VerdictConfirmed && !hasEnded {
+		voidConfirmations(a, now)
 	}
 	// The verdict is taken as its post took it: as one that is given now.
 	given, next := v, *a
 	given.Kept = false
-	if TakeVerdict(&next, alert, given, now) != "" {
+	if takeVerdict(&next, alert, given, now) != "" {
 		noteLate(a, v)
 		return
 	}
@@ -110,7 +122,7 @@ func takeKeptVerdict(a *watchlist.Adjudication, alert Alert, f *watchlist.Findin
 
 func noteLate(a *watchlist.Adjudication, v watchlist.VerdictStep) {
 	v.Late = true
-	a.Steps = append(a.Steps, v)
+	a.Steps = append(slices.Clip(a.Steps), v)
 }
 
 // adoptBasis takes the post's word for what the entry said, where this node can't know.
@@ -154,40 +166,29 @@ func dispute(a *watchlist.Adjudication, v watchlist.VerdictStep, now int64) {
 	voidConfirmations(a, now)
 	forgetEnding(a)
 	a.Conflict = watchlist.ConflictDecided
+	a.ConflictAt = now
 	a.Disputes++
-}
-
-// undoEnding puts a record back as it was before its alert ended, for a finding that was made without that knowledge.
-func undoEnding(a *watchlist.Adjudication) {
-	if a.Ended != "" && a.Status == watchlist.VerdictInconclusive {
-		a.Status, a.DecidedAt = watchlist.VerdictPossible, 0
-		a.Awaits = len(a.Confirmations()) > 0
-	}
-	forgetEnding(a)
 }
 
 // takeKeptMeasure records a measure even if the record would refuse it now, since the measure was taken.
 func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowUp, now int64) {
-	Refresh(a, alert, now)
+	refresh(a, alert, now)
 	m.At, m.AfterSteps = min(m.At, now), len(a.Steps)
 	// A node that got no answer from the leader keeps a measure that the cluster may have taken all the same.
 	if last := findLastFollowUp(a); last.ID == "" && last.Measure == m.Measure && last.By == m.By && last.OwnerAgreed == m.OwnerAgreed {
 		a.FollowUps[len(a.FollowUps)-1] = m
+		noteMeasure(a, m.Measure)
 		return
 	}
-	if CheckMeasure(a, alert, m) != "" && StateOf(a) != Executed {
+	isExpected := a.EndKind == watchlist.EndExecuted && a.Status == watchlist.VerdictConfirmed
+	if CheckMeasure(a, alert, m) != "" && !isExpected {
 		a.Conflict = cmp.Or(a.Conflict, explainConflict(a))
 	}
 	if m.OwnerAgreed {
 		a.EndedAt = min(a.EndedAt, m.At)
 	}
 	a.FollowUps = append(a.FollowUps, m)
-	switch {
-	case IsCustody(m.Measure) && a.Ended != "" && a.Status == watchlist.VerdictInconclusive:
-		undoEnding(a) // The referral was closed in the belief that nobody is held.
-	case m.Measure == watchlist.MeasureReleased && a.Ended != "" && a.Status == watchlist.VerdictPossible:
-		closeReferral(a, now)
-	}
+	noteMeasure(a, m.Measure)
 }
 
 func explainConflict(a *watchlist.Adjudication) watchlist.Conflict {

@@ -28,7 +28,7 @@ func (p *cutOff) keepVerdict(role watchlist.Role, verdict watchlist.Verdict) {
 		p.t.Fatal(refusal)
 	}
 	f.Basis.Compared = Extract(p.alert.Entry)
-	TakeKept(&p.record, p.alert, &f, p.now)
+	takeKept(&p.record, p.alert, &f, p.now)
 	p.outbox = append(p.outbox, f)
 }
 
@@ -41,9 +41,9 @@ func (p *cutOff) keepHit(m watchlist.Measure) {
 
 func (s *story) receive(p *cutOff) {
 	s.now += 1000
-	Refresh(&s.record, s.alert, s.now)
+	refresh(&s.record, s.alert, s.now)
 	for i := range p.outbox {
-		TakeKept(&s.record, s.alert, &p.outbox[i], s.now)
+		takeKept(&s.record, s.alert, &p.outbox[i], s.now)
 	}
 }
 

@@ -19,11 +19,10 @@ const (
 
 // CheckMeasure returns why a refreshed record does not take a measure.
 func CheckMeasure(a *watchlist.Adjudication, alert Alert, f watchlist.FollowUp) Refusal {
-	next := Instruct(a, alert)
-	isListed := slices.Contains(next.Measures, f.Measure)
-	lacksOwner := next.NeedsOwner && !f.OwnerAgreed && f.Measure != watchlist.MeasureReleased
+	isListed := slices.Contains(listOrderedMeasures(a, alert), f.Measure)
+	lacksOwner := needsOwner(a, alert) && !f.OwnerAgreed
 	switch {
-	case isListed && !lacksOwner:
+	case isListed && !lacksOwner, f.Measure == watchlist.MeasureReleased && takesRelease(a):
 		return ""
 	case a.Ended != "":
 		return EntryEnded
@@ -35,47 +34,73 @@ func CheckMeasure(a *watchlist.Adjudication, alert Alert, f watchlist.FollowUp) 
 	return NotAllowed
 }
 
-// TakeMeasure adds a measure that CheckMeasure allows. It reports false for a mere repetition, which changes nothing.
-func TakeMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) bool {
-	before := StateOf(a)
-	next := *a
-	next.FollowUps = append(slices.Clone(a.FollowUps), f)
-	if a.Ended != "" && a.Status == watchlist.VerdictPossible {
-		closeReferral(&next, f.At)
-	}
-	if a.LastMeasure() == f.Measure && StateOf(&next) == before {
+// addMeasure adds a measure to one record. It reports false for a mere repetition, which changes nothing.
+func addMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) bool {
+	isRepeated := a.LastMeasure() == f.Measure && FindMeasure(a) == f.Measure
+	if isRepeated && (StateOf(a) != HandedOver || !mustTellAuthority(a)) {
 		return false
 	}
-	*a = next
+	if f.ID != "" {
+		f.AfterSteps = len(a.Steps)
+	}
+	a.FollowUps = append(slices.Clone(a.FollowUps), f)
 	return true
 }
 
 // listMeasures returns the measures that a refreshed record takes.
 func listMeasures(a *watchlist.Adjudication, alert Alert) []watchlist.Measure {
-	release := []watchlist.Measure{watchlist.MeasureReleased}
-	handOver := []watchlist.Measure{watchlist.MeasureHandedOver, watchlist.MeasureReleased}
-	state, isHit := StateOf(a), a.Status == watchlist.VerdictConfirmed
+	measures := listOrderedMeasures(a, alert)
+	if takesRelease(a) && StateOf(a) != Dismissed {
+		measures = append(measures, watchlist.MeasureReleased)
+	}
+	return measures
+}
+
+// takesRelease reports whether the traveller's release can be recorded on this record. A release holds for the whole stop, so it
+// belongs on a record with the strongest ground to keep him. Each stop has such a record.
+func takesRelease(a *watchlist.Adjudication) bool {
 	switch {
-	case state == Superseded, len(a.Steps) == 0 && !isHit:
-		return nil
-	case !isHit && a.Ended == "" && len(a.FollowUps) == 0:
-		return nil
-	case !isHit, state == Ended, a.Single(), alert.contradicts(a.Compared):
-		return release
-	case state == Closed && a.Ended != "":
-		return release
-	case allowsArrest(a) && a.Ended != "", !allowsArrest(a) && isInCustody(a):
-		return handOver // Nobody is arrested unless an alert in force asks for it.
+	case len(a.Steps) == 0 && a.Status != watchlist.VerdictConfirmed:
+		return false
+	case a.Stop.OtherArrest:
+		return keepsForArrest(a)
 	}
-	switch findAction(a) {
-	case watchlist.ActionArrest:
-		return append([]watchlist.Measure{watchlist.MeasureArrested}, handOver...)
-	case watchlist.ActionRefuse:
-		return append([]watchlist.Measure{watchlist.MeasureRefused}, release...)
-	case "": // Only its own node knows what a provisional entry asks for.
-		return append([]watchlist.Measure{watchlist.MeasureArrested, watchlist.MeasureRefused}, handOver...)
+	return !a.OtherLead || KeepsTraveller(a)
+}
+
+// listOrderedMeasures returns the measures against the traveller that a refreshed record supports.
+func listOrderedMeasures(a *watchlist.Adjudication, alert Alert) (measures []watchlist.Measure) {
+	ground, action := findGround(a), findAction(a)
+	switch {
+	case a.Status != watchlist.VerdictConfirmed, a.Single(), ground == Ended, ground == Closed && a.Ended != "":
+		return nil
+	case isHandedOver(a) && isInCustody(a):
+		return []watchlist.Measure{watchlist.MeasureHandedOver}
+	case alert.Contradicts(a.Compared):
+		return nil
 	}
-	return release
+	if allowsArrest(a) && a.Ended == "" && !isHandedOver(a) { // Nobody is arrested unless an alert in force asks for it.
+		measures = append(measures, watchlist.MeasureArrested)
+	}
+	// Only its own node knows what a provisional entry asks for.
+	mayRefuse := (action == watchlist.ActionRefuse && !isInCustody(a)) || (action == "" && a.Ended == "")
+	if mayRefuse && !a.Stop.OtherArrest && !isHandedOver(a) {
+		measures = append(measures, watchlist.MeasureRefused)
+	}
+	if allowsArrest(a) || isInCustody(a) {
+		measures = append(measures, watchlist.MeasureHandedOver)
+	}
+	return measures
+}
+
+// needsOwner reports whether each measure but the release needs the owner's word.
+func needsOwner(a *watchlist.Adjudication, alert Alert) bool {
+	return IsInDoubt(a) || (alert.MayHaveExpired && a.Ended == "")
+}
+
+// IsInDoubt reports whether only the owner can say if the record's alert still supports a measure.
+func IsInDoubt(a *watchlist.Adjudication) bool {
+	return findGround(a) == Unsettled && (!isHandedOver(a) || mustTellAuthority(a))
 }
 
 func allowsArrest(a *watchlist.Adjudication) bool {
@@ -88,19 +113,38 @@ func IsCustody(m watchlist.Measure) bool {
 	return m == watchlist.MeasureArrested || m == watchlist.MeasureHandedOver
 }
 
-func isInCustody(a *watchlist.Adjudication) bool { return IsCustody(a.LastMeasure()) }
+// isInCustody reports whether the traveller was arrested or handed over on this record, and is not free again.
+func isInCustody(a *watchlist.Adjudication) bool {
+	return IsCustody(a.LastMeasure()) && IsCustody(FindMeasure(a))
+}
 
-// hasLeft reports whether the traveller was released or refused after the record's last decision.
+func isHandedOver(a *watchlist.Adjudication) bool {
+	return FindMeasure(a) == watchlist.MeasureHandedOver
+}
+
+// hasLeft reports whether the traveller was released or refused.
 func hasLeft(a *watchlist.Adjudication) bool {
+	measure := FindMeasure(a)
+	return measure != "" && !IsCustody(measure)
+}
+
+// FindMeasure returns the measure that says where a record's traveller is, or "" while he waits.
+func FindMeasure(a *watchlist.Adjudication) watchlist.Measure {
+	if a.Stop.ID != "" {
+		return a.Stop.Measure
+	}
+	// A record without the facts of a stop goes by its own measures. A verdict after a release means that the traveller is back.
 	last := findLastFollowUp(a)
-	if last.Measure == "" || IsCustody(last.Measure) || a.DecidedAt == 0 {
-		return false
+	for i, step := range a.Steps {
+		isLater := step.At > last.At
+		if last.ID != "" {
+			isLater = i >= last.AfterSteps // A measure from an outbox has its post's time, which says nothing of the order.
+		}
+		if isLater && !step.Late && !IsCustody(last.Measure) {
+			return ""
+		}
 	}
-	if last.ID == "" {
-		return last.At >= a.DecidedAt
-	}
-	// A measure from an outbox has its post's time, which says nothing of the order.
-	return !slices.ContainsFunc(a.Steps[last.AfterSteps:], func(s watchlist.VerdictStep) bool { return !s.Late })
+	return last.Measure
 }
 
 func findLastFollowUp(a *watchlist.Adjudication) watchlist.FollowUp {
@@ -114,7 +158,7 @@ func findLastFollowUp(a *watchlist.Adjudication) watchlist.FollowUp {
 func FindArrest(a *watchlist.Adjudication) (arrest watchlist.Arrest, ok bool) {
 	last := findLastFollowUp(a)
 	arrest = watchlist.Arrest{Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Measure: last.Measure, At: last.At}
-	return arrest, a.Status == watchlist.VerdictConfirmed && !a.Document && isInCustody(a)
+	return arrest, !isDismissed(a) && !a.Document && isInCustody(a)
 }
 
 // AwaitsOwner reports whether the owner still has to act on an arrest: end the entry, or keep it by a new assessment.

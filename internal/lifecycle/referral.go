@@ -25,6 +25,7 @@ func MakeReferral(a *watchlist.Adjudication) (r watchlist.Referral, ok bool) {
 	}
 	r.State.OtherLead, r.State.Conflict, r.State.Unsent = a.OtherLead, a.Conflict, a.Local.Unsent
 	r.State.Namesake, r.State.Concealed = a.Encounter.IsUnsettled(), a.IsConcealed()
+	r.State.Ticket = a.Ticket()
 	noteState(&r, a)
 	return r, true
 }
@@ -42,9 +43,12 @@ func noteState(r *watchlist.Referral, a *watchlist.Adjudication) {
 }
 
 // InstructReferral returns the first line's instruction. It first notes in the referral an ending that only this node knows of,
-// such as that of a provisional entry. The referral may lack its state, if it comes from an older home or is still in the outbox.
-func InstructReferral(r *watchlist.Referral, alert Alert, now int64) Instruction {
+// such as that of a provisional entry. The referral may lack its state, and record is nil, if it comes from an older home.
+func InstructReferral(r *watchlist.Referral, record *watchlist.Adjudication, alert Alert, now int64) Instruction {
 	a := rebuildRecord(r)
+	if record != nil {
+		*a = *record
+	}
 	_, hasState := orders[State(r.State.Name)]
 	if !hasState {
 		// An older home tells only the band, and the only weak candidates that officers refer are unsettled namesakes.
@@ -57,6 +61,8 @@ func InstructReferral(r *watchlist.Referral, alert Alert, now int64) Instruction
 		}
 		if a.Ended == "" && !isDismissed(a) {
 			noteEnding(a, alert, now)
+			updateUndecided(a, now)
+			a.Stop.Searched = true // No search follows an ending that only this reader sees.
 		}
 		noteState(r, a)
 	} else if a.ActionNow == "" && alert.Entry != nil {
@@ -70,7 +76,7 @@ func rebuildRecord(r *watchlist.Referral) *watchlist.Adjudication {
 	a := &watchlist.Adjudication{
 		Status: r.Status, Awaits: r.Awaits, Document: r.Document, Ended: r.Details.Ended, EndKind: r.State.EndKind,
 		ActionNow: r.State.Action, OtherLead: r.State.OtherLead, Conflict: r.State.Conflict,
-		Steps: []watchlist.VerdictStep{{Verdict: r.Status}},
+		Steps: []watchlist.VerdictStep{{Verdict: r.Status, Late: r.Details.Ended != ""}},
 	}
 	if r.Status != watchlist.VerdictPossible {
 		a.DecidedAt = r.ChangedAt
@@ -94,8 +100,8 @@ func WasPassedOn(a *watchlist.Adjudication) bool {
 // AwaitsAccount reports whether a record waits for a confirmation that an account can give.
 func AwaitsAccount(a *watchlist.Adjudication, account string) bool {
 	hasConfirmed := slices.ContainsFunc(a.Confirmations(), func(s watchlist.VerdictStep) bool { return s.By == account })
-	state := StateOf(a)
-	return (state == Awaiting || state == Voided) && !hasConfirmed && !NeedsSecondLine(a)
+	isAsked := a.Status == watchlist.VerdictPossible && findOpenState(a) != Referred
+	return isAsked && !hasConfirmed && !NeedsSecondLine(a)
 }
 
 // NeedsSecondLine reports whether a record is about an unsettled namesake, and no confirmation by the second line stands. An officer

@@ -7,57 +7,95 @@ import (
 	"vigie/watchlist"
 )
 
-// Refresh brings a record up to date with its alert, and reports whether that changed the record. It writes to no memory that a
-// shallow copy of the record shares.
-func Refresh(a *watchlist.Adjudication, alert Alert, now int64) bool {
-	if isDismissed(a) {
-		return false
+// refresh brings one record up to date with its alert. It writes to no memory that a shallow copy of the record shares.
+func refresh(a *watchlist.Adjudication, alert Alert, now int64) {
+	if !isDismissed(a) {
+		followAlert(a, alert, now)
 	}
-	old := *a
-	followAlert(a, alert, now)
-	return IsNews(a, &old) || a.Compared != old.Compared
 }
 
-// IsNews reports whether a post must hear of what Refresh has made of an old record. It need not hear of a new extract.
-func IsNews(a, old *watchlist.Adjudication) bool {
-	return a.Ended != old.Ended || a.EndKind != old.EndKind || a.MergedInto != old.MergedInto || a.ActionNow != old.ActionNow ||
-		a.VoidedAt != old.VoidedAt || a.Status != old.Status || a.Awaits != old.Awaits
+// Summary holds all of a record whose change a post must hear of. It need not hear of a new extract.
+type Summary struct {
+	state           State
+	status          watchlist.Verdict
+	steps, measures int
+	awaits          bool
+	awaitsSearch    bool
+	isVoided        bool
+	hasNotice       bool
+	ended           watchlist.Ending
+	kind            watchlist.EndKind
+	action          watchlist.Action
+	entry           watchlist.EntryID
+	stop            watchlist.QueryID
+	conflict        watchlist.Conflict
+	local           watchlist.LocalState
+}
+
+// Summarise returns the summary of a record.
+func Summarise(a *watchlist.Adjudication) Summary {
+	return Summary{
+		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), awaits: a.Awaits,
+		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
+		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
+	}
 }
 
 func followAlert(a *watchlist.Adjudication, alert Alert, now int64) {
-	if alert.Unknown {
+	if isFinal(a, now) {
 		return
 	}
-	if isFinal(a) || isBehindHome(a, alert) {
-		return
+	if !alert.Unknown && !isBehindHome(a, alert) {
+		if a.Ended != "" { // The alert may give a ground again, and must then be checked against what was compared.
+			noteEnding(a, alert, now)
+			updateUndecided(a, now)
+		}
+		followEntry(a, alert, now)
+		noteEnding(a, alert, now)
 	}
+	updateUndecided(a, now)
+}
+
+func followEntry(a *watchlist.Adjudication, alert Alert, now int64) {
 	if alert.ID != "" && alert.ID != a.EntryID() {
 		a.MergedInto = alert.ID
 	}
-	if e := alert.Entry; e != nil {
-		if e.Action != findAction(a) {
-			a.ActionNow = e.Action
-		}
-		keepCompared(a, alert)
-		hasNews := a.VoidedAt == 0 || len(a.Confirmations()) > 0
-		if hasNews && IsWatched(a, now) && alert.contradicts(a.Compared) {
-			voidConfirmations(a, now)
-		}
+	if alert.Entry == nil {
+		return
 	}
-	noteEnding(a, alert, now)
+	if alert.Entry.Action != findAction(a) {
+		a.ActionNow = alert.Entry.Action
+	}
+	if now < KeepComparedUntil(a) {
+		KeepCompared(a, alert)
+	}
+	hasNews := a.VoidedAt == 0 || len(a.Confirmations()) > 0
+	// An alert that gives no ground any more needs no new comparison.
+	givesGround := a.Ended == "" || findGround(a) != Ended
+	if hasNews && givesGround && IsWatched(a, now) && alert.Contradicts(a.Compared) {
+		doubtIdentity(a, now)
+	}
 }
 
-// isFinal reports whether the record keeps its ending whatever becomes of the entry. A post that was told to release is not told
-// to hold again, unless the second line reopens the record.
-func isFinal(a *watchlist.Adjudication) bool {
-	if a.Ended == "" {
+// doubtIdentity asks for a new comparison. A hit whose person was handed over stays as it is, and gets a notice.
+func doubtIdentity(a *watchlist.Adjudication, now int64) {
+	if isHandedOver(a) && a.Status == watchlist.VerdictConfirmed {
+		a.NoticeAt = cmp.Or(a.NoticeAt, now)
+		return
+	}
+	voidConfirmations(a, now)
+}
+
+// isFinal reports whether the record keeps its ending whatever becomes of the entry, because its traveller has left or must have.
+func isFinal(a *watchlist.Adjudication, now int64) bool {
+	if a.Ended == "" || a.Status == watchlist.VerdictPossible || a.Local.EndInDoubt {
 		return false
 	}
-	if a.Compared == nil && a.EndKind == "" {
+	if a.Compared == nil && a.EndKind == "" && a.Stop.ID == "" {
 		return true // The record ended before feature level 10, when every ending meant release.
 	}
-	state := StateOf(a)
-	return state != Unsettled && state != HandedOver
+	ground := findGround(a)
+	return (ground == Ended || ground == Closed) && !IsWatched(a, now)
 }
 
 // isBehindHome reports whether an edge post's list lacks a change that the home's copy of a record already knows of.
@@ -69,17 +107,17 @@ func isBehindHome(a *watchlist.Adjudication, alert Alert) bool {
 	return a.Ended != "" || isOlder
 }
 
-// keepCompared gives a record with verdicts its first extract of the entry. A confirmation from before feature level 10 names no
+// KeepCompared gives a record with verdicts its first extract of the entry. A confirmation from before feature level 10 names no
 // revision, so its time stands for it.
-func keepCompared(a *watchlist.Adjudication, alert Alert) {
+func KeepCompared(a *watchlist.Adjudication, alert Alert) {
 	if a.Compared != nil || len(a.Steps) == 0 {
 		return
 	}
 	version := alert.FindRevision(cmp.Or(a.Steps[a.Round].Revision, a.Encounter.Revision))
 	if confirmations := a.Confirmations(); len(confirmations) > 0 {
-		version = alert.findVersionAt(confirmations[0].At)
+		version = alert.FindVersionAt(confirmations[0].At)
 	}
-	a.Compared = alert.extract(cmp.Or(version, alert.Entry))
+	a.Compared = alert.Extract(cmp.Or(version, alert.Entry))
 	a.ComparedSince = a.Compared.Revision
 }
 
@@ -95,38 +133,64 @@ func voidConfirmations(a *watchlist.Adjudication, now int64) {
 	a.VoidedAt = now
 }
 
-// noteEnding notes that the alert has ended, or that it is in force again.
+// noteEnding notes that the alert has ended, that its owner has corrected the kind, or that it is in force again.
 func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 	if alert.Ended == "" {
 		forgetEnding(a)
 		return
 	}
+	// An ending that the cluster has stored is not in doubt.
+	a.Local.EndInDoubt = alert.IsEndInDoubt && (a.Ended == "" || a.Local.EndInDoubt)
 	isNewKind := alert.End.Kind != "" && alert.End.Kind != a.EndKind
 	if a.Ended == "" || isNewKind {
 		a.Ended, a.EndKind = alert.Ended, alert.End.Kind
 		a.EndedAt = cmp.Or(a.EndedAt, now)
 	}
-	if a.Status == watchlist.VerdictPossible && StateOf(a) != Unsettled {
-		closeReferral(a, now)
+	if a.EndKind != watchlist.EndExecuted {
+		return
+	}
+	isArrested := IsCustody(FindMeasure(a)) && (a.Status == watchlist.VerdictConfirmed || isInCustody(a))
+	isOfOtherStop := func(x watchlist.Arrest) bool { return x.Record != a.ID && !slices.Contains(a.Siblings, x.Record) }
+	a.EndUnclear = a.EndUnclear || !isArrested || slices.ContainsFunc(alert.Arrests, isOfOtherStop)
+}
+
+// updateUndecided closes an undecided record on which nothing is left to decide, and opens it again when there is.
+func updateUndecided(a *watchlist.Adjudication, now int64) {
+	if !isUndecided(a) {
+		return
+	}
+	isOpen := a.Ended == ""
+	if len(a.Steps) > 0 {
+		isOpen = !hasLeft(a) && (isOpen || isEndOpen(a))
+	}
+	if isOpen {
+		reopenReferral(a)
+	} else if a.Status == watchlist.VerdictPossible {
+		a.Status, a.DecidedAt, a.Awaits = watchlist.VerdictInconclusive, now, false
 	}
 }
 
-func forgetEnding(a *watchlist.Adjudication) { a.Ended, a.EndKind, a.EndedAt = "", "", 0 }
-
-func closeReferral(a *watchlist.Adjudication, now int64) {
-	a.Status, a.DecidedAt, a.Awaits = watchlist.VerdictInconclusive, now, false
+func forgetEnding(a *watchlist.Adjudication) {
+	a.Ended, a.EndKind, a.EndedAt = "", "", 0
+	a.Local.EndInDoubt = false
 }
 
-// KeepComparedUntil returns when a record must drop its extract of the entry. A hit keeps the extract for the court. Any other
+// reopenReferral opens a record again that was closed without a decision. Its confirmations count on.
+func reopenReferral(a *watchlist.Adjudication) {
+	if a.Status == watchlist.VerdictInconclusive && !isDismissed(a) {
+		a.Status, a.DecidedAt = watchlist.VerdictPossible, 0
+		a.Awaits = len(a.Confirmations()) > 0
+	}
+}
+
+// KeepComparedUntil returns when a record must drop its extract of the entry. A hit or an arrest keeps it for the court. Any other
 // record keeps it only while a post may need the name.
 func KeepComparedUntil(a *watchlist.Adjudication) int64 {
 	switch {
-	case a.Status == watchlist.VerdictPossible, a.Status == watchlist.VerdictConfirmed:
+	case a.Status == watchlist.VerdictPossible, a.Status == watchlist.VerdictConfirmed, a.HadCustody():
 		return a.KeepUntil()
 	case StateOf(a) == Dismissed:
 		return 0
-	case isInCustody(a):
-		return a.DecidedAt + watchlist.WatchHit
 	}
 	return a.DecidedAt + releaseHitFor
 }

@@ -1,8 +1,55 @@
 package lifecycle
 
-import "vigie/watchlist"
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// A held person may be wanted on an alert that his search did not show, because it was listed later or under his true name. So his
+// papers are searched again before his release is ordered, and each alert for an arrest that this finds becomes a lead of his stop.
 
 // AwaitsSearch reports whether a held person's release waits for his papers to be searched again.
 func AwaitsSearch(a *watchlist.Adjudication) bool {
-	return a.Stop.ID != "" && !a.Stop.Searched && IsHeld(a) && StateOf(a) == Ended
+	return a.Stop.ID != "" && !a.Stop.Searched && StateOf(a) == Ended
+}
+
+// IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he is held on a ground that has
+// fallen away, or his post must call the owner.
+func IsSearchedAgain(a *watchlist.Adjudication, now int64) bool {
+	isHeldForNothing := IsHeld(a) && findGround(a) == Ended && !a.Stop.OtherArrest
+	isRecent := now < a.ChangedAt+watchlist.WatchHit && IsWatched(a, now)
+	return a.Stop.ID != "" && isRecent && (isHeldForNothing || StateOf(a) == Unsettled)
+}
+
+// ListIdentities returns the identities as which the traveller stands confirmed. His papers may be false, so these are searched too.
+func (s Stop) ListIdentities() (identities []*watchlist.Entry) {
+	for _, l := range s {
+		if a := l.Record; a.Status == watchlist.VerdictConfirmed && a.Compared != nil {
+			identities = append(identities, a.Compared)
+		}
+	}
+	return identities
+}
+
+// LacksLead reports whether an entry that such a search has found must become a lead of the stop.
+func (s Stop) LacksLead(e *watchlist.Entry) bool {
+	isOnEntry := func(l *Lead) bool {
+		a := l.Record
+		return (a.EntryID() == e.ID || l.Alert.ID == e.ID) && (isDismissed(a) || KeepsTraveller(a) || isBehindHome(a, l.Alert))
+	}
+	return e.Action == watchlist.ActionArrest && !slices.ContainsFunc(s, isOnEntry)
+}
+
+func (s Stop) noteSearch(search watchlist.ReleaseSearch) {
+	for _, l := range s {
+		if facts := &l.Record.Stop; facts.ID != "" {
+			facts.Searched, facts.SearchedAt, facts.LacksPapers = true, search.At, search.LacksPapers
+		}
+	}
+}
+
+// IsConfirmedAs reports whether the traveller stands confirmed as the person of whom an entry is another warrant.
+func (s Stop) IsConfirmedAs(e *watchlist.Entry) bool {
+	return slices.ContainsFunc(s.ListIdentities(), func(confirmed *watchlist.Entry) bool { return confirmed.PersonID() == e.PersonID() })
 }

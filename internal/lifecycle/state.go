@@ -2,11 +2,12 @@ package lifecycle
 
 import (
 	"cmp"
+	"slices"
 
 	"vigie/watchlist"
 )
 
-// State is where a record stands. It follows from the record alone.
+// State is where a record stands. It follows from the record alone, which holds the facts of its stop.
 type State string
 
 // The states of a record.
@@ -24,11 +25,11 @@ const (
 	Hit State = "hit"
 	// Executed is a hit whose alert the owner has closed as executed. The handover is still to come.
 	Executed State = "executed"
-	// Unsettled means that somebody is held, and that the alert no longer says whether that is right.
+	// Unsettled means that somebody waits or is held, and that the alert no longer says whether that is right.
 	Unsettled State = "unsettled"
 	// Ended gives no ground any more to keep the traveller.
 	Ended State = "ended"
-	// Superseded has ended too, but another record of the same search keeps the traveller.
+	// Superseded would let the traveller go, but another record of the stop keeps him.
 	Superseded State = "superseded"
 	// HandedOver means that another authority has the person. Closed means that the traveller was released, refused or never stopped.
 	HandedOver State = "handed_over"
@@ -41,28 +42,49 @@ const (
 	releaseHitFor        = 72 * releaseOpenFor
 )
 
-// StateOf returns the state of a record.
+// StateOf returns the state of a record: its ground, unless the rest of the stop goes first.
 func StateOf(a *watchlist.Adjudication) State {
-	inForce := a.Ended == ""
+	ground := findGround(a)
 	switch {
-	case inForce && a.Status == watchlist.VerdictPossible:
-		return findOpenState(a)
-	case hasLeft(a), a.Status == watchlist.VerdictInconclusive && len(a.Steps) == 0: // Nobody is stopped without a verdict.
-		return Closed
-	case isDismissed(a) && !isInCustody(a):
-		return Dismissed
-	case isDismissed(a):
-		return findReleaseState(a)
-	case inForce:
-		return findHitState(a)
+	case ground == Unreferred, ground == Dismissed, ground == Closed:
+		return ground
+	case isHandedOver(a) && ground == Ended && isInCustody(a) && !a.OtherLead:
+		return Ended // The authority holds him for nothing.
+	case isHandedOver(a):
+		return HandedOver
+	case ground == Ended && a.OtherLead, ground == Hit && findAction(a) == watchlist.ActionRefuse && a.Stop.OtherArrest:
+		return Superseded
 	}
-	return findEndedState(a)
+	return ground
+}
+
+// findGround returns the state that a record would have if it were the only one of its stop, and nobody had been handed over.
+func findGround(a *watchlist.Adjudication) State {
+	switch {
+	case len(a.Steps) == 0 && a.Status == watchlist.VerdictPossible:
+		return Unreferred
+	case len(a.Steps) == 0 && a.Status == watchlist.VerdictInconclusive: // Nobody is stopped without a verdict.
+		return Closed
+	case isDismissed(a) && len(a.FollowUps) == 0:
+		return Dismissed
+	case hasLeft(a):
+		return Closed
+	case isDismissed(a) && isInCustody(a):
+		return Ended
+	case isDismissed(a):
+		return Dismissed
+	case a.Ended != "":
+		return findEndedState(a)
+	case a.Status != watchlist.VerdictConfirmed:
+		return findOpenState(a)
+	case isInCustody(a) && !allowsArrest(a) && !findLastFollowUp(a).OwnerAgreed:
+		return Unsettled
+	}
+	return Hit
 }
 
 func findOpenState(a *watchlist.Adjudication) State {
 	switch {
-	case len(a.Steps) == 0:
-		return Unreferred
 	case a.Awaits:
 		return Awaiting
 	case a.VoidedAt != 0:
@@ -71,49 +93,49 @@ func findOpenState(a *watchlist.Adjudication) State {
 	return Referred
 }
 
-func findHitState(a *watchlist.Adjudication) State {
-	switch last := findLastFollowUp(a); {
-	case isInCustody(a) && !allowsArrest(a) && !last.OwnerAgreed:
-		return Unsettled
-	case last.Measure == watchlist.MeasureHandedOver:
-		return HandedOver
-	}
-	return Hit
-}
-
 func findEndedState(a *watchlist.Adjudication) State {
-	last := findLastFollowUp(a)
 	// An alert that had ended before the cluster heard of this hit may have been executed on somebody else.
-	isKnownHit := a.Status == watchlist.VerdictConfirmed && a.Conflict != watchlist.ConflictEnded
-	isExecuted := a.EndKind == watchlist.EndExecuted && isKnownHit && allowsArrest(a)
-	ownerAgreed := last.OwnerAgreed && last.At >= a.EndedAt
+	isThisArrest := IsCustody(FindMeasure(a)) && !a.EndUnclear && a.Conflict != watchlist.ConflictEnded
+	isHit := a.Status == watchlist.VerdictConfirmed
 	switch {
 	case freesEverybody(a.EndKind):
-		return findReleaseState(a)
-	case !IsHeld(a) && a.EndKind != watchlist.EndMerged: // A merged alert goes on, in an entry that this list lacks.
-		return findReleaseState(a)
-	case last.Measure == watchlist.MeasureHandedOver && (isExecuted || ownerAgreed):
-		return HandedOver
-	case isExecuted:
+		return Ended
+	case a.EndKind == watchlist.EndExecuted && isHit && isThisArrest && allowsArrest(a):
 		return Executed
+	case IsHeld(a), a.Status == watchlist.VerdictPossible, isHit && a.EndKind == watchlist.EndMerged:
+		return Unsettled
 	}
-	return Unsettled
+	return Ended
+}
+
+// isEndOpen reports whether the end of a record's alert leaves open if an unconfirmed traveller is wanted. The comparison then goes on.
+func isEndOpen(a *watchlist.Adjudication) bool {
+	switch {
+	case freesEverybody(a.EndKind), a.Document:
+		return false
+	case isInCustody(a), a.EndKind == watchlist.EndMerged: // A merged alert goes on, in an entry that this list lacks.
+		return true
+	case a.EndKind == watchlist.EndExecuted:
+		return allowsArrest(a)
+	}
+	return a.Local.EndInDoubt && findAction(a).NeedsTwo()
 }
 
 func freesEverybody(kind watchlist.EndKind) bool {
 	return kind == watchlist.EndLifted || kind == watchlist.EndMistaken
 }
 
-func findReleaseState(a *watchlist.Adjudication) State {
-	if a.OtherLead {
-		return Superseded
+// isDismissed reports whether a verdict, and not a release or the end of the alert, has closed the record without a hit.
+func isDismissed(a *watchlist.Adjudication) bool {
+	if a.Status != watchlist.VerdictInconclusive {
+		return a.Status == watchlist.VerdictNotSamePerson
 	}
-	return Ended
+	return slices.ContainsFunc(a.Steps[a.Round:], func(s watchlist.VerdictStep) bool { return s.Verdict == a.Status && !s.Late && !s.Void })
 }
 
-// isDismissed reports whether a person, and not the end of the alert, has closed the record without a hit.
-func isDismissed(a *watchlist.Adjudication) bool {
-	return a.Status == watchlist.VerdictNotSamePerson || (a.Status == watchlist.VerdictInconclusive && a.Ended == "")
+// isUndecided reports whether people have neither made a hit of the record nor dismissed it.
+func isUndecided(a *watchlist.Adjudication) bool {
+	return a.Status != watchlist.VerdictConfirmed && !isDismissed(a)
 }
 
 // IsHeld reports whether somebody is in custody on the record, or is kept at the post on a hit that two people have confirmed.
@@ -127,13 +149,20 @@ func KeepsTraveller(a *watchlist.Adjudication) bool {
 	if findAction(a) == watchlist.ActionDiscreetCheck && !isInCustody(a) {
 		return false
 	}
-	switch StateOf(a) {
+	if isHandedOver(a) && !isInCustody(a) && !allowsArrest(a) {
+		return false
+	}
+	switch findGround(a) {
 	case Referred, Awaiting, Voided, Unsettled:
-		return len(a.Steps) > 0
-	case Hit, Executed, HandedOver:
+		return true
+	case Hit, Executed:
 		return IsHeld(a)
 	}
 	return false
+}
+
+func keepsForArrest(a *watchlist.Adjudication) bool {
+	return KeepsTraveller(a) && (allowsArrest(a) || isInCustody(a))
 }
 
 // IsAtPost reports whether the record keeps its traveller, and no other authority has taken over yet.
@@ -144,52 +173,23 @@ func IsWatched(a *watchlist.Adjudication, now int64) bool {
 	switch StateOf(a) {
 	case Unreferred, Referred, Awaiting, Voided:
 		return true
-	case Hit, Unsettled, HandedOver:
-		return now < a.ChangedAt+watchlist.WatchHit
+	case Dismissed, Closed:
+		return false
+	case Ended:
+		return now < max(a.EndedAt, a.ChangedAt)+findReleaseTerm(a)
 	}
-	return false
+	return now < a.ChangedAt+watchlist.WatchHit
 }
 
-// FindAttention returns why the second line must look at a record on which no referral waits, or "".
-func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
-	releaseFor := releaseOpenFor
-	if isInCustody(a) {
-		releaseFor = watchlist.WatchHit
-	} else if a.Status == watchlist.VerdictConfirmed {
-		releaseFor = releaseHitFor
+// findReleaseTerm returns after how many milliseconds a traveller is taken to have left, if nobody records his release.
+func findReleaseTerm(a *watchlist.Adjudication) int64 {
+	switch {
+	case IsCustody(FindMeasure(a)):
+		return watchlist.WatchHit
+	case a.Status == watchlist.VerdictConfirmed:
+		return releaseHitFor
 	}
-	switch state := StateOf(a); {
-	case state == Unreferred && a.Skipped():
-		return watchlist.AttentionSkipped
-	case len(a.Steps) == 0: // Nobody is stopped on a skipped lead or a discreet alert.
-	case state == Unsettled && IsWatched(a, now):
-		return watchlist.AttentionCallOwner
-	case state == Executed && now < a.ChangedAt+watchlist.WatchHit:
-		return watchlist.AttentionHandOver
-	case state == Ended && now < max(a.EndedAt, a.ChangedAt)+releaseFor:
-		return watchlist.AttentionRelease
-	case a.Conflict != "" && a.Status != watchlist.VerdictPossible && isLastWordKept(a) && now < a.ChangedAt+releaseHitFor:
-		return watchlist.AttentionConflict
-	case a.DismissedAlone():
-		return watchlist.AttentionDismissed
-	}
-	return ""
-}
-
-// isLastWordKept reports whether a record's last verdict or measure came from an outbox.
-func isLastWordKept(a *watchlist.Adjudication) bool {
-	step, measure := a.Steps[len(a.Steps)-1], findLastFollowUp(a)
-	if measure.At >= step.At {
-		return measure.ID != ""
-	}
-	return step.Kept
-}
-
-// Admits reports whether a record is one that a query asks for.
-func Admits(q watchlist.AdjudicationQuery, a *watchlist.Adjudication) bool {
-	attentionAt := q.AttentionAt
-	q.AttentionAt = 0
-	return q.Admits(a) && (attentionAt == 0 || FindAttention(a, attentionAt) != "")
+	return releaseOpenFor
 }
 
 // findAction returns what the record's entry asked for last, or "" if that was never known.

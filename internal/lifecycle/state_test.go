@@ -8,7 +8,7 @@ import (
 	"vigie/watchlist"
 )
 
-// The model test of the end-to-end suite covers the common sequences. These tests cover the rest.
+// TestEverySequenceKeepsTheRules covers the common sequences. These tests cover the rest.
 
 // story is a record on a partner's entry, which has no history.
 type story struct {
@@ -39,7 +39,7 @@ func (s *story) give(role watchlist.Role, verdict watchlist.Verdict, revision ui
 	s.t.Helper()
 	s.now++
 	v := watchlist.VerdictStep{Verdict: verdict, By: string(role), Role: role, Revision: revision, At: s.now}
-	if refusal := TakeVerdict(&s.record, s.alert, v, s.now); refusal != "" {
+	if refusal := takeVerdict(&s.record, s.alert, v, s.now); refusal != "" {
 		s.t.Fatal(refusal)
 	}
 }
@@ -51,9 +51,11 @@ func (s *story) take(f watchlist.FollowUp, want Refusal) {
 	if got := CheckMeasure(&s.record, s.alert, f); got != want {
 		s.t.Fatalf("%s is refused with %q, want %q", f.Measure, got, want)
 	} else if got == "" {
-		TakeMeasure(&s.record, f)
+		s.readStop().TakeMeasure(f)
 	}
 }
+
+func (s *story) readStop() Stop { return Stop{{Record: &s.record, Alert: s.alert, asRead: s.record}} }
 
 func (s *story) rename() {
 	s.alert.Entry.Revision++
@@ -67,8 +69,10 @@ func (s *story) end(kind watchlist.EndKind) {
 func (s *story) expect(want Order) {
 	s.t.Helper()
 	s.now++
-	Refresh(&s.record, s.alert, s.now)
-	if Refresh(&s.record, s.alert, s.now+1) {
+	refresh(&s.record, s.alert, s.now)
+	again := s.readStop()[0]
+	refresh(&s.record, s.alert, s.now+1)
+	if again.HasChanged() {
 		s.t.Fatal("the record never settles, so the leader would write it again and again")
 	}
 	if got := Instruct(&s.record, s.alert).Order; got != want {
@@ -139,7 +143,7 @@ func TestOlderPostIsNotToldOfAnExecutedAlert(t *testing.T) {
 	for kind, want := range map[watchlist.EndKind]bool{watchlist.EndExecuted: false, "": false, watchlist.EndLifted: true} {
 		s := newArrest(t)
 		s.end(kind)
-		Refresh(&s.record, s.alert, s.now)
+		refresh(&s.record, s.alert, s.now)
 		r, _ := MakeReferral(&s.record)
 		if DropState(&r) != want {
 			t.Errorf("%q: want %t", kind, want)
@@ -162,7 +166,7 @@ func TestOfficerHearsOfADismissedPrisonerAsTheSecondLineDoes(t *testing.T) {
 	s.end(watchlist.EndLifted)
 	s.expect(OrderOtherLead)
 	r, _ := MakeReferral(&s.record)
-	if got := InstructReferral(&r, s.alert, s.now).Order; got != OrderOtherLead || r.State.Compared == nil {
+	if got := InstructReferral(&r, nil, s.alert, s.now).Order; got != OrderOtherLead || r.State.Compared == nil {
 		t.Errorf("the order is %s, on %+v", got, r.State.Compared)
 	}
 }

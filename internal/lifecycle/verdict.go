@@ -1,18 +1,25 @@
 package lifecycle
 
 import (
+	"slices"
+
 	"vigie/watchlist"
 )
 
-// TakeVerdict adds a verdict on the revision v.Revision of the record's entry. After a refusal the record must not be stored.
-func TakeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep, now int64) watchlist.VerdictRefusal {
+// takeVerdict adds a verdict on the revision v.Revision of the record's entry. After a refusal the record must not be stored.
+func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep, now int64) watchlist.VerdictRefusal {
 	if len(a.Steps) >= watchlist.MaxVerdicts {
 		return watchlist.VerdictTooMany
 	}
+	a.Steps = slices.Clone(a.Steps)
 	if v.Kept && a.Overtaken(v.At) {
 		v.Late = true
 	}
-	if a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() {
+	if isSharedAlready(a, v) {
+		noteLate(a, v)
+		return ""
+	}
+	if isDismissed(a) && a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() {
 		a.Steps = append(a.Steps, v) // The second line agrees with the officer.
 		return ""
 	}
@@ -25,10 +32,13 @@ func TakeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 	if !dismisses || alert.Ended == "" || IsHeld(a) {
 		followAlert(a, alert, now)
 	}
-	if a.Ended != "" {
+	if a.Ended != "" && len(a.Steps) == 0 && isEndOpen(a) {
+		reopenReferral(a)
+	}
+	if a.Ended != "" && a.Status != watchlist.VerdictPossible {
 		return takeVerdictAfterEnd(a, alert, v, now)
 	}
-	if dismisses && isInCustody(a) && !v.Role.SecondLine() {
+	if dismisses && IsCustody(FindMeasure(a)) && !v.Role.SecondLine() {
 		v.Late = true // Only the second line frees a prisoner.
 	}
 	if reopens && a.DecidedAt != 0 {
@@ -38,13 +48,22 @@ func TakeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 		a.Action = findAction(a)
 	}
 	// A traveller whom a cut-off post has dismissed is gone, and can't be compared again.
-	decides := v.Verdict == watchlist.VerdictConfirmed || (dismisses && !v.Kept)
-	if decides && !v.Late && a.DecidedAt == 0 && alert.Ended == "" {
-		checkComparison(a, alert, &v, now)
+	decides := v.Verdict == watchlist.VerdictConfirmed || (dismisses && !v.Kept && alert.Ended == "")
+	if decides && !v.Late && a.DecidedAt == 0 {
+		CheckComparison(a, alert, &v, now)
 	}
 	refusal := a.Take(v, now)
-	Refresh(a, alert, now)
+	if refusal == "" && bringsBack(a) {
+		a.Stop.Measure = ""
+	}
+	refresh(a, alert, now)
 	return refusal
+}
+
+// bringsBack reports whether a record's last verdict has opened it for a traveller who had left. He is then at the post again.
+func bringsBack(a *watchlist.Adjudication) bool {
+	last := a.Steps[len(a.Steps)-1]
+	return hasLeft(a) && len(a.Steps) == a.Round+1 && !last.Late && !isDismissed(a)
 }
 
 // takeVerdictAfterEnd notes a verdict that can make no hit any more.
@@ -54,19 +73,19 @@ func takeVerdictAfterEnd(a *watchlist.Adjudication, alert Alert, v watchlist.Ver
 		a.Awaits = false
 	}
 	if alert.Entry != nil && len(a.Steps) == 1 {
-		keepCompared(a, alert)
+		KeepCompared(a, alert)
 	}
 	return refusal
 }
 
-// checkComparison voids a verdict on an identity that the entry no longer describes. A valid confirmation of a later revision makes
+// CheckComparison voids a verdict on an identity that the entry no longer describes. A valid confirmation of a later revision makes
 // that revision the one that was compared.
-func checkComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.VerdictStep, now int64) {
+func CheckComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.VerdictStep, now int64) {
 	if alert.Entry == nil {
 		return
 	}
 	seen := findSeenVersion(a, alert, v.Revision)
-	if seen == nil || alert.contradicts(seen) {
+	if seen == nil || alert.Contradicts(seen) {
 		v.Late, v.Void = true, true
 		if !a.Awaits {
 			a.VoidedAt = now
@@ -76,12 +95,12 @@ func checkComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.Verdic
 	if v.Verdict != watchlist.VerdictConfirmed {
 		return
 	}
-	startsAnew := a.Compared == nil || alert.contradicts(a.Compared)
+	startsAnew := a.Compared == nil || alert.Contradicts(a.Compared)
 	if startsAnew {
 		a.ComparedSince = seen.Revision
 	}
 	if startsAnew || !a.Awaits || seen.Revision > a.Compared.Revision {
-		a.Compared = alert.extract(seen)
+		a.Compared = alert.Extract(seen)
 	}
 }
 
@@ -101,10 +120,10 @@ func findSeenVersion(a *watchlist.Adjudication, alert Alert, revision uint64) *w
 
 // listVerdicts returns the verdicts by which the second line can change a refreshed record.
 func listVerdicts(a *watchlist.Adjudication, alert Alert) (verdicts []watchlist.Verdict) {
-	if a.Ended == "" && a.Status == watchlist.VerdictPossible {
+	if a.Status == watchlist.VerdictPossible {
 		return []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive}
 	}
-	if a.DismissedAlone() {
+	if isDismissed(a) && a.DismissedAlone() {
 		verdicts = append(verdicts, a.Status)
 	}
 	if a.Ended != "" && a.Status != watchlist.VerdictNotSamePerson {

@@ -123,11 +123,11 @@ var (
 		Portuguese: "O centro não o designou para decidir neste posto. Peça a um administrador do centro.",
 	}
 	voidedAdvice = watchlist.Advice{
-		French: "La fiche a changé depuis la comparaison, et les avis donnés ne comptent plus. Gardez le voyageur au poste, ne " +
+		French: "L'identité a changé depuis la comparaison, et les avis donnés ne comptent plus. Gardez le voyageur au poste, ne " +
 			"prenez aucune nouvelle mesure et comparez de nouveau sans attendre.",
-		English: "The entry has changed since it was compared, and earlier verdicts no longer count. Keep the traveller at the " +
+		English: "The identity has changed since it was compared, and earlier verdicts no longer count. Keep the traveller at the " +
 			"post, take no new measure, and compare again at once.",
-		Portuguese: "O registo mudou desde a comparação, e os veredictos dados já não contam. Mantenha o viajante no posto, não tome " +
+		Portuguese: "A identidade mudou desde a comparação, e os veredictos dados já não contam. Mantenha o viajante no posto, não tome " +
 			"novas medidas e compare de novo sem demora.",
 	}
 	outdatedAdvice = watchlist.Advice{
@@ -140,15 +140,55 @@ var (
 		English:    "The person stays held until the handover to the competent authority.",
 		Portuguese: "A pessoa continua retida até à entrega à autoridade competente.",
 	}
-	noArrestAdvice = watchlist.Advice{
-		French:     "Aucune arrestation n'est notée ici : appelez le service signalant pour vérifier qu'il s'agit bien de celle-ci.",
-		English:    "No arrest is recorded here: call the owner of the alert to check that it means this one.",
-		Portuguese: "Nenhuma detenção está registada aqui: ligue ao serviço emissor para verificar que se trata desta.",
+	otherArrestAdvice = watchlist.Advice{
+		French:     "Il peut s'agir de ce voyageur ou d'une autre arrestation.",
+		English:    "That may mean this traveller, or another arrest.",
+		Portuguese: "Pode tratar-se deste viajante ou de outra detenção.",
 	}
-	prisonerStaysAdvice = watchlist.Advice{
-		French:     "Ceci ne concerne pas une personne déjà retenue sur un autre dossier.",
-		English:    "This does not concern anybody who is held on another record.",
-		Portuguese: "Isto não diz respeito a quem já esteja retido noutro caso.",
+	mayGoOnAdvice = watchlist.Advice{
+		French:     "Il a pu être prolongé ou remplacé.",
+		English:    "It may have been extended or replaced.",
+		Portuguese: "Pode ter sido prolongada ou substituída.",
+	}
+	compareOnAdvice = watchlist.Advice{
+		French:     "Poursuivez la comparaison : si c'est une autre personne, elle part aussitôt.",
+		English:    "Go on comparing: if it is another person, they leave at once.",
+		Portuguese: "Continue a comparação: se for outra pessoa, parte de imediato.",
+	}
+	searchAgainAdvice = watchlist.Advice{
+		French:     "Vigie cherche de nouveau avec les papiers de la personne. Attendez le résultat.",
+		English:    "Vigie is searching the person's papers again. Wait for the result.",
+		Portuguese: "O Vigie volta a pesquisar os documentos da pessoa. Aguarde o resultado.",
+	}
+	searchByHandAdvice = watchlist.Advice{
+		French:     "Vigie n'a pas les papiers de la personne : refaites une recherche avant son départ.",
+		English:    "Vigie does not have the person's papers: search them again before they leave.",
+		Portuguese: "O Vigie não tem os documentos da pessoa: pesquise de novo antes de ela partir.",
+	}
+	wantedAgainAdvice = watchlist.Advice{
+		French:     "Le signalement vaut de nouveau. Si le voyageur est encore là, rouvrez le dossier.",
+		English:    "The alert is in force again. If the traveller is still there, reopen the record.",
+		Portuguese: "A indicação volta a valer. Se o viajante ainda aí estiver, reabra o caso.",
+	}
+	correctedSinceAdvice = watchlist.Advice{
+		French:     "L'identité a été corrigée après la remise.",
+		English:    "The identity was corrected after the handover.",
+		Portuguese: "A identidade foi corrigida após a entrega.",
+	}
+	tellAuthorityAdvice = watchlist.Advice{
+		French:     "Prévenez l'autorité qui a la personne et le service signalant, puis notez ici la remise pour l'attester.",
+		English:    "Tell the authority that has the person, and the owner. Then record the handover here to say so.",
+		Portuguese: "Avise a autoridade que tem a pessoa e o serviço emissor. Depois registe aqui a entrega para o atestar.",
+	}
+	otherGroundAdvice = watchlist.Advice{
+		French:     "Prévenez l'autorité qui a la personne : ce motif est tombé, un autre demeure.",
+		English:    "Tell the authority that has the person: this ground has fallen away, and another remains.",
+		Portuguese: "Avise a autoridade que tem a pessoa: este fundamento caiu, e outro mantém-se.",
+	}
+	uncomparedAdvice = watchlist.Advice{
+		French:     "Cette piste reste à trancher : faites-le avec l'autorité qui a la personne.",
+		English:    "This lead is still undecided: decide it with the authority that has the person.",
+		Portuguese: "Esta pista está por decidir: decida-a com a autoridade que tem a pessoa.",
 	}
 	actionChangedAdvice = watchlist.Advice{
 		French:     "La fiche ne demande plus d'arrestation.",

@@ -29,7 +29,7 @@ func (r *changeReader) readAfter(from place, limit int) ([]change, error) {
 	if err := r.refreshReports(applied); err != nil {
 		return nil, err
 	}
-	records, err := r.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: limit})
+	records, err := r.readRecords(from, limit)
 	if err != nil {
 		return nil, err
 	}
@@ -40,6 +40,23 @@ func (r *changeReader) readAfter(from place, limit int) ([]change, error) {
 	all = slices.DeleteFunc(all, func(c change) bool { return c.ref.Index > applied || !isBefore(from, placeOf(&c)) })
 	slices.SortFunc(all, func(a, b change) int { return comparePlaces(placeOf(&a), placeOf(&b)) })
 	return all[:min(len(all), limit)], nil
+}
+
+// readRecords returns at least limit records after a place, if there are so many. It leaves out those whose traveller is being
+// searched again before a release: they change again in a moment, and have no order until then.
+func (r *changeReader) readRecords(from place, limit int) (records []watchlist.Adjudication, err error) {
+	for {
+		page, err := r.list.Adjudications(watchlist.AdjudicationQuery{From: from, Limit: limit})
+		for _, a := range page {
+			from = place{Index: a.Index, Place: a.Place}
+			if !lifecycle.AwaitsSearch(&a) {
+				records = append(records, a)
+			}
+		}
+		if err != nil || len(page) < limit || len(records) >= limit {
+			return records, err
+		}
+	}
 }
 
 func (r *changeReader) refreshReports(applied uint64) error {
@@ -75,9 +92,17 @@ func describeRecord(a *watchlist.Adjudication) change {
 		Data: Record{
 			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
 			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Conflict: a.Conflict, Skipped: a.Skipped(),
-			Unsettled: a.Encounter.IsUnsettled(),
+			Unsettled: a.Encounter.IsUnsettled(), Ticket: findTicket(a),
 		},
 	}}
+}
+
+// findTicket returns the ticket of a record's stop, or "" if the record has stopped nobody.
+func findTicket(a *watchlist.Adjudication) string {
+	if lifecycle.IsDiscreet(a) || !lifecycle.WasPassedOn(a) {
+		return ""
+	}
+	return a.Ticket()
 }
 
 func describeReport(h *watchlist.HitReport) change {

@@ -45,6 +45,8 @@ type Record struct {
 	// Discreet reports that the officer was not shown the lead.
 	Discreet bool   `json:"discreet"`
 	Post     string `json:"post,omitempty"`
+	// Ticket names the stop. All records of one traveller have the same.
+	Ticket string `json:"ticket,omitempty"`
 	// Order is what the post must do.
 	Order lifecycle.Order `json:"order,omitempty"`
 	// Ended and EndKind say that the alert has ended, and how.

@@ -17,23 +17,6 @@ import (
 // fieldsOfLead are the fields of an entry of whose changes an officer is told.
 var fieldsOfLead = []string{"action", "births", "category", "caveats", "contact", "documents", "faces", "names", "parents", "warnings"}
 
-// Refresh brings a copy of a record up to date with this node's list, and returns its alert. It does not wait for the cluster to
-// mark the record, so it also works while the node is cut off and during an upgrade.
-func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert {
-	if rs.IsAboutDocument(a) {
-		a.Document, a.Action = true, watchlist.ActionSeizeDocument
-	}
-	alert, now := rs.FindAlert(a), rs.Now().UnixMilli()
-	lifecycle.Refresh(a, alert, now)
-	findAlert := func(sibling *watchlist.Adjudication, _ int64) (lifecycle.Alert, error) {
-		return rs.FindAlert(sibling), nil
-	}
-	if err := lifecycle.RefreshOtherLead(a, rs.Adjudications, findAlert, now); err != nil {
-		rs.Logger.Warn("the other records of a search could not be read", "error", err)
-	}
-	return alert
-}
-
 // FindAlert returns what this node knows now of a record's entry or reported document.
 func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 	alert, err := lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
@@ -43,6 +26,12 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 		}
 		return alert, err
 	})
+	if err == nil && alert.End.Kind == watchlist.EndExecuted && rs.Access.Notes != nil {
+		alert.Arrests, err = rs.Access.Notes.Arrests(alert.ID)
+	}
+	if alert.Ended != "" {
+		alert.DoubtEnd(a, !rs.Consistency.Stamp().Connected)
+	}
 	if err != nil {
 		rs.Logger.Warn("the entry of a record could not be read", "error", err)
 		return lifecycle.Alert{ID: a.EntryID(), Unknown: true}
@@ -116,17 +105,17 @@ func (rs *Records) DescribeAlert(
 	if next.IsExecuted() {
 		out.Ended = "" // Programs that were written against a release take this field for an order to release.
 	}
-	isStillHeld := next.State == lifecycle.Unsettled || next.IsExecuted()
+	isStillHeld := next.State == lifecycle.Unsettled || next.State == lifecycle.HandedOver || next.IsExecuted()
 	e := cmp.Or(alert.Entry, compared)
 	if e == nil || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || (ended != "" && !isStillHeld) {
 		return out
 	}
 	out.Warnings, out.Contact, out.Caveats = wire.CastAll[gen.SafetyWarning](e.Warnings), e.Contact, e.Caveats
 	out.Owner = e.Origin.Authority + " (" + string(e.Origin.Country) + ")"
-	if ended != "" || alert.Entry == nil {
+	if (ended != "" && next.State != lifecycle.Unsettled) || alert.Entry == nil { // An unsettled case may still be compared.
 		return out
 	}
-	if !out.MayHaveExpired {
+	if !out.MayHaveExpired && ended == "" {
 		out.Action = gen.Action(e.Action)
 	}
 	if v.GroupsOf(e).Has(sharing.Photo) {

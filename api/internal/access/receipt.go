@@ -129,17 +129,9 @@ func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
 
 // Open checks a receipt and returns what it says of one entry. The error points at the faulty field.
 func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
-	var r receipt
-	var marks [][]byte
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err == nil && len(b) >= sha256.Size {
-		if marks, err = rc.Sign(b[sha256.Size:]); err != nil {
-			return watchlist.Encounter{}, err
-		}
-	}
-	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) ||
-		command.Unmarshal(b[sha256.Size:], &r) != nil {
-		return watchlist.Encounter{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
+	r, err := rc.readReceipt(text)
+	if err != nil {
+		return watchlist.Encounter{}, err
 	}
 	for _, c := range r.Shown {
 		if c.Entry == entry && c.Band == "" {
@@ -150,6 +142,38 @@ func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encoun
 		}
 	}
 	return watchlist.Encounter{}, request.FailField("invalid", "/entry_id", "not_in_lead", "no candidate or reported document of that lead")
+}
+
+// ListLeads returns all that a receipt's search asked to refer. It leaves out the namesakes that were shown only to be asked about.
+func (rc *Receipts) ListLeads(text string) (leads []watchlist.Encounter, err error) {
+	r, err := rc.readReceipt(text)
+	for _, c := range r.Shown {
+		if e := r.makeEncounter(c); e.IsUnsettled() || c.Band == watchlist.BandPossible || c.Band == watchlist.BandStrong {
+			leads = append(leads, e)
+		}
+	}
+	return leads, err
+}
+
+// MakeEncounter returns what is recorded of a candidate of a search, which is given as any other encounter of it.
+func MakeEncounter(search watchlist.Encounter, c watchlist.Candidate) watchlist.Encounter {
+	r := receipt{Query: search.Query, At: search.At, Node: search.Node, Post: search.Post, By: search.By}
+	return r.makeEncounter(makeCandidateItem(c))
+}
+
+func (rc *Receipts) readReceipt(text string) (r receipt, _ error) {
+	var marks [][]byte
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err == nil && len(b) >= sha256.Size {
+		if marks, err = rc.Sign(b[sha256.Size:]); err != nil {
+			return receipt{}, err
+		}
+	}
+	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) ||
+		command.Unmarshal(b[sha256.Size:], &r) != nil {
+		return receipt{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
+	}
+	return r, nil
 }
 
 // Sign returns the MACs of b under all keys that count. The first is under the newest key.

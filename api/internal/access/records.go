@@ -36,19 +36,14 @@ const GroupsToClear = sharing.Identity | sharing.Documents
 
 // Disclose converts a record for a reader, with the names that the reader may see, and notes it in the audit event.
 func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudication) gen.Adjudication {
-	alert := rs.Refresh(&a)
+	stop := rs.ReadStop(&a)
+	alert := stop[0].Alert
 	out, isDocument := wire.AdjudicationOut(a), a.Document
 	c.RecordSubject(a.EntryID(), isDocument)
-	next := lifecycle.Instruct(&a, alert)
+	next := rs.instructSecondLine(c, v, &a, alert)
+	out.Stop = rs.DescribeStop(c, v, stop)
 	if c.Caller.Role.SecondLine() {
 		out.CannotClear = rs.explainNoClearing(c, v, alert.Entry)
-	}
-	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && out.CannotClear == gen.Advice{}
-	if rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
-		next.NoteCutOff()
-	}
-	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
-		next.NoteNotAppointed()
 	}
 	out.Instruction = wire.InstructionOut(next)
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
@@ -78,6 +73,21 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	return out
 }
 
+// instructSecondLine returns the instruction for a refreshed record, with what this reader may do on this node.
+func (rs *Records) instructSecondLine(
+	c *request.Call, v Visibility, a *watchlist.Adjudication, alert lifecycle.Alert,
+) lifecycle.Instruction {
+	next := lifecycle.Instruct(a, alert)
+	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == gen.Advice{}
+	if rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
+		next.NoteCutOff()
+	}
+	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
+		next.NoteNotAppointed()
+	}
+	return next
+}
+
 // IsReport reports whether an id is that of a reported document.
 func (rs *Records) IsReport(id watchlist.EntryID) bool {
 	_, err := rs.Reports.Report(watchlist.ReportID(id))
@@ -104,7 +114,7 @@ func (rs *Records) DescribeDocument(id watchlist.EntryID) gen.ReferredDocument {
 
 // NameAlert returns the name that a record shows. Once the alert has ended, that is the name under which the traveller was stopped.
 func NameAlert(v Visibility, alert lifecycle.Alert, compared *watchlist.Entry) string {
-	if compared != nil && alert.Ended != "" {
+	if compared != nil && (alert.Ended != "" || alert.Entry == nil) {
 		return VisibleName(v, compared)
 	}
 	return VisibleName(v, alert.Entry)

@@ -27,6 +27,7 @@ type Handler struct {
 	Cluster       backend.ClusterInfo
 	Handovers     backend.Handovers
 	Corrections   backend.Corrections
+	Releases      *ReleaseSearcher
 	StreamLife    time.Duration
 	// ConvertToJPEG makes a photo that a browser can show.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
@@ -55,6 +56,7 @@ func (h *Handler) GetAdjudication(ctx context.Context, req gen.GetAdjudicationRe
 	if err != nil {
 		return nil, err
 	}
+	h.Releases.SearchIfDue(ctx, &a)
 	out := h.Records.Disclose(request.CallOf(ctx), v, a)
 	if h.requireClearance(request.CallOf(ctx), &a) != nil {
 		return gen.GetAdjudication200JSONResponse(out), nil
@@ -71,12 +73,14 @@ func (h *Handler) ListAdjudications(
 ) (gen.ListAdjudicationsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
 	q := watchlist.AdjudicationQuery{
-		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Post: p.Post,
+		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Post: p.Post, Ticket: p.Ticket,
 		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage),
 	}
 	if p.Attention {
 		q.AttentionAt = h.Now().UnixMilli()
-		q.ChangedSince = q.AttentionAt - watchlist.WatchHit
+	}
+	if p.Attention || p.Ticket != "" {
+		q.ChangedSince = h.Now().UnixMilli() - watchlist.WatchHit
 	}
 	from := p.Since
 	if q.Newest {
@@ -98,6 +102,9 @@ func (h *Handler) ListAdjudications(
 	c.SetStamp(h.Consistency.Stamp())
 	out := gen.AdjudicationList{Items: []gen.Adjudication{}, Next: p.Since}
 	for _, a := range found {
+		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.
+			h.Releases.SearchIfDue(ctx, &a)
+		}
 		out.Items = append(out.Items, h.Records.Disclose(c, v, a))
 	}
 	if n := len(found); n > 0 && (!q.Newest || n == q.Limit) {

@@ -138,6 +138,9 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err
 	}
+	if err := h.voidIfAnotherIdentity(ctx, record, &traveller); err != nil {
+		return nil, explainAttachmentError(err)
+	}
 	err = h.Corrections.CorrectTraveller(ctx, &record, watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
 	return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
 }

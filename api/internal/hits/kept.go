@@ -35,29 +35,44 @@ func (h *Handler) awaitSent(ctx context.Context, id watchlist.AdjudicationID) bo
 	}
 }
 
-// keepVerdict lets a verdict take effect on this node, and puts it into the audit event, from which the outbox sends it on.
-func (h *Handler) keepVerdict(c *request.Call, f watchlist.Finding) (out gen.VerdictTaken, a watchlist.Adjudication, err error) {
-	a, err = h.Records.Local.FindOrOpen(&f.Encounter)
+// keepVerdict lets a verdict and the other leads that follow it take effect on this node, and puts them into the audit event, from
+// which the outbox sends them on.
+func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (out gen.VerdictTaken, stop lifecycle.Stop, err error) {
+	f := &findings[0]
+	a, err := h.Records.Local.FindOrOpen(&f.Encounter)
 	if err != nil {
-		return out, a, err
+		return out, nil, err
 	}
 	a.Local.Unsent = true
-	out = gen.VerdictTaken{Id: string(a.ID), Kept: true, Replayed: lifecycle.Knows(&a, &f)}
+	out = gen.VerdictTaken{Id: string(a.ID), Kept: true, Replayed: lifecycle.Knows(&a, f)}
+	stop = h.Records.GatherStop(&a, f.SameAs)
 	if out.Replayed {
-		return out, a, nil
+		return out, stop, nil
 	}
-	alert := h.Records.FindAlert(&a)
-	switch lifecycle.PrepareKeptVerdict(a, alert, &f) {
+	if h.Records.HasStops() {
+		stop.Unite()
+	}
+	switch lifecycle.PrepareKeptVerdict(a, stop[0].Alert, f) {
 	case watchlist.VerdictSamePerson:
-		return out, a, request.FailWithAdvice("same_person")
+		return out, nil, request.FailWithAdvice("same_person")
 	case watchlist.VerdictDecided:
-		return out, a, request.FailWithAdvice("bad_transition")
+		return out, nil, request.FailWithAdvice("bad_transition")
 	case watchlist.VerdictTooMany:
-		return out, a, request.FailField("invalid", "/verdict", "too_many", "the record is full")
+		return out, nil, request.FailField("invalid", "/verdict", "too_many", "the record is full")
 	}
-	lifecycle.TakeKept(&a, alert, &f, f.Step.At)
-	c.Event.Findings = []watchlist.Finding{f}
-	return out, a, nil
+	stop.Take(f, f.Step.At)
+	for i := 1; i < len(findings); i++ {
+		other := &findings[i]
+		record, err := h.Records.Local.FindOrOpen(&other.Encounter)
+		if err != nil {
+			return out, nil, err
+		}
+		lead := &lifecycle.Lead{Record: &record, Alert: h.Records.FindAlert(&record)}
+		other.Step.Kept, other.Basis = true, lifecycle.NewBasis(&record, lead.Alert)
+		stop = stop.AddLead(lead, other, f.Step.At)
+	}
+	c.Event.Findings = findings
+	return out, stop, nil
 }
 
 // keepMeasure is like keepVerdict, for a measure that a refreshed record allows.
@@ -74,7 +89,7 @@ func (h *Handler) keepMeasure(
 	f := watchlist.Finding{Encounter: a.Encounter, Measure: &m, Basis: lifecycle.NewBasis(&a, alert)}
 	out = gen.AddFollowUp200JSONResponse{Id: string(a.ID), Kept: true}
 	switch {
-	case lifecycle.Knows(&a, &f) || !lifecycle.TakeMeasure(&a, m):
+	case lifecycle.Knows(&a, &f) || !h.Records.GatherStop(&a).TakeMeasure(m):
 		out.Replayed = true
 	case len(a.FollowUps) > watchlist.MaxFollowUps:
 		return out, request.FailField("invalid", "/measure", "too_many", "a hit takes at most 10 measures")

@@ -37,7 +37,7 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	if f.OwnerAgreed {
 		c.Event.Changes = append(c.Event.Changes, "validity_checked")
 	}
-	add := command.FollowUpAdd{Adjudication: a.ID, Measure: f.Measure, OwnerAgreed: f.OwnerAgreed && next.State == lifecycle.Unsettled}
+	add := command.FollowUpAdd{Adjudication: a.ID, Measure: f.Measure, OwnerAgreed: f.OwnerAgreed && lifecycle.IsInDoubt(&a)}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
 	r, err := h.proposeInOrder(ctx, a.ID, idem, add)
 	if err != nil && request.IsRetryable(err) && h.Records.DecidesAlone() {

@@ -44,7 +44,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 		Items: make([]gen.Referral, len(found)), Version: watchlist.ReferralsVersion(found), Current: current,
 	}
 	for i, r := range found {
-		if out.Items[i], err = h.referralOut(c, v, r); err != nil {
+		if out.Items[i], err = h.referralOut(ctx, v, r); err != nil {
 			return nil, err
 		}
 	}
@@ -71,21 +71,21 @@ func (h *Handler) untilStopping(ctx context.Context) (context.Context, context.C
 }
 
 // referralOut converts a referral, after checking it against this node's list.
-func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.Referral) (out gen.Referral, err error) {
+func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchlist.Referral) (out gen.Referral, err error) {
+	c := request.CallOf(ctx)
 	r.Document = r.Document || h.Records.IsReport(r.Entry)
-	outline := watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node}, Ended: r.Details.Ended}
-	alert := access.HideDiscreet(c, h.Records.FindAlert(&outline))
-	next := lifecycle.InstructReferral(&r, alert, h.Now().UnixMilli())
-	if h.Records.IsCutOff(r.State.Unsent, r.ChangedAt) {
-		next.NoteCutOff()
-	}
+	lead, stop := h.refreshReferral(ctx, &r)
+	next := h.Records.InstructFirstLine(c, &r, lead.Record, lead.Alert)
 	out = gen.Referral{
 		Id: string(r.ID), EntryId: string(r.Entry), Status: gen.Verdict(r.Status), Awaits: r.Awaits, Measure: gen.Measure(r.Measure),
 		SearchedAt: wire.TimeAt(r.SearchedAt), ChangedAt: wire.TimeAt(r.ChangedAt), Colleague: r.Details.Colleague,
 		Instruction: wire.InstructionOut(next), Advice: wire.AdviceOut(next.JoinWords()), Conflict: gen.RecordConflict(r.State.Conflict),
 		Unsettled: r.State.Namesake,
 	}
-	alert, compared := access.ConcealAlert(c, &r, alert)
+	if stop != nil {
+		out.Stop = h.Records.DescribeStop(c, v, stop)
+	}
+	alert, compared := access.ConcealAlert(c, &r, access.HideDiscreet(c, lead.Alert))
 	if next.State != lifecycle.Dismissed {
 		out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, r.Details.Revision)
 	}
@@ -101,6 +101,23 @@ func (h *Handler) referralOut(c *request.Call, v access.Visibility, r watchlist.
 		out.Receipt, err = h.Receipts.Reissue(c, &r, cmp.Or(uint64(out.EntryNow.Revision), r.Details.Revision))
 	}
 	return out, err
+}
+
+// refreshReferral brings a referral up to date with its stop. An edge post whose home runs an older release has no record, and so no stop.
+func (h *Handler) refreshReferral(ctx context.Context, r *watchlist.Referral) (*lifecycle.Lead, lifecycle.Stop) {
+	a, err := h.Adjudications.Adjudication(r.ID)
+	if err != nil {
+		met := watchlist.Encounter{Entry: r.Entry, Node: r.Details.Node, Revision: max(r.Details.Revision, 1)}
+		return &lifecycle.Lead{Alert: h.Records.FindAlert(&watchlist.Adjudication{Encounter: met, Ended: r.Details.Ended})}, nil
+	}
+	h.Releases.SearchIfDue(ctx, &a)
+	stop := h.Records.ReadStop(&a)
+	if fresh, ok := lifecycle.MakeReferral(&a); ok {
+		fresh.Details.Colleague = r.Details.Colleague
+		fresh.Details.Confirmable = lifecycle.AwaitsAccount(&a, request.CallOf(ctx).Caller.ID)
+		*r = fresh
+	}
+	return stop[0], stop
 }
 
 // GetMyShift counts an account's searches in this node's audit log, from the newest event backwards.

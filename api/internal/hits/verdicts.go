@@ -20,6 +20,11 @@ type verdictInput struct {
 	verdict gen.Verdict
 	grounds []gen.Ground
 	note    string
+	// sameAs is a record of the same traveller, and leads are all those of the search. Both may be empty.
+	sameAs watchlist.AdjudicationID
+	leads  []watchlist.Encounter
+	// isCorrection tells that the verdict stands for a correction of the traveller's identity.
+	isCorrection bool
 }
 
 // GiveVerdict records the verdict of a lead's reader on one of its candidates.
@@ -30,7 +35,14 @@ func (h *Handler) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObj
 		return nil, err
 	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, "", in)
-	out, err := h.recordVerdict(ctx, e, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
+	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note}
+	if verdict.leads, err = h.Receipts.ListLeads(in.Receipt); err != nil {
+		return nil, err
+	}
+	if verdict.sameAs, err = h.findSameTraveller(ctx, in.SameAs, &e); err != nil {
+		return nil, err
+	}
+	out, err := h.recordVerdict(ctx, e, verdict, idem)
 	return gen.GiveVerdict200JSONResponse(out), err
 }
 
@@ -53,7 +65,7 @@ func (h *Handler) DecideAdjudication(
 		compared.Revision = e.Revision
 	}
 	compared.Revision = cmp.Or(uint64(in.Revision), compared.Revision)
-	out, err := h.recordVerdict(ctx, compared, verdictInput{in.Verdict, in.Grounds, in.Note}, idem)
+	out, err := h.recordVerdict(ctx, compared, verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note}, idem)
 	return gen.DecideAdjudication200JSONResponse(out), err
 }
 
@@ -75,7 +87,7 @@ func (h *Handler) recordVerdict(
 	}
 	step := watchlist.VerdictStep{
 		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
-		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(),
+		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(), Corrected: in.isCorrection,
 	}
 	if h.Records.RequireAppointed(c) != nil {
 		step.Role = watchlist.RoleOfficer
@@ -83,7 +95,7 @@ func (h *Handler) recordVerdict(
 	if step.ID, err = h.DeriveID(c, i, "verdict"); err != nil {
 		return out, err
 	}
-	f := watchlist.Finding{Encounter: e, Step: &step}
+	f := watchlist.Finding{Encounter: e, Step: &step, SameAs: in.sameAs}
 	if v := f.Validate(); len(v) > 0 {
 		return out, v
 	}
@@ -95,15 +107,22 @@ func (h *Handler) recordVerdict(
 	if err := h.checkNamesakeVerdict(id, &f); err != nil {
 		return out, err
 	}
-	// A late verdict changes nothing in any release, so no hit is made during an upgrade or by a verdict that is sent on later.
-	alert := h.Records.FindAlert(&watchlist.Adjudication{Encounter: e})
-	step.Late = alert.Ended != "" && step.Verdict == watchlist.VerdictConfirmed
-	out, record, err := h.replicateVerdict(ctx, id, f, i)
+	findings := []watchlist.Finding{f}
+	if h.Records.HasStops() {
+		findings = append(findings, h.referOtherLeads(id, &f, in.leads)...)
+	} else if step.Verdict == watchlist.VerdictConfirmed {
+		// A late verdict changes nothing in any release, so no hit is made during an upgrade or by a verdict that is sent on later.
+		step.Late = h.Records.FindAlert(&watchlist.Adjudication{Encounter: e}).Ended != ""
+	}
+	out, stop, err := h.replicateVerdict(ctx, id, findings, i)
 	if err != nil {
 		return out, err
 	}
-	h.instructAfterVerdict(c, v, &out, &record)
-	if out.Status == gen.VerdictPossible && record.Status == watchlist.VerdictPossible && record.Encounter.By == e.By {
+	h.instructAfterVerdict(c, v, &out, stop)
+	record := stop[0].Record
+	isWaiting := out.Status == gen.VerdictPossible && record.Status == watchlist.VerdictPossible
+	isKeptOnOtherLead := record.OtherLead && record.Stop.ID != "" && lifecycle.WasPassedOn(record)
+	if (isWaiting || isKeptOnOtherLead) && record.Encounter.By == e.By {
 		out.AttachToken = h.issueAttachToken(c, id, &e)
 	}
 	return out, nil
@@ -133,15 +152,16 @@ func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist
 }
 
 // instructAfterVerdict completes the answer to a verdict by what its record and its entry say now.
-func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out *gen.VerdictTaken, a *watchlist.Adjudication) {
-	alert := access.HideDiscreet(c, h.Records.Refresh(a))
+func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out *gen.VerdictTaken, stop lifecycle.Stop) {
+	stop.Refresh(h.Now().UnixMilli())
+	a, alert := stop[0].Record, access.HideDiscreet(c, stop[0].Alert)
 	a.Encounter.Discreet = false // Whoever gives a verdict knows of the record.
 	r, _ := lifecycle.MakeReferral(a)
-	next := lifecycle.InstructReferral(&r, alert, h.Now().UnixMilli())
+	next := lifecycle.InstructReferral(&r, a, alert, h.Now().UnixMilli())
 	if h.Records.IsCutOff(false, 0) || (out.Kept && !h.Records.IsEdgePost()) {
 		next.NoteCutOff()
 	}
-	out.Instruction = wire.InstructionOut(next)
+	out.Instruction, out.Stop = wire.InstructionOut(next), h.Records.DescribeStop(c, v, stop)
 	alert, compared := access.ConcealAlert(c, &r, alert)
 	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, a.Encounter.Revision)
 	if next.Ended != "" {
@@ -169,25 +189,28 @@ func (h *Handler) catchUp(ctx context.Context) {
 	}
 }
 
-// replicateVerdict proposes a verdict, and also returns its record as far as this node knows it. A verdict that can't be
-// replicated is stored in the audit event, and the outbox retries it from there.
+// replicateVerdict proposes a verdict with the other leads that follow it, and also returns its stop as far as this node knows it. A
+// verdict that can't be replicated is stored in the audit event, and the outbox retries it from there.
 func (h *Handler) replicateVerdict(
-	ctx context.Context, id watchlist.AdjudicationID, f watchlist.Finding, i request.Idempotency,
-) (out gen.VerdictTaken, record watchlist.Adjudication, err error) {
+	ctx context.Context, id watchlist.AdjudicationID, findings []watchlist.Finding, i request.Idempotency,
+) (out gen.VerdictTaken, stop lifecycle.Stop, err error) {
+	f := findings[0]
 	step := f.Step
 	out.Id = string(id)
-	record = watchlist.Adjudication{ID: id, Encounter: f.Encounter, Status: watchlist.VerdictPossible, Steps: []watchlist.VerdictStep{*step}}
-	r, err := h.proposeInOrder(ctx, id, i, command.Adjudicate{Findings: []watchlist.Finding{f}})
+	record := watchlist.Adjudication{ID: id, Encounter: f.Encounter, Status: watchlist.VerdictPossible, Steps: []watchlist.VerdictStep{*step}}
+	r, err := h.proposeInOrder(ctx, cmp.Or(f.SameAs, id), i, command.Adjudicate{Findings: findings})
 	switch {
 	case err == nil:
 		out.Index, out.Replayed = int64(r.Index), r.Replayed
-		return out, h.readAfterVerdict(ctx, record, r), nil
+		record = h.readAfterVerdict(ctx, record, r)
+		h.Releases.SearchIfDue(ctx, &record)
+		return out, h.Records.GatherStop(&record), nil
 	case !request.IsRetryable(err):
-		return out, record, explainVerdictRefusal(err)
+		return out, nil, explainVerdictRefusal(err)
 	}
 	step.Kept = true
 	if h.Records.DecidesAlone() {
-		return h.keepVerdict(request.CallOf(ctx), f)
+		return h.keepVerdict(request.CallOf(ctx), findings)
 	}
 	request.CallOf(ctx).Event.Findings = []watchlist.Finding{f}
 	out.Kept, out.Status = true, gen.VerdictPossible
@@ -197,7 +220,7 @@ func (h *Handler) replicateVerdict(
 	} else if step.Verdict != watchlist.VerdictConfirmed {
 		record.Status = step.Verdict // Whoever is dismissed does not wait for the link.
 	}
-	return out, record, nil
+	return out, h.Records.GatherStop(&record), nil
 }
 
 // readAfterVerdict reads the record that has taken a verdict. If this node has not got so far, it returns outline, which holds

@@ -18,7 +18,7 @@ const (
 	openTimeout = time.Second
 )
 
-// findOpenReferrals lists the undecided referrals from the caller's post on what a lead shows. The referred travellers are never
+// findOpenReferrals lists who waits or is held at the caller's post on what a lead shows. The referred travellers are never
 // searched, so the officer decides whether this is the same person. A failure here must not cost the officer the lead.
 func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []gen.OpenReferral) {
 	c := request.CallOf(ctx)
@@ -41,8 +41,10 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []
 		id := string(r.Entry)
 		shown := slices.ContainsFunc(lead.Candidates, func(x gen.Candidate) bool { return x.EntryId == id }) ||
 			slices.ContainsFunc(lead.Documents, func(x gen.DocumentFinding) bool { return x.ReportId == id })
-		if shown && r.Status == watchlist.VerdictPossible {
-			out = append(out, gen.OpenReferral{Id: string(r.ID), EntryId: id, SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague})
+		if shown && (r.Status == watchlist.VerdictPossible || r.State.Ticket != "") { // An older home also lists decided ones.
+			out = append(out, gen.OpenReferral{
+				Id: string(r.ID), EntryId: id, SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague, Ticket: r.State.Ticket,
+			})
 		}
 	}
 	return out

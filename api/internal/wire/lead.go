@@ -225,7 +225,7 @@ func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 	return gen.VerdictStep{
 		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds),
 		Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
-		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void,
+		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void, GivenOn: string(v.GivenOn),
 	}
 }
 

@@ -2,6 +2,7 @@ package localrecords
 
 import (
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -106,6 +107,8 @@ func identify(f *watchlist.Finding) findingID {
 		id.event = f.Step.ID
 	} else if f.Measure != nil {
 		id.event = f.Measure.ID
+	} else if f.Search != nil {
+		id.event = strconv.FormatInt(f.Search.At, 10)
 	}
 	return id
 }

@@ -37,6 +37,8 @@ type copiesFile struct {
 	Logins map[string]string `cbor:"5,keyasint,omitempty"`
 	// Sent says which version of each record's attachment the home has got.
 	Sent map[watchlist.AdjudicationID]string `cbor:"6,keyasint,omitempty"`
+	// HomeLevel is the Level of the home's last feedserve.RecordsMark.
+	HomeLevel uint16 `cbor:"7,keyasint,omitempty"`
 }
 
 // Copies stores an edge post's copies of its records at home. On other nodes it stays empty. It is safe for concurrent use.

@@ -64,6 +64,11 @@ func (f *Follower) followMark(ctx context.Context) error {
 		return f.Copies.update(func(file *copiesFile) { *file = copiesFile{} })
 	case isRemoved || mark.Epoch == 0:
 		return nil
+	case mark.Level != have.HomeLevel:
+		// Copies that an earlier release has stored lack the fields that it did not know, so all are fetched again.
+		f.fetching.Lock()
+		defer f.fetching.Unlock()
+		return f.Copies.update(func(file *copiesFile) { file.HomeLevel, file.After = mark.Level, watchlist.AdjudicationPlace{} })
 	case mark.Epoch != have.Epoch || have.After.Compare(watchlist.AdjudicationPlace{Index: mark.Index, Place: math.MaxUint32}) < 0:
 		return f.CatchUp(ctx, mark.Index)
 	}

@@ -81,7 +81,7 @@ func (v *View) applyFinding(records recordSet, f *watchlist.Finding) error {
 		stored, err := v.Registry.Adjudication(id)
 		isNew = errors.Is(err, watchlist.ErrNotFound)
 		if isNew {
-			stored, err = v.openRecord(id, &f.Encounter)
+			stored, err = v.openRecord(id, &f.Encounter, records)
 		}
 		if err != nil {
 			return err
@@ -92,12 +92,12 @@ func (v *View) applyFinding(records recordSet, f *watchlist.Finding) error {
 		return nil
 	}
 	at := max(findTime(f), a.ChangedAt)
-	alert, err := v.Registry.Alert(a, at)
+	stop, err := v.readStop(records, a, at, f.SameAs)
 	if err != nil {
 		return err
 	}
 	if f.Basis != nil {
-		lifecycle.TakeKept(a, alert, f, at)
+		stop.Take(f, at)
 	} else if f.Step != nil {
 		// The verdict takes effect only in the cluster. Until then it shows that somebody waits, or has been let go.
 		step := *f.Step
@@ -105,8 +105,13 @@ func (v *View) applyFinding(records recordSet, f *watchlist.Finding) error {
 		a.Steps = slices.Clone(a.Steps)
 		a.Take(step, at)
 	}
-	a.ChangedAt, a.Local.Unsent = at, true
-	records[id] = a
+	for _, l := range stop {
+		// A later verdict or measure on any record of the stop must not overtake this one.
+		l.Record.Local.Unsent = l.Record.Local.Unsent || l.Record == a || f.Basis != nil
+		if l.Record == a || l.IsNews() {
+			l.Record.ChangedAt = max(at, l.Record.ChangedAt)
+		}
+	}
 	return nil
 }
 
@@ -116,56 +121,48 @@ func findTime(f *watchlist.Finding) int64 {
 		return f.Step.At
 	case f.Measure != nil:
 		return f.Measure.At
+	case f.Search != nil:
+		return f.Search.At
 	}
 	return f.Encounter.At
 }
 
-// refreshAll brings the records up to date with this node's list, and with the other records of their searches.
+// refreshAll brings the records up to date with this node's list, and with the other records of their stops.
 func (v *View) refreshAll(records recordSet, now int64) error {
-	if err := v.addSiblings(records); err != nil {
-		return err
-	}
-	bySearch := map[watchlist.QueryID][]*watchlist.Adjudication{}
-	for _, a := range records {
-		bySearch[a.Encounter.Query] = append(bySearch[a.Encounter.Query], a)
-		if !lifecycle.IsWatched(a, now) {
+	for _, id := range slices.Collect(maps.Keys(records)) {
+		if !lifecycle.IsWatched(records[id], now) {
 			continue
 		}
-		alert, err := v.Registry.Alert(a, now)
+		stop, err := v.readStop(records, records[id], now, "")
 		if err != nil {
 			return err
 		}
-		lifecycle.Refresh(a, alert, now)
-	}
-	for _, a := range records {
-		ofSearch := bySearch[a.Encounter.Query]
-		a.OtherLead = lifecycle.HasOtherLead(a, ofSearch)
-		a.Siblings = nil // The stored ones lack the records that are still in the outbox.
-		for _, other := range ofSearch {
-			if other != a {
-				a.Siblings = append(a.Siblings, other.ID)
-			}
-		}
+		stop.Refresh(now)
 	}
 	return nil
 }
 
-// addSiblings adds the replicated records of the same searches, whose orders depend on the local ones.
-func (v *View) addSiblings(records recordSet) error {
-	for _, a := range slices.Collect(maps.Values(records)) {
-		for _, id := range a.Siblings {
-			if records[id] != nil {
-				continue
-			}
-			sibling, err := v.Registry.Adjudication(id)
-			if err == nil {
-				records[id] = &sibling
-			} else if !errors.Is(err, watchlist.ErrNotFound) {
-				return err
-			}
+// readStop returns the stop of a record, and puts all its records into the set, since their orders depend on the local ones.
+func (v *View) readStop(records recordSet, a *watchlist.Adjudication, now int64, sameAs watchlist.AdjudicationID) (lifecycle.Stop, error) {
+	read := func(id watchlist.AdjudicationID) (watchlist.Adjudication, error) {
+		if local := records[id]; local != nil {
+			return *local, nil
 		}
+		return v.Registry.Adjudication(id)
 	}
-	return nil
+	stop, err := lifecycle.ReadStop(a, lifecycle.Source{Record: read, Alert: NewList(v.Config).Alert}, now, sameAs)
+	if err != nil {
+		return nil, err
+	}
+	if v.HasStops() {
+		stop.Unite()
+	} else {
+		stop.LinkSiblings()
+	}
+	for _, l := range stop {
+		records[l.Record.ID] = l.Record
+	}
+	return stop, nil
 }
 
 // placeAll gives each record that has changed a new place, so that whoever follows the queue hears of it. The others stay as they were.
@@ -176,7 +173,7 @@ func (v *View) placeAll(records recordSet, index uint64, now int64) {
 	for _, a := range slices.SortedFunc(maps.Values(records), byAge) {
 		old := v.local[a.ID]
 		isReplicatedSince := old != nil && !a.Local.IsCopy && a.Index > old.Index
-		if old != nil && summarise(old) == summarise(a) && !isReplicatedSince {
+		if old != nil && lifecycle.Summarise(old) == lifecycle.Summarise(a) && !isReplicatedSince {
 			a.Index, a.Place, a.ChangedAt = old.Index, old.Place, old.ChangedAt
 			a.EndedAt, a.DecidedAt, a.VoidedAt = old.EndedAt, old.DecidedAt, old.VoidedAt
 			continue
@@ -189,25 +186,5 @@ func (v *View) placeAll(records recordSet, index uint64, now int64) {
 			index = max(index, a.Index) // The record may have been replicated while this rebuild ran.
 		}
 		a.Index, a.Place = index, v.lastPlace
-	}
-}
-
-// summary holds all of a record whose change a reader must hear of.
-type summary struct {
-	state           lifecycle.State
-	status          watchlist.Verdict
-	steps, measures int
-	ended           watchlist.Ending
-	kind            watchlist.EndKind
-	action          watchlist.Action
-	entry           watchlist.EntryID
-	conflict        watchlist.Conflict
-	local           watchlist.LocalState
-}
-
-func summarise(a *watchlist.Adjudication) summary {
-	return summary{
-		state: lifecycle.StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), ended: a.Ended, kind: a.EndKind,
-		action: a.ActionNow, entry: a.EntryID(), conflict: a.Conflict, local: a.Local,
 	}
 }

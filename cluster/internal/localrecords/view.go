@@ -99,12 +99,15 @@ func (v *View) FindOrOpen(e *watchlist.Encounter) (watchlist.Adjudication, error
 	id := watchlist.NewAdjudicationID(v.Country, e.Query, e.Entry)
 	a, err := v.Adjudication(id)
 	if errors.Is(err, watchlist.ErrNotFound) {
-		return v.openRecord(id, e)
+		v.mu.Lock()
+		local := v.local
+		v.mu.Unlock()
+		return v.openRecord(id, e, local)
 	}
 	return a, err
 }
 
-func (v *View) openRecord(id watchlist.AdjudicationID, e *watchlist.Encounter) (watchlist.Adjudication, error) {
+func (v *View) openRecord(id watchlist.AdjudicationID, e *watchlist.Encounter, local recordSet) (watchlist.Adjudication, error) {
 	a, err := v.Registry.OpenAdjudication(id, e, e.At)
 	if err != nil {
 		return a, err
@@ -113,6 +116,11 @@ func (v *View) openRecord(id watchlist.AdjudicationID, e *watchlist.Encounter) (
 		a.Action = entry.Action
 	}
 	a.Siblings, err = lifecycle.FindSiblings(&a, v.Registry)
+	for _, other := range local {
+		if other.Encounter.Query == e.Query {
+			a.Siblings = append(a.Siblings, other.ID)
+		}
+	}
 	return a, err
 }
 
@@ -140,6 +148,15 @@ func (v *View) DecidesAlone() bool {
 	}
 	level, err := v.Registry.Reader()
 	return err == nil && level >= command.LifecycleReader
+}
+
+// HasStops reports whether this node and the cluster that stores its records have both reached command.StopsReader.
+func (v *View) HasStops() bool {
+	if v.IsEdgePost() && v.Copies.snapshot().HomeLevel < command.StopsReader {
+		return false
+	}
+	level, err := v.Registry.Reader()
+	return err == nil && level >= command.StopsReader
 }
 
 // IsAppointed reports whether an account with a role of the second line counts as such. At an edge post the home decides that.

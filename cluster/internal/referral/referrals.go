@@ -70,7 +70,7 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 		return nil, err
 	}
 	for i := 0; i < len(records) && len(list) < watchlist.MaxReferrals; i++ {
-		if a := &records[i]; a.ChangedAt < since && a.Status != watchlist.VerdictPossible {
+		if a := &records[i]; a.ChangedAt < since && a.Status != watchlist.VerdictPossible && !lifecycle.IsAtPost(a) {
 			continue
 		}
 		r, ok, err := s.makeReferral(q, &records[i])
@@ -93,14 +93,11 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 	}
 	now := s.Now().UnixMilli()
 	if lifecycle.IsWatched(a, now) {
-		alert, err := s.Registry.Alert(a, now)
+		stop, err := lifecycle.ReadStop(a, lifecycle.Source{Record: s.Records.Adjudication, Alert: s.Registry.Alert}, now)
 		if err != nil {
 			return r, false, err
 		}
-		lifecycle.Refresh(a, alert, now)
-	}
-	if err := lifecycle.RefreshOtherLead(a, s.Records, s.Registry.Alert, now); err != nil {
-		return r, false, err
+		stop.Refresh(now)
 	}
 	if !lifecycle.ConcernsDesk(a, q, s.IsEdgePost()) || (q.Filter != nil && q.Filter.Hides(a)) {
 		return r, false, nil
@@ -111,5 +108,6 @@ func (s *Service) makeReferral(q *watchlist.ReferralQuery, a *watchlist.Adjudica
 		// Such a post takes every referral of a colleague for a release.
 		ok = lifecycle.DropState(&r) && (!isColleague || q.Open || r.Details.Ended != "")
 	}
-	return r, ok && (!q.Open || r.Status == watchlist.VerdictPossible), nil
+	isOpen := r.Status == watchlist.VerdictPossible || (lifecycle.IsPresent(a, now) && !q.Stateless)
+	return r, ok && (!q.Open || isOpen), nil
 }

@@ -2,9 +2,12 @@ package referral
 
 import (
 	"context"
+	"errors"
 	"log/slog"
+	"slices"
 	"time"
 
+	"vigie/cluster/internal/level10"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/registry"
@@ -71,19 +74,48 @@ func (w *Watcher) findOutdated() (outdated []watchlist.AdjudicationID, err error
 			delete(w.watched, id)
 			continue
 		}
-		alert, err := w.Registry.Alert(&a, now)
+		isOutdated, err := w.checkRecord(a, level, now)
+		if err == nil && isOutdated {
+			isOutdated, err = w.checkStored(id, level, now)
+		}
 		if err != nil {
 			return nil, err
-		}
-		isOutdated := alert.Ended != "" && a.MayHold(now)
-		if level >= command.LifecycleReader {
-			isOutdated = lifecycle.Refresh(&a, alert, now)
 		}
 		if isOutdated && len(outdated) < watchBatch {
 			outdated = append(outdated, id)
 		}
 	}
 	return outdated, nil
+}
+
+// checkStored reads a record anew and checks it. A change without news keeps a record's place, so readChanges misses it.
+func (w *Watcher) checkStored(id watchlist.AdjudicationID, level uint16, now int64) (isOutdated bool, err error) {
+	a, err := w.Registry.Adjudication(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		delete(w.watched, id)
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	w.watched[id] = a
+	return w.checkRecord(a, level, now)
+}
+
+// checkRecord reports whether a Recheck at a feature level would change a record or its stop.
+func (w *Watcher) checkRecord(a watchlist.Adjudication, level uint16, now int64) (isOutdated bool, err error) {
+	stop, err := lifecycle.ReadStop(&a, lifecycle.Source{Record: w.Registry.Adjudication, Alert: w.Registry.Alert}, now)
+	switch alert := stop[0].Alert; {
+	case err != nil:
+		return false, err
+	case level < command.LifecycleReader:
+		return alert.Ended != "" && a.MayHold(now), nil
+	case level < command.StopsReader:
+		return level10.IsWatched(&a, now) && level10.Refresh(&a, alert, now), nil
+	}
+	stop.Unite()
+	stop.Refresh(now)
+	return slices.ContainsFunc(stop, (*lifecycle.Lead).HasChanged), nil
 }
 
 // readChanges brings the watched records up to date.

@@ -1,0 +1,115 @@
+package access
+
+import (
+	"cmp"
+	"slices"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// HasStops reports whether the cluster that stores this node's records takes findings on whole stops.
+func (rs *Records) HasStops() bool {
+	local, ok := rs.Local.(interface{ HasStops() bool })
+	return ok && local.HasStops()
+}
+
+// ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
+// mark the record, so it also works while the node is cut off and during an upgrade.
+func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
+	stop := rs.GatherStop(a)
+	stop.Refresh(rs.Now().UnixMilli())
+	return stop
+}
+
+// GatherStop returns the stop of a record with its records as they are stored, joined with the stops of the records sameAs.
+func (rs *Records) GatherStop(a *watchlist.Adjudication, sameAs ...watchlist.AdjudicationID) lifecycle.Stop {
+	if rs.IsAboutDocument(a) {
+		a.Document, a.Action = true, watchlist.ActionSeizeDocument
+	}
+	stop, err := lifecycle.ReadStop(a, lifecycle.Source{
+		Record: rs.Adjudications.Adjudication,
+		Alert:  func(a *watchlist.Adjudication, _ int64) (lifecycle.Alert, error) { return rs.FindAlert(a), nil },
+	}, rs.Now().UnixMilli(), sameAs...)
+	if err != nil {
+		rs.Logger.Warn("the other records of a stop could not be read", "error", err)
+	}
+	return stop
+}
+
+// Refresh is ReadStop for a caller that needs only the record and its alert.
+func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert { return rs.ReadStop(a)[0].Alert }
+
+// DescribeStop converts a refreshed stop for a reader of its first record. It returns nil if nobody was stopped.
+func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.Stop) *gen.TravellerStop {
+	a, now := stop[0].Record, rs.Now().UnixMilli()
+	visible := slices.DeleteFunc(slices.Clone(stop), func(l *lifecycle.Lead) bool { return l != stop[0] && rs.hidesLead(c, v, l) })
+	if lifecycle.IsDiscreet(a) || !visible.Has(lifecycle.WasPassedOn) {
+		return nil
+	}
+	instruct := func(l *lifecycle.Lead) lifecycle.Instruction { return rs.instructReader(c, v, l) }
+	from, order := lifecycle.ChooseOrder(visible, instruct)
+	visible = visible.SortByAge()
+	out := &gen.TravellerStop{
+		Id: string(a.StopID()), Ticket: a.Ticket(), RecordId: string(from.Record.ID), Instruction: *wire.InstructionOut(order),
+		Since: wire.TimeAt(visible[0].Record.ReferredAt()), AtPost: stop.IsAtPost(now), Measure: gen.Measure(lifecycle.FindMeasure(a)),
+	}
+	out.Held = out.AtPost && stop.Has(lifecycle.IsHeld)
+	for _, l := range visible {
+		out.Leads = append(out.Leads, describeLead(c, v, l, instruct(l)))
+		if l != stop[0] && c.Caller.Role != watchlist.RoleOfficer && !slices.Contains(c.Event.Entries, l.Record.EntryID()) {
+			c.RecordSubject(l.Record.EntryID(), l.Record.Document)
+		}
+	}
+	return out
+}
+
+// hidesLead reports whether a reader must not learn of another lead of a stop.
+func (rs *Records) hidesLead(c *request.Call, v Visibility, l *lifecycle.Lead) bool {
+	a := l.Record
+	isOfSecondLine := a.Encounter.Discreet || a.Encounter.Restricted || a.Skipped() || (a.IsConcealed() && a.Steps[0].Role.SecondLine())
+	return rs.Access.HidesRecord(v, a) || (c.Caller.Role == watchlist.RoleOfficer && isOfSecondLine)
+}
+
+func (rs *Records) instructReader(c *request.Call, v Visibility, l *lifecycle.Lead) lifecycle.Instruction {
+	if c.Caller.Role != watchlist.RoleOfficer {
+		return rs.instructSecondLine(c, v, l.Record, l.Alert)
+	}
+	r, _ := lifecycle.MakeReferral(l.Record)
+	return rs.InstructFirstLine(c, &r, l.Record, l.Alert)
+}
+
+// InstructFirstLine returns the instruction for a referral. record is its refreshed record, or nil if this node has none.
+func (rs *Records) InstructFirstLine(
+	c *request.Call, r *watchlist.Referral, record *watchlist.Adjudication, alert lifecycle.Alert,
+) lifecycle.Instruction {
+	next := lifecycle.InstructReferral(r, record, HideDiscreet(c, alert), rs.Now().UnixMilli())
+	if rs.IsCutOff(r.State.Unsent, r.ChangedAt) {
+		next.NoteCutOff()
+	}
+	return next
+}
+
+func describeLead(c *request.Call, v Visibility, l *lifecycle.Lead, next lifecycle.Instruction) gen.StopLead {
+	a := l.Record
+	out := gen.StopLead{
+		Id: string(a.ID), EntryId: string(a.EntryID()), Status: gen.Verdict(a.Status), Order: gen.Order(next.Order),
+		Title: wire.AdviceOut(next.Title),
+	}
+	isConcealed := c.Caller.Role == watchlist.RoleOfficer && a.IsConcealed()
+	if isConcealed || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) {
+		return out
+	}
+	alert := HideDiscreet(c, l.Alert)
+	if next.State != lifecycle.Dismissed || alert.Ended == "" {
+		out.EntryName = NameAlert(v, alert, a.Compared)
+	}
+	if e := cmp.Or(alert.Entry, a.Compared); e != nil && lifecycle.KeepsTraveller(a) {
+		out.Warnings = wire.CastAll[gen.SafetyWarning](e.Warnings)
+	}
+	return out
+}

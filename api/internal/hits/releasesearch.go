@@ -1,0 +1,224 @@
+package hits
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/google/uuid"
+	"golang.org/x/sync/singleflight"
+
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// releaseSearchTimeout bounds one search, with the fetching of the traveller's papers from another node.
+const releaseSearchTimeout = 30 * time.Second
+
+// ReleaseSearcher searches a held person's papers again before his release, and after each change of the list until he has left.
+// What it finds goes through the audit log and the outbox, so it works alike with and without a link. It is safe for concurrent use.
+type ReleaseSearcher struct {
+	*request.Env
+	Records   *access.Records
+	Referrals backend.Referrals
+	Matcher   backend.Matcher
+	Audit     *request.Recorder
+
+	running singleflight.Group
+	// searchedWith holds, by the id of a stop, the version of the list with which this node last searched it.
+	searchedWith sync.Map
+}
+
+// SearchIfDue searches the traveller of a record if that is due, and then reads the record anew. It waits only a moment: until the
+// search is done, the record's order says that it is under way.
+func (r *ReleaseSearcher) SearchIfDue(ctx context.Context, a *watchlist.Adjudication) {
+	if _, isDue := r.readIfDue(*a); !isDue {
+		return
+	}
+	id := a.ID
+	done := r.running.DoChan(string(a.StopID()), func() (any, error) {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), releaseSearchTimeout)
+		defer cancel()
+		if err := r.searchStop(ctx, id); err != nil {
+			r.Logger.Warn("a held person's papers could not be searched again; it is tried again", "record", string(id), "error", err)
+		}
+		return nil, nil
+	})
+	select {
+	case <-done:
+	case <-ctx.Done():
+	case <-time.After(verdictTimeout):
+	}
+	if fresh, err := r.Records.Adjudications.Adjudication(id); err == nil {
+		*a = fresh
+	}
+}
+
+// readListVersion returns a number that changes when an entry is added or changed.
+func (r *ReleaseSearcher) readListVersion() uint64 {
+	if counter, ok := r.Records.Access.Entries.(interface{ CountEntryWrites() uint64 }); ok {
+		return counter.CountEntryWrites()
+	}
+	return 0
+}
+
+// readIfDue returns the refreshed stop of a record, and whether its traveller must be searched now.
+func (r *ReleaseSearcher) readIfDue(a watchlist.Adjudication) (stop lifecycle.Stop, isDue bool) {
+	now := r.Now().UnixMilli()
+	if a.Stop.ID == "" || (len(a.Siblings) == 0 && !lifecycle.IsWatched(&a, now) && !lifecycle.AwaitsSearch(&a)) {
+		return nil, false
+	}
+	stop = r.Records.ReadStop(&a)
+	if stop.Has(lifecycle.AwaitsSearch) {
+		return stop, r.Records.DecidesAlone()
+	}
+	if !stop.Has(func(x *watchlist.Adjudication) bool { return lifecycle.IsSearchedAgain(x, now) }) {
+		r.searchedWith.Delete(a.Stop.ID)
+		return stop, false
+	}
+	version, _ := r.searchedWith.Load(a.Stop.ID)
+	return stop, version != r.readListVersion() && r.Records.DecidesAlone()
+}
+
+func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.AdjudicationID) error {
+	a, err := r.Records.Adjudications.Adjudication(id)
+	if err != nil {
+		return err
+	}
+	stop, isDue := r.readIfDue(a)
+	if !isDue {
+		return nil
+	}
+	version := r.readListVersion()
+	if err := r.awaitIndexes(ctx); err != nil {
+		return err
+	}
+	identities := stop.ListIdentities()
+	attachment, state, err := r.Referrals.Attachment(ctx, stop[0].Record)
+	if err != nil {
+		return err
+	}
+	if attachment != nil {
+		identities = append(identities, lifecycle.DescribeTraveller(&attachment.Traveller))
+		if attachment.Correction != nil {
+			identities = append(identities, lifecycle.DescribeTraveller(new(attachment.Current())))
+		}
+	}
+	c := &request.Call{Headers: map[string]string{}, Event: watchlist.AuditEvent{
+		Kind: watchlist.AuditSearch, Operation: "searchBeforeRelease", Principal: string(r.Consistency.Stamp().Node),
+		Role: watchlist.RoleNode, Post: a.Encounter.Post, Subject: "adjudication:" + string(id), Purpose: watchlist.PurposeBorderCheck,
+		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a release",
+	}}
+	found, hasSearched, err := r.findLeads(ctx, c, stop, identities)
+	if err != nil {
+		return err
+	}
+	r.referFound(c, stop[0].Record, found)
+	if stop.Has(lifecycle.AwaitsSearch) {
+		done := &watchlist.ReleaseSearch{At: r.Now().UnixMilli(), LacksPapers: !hasSearched || state == watchlist.AttachmentUnreachable}
+		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: a.Encounter, Search: done, Basis: &watchlist.Basis{}})
+	}
+	if err := r.Audit.Record(ctx, c, "ok"); err != nil {
+		return err
+	}
+	r.searchedWith.Store(a.Stop.ID, version)
+	return nil
+}
+
+// awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
+func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
+	store, ok := r.Records.Access.Entries.(interface {
+		Position() (uint64, uint64, string)
+	})
+	if !ok {
+		return nil
+	}
+	index, _, _ := store.Position()
+	return r.Consistency.WaitIndex(ctx, index)
+}
+
+type candidateSet = map[watchlist.EntryID]watchlist.Candidate
+
+// findLeads searches each identity, and returns the candidates that the stop lacks. hasSearched is false if none could be searched.
+func (r *ReleaseSearcher) findLeads(
+	ctx context.Context, c *request.Call, stop lifecycle.Stop, identities []*watchlist.Entry,
+) (found candidateSet, hasSearched bool, err error) {
+	found = candidateSet{}
+	c.SetStamp(r.Consistency.Stamp())
+	for _, e := range identities {
+		for _, probe := range makeProbes(e) {
+			probe.Purpose, probe.Reason, probe.Limit = c.Event.Purpose, c.Event.Reason, maxOtherLeads
+			lead, err := r.Matcher.Match(ctx, probe)
+			if _, isUnfit := errors.AsType[watchlist.ValidationError](err); isUnfit {
+				continue // The officer sent a photo alone, or nothing that is a name.
+			}
+			if err != nil {
+				return nil, false, err
+			}
+			hasSearched = true
+			c.SetStamp(lead.Stamp)
+			c.Event.Query, c.Event.Models = lead.Query, lead.Models
+			for _, x := range lead.Candidates {
+				if (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry) && len(found) < maxOtherLeads {
+					found[x.Entry.ID] = x
+				}
+			}
+		}
+	}
+	return found, hasSearched, nil
+}
+
+// makeProbes returns a probe for each document of an identity, and for each of its names with each of its births.
+func makeProbes(e *watchlist.Entry) (probes []watchlist.Probe) {
+	for _, d := range e.Documents {
+		probes = append(probes, watchlist.Probe{Documents: []watchlist.Document{{Type: d.Type, Number: d.Number, Issuer: d.Issuer}}})
+	}
+	births := e.Births
+	if len(births) == 0 {
+		births = []watchlist.Birth{{}}
+	}
+	for _, name := range e.Names {
+		if name.Kind == watchlist.NameWeak || strings.TrimSpace(name.Full) == "" {
+			continue
+		}
+		for _, birth := range births {
+			probe := watchlist.Probe{Names: []watchlist.Name{name}, Birth: birth, Sex: e.Sex, Parents: e.Parents}
+			if len(e.Nationalities) == 1 {
+				probe.Nationality = e.Nationalities[0]
+			}
+			probe.Documents = e.Documents
+			probes = append(probes, probe)
+		}
+	}
+	return probes
+}
+
+// referFound adds to the audit event the findings that make the candidates leads of a record's stop.
+func (r *ReleaseSearcher) referFound(c *request.Call, a *watchlist.Adjudication, found candidateSet) {
+	if len(found) == 0 {
+		return
+	}
+	c.Event.Entries = slices.Sorted(maps.Keys(found))
+	// A post and its home may both search. The id follows from what was found, so that both open the same records.
+	c.Event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), c.Event.Entries)).String())
+	search := a.Encounter
+	search.Query, search.At, search.Node = c.Event.Query, r.Now().UnixMilli(), r.Consistency.Stamp().Node
+	for _, id := range c.Event.Entries {
+		e := access.MakeEncounter(search, found[id])
+		e.Discreet = found[id].Entry.Minor(search.At) // The first line is shown no minor.
+		step := &watchlist.VerdictStep{
+			ID: string(search.Query), Verdict: watchlist.VerdictPossible, By: string(search.Node), Role: watchlist.RoleNode,
+			Post: search.Post, At: search.At, Kept: true,
+		}
+		basis := &watchlist.Basis{InForce: true, Action: watchlist.ActionArrest}
+		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e, Step: step, Basis: basis, SameAs: a.ID, IsOtherLead: true})
+	}
+}

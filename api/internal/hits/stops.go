@@ -1,0 +1,103 @@
+package hits
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// maxOtherLeads is how many leads follow one verdict or one search, so that they fit one batch of the outbox.
+const maxOtherLeads = 49
+
+// referOtherLeads returns the findings that send the other leads of a search to the second line, if the verdict f on the record id
+// sends its traveller there.
+func (h *Handler) referOtherLeads(id watchlist.AdjudicationID, f *watchlist.Finding, leads []watchlist.Encounter) (out []watchlist.Finding) {
+	isDiscreet := func(e watchlist.Encounter) bool {
+		entry := h.Records.FindAlert(&watchlist.Adjudication{Encounter: e}).Entry
+		return entry != nil && entry.Action == watchlist.ActionDiscreetCheck
+	}
+	refers := f.Step.Verdict == watchlist.VerdictPossible || f.Step.Verdict == watchlist.VerdictConfirmed
+	if !refers || len(leads) < 2 || isDiscreet(f.Encounter) {
+		return nil
+	}
+	for _, e := range leads {
+		record, err := h.Adjudications.Adjudication(watchlist.NewAdjudicationID(id.Origin(), e.Query, e.Entry))
+		hasVerdict := err == nil && len(record.Steps) > 0
+		if e.Entry == f.Encounter.Entry || hasVerdict || isDiscreet(e) || len(out) == maxOtherLeads {
+			continue
+		}
+		step := watchlist.VerdictStep{
+			ID: f.Step.ID + "/lead", Verdict: watchlist.VerdictPossible, By: f.Step.By, Role: f.Step.Role, Post: f.Step.Post, At: f.Step.At,
+		}
+		out = append(out, watchlist.Finding{Encounter: e, Step: &step, SameAs: id, IsOtherLead: true})
+	}
+	return out
+}
+
+// findSameTraveller returns a record of the stop that a ticket or a record id names, at the post of the search e. It returns "" for "".
+func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchlist.Encounter) (watchlist.AdjudicationID, error) {
+	if name == "" {
+		return "", nil
+	}
+	if !h.Records.HasStops() {
+		return "", request.FailDetail("upgrade_unfinished", "Two searches can be joined once every node and this post's home run the new "+
+			"release. Until then, refer the traveller without same_as and tell the second line.")
+	}
+	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
+	if err != nil {
+		return "", err
+	}
+	h.catchUp(ctx)
+	now := h.Now().UnixMilli()
+	records, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
+	})
+	if err != nil {
+		return "", err
+	}
+	digits := strings.NewReplacer("-", "", " ", "")
+	records = slices.DeleteFunc(records, func(a watchlist.Adjudication) bool {
+		isNamed := string(a.ID) == name || digits.Replace(a.Ticket()) == digits.Replace(name)
+		return !isNamed || a.Encounter.Discreet || !lifecycle.AreAtOnePost(&a.Encounter, e) || !h.Records.ReadStop(&a).IsAtPost(now)
+	})
+	switch {
+	case len(records) == 0:
+		return "", request.FailField("invalid", "/same_as", "not_found",
+			"nobody waits or is held at this post under that ticket or record: check it, or refer the traveller without it")
+	case slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.StopID() != records[0].StopID() }):
+		return "", request.FailField("invalid", "/same_as", "conflict", "two travellers have that ticket: give the id of the record")
+	}
+	return records[0].ID, nil
+}
+
+// voidIfAnotherIdentity takes back the confirmations of a stop whose traveller is about to be corrected to another identity. It goes
+// before the correction, so that no failure leaves an order on a person whom nobody has compared.
+func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Adjudication, corrected *watchlist.Traveller) error {
+	stop := h.Records.ReadStop(&record)
+	isConfirmed := stop.Has(func(a *watchlist.Adjudication) bool { return len(a.Confirmations()) > 0 })
+	if !isConfirmed || !h.Records.HasStops() || len(corrected.Validate()) > 0 {
+		return nil
+	}
+	attachment, state, err := h.Referrals.Attachment(ctx, &record)
+	if err != nil || state == watchlist.AttachmentErased {
+		return err
+	}
+	if state == watchlist.AttachmentUnreachable && record.Encounter.Node != h.Consistency.Stamp().Node {
+		return watchlist.ErrMemberAway
+	}
+	var was watchlist.Traveller
+	if attachment != nil {
+		was = attachment.Current()
+	}
+	if !stop.IsAnotherTraveller(new(corrected.CompletedBy(&was)), &was) {
+		return nil
+	}
+	_, err = h.recordVerdict(ctx, record.Encounter, verdictInput{verdict: gen.VerdictPossible, isCorrection: true}, request.Idempotency{})
+	return err
+}

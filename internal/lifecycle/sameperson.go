@@ -1,0 +1,118 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// The second line compares a listed person once. A verdict on one lead also counts on the stop's other leads on that person: his
+// linked warrants, and the same entry in another search. It counts there only as long as it stands where it was given.
+
+// speaksFor reports whether a comparison with a lead's entry says anything of another lead. A mistaken entry may describe anybody.
+func (l *Lead) speaksFor(other *Lead) bool {
+	if l == other || len(other.Record.Steps) == 0 {
+		return false
+	}
+	if l.Record.EntryID() == other.Record.EntryID() {
+		return true
+	}
+	e := cmp.Or(l.Alert.Entry, l.Record.Compared)
+	otherEntry := cmp.Or(other.Alert.Entry, other.Record.Compared)
+	if e == nil || otherEntry == nil || l.Alert.End.Kind == watchlist.EndMistaken {
+		return false
+	}
+	return e.ID.Origin() == otherEntry.ID.Origin() && e.PersonID() == otherEntry.PersonID()
+}
+
+// takeShared adds a verdict that was given on another lead. A refused one changes nothing.
+func (l *Lead) takeShared(v watchlist.VerdictStep, from *Lead, now int64) {
+	v.GivenOn, v.Revision = from.Record.ID, l.Record.Encounter.Revision
+	if e := l.Alert.Entry; e != nil {
+		v.Revision = e.Revision
+	}
+	next := *l.Record
+	if takeVerdict(&next, l.Alert, v, now) == "" {
+		*l.Record = next
+	}
+}
+
+// shareConfirmations gives each open lead the confirmations that stand on the same person.
+func (s Stop) shareConfirmations(now int64) {
+	for _, from := range s {
+		if isDismissed(from.Record) || from.Alert.Contradicts(from.Record.Compared) {
+			continue
+		}
+		for _, v := range from.Record.Confirmations() {
+			for _, to := range s {
+				if v.GivenOn == "" && from.speaksFor(to) && lacksConfirmation(to.Record, v) {
+					to.takeShared(v, from, now)
+				}
+			}
+		}
+	}
+}
+
+// lacksConfirmation reports whether a confirmation is of use to an open record. One from before the record was voided or reopened is not.
+func lacksConfirmation(a *watchlist.Adjudication, v watchlist.VerdictStep) bool {
+	isFresh := !a.Knows(v.ID) && v.At >= a.VoidedAt && !a.Overtaken(v.At)
+	mayConfirm := v.Role.SecondLine() || !NeedsSecondLine(a)
+	return a.Status == watchlist.VerdictPossible && isFresh && mayConfirm
+}
+
+// voidShared asks for a new comparison on each lead that rests on a confirmation which no longer speaks for it.
+func (s Stop) voidShared(now int64) {
+	for range s { // Voiding one lead can take a confirmation from another.
+		for _, l := range s {
+			if !isDismissed(l.Record) && findGround(l.Record) != Ended {
+				s.checkShared(l, now)
+			}
+		}
+	}
+}
+
+func (s Stop) checkShared(l *Lead, now int64) {
+	for _, v := range l.Record.Confirmations() {
+		from := s.find(v.GivenOn)
+		if v.GivenOn == "" || from == nil {
+			continue
+		}
+		stands := slices.ContainsFunc(from.Record.Confirmations(), func(x watchlist.VerdictStep) bool { return x.ID == v.ID })
+		if !stands || isDismissed(from.Record) {
+			voidConfirmations(l.Record, now)
+		} else if !from.speaksFor(l) || from.Alert.Contradicts(from.Record.Compared) {
+			doubtIdentity(l.Record, now)
+		}
+	}
+	refresh(l.Record, l.Alert, now)
+}
+
+// shareDismissal rules the traveller out on the undecided leads on the same person, once the second line has on the first lead.
+// It reaches no earlier search, because the officer who joined the two may have taken two travellers for one.
+func (s Stop) shareDismissal(v watchlist.VerdictStep, now int64) {
+	from := s[0]
+	if from.Record.Status != watchlist.VerdictNotSamePerson || !v.Role.SecondLine() {
+		return
+	}
+	for _, to := range s {
+		a := to.Record
+		if !from.speaksFor(to) || a.Encounter.At < from.Record.Encounter.At {
+			continue
+		}
+		if a.Status == watchlist.VerdictConfirmed && a.EntryID() == from.Record.EntryID() {
+			voidConfirmations(a, now)
+		}
+		if a.Status == watchlist.VerdictPossible || (isUndecided(a) && a.Ended != "") {
+			to.takeShared(v, from, now)
+		}
+	}
+}
+
+// isSharedAlready reports whether a person repeats on a record what came there from another lead. Programs that know nothing of
+// stops give a verdict on each.
+func isSharedAlready(a *watchlist.Adjudication, v watchlist.VerdictStep) bool {
+	return slices.ContainsFunc(a.Steps[a.Round:], func(x watchlist.VerdictStep) bool {
+		return x.GivenOn != "" && x.By == v.By && x.Verdict == v.Verdict && !x.Late && !x.Void
+	})
+}
