@@ -68,7 +68,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
 		Thefts: d.Thefts, Recovery: findRecovery(d),
 	}
-	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys}
+	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops}
 	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
 	authenticator := &auth.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,

@@ -157,8 +157,8 @@ func TestDiscreetAmongServices(t *testing.T) {
 	}
 }
 
-// TestMinorsAmongServices: of a child whom the officer is not shown, the second line of every
-// service hears, also where the owner shows that service nothing: the child stands before it. A
+// TestMinorsAmongServices: of a child whom the officer is not shown, the second line of the
+// service that searched hears, also where the owner shows that service nothing: the child stands before it. A
 // child who is to be checked discreetly stays with the owner.
 func TestMinorsAmongServices(t *testing.T) {
 	t.Parallel()
@@ -177,7 +177,7 @@ func TestMinorsAmongServices(t *testing.T) {
 		{watchlist.ActionLocate, watchlist.ActionDiscreetCheck, 0},
 	} {
 		e.Action = x.now
-		r.w.judged.list = []watchlist.Adjudication{{ID: id, Action: x.opened, Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true, At: testNow.UnixMilli()}, Status: watchlist.VerdictPossible, Index: 3}}
+		r.w.judged.list = []watchlist.Adjudication{{ID: id, Service: "Douanes", Action: x.opened, Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true, At: testNow.UnixMilli()}, Status: watchlist.VerdictPossible, Index: 3}}
 		if l := decode[gen.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != x.told {
 			t.Errorf("%s, now %s: another service is told of %d", x.opened, x.now, len(l.Items))
 		}

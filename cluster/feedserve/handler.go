@@ -338,7 +338,7 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		if r.post != nil && orders != "" && orders != s.mark(&f) {
 			return nil
 		}
-		if r.post != nil && r.q.Has("records") && r.q.Get("records") != s.markRecords(r.post, f.Epoch) {
+		if r.post != nil && r.q.Has("records") && hasNewRecords(r.q.Get("records"), s.markRecords(r.post, f.Epoch)) {
 			return nil
 		}
 		if r.post != nil && r.q.Has("notes") && r.q.Get("notes") != s.markNotes() {
@@ -483,4 +483,11 @@ func (s *Server) admitted(posts bool, handle func(http.ResponseWriter, *http.Req
 			s.refuse(w, g.to, err)
 		}
 	}
+}
+
+// hasNewRecords compares the mark that a post has seen with the present one. A post of release 1.1.0 does not repeat the level, and
+// must still be made to wait.
+func hasNewRecords(seenMark, presentMark string) bool {
+	seen, present := ParseRecordsMark(seenMark), ParseRecordsMark(presentMark)
+	return seen.Epoch != present.Epoch || seen.Index != present.Index
 }

@@ -171,6 +171,9 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 	if a.Document && s.reader < command.ReferralsReader {
 		a.Document, a.Action = false, ""
 	}
+	if err == nil && s.reader >= command.StopsReader {
+		a.Service, err = s.findSearchingService(e.By)
+	}
 	return a, false, err
 }
 

@@ -100,3 +100,38 @@ func TestClearanceKeepsItsRecord(t *testing.T) {
 		t.Errorf("the record outlives its clearance: %v", err)
 	}
 }
+
+// TestEdgePostClears: only an appointed account does, and only on its own post's records, which name the service that searched.
+func TestEdgePostClears(t *testing.T) {
+	o := newPost(t)
+	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
+	border := &watchlist.Border{TLSCert: []byte("cert")}
+	for _, name := range []string{"kidira", "diama"} {
+		in := invite(name, o.now+1000)
+		in.Border, border = border, nil
+		o.want(command.OK, in)
+		o.want(command.OK, joins(in))
+		o.want(command.OK, command.PostAccountsReport{Feed: in.Post.Feed, Accounts: []watchlist.PostAccount{
+			{ID: "chief", Role: watchlist.RoleSupervisor}, {ID: "relief", Role: watchlist.RoleSupervisor, Service: "Douanes"},
+		}})
+		o.want(command.OK, command.PostAccountPut{Post: name, Account: "chief", Decides: true})
+	}
+	f := seen(1, "s1", watchlist.VerdictNotSamePerson)
+	f.Encounter.By = "kidira/relief"
+	id := o.node.apply(o.addAs("s1", "", nil, command.Adjudicate{Findings: []watchlist.Finding{f}}))[0].Adjudication
+	if a, err := o.reg.Adjudication(id); err != nil || a.Service != "Douanes" {
+		t.Errorf("the record names the service %q: %v", a.Service, err)
+	}
+	salt := make([]byte, watchlist.ClearanceSalt)
+	c := watchlist.Clearance{
+		Adjudication: id, Salt: salt, Marks: [][]byte{watchlist.MarkDocument(salt, entryID(1), "B7654321")},
+		Reason: "stopped twice before", Until: o.now + 1000,
+	}
+	for by, want := range map[string]command.Code{
+		"kidira/chief": command.OK, "kidira/relief": command.PeopleOnly, "kidira/s1": command.PeopleOnly, "diama/chief": command.PeopleOnly,
+	} {
+		if got := o.node.apply(o.addAs(by, "", nil, command.Clear{Clearance: c}))[0].Code; got != want {
+			t.Errorf("%s: %s, want %s", by, got, want)
+		}
+	}
+}

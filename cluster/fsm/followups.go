@@ -14,17 +14,18 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 	}
 	a, err := s.tx.Adjudication(c.Adjudication)
 	found, err := exists(err)
+	byFirstLine := u.Role == watchlist.RoleOfficer && s.reader >= command.StopsReader
 	switch {
 	case err != nil:
 		return command.Result{}, err
-	case !known || u.Disabled || !u.Role.SecondLine():
+	case !known || u.Disabled || !(u.Role.SecondLine() || byFirstLine):
 		return refused(command.PeopleOnly)
 	case !found:
 		return refused(command.NotFound)
 	case !c.Measure.Valid():
 		return invalid("/measure", "unknown_value", "one of arrested, refused, handed_over and released")
 	}
-	f := watchlist.FollowUp{Measure: c.Measure, By: s.env.Actor, At: s.now, OwnerAgreed: c.OwnerAgreed}
+	f := watchlist.FollowUp{Measure: c.Measure, By: s.env.Actor, At: s.now, OwnerAgreed: c.OwnerAgreed, ByFirstLine: byFirstLine}
 	if !s.hasLifecycle() {
 		return s.takeMeasureAtLevel9(&a, f)
 	}

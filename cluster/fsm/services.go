@@ -24,6 +24,20 @@ func (s *step) serviceOf(actor string) (sender, error) {
 	return by, nil
 }
 
+// findSearchingService returns the service of an account of this cluster or of an edge post, or "" if that is not known. An edge
+// post's account without a service is such a case, because an older post reports none.
+func (s *step) findSearchingService(account string) (string, error) {
+	if name, id := watchlist.SplitAccount(account); name != "" {
+		post, _, err := optional(s.tx.EdgePost(name))
+		return watchlist.FindPostAccount(post.Accounts, id).Service, err
+	}
+	by, err := s.serviceOf(account)
+	if err != nil || !by.known {
+		return "", err
+	}
+	return by.service, nil
+}
+
 // sender is whom a command is from.
 type sender struct {
 	// service is that of an account, known false for who has none.

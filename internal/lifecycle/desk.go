@@ -47,3 +47,8 @@ func (next *Instruction) ListFirstLineMeasures() []watchlist.Measure {
 		return m == watchlist.MeasureReleased && next.Order != OrderRelease
 	})
 }
+
+// IsFreeToGo reports whether nothing keeps the traveller of a refreshed record any more, so that an officer may record his release.
+func IsFreeToGo(a *watchlist.Adjudication) bool {
+	return StateOf(a) == Ended || FindMeasure(a) == watchlist.MeasureReleased
+}

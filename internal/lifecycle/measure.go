@@ -22,6 +22,8 @@ func CheckMeasure(a *watchlist.Adjudication, alert Alert, f watchlist.FollowUp) 
 	isListed := slices.Contains(listOrderedMeasures(a, alert), f.Measure)
 	lacksOwner := needsOwner(a, alert) && !f.OwnerAgreed
 	switch {
+	case f.ByFirstLine && f.Measure == watchlist.MeasureReleased && !IsFreeToGo(a):
+		return NotAllowed
 	case isListed && !lacksOwner, f.Measure == watchlist.MeasureReleased && takesRelease(a):
 		return ""
 	case a.Ended != "":

@@ -118,9 +118,12 @@ var (
 		Portuguese: "Ligação cortada: antes de qualquer medida, o serviço emissor tem de confirmar a indicação por telefone ou rádio.",
 	}
 	notAppointedAdvice = watchlist.Advice{
-		French:     "Le centre ne vous a pas désigné pour décider à ce poste. Demandez-le à un administrateur du centre.",
-		English:    "The centre has not appointed you to decide at this post. Ask one of its administrators.",
-		Portuguese: "O centro não o designou para decidir neste posto. Peça a um administrador do centro.",
+		French: "Le centre ne vous a pas désigné pour décider à ce poste. Demandez-le à un administrateur du centre. " +
+			"Il faut pour cela la liaison : faites désigner chaque remplaçant avant une coupure.",
+		English: "The centre has not appointed you to decide at this post. Ask one of its administrators. " +
+			"That needs the link, so have every relief supervisor appointed before the link fails.",
+		Portuguese: "O centro não o designou para decidir neste posto. Peça a um administrador do centro. " +
+			"Isso exige a ligação: peça a designação de cada substituto antes de um corte.",
 	}
 	voidedAdvice = watchlist.Advice{
 		French: "L'identité a changé depuis la comparaison, et les avis donnés ne comptent plus. Gardez le voyageur au poste, ne " +

@@ -15,6 +15,11 @@ var (
 		En: "The traveller is also kept on an alert that you may not read. Call the second line of the service that stopped him.",
 		Pt: "O viajante também está retido por um registo que não pode ler. Ligue à segunda linha do serviço que o controlou.",
 	}
+	unorderedAdvice = gen.Advice{
+		Fr: "Un agent ne note une remise en liberté que si elle est ordonnée. Appelez la deuxième ligne.",
+		En: "An officer records a release only when it is ordered. Call the second line.",
+		Pt: "Um agente só regista uma libertação quando esta é ordenada. Ligue à segunda linha.",
+	}
 	clearingCutOffAdvice = gen.Advice{
 		Fr: "Sans liaison avec le centre, on ne peut ni mémoriser ni oublier un voyageur écarté. Recommencez au retour de la liaison.",
 		En: "Without a link to the centre, no clearance can be given or revoked. Do that when the link is back.",
@@ -92,12 +97,46 @@ func (rs *Records) RequireOwnPost(c *request.Call, a *watchlist.Adjudication, al
 	return nil
 }
 
+// RequireMeasure refuses a measure on a refreshed record if it is not the caller's to record.
+func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, alert lifecycle.Alert, m watchlist.Measure) error {
+	if err := rs.RequireOwnPost(c, a, alert); err != nil {
+		return err
+	}
+	isUnordered := m == watchlist.MeasureReleased && (!lifecycle.IsFreeToGo(a) || lifecycle.AwaitsSearch(a))
+	switch {
+	case !rs.IsFirstLine(c), rs.HasStops() && !isUnordered:
+	case c.Caller.Role.SecondLine():
+		return rs.RequireAppointed(c)
+	case isUnordered:
+		return &request.Error{Code: "forbidden", Detail: unorderedAdvice.En, Advice: unorderedAdvice}
+	default:
+		return request.FailDetail("forbidden", "An officer records measures once every node and the post's home run the new release. "+
+			"Until then, ask the second line.")
+	}
+	if m == watchlist.MeasureArrested {
+		return nil // Every other measure ends the stop.
+	}
+	return rs.RequireWholeStop(c, a)
+}
+
+// offerMeasures adds to a referral's instruction what an officer may record and print.
+func (rs *Records) offerMeasures(c *request.Call, next *lifecycle.Instruction, a *watchlist.Adjudication, alert lifecycle.Alert) {
+	if a == nil || c.Caller.Machine || rs.RequireOwnPost(c, a, alert) != nil {
+		return
+	}
+	full := lifecycle.Instruct(a, alert)
+	next.CanPrint = full.CanPrint
+	if rs.HasStops() {
+		next.Measures, next.NeedsOwner = full.ListFirstLineMeasures(), full.NeedsOwner
+	}
+}
+
 // RequireClearingLink refuses a clearance, or its revocation, that could not reach the cluster from here.
 func (rs *Records) RequireClearingLink(c *request.Call) error {
 	switch {
 	case !rs.Consistency.Stamp().Connected:
 		return &request.Error{Code: "no_leader", Detail: clearingCutOffAdvice.En, Advice: clearingCutOffAdvice}
-	case rs.IsEdgePost():
+	case rs.IsEdgePost() && !rs.HasStops():
 		return &request.Error{Code: "at_home", Detail: clearingAtHomeAdvice.En, Advice: clearingAtHomeAdvice}
 	}
 	return rs.RequireAppointed(c)

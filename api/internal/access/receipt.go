@@ -19,6 +19,8 @@ type Receipts struct {
 	*request.Env
 	// Keys returns the cluster's keys for receipts, the newest first.
 	Keys func() ([][]byte, error)
+	// HasStops is Records.HasStops. It may be nil.
+	HasStops func() bool
 }
 
 // receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
@@ -42,11 +44,18 @@ type receiptItem struct {
 	CarriedBy []watchlist.EvidenceKind
 }
 
+// restrictedMark follows the kinds of an item whose encounter is Restricted. A receipt is an array, and takes no further field.
+const restrictedMark watchlist.EvidenceKind = "restricted"
+
 // makeEncounter returns what is recorded of a candidate.
 func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
+	mark := slices.Index(c.CarriedBy, restrictedMark)
+	if mark >= 0 {
+		c.CarriedBy = c.CarriedBy[:mark]
+	}
 	return watchlist.Encounter{
 		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy,
-		At: r.At, Node: r.Node, Post: r.Post, By: r.By,
+		At: r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: mark >= 0,
 	}
 }
 
@@ -88,7 +97,21 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	if len(r.Shown) == 0 {
 		return "", nil
 	}
+	rc.markRestricted(c, r, l)
 	return rc.sealReceipt(r)
+}
+
+// markRestricted marks what the second line has found and no officer may be shown: a minor, and everything of an investigation.
+func (rc *Receipts) markRestricted(c *request.Call, r *receipt, l *watchlist.Lead) {
+	if !c.Caller.Role.SecondLine() || rc.HasStops == nil || !rc.HasStops() {
+		return
+	}
+	for i := range r.Shown {
+		isMinor := i < len(l.Candidates) && l.Candidates[i].Entry.Minor(r.At)
+		if isMinor || c.Event.Purpose == watchlist.PurposeInvestigation {
+			r.Shown[i].CarriedBy = append(r.Shown[i].CarriedBy, restrictedMark)
+		}
+	}
 }
 
 // Reissue seals a new receipt for the caller's own referral, so that the caller can compare and confirm long after the search.
@@ -158,7 +181,9 @@ func (rc *Receipts) ListLeads(text string) (leads []watchlist.Encounter, err err
 // MakeEncounter returns what is recorded of a candidate of a search, which is given as any other encounter of it.
 func MakeEncounter(search watchlist.Encounter, c watchlist.Candidate) watchlist.Encounter {
 	r := receipt{Query: search.Query, At: search.At, Node: search.Node, Post: search.Post, By: search.By}
-	return r.makeEncounter(makeCandidateItem(c))
+	e := r.makeEncounter(makeCandidateItem(c))
+	e.Restricted = search.Restricted
+	return e
 }
 
 func (rc *Receipts) readReceipt(text string) (r receipt, _ error) {

@@ -26,7 +26,7 @@ func isKeptFromOfficer(a *watchlist.Adjudication, officer string) bool {
 }
 
 // hidesDiscreet reports whether a record is about a discreet alert of which the reader's service sees nothing. A minor who was
-// withheld from the first line is no such alert, because the second line of any service looks after minors.
+// withheld from the first line is no such alert, because the second line of the service that searched looks after minors.
 func (fl *Filter) hidesDiscreet(v Visibility, a *watchlist.Adjudication) bool {
 	if !a.Encounter.Discreet && a.Action != watchlist.ActionDiscreetCheck {
 		return false

@@ -83,7 +83,11 @@ func (rs *Records) instructSecondLine(
 		next.NoteCutOff()
 	}
 	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
+		asOfficer := next.ListFirstLineMeasures()
 		next.NoteNotAppointed()
+		if rs.HasStops() {
+			next.Measures = asOfficer
+		}
 	}
 	return next
 }

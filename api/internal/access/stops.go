@@ -88,6 +88,7 @@ func (rs *Records) InstructFirstLine(
 	c *request.Call, r *watchlist.Referral, record *watchlist.Adjudication, alert lifecycle.Alert,
 ) lifecycle.Instruction {
 	next := lifecycle.InstructReferral(r, record, HideDiscreet(c, alert), rs.Now().UnixMilli())
+	rs.offerMeasures(c, &next, record, alert)
 	if rs.IsCutOff(r.State.Unsent, r.ChangedAt) {
 		next.NoteCutOff()
 	}

@@ -81,6 +81,7 @@ func (h *Handler) keepMeasure(
 ) (out gen.AddFollowUp200JSONResponse, err error) {
 	m := watchlist.FollowUp{
 		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: h.Now().UnixMilli(), AfterSteps: len(a.Steps),
+		ByFirstLine: h.Records.IsFirstLine(c),
 	}
 	m.ID, err = h.DeriveID(c, i, "measure")
 	if err != nil {

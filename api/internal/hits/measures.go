@@ -18,9 +18,6 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	if c.Caller.Machine {
 		return nil, request.FailWithAdvice("people_only")
 	}
-	if err := h.Records.RequireAppointed(c); err != nil {
-		return nil, err
-	}
 	a, alert, err := h.readRefreshed(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
@@ -30,6 +27,10 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	next := lifecycle.Instruct(&a, alert)
 	f := watchlist.FollowUp{Measure: watchlist.Measure(req.Body.Measure)}
 	f.OwnerAgreed = req.Body.ValidityChecked && next.NeedsOwner && f.Measure != watchlist.MeasureReleased
+	if err := h.Records.RequireMeasure(c, &a, alert, f.Measure); err != nil {
+		return nil, err
+	}
+	f.ByFirstLine = h.Records.IsFirstLine(c)
 	// Only this node knows of its provisional entries and of a doubt about its clock, so it checks before the state machine does.
 	if err := checkMeasure(&a, alert, f); err != nil {
 		return nil, err

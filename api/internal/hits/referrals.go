@@ -24,11 +24,15 @@ const (
 // ListMyReferrals lists what became of the caller's own leads, and can wait for a change.
 func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRequestObject) (gen.ListMyReferralsResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil {
+		return nil, err
+	}
 	waiting, cancel := h.untilStopping(ctx)
 	defer cancel()
 	found, current, err := h.Referrals.Referrals(waiting, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.ColleaguesPost(c), Within: time.Duration(cmp.Or(p.Hours, shiftHours)) * time.Hour,
-		IsPerson: !c.Caller.Machine, Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second,
+		IsPerson: !c.Caller.Machine, Seen: p.Seen, Wait: time.Duration(p.Wait) * time.Second, Filter: h.Access.FilterRecords(v),
 	})
 	if err != nil {
 		return nil, err
@@ -36,8 +40,7 @@ func (h *Handler) ListMyReferrals(ctx context.Context, req gen.ListMyReferralsRe
 	if err := c.RecheckCaller(ctx); err != nil {
 		return nil, err
 	}
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
+	if v, err = h.Access.VisibilityOf(c); err != nil { // The rules may have changed during the wait.
 		return nil, err
 	}
 	out := gen.ListMyReferrals200JSONResponse{

@@ -104,6 +104,9 @@ func (h *Handler) recordVerdict(
 		return out, err
 	}
 	h.catchUp(ctx)
+	if err := h.Records.RequireVerdict(c, v, id, &e); err != nil {
+		return out, err
+	}
 	if err := h.checkNamesakeVerdict(id, &f); err != nil {
 		return out, err
 	}

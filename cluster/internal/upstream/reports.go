@@ -8,6 +8,7 @@ import (
 
 	"vigie/cluster/feedserve"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // reportState is what a report depends on: this post's raft index, and the epoch at home, which rises when the home is restored.
@@ -25,9 +26,15 @@ type accountReporter struct {
 	s    *Service
 	last reportState
 	sent []watchlist.PostAccount
+	// tookServices tells that the home knew PostAccount.Service at the last look. An older one refuses that field.
+	tookServices bool
 }
 
 func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
+	takesServices := r.s.puller.RecordsMark().Level >= command.StopsReader
+	if takesServices != r.tookServices {
+		r.last, r.tookServices = reportState{}, takesServices
+	}
 	now, isDue := r.s.checkReportDue(h, r.last)
 	if !isDue {
 		return nil
@@ -41,6 +48,11 @@ func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
 		return err
 	}
 	accounts := listAccounts(users, keys, r.s.Now().UnixMilli())
+	if !takesServices {
+		for i := range accounts {
+			accounts[i].Service = ""
+		}
+	}
 	if now.epoch != r.last.epoch || !slices.Equal(accounts, r.sent) {
 		if err := r.s.puller.ReportAccounts(ctx, h, accounts); err != nil {
 			return err
@@ -59,11 +71,13 @@ func listAccounts(users []watchlist.User, keys []watchlist.APIKey, now int64) (a
 		accounts = append(accounts, a)
 	}
 	for _, u := range users {
-		add(watchlist.PostAccount{ID: string(u.ID), Login: u.Login, Role: u.Role, Closed: u.Disabled})
+		add(watchlist.PostAccount{ID: string(u.ID), Login: u.Login, Role: u.Role, Closed: u.Disabled, Service: u.Authority})
 	}
 	for _, k := range keys {
 		hasExpired := k.ExpiresAt > 0 && k.ExpiresAt <= now
-		add(watchlist.PostAccount{ID: string(k.ID), Login: k.Label, Role: k.Role, Key: true, Closed: k.Revoked || hasExpired})
+		add(watchlist.PostAccount{
+			ID: string(k.ID), Login: k.Label, Role: k.Role, Key: true, Closed: k.Revoked || hasExpired, Service: k.Authority,
+		})
 	}
 	rank := func(a watchlist.PostAccount) int {
 		switch {
