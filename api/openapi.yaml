@@ -10657,7 +10657,7 @@ components:
         birth: {type: string}
         reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person''s.'}
         kind: {$ref: '#/components/schemas/EndKind'}
-        other_warrants: {type: array, items: {$ref: '#/components/schemas/OtherWarrant'}}
+        other_warrants: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OtherWarrant'}}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
         returned: {type: boolean, description: 'The entry came back after a restore without its source. It is `unsure`, since it may be of another list.'}
         source: {$ref: '#/components/schemas/EntrySource'}

@@ -5120,9 +5120,9 @@ type GoneEntry struct {
 	Kind EndKind `json:"kind,omitempty,omitzero"`
 
 	// Merged The entry was merged. It is `unsure` while another row or list may want the person.
-	Merged        bool           `json:"merged,omitempty,omitzero"`
-	Name          string         `json:"name,omitempty,omitzero"`
-	OtherWarrants []OtherWarrant `json:"other_warrants,omitempty,omitzero"`
+	Merged        bool            `json:"merged,omitempty,omitzero"`
+	Name          string          `json:"name,omitempty,omitzero"`
+	OtherWarrants *[]OtherWarrant `json:"other_warrants,omitempty"`
 
 	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
 	Reason string `json:"reason,omitempty,omitzero"`

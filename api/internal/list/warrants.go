@@ -73,11 +73,17 @@ func (w *Warrants) listOthers(c *request.Call, e *watchlist.Entry) ([]gen.OtherW
 func (w *Warrants) addToGone(c *request.Call, gone []gen.GoneEntry) error {
 	for i := range gone {
 		e, err := w.Entries.Entry(watchlist.EntryID(gone[i].EntryId))
-		if err == nil {
-			gone[i].OtherWarrants, err = w.listOthers(c, e)
-		}
-		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		if errors.Is(err, watchlist.ErrNotFound) {
+			continue
+		} else if err != nil {
 			return err
+		}
+		others, err := w.listOthers(c, e)
+		if err != nil {
+			return err
+		}
+		if len(others) > 0 {
+			gone[i].OtherWarrants = &others
 		}
 	}
 	return nil

@@ -49,11 +49,11 @@ func writeOtherWarrants(w *cli.Printer, others []client.OtherWarrant) {
 	}
 }
 
-// fetchOtherWarrants returns the entries that are linked with an entry.
-func fetchOtherWarrants(ctx context.Context, env *cli.Env, id string) ([]client.OtherWarrant, error) {
+// fetchOtherWarrants returns the entries that are linked with an entry, or nil if there are none.
+func fetchOtherWarrants(ctx context.Context, env *cli.Env, id string) (*[]client.OtherWarrant, error) {
 	e, err := cli.Answer[client.Entry](env.Client().GetEntry(ctx, id, &client.GetEntryParams{}))
-	if err != nil {
+	if err != nil || len(e.OtherWarrants) == 0 {
 		return nil, err
 	}
-	return e.OtherWarrants, nil
+	return &e.OtherWarrants, nil
 }

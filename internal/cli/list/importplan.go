@@ -133,8 +133,10 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 		} else if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
 		}
-		for _, other := range g.OtherWarrants {
-			cli.Rowf(w, "%9s other warrant %s", "", describeWarrant(other))
+		if g.OtherWarrants != nil {
+			for _, other := range *g.OtherWarrants {
+				cli.Rowf(w, "%9s other warrant %s", "", describeWarrant(other))
+			}
 		}
 		for _, stop := range g.Stops {
 			cli.Rowf(w, "%9s %s", "", describeStop(cli.English, stop))
