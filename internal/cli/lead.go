@@ -35,6 +35,9 @@ func (p *Printer) writeFindings(lead *client.Lead) {
 	for _, r := range lead.OpenReferrals {
 		p.Rowf("Already referred from this post at %s: record %s on entry %s. Refer again only if this is another traveller.",
 			FormatTime(r.SearchedAt), r.Id, r.EntryId)
+		if r.Ticket != "" {
+			p.Rowf("If it is the same traveller, add --same-as %s to 'vigie hit report'.", r.Ticket)
+		}
 	}
 	if lead.Truncated {
 		p.Rowf("More candidates met the operating point: raise --limit to see them.")

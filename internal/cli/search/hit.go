@@ -61,10 +61,12 @@ func (f *verdictFlags) input() (in client.DecisionInput, err error) {
 
 func hitReportCmd(env *cli.Env) *cobra.Command {
 	f, traveller, file, entry, rank := &verdictFlags{}, &travellerFlags{}, "", "", 1
+	var sameAs string
 	cmd := &cobra.Command{
 		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: cli.NoArgs,
 		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
-possible passes the candidate on to the second line. A node that is cut off keeps the
+possible passes the traveller on to the second line, with all the leads of the search
+and a ticket number. A node that is cut off keeps the
 verdict and sends it on when the link is back. Reported documents are ranked after the
 candidates: confirmed says that it is the reported document, not_same_person that it is
 another.
@@ -90,7 +92,9 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo, 
 			}
 			c := env.Client()
 			out, err := cli.Answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
-				client.VerdictInput{Receipt: lead.Receipt, EntryId: entry, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note}))
+				client.VerdictInput{
+					Receipt: lead.Receipt, EntryId: entry, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note, SameAs: sameAs,
+				}))
 			if err != nil {
 				return err
 			}
@@ -106,6 +110,7 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo, 
 	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
 	cmd.Flags().IntVar(&rank, "rank", rank, "which candidate")
 	cmd.Flags().StringVar(&entry, "entry", "", "which candidate, by the id of its entry; or which document, by the id of its report")
+	cmd.Flags().StringVar(&sameAs, "same-as", "", "the ticket under which this traveller already waits or is held at this post")
 	_ = cmd.MarkFlagFilename("lead", "json")
 	return cmd
 }
@@ -175,6 +180,7 @@ func readLead(env *cli.Env, file string) (*client.Lead, error) {
 
 func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 	w.Field("record", v.Id)
+	writeStop(w, v.Stop)
 	switch {
 	case v.Awaits:
 		w.Fieldf("status", "possible, another person must confirm")

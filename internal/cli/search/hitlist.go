@@ -15,21 +15,22 @@ import (
 const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
-	post := ""
+	var post, ticket string
 	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if all || attention {
+			if all || attention || ticket != "" {
 				status = ""
 			}
 			params := &client.ListAdjudicationsParams{
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
+				Ticket: formatTicket(ticket),
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
-				w.Head("CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT")
+				w.Head("CHANGED", "STATUS", "ACTION", "POST", "SEARCHED", "BAND", "ENTRY", "RECORD", "OFFICER", "ABOUT", "TICKET")
 				for _, a := range list.Items {
 					writeHitRow(w, &a)
 				}
@@ -42,6 +43,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	cli.RestrictFlag(cmd, "status", cli.Choose(verdicts...))
 	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
 	f.StringVar(&post, "post", "", "only the records of this post")
+	f.StringVar(&ticket, "ticket", "", "all records of the traveller with this ticket, such as 482-913")
 	f.BoolVar(&all, "all", false, "records of every status")
 	f.BoolVar(&attention, "attention", false, "releases, calls to an owner, skipped leads, and strong leads dismissed alone")
 	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
@@ -52,7 +54,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 func writeHitRow(w *cli.Printer, a *client.Adjudication) {
 	cli.Row(w, cli.FormatTime(a.ChangedAt), hitStatus(w.Language, a), cli.Dash(w.Word(a.Action)), cli.Dash(a.Post),
 		cli.FormatTime(a.SearchedAt), w.Word(a.Band), a.EntryId, a.Id, cmp.Or(a.SearchedByLogin, a.SearchedBy),
-		describeSubject(w.Language, a.EntryName, &a.Document))
+		describeSubject(w.Language, a.EntryName, &a.Document), findTicket(a.Stop))
 }
 
 // hitStatus describes the state of a record for a table cell.
@@ -172,6 +174,7 @@ func hitShowCmd(env *cli.Env) *cobra.Command {
 
 func writeHit(w *cli.Printer, a *client.Adjudication) {
 	w.Field("record", a.Id)
+	writeStop(w, a.Stop)
 	w.Field("status", hitStatus(w.Language, a))
 	if next := a.Instruction; next != nil {
 		w.Field("next", w.Advice(next.Advice))
@@ -191,6 +194,9 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		how := ""
 		if s.Kept {
 			how += w.Text(", kept at a post that was cut off")
+		}
+		if s.GivenOn != "" {
+			how += w.Text(", given on record %s", s.GivenOn)
 		}
 		if s.Void {
 			how += w.Text(", void")

@@ -61,7 +61,7 @@ func writeShift(w *cli.Printer, s *shiftOutput) {
 		w.Rowf(linkDown)
 	}
 	if len(s.Referrals) > 0 {
-		w.Head("SEARCHED", "STATUS", "ABOUT", "RECORD")
+		w.Head("SEARCHED", "STATUS", "ABOUT", "RECORD", "TICKET")
 	}
 	for _, r := range s.Referrals {
 		subject := describeSubject(w.Language, r.EntryName, &r.Document)
@@ -70,7 +70,7 @@ func writeShift(w *cli.Printer, s *shiftOutput) {
 		}
 		cli.Row(w, cli.FormatTime(r.SearchedAt),
 			describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow),
-			subject, r.Id)
+			subject, r.Id, findTicket(r.Stop))
 	}
 }
 

@@ -4,19 +4,13 @@ import { findOverride, readStage, type Standing } from './standing'
 import { nameVerdict } from './verdict.svelte'
 import { advice, t } from './words.svelte'
 
-/** Reports whether another record of the same search is open or a hit, so that the traveller may not leave yet. */
-function hasOpenSibling({ id }: Standing) {
-  const searchedAt = referrals.items?.find((r) => r.id === id)?.searched_at
-  return referrals.items?.some((r) => r.id !== id && r.searched_at === searchedAt && ['possible', 'confirmed'].includes(r.status))
-}
-
 /** Words how a record stands and what the node orders. */
 export function wordInstruction(record: Standing, stage = readStage(record)): { heading: string; text: string } {
   const { instruction, status, measure } = record
   const text = instruction ? advice(instruction.advice) : ''
-  const caution = hasOpenSibling(record) ? t('decision.sibling') : ''
+  const caution = record.stop?.at_post ? t('decision.sibling') : ''
   if (instruction && findOverride(record)) {
-    return { heading: advice(instruction.title), text: stage === 'release' ? `${caution} ${text}` : text }
+    return { heading: advice(instruction.title), text }
   }
   if (stage === 'awaits') return { heading: t('decision.awaits'), text: t('decision.do.awaits') }
   if (stage === 'closed' && measure) return { heading: t(`measure.${measure}`), text }

@@ -57,7 +57,8 @@ export function createVerdict(id: string, onDocument: boolean, receipt: string, 
     // A receipt names a revision, so a new one serves only while that revision is on the screen.
     const renewed = form.isOutdated ? undefined : form.record?.receipt
     if (key !== sent.key) sent = { key, receipt: form.joined ? (renewed ?? sent.receipt) : receipt }
-    const body = { receipt: sent.receipt, entry_id: id, ...said }
+    const sameAs = form.joined ? undefined : form.siblings.find((other) => other.joined?.ticket)?.joined?.id
+    const body = { receipt: sent.receipt, entry_id: id, same_as: sameAs, ...said }
     return api.POST('/v1/adjudications', { params: { header: { 'Idempotency-Key': key } }, body, signal })
   }, ontaken)
   form.subject = { entry_id: id, ...(onDocument && { document: { report_id: id } }) }
@@ -96,5 +97,7 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
   const people = lead.candidates.map((c) => create(c.entry_id))
   const visible = people.filter((_, i) => !isConcealed(lead.candidates[i]!)).map(([, form]) => form)
   for (const form of visible) form.others = visible.filter((other) => other !== form)
-  return Object.fromEntries([...people, ...listReports(lead).map(create)])
+  const forms = Object.fromEntries([...people, ...listReports(lead).map(create)])
+  for (const form of Object.values(forms)) form.siblings = Object.values(forms)
+  return forms
 }

@@ -43,6 +43,8 @@ export class VerdictForm {
   revision: number | undefined
   /** The record of an earlier search of this traveller, which the form follows in place of making another. */
   joined = $state.raw<Schemas['OpenReferral'] | null>(null)
+  /** The other forms of the lead. If one has joined an earlier stop, this form's verdict goes to that stop too. */
+  siblings: VerdictForm[] = []
   /** Called before a verdict is sent. */
   onsend?: (verdict: Verdict) => void
   /** Called when a verdict has been taken or refused. */

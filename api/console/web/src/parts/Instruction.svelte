@@ -15,6 +15,7 @@
 
 <div class="instruction">
   <svelte:element this={tag} class="title" id={isMain ? 'lead-title' : undefined} tabindex="-1">{heading}</svelte:element>
+  {#if record.stop}<p class="ticket">№ {record.stop.ticket}</p>{/if}
   {#if name}<p class="whom"><bdi>{name}</bdi></p>{/if}
   {#if contact}<p class="whom">{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   <p class="order" id={isMain ? 'instruction' : undefined}>{text}</p>

@@ -6,7 +6,6 @@
   import { findOverride } from '../standing'
   import { advice } from '../words.svelte'
   import { describeListAge } from './names'
-  import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
   import Released from './Released.svelte'
   import { t } from './words'
@@ -19,7 +18,7 @@
   const dangers = $derived((now?.warnings ?? one.entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
   const warnings = $derived([...dangers, ...(one.entry?.caveats ?? [])])
   const contact = $derived(order !== 'call_owner' && (now?.contact ?? one.entry?.contact))
-  const sibling = $derived((order === 'other_lead' || order === 'release') && queue.findSibling(record))
+  const sibling = $derived(record.stop?.record_id !== record.id && order === 'other_lead' && record.stop?.record_id)
   const isHitWithoutAction = $derived(record.instruction?.state === 'hit' && !record.instruction.action)
   const needsAdvice = $derived(now?.unknown || now?.may_have_expired || isHitWithoutAction)
   const notice = $derived(record.instruction?.notice)
@@ -39,7 +38,7 @@
   {#key order}
     <div class="order-box" data-order={order} role="alert" {@attach reveal}>
       <Instruction {record} tag="h3" />
-      {#if sibling}<a class="button" href={to('second', sibling.id)}><span class="warn">▲ {t('decision.sibling')}</span></a>{/if}
+      {#if sibling}<a class="button" href={to('second', sibling)}><span class="warn">▲ {t('decision.sibling')}</span></a>{/if}
       <Released {record} />
     </div>
   {/key}

@@ -6,7 +6,6 @@
   import { findOverride } from '../standing'
   import { advice, age, colon, listed, moment } from '../words.svelte'
   import { describeListAge, nameAccount, nameStatus, nameSubject } from './names'
-  import { queue } from './queue.svelte'
   import Released from './Released.svelte'
   import RowPhotos from './RowPhotos.svelte'
   import { findAction, findGroup, findPriority } from './triage'
@@ -34,7 +33,6 @@
     a.conflict && t(`conflict.${a.conflict}`),
     a.unsent && t('queue.unsent'),
     now?.may_have_expired && t('card.doubt'),
-    group === 'release' && queue.findSibling(a) && t('decision.sibling'),
     a.discreet && t('queue.discreet'),
     a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
     a.predates_restore && t('record.restored'),
@@ -67,7 +65,7 @@
   </span>
   <span class="hint">
     {t('queue.by', { post: a.post || t('status.nopost'), officer: nameAccount(a.searched_by, a.searched_by_login) })},
-    {moment(a.searched_at)}
+    {moment(a.searched_at)}{a.stop ? ` · ${a.stop.ticket}` : ''}
   </span>
   {#each marks as mark (mark)}<span class="mark"><span aria-hidden="true">▲</span> {mark}</span>{/each}
 </a>

@@ -30,12 +30,6 @@ class Queue {
     return group === 'decided' ? found.slice(0, 30) : found
   }
 
-  /** Finds another lead of the same search that still holds: the traveller must not be released before it is seen. */
-  findSibling(record: Adjudication) {
-    const holds = (a: Adjudication) => !a.discreet && !['release', 'other_lead', 'none'].includes(a.instruction?.order ?? 'none')
-    return this.records?.find((a) => a.query_id === record.query_id && a.id !== record.id && holds(a))
-  }
-
   /** Reads the open records again. The stream tells neither that an entry has changed nor that a call for attention is over. */
   async refresh() {
     const { run, records: before } = this
