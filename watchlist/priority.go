@@ -31,7 +31,8 @@ type Links struct {
 func (l *Links) Notice() Advice {
 	if l.HasWarrants {
 		return Advice{
-			"Plusieurs fiches liées visent la même personne. Suivez d'abord la fiche " + string(l.First) + " ; prévenez chaque propriétaire.",
+			"Plusieurs fiches liées visent la même personne. Suivez d'abord la fiche " + string(l.First) +
+				" ; prévenez chaque propriétaire.",
 			"Several linked entries are about the same person. Follow entry " + string(l.First) + " first, and tell each owner.",
 			"Vários registos ligados visam a mesma pessoa. Siga primeiro o registo " + string(l.First) + "; avise cada proprietário.",
 		}

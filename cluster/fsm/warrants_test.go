@@ -37,7 +37,8 @@ func TestImportLinksOnlyWhatIsSure(t *testing.T) {
 	} {
 		o := newOne(t)
 		o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
-		r := o.want(command.OK, command.EntryBatch{Batch: "b", Items: []command.EntryPut{createWarrant(1, nil), createWarrant(2, c.change)}})
+		items := []command.EntryPut{createWarrant(1, nil), createWarrant(2, c.change)}
+		r := o.want(command.OK, command.EntryBatch{Batch: "b", Items: items})
 		if e, err := o.reg.Entry(entryID(2)); r.Items[1].Code != c.code || err == nil && e.Person != c.person {
 			t.Errorf("%s: %s, %+v", what, r.Items[1].Code, e)
 		}

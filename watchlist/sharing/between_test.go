@@ -85,7 +85,7 @@ func TestPartHasNothingElse(t *testing.T) {
 		"Parents": sharing.Identity, "Documents": sharing.Documents, "Faces": sharing.Templates | sharing.Photo,
 	}
 	for _, f := range strings.Fields(`ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt Caveats Specimen
-		CreatedAt UpdatedAt Warnings Contact`) {
+		CreatedAt UpdatedAt Warnings Contact Person`) {
 		groups[f] = sharing.All
 	}
 	for _, f := range strings.Fields(`Facts Assessments LegalBasis Offence CaseReference ReleasableTo WithdrawnReason
