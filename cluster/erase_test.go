@@ -157,3 +157,33 @@ func TestLogIsShortenedForAMoment(t *testing.T) {
 		t.Errorf("%+v, before %+v", now, usual)
 	}
 }
+
+// TestWrongPrisonersEntryWaitsForItsOwner: the owner needs the entry to list the wanted person again.
+func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
+	t.Parallel()
+	n := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond }).leader().node
+	do := func(b command.Body) {
+		t.Helper()
+		if res, err := n.Propose(ctxFor(t), command.New("s1", b)); err != nil || res.Code != command.OK {
+			t.Fatalf("%T: %+v, %v", b, res, err)
+		}
+	}
+	e := testEntry(1)
+	e.Action = watchlist.ActionArrest
+	do(command.ReaderPut{Version: command.StopsReader})
+	do(command.UserPut{Create: true, User: watchlist.User{ID: "s1", Login: "s1", Role: watchlist.RoleSupervisor, PasswordHash: "$argon2id$x"}})
+	do(command.EntryPut{Op: command.OpCreate, Entry: e})
+	for _, v := range []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson} {
+		do(command.Adjudicate{Findings: []watchlist.Finding{{
+			Encounter: watchlist.Encounter{Query: "q1", Entry: e.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.ID(), By: "s1", At: 1},
+			Step:      &watchlist.VerdictStep{ID: string(v), Verdict: v, Grounds: []watchlist.Ground{watchlist.GroundFace}, By: "s1"},
+		}}})
+	}
+	for corrections, kind := range []watchlist.EndKind{watchlist.EndExecuted, watchlist.EndLifted} {
+		e.Status, e.WithdrawnReason, e.End.Kind = watchlist.StatusWithdrawn, "closed", kind
+		do(command.EntryPut{Op: command.OpWithdraw, Entry: e, IfRevision: uint64(1 + corrections)})
+		if count, err := n.EraseEnded(ctxFor(t), "tester", "retention", true); (count == 1) != (kind == watchlist.EndLifted) || err != nil {
+			t.Errorf("%s: %d erased, %v", kind, count, err)
+		}
+	}
+}

@@ -46,7 +46,7 @@ func listLaterChanges(a *watchlist.Adjudication) (codes []string) {
 }
 
 func isReleased(a *watchlist.Adjudication) bool {
-	return a.LastMeasure() == watchlist.MeasureReleased && !lifecycle.IsHeld(a)
+	return lifecycle.FindMeasure(a) == watchlist.MeasureReleased
 }
 
 // digestAtHandover returns the digest that the record had at its first handover, or "" if no verdict has followed one.

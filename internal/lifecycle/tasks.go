@@ -26,16 +26,9 @@ type RuledOut struct {
 
 // IsRuledOut reports whether a person has closed a referral without a hit. A lead that its officer dismissed at once stopped nobody.
 func IsRuledOut(a *watchlist.Adjudication) bool {
-	isReleased := a.LastMeasure() == watchlist.MeasureReleased || a.Stop.Measure == watchlist.MeasureReleased
-	switch {
-	case a.Document, !IsNoHit(a.Status):
-		return false
-	case isReleased && a.Status == watchlist.VerdictInconclusive && a.EndKind == watchlist.EndExecuted:
-		return true
-	case len(a.Steps) < 2:
-		return false
-	}
-	return slices.ContainsFunc(a.Steps[a.Round:], func(s watchlist.VerdictStep) bool { return s.Verdict == a.Status && !s.Late && !s.Void })
+	isReleasedUndecided := isUndecided(a) && hasLeft(a) && a.EndKind == watchlist.EndExecuted
+	wasReferred := len(a.Steps) > 1
+	return !a.Document && (isReleasedUndecided || (wasReferred && isDismissed(a)))
 }
 
 // IsNoHit reports whether a verdict closes a record without a hit.
@@ -123,8 +116,11 @@ func FindHandover(a *watchlist.Adjudication) (handover watchlist.FollowUp, ok bo
 	return handover, false
 }
 
-// NoteLastEnding puts the owner's last word on a copy of a record. A paper must tell of it even if the record no longer follows its alert.
-func NoteLastEnding(a *watchlist.Adjudication, alert Alert, now int64) {
+// NoteLastWord puts the owner's last word on a copy of a record. A paper must tell of it even if the record no longer follows its alert.
+func NoteLastWord(a *watchlist.Adjudication, alert Alert, now int64) {
+	if _, wasHandedOver := FindHandover(a); wasHandedOver && a.NoticeAt == 0 && alert.Contradicts(a.Compared) {
+		a.NoticeAt = now
+	}
 	isNewKind := alert.End.Kind != "" && alert.End.Kind != a.EndKind
 	if alert.Ended != "" && (a.Ended == "" || isNewKind) {
 		a.Ended, a.EndKind, a.EndedAt = alert.Ended, alert.End.Kind, now

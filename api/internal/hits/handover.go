@@ -49,7 +49,7 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	if err != nil {
 		return nil, err
 	}
-	lifecycle.NoteLastEnding(&a, alert, h.Now().UnixMilli())
+	lifecycle.NoteLastWord(&a, alert, h.Now().UnixMilli())
 	page, err := h.Handovers.MakePage(ctx, backend.Handover{
 		Record: a, Entry: entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
 		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != entry.Revision, Warrants: warrants,
@@ -80,7 +80,7 @@ func (h *Handler) listOtherWarrants(c *request.Call, a *watchlist.Adjudication) 
 		if other.EntryID() == a.EntryID() || !lifecycle.IsWarrantOfStop(&other) || h.Access.HidesRecord(v, &other) {
 			continue
 		}
-		lifecycle.NoteLastEnding(&other, alert, h.Now().UnixMilli())
+		lifecycle.NoteLastWord(&other, alert, h.Now().UnixMilli())
 		entry, err := h.limitEntry(c, lifecycle.DescribeCompared(&other, alert))
 		if err != nil {
 			return nil, err

@@ -166,7 +166,7 @@ func (h *Importer) prepareEntry(
 	}
 	it = entryItem{result: previewResult(string(id), put.IfRevision), put: put, size: size, named: line.Id != ""}
 	it.result.Changes = changes
-	it.result.Warnings, err = h.warnOfLine(ctx, line, e, old, kept, dry)
+	it.result.Warnings, err = h.warnOfLine(ctx, line, e, old, append(kept, stopped.warn(e, old)...), dry)
 	return it, err
 }
 

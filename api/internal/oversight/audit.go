@@ -110,7 +110,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	}
 	if a.HadCustody() {
 		alert := h.Records.Refresh(&a)
-		lifecycle.NoteLastEnding(&a, alert, h.Now().UnixMilli())
+		lifecycle.NoteLastWord(&a, alert, h.Now().UnixMilli())
 	} else if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
 	}
