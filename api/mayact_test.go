@@ -16,7 +16,9 @@ func TestWholeStopNeedsEveryRecord(t *testing.T) {
 	r.w.partners.policy = sharing.Policy{
 		Format: sharing.Format, Owner: testOwner, Grants: []sharing.Grant{{To: sharing.Recipient{Kind: sharing.Authority, Authority: "Douanes"}}},
 	}
-	ids := []watchlist.AdjudicationID{"SEN-0192f0c1-6666-8abc-8def-0123456789ab", "SEN-0192f0c1-6666-8abc-8def-0123456789ac"}
+	ids := []watchlist.AdjudicationID{
+		watchlist.NewAdjudicationID(testOwner, "q", own.ID), watchlist.NewAdjudicationID(testOwner, "q", hidden.ID),
+	}
 	r.w.judged.list = nil
 	for i, e := range []*watchlist.Entry{own, hidden} {
 		r.w.judged.list = append(r.w.judged.list, watchlist.Adjudication{

@@ -45,6 +45,7 @@ func TestStopKeepsAttachment(t *testing.T) {
 	arrestWrongMan := func(_ *post, a *record) {
 		a.Stop.ID, a.Status = "q", watchlist.VerdictNotSamePerson
 		a.Steps = append(a.Steps, watchlist.VerdictStep{Verdict: a.Status})
+		a.Stop.Measure = watchlist.MeasureArrested
 		a.FollowUps = []watchlist.FollowUp{{Measure: watchlist.MeasureArrested}}
 	}
 	for name, c := range map[string]struct {

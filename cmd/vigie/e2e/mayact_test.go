@@ -125,6 +125,7 @@ func TestE2ESmallEdgePost(t *testing.T) {
 	d.second.ok("hit", "clear", cleared, "--withdraw", "--reason", "at the traveller's wish")
 	o.until("the revocation", func() bool { return !strings.Contains(d.second.ok("hit", "clearances"), cleared) })
 
+	centre.until([]string{waiting}, "hit", "list")
 	centre.until([]string{plantedName}, "hit", "traveller", waiting)
 	centre.ok("hit", "correct", waiting, "--father", "Ansoumana")
 	d.second.until([]string{"Ansoumana", "centre.chief"}, "hit", "traveller", waiting)
@@ -166,6 +167,7 @@ func TestE2ESmallPostBesideLevel10(t *testing.T) {
 			if name == "older home" {
 				d.second.fails(exitFailure, "nothing was decided. The centre runs an older release", clearAndDecide(record)...)
 			}
+			centre.until([]string{record}, "hit", "list")
 			centre.until([]string{plantedName}, "hit", "traveller", record)
 			centre.ok("hit", "correct", record, "--father", "Ansoumana")
 			centre.ok("hit", "decide", record, "--verdict", "confirmed", "--ground", "interview")

@@ -105,7 +105,7 @@ func TestE2EReferral(t *testing.T) {
 	d.awaitTraveller(ruledOut)
 	d.second.has(d.second.ok("hit", "list"), referredName, "first.line")
 	d.officer.fails(exitFailure, "403", "hit", "traveller", ruledOut)
-	d.second.fails(exitFailure, "decide first", "hit", "follow-up", ruledOut, "--measure", "released")
+	d.second.fails(exitFailure, "decide first", "hit", "follow-up", ruledOut, "--measure", "arrested")
 	awaitAttachments(t, c, 1)
 	d.second.ok("hit", "decide", ruledOut, "--verdict", "not_same_person", "--ground", "face_compared")
 	d.officer.has(told(), "not_same_person", "Not this person")

@@ -227,8 +227,9 @@ test('a lifted entry orders a release, at the desk, in a manifest and to a colle
 test('an officer who is alone records the arrest and prints the handover, and is offered no release', async () => {
   const [page, person] = [await openDesk('seul'), await listPerson('XUMBERTO')]
   await refer(page, person)
+  await press(page, 'Voyageur suivant')
   await decide(person, 'confirmed')
-  await page.getByRole('link', { name: /Mon service/ }).first().click()
+  await page.getByRole('link', { name: 'Mon service' }).click()
   const row = page.locator('.shift li', { hasText: 'XUMBERTO' })
   await row.getByRole('link', { name: 'Comparer' }).click()
   await giveVerdict(page, 'Même personne')
