@@ -32,7 +32,7 @@
     const reason = isLink ? office('link.go') : t('merge.purpose')
     const body = { q: name.trim(), status: 'active', purpose: 'investigation', reason, limit: 10 } as const
     const { items } = await answer(api.POST('/v1/entries/search', { body }))
-    const fits = (origin: Schemas['Origin']) => (isLink ? origin.country === entry.origin.country : isSameOwner(origin, entry.origin))
+    const fits = (origin?: Schemas['Origin']) => (isLink ? origin?.country === entry.origin.country : isSameOwner(origin, entry.origin))
     return items.filter((other) => other.id !== entry.id && fits(other.origin))
   })
 
