@@ -12,7 +12,7 @@
   <ul>
     {#each of as other (other.entry_id)}
       <li>
-        <a href={to('entries', other.entry_id)}><bdi>{other.case_reference ?? other.entry_id}</bdi></a>
+        <a class="button" href={to('entries', other.entry_id)}><bdi>{other.case_reference ?? other.entry_id}</bdi></a>
         · <bdi>{other.origin.authority}</bdi> · {t(`action.${other.action}`)} · {t(`status.${other.status}`)}
       </li>
     {/each}
