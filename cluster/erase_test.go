@@ -170,7 +170,6 @@ func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 	}
 	e := testEntry(1)
 	e.Action = watchlist.ActionArrest
-	do(command.ReaderPut{Version: command.StopsReader})
 	do(command.UserPut{Create: true, User: watchlist.User{ID: "s1", Login: "s1", Role: watchlist.RoleSupervisor, PasswordHash: "$argon2id$x"}})
 	do(command.EntryPut{Op: command.OpCreate, Entry: e})
 	for _, v := range []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson} {
