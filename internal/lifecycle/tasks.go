@@ -3,8 +3,6 @@ package lifecycle
 import (
 	"slices"
 
-	"github.com/google/uuid"
-
 	"vigie/watchlist"
 )
 
@@ -59,7 +57,7 @@ func (r *RuledOut) IsObsolete(alert Alert, now int64) bool {
 // DeriveRelistedID returns the id under which the person of an ended entry is listed again. Two administrators who act on one task
 // thus make one entry.
 func DeriveRelistedID(ended watchlist.EntryID) watchlist.EntryID {
-	return watchlist.NewEntryID(ended.Origin(), uuid.NewSHA1(uuid.Nil, []byte("vigie/relisted/1\n"+ended)).String())
+	return watchlist.EntryID(watchlist.NewAdjudicationID(ended.Origin(), "relisted", ended)) // No search has that id.
 }
 
 // ListsAgain reports whether a new entry has the person and the case of an ended one. Another warrant does not take its place.
