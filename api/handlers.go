@@ -56,18 +56,8 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	audit := &request.Recorder{Env: env, Auditor: d.Auditor}
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	slots := &request.Slots{Metrics: metrics, Free: semaphore.NewWeighted(int64(opt.MaxMatches)), Timeout: opt.MatchPatience}
-	filter := &access.Filter{
-		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes,
-	}
-	adjudications := d.Adjudications
-	if d.Local != nil {
-		adjudications = localReader{AdjudicationReader: d.Adjudications, local: d.Local}
-	}
-	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
-	records := &access.Records{
-		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
-		Thefts: d.Thefts, Recovery: findRecovery(d),
-	}
+	records := newRecords(d, env)
+	filter, adjudications := records.Access, records.Adjudications
 	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops}
 	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
 	authenticator := &auth.Authenticator{
@@ -141,6 +131,21 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}
+
+func newRecords(d *Deps, env *request.Env) *access.Records {
+	filter := &access.Filter{
+		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes,
+	}
+	adjudications := d.Adjudications
+	if d.Local != nil {
+		adjudications = localReader{AdjudicationReader: d.Adjudications, local: d.Local}
+	}
+	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
+	return &access.Records{
+		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
+		Thefts: d.Thefts, Recovery: findRecovery(d),
+	}
 }
 
 func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
