@@ -96,14 +96,6 @@ func TestE2EEntryFields(t *testing.T) {
 	awaitEntry(t, mali, "the entry at the partner", w.Id, func(e *client.Entry) bool { return e.Contact == posted["contact"] })
 	checkFields(t, "at the partner", mali, w.Id, posted, homeFields...)
 
-	second := makeFullEntry(t, "POSTED", other)
-	second["case_reference"], second["same_person_as"] = "another case", w.Id
-	var linked client.EntryWritten
-	call(t, sen, 0, "POST", "/v1/entries", mustJSON(t, second)).decode(t, &linked)
-	awaitEntry(t, mali, "the link at the partner", w.Id, func(e *client.Entry) bool {
-		return len(e.OtherWarrants) == 1 && e.OtherWarrants[0].EntryId == linked.Id
-	})
-
 	imported := makeFullEntry(t, "IMPORTED", other)
 	newCLI(t, sen).ok("import", "jsonl", writeFile(t, filepath.Join(t.TempDir(), "list.jsonl"), mustJSON(t, imported)))
 	var page client.EntryList
@@ -113,4 +105,12 @@ func TestE2EEntryFields(t *testing.T) {
 		t.Fatalf("the import made %d entries", len(page.Items))
 	}
 	checkFields(t, "after an import", sen, page.Items[0].Id, imported)
+
+	second := makeFullEntry(t, "POSTED", other)
+	second["case_reference"], second["same_person_as"] = "another case", w.Id
+	var linked client.EntryWritten
+	call(t, sen, 0, "POST", "/v1/entries", mustJSON(t, second)).decode(t, &linked)
+	awaitEntry(t, mali, "the link at the partner", w.Id, func(e *client.Entry) bool {
+		return len(e.OtherWarrants) == 1 && e.OtherWarrants[0].EntryId == linked.Id
+	})
 }

@@ -64,6 +64,7 @@ func testE2ERecords(t *testing.T, c *clustertest.Cluster) {
 	// The same passport again: by hand, and in a file.
 	again := add("Yero", "rx 1029384")
 	v.fails(exitFailure, w.Id, "entry", "add", again)
+	v.ok("entry", "edit", w.Id, "--set", "case_reference=c") // A line of another case would be another warrant.
 	list := filepath.Join(dir, "list.jsonl")
 	line := func(name, more string) string {
 		return fmt.Sprintf(`{"category":"smuggler","action":"locate","legal_basis":"b","offence":"o","case_reference":"c","issued":%q,"expires_at":%q,"names":[{"full":%q}],"documents":[{"type":"passport","number":"RX1029384"}]%s}`+"\n",
