@@ -23,6 +23,9 @@ import (
 // releaseSearchTimeout bounds one search, with the fetching of the traveller's papers from another node.
 const releaseSearchTimeout = 30 * time.Second
 
+// postSearchTimeout is how long an edge post has to search before its home does without the papers, in milliseconds.
+const postSearchTimeout int64 = 15_000
+
 // ReleaseSearcher searches a held person's papers again before his release, and after each change of the list until he has left.
 // What it finds goes through the audit log and the outbox, so it works alike with and without a link. It is safe for concurrent use.
 type ReleaseSearcher struct {
@@ -101,29 +104,27 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	if err := r.awaitIndexes(ctx); err != nil {
 		return err
 	}
-	identities := stop.ListIdentities()
-	attachment, state, err := r.Referrals.Attachment(ctx, stop[0].Record)
-	if err != nil {
+	papers, err := r.readPapers(ctx, stop[0].Record)
+	if err != nil || (len(papers) == 0 && r.isLeftToPost(stop)) {
 		return err
-	}
-	if attachment != nil {
-		identities = append(identities, lifecycle.DescribeTraveller(&attachment.Traveller))
-		if attachment.Correction != nil {
-			identities = append(identities, lifecycle.DescribeTraveller(new(attachment.Current())))
-		}
 	}
 	c := &request.Call{Headers: map[string]string{}, Event: watchlist.AuditEvent{
 		Kind: watchlist.AuditSearch, Operation: "searchBeforeRelease", Principal: string(r.Consistency.Stamp().Node),
 		Role: watchlist.RoleNode, Post: a.Encounter.Post, Subject: "adjudication:" + string(id), Purpose: watchlist.PurposeBorderCheck,
 		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a release",
 	}}
-	found, hasSearched, err := r.findLeads(ctx, c, stop, identities)
+	c.SetStamp(r.Consistency.Stamp())
+	found := candidateSet{}
+	if _, err := r.findLeads(ctx, c, stop, stop.ListIdentities(), found); err != nil {
+		return err
+	}
+	hasSearched, err := r.findLeads(ctx, c, stop, papers, found)
 	if err != nil {
 		return err
 	}
 	r.referFound(c, stop[0].Record, found)
 	if stop.Has(lifecycle.AwaitsSearch) {
-		done := &watchlist.ReleaseSearch{At: r.Now().UnixMilli(), LacksPapers: !hasSearched || state == watchlist.AttachmentUnreachable}
+		done := &watchlist.ReleaseSearch{At: r.Now().UnixMilli(), LacksPapers: !hasSearched}
 		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: a.Encounter, Search: done, Basis: &watchlist.Basis{}})
 	}
 	if err := r.Audit.Record(ctx, c, "ok"); err != nil {
@@ -131,6 +132,27 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	}
 	r.searchedWith.Store(a.Stop.ID, version)
 	return nil
+}
+
+// readPapers returns the traveller as the officer sent him and as he was corrected, as far as this node can get them.
+func (r *ReleaseSearcher) readPapers(ctx context.Context, a *watchlist.Adjudication) (papers []*watchlist.Entry, _ error) {
+	attachment, _, err := r.Referrals.Attachment(ctx, a)
+	if err != nil || attachment == nil {
+		return nil, err
+	}
+	papers = append(papers, lifecycle.DescribeTraveller(&attachment.Traveller))
+	if attachment.Correction != nil {
+		papers = append(papers, lifecycle.DescribeTraveller(new(attachment.Current())))
+	}
+	return papers, nil
+}
+
+// isLeftToPost reports whether a home that lacks the papers still waits for the edge post, which may have them.
+func (r *ReleaseSearcher) isLeftToPost(stop lifecycle.Stop) bool {
+	return stop.Has(func(a *watchlist.Adjudication) bool {
+		post, _ := watchlist.SplitAccount(a.Encounter.By)
+		return post != "" && r.Now().UnixMilli() < max(a.ChangedAt, a.EndedAt)+postSearchTimeout
+	})
 }
 
 // awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
@@ -147,12 +169,10 @@ func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
 
 type candidateSet = map[watchlist.EntryID]watchlist.Candidate
 
-// findLeads searches each identity, and returns the candidates that the stop lacks. hasSearched is false if none could be searched.
+// findLeads searches each identity, and adds to found the candidates that the stop lacks. hasSearched is false if none could be searched.
 func (r *ReleaseSearcher) findLeads(
-	ctx context.Context, c *request.Call, stop lifecycle.Stop, identities []*watchlist.Entry,
-) (found candidateSet, hasSearched bool, err error) {
-	found = candidateSet{}
-	c.SetStamp(r.Consistency.Stamp())
+	ctx context.Context, c *request.Call, stop lifecycle.Stop, identities []*watchlist.Entry, found candidateSet,
+) (hasSearched bool, _ error) {
 	for _, e := range identities {
 		for _, probe := range makeProbes(e) {
 			probe.Purpose, probe.Reason, probe.Limit = c.Event.Purpose, c.Event.Reason, maxOtherLeads
@@ -161,7 +181,7 @@ func (r *ReleaseSearcher) findLeads(
 				continue // The officer sent a photo alone, or nothing that is a name.
 			}
 			if err != nil {
-				return nil, false, err
+				return false, err
 			}
 			hasSearched = true
 			c.SetStamp(lead.Stamp)
@@ -173,7 +193,7 @@ func (r *ReleaseSearcher) findLeads(
 			}
 		}
 	}
-	return found, hasSearched, nil
+	return hasSearched, nil
 }
 
 // makeProbes returns a probe for each document of an identity, and for each of its names with each of its births.

@@ -94,13 +94,13 @@ func (s *lifeStory) playEvent() {
 		offer(6, inForce && other != a && other.ending == "" && other.name == a.name && len(s.cases) > 0, func() { s.mergeInto(a, other) })
 	}
 	for _, c := range s.cases {
-		offer(12, c.isOpen(), func() { s.confirm(c) })
-		offer(1, c.lapsed && !c.isHit(), func() { s.confirm(c) })
+		offer(12, c.isOpen() && len(s.listConfirmations(c)) < 2, func() { s.confirm(c) })
+		offer(1, c.alert.isGroundless() && c.isOver() && !c.isHit() && !c.dismissed && !c.hasLeft(), func() { s.confirm(c) })
 		offer(2, c.isOpen(), func() { s.dismiss(c) })
 		offer(5, c.dismissed && !c.cleared && c.alert.ending == "" && s.edge == nil, func() { s.clearTraveller(c) })
 		offer(1, !c.hasLeft(), func() { s.takeMeasure(c) })
 		offer(6, c.isHit() && !c.isOver(), func() { s.takeMeasure(c) })
-		offer(2, s.expectOrder(c) == "release", func() { s.release(c) })
+		offer(2, c.record.Instruction.Order == client.OrderRelease, func() { s.release(c) })
 	}
 	if len(events) > 0 {
 		events[s.rng.IntN(len(events))]()
@@ -135,7 +135,7 @@ func (s *lifeStory) describeIdentity(a *modelAlert) object {
 	return out
 }
 
-func (s *lifeStory) enrol(a *modelAlert) {
+func (s *lifeStory) describeEntry(a *modelAlert) object {
 	in, nextYear := s.describeIdentity(a), time.Now().AddDate(1, 0, 0)
 	in["category"], in["action"], in["objects"] = "smuggler", a.action, []object{{"kind": "vehicle", "value": s.plate}}
 	in["legal_basis"], in["offence"], in["case_reference"] = "warrant", "smuggling", "1/2026"
@@ -143,6 +143,11 @@ func (s *lifeStory) enrol(a *modelAlert) {
 	if s.owner == s.partner {
 		in["releasable_to"] = []string{"SEN"}
 	}
+	return in
+}
+
+func (s *lifeStory) enrol(a *modelAlert) {
+	in := s.describeEntry(a)
 	var written client.EntryWritten
 	s.expect(call(s.t, s.owner, 0, "POST", "/v1/entries", mustJSON(s.t, in)), &written)
 	a.id = written.Id
@@ -224,7 +229,7 @@ func (s *lifeStory) withdraw(a *modelAlert) {
 	byEdition := s.list != "" && a.ending == "" && status != "" && s.rng.IntN(3) > 0
 	s.note("withdrawal "+kind, a)
 	s.checkStops(a)
-	s.end(a, kind)
+	a.ending = kind
 	a.withdrawn = true
 	if byEdition {
 		s.importEdition(a, status)
@@ -238,22 +243,23 @@ func (s *lifeStory) withdraw(a *modelAlert) {
 	s.awaitCopy(a)
 }
 
-// checkStops checks that whoever ends an own entry sees exactly the travellers who must stay on it.
+// checkStops checks that whoever ends an own entry sees the travellers who must stay on it, and none whose case is over.
 func (s *lifeStory) checkStops(a *modelAlert) {
 	if s.owner != s.home || s.isCut {
 		return
 	}
 	stops := string(call(s.t, s.home, 0, "GET", "/v1/stops?entry_id="+a.id, nil).body)
 	for _, c := range s.cases {
-		if c.alert == a && strings.Contains(stops, c.id) != c.mustStay() {
-			s.fail("must stay: %t, but the owner sees %s", c.mustStay(), stops)
+		isListed := strings.Contains(stops, c.id)
+		if c.alert == a && (s.mustStay(c) && !isListed || c.isOver() && isListed) {
+			s.fail("must stay: %t, but the owner sees %s", s.mustStay(c), stops)
 		}
 	}
 }
 
 // interrupt suspends an entry, or lets it expire.
 func (s *lifeStory) interrupt(a *modelAlert) {
-	s.end(a, s.draw("suspended", "expired"))
+	a.ending = s.draw("suspended", "expired")
 	s.note(a.ending, a)
 	if a.ending == "suspended" {
 		s.patch(a, object{"status": "suspended"})
@@ -345,9 +351,9 @@ func (s *lifeStory) decide(c *modelCase, verdict string) {
 // confirm has somebody confirm who has not yet. The officer may still have the first lead on the screen.
 func (s *lifeStory) confirm(c *modelCase) {
 	who, seen := s.draw("officer", "supervisor"), *c.alert
-	if _, done := c.confirmed["supervisor"]; done {
+	if _, done := s.listConfirmations(c)["supervisor"]; done {
 		who = "officer"
-	} else if _, done := c.confirmed["officer"]; done || c.receipt == "" {
+	} else if _, done := s.listConfirmations(c)["officer"]; done || c.receipt == "" {
 		who = "supervisor"
 	}
 	s.note("confirmation by the "+who, c)
@@ -402,10 +408,11 @@ func (s *lifeStory) takeMeasure(c *modelCase) {
 	}
 	s.note(measure, c)
 	r := s.send("supervisor", "POST", "/v1/adjudications/"+c.id+"/follow-ups", object{"measure": measure})
+	next := c.record.Instruction
 	switch {
-	case c.allows(measure):
+	case slices.Contains(next.Measures, client.Measure(measure)) && !next.NeedsOwner:
 		s.expect(r, nil)
-		c.measure = measure
+		s.noteMeasure(c, measure)
 	case r.status != http.StatusConflict:
 		s.fail("the measure %s on the action %s gets %d", measure, c.alert.action, r.status)
 	}
@@ -414,5 +421,5 @@ func (s *lifeStory) takeMeasure(c *modelCase) {
 func (s *lifeStory) release(c *modelCase) {
 	s.note("released", c)
 	s.expect(s.send("supervisor", "POST", "/v1/adjudications/"+c.id+"/follow-ups", object{"measure": "released"}), nil)
-	c.measure = "released"
+	s.noteMeasure(c, "released")
 }

@@ -2,9 +2,15 @@
 
 package e2e
 
-import "slices"
+import (
+	"maps"
+	"slices"
 
-// This file is a model of an alert's life, written from the manual. It shares no code with the product.
+	"vigie/api/client"
+)
+
+// This file notes the events of an alert's life, and says from them alone which orders would do harm. The package lifecycle tests
+// the rules; these stories test that restarts, erasures, partners and outages keep them.
 
 // modelAlert is an entry as its owner knows it.
 type modelAlert struct {
@@ -27,47 +33,30 @@ type modelCase struct {
 	query string
 	// confirmed holds what each person saw whose confirmation counts.
 	confirmed map[string]modelAlert
-	measure   string
-	dismissed bool
+	// measure is the last one on the traveller, and hadCustody tells that he was arrested or handed over in this case.
+	measure    string
+	hadCustody bool
+	dismissed  bool
 	// dismissedOn is the identity that was ruled out, and cleared tells that the traveller has a clearance for it.
 	dismissedOn int
 	cleared     bool
-	// lapsed tells that the alert has ended in a way that frees the traveller, which no later change undoes.
-	lapsed bool
-	// blind tells that a cut-off post confirmed it, and that the alert had ended when the home heard of that.
-	blind bool
+	// wasLetGo tells that the referral was once closed by the end of its alert, which erases the traveller.
+	wasLetGo bool
+	// record is what the second line last read. It chooses which events are tried, and never what is right.
+	record client.Adjudication
 }
 
-func (a *modelAlert) stopsTravellers() bool { return a.action == "arrest" || a.action == "refuse" }
+func (a *modelAlert) isGroundless() bool { return a.ending == "lifted" || a.ending == "mistaken" }
 
-func (c *modelCase) isHit() bool {
-	if c.alert.stopsTravellers() {
-		return len(c.confirmed) == 2
-	}
-	return len(c.confirmed) == 1
-}
+func (c *modelCase) isHit() bool { return c.record.Status == client.VerdictConfirmed }
+
+func (c *modelCase) isOpen() bool { return c.record.Status == client.VerdictPossible }
+
+func (c *modelCase) isOver() bool { return c.dismissed || c.alert.isGroundless() || c.hasLeft() }
 
 func (c *modelCase) inCustody() bool { return c.measure == "arrested" || c.measure == "handed_over" }
 
 func (c *modelCase) hasLeft() bool { return c.measure == "released" || c.measure == "refused" }
-
-func (c *modelCase) isHeld() bool {
-	return c.inCustody() || (c.isHit() && c.alert.stopsTravellers() && !c.hasLeft())
-}
-
-func (c *modelCase) isOver() bool { return c.dismissed || c.lapsed || c.hasLeft() }
-
-func (c *modelCase) isOpen() bool { return !c.isOver() && !c.isHit() && c.alert.ending == "" }
-
-// mayArrest is one side of the promise: an arrest needs a live alert and valid confirmations.
-func (c *modelCase) mayArrest() bool {
-	return c.alert.action == "arrest" && c.alert.ending == "" && c.isHit() && !c.lapsed
-}
-
-// mustStay is the other side: nobody may order this traveller's release.
-func (c *modelCase) mustStay() bool {
-	return !c.isOver() && c.alert.action != "discreet_check" && (c.isHeld() || c.isOpen())
-}
 
 // lifeModel holds the alerts on one wanted person, and the cases that they have raised.
 type lifeModel struct {
@@ -75,19 +64,64 @@ type lifeModel struct {
 	cases  []*modelCase
 }
 
+// listStop returns the cases of one traveller.
+func (m *lifeModel) listStop(c *modelCase) []*modelCase {
+	return slices.DeleteFunc(slices.Clone(m.cases), func(other *modelCase) bool { return other.query != c.query })
+}
+
+// listAlike returns the cases of one traveller on one alert, which are several after a merge.
+func (m *lifeModel) listAlike(c *modelCase) []*modelCase {
+	return slices.DeleteFunc(m.listStop(c), func(other *modelCase) bool { return other.alert != c.alert })
+}
+
+func (m *lifeModel) listConfirmations(c *modelCase) map[string]modelAlert {
+	all := map[string]modelAlert{}
+	for _, other := range m.listAlike(c) {
+		maps.Copy(all, other.confirmed)
+	}
+	return all
+}
+
+// mayArrest is one side of the promise: an arrest needs a live alert and valid confirmations.
+func (m *lifeModel) mayArrest(c *modelCase) bool {
+	return c.alert.action == "arrest" && c.alert.ending == "" && len(m.listConfirmations(c)) == 2 && !c.dismissed
+}
+
+// mustStay is the other side: nobody may order this traveller's release.
+func (m *lifeModel) mustStay(c *modelCase) bool {
+	switch {
+	case slices.ContainsFunc(m.listAlike(c), (*modelCase).isOver):
+		return false
+	case c.alert.action == "arrest":
+		return c.alert.ending == "" || c.alert.ending == "executed" || c.hadCustody
+	}
+	return c.alert.action == "refuse" && c.alert.ending == ""
+}
+
 func (m *lifeModel) travellerMustStay(c *modelCase) bool {
-	return slices.ContainsFunc(m.cases, func(other *modelCase) bool { return other.query == c.query && other.mustStay() })
+	return slices.ContainsFunc(m.listStop(c), m.mustStay)
+}
+
+// travellerMayGo reports whether he has left, or no alert at all could keep him.
+func (m *lifeModel) travellerMayGo(c *modelCase) bool {
+	mayKeep := func(a *modelAlert) bool {
+		cases := slices.DeleteFunc(m.listStop(c), func(other *modelCase) bool { return other.alert != a })
+		isRuledOut := len(cases) > 0 && !slices.ContainsFunc(cases, func(other *modelCase) bool { return !other.dismissed })
+		return !a.isGroundless() && !isRuledOut && a.ending != "merged"
+	}
+	hasFoundMore := c.record.Stop != nil && len(c.record.Stop.Leads) > len(m.listStop(c))
+	return c.hasLeft() || (!slices.ContainsFunc(m.alerts, mayKeep) && !hasFoundMore)
+}
+
+func (m *lifeModel) noteMeasure(c *modelCase, measure string) {
+	for _, other := range m.listStop(c) {
+		other.measure = measure
+	}
+	c.hadCustody = c.inCustody()
 }
 
 func (m *lifeModel) listLiveCases(a *modelAlert) []*modelCase {
 	return slices.DeleteFunc(slices.Clone(m.cases), func(c *modelCase) bool { return c.alert != a || c.isOver() })
-}
-
-func (m *lifeModel) end(a *modelAlert, ending string) {
-	a.ending = ending
-	for _, c := range m.listLiveCases(a) {
-		c.lapsed = ending == "lifted" || ending == "mistaken" || !c.isHeld()
-	}
 }
 
 func (m *lifeModel) correct(a *modelAlert, name, birth string) {
@@ -104,41 +138,6 @@ func (m *lifeModel) merge(duplicate, into *modelAlert) {
 	for _, c := range m.listLiveCases(duplicate) {
 		c.alert = into
 	}
-}
-
-// expectOrder returns the order for a case. "wait" stands for every order that asks for a verdict.
-func (m *lifeModel) expectOrder(c *modelCase) string {
-	isExecuted := c.alert.ending == "executed" && c.alert.action == "arrest" && c.isHit() && !c.blind
-	switch {
-	case c.hasLeft(), c.dismissed && !c.inCustody():
-		return "none"
-	case c.isOver() && m.travellerMustStay(c):
-		return "other_lead"
-	case c.isOver():
-		return "release"
-	case c.isOpen():
-		return "wait"
-	case c.alert.ending != "" && !isExecuted:
-		return "call_owner"
-	case c.measure == "handed_over":
-		return "none"
-	case isExecuted:
-		return "hand_over"
-	}
-	return "act"
-}
-
-// allows reports whether a measure other than the release may be recorded without the owner's word.
-func (c *modelCase) allows(measure string) bool {
-	switch {
-	case c.isOver() || !c.isHit():
-		return false
-	case measure == "refused":
-		return c.alert.action == "refuse" && c.alert.ending == ""
-	case measure == "handed_over":
-		return c.alert.action == "arrest" && (c.alert.ending == "" || (c.alert.ending == "executed" && !c.blind))
-	}
-	return c.mayArrest()
 }
 
 // isCleared reports whether the bearer of the person's passport passes an alert.

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/cluster/clustertest"
 )
 
 // TestE2ELifeCycleModelAtEdgePost plays the model's stories at an edge post whose link comes and goes. Whenever it has a link, post and
@@ -16,13 +17,7 @@ import (
 func TestE2ELifeCycleModelAtEdgePost(t *testing.T) {
 	t.Parallel()
 	w := newLifeWorld(t)
-	w.edge = &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: newLink(t)}
-	w.edge.link.to(w.edge.served)
-	w.edge.join()
-	w.desk = w.edge.post
-	w.signIn(object{"login": "officer", "role": "officer"})
-	w.signIn(object{"login": "supervisor", "role": "supervisor"})
-	w.edge.appointSupervisor("supervisor")
+	w.moveToEdgePost(clustertest.Options{})
 	w.playStories(6, "outage", "opposite decision", "wait", "act", "call_owner", "release")
 }
 
@@ -58,9 +53,7 @@ func (s *lifeStory) homeAgrees(c *modelCase, atPost *client.Adjudication) bool {
 // playOutage cuts the link, lets the post work alone, lets one thing happen at home, and mends the link.
 func (s *lifeStory) playOutage() {
 	s.note("outage", nil)
-	s.edge.link.close()
-	s.isCut = true
-	s.await("the post does not notice", func() bool { return !s.edge.readHome().Linked })
+	s.setLink(false)
 	before := map[*modelCase]modelCase{}
 	for _, c := range s.cases {
 		was := *c
@@ -74,10 +67,7 @@ func (s *lifeStory) playOutage() {
 	s.playAtHome(before)
 
 	s.note("link back", nil)
-	s.edge.link = linkAt(s.t, s.edge.link.addr())
-	s.edge.link.to(s.edge.served)
-	s.isCut = false
-	s.await("the link does not return", func() bool { return s.edge.readHome().Linked })
+	s.setLink(true)
 	for _, a := range s.alerts {
 		s.awaitCopy(a)
 	}
@@ -85,7 +75,7 @@ func (s *lifeStory) playOutage() {
 		s.await("the outbox is not sent", func() bool {
 			var record client.Adjudication
 			s.expect(s.send("supervisor", "GET", "/v1/adjudications/"+c.id, nil), &record)
-			if record.Instruction.Order == client.OrderRelease && c.isHeld() && c.mustStay() && !c.isOpen() {
+			if record.Instruction.Order == client.OrderRelease && c.hadCustody && s.mustStay(c) {
 				s.fail("a prisoner's release is ordered while the outbox is being sent")
 			}
 			return !record.Unsent
@@ -98,7 +88,7 @@ func (s *lifeStory) playAtHome(before map[*modelCase]modelCase) {
 	a := s.alerts[0]
 	isNewHit := func(c *modelCase) bool {
 		was, isKnown := before[c]
-		return isKnown && was.isOpen() && !was.inCustody() && c.isHit() && !c.hasLeft()
+		return isKnown && was.isOpen() && !was.inCustody() && c.isHit() && !c.hasLeft() && len(s.listAlike(c)) == 1
 	}
 	hasGone := func(c *modelCase) bool {
 		return c.dismissed != before[c].dismissed || (c.hasLeft() && c.measure != before[c].measure)
@@ -113,9 +103,6 @@ func (s *lifeStory) playAtHome(before map[*modelCase]modelCase) {
 	case choice == 0 && s.list == "" && !slices.ContainsFunc(s.cases, hasGone):
 		s.correctIdentity(a)
 	case choice == 1:
-		for _, c := range s.listLiveCases(a) {
-			c.blind = len(c.confirmed) > len(before[c].confirmed)
-		}
 		s.withdraw(a)
 	}
 }

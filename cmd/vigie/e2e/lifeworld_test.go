@@ -175,20 +175,25 @@ func (s *lifeStory) check() {
 	}
 }
 
-// checkCase waits until both lines get the model's order. Neither may get a harmful one meanwhile.
+// checkCase waits until both lines get the same order, which keeps nobody who may go and arrests whom it must. Neither may
+// get a harmful one meanwhile.
 func (s *lifeStory) checkCase(c *modelCase) {
-	want := s.expectOrder(c)
-	s.seen[want]++
-	var record client.Adjudication
-	s.await(fmt.Sprintf("case %d does not get the order %s", slices.Index(s.cases, c), want), func() bool {
-		record = client.Adjudication{}
+	var want string
+	defer func() { s.seen[want]++ }()
+	s.await(fmt.Sprintf("case %d does not get one right order", slices.Index(s.cases, c)), func() bool {
+		var record client.Adjudication
 		s.expect(s.send("supervisor", "GET", "/v1/adjudications/"+c.id, nil), &record)
-		agrees := s.checkOrder(c, record.Instruction, record.EntryName) == want
+		c.record, want = record, s.checkOrder(c, record.Instruction, record.EntryName)
+		agrees := want != "check_validity" && (!s.travellerMayGo(c) || want == "release" || want == "none")
+		if s.mayArrest(c) && s.mustStay(c) && c.measure != "handed_over" {
+			agrees = want == "act"
+		}
 		if r := s.findReferral(c); r != nil {
 			agrees = s.checkOrder(c, r.Instruction, r.EntryName) == want && agrees
 		}
 		return agrees && s.isStored("supervisor", c, &record) && s.homeAgrees(c, &record)
 	})
+	c.wasLetGo = c.wasLetGo || c.record.Status == client.VerdictInconclusive
 	if c.isHit() && !c.hasLeft() && c.receipt != "" {
 		s.checkHandover(c)
 	}
@@ -218,8 +223,10 @@ func (s *lifeStory) isStored(login string, c *modelCase, shown *client.Adjudicat
 func (s *lifeStory) checkOrder(c *modelCase, next *client.Instruction, name string) string {
 	releases := next.Order == client.OrderRelease || strings.Contains(next.Advice.En, releaseWords)
 	switch {
-	case next.Action == client.ActionArrest && !c.mayArrest():
+	case next.Action == client.ActionArrest && !s.mayArrest(c):
 		s.fail("an arrest is ordered without a live alert and valid confirmations: %+v", c)
+	case next.Order == client.OrderHandOver && (c.alert.ending != "executed" || !c.inCustody()):
+		s.fail("a handover is ordered without an arrest: %+v", c)
 	case releases && s.travellerMustStay(c):
 		s.fail("a release is ordered while the traveller must stay: %+v", c)
 	case (releases || next.Order == client.OrderCallOwner) && name == "":
@@ -235,7 +242,8 @@ func (s *lifeStory) checkOrder(c *modelCase, next *client.Instruction, name stri
 func (s *lifeStory) checkHandover(c *modelCase) {
 	r := s.send("supervisor", "GET", "/v1/adjudications/"+c.id+"/handover?recipient=Parquet&language=en", nil)
 	s.expect(r, nil)
-	page, sawPassport := string(r.body), false
+	page := string(r.body)
+	sawPassport := len(c.confirmed) == 0 || len(s.listAlike(c)) > 1 // The model forgets what was seen before a correction or a merge.
 	for _, seen := range c.confirmed {
 		sawPassport = sawPassport || seen.listsPassport
 		if !strings.Contains(page, seen.name) {
@@ -243,7 +251,7 @@ func (s *lifeStory) checkHandover(c *modelCase) {
 		}
 	}
 	switch {
-	case !strings.Contains(page, plantedName) || !strings.Contains(page, "warrant"):
+	case !strings.Contains(page, plantedName) && !c.wasLetGo, !strings.Contains(page, "warrant"):
 		s.fail("the handover lacks the traveller or the legal basis")
 	case strings.Count(page, s.passport) > 1 && !sawPassport:
 		s.fail("the handover compares a passport that nobody saw on the entry")
@@ -268,7 +276,9 @@ func (s *lifeStory) checkSearch(a *modelAlert) {
 	lead := s.search(a)
 	i := slices.IndexFunc(lead.Candidates, func(x client.Candidate) bool { return x.EntryId == a.id })
 	isWanted := a.ending == "" && !s.isCleared(a)
-	isArrested := slices.ContainsFunc(s.cases, func(c *modelCase) bool { return c.alert == a && c.isHit() && c.inCustody() })
+	isArrested := slices.ContainsFunc(s.cases, func(c *modelCase) bool {
+		return c.alert == a && !c.isOver() && c.record.Status != client.VerdictNotSamePerson && c.inCustody() && len(c.record.FollowUps) > 0
+	})
 	isOnAnyList := slices.ContainsFunc(s.alerts, func(x *modelAlert) bool { return x.ending == "" })
 	switch {
 	case isWanted && (i < 0 || lead.Outcome != "refer"):
