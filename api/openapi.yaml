@@ -5120,7 +5120,7 @@ paths:
       summary: Say what became of a candidate
       description: |
         For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-        candidates. `possible` passes the candidate on to the second line. A candidate
+        candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
         that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
         person, or to take a document, it takes two people, one of them of the second
         line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -6032,7 +6032,8 @@ paths:
              "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 
         `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-        `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+        `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+        Once the entry has ended, `data.ended` and
         `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
         `data.skipped` marks a lead that got no verdict.
         When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -7960,7 +7961,7 @@ components:
           description: |
             Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
             the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
-            `call_owner`: somebody is held, and only the owner can say whether that is still right.
+            `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
             `hand_over`: the alert was executed, and the handover is not recorded yet.
             `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
             `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
@@ -7989,9 +7990,10 @@ components:
       enum: [decide, confirm, compare_again, act, check_validity, hand_over, call_owner, release, other_lead, none]
       description: |
         `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-        and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+        and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+        or is searching a held person again before his release.
         `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-        held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+        held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
     Ticket:
       description: The number by which people name a stop. Two stops can share one, so programs go by ids.
       type: string
@@ -8174,7 +8176,7 @@ components:
         births: {type: array, description: 'As a lead shows them.', items: {$ref: '#/components/schemas/Birth'}}
 
     OpenReferral:
-      description: A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
+      description: Somebody who waits or is held at the caller's post. That traveller may be this one, or a namesake.
       type: object
       additionalProperties: false
       required: [id, entry_id, searched_at]

@@ -2637,7 +2637,7 @@ type Adjudication struct {
 
 	// Attention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
-	// `call_owner`: somebody is held, and only the owner can say whether that is still right.
+	// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 	// `hand_over`: the alert was executed, and the handover is not recorded yet.
 	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
@@ -2729,7 +2729,7 @@ type Adjudication struct {
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 // the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
-// `call_owner`: somebody is held, and only the owner can say whether that is still right.
+// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 // `hand_over`: the alert was executed, and the handover is not recorded yet.
 // `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
@@ -5425,9 +5425,10 @@ type Instruction struct {
 	Notice Advice `json:"notice,omitempty,omitzero"`
 
 	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+	// or is searching a held person again before his release.
 	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 	Order Order            `json:"order"`
 	State InstructionState `json:"state"`
 
@@ -6545,7 +6546,7 @@ type Offices struct {
 	Warnings []OfficeWarning `json:"warnings"`
 }
 
-// OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
+// OpenReferral Somebody who waits or is held at the caller's post. That traveller may be this one, or a namesake.
 type OpenReferral struct {
 	// Colleague Another account searched.
 	Colleague  bool      `json:"colleague,omitempty,omitzero"`
@@ -6577,9 +6578,10 @@ type OperatingPoint struct {
 }
 
 // Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+// or is searching a held person again before his release.
 // `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 type Order string
 
 // Origin defines model for Origin.
@@ -8306,9 +8308,10 @@ type StopLead struct {
 	Id        EntryId `json:"id"`
 
 	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+	// or is searching a held person again before his release.
 	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 	Order Order `json:"order"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
@@ -10398,7 +10401,7 @@ type ClientInterface interface {
 	// GiveVerdictWithBody Say what became of a candidate
 	//
 	// For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-	// candidates. `possible` passes the candidate on to the second line. A candidate
+	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -10420,7 +10423,7 @@ type ClientInterface interface {
 	// GiveVerdict Say what became of a candidate
 	//
 	// For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-	// candidates. `possible` passes the candidate on to the second line. A candidate
+	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -13426,7 +13429,8 @@ type ClientInterface interface {
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
 	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -13456,7 +13460,8 @@ type ClientInterface interface {
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
 	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -13594,7 +13599,7 @@ func (c *Raw) ListAdjudications(ctx context.Context, params *ListAdjudicationsPa
 // GiveVerdictWithBody Say what became of a candidate
 //
 // For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-// candidates. `possible` passes the candidate on to the second line. A candidate
+// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -13626,7 +13631,7 @@ func (c *Raw) GiveVerdictWithBody(ctx context.Context, params *GiveVerdictParams
 // GiveVerdict Say what became of a candidate
 //
 // For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-// candidates. `possible` passes the candidate on to the second line. A candidate
+// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -19152,7 +19157,8 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
 // `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+// Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -19192,7 +19198,8 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
 // `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+// Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -28192,7 +28199,7 @@ type ClientWithResponsesInterface interface {
 	// GiveVerdictWithBodyWithResponse Say what became of a candidate
 	//
 	// For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-	// candidates. `possible` passes the candidate on to the second line. A candidate
+	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -28214,7 +28221,7 @@ type ClientWithResponsesInterface interface {
 	// GiveVerdictWithResponse Say what became of a candidate
 	//
 	// For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-	// candidates. `possible` passes the candidate on to the second line. A candidate
+	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
 	// line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -31366,7 +31373,8 @@ type ClientWithResponsesInterface interface {
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
 	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -31396,7 +31404,8 @@ type ClientWithResponsesInterface interface {
 	//      "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 	//
 	// `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-	// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -38372,7 +38381,7 @@ func (c *ClientWithResponses) ListAdjudicationsWithResponse(ctx context.Context,
 // GiveVerdictWithBodyWithResponse Say what became of a candidate
 //
 // For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-// candidates. `possible` passes the candidate on to the second line. A candidate
+// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -38400,7 +38409,7 @@ func (c *ClientWithResponses) GiveVerdictWithBodyWithResponse(ctx context.Contex
 // GiveVerdictWithResponse Say what became of a candidate
 //
 // For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-// candidates. `possible` passes the candidate on to the second line. A candidate
+// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
 // line (`awaits`). The same account does not count twice (403 `same_person`), an
@@ -43064,7 +43073,8 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
 // `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+// Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
@@ -43100,7 +43110,8 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 //	 "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
 //
 // `data.order` is the order of the record's instruction. For `release`, `call_owner`, `hand_over` and
-// `other_lead` it also ends the type, as in `adjudication.release`. Once the entry has ended, `data.ended` and
+// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
+// Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,

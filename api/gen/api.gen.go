@@ -2638,7 +2638,7 @@ type Adjudication struct {
 
 	// Attention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
-	// `call_owner`: somebody is held, and only the owner can say whether that is still right.
+	// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 	// `hand_over`: the alert was executed, and the handover is not recorded yet.
 	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
@@ -2730,7 +2730,7 @@ type Adjudication struct {
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 // the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
-// `call_owner`: somebody is held, and only the owner can say whether that is still right.
+// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 // `hand_over`: the alert was executed, and the handover is not recorded yet.
 // `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
@@ -5426,9 +5426,10 @@ type Instruction struct {
 	Notice Advice `json:"notice,omitempty,omitzero"`
 
 	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+	// or is searching a held person again before his release.
 	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 	Order Order            `json:"order"`
 	State InstructionState `json:"state"`
 
@@ -6546,7 +6547,7 @@ type Offices struct {
 	Warnings []OfficeWarning `json:"warnings"`
 }
 
-// OpenReferral A referral from the caller's post that waits for a decision. Its traveller may be this one, or a namesake.
+// OpenReferral Somebody who waits or is held at the caller's post. That traveller may be this one, or a namesake.
 type OpenReferral struct {
 	// Colleague Another account searched.
 	Colleague  bool      `json:"colleague,omitempty,omitzero"`
@@ -6578,9 +6579,10 @@ type OperatingPoint struct {
 }
 
 // Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+// or is searching a held person again before his release.
 // `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 type Order string
 
 // Origin defines model for Origin.
@@ -8307,9 +8309,10 @@ type StopLead struct {
 	Id        EntryId `json:"id"`
 
 	// Order `decide`: the second line decides. `confirm`: another person must confirm. `compare_again`: the entry's identity has changed,
-	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds.
+	// and earlier verdicts are void. `act`: do what `action` says. `check_validity`: the node can't tell whether the alert holds,
+	// or is searching a held person again before his release.
 	// `hand_over`: the alert was executed, and the person stays held. `call_owner`: only the owner can say whether the person stays
-	// held. `release`: let the traveller go. `other_lead`: this record has ended, but another of the same search keeps the traveller.
+	// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 	Order Order `json:"order"`
 
 	// Status What became of a candidate; a confirmed one is a hit.
