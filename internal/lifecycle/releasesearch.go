@@ -36,7 +36,11 @@ func (s Stop) ListIdentities() (identities []*watchlist.Entry) {
 func (s Stop) LacksLead(e *watchlist.Entry) bool {
 	isOnEntry := func(l *Lead) bool {
 		a := l.Record
-		return (a.EntryID() == e.ID || l.Alert.ID == e.ID) && (isDismissed(a) || KeepsTraveller(a) || isBehindHome(a, l.Alert))
+		if a.EntryID() == e.ID || l.Alert.ID == e.ID {
+			return isDismissed(a) || KeepsTraveller(a) || isBehindHome(a, l.Alert)
+		}
+		// Listing the wanted man again must not keep the prisoner who turned out to be another.
+		return a.Status == watchlist.VerdictNotSamePerson && e.ID == DeriveRelistedID(a.EntryID())
 	}
 	return e.Action == watchlist.ActionArrest && !slices.ContainsFunc(s, isOnEntry)
 }

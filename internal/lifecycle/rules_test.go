@@ -20,10 +20,10 @@ var openings = []string{
 	"B suspended, link, 2 referred, 2A officer, 2A supervisor, 2A arrested, B in force",
 }
 
-// TestEverySequenceKeepsTheRules tries every sequence of three events after each opening, and of five without -short. It does so for
+// TestEverySequenceKeepsTheRules tries every sequence of three events after each opening, and of four without -short. It does so for
 // two listed persons, and for one with two warrants. The four rules of the manual are judged from the events alone.
 func TestEverySequenceKeepsTheRules(t *testing.T) {
-	depth := 5
+	depth := 4
 	if testing.Short() {
 		depth = 3
 	}

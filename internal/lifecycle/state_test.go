@@ -182,3 +182,56 @@ func TestManualShowsEveryState(t *testing.T) {
 		}
 	}
 }
+
+func TestRelistingDoesNotKeepThePrisonerWhoWasRuledOut(t *testing.T) {
+	s, again := newArrest(t), newEntry()
+	again.ID = DeriveRelistedID(s.alert.ID)
+	s.end(watchlist.EndExecuted)
+	if !s.readStop().LacksLead(again) {
+		t.Error("a confirmed prisoner gets no lead on the new entry")
+	}
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictNotSamePerson, 1)
+	if s.readStop().LacksLead(again) {
+		t.Error("the man who was ruled out gets one")
+	}
+}
+
+func TestCorrectedTraveller(t *testing.T) {
+	was := watchlist.Traveller{Names: []string{"Cheikh Gningue"}, Birth: "1980"}
+	for _, x := range []struct {
+		name, birth string
+		isAnother   bool
+	}{
+		{"GNINGUE Cheikh Ahmadou", "1980-02-03", false},
+		{"Fode Ndiaye", "1972-05-06", false}, // His papers were false.
+		{"Landing Sambou", "1980", true},
+		{"Cheikh Gningue", "1990", true},
+	} {
+		corrected := watchlist.Traveller{Names: []string{x.name}, Birth: x.birth}
+		if newArrest(t).readStop().IsAnotherTraveller(&corrected, &was) != x.isAnother {
+			t.Errorf("%+v", x)
+		}
+	}
+}
+
+func TestSkippedAndDiscreetLeadsOfAPrisoner(t *testing.T) {
+	for action, want := range map[watchlist.Action]State{watchlist.ActionArrest: Superseded, watchlist.ActionDiscreetCheck: Ended} {
+		s, e := newArrest(t), newEntry()
+		e.ID, e.Action = "SEN-2", action
+		other := watchlist.Adjudication{
+			ID: "other", Encounter: watchlist.Encounter{Entry: e.ID}, Action: action, Status: watchlist.VerdictPossible,
+		}
+		s.record.Encounter.Query = "q"
+		s.end(watchlist.EndLifted)
+		alerts := map[watchlist.EntryID]Alert{s.alert.ID: s.alert, e.ID: AlertOf(e, 0)}
+		stop, _ := ReadStop(&s.record, Source{
+			Record: func(watchlist.AdjudicationID) (watchlist.Adjudication, error) { return other, nil },
+			Alert:  func(a *watchlist.Adjudication, _ int64) (Alert, error) { return alerts[a.EntryID()], nil },
+		}, s.now, other.ID)
+		stop.Unite()
+		stop.Refresh(s.now)
+		if got := StateOf(&s.record); got != want || (len(stop) == 1) != (want == Ended) {
+			t.Errorf("%s: the state is %s, in a stop of %d leads", action, got, len(stop))
+		}
+	}
+}

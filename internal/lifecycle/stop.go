@@ -207,7 +207,11 @@ func ChooseOrder(leads Stop, instruct func(*Lead) Instruction) (from *Lead, orde
 	var highest []int
 	for _, l := range leads.SortByAge() {
 		next := instruct(l)
-		rank := []int{rankGround(l.Record, next.State), slices.Index(urgency, next.Order), len(l.Record.FollowUps)}
+		place := slices.Index(urgency, next.Order)
+		if l.Alert.Unknown { // A provisional entry of another node may have ended there, so an entry of the list goes first.
+			place = min(place, slices.Index(urgency, OrderCallOwner))
+		}
+		rank := []int{rankGround(l.Record, next.State), place, len(l.Record.FollowUps)}
 		if slices.Compare(rank, highest) > 0 {
 			from, order, highest = l, next, rank
 		}

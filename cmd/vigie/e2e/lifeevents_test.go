@@ -222,6 +222,9 @@ func (s *lifeStory) addPassport(a *modelAlert) {
 
 func (s *lifeStory) withdraw(a *modelAlert) {
 	kind := s.draw("executed", "executed", "lifted", "mistaken", "expired", "unstated")
+	if live := s.listLiveCases(a); s.seen["hand_over"] == 0 && len(live) > 0 && live[0].measure == "arrested" {
+		kind = "executed"
+	}
 	if a.ending != "" && s.owner != s.desk {
 		kind = "unstated" // The copy is gone, so nothing shows when a kind has arrived.
 	}

@@ -218,7 +218,7 @@ func TestE2EStopHasOneOrder(t *testing.T) {
 	w := newLifeWorld(t)
 	w.playStopStories()
 	v := newCLI(t, w.home)
-	v.has(v.ok("audit", "list", "--limit", "1000", "--json"), "searchBeforeRelease")
+	v.has(v.ok("audit", "list", "--limit", "500", "--json"), "searchBeforeRelease")
 
 	s := w.beginStopStory("at the command line")
 	s.enrol(s.wanted)
