@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Schemas } from '../api'
   import { session } from '../session.svelte'
   import { chooseSound, wantsSound } from '../sound'
   import { theme, type Theme } from '../theme'
@@ -14,7 +15,14 @@
   const stale = $derived(stamp.age_ms + session.now - session.heard)
   const mayLackEntries = $derived(stamp.clock_doubt && stamp.clock_doubt.machine < stamp.clock_doubt.trusted)
   const specimen = $derived(me.country === 'UTO' || traveller.lead?.candidates.some((c) => c.specimen))
+  const isWell = $derived(session.reachable && stamp.connected && stale < 60_000)
+  const latePartners = $derived(stamp.partners?.filter((p) => p.late || p.quarantine) ?? [])
+  let height = $state(0)
+  $effect(() => document.documentElement.style.setProperty('--header-height', `${height}px`))
 
+  function wordAges(partners: NonNullable<Schemas['Stamp']['partners']>) {
+    return t('lead.list') + colon() + partners.map((p) => `${country(p.origin)} ${age(p.age_ms + session.now - session.heard)}`).join(' · ')
+  }
   function choose(to: Theme) {
     display = theme(to)
   }
@@ -25,28 +33,28 @@
   }
 </script>
 
-<header class="bar">
+<header class="bar" class:open bind:offsetHeight={height}>
   <div class="who">
     <strong class="logo">{me.post || t('status.nopost')}</strong>
     <span>{me.name}</span>
-    <span class="node">{t('status.node', { name: me.node_name || stamp.node.slice(0, 8) })}</span>
+    {#if isWell}<span class="good" aria-hidden="true" title={t('status.connected')}>●</span>{/if}
+    {#if specimen}<span class="mark">{t('card.specimen')}</span>{/if}
   </div>
   <button class="quiet" bind:this={opener} aria-expanded={open} aria-controls="menu" onclick={() => (open = !open)}>
-    <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 7h16M4 12h16M4 17h16" /></svg>{t('menu.open')}
+    <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 7h16M4 12h16M4 17h16" /></svg><span>{t('menu.open')}</span>
   </button>
-  <p class="state" role="status" aria-label={t('status.label')}>
+  <p class="state" class:unseen={isWell} role="status" aria-label={t('status.label')}>
     {#if !session.reachable}
-      <span class="bad">✕ {t('status.lost', { age: age(session.now - session.heard) })}</span> <span>{t('status.lost.help')}</span>
+      {@const unsent = session.unsent ? colon() + t('status.unsent', { n: session.unsent }) : ''}
+      <span class="bad">✕ {t('status.lost', { age: age(session.now - session.heard) })}{unsent}</span>
     {:else if !stamp.connected}
-      <span class="warn">▲ {t('status.cut', { age: age(stale) })}</span> <span>{t('status.cut.help')}</span>
+      <span class="warn">▲ {t('status.cut', { age: age(stale) })}</span>
     {:else}
-      <span class="good">● {t('status.connected')}</span> <span>{stale < 60_000 ? t('status.fresh') : t('status.age', { age: age(stale) })}</span>
+      {isWell ? t('status.connected') : t('status.age', { age: age(stale) })}
     {/if}
   </p>
-  {#if stamp.partners?.length}
-    <p class="lists">{t('lead.list')}{colon()}{#each stamp.partners as p, i (p.origin)}{i ? ' · ' : ''}<span class:warn={p.late || p.quarantine}>{p.late || p.quarantine ? '▲ ' : ''}{country(p.origin)} {age(p.age_ms + session.now - session.heard)}</span>{/each}</p>
-  {/if}
-  {#if session.unsent && !session.reachable}<p class="mark">▲ {t('status.unsent', { n: session.unsent })}</p>{/if}
+  <!-- An outage makes every list late, and is said once. -->
+  {#if latePartners.length && session.reachable && stamp.connected}<p class="state warn">▲ {wordAges(latePartners)}</p>{/if}
   {#if stamp.diverged}<p class="mark bad">✕ {t('status.diverged')}</p>{/if}
   {#if stamp.clock_doubt}
     {@const doubt = stamp.clock_doubt}
@@ -56,10 +64,13 @@
     </details>
   {/if}
   {#if stamp.provisional}<p class="mark">{t('status.provisional', { n: stamp.provisional })}</p>{/if}
-  {#if specimen}<p class="mark">{t('status.specimen')}</p>{/if}
   {#if open}
   <!-- svelte-ignore a11y_no_static_element_interactions -->
   <div id="menu" class="menu" onkeydown={close}>
+    <p class="hint">
+      {t('status.node', { name: me.node_name || stamp.node.slice(0, 8) })}{isWell ? ` · ${t('status.fresh')}` : ''}
+      {#if stamp.partners?.length}<br />{wordAges(stamp.partners)}{/if}
+    </p>
     <Languages />
     <fieldset class="choice">
       <legend>{t('menu.theme')}</legend>
