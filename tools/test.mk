@@ -22,6 +22,8 @@ RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src
+	@# Early releases link against libraries that this tree no longer needs.
+	$(MAKE) --no-print-directory -C $@.src deps
 	cd $@.src && $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
