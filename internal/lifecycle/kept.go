@@ -102,6 +102,11 @@ func takeKeptVerdict(a *watchlist.Adjudication, alert Alert, f *watchlist.Findin
 	if basis.Decided && !pursues && !v.Late && v.Role.SecondLine() && a.Status == watchlist.VerdictConfirmed && !hasEnded {
 		voidConfirmations(a, now)
 	}
+	// The post has reopened a hit that never became one here.
+	reopens := v.Verdict == watchlist.VerdictPossible && v.Role.SecondLine() && !v.Late && f.SameAs == ""
+	if reopens && a.Awaits && basis.Confirmations > len(a.Confirmations()) {
+		voidConfirmations(a, now)
+	}
 	// The verdict is taken as its post took it: as one that is given now.
 	given, next := v, *a
 	given.Kept = false

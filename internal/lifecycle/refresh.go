@@ -149,7 +149,8 @@ func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 	if a.EndKind != watchlist.EndExecuted {
 		return
 	}
-	isArrested := IsCustody(FindMeasure(a)) && (a.Status == watchlist.VerdictConfirmed || isInCustody(a))
+	isLateHit := a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0 // It joined the stop after the arrest.
+	isArrested := isInCustody(a) || (isLateHit && IsCustody(FindMeasure(a)))
 	isOfOtherStop := func(x watchlist.Arrest) bool { return x.Record != a.ID && !slices.Contains(a.Siblings, x.Record) }
 	a.EndUnclear = a.EndUnclear || !isArrested || slices.ContainsFunc(alert.Arrests, isOfOtherStop)
 }

@@ -78,10 +78,11 @@ func (s Stop) checkShared(l *Lead, now int64) {
 		if v.GivenOn == "" || from == nil {
 			continue
 		}
-		stands := slices.ContainsFunc(from.Record.Confirmations(), func(x watchlist.VerdictStep) bool { return x.ID == v.ID })
-		if !stands || isDismissed(from.Record) {
+		i := slices.IndexFunc(from.Record.Steps, func(x watchlist.VerdictStep) bool { return x.ID == v.ID })
+		isTakenBack := i < from.Record.Round || isDismissed(from.Record)
+		if isTakenBack {
 			voidConfirmations(l.Record, now)
-		} else if !from.speaksFor(l) || from.Alert.Contradicts(from.Record.Compared) {
+		} else if from.Record.Steps[i].Void || !from.speaksFor(l) || from.Alert.Contradicts(from.Record.Compared) {
 			doubtIdentity(l.Record, now)
 		}
 	}
