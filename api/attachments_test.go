@@ -33,7 +33,7 @@ func (j *judgedFake) Referrals(context.Context, watchlist.ReferralQuery) ([]watc
 }
 
 // TestOnlyAReferralTakesAnAttachment: nobody stores a traveller without having searched and referred them, only people of
-// the second line see them, and no command, audit event or log holds anything of them.
+// their post or the second line see them, and no command, audit event or log holds anything of them.
 func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	t.Parallel()
 	r := newRig(t)
@@ -59,7 +59,7 @@ func TestOnlyAReferralTakesAnAttachment(t *testing.T) {
 	}
 	r.want(204, ask{method: "PUT", path: path, token: searcher, body: body})
 
-	r.problem("forbidden", ask{method: "GET", path: path, token: searcher})
+	r.problem("not_found", ask{method: "GET", path: path, token: colleague}) // His account names no post.
 	r.problem("forbidden", ask{method: "GET", path: path, role: watchlist.RoleAuditor})
 	r.problem("people_only", ask{method: "GET", path: path, role: admin})
 	got := decode[gen.Attachment](t, r.want(200, ask{method: "GET", path: path, token: second}))

@@ -71,7 +71,7 @@ var matrix = map[string][]watchlist.Role{
 	"attachTraveller":    {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"listMyReferrals":    {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
 	"getMyShift":         {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},
-	"getAttachment":      {watchlist.RoleSupervisor, admin},
+	"getAttachment":      {officer, watchlist.RoleSupervisor, admin},
 	"correctTraveller":   {watchlist.RoleSupervisor, admin},
 	"listClearances":     {watchlist.RoleSupervisor, admin},
 	"listStops":          {admin},

@@ -5096,6 +5096,10 @@ paths:
           description: Seconds to wait for something to list.
           schema: {type: integer, minimum: 0, maximum: 50, default: 0}
         - {name: ticket, in: query, description: 'Only the records of that stop, among those that changed in the last 30 days.', schema: {$ref: '#/components/schemas/Ticket'}}
+        - name: at_post
+          in: query
+          description: Only records on which a traveller waits, is held or is to be released, among those that changed in the last 30 days.
+          schema: {type: boolean}
       responses:
         '200':
           description: One page.
@@ -5308,9 +5312,10 @@ paths:
       tags: [adjudications]
       summary: See the traveller of a referral
       description: |
-        For people of the second line; no API key gets it. This node fetches the attachment
-        from the node that holds it, and keeps no copy. Without one, `state` says why.
-      x-permission: verdicts.decide
+        For people; no API key gets it. An officer sees only a traveller who is still at his own post, and of the entry only the
+        names and births, when he is asked to confirm. This node fetches the attachment from the node that holds it, and keeps
+        no copy. Without one, `state` says why.
+      x-permission: verdicts.give
       x-audit: read
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -7834,7 +7839,7 @@ components:
       required: [measure]
       properties:
         measure: {$ref: '#/components/schemas/Measure'}
-        validity_checked: {type: boolean, description: 'The owner was called and asks for this measure; see `needs_owner` of the instruction.'}
+        validity_checked: {type: boolean, description: 'The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.'}
     FollowUp:
       type: object
       additionalProperties: false

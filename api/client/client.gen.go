@@ -5062,7 +5062,7 @@ type FollowUpInput struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
-	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction.
+	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
@@ -9061,6 +9061,9 @@ type ListAdjudicationsParams struct {
 
 	// Ticket Only the records of that stop, among those that changed in the last 30 days.
 	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
+
+	// AtPost Only records on which a traveller waits, is held or is to be released, among those that changed in the last 30 days.
+	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`
 }
 
 // GiveVerdictParams defines parameters for GiveVerdict.
@@ -10465,8 +10468,9 @@ type ClientInterface interface {
 
 	// GetAttachment See the traveller of a referral
 	//
-	// For people of the second line; no API key gets it. This node fetches the attachment
-	// from the node that holds it, and keeps no copy. Without one, `state` says why.
+	// For people; no API key gets it. An officer sees only a traveller who is still at his own post, and of the entry only the
+	// names and births, when he is asked to confirm. This node fetches the attachment from the node that holds it, and keeps
+	// no copy. Without one, `state` says why.
 	//
 	// Corresponds with GET /v1/adjudications/{adjudication}/attachment (the `GetAttachment` operationId).
 	GetAttachment(ctx context.Context, adjudication AdjudicationId, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -13703,8 +13707,9 @@ func (c *Raw) GetAdjudication(ctx context.Context, adjudication AdjudicationId, 
 
 // GetAttachment See the traveller of a referral
 //
-// For people of the second line; no API key gets it. This node fetches the attachment
-// from the node that holds it, and keeps no copy. Without one, `state` says why.
+// For people; no API key gets it. An officer sees only a traveller who is still at his own post, and of the entry only the
+// names and births, when he is asked to confirm. This node fetches the attachment from the node that holds it, and keeps
+// no copy. Without one, `state` says why.
 //
 // Corresponds with GET /v1/adjudications/{adjudication}/attachment (the `GetAttachment` operationId).
 func (c *Raw) GetAttachment(ctx context.Context, adjudication AdjudicationId, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -19489,6 +19494,14 @@ func NewListAdjudicationsRequest(server string, params *ListAdjudicationsParams)
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "ticket", params.Ticket, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "at_post", params.AtPost, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {
@@ -28267,8 +28280,9 @@ type ClientWithResponsesInterface interface {
 
 	// GetAttachmentWithResponse See the traveller of a referral
 	//
-	// For people of the second line; no API key gets it. This node fetches the attachment
-	// from the node that holds it, and keeps no copy. Without one, `state` says why.
+	// For people; no API key gets it. An officer sees only a traveller who is still at his own post, and of the entry only the
+	// names and births, when he is asked to confirm. This node fetches the attachment from the node that holds it, and keeps
+	// no copy. Without one, `state` says why.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -38473,8 +38487,9 @@ func (c *ClientWithResponses) GetAdjudicationWithResponse(ctx context.Context, a
 
 // GetAttachmentWithResponse See the traveller of a referral
 //
-// For people of the second line; no API key gets it. This node fetches the attachment
-// from the node that holds it, and keeps no copy. Without one, `state` says why.
+// For people; no API key gets it. An officer sees only a traveller who is still at his own post, and of the entry only the
+// names and births, when he is asked to confirm. This node fetches the attachment from the node that holds it, and keeps
+// no copy. Without one, `state` says why.
 //
 // Returns a wrapper object for the known response body format(s).
 //

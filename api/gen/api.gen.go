@@ -5063,7 +5063,7 @@ type FollowUpInput struct {
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
-	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction.
+	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
 
@@ -9062,6 +9062,9 @@ type ListAdjudicationsParams struct {
 
 	// Ticket Only the records of that stop, among those that changed in the last 30 days.
 	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
+
+	// AtPost Only records on which a traveller waits, is held or is to be released, among those that changed in the last 30 days.
+	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`
 }
 
 // GiveVerdictParams defines parameters for GiveVerdict.
@@ -10893,6 +10896,13 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "ticket", ctx.QueryParams(), &params.Ticket, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter ticket: %s", err))
+	}
+
+	// ------------- Optional query parameter "at_post" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "at_post", ctx.QueryParams(), &params.AtPost, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter at_post: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments

@@ -97,6 +97,21 @@ func (rs *Records) RequireOwnPost(c *request.Call, a *watchlist.Adjudication, al
 	return nil
 }
 
+// RequireTravellerAtDesk lets an officer see the traveller of a record only while he is at the officer's own post.
+func (rs *Records) RequireTravellerAtDesk(c *request.Call, a watchlist.Adjudication) error {
+	if c.Caller.Role.SecondLine() {
+		return nil
+	}
+	stop := rs.ReadStop(&a)
+	if err := rs.RequireOwnPost(c, &a, stop[0].Alert); err != nil {
+		return err
+	}
+	if !stop.IsAtPost(rs.Now().UnixMilli()) {
+		return request.FailDetail("forbidden", "An officer sees a traveller only while he waits or is held at the post. Ask the second line.")
+	}
+	return nil
+}
+
 // RequireMeasure refuses a measure on a refreshed record if it is not the caller's to record.
 func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, alert lifecycle.Alert, m watchlist.Measure) error {
 	if err := rs.RequireOwnPost(c, a, alert); err != nil {

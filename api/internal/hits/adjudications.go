@@ -10,6 +10,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -79,7 +80,7 @@ func (h *Handler) ListAdjudications(
 	if p.Attention {
 		q.AttentionAt = h.Now().UnixMilli()
 	}
-	if p.Attention || p.Ticket != "" {
+	if p.Attention || p.AtPost || p.Ticket != "" {
 		q.ChangedSince = h.Now().UnixMilli() - watchlist.WatchHit
 	}
 	from := p.Since
@@ -95,7 +96,11 @@ func (h *Handler) ListAdjudications(
 	if err := h.PrepareRead(ctx, false, p.MinIndex); err != nil {
 		return nil, err
 	}
-	found, v, err := h.awaitRecords(ctx, q, time.Duration(p.Wait)*time.Second)
+	var filter recordFilter
+	if p.AtPost {
+		filter = h.isPresent
+	}
+	found, v, err := h.awaitRecords(ctx, q, filter, time.Duration(p.Wait)*time.Second)
 	if err != nil {
 		return nil, err
 	}
@@ -116,10 +121,23 @@ func (h *Handler) ListAdjudications(
 	return gen.ListAdjudications200JSONResponse(out), nil
 }
 
+// recordFilter narrows a list by what the stored records do not say. The nil filter admits all.
+type recordFilter func(watchlist.Adjudication) bool
+
+// isPresent reports whether a record has a traveller at its post, by this node's list as it is now.
+func (h *Handler) isPresent(a watchlist.Adjudication) bool {
+	now := h.Now().UnixMilli()
+	if !lifecycle.IsWatched(&a, now) {
+		return false
+	}
+	h.Records.Refresh(&a)
+	return lifecycle.IsPresent(&a, now)
+}
+
 // awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over. It also returns what the caller may
 // see by then, and fails as soon as the caller may not read any more.
 func (h *Handler) awaitRecords(
-	ctx context.Context, q watchlist.AdjudicationQuery, wait time.Duration,
+	ctx context.Context, q watchlist.AdjudicationQuery, filter recordFilter, wait time.Duration,
 ) ([]watchlist.Adjudication, access.Visibility, error) {
 	c := request.CallOf(ctx)
 	for until := time.Now().Add(wait); ; {
@@ -128,7 +146,7 @@ func (h *Handler) awaitRecords(
 		if err != nil {
 			return nil, v, err
 		}
-		found, err := h.readVisibleRecords(v, q)
+		found, err := h.readVisibleRecords(v, q, filter)
 		if err != nil {
 			return nil, v, err
 		}
@@ -148,14 +166,16 @@ func (h *Handler) awaitRecords(
 
 // readVisibleRecords reads the records that the reader may learn of. It reads on until the page is full, because a short page would
 // reveal a discreet alert.
-func (h *Handler) readVisibleRecords(v access.Visibility, q watchlist.AdjudicationQuery) (out []watchlist.Adjudication, err error) {
+func (h *Handler) readVisibleRecords(
+	v access.Visibility, q watchlist.AdjudicationQuery, filter recordFilter,
+) (out []watchlist.Adjudication, err error) {
 	for {
 		page, err := h.Adjudications.Adjudications(q)
 		if err != nil {
 			return nil, err
 		}
 		for i := range page {
-			if h.Access.HidesRecord(v, &page[i]) {
+			if h.Access.HidesRecord(v, &page[i]) || (filter != nil && !filter(page[i])) {
 				continue
 			}
 			if out = append(out, page[i]); len(out) == q.Limit {

@@ -74,15 +74,18 @@ func (h *Handler) makeAttachable(ctx context.Context, photos []watchlist.Travell
 	return nil
 }
 
-// GetAttachment shows a referred traveller to a person of the second line.
+// GetAttachment shows a referred traveller to a person of the second line, or to an officer of the post where he is.
 func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentRequestObject) (gen.GetAttachmentResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject = "adjudication:" + req.Adjudication
 	if c.Caller.Machine {
-		return nil, request.FailDetail("people_only", "Only a person of the second line sees a traveller: sign in with an account.")
+		return nil, request.FailDetail("people_only", "Only a person sees a traveller: sign in with an account.")
 	}
 	record, err := h.Records.Find(ctx, req.Adjudication)
 	if err != nil {
+		return nil, err
+	}
+	if err := h.Records.RequireTravellerAtDesk(c, record); err != nil {
 		return nil, err
 	}
 	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))
@@ -106,7 +109,18 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)
 	}
 	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
+	if !c.Caller.Role.SecondLine() {
+		out.Comparison = limitToFirstLine(out.Comparison, &record, c.Caller.ID)
+	}
 	return out, err
+}
+
+// limitToFirstLine keeps of a comparison what an officer's lead shows of the entry, and that only while he is asked to confirm.
+func limitToFirstLine(rows []gen.FieldComparison, a *watchlist.Adjudication, account string) []gen.FieldComparison {
+	if a.IsConcealed() || !lifecycle.AwaitsAccount(a, account) {
+		return nil
+	}
+	return slices.DeleteFunc(rows, func(row gen.FieldComparison) bool { return row.Field != "name" && row.Field != "birth" })
 }
 
 // CorrectTraveller stores the second line's version of a referred traveller. The audit event gets nothing of the traveller.

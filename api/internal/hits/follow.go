@@ -72,7 +72,7 @@ func (h *Handler) findNewestPlace(c *request.Call) (place watchlist.Adjudication
 		return place, err
 	}
 	end := watchlist.AdjudicationPlace{Index: ^uint64(0)}
-	newest, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{Newest: true, From: end, Limit: 1})
+	newest, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{Newest: true, From: end, Limit: 1}, nil)
 	if len(newest) > 0 {
 		place = watchlist.AdjudicationPlace{Index: newest[0].Index, Place: newest[0].Place}
 	}
@@ -100,7 +100,7 @@ func (h *Handler) streamChanges(ctx context.Context, w http.ResponseWriter, q wa
 			return nil
 		}
 		var err error
-		found, _, err = h.awaitRecords(ctx, q, min(left, keepAliveInterval))
+		found, _, err = h.awaitRecords(ctx, q, nil, min(left, keepAliveInterval))
 		if request.HasCode(err, "unauthenticated") || request.HasCode(err, "forbidden") {
 			return nil // The client learns why when it comes again.
 		}

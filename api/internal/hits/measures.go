@@ -26,7 +26,8 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	c.RecordSubject(a.EntryID(), a.Document)
 	next := lifecycle.Instruct(&a, alert)
 	f := watchlist.FollowUp{Measure: watchlist.Measure(req.Body.Measure)}
-	f.OwnerAgreed = req.Body.ValidityChecked && next.NeedsOwner && f.Measure != watchlist.MeasureReleased
+	hasOwnersWord := req.Body.ValidityChecked && f.Measure != watchlist.MeasureReleased
+	f.OwnerAgreed = hasOwnersWord && next.NeedsOwner
 	if err := h.Records.RequireMeasure(c, &a, alert, f.Measure); err != nil {
 		return nil, err
 	}
@@ -35,7 +36,7 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	if err := checkMeasure(&a, alert, f); err != nil {
 		return nil, err
 	}
-	if f.OwnerAgreed {
+	if hasOwnersWord {
 		c.Event.Changes = append(c.Event.Changes, "validity_checked")
 	}
 	add := command.FollowUpAdd{Adjudication: a.ID, Measure: f.Measure, OwnerAgreed: f.OwnerAgreed && lifecycle.IsInDoubt(&a)}

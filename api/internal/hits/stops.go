@@ -57,7 +57,7 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	now := h.Now().UnixMilli()
 	records, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
-	})
+	}, nil)
 	if err != nil {
 		return "", err
 	}

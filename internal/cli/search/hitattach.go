@@ -107,7 +107,8 @@ func hitTravellerCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "traveller RECORD", Short: "Show the photo and data that came with a referral",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
-		Long: `For people of the second line; each look is audited. The node erases the attachment with
+		Long: `For the second line, and for an officer while the traveller is at his post.
+Each look is audited. The node erases the attachment with
 the decision unless the hit is confirmed, and after 72 hours without a decision. It can't
 erase what --photos or --json wrote: delete that yourself.`,
 		Example: "  vigie hit traveller SEN-0192f0c1-… --photos /dev/shm",

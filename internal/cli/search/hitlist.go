@@ -16,17 +16,18 @@ const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
 	var post, ticket string
+	var atPost bool
 	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if all || attention || ticket != "" {
+			if all || attention || atPost || ticket != "" {
 				status = ""
 			}
 			params := &client.ListAdjudicationsParams{
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
-				Ticket: formatTicket(ticket),
+				Ticket: formatTicket(ticket), AtPost: atPost,
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
@@ -46,6 +47,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&ticket, "ticket", "", "all records of the traveller with this ticket, such as 482-913")
 	f.BoolVar(&all, "all", false, "records of every status")
 	f.BoolVar(&attention, "attention", false, "releases, calls to an owner, skipped leads, and strong leads dismissed alone")
+	f.BoolVar(&atPost, "at-post", false, "travellers who wait, are held or are to be released")
 	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
 	f.StringVar(&before, "before", "", "go on where the last page ended")
 	return cmd
