@@ -14,6 +14,7 @@
   import NewPassword from './screens/NewPassword.svelte'
   import SignIn from './screens/SignIn.svelte'
   import { session } from './session.svelte'
+  import { recovered } from './skipped'
   import { traveller } from './traveller.svelte'
   import { listUnsent } from './unsent'
   import { age, t } from './words.svelte'
@@ -71,9 +72,11 @@
   {#if session.may('accounts.manage')}
     {#await import('./office/start/FirstSteps.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}
   {/if}
-  {#if listUnsent().length}
-    {#await come(() => import('./shift/Stranded.svelte')) then part}<part.default />{/await}
-  {/if}
+  {#await recovered.then(listUnsent) then unsent}
+    {#if unsent.length}
+      {#await come(() => import('./shift/Stranded.svelte')) then part}<part.default />{/await}
+    {/if}
+  {/await}
   <!-- The search form makes this offer beside its button. -->
   {#if !session.reachable && (route.screen?.at !== 'search' || traveller.state === 'answered')}<OtherNodes />{/if}
   <Current />

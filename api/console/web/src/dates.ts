@@ -23,3 +23,25 @@ export function writeDate(value: string): string {
   const [day = '', ...time] = value.split('T')
   return [date(day), ...time].join(' ')
 }
+
+/** Gives a year of birth of two digits the latest century that does not put it in the future. Other text stays as it is. */
+export function completeYear(year: string): string {
+  if (!/^\d\d$/.test(year)) return year
+  return (2000 + Number(year) > new Date().getFullYear() ? '19' : '20') + year
+}
+
+/** Splits text that was typed into the day (0), month (1) or year (2) into that part and the next ones, and counts those that are whole. */
+export function splitTypedDate(text: string, first: number) {
+  const parts: string[] = []
+  let complete = 0
+  let rest = text
+  for (const width of [2, 2, 4].slice(first)) {
+    const [taken = '', digits = '', separator] = new RegExp(`^\\D*(\\d{0,${width}})([ ./,-]?)`).exec(rest) ?? []
+    parts.push(digits)
+    rest = rest.slice(taken.length)
+    if (digits.length < width && !separator) break
+    complete++
+    if (!rest) break
+  }
+  return { parts, complete }
+}

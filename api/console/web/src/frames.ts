@@ -52,3 +52,24 @@ export async function takeBestFrame(film: HTMLVideoElement): Promise<Photo> {
   if (!best) throw new Error('no fresh frame')
   return shrink(best.frame)
 }
+
+/** Tells when a film on display has had no frame for three seconds, and when it has one. Gives the function that ends the watch. */
+export function watchFrames(film: HTMLVideoElement, tell: (isFrozen: boolean) => void) {
+  let seconds = 0
+  let request = 0
+  const timer = setInterval(() => {
+    film.cancelVideoFrameCallback(request)
+    request = film.requestVideoFrameCallback(() => {
+      seconds = 0
+      tell(false)
+    })
+    seconds = document.hidden || !film.offsetParent ? 0 : seconds + 1
+    if (seconds <= 3) return
+    seconds = 0
+    tell(true)
+  }, 1000)
+  return () => {
+    clearInterval(timer)
+    film.cancelVideoFrameCallback(request)
+  }
+}

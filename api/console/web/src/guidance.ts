@@ -12,8 +12,8 @@ const steady = 1500
 /** The pause after a late answer or none, ms; twice as long each time in a row. */
 const pause = 5000
 
-/** What to mend; null when nothing is, undefined while the node does not say. */
-export type Guidance = Schemas['Advice'] | null | undefined
+/** What to mend; null when nothing is, undefined while the node does not say. cue is set if the face is covered. */
+export type Guidance = (Schemas['Advice'] & { cue?: string }) | null | undefined
 
 /** Asks the node where the face in a picture is, and what is wrong with it. */
 export function judgeFrame(picture: Blob, signal: AbortSignal) {
@@ -50,7 +50,8 @@ export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void): (
     const late = setTimeout(() => call?.abort(), patience)
     try {
       const verdict = await judgeFrame(bytes, signal)
-      return verdict.advice ?? null
+      const cover = verdict.quality?.flags?.find((flag) => flag.endsWith('_covered'))
+      return verdict.advice ? { ...verdict.advice, cue: cover && `photo_${cover}` } : null
     } finally {
       clearTimeout(late)
     }

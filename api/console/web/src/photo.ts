@@ -21,6 +21,8 @@ export type Photo = {
   took: number
   /** A search has shown that a smaller copy does not do for its face. */
   needsDetail?: boolean
+  /** The cue for a covered face that the viewfinder showed when the photo was taken. */
+  cue?: string
 }
 
 /** What a link of 30 kbit/s carries in 8 seconds. */

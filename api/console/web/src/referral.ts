@@ -2,7 +2,7 @@ import { api, come, type Schemas } from './api'
 import { isConcealed, listPassing, listReports, listUnsettled } from './outcome'
 import type { Photo } from './photo'
 import { session } from './session.svelte'
-import { reportSkip } from './skipped'
+import { holdLead } from './skipped'
 import { isDismissal, readStage, stages, type Standing } from './standing'
 import { dropUnsent, keepUnsent } from './unsent'
 import { VerdictForm } from './verdict.svelte'
@@ -20,14 +20,24 @@ export type Searched = {
 export const listReferable = (lead: Schemas['Lead']) =>
   [...listPassing(lead).concat(listUnsettled(lead)).map((c) => c.entry_id), ...listReports(lead)]
 
-/** The forms of the leads that call for a referral, at the desk and in a manifest, each with the function that reports it as skipped. */
-const due = new Map<VerdictForm, () => void>()
+/** The forms of the leads that call for a referral, at the desk and in a manifest, each with its note on the device. */
+const due = new Map<VerdictForm, ReturnType<typeof holdLead>>()
+
+/** Reports whether a form is one that the screen's main button refers. */
+export const isDue = (form: VerdictForm) => due.has(form) && !form.treated
+
+function closeForm(form: VerdictForm) {
+  if (form.treated) due.get(form)?.release()
+  else due.get(form)?.skip()
+}
 
 /** Goes on past some forms. The supervisor is told of those that called for a referral and got no verdict. */
 export function leaveForms(forms: VerdictForm[]) {
   for (const form of forms) {
-    const skip = due.get(form)
-    const leave = () => due.delete(form) && !form.treated && skip?.()
+    const leave = () => {
+      closeForm(form)
+      due.delete(form)
+    }
     // A verdict that is on its way may yet be refused.
     if (form.sending) form.onsettled = leave
     else leave()
@@ -36,7 +46,7 @@ export function leaveForms(forms: VerdictForm[]) {
 
 session.hasUntreatedLead = () => [...due.keys()].some((form) => !form.treated && !form.sending)
 // A verdict that is still on its way may end with the page. If it does arrive, the report changes nothing.
-addEventListener('pagehide', () => due.forEach((skip, form) => form.treated || skip()))
+addEventListener('pagehide', () => due.forEach((_, form) => closeForm(form)))
 
 /** Gives the answer that says what to do with a traveller. Nobody is told to go on while anything about the traveller is open. */
 export function chooseAnswer(lead: Schemas['Lead'], verdicts: Record<string, VerdictForm>): Standing | undefined {
@@ -67,21 +77,25 @@ export function createVerdict(id: string, onDocument: boolean, receipt: string, 
 
 /** Makes the verdict forms of a lead's candidates and reported documents, by the id of the entry or report. */
 export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Record<string, VerdictForm> {
-  const [account, receipt] = [session.me?.id ?? '', lead.receipt ?? '']
+  const receipt = lead.receipt ?? ''
   const referable = lead.outcome === 'refer' && session.may('verdicts.give') ? listReferable(lead) : []
   function create(id: string) {
     const candidate = lead.candidates.find((c) => c.entry_id === id)
     const referral = { login: session.me?.name ?? '', at: Date.now(), query: lead.query_id, receipt, entry_id: id }
+    // The next person at this device may be an officer, who must not learn of a discreet check.
+    const isDiscreet = candidate?.action === 'discreet_check'
+    const hold = () => due.set(form, holdLead(lead, [id], isDiscreet ? undefined : referral))
     const form: VerdictForm = createVerdict(id, listReports(lead).includes(id), receipt, (taken) => {
       dropUnsent(referral)
+      closeForm(form)
       void refer(form, taken)
     })
     form.onsend = (verdict) => {
-      // The next person at this device may be an officer, who must not learn of a discreet check.
-      if (!form.treated && !isDismissal(verdict) && candidate?.action !== 'discreet_check') keepUnsent(referral)
+      if (!form.treated && !isDismissal(verdict) && !isDiscreet) keepUnsent(referral)
     }
     form.revision = candidate?.revision
-    if (referable.includes(id)) due.set(form, () => reportSkip(account, { receipt, entry_ids: [id] }))
+    if (referable.includes(id)) hold()
+    form.onjoin = () => (form.joined ? closeForm(form) : due.has(form) && hold())
     return [id, form] as const
   }
   /** Sends the traveller after a referral. Nothing here can fail the verdict. */

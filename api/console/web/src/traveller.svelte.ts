@@ -1,4 +1,5 @@
 import { Refused, type Schemas, Unreachable } from './api'
+import { completeYear } from './dates'
 import { sendMatch } from './match'
 import { findPhotoCue, readOutcome } from './outcome'
 import type { DocumentReading } from './page/read'
@@ -7,9 +8,10 @@ import { answerFields, listQuestions, type Question } from './question'
 import { findZone } from './reader/lines'
 import { createVerdicts, leaveForms, listReferable } from './referral'
 import { session } from './session.svelte'
-import { noteQuestion, skipQuestion } from './skipped'
+import { holdLead, noteQuestion, skipQuestion } from './skipped'
 import { playOutcome } from './sound'
 import { isCorrection } from './typo'
+import { findsMore, mayHaveRuledOut } from './unseen'
 import type { VerdictForm } from './verdict.svelte'
 
 const patience = 90_000
@@ -80,6 +82,9 @@ class Traveller {
   isFaceUnchecked = $state(false)
   /** The photo that a search took from the camera by itself. */
   private frame: Photo | null = null
+  /** The frame that the officer has said to show the traveller, and the function that takes his answer while he is asked. */
+  private seenFrame: Photo | null = null
+  answerFrame = $state.raw<((isTraveller: boolean) => void) | null>(null)
   /** For each answer about this traveller, the latest first, the function that takes it out of the form again. */
   private undoAnswers: (() => void)[] = []
   /** Whom the lead was searched for. */
@@ -149,14 +154,20 @@ class Traveller {
     return ids.flatMap((id) => this.verdicts[id] ?? []).filter((form) => !form.treated && !form.sending)
   }
 
+  /** The ticket under which the traveller waits for the second line. */
+  get ticket() {
+    const waiting = Object.values(this.verdicts).filter((form) => form.status === 'possible')
+    return waiting.map((form) => form.record?.stop?.ticket ?? form.joined?.ticket).find(Boolean)
+  }
+
   get birth() {
     const two = (s: string) => s.trim().padStart(2, '0')
-    return [this.year.trim(), this.month.trim() && two(this.month), this.day.trim() && two(this.day)].filter(Boolean).join('-')
+    return [completeYear(this.year), this.month.trim() && two(this.month), this.day.trim() && two(this.day)].filter(Boolean).join('-')
   }
 
   /** A date that the calendar has, or none at all. */
   get goodBirth() {
-    const [y, m, d] = [this.year, this.month, this.day].map((s) => s.trim())
+    const [y, m, d] = [completeYear(this.year), this.month, this.day].map((s) => s.trim())
     if (!y && !m && !d) return true
     if (!/^(18|19|20)\d\d$/.test(y ?? '') || (d && !m)) return false
     const [month, day] = [Number(m || 1), Number(d || 1)]
@@ -382,10 +393,28 @@ class Traveller {
     }
   }
 
-  private async send(body: Schemas['MatchRequest'], signal: AbortSignal): Promise<Schemas['Lead']> {
-    const photos = ([[this.photo, this.face, 'live'], [this.portrait, this.portraitFace, 'document']] as const)
+  private async send(body: Schemas['MatchRequest'], signal: AbortSignal, live: Photo | null): Promise<Schemas['Lead']> {
+    const photos = ([[live, this.face, 'live'], [this.portrait, this.portraitFace, 'document']] as const)
       .flatMap(([photo, face, source]) => (photo ? [{ photo, face, source }] : []))
     return sendMatch(body, photos, signal, (bytes) => (this.upload = bytes ? { bytes, since: Date.now() } : null))
+  }
+
+  /** Asks whether the frame shows the traveller, and gives the lead that counts. A search that is given up meanwhile skips both. */
+  private async askAboutFrame(withFrame: Schemas['Lead'], byPapers: Schemas['Lead'], call: AbortController) {
+    const held = [withFrame, byPapers].map((lead) => holdLead(lead, listReferable(lead)))
+    playOutcome('need_more')
+    const isTraveller = await new Promise<boolean>((answer) => (this.answerFrame = answer))
+    this.answerFrame = null
+    if (this.call !== call) held.forEach((one) => one.skip())
+    else if (isTraveller) this.seenFrame = this.photo
+    else {
+      // The bystander may be listed himself.
+      if (withFrame.outcome === 'refer' && findsMore(withFrame, byPapers)) held[0]!.skip()
+      URL.revokeObjectURL(this.photo!.url)
+      this.photo = null
+    }
+    held.forEach((one) => one.release())
+    return isTraveller ? withFrame : byPapers
   }
 
   /** Searches. usual is the reason that counts when none was typed. */
@@ -402,9 +431,15 @@ class Traveller {
     try {
       const begun = performance.now()
       const request = this.request(usual)
-      const lead = await this.send(request, call.signal)
+      let lead = await this.send(request, call.signal, this.photo)
+      const isUnseen = this.photo && this.photo === this.frame && this.photo !== this.seenFrame && !this.face
+      const byPapers = isUnseen && mayHaveRuledOut(lead, request) ? await this.send(request, call.signal, null) : lead
       if (this.call !== call) return
       this.took = performance.now() - begun + (this.photo?.took ?? 0)
+      if (findsMore(byPapers, lead)) lead = await this.askAboutFrame(lead, byPapers, call)
+      if (this.call !== call) return
+      // A cover near the limit may show in the viewfinder's frame and not in the photo.
+      if (this.photo?.cue && !findPhotoCue(lead)) lead.cues.push({ code: this.photo.cue, reason: '' })
       this.asked = this.kinds(request, lead)
       this.verdicts = createVerdicts(lead, { request, photo: this.photo, face: this.face, portrait: this.portrait })
       this.countFailedPhoto(lead)
@@ -493,6 +528,7 @@ class Traveller {
     const call = this.call
     this.call = null
     call?.abort()
+    this.answerFrame?.(false)
     if (this.state !== 'answered') this.state = 'form'
   }
 

@@ -45,6 +45,8 @@ export class VerdictForm {
   joined = $state.raw<Schemas['OpenReferral'] | null>(null)
   /** The other forms of the lead. If one has joined an earlier stop, this form's verdict goes to that stop too. */
   siblings: VerdictForm[] = []
+  /** Called when the form has joined a record, or left it. */
+  onjoin?: () => void
   /** Called before a verdict is sent. */
   onsend?: (verdict: Verdict) => void
   /** Called when a verdict has been taken or refused. */
@@ -91,6 +93,13 @@ export class VerdictForm {
     // In a cluster of an older release, a node calls every verdict that it keeps possible. A dismissal is still acted on at once.
     if (this.last?.kept && this.last.instruction?.state === 'dismissed' && this.said) return this.said
     return this.last?.status ?? (this.joined ? 'possible' : undefined)
+  }
+
+  /** Follows the record of an earlier search, or none. */
+  join(referral: Schemas['OpenReferral'] | null) {
+    this.joined = referral
+    this.verdict = ''
+    this.onjoin?.()
   }
 
   /** Passing a candidate on needs no ground; any other verdict rests on something. */

@@ -85,7 +85,7 @@ test('a namesake of an entry with a photo is asked for one, sees nothing of the 
     await page.getByLabel('Choisir une photo').setInputFiles(face)
     await waitForHeading(page, outcome)
   }
-  assert.match(await page.locator('.card').innerText(), /Peut être armé/)
+  assert.match(await page.locator('.lead').innerText(), /Peut être armé/)
   assert.deepEqual(wrong, [])
   await context.close()
 })

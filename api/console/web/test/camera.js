@@ -4,8 +4,9 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { accessible, fits, shot } from './browser.js'
 import { portraits } from './cluster.js'
+import { expectUncovered, inspect, phone, smallest } from './sizes.js'
 import { openDesk, passports, scan } from './wedge.js'
-import { fr, seated, wantedEntry } from './world.js'
+import { fr, seated, wantedEntry, world } from './world.js'
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
@@ -28,13 +29,19 @@ async function openCamera(file) {
     const pen = canvas.getContext('2d')
     pen.fillStyle = '#8a8f94'
     pen.fillRect(0, 0, 600, 800)
-    setInterval(() => pen.drawImage(globalThis.person, 20, 60, 480, 480), 100)
-    navigator.mediaDevices.getUserMedia = async () => canvas.captureStream(10)
+    setInterval(() => globalThis.isFrozen || pen.drawImage(globalThis.person, 20, 60, 480, 480), 100)
+    navigator.mediaDevices.getUserMedia = async () => (globalThis.isFrozen ? new MediaStream() : canvas.captureStream(10))
   })
   await press(desk.page, fr.open)
   await checkShutter(desk.page)
   return desk
 }
+
+/** Stops the picture. Restarts give none either, until isFrozen is reset. */
+const freezeCamera = (page) => page.locator('video').evaluate((film) => {
+  globalThis.isFrozen = true
+  film.pause()
+})
 
 async function checkShutter(page) {
   const isFree = await page.locator('.shutter:enabled').evaluate((shutter) => {
@@ -81,10 +88,11 @@ test('each scan takes its own traveller’s face, and asks for one after a wait 
   await press(page, 'Voyageur suivant')
   await press(page, 'Continuer quand même')
   await checkShutter(page)
-  await page.locator('video').evaluate((film) => film.pause())
+  await freezeCamera(page)
   await scan(page, passports.other)
   await waitForHeading(page, 'Visage non vérifié')
   assert.deepEqual((await searches()).at(-1).photos, [])
+  await page.evaluate(() => (globalThis.isFrozen = false))
   await press(page, 'Photo impossible')
   await page.getByText('Rien n’a été trouvé').waitFor()
   await press(page, 'Voyageur suivant')
@@ -108,6 +116,63 @@ test('a poor photo gives one instruction, and is retaken', async () => {
   await shot(page, 'face-retake', { fullPage: false })
   await press(page, fr.take)
   await waitForHeading(page, 'Aucune piste')
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the view stays in sight, a frozen camera says so and restarts, and a reload keeps it open', async () => {
+  const { page, context, wrong } = await openCamera(stranger)
+  for (const id of ['#name', '#year', '#number']) await expectUncovered(page, page.locator(id))
+  await inspect(page, 'face-form')
+  await page.locator('#name').fill('Xavier Quintrell')
+  for (const size of [...smallest, phone]) {
+    await page.setViewportSize(size)
+    await page.evaluate(() => scrollTo(0, document.body.scrollHeight))
+    await expectUncovered(page, page.locator('.finder'))
+    await page.locator('#number').focus()
+    await shot(page, `face-scrolled-${size.height}`)
+    await expectUncovered(page, page.locator('#number'))
+  }
+  await freezeCamera(page)
+  await page.getByText('Image figée').waitFor()
+  await shot(page, 'face-frozen')
+  await page.evaluate(() => (globalThis.isFrozen = false))
+  await page.getByText('Image figée').waitFor({ state: 'hidden' })
+  await checkShutter(page)
+  await press(page, 'Effacer')
+  await page.reload()
+  await checkShutter(page)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('eyes that the viewfinder called covered give no plain “no lead”', async () => {
+  const { page, context } = await openCamera(stranger)
+  await page.route('**/v1/faces/quality', (route) =>
+    route.fulfill({ json: { advice: { fr: 'Yeux cachés' }, quality: { flags: ['eyes_covered'] } } }))
+  await page.getByText('Yeux cachés').waitFor()
+  await page.evaluate(() => (globalThis.changes = [{ cues: [] }]))
+  await scan(page, passports.clean)
+  await waitForHeading(page, 'Visage non vérifié')
+  await page.locator('#instruction').getByText('lunettes de soleil').waitFor()
+  await context.close()
+})
+
+test('a frame rules nobody out until the officer has said that it shows the traveller', async () => {
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Moussa CISSE' }], births: [{ date: '1980' }] }, portraits[4])
+  const { page, context, wrong } = await openCamera(portraits[3])
+  for (const [answer, heading, photos] of [['Oui', 'Aucune piste', 1], ['Non', fr.lead, 0]]) {
+    await page.locator('#name').fill('Moussa Cisse')
+    await page.locator('#day').fill('12051980')
+    await press(page, fr.search)
+    await waitForHeading(page, 'Est-ce bien le voyageur')
+    await accessible(page, 'whose face')
+    await shot(page, 'face-whose')
+    await press(page, answer)
+    await waitForHeading(page, heading)
+    assert.equal(await page.locator('.searched img').count(), photos)
+    await press(page, 'Voyageur suivant')
+  }
   assert.deepEqual(wrong, [])
   await context.close()
 })

@@ -12,7 +12,7 @@ import { promisify } from 'node:util'
 const root = resolve(import.meta.dirname, '../../../..')
 export const binary = join(root, 'bin/vigie')
 /** How long anything may take on a machine that has much else to do, in milliseconds. */
-export const patience = 120_000
+export const patience = Number(process.env.VIGIE_PATIENCE_MS ?? 120_000)
 /** With VIGIE_FACES=off, tests that show no photo run with a program that has no face engine. */
 const faces = process.env.VIGIE_FACES ?? 'on'
 const faceSettings = [`faces.engine=${faces}`, `faces.models_dir=${join(root, 'var/models')}`, 'faces.workers=1']

@@ -34,7 +34,7 @@ for (const lang of ['en', 'pt']) {
     await label('person.name').fill(wanted)
     await label('person.name').press('Enter')
     await page.getByRole('heading', { name: words.lead }).waitFor()
-    await press('verdict.pass')
+    await press('lead.send')
     await page.locator('.taken').waitFor()
     await open('nav.second')
     await page.locator('.list a.entry').first().click()

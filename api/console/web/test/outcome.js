@@ -28,7 +28,7 @@ test('a common name asks for more, and parents then tell the namesakes apart', a
   await page.keyboard.press('Enter')
   await page.getByRole('heading', { name: fr.lead }).waitFor()
   await page.getByText('Indices et détails').first().click()
-  assert.match(await page.locator('.card').first().innerText(), /Peut être armé[^]*Brigade de Rosso[^]*Même nom du père[^]*Même lieu de naissance/)
+  assert.match(await page.locator('.lead').innerText(), /Peut être armé[^]*Brigade de Rosso[^]*Même nom du père[^]*Même lieu de naissance/)
   await page.getByText('Orientez le voyageur vers la deuxième ligne.').waitFor()
   await shot(page, 'refer')
   assert.deepEqual(wrong, [])

@@ -335,7 +335,9 @@ test('what Mali finds out about an entry of Senegal comes to its owner, who ackn
       if (await there.page.locator('.card').count()) return true
       await there.page.getByRole('button', { name: 'Corriger' }).click()
     }, 'the entry has not come to Mali')
-    await there.page.locator('.bar').getByText(/^Sénégal/).waitFor() // how old each country's list is
+    await there.page.getByRole('button', { name: 'Menu' }).click()
+    await there.page.locator('.bar').getByText(/Sénégal/).waitFor() // how old each country's list is
+    await there.page.getByRole('button', { name: 'Menu' }).click()
     await there.page.getByRole('button', { name: 'Même personne' }).tap()
     await there.page.getByLabel('Entretien').check()
     await there.page.getByRole('button', { name: 'Enregistrer le verdict' }).tap()

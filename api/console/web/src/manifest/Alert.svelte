@@ -70,7 +70,7 @@
       {/each}
     </ol>
     {#if traveller.truncated}<p>{t('lead.more')}</p>{/if}
-    <p>{t('lead.notice')} {t('lead.polite')}</p>
+    <p>{t('lead.notice')}</p>
   {/if}
   <div class="go" bind:offsetHeight={barHeight}>
     <div class="row steps-on">

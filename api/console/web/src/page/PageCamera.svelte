@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { watchFrames } from '../frames'
   import { t } from './words'
 
   // Shows the rear camera at a resolution that is enough for the document's lines.
@@ -10,18 +10,34 @@
   } = $props()
   let video: HTMLVideoElement
   let ready = $state(false)
+  let isFrozen = $state(false)
+  let restarts = $state(0)
 
-  onMount(() => {
+  function noteFrozen(is: boolean) {
+    isFrozen = is
+    if (is) restarts++
+  }
+
+  $effect(() => {
+    void restarts
+    let unwatch = () => {}
     let closed = false
     const opening = navigator.mediaDevices.getUserMedia({
       video: { facingMode: { ideal: 'environment' }, width: { ideal: 1920 }, height: { ideal: 1440 } },
     })
     opening.then(
-      (stream) => closed || (video.srcObject = stream),
+      (stream) => {
+        if (closed) return
+        video.srcObject = stream
+        video.play().catch(() => {})
+        video.scrollIntoView({ block: 'center' })
+        unwatch = watchFrames(video, noteFrozen)
+      },
       (e: unknown) => closed || onfail(e instanceof DOMException && e.name === 'NotAllowedError' ? 'denied' : 'absent'),
     )
     return () => {
       closed = true
+      unwatch()
       opening.then((stream) => stream.getTracks().forEach((track) => track.stop()), () => {})
     }
   })
@@ -29,10 +45,10 @@
 
 <div class="finder">
   <video bind:this={video} autoplay playsinline muted onloadeddata={() => (ready = true)}></video>
-  <p>{t('page.guide')}</p>
+  <p role="status">{t(isFrozen ? 'photo.frozen' : 'page.guide')}</p>
 </div>
 <div class="row shoot">
   <button type="button" class="quiet" onclick={onclose}>{t('photo.close')}</button>
-  <button type="button" class="shutter" disabled={!ready} aria-label={t('page.take')} onclick={() => ontake(video)}></button>
+  <button type="button" class="shutter" disabled={!ready || isFrozen} aria-label={t('page.take')} onclick={() => ontake(video)}></button>
   <span></span>
 </div>

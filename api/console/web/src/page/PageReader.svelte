@@ -66,11 +66,10 @@
   {#if filming}
     <PageCamera ontake={(video) => busy || read(readPicture(video))} onclose={() => (filming = false)} onfail={reportCamera} />
   {:else}
-    <div class="row">
+    <div class="start">
       <button type="button" disabled={busy} onclick={() => (filming = true)}>{t('page.camera')}</button>
       <label class="button"><input type="file" class="unseen" multiple disabled={busy} onchange={pickFiles} />{t('page.file')}</label>
     </div>
-    {#if !reading}<p class="hint">{t('page.hint')}</p>{/if}
   {/if}
   {#if traveller.readingComing}<p role="status">{t('page.reading')}</p>{/if}
   {#if trouble}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(trouble)}</p>{/if}

@@ -12,8 +12,11 @@
   // probe: the photo of whoever was searched, to compare with.
   // folded: the evidence and the entry's further details open at a touch.
   // receipt: that of the candidate's lead, when it is not the lead at the desk.
-  type Props = { candidate: Schemas['Candidate']; verdict?: VerdictForm; probe?: string | undefined; folded?: boolean; receipt?: string }
-  let { candidate: c, verdict, probe, folded = false, receipt }: Props = $props()
+  // omitsDangers: they stand above the card already.
+  type Props = {
+    candidate: Schemas['Candidate']; verdict?: VerdictForm; probe?: string; folded?: boolean; receipt?: string; omitsDangers?: boolean
+  }
+  let { candidate: c, verdict, probe, folded = false, receipt, omitsDangers = false }: Props = $props()
   const dots = { strong: '●●●', possible: '●●○', weak: '●○○' }
   const rtl = { Arab: 'ar', Nkoo: 'nqo', Latn: undefined }
 
@@ -49,7 +52,7 @@
     {#if c.provisional}<p class="mark">{t('card.provisional')}</p>{/if}
     <h2 id="c{c.rank}"><bdi lang={rtl[first?.script ?? 'Latn']}>{first?.full ?? word('category', c.category)}</bdi></h2>
     {#if births.length}<p>{t('card.born', { dates: births.join(' ; ') })}</p>{/if}
-    <Warnings candidate={c} record={verdict?.record} />
+    <Warnings candidate={c} record={verdict?.record} part={omitsDangers ? 'rest' : undefined} />
   </header>
   {#if c.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.limited.notice)}</p>{/if}
   {#if c.cleared}<p class="caveats"><span aria-hidden="true">▲</span> {advice(c.cleared.advice)}</p>{/if}

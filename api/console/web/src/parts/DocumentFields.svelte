@@ -5,8 +5,8 @@
   let { filming = $bindable(false) }: { filming?: boolean } = $props()
 </script>
 
-<Zone />
 <!-- The form works without this part, so it is fetched after the form is shown. -->
 {#await import('../page/PageReader.svelte').catch(() => null) then part}
   {#if part}<part.default bind:filming />{/if}
 {/await}
+<Zone />

@@ -30,6 +30,7 @@
   const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
   const visible = $derived(lead.candidates.filter((c) => !isConcealed(c)))
   const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
+  const passing = $derived(visible.filter((c) => c.threshold !== 'below'))
   let barHeight = $state(0)
 
   function wordCue({ code, reason, document_only }: Schemas['Cue']): string[] {
@@ -49,17 +50,19 @@
 
 <section class="lead" aria-labelledby="lead-title" style:--bar-height="{barHeight}px">
   <Searched {lead} />
-  {#if answer}<Decision {answer} {lead} />
-  {:else}
-    <Outcome {lead} failedPhotos={traveller.failedPhotos} isFaceUnchecked={traveller.isFaceUnchecked} needsRetake={traveller.needsRetake} />
+  {#if !answer}
+    <Outcome {lead} failedPhotos={traveller.failedPhotos} isFaceUnchecked={traveller.isFaceUnchecked} needsRetake={traveller.needsRetake}
+      ticket={traveller.ticket} />
   {/if}
+  <!-- A card may begin below the first screen, and its dangers must not. -->
+  {#each passing as candidate (candidate.entry_id)}
+    {@const form = traveller.verdicts[candidate.entry_id]}
+    {@const label = visible.length > 1 ? t('card.rank', { n: candidate.rank }) + colon() : ''}
+    {#if form?.status !== 'not_same_person'}<Warnings {candidate} record={form?.record} {label} part="dangers" />{/if}
+  {/each}
+  {#if answer}<Decision {answer} {lead} />{/if}
   {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
   {#if traveller.needsRetake}<CannotAnswer {lead} question="photo" />{/if}
-  <!-- The cards of further candidates begin below the first screen, and their warnings must not. -->
-  {#each visible.slice(1) as candidate (candidate.entry_id)}
-    {@const record = traveller.verdicts[candidate.entry_id]?.record}
-    {#if candidate.threshold !== 'below'}<Warnings {candidate} {record} label={t('card.rank', { n: candidate.rank }) + colon()} />{/if}
-  {/each}
 
   {#each lead.documents ?? [] as found, i (i)}
     {@const isFirst = lead.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}
@@ -84,11 +87,11 @@
     <ol class="cards">
       {#each visible as candidate (candidate.entry_id)}
         {@const verdict = session.may('verdicts.give') ? traveller.verdicts[candidate.entry_id] : undefined}
-        <li><Candidate {candidate} {verdict} probe={traveller.photo?.url} folded /></li>
+        <li><Candidate {candidate} {verdict} probe={traveller.photo?.url} omitsDangers={candidate === passing[0]} folded /></li>
       {/each}
     </ol>
     {#if lead.truncated}<p>{t('lead.more')}</p>{/if}
-    <p>{t('lead.notice')} {t('lead.polite')}</p>
+    <p>{t('lead.notice')}</p>
   {/if}
   <Namesakes forms={namesakes} />
   {#if lead.outcome !== 'need_more'}

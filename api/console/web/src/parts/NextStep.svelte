@@ -7,6 +7,7 @@
   import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
+  import { guardUnread } from '../unread.svelte'
   import { moment, t } from '../words.svelte'
   import HeldScan from './HeldScan.svelte'
 
@@ -22,19 +23,20 @@
   // While the second line waits for this officer's confirmation, going on is not the thing to do.
   const awaited = $derived(Object.values(traveller.verdicts).some((form) => form.answer?.awaits))
   const done = $derived(!desk.unfinished && !asksMore && !sending && !awaited)
-  /** The waiting referrals that may be this traveller's, and the times of their searches. */
+  /** The waiting referrals that may be this traveller's, and one of them for each stop. */
   const earlier = $derived(lead.open_referrals?.filter((r) => traveller.undecided.some((f) => f.subject?.entry_id === r.entry_id)) ?? [])
-  const times = $derived(desk.unfinished === 'verdict' ? [] : [...new Set(earlier.map((r) => r.searched_at))])
+  const nameStop = (referral: Schemas['OpenReferral']) => referral.ticket ?? referral.searched_at
+  const stops = $derived(earlier.filter((r, i) => earlier.findIndex((other) => nameStop(other) === nameStop(r)) === i))
+  const unread = guardUnread(() => [lead, done])
 
-  /** Follows the records of an earlier search of this traveller. */
-  async function joinSearch(time: string) {
-    for (const referral of earlier.filter((r) => r.searched_at === time)) {
-      traveller.verdicts[referral.entry_id]!.joined = referral
+  /** Follows the records of this traveller's earlier stop, and sends it the leads that it lacks. */
+  async function joinStop(stop: string) {
+    for (const referral of earlier.filter((r) => nameStop(r) === stop)) {
+      traveller.verdicts[referral.entry_id]!.join(referral)
       referrals.adoptRecord(referral.id)
     }
     referrals.start()
-    await tick()
-    showAnswer()
+    await refer()
   }
 
   /** Passes every candidate and reported document that has no verdict to the second line, and shows what the node says. */
@@ -55,31 +57,38 @@
 
   function showAnswer() {
     const answer = document.querySelector<HTMLElement>('.verdict .problem') ?? document.querySelector<HTMLElement>('.verdict .taken')
-    answer?.scrollIntoView({ block: 'nearest' })
+    // The ticket heads the screen, beside the warnings.
+    if (answer?.matches('.taken') && traveller.ticket) scrollTo({ top: 0 })
+    else answer?.scrollIntoView({ block: 'nearest' })
     answer?.focus({ preventScroll: true })
   }
 </script>
 
-<div class="go" bind:offsetHeight={height}>
+<div class="go" bind:offsetHeight={height} onclickcapture={unread.stopTap}>
   <HeldScan />
-  {#if times.length}
+  {#if stops.length}
     <fieldset class="same-traveller">
       <legend>{t('again.question')}</legend>
       <div class="row">
-        {#each times as time (time)}
-          <button type="button" onclick={() => joinSearch(time)}>{t('again.same', { time: moment(time).slice(-5) })}</button>
+        {#each stops as stop (stop.id)}
+          <button type="button" aria-disabled={unread.isActive} onclick={() => joinStop(nameStop(stop))}>
+            {t('again.same', { time: moment(stop.searched_at).slice(-5) })}{#if stop.ticket}<strong>№ {stop.ticket}</strong>{/if}
+          </button>
         {/each}
       </div>
     </fieldset>
   {/if}
   <div class="row steps-on">
-    <button type="button" class:main={done} class:quiet={asksMore} onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
-    {#if sending || desk.unfinished === 'lead' || desk.unfinished === 'document'}
-      <button type="button" class="main" aria-disabled={sending} onclick={refer}>
-        {t(sending ? 'verdict.sending' : times.length ? 'again.other' : referLabel)}
+    <button type="button" class:main={done} class:quiet={asksMore} aria-disabled={unread.isActive}
+      onclick={() => desk.requestStep('next')}>{t('lead.next')}</button>
+    {#if sending || traveller.undecided.length}
+      <button type="button" class:main={desk.unfinished !== 'verdict'} aria-disabled={sending || unread.isActive} onclick={refer}>
+        {t(sending ? 'verdict.sending' : stops.length ? 'again.other' : referLabel)}
       </button>
     {:else if asksMore && question && !photoFailed}
-      <button type="button" class="main" onclick={() => desk.answer(question)}>{t(`ask.${question}.go`)}</button>
+      <button type="button" class="main" aria-disabled={unread.isActive} onclick={() => desk.answer(question)}>
+        {t(`ask.${question}.go`)}
+      </button>
     {/if}
   </div>
 </div>

@@ -7,8 +7,8 @@
   import { advice, t, word } from '../words.svelte'
 
   // The outcome and what to do about it. Each has its own words, icon and colour.
-  type Props = { lead: Schemas['Lead']; failedPhotos?: number; isFaceUnchecked?: boolean; needsRetake?: boolean }
-  let { lead, failedPhotos = 0, isFaceUnchecked = false, needsRetake = false }: Props = $props()
+  type Props = { lead: Schemas['Lead']; failedPhotos?: number; isFaceUnchecked?: boolean; needsRetake?: boolean; ticket?: string }
+  let { lead, failedPhotos = 0, isFaceUnchecked = false, needsRetake = false, ticket }: Props = $props()
   const outcome = $derived(readOutcome(lead, isFaceUnchecked))
   const icons = {
     none: 'M3 12h18M14 5l7 7-7 7',
@@ -45,6 +45,7 @@
   <svg viewBox="0 0 24 24" aria-hidden="true"><path d={icons[outcome]} /></svg>
   <div>
     <h1 id="lead-title" tabindex="-1" aria-describedby="searched instruction" bind:this={title}>{heading}</h1>
+    {#if ticket}<p class="sent" role="status"><span aria-hidden="true">✓</span> {t('lead.sent')} <b>№ {ticket}</b></p>{/if}
     <p id="instruction">{instruction}</p>
     {#if outcome === 'need_more'}<p class="aside">{t('ask.routine')}</p>{/if}
     {#if outcome === 'unsettled' || outcome === 'not_checked'}<p class="aside">{t(`lead.why.${outcome}`)}</p>{/if}

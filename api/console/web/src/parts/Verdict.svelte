@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import { wordInstruction, wordOutlook } from '../instruction'
+  import { isDue } from '../referral'
   import { toComparison } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findOverride } from '../standing'
@@ -103,10 +104,15 @@
       <p class="fine"><span aria-hidden="true">✓</span> {t('again.joined')}</p>
       <p class="hint">{wordOutlook()}</p>
     </div>
-    <button type="button" class="quiet" onclick={() => (form.joined = null)}>{t('again.undo')}</button>
+    <!-- Once a lead has gone to that stop, only the second line can part the two travellers. -->
+    {#if !form.siblings.some((other) => other.said === 'possible')}
+      <button type="button" class="quiet" onclick={() => form.siblings.forEach((one) => one.joined && one.join(null))}>
+        {t('again.undo')}
+      </button>
+    {/if}
   {:else}
     <div class="offer">
-      {#each concealed ? [] : offered as v (v)}
+      {#each concealed ? [] : offered.filter((v) => v !== 'possible' || !isDue(form)) as v (v)}
         <button type="button" aria-pressed={form.verdict === v} aria-disabled={form.sending} aria-keyshortcuts="Alt+{verdicts.indexOf(v) + 1}" onclick={() => choose(v)}>
           <span class="sign {v}" aria-hidden="true">{signs[v]}</span>
           <span>

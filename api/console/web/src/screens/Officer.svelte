@@ -2,20 +2,23 @@
   import { onMount } from 'svelte'
   import { desk, usualReason } from '../desk.svelte'
   import Answer from '../parts/Answer.svelte'
+  import BirthFields from '../parts/BirthFields.svelte'
   import Camera from '../parts/Camera.svelte'
   import CannotAnswer from '../parts/CannotAnswer.svelte'
   import DocumentFields from '../parts/DocumentFields.svelte'
   import Example from '../parts/Example.svelte'
+  import Family from '../parts/Family.svelte'
+  import FrameQuestion from '../parts/FrameQuestion.svelte'
   import HeldScan from '../parts/HeldScan.svelte'
   import Lead from '../parts/Lead.svelte'
   import LossQuestion from '../parts/LossQuestion.svelte'
   import OtherNodes from '../parts/OtherNodes.svelte'
   import Papers from '../parts/Papers.svelte'
-  import Person from '../parts/Person.svelte'
   import Picture from '../parts/Picture.svelte'
   import Problem from '../parts/Problem.svelte'
   import Searched from '../parts/Searched.svelte'
   import Shutter from '../parts/Shutter.svelte'
+  import TextField from '../parts/TextField.svelte'
   import Why from '../parts/Why.svelte'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
@@ -67,19 +70,17 @@
       <Answer question={traveller.answering} />
     {:else}
       <h1 id="form-title" tabindex="-1">{t('form.title')}</h1>
+      {#if traveller.photo}
+        <section class:thumbnail={!traveller.boxes.length} aria-label={t('photo.title')}><Picture onface={() => search()} /></section>
+      {:else if !filming}
+        <Camera bind:this={desk.camera} hasShutter={false} isDocked taken={(photo) => traveller.take(photo)} />
+      {/if}
+      <TextField field="name" />
+      <BirthFields hint={t('person.birth.hint')} next="number" />
+      <TextField field="number" />
       {#if session.me?.country === 'UTO' && traveller.empty}<Example {search} />{/if}
-      <section aria-label={t('photo.title')}>
-        {#if traveller.photo}
-          <Picture onface={() => search()} />
-        {:else if !filming}
-          <Camera bind:this={desk.camera} hasShutter={false} taken={(photo) => traveller.take(photo)} />
-        {/if}
-      </section>
       <DocumentFields bind:filming />
-      <section aria-labelledby="person-title">
-        <h2 id="person-title">{t('person.title')}</h2>
-        <Person />
-      </section>
+      <Family />
       <Papers />
       <Why usual={usualReason()} />
     {/if}
@@ -118,6 +119,7 @@
   {#if traveller.state === 'answered' && traveller.lead}
     <Lead lead={traveller.lead} />
   {/if}
+  {#if traveller.answerFrame}<FrameQuestion answer={traveller.answerFrame} />{/if}
   <!-- A search that waited for the link may bring a lead while the question is open. -->
   {#if desk.question}<LossQuestion step={desk.question.step} loss={desk.unfinished ?? desk.question.loss} />{/if}
 </main>

@@ -1,7 +1,6 @@
 export default {
   'page.camera': 'Scan the page',
   'page.file': 'Open a file',
-  'page.hint': 'A picture of the data page, or the chip’s files DG1 and DG2.',
   'page.guide': 'The whole page, without glare',
   'page.take': 'Read the page',
   'page.reading': 'Reading…',

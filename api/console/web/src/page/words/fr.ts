@@ -1,7 +1,6 @@
 export default {
   'page.camera': 'Scanner la page',
   'page.file': 'Ouvrir un fichier',
-  'page.hint': 'Une image de la page d’identité, ou les fichiers DG1 et DG2 de la puce.',
   'page.guide': 'Toute la page, sans reflet',
   'page.take': 'Lire la page',
   'page.reading': 'Lecture en cours…',

@@ -1,7 +1,6 @@
 export default {
   'page.camera': 'Digitalizar a página',
   'page.file': 'Abrir um ficheiro',
-  'page.hint': 'Uma imagem da página de dados, ou os ficheiros DG1 e DG2 do chip.',
   'page.guide': 'A página inteira, sem reflexos',
   'page.take': 'Ler a página',
   'page.reading': 'A ler…',

@@ -1,16 +1,12 @@
 <script lang="ts">
   import { traveller } from '../traveller.svelte'
   import { t } from '../words.svelte'
-  import BirthFields from './BirthFields.svelte'
   import FromDocument from './FromDocument.svelte'
   import TextField from './TextField.svelte'
 
   let open = $state(Boolean(traveller.father || traveller.mother || traveller.place))
 </script>
 
-<TextField field="name" />
-<BirthFields hint={t('person.birth.hint')} />
-<TextField field="number" />
 <details bind:open>
   <summary>{t('person.more')}</summary>
   <TextField field="father" />

@@ -1,0 +1,4 @@
+// The desk on a small phone: typing, second taps, warnings and killed tabs.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./counter.js')
