@@ -149,7 +149,7 @@ test-console: build models demo-faces ## the console in Chromium against real no
 
 # Makes the pictures under docs/ again. All screenshots stay in var/console, with faces blurred.
 screenshots: build models demo-faces
-	VIGIE_SHOTS=$(CURDIR)/var/console $(BROWSER_TEST) $(call console-files,admin desk line)
+	VIGIE_SHOTS=$(CURDIR)/var/console $(BROWSER_TEST) $(call console-files,admin desk stops)
 	for name in accuracy console second-line; do cp var/console/docs-$$name.jpg docs/$$name.jpg || exit 1; done
 
 # Each package's tests without cgo and the face engine.

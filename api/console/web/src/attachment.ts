@@ -1,6 +1,7 @@
 import { answer, api, Refused, type Schemas } from './api'
 import { base64, jpeg, type Photo } from './photo'
 import type { Searched } from './referral'
+import { findPresented } from './second/presented.svelte'
 import { session } from './session.svelte'
 
 /** An attached photo is for a person's eye, and may have to cross a satellite link. */
@@ -50,13 +51,14 @@ const mayPass = (e: unknown) =>
   !(e instanceof Refused) || ['unauthenticated', 'overloaded', 'timeout', 'index_not_reached', 'request_timeout'].includes(e.problem.code)
 
 /** Sends the traveller of a referral, and tells whether the node took it. Gives up when somebody else signs in. */
-export async function sendAttachment(record: string, token: string, lead: Schemas['Lead'], searched: Searched): Promise<boolean> {
+export async function sendAttachment(record: string, token: string, lead: Schemas['Lead'], searched: Searched, stop = record) {
   const sender = session.me?.id
   for (const pause of [0, ...pauses]) {
     if (pause) await new Promise((ok) => setTimeout(ok, pause))
     if (session.me?.id !== sender) break
     try {
       const body = { token, traveller: await describeTraveller(lead, searched) }
+      if (session.me?.id === sender) findPresented(stop).remember(body.traveller)
       const params = { path: { adjudication: record } }
       await answer(api.PUT('/v1/adjudications/{adjudication}/attachment', { params, body, signal: AbortSignal.timeout(patience) }))
       return true

@@ -6,13 +6,13 @@ import { advice, t } from './words.svelte'
 
 /** Words how a record stands and what the node orders. */
 export function wordInstruction(record: Standing, stage = readStage(record)): { heading: string; text: string } {
-  const { instruction, status, measure } = record
+  const { instruction, status, measure = record.stop?.measure } = record
   const text = instruction ? advice(instruction.advice) : ''
   const caution = record.stop?.at_post ? t('decision.sibling') : ''
   if (instruction && findOverride(record)) {
     return { heading: advice(instruction.title), text }
   }
-  if (stage === 'awaits') return { heading: t('decision.awaits'), text: t('decision.do.awaits') }
+  if (stage === 'awaits') return { heading: t('decision.awaits'), text: '' }
   if (stage === 'closed' && measure) return { heading: t(`measure.${measure}`), text }
   const heading = nameVerdict(status, !!record.document)
   if (status === 'possible') return { heading, text: record.awaits ? text : '' }
@@ -27,6 +27,8 @@ export function wordOutlook() {
   return t(referrals.current ? 'decision.coming' : 'decision.local')
 }
 
-/** Names the entry or the reported document of a record. */
-export const nameSubject = ({ document, entry_name: name, unsettled }: Standing) =>
-  document ? `${t('finding.title')} ${document.number ?? ''}` : (name ?? t(unsettled ? 'lead.title.unsettled' : 'notice.unnamed'))
+/** Names the listed person or the reported document of a record, and says which it is. */
+export function nameSubject({ document, entry_name: name, unsettled }: Partial<Standing>) {
+  if (document) return `${t(`referred.${document.status ?? 'unknown'}`)} ${document.number ?? ''}`
+  return name ? t('stop.listed', { name }) : t(unsettled ? 'lead.title.unsettled' : 'notice.unnamed')
+}

@@ -1,9 +1,10 @@
 import { api, come, type Schemas } from './api'
 import { isConcealed, listPassing, listReports, listUnsettled } from './outcome'
 import type { Photo } from './photo'
+import { referrals } from './referrals.svelte'
 import { session } from './session.svelte'
 import { holdLead } from './skipped'
-import { isDismissal, readStage, stages, type Standing } from './standing'
+import { isDismissal, readStage, type Standing } from './standing'
 import { dropUnsent, keepUnsent } from './unsent'
 import { VerdictForm } from './verdict.svelte'
 
@@ -51,12 +52,18 @@ addEventListener('pagehide', () => due.forEach((_, form) => closeForm(form)))
 /** Gives the answer that says what to do with a traveller. Nobody is told to go on while anything about the traveller is open. */
 export function chooseAnswer(lead: Schemas['Lead'], verdicts: Record<string, VerdictForm>): Standing | undefined {
   const forms = Object.values(verdicts)
-  const answers = forms.flatMap((form) => form.answer ?? []).sort((a, b) => stages.indexOf(readStage(a)) - stages.indexOf(readStage(b)))
-  const urgent = answers.find((a) => a.status === 'confirmed' || a.status === 'possible') ??
-    answers.find((a) => readStage(a) === 'other_lead')
-  const isOpen = forms.some((form) => form.status === 'possible' || form.status === 'confirmed')
-  if (urgent || isOpen || listReferable(lead).some((id) => !verdicts[id]?.status)) return urgent
-  return answers.find((a) => readStage(a) === 'release') ?? answers.find((a) => a.status === 'inconclusive') ?? answers[0]
+  const answers = forms.flatMap((form) => form.answer ?? [])
+  const stops = forms.flatMap((form) => form.record?.stop ?? [])
+  const stop = stops.find((one) => one.at_post) ?? stops[0]
+  const leadingForm = stop && forms.find((form) => form.record?.id === stop.record_id)
+  const elsewhere = referrals.items?.find((r) => r.id === stop?.record_id && readStage(r) !== 'possible')
+  const keeping = answers.find((a) => a.status === 'confirmed' || a.status === 'possible')
+  // A home of an older release knows no stops.
+  const chosen = stop ? (leadingForm ? leadingForm.answer : elsewhere) : (keeping ?? answers[0])
+  if (!chosen) return answers.find((a) => a.receipt)
+  const isOpen = (id: string) => (verdicts[id]?.status ?? 'possible') === 'possible' && !stop?.leads.some((one) => one.entry_id === id)
+  const treated = Object.keys(verdicts).filter((id) => verdicts[id]?.treated)
+  return isDismissal(chosen.status) && [...listReferable(lead), ...treated].some(isOpen) ? undefined : chosen
 }
 
 /** Makes the form for an entry or a report. One that has joined an earlier record gives its verdict with that record's receipt. */
@@ -94,18 +101,19 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
       if (!form.treated && !isDismissal(verdict) && !isDiscreet) keepUnsent(referral)
     }
     form.revision = candidate?.revision
+    form.hasPhoto = Boolean(candidate?.faces.length)
     if (referable.includes(id)) hold()
     form.onjoin = () => (form.joined ? closeForm(form) : due.has(form) && hold())
     return [id, form] as const
   }
   /** Sends the traveller after a referral. Nothing here can fail the verdict. */
-  async function refer(form: VerdictForm, { id, attach_token: token }: Schemas['VerdictTaken']) {
+  async function refer(form: VerdictForm, { id, attach_token: token, stop }: Schemas['VerdictTaken']) {
     if (!token || form.joined) return
     if (form.attachment && form.attachment !== 'failed') return
     form.attachment = 'sending'
     session.attaching++
     const { sendAttachment } = await come(() => import('./attachment'))
-    form.attachment = (await sendAttachment(id, token, lead, searched)) ? 'sent' : 'failed'
+    form.attachment = (await sendAttachment(id, token, lead, searched, stop?.id)) ? 'sent' : 'failed'
     session.attaching--
   }
   const people = lead.candidates.map((c) => create(c.entry_id))

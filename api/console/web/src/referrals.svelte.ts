@@ -2,7 +2,7 @@ import { acknowledge, isUnacknowledged } from './acknowledged.svelte'
 import { answer, api, Refused, type Schemas, withTimeout } from './api'
 import { readFacts } from './facts'
 import { session } from './session.svelte'
-import { readStage, stages } from './standing'
+import { listLeading, listSameStop, readStage, stages, type Standing } from './standing'
 
 /** How long the node holds an answer back, in seconds, and how long the console waits for it, in milliseconds. */
 const wait = 25
@@ -22,18 +22,28 @@ class Referrals {
   current = $state(true)
   /** When the items came, in Unix milliseconds. */
   heard = $state(0)
-  /** The id of the record whose decision heads the screen, and so needs no notice above it. */
+  /** The id of the record whose order heads the screen, and so needs no notice above it. */
   displayed = $state('')
-  /** The records that the officer has yet to acknowledge, the most urgent first. */
-  readonly unseen = $derived(
-    (this.items ?? []).filter(isUnacknowledged).sort((a, b) => stages.indexOf(readStage(a)) - stages.indexOf(readStage(b))),
-  )
+  /** One record for each traveller, the most urgent first. */
+  readonly stops = $derived(listLeading(this.items).sort((a, b) => stages.indexOf(readStage(a)) - stages.indexOf(readStage(b))))
+  /** The travellers of whom the officer has news to read, or a request to answer. */
+  readonly unseen = $derived(this.stops.filter((r) => listSameStop(r, this.items).some(isUnacknowledged)))
   private call: AbortController | null = null
 
   /** Reads the list afresh, and follows it from then on. */
   start() {
     this.stop()
     void this.follow()
+  }
+
+  /** Reads the list once, for a caller that must wait until it shows a change of its own. */
+  async read() {
+    if (this.call) await this.ask('', this.call.signal)
+  }
+
+  /** Returns the record of a traveller on which this officer is asked to confirm, if there is one. */
+  findRequest(record: Standing) {
+    return [record, ...listSameStop(record, this.items)].find((r) => r.receipt)
   }
 
   /** Goes on after the link is back. A request from before may never be answered. */
@@ -90,11 +100,11 @@ class Referrals {
     this.items = items
     this.heard = Date.now()
     if (isNewShift) for (const r of items) this.adoptRecord(r.id)
-    this.unseen.filter(isOnlyWaiting).forEach(acknowledge)
+    items.filter(isUnacknowledged).filter(isOnlyWaiting).forEach(acknowledge)
   }
 }
 
 export const referrals = new Referrals()
-session.countOpenReferrals = () => referrals.items?.filter((r) => r.status === 'possible' && !r.colleague).length ?? 0
+session.countOpenReferrals = () => referrals.stops.filter((r) => r.status === 'possible' && !r.colleague).length
 session.onwipe.add(() => referrals.wipe())
 session.onback.add(() => referrals.resume())

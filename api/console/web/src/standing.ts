@@ -24,3 +24,20 @@ export function readStage(record: Standing): Stage {
 
 /** Reports whether a verdict lets the traveller go on. */
 export const isDismissal = (stage: string) => stage === 'not_same_person' || stage === 'inconclusive'
+
+/** Returns what the records of one traveller have in common. A record without a stop stands alone. */
+export const findStopId = (record: Standing) => record.stop?.id ?? record.id
+
+/** Lists those of some records that are about the same traveller as the given one. */
+export const listSameStop = <T extends Standing>(record: Standing, records: T[] = []) =>
+  records.filter((other) => findStopId(other) === findStopId(record))
+
+/** Returns the record from which the node takes the traveller's order, or the given one if that is not among the records. */
+export function findLeading<T extends Standing>(record: T, records: T[] = []): T {
+  const id = record.stop?.record_id
+  return (id !== record.id && records.find((other) => other.id === id)) || record
+}
+
+/** Keeps one record for each traveller, the one that gives his order. */
+export const listLeading = <T extends Standing>(records: T[] = []) =>
+  [...new Map(records.map((record) => [findStopId(record), findLeading(record, records)])).values()]

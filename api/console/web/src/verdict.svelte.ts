@@ -10,7 +10,7 @@ type Verdict = Schemas['Verdict']
 
 /** In the order of their keys, Alt+1 to Alt+4. */
 export const verdicts = ['possible', 'confirmed', 'not_same_person', 'inconclusive'] as const
-export const grounds = ['face_compared', 'document_examined', 'interview', 'fingerprints', 'owner_consulted'] as const
+const grounds = ['face_compared', 'document_examined', 'interview', 'fingerprints', 'owner_consulted'] as const
 
 /** Words a verdict on a person, or on a reported document. */
 export const nameVerdict = (verdict: Verdict, onDocument = false) =>
@@ -23,6 +23,8 @@ export class VerdictForm {
   verdict = $state<Verdict | ''>('')
   grounds = $state<Schemas['Ground'][]>([])
   note = $state('')
+  /** Whether the entry has a photo. Without one, no face can have been compared. */
+  hasPhoto = $state(false)
   /** No ground was given where one is needed. */
   lacking = $state(false)
   sending = $state(false)
@@ -55,6 +57,10 @@ export class VerdictForm {
   private outdated = $state.raw<Schemas['Referral'][]>()
 
   constructor(private readonly send: Send, readonly ontaken?: (taken: Schemas['VerdictTaken']) => void) {}
+
+  get offeredGrounds() {
+    return grounds.filter((ground) => this.hasPhoto || ground !== 'face_compared')
+  }
 
   /** The latest that the node has said of the form's record and its entry. */
   get record(): Standing | undefined {

@@ -53,7 +53,7 @@ async function inspect(page, name, options) {
 
 async function giveVerdict(page, name) {
   await page.getByRole('button', { name }).click()
-  await page.getByLabel('Visage comparé').check()
+  await page.getByLabel('Entretien').check()
   await press(page, 'Enregistrer le verdict')
 }
 
@@ -106,7 +106,7 @@ async function finishCaseAlone({ at, name, desk, office }, person) {
   await enter(desk, `${name}.soir`, fr, 'officer', at)
   await office.getByRole('link', { name: person.name }).click()
   await office.getByText('décidez ici').waitFor()
-  await office.locator('.record', { hasText: /téléphone ou par radio[^]*sa liste date de[^]*Pas encore transmis/ }).waitFor()
+  await office.locator('.record', { hasText: /téléphone ou par radio[^]*Pas encore transmis/ }).waitFor()
   await waitForPhotos(office, 2)
   await giveVerdict(office, 'Même personne')
 
@@ -114,10 +114,9 @@ async function finishCaseAlone({ at, name, desk, office }, person) {
   await request.waitFor()
   await shot(desk, `cutoff-${name}-4-request`)
   await request.getByRole('link', { name: 'Comparer' }).click()
-  await waitForPhotos(desk, 1)
+  await waitForPhotos(desk, 2)
   await giveVerdict(desk, 'Même personne')
-  await desk.locator('.decision', { hasText: /Interpeller[^]*téléphone ou par radio[^]*La liste date de/ }).waitFor()
-  await desk.waitForFunction(() => document.activeElement.matches('.taken'))
+  await desk.locator('.decision', { hasText: /Interpeller[^]*téléphone ou par radio/ }).waitFor()
   assert.equal(await desk.evaluate(() => scrollY), 0, 'the order and its notice are in view')
   await inspect(desk, `${name}-5-hit`)
 
@@ -128,8 +127,8 @@ async function finishCaseAlone({ at, name, desk, office }, person) {
   await office.evaluate(() => {
     window.print = () => (globalThis.hasPrinted = true)
   })
-  await office.getByLabel('Autorité qui la reçoit').fill('Parquet de Tambacounda')
-  await press(office, 'Imprimer')
+  await office.getByLabel('Autorité destinataire').fill('Parquet de Tambacounda')
+  await press(office, 'Imprimer la remise')
   await office.waitForFunction(() => globalThis.hasPrinted)
   const printed = await office.locator('#printed main').textContent()
   for (const part of [person.name, `${name}.matin`, `${name}.soir`, `${name}.chef`, 'radio']) assert.ok(printed.includes(part), part)
@@ -203,6 +202,7 @@ test('a decision that met a changed alert reaches the queue, Today and the offic
   const desk = await openSeat('kidira.nuit', { at: post, ...phone })
   await openScreen(desk, 'shift')
   await desk.locator('main li', { hasText: disputed.name }).waitFor()
+  await openScreen(desk, 'search')
   const office = await openSeat('kidira.chef', { at: post, role: 'supervisor', ...desktop })
   await openScreen(office, 'second')
   await findRow(office, disputed).click()
@@ -289,10 +289,10 @@ test('the queue shows one post in all its spellings, remembers it, and says what
   const choice = office.getByLabel('Poste', { exact: true })
   await choice.selectOption(await choice.getByText(/saint.louis/i).textContent())
   await office.getByText('Autres postes masqués').waitFor()
-  assert.deepEqual(await office.locator('a.entry .subject').allInnerTexts(), people.map((person) => person.name))
+  assert.deepEqual(await office.locator('a.entry .subject').allInnerTexts(), people.map(({ name }) => `Personne fichée\u202f: ${name}`))
   await choice.selectOption('Rosso')
   await office.reload()
-  await office.getByText(/Autres postes masqués\s: 3 pistes ouvertes/).waitFor() // The third is the edge post's conflict.
+  await office.getByText(/Autres postes masqués\s: 4 pistes ouvertes/).waitFor() // The edge post has a conflict and a prisoner.
   assert.equal(await findRow(office, people[0]).count(), 0)
   await inspect(office, 'filter')
   await choice.selectOption('Tous les postes')
@@ -310,7 +310,7 @@ test('a cut-off voter goes from a face to the printed page, and a later shift is
   await openScreen(later, 'shift')
   await later.getByText('Terminées par vos collègues').click()
   await later.locator('main li', { hasText: atVoter.name }).waitFor()
-  assert.equal(await findNotice(later).count(), 0)
+  assert.equal(await later.getByRole('heading', { name: 'Nouveau' }).or(later.getByRole('button', { name: 'J’ai lu' })).count(), 0)
   await inspect(later, 'later-shift')
 })
 

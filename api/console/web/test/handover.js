@@ -54,7 +54,7 @@ async function printIn(language) {
     window.print = () => (globalThis.hasPrinted = true)
   })
   await office.getByLabel('Langue de la page').selectOption(language)
-  await press(office, 'Imprimer')
+  await press(office, 'Imprimer la remise')
   await office.waitForFunction(() => globalThis.hasPrinted)
   const pdf = (await office.pdf({ preferCSSPageSize: true })).toString('latin1')
   const pages = [...pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g)]
@@ -79,7 +79,7 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await office.getByRole('row', { name: 'Nationalité Diffère UTO Mali' }).waitFor()
   assert.match(
     await office.locator('.record').innerText(),
-    /Peut être armé[^]*800 00 17[^]*Mandat d’arrêt 12\/2026[^]*Awa SY[^]*Indices[^]*Ce qui trancherait[^]*nom de la mère/)
+    /Peut être armé[^]*800 00 17[^]*Awa SY[^]*Indices[^]*Ce qui trancherait[^]*nom de la mère[^]*Mandat d’arrêt 12\/2026/)
   await shot(office, 'handover-opened')
   await refer(otherDesk, portraits[2], passports.wanted)
   await inspect('record')
@@ -92,11 +92,11 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await scanUnlisted(otherDesk, passports.clean)
 
-  await press(office, 'Imprimer')
+  await press(office, 'Imprimer la remise')
   await office.getByText('Nommez l’autorité').waitFor()
-  await office.getByLabel('Autorité qui la reçoit').fill('Parquet de <Saint-Louis>')
+  await office.getByLabel('Autorité destinataire').fill('Parquet de <Saint-Louis>')
   await office.route('**/handover?*', (route) => route.abort(), { times: 1 })
-  await press(office, 'Imprimer')
+  await press(office, 'Imprimer la remise')
   await office.getByText('Le poste ne répond pas').waitFor()
   await inspect('hit')
   for (const language of ['fr', 'en', 'pt']) {

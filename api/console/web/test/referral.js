@@ -47,7 +47,7 @@ async function decide(page, verdict, ground) {
 
 /** Opens the first row of the queue that says all of these things. */
 async function openRow(...texts) {
-  const back = office.getByRole('link', { name: 'Toutes les pistes' })
+  const back = office.getByRole('link', { name: 'Tous les voyageurs' })
   if (await back.count()) await back.click()
   await texts.reduce((rows, hasText) => rows.filter({ hasText }), office.locator('.list a.entry')).first().click()
 }
@@ -64,7 +64,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
 
   await office.locator('.list a.entry').first().waitFor()
   await inspect(office, '3-queue')
-  await openRow(wanted, 'Rosso, agent premiere.ligne')
+  await openRow(wanted, 'Rosso, depuis')
   await office.locator('.traveller').getByText('WXOHALT ZERBINETTA').waitFor()
   assert.match(await office.locator('.traveller').innerText(), /12\/08\/1974[^]*R55120983/)
   await waitForPhotos(office, 2)
@@ -140,7 +140,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
 
   await openRow('Quirinella Wxowatch', 'Contrôle discret')
   await decide(office, 'Même personne', 'Entretien')
-  await office.getByText('Confirmé par une personne').waitFor()
+  await office.locator('.record [data-order=act]', { hasText: 'Contrôle discret' }).waitFor()
   await openRow('Document volé S61937204')
   await office.locator('.traveller').getByText('VAMZOLI PERPETUA').waitFor()
   await inspect(office, '11-document-record', { fullPage: true })
@@ -150,10 +150,10 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   const tab = desk.getByRole('link', { name: 'Mon service' })
   assert.equal(await tab.locator('.count').innerText(), '1')
   await tab.click()
-  await desk.locator('li', { hasText: /Nouveau[^]*Autre document[^]*S61937204/ }).waitFor()
+  await desk.locator('li', { hasText: /VAMZOLI[^]*Autre document[^]*S61937204[^]*J’ai lu/ }).waitFor()
   await desk.locator('li', { hasText: 'Même personne · Arrestation' }).waitFor()
   await desk.locator('dd').first().getByText('4').waitFor()
-  assert.deepEqual(await desk.locator('dd').allInnerTexts(), ['4', '3', '0', '1'])
+  assert.deepEqual(await desk.locator('dd').allInnerTexts(), ['4', '3', '1'])
   assert.equal(await desk.locator('main li').count(), 3)
   await inspect(desk, '12-shift')
 })

@@ -71,7 +71,7 @@ test('an officer and the second line make a hit together; one person alone does 
 
   // It comes by itself.
   const { page } = supervisor
-  const row = page.locator('.list a.entry', { hasText: 'Une personne a confirmé' })
+  const row = page.locator('.list a.entry', { hasText: 'Seconde confirmation attendue' })
   await row.waitFor()
   await page.setViewportSize(sizes.phone)
   await shot(page, 'queue-phone')
@@ -91,10 +91,8 @@ test('an officer and the second line make a hit together; one person alone does 
   await accessible(page, 'record')
   await fits(page, 'record')
   await shot(page, 'record-desktop', { fullPage: true })
-  await page.setViewportSize({ width: 1180, height: 760 })
-  await shot(page, 'docs-second-line', { type: 'jpeg', quality: 62 })
   await page.keyboard.press('Enter')
-  await page.getByText('Confirmé. Faites ce que la fiche demande').waitFor()
+  await page.locator('.record [data-order=act]', { hasText: 'Interpeller' }).waitFor()
   await page.locator('.steps li').nth(1).waitFor()
   assert.match(await page.locator('.steps').innerText(), /Agent[^]*Rosso[^]*Vous/)
   assert.deepEqual([...supervisor.wrong, ...officer.wrong], [])
@@ -236,7 +234,7 @@ test('a verdict outlives a lost node and a post that is cut off, and the queue m
   await officer.page.getByText('Coupé du réseau depuis').waitFor()
   await supervisor.page.getByText('Coupé du réseau depuis').waitFor()
   await supervisor.page.locator('[data-group=waiting]').first().click()
-  await supervisor.page.locator('.record').getByText('sa liste date de').waitFor()
+  await supervisor.page.locator('.record').getByText('par téléphone ou par radio').waitFor()
   await pass()
   await officer.page.getByText('Gardé à ce poste').waitFor()
   await accessible(officer.page, 'verdict kept')

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readFacts } from '../facts'
-  import { wordInstruction } from '../instruction'
+  import { nameSubject, wordInstruction } from '../instruction'
   import { isConcealed } from '../outcome'
   import { referrals } from '../referrals.svelte'
   import { toComparison } from '../route.svelte'
@@ -17,9 +17,10 @@
   const kind = $derived(readStage(answer) === 'possible' ? 'awaits' : readStage(answer))
   const signs: Record<string, string> = { awaits: '2', confirmed: '=', not_same_person: '≠', inconclusive: '?', closed: '✓' }
   const candidate = $derived(lead?.candidates.find((c) => c.entry_id === answer.entry_id && !isConcealed(c)))
+  const isOnCard = $derived(candidate || answer.document)
   // The name is left out only where the one card below has it.
-  const needsName = $derived(findOverride(answer) || readFacts(answer)?.changed || (lead?.candidates.length ?? 0) > 1)
-  const name = $derived(lead && needsName ? (answer.entry_name ?? candidate?.names[0]?.full) : '')
+  const needsName = $derived(findOverride(answer) || readFacts(answer)?.changed || !isOnCard || (lead?.candidates.length ?? 0) > 1)
+  const name = $derived(lead && needsName ? nameSubject({ entry_name: candidate?.names[0]?.full, ...answer }) : '')
   const news = $derived([kind, wordInstruction(answer, kind).text, readFacts(answer)?.warnings, answer.conflict].join())
 
   $effect(() => {
@@ -36,8 +37,7 @@
 <div class="outcome decision {kind}" data-order={findOverride(answer)} role="alert">
   <span class="sign" aria-hidden="true">{signs[kind] ?? '!'}</span>
   <div>
-    {#if !findOverride(answer)}<span class="from">{t('decision.from')}</span>{/if}
-    <Instruction record={answer} stage={kind} tag="h1" {name} />
+    <Instruction record={answer} stage={kind} tag="h1" {name} ticket={!!lead} />
     <EntryNow record={answer} before={candidate} />
     {#if kind === 'compare_again'}
       {#if lead}<a class="button" href={toComparison(answer.id)}>{t('notice.compare')}</a>{/if}

@@ -29,9 +29,10 @@
     const owner = now.stamp.partners?.find((p) => record.entry_id.startsWith(p.origin) && (p.late || p.quarantine))
     const isInDoubt = now.unknown || now.may_have_expired
     const isCut = !(now.stamp.connected && referrals.current && session.reachable)
-    const listAge = isCut && t(notice ? 'now.age' : 'now.cut', { age: age(now.stamp.age_ms + silence) })
+    const isOutageSaid = notice && session.reachable
     return [
-      [notice, listAge].filter(Boolean).join(' '),
+      notice,
+      isCut && !isOutageSaid && t('now.cut', { age: age(now.stamp.age_ms + silence) }),
       isInDoubt && record.status === 'possible' && record.instruction && advice(record.instruction.advice),
       now.changed && wordChanges(now),
       owner && t('now.late', { country: country(owner.origin), age: age(owner.age_ms + silence) }),

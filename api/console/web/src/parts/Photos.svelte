@@ -100,7 +100,7 @@
     {:else}{@render frame(`/v1/entries/${entry}/faces/${face}/photo?consistency=local${receipt ? `&receipt=${receipt}` : ''}`, t('lead.reference'), () => absent.push(face))}{/if}
     {#each others as { url, ofDocument } (url)}{@render frame(url, t(ofDocument ? 'papers.photo' : 'photo.title'))}{/each}
   </div>
-  <div class="tools">
+  <div class="tools" class:idle={scale === 1 && faces.length === 1 && !showsWhole}>
     <button type="button" aria-label={t('photo.smaller')} disabled={scale === 1} onclick={() => zoom(1 / step)}>−</button>
     <button type="button" aria-label={t('photo.larger')} disabled={scale === most} onclick={() => zoom(step)}>+</button>
     <button type="button" onclick={() => (showsWhole = !showsWhole)}>{t(showsWhole ? 'photo.heads' : 'photo.whole')}</button>

@@ -5,7 +5,7 @@
   import { toComparison } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findOverride } from '../standing'
-  import { grounds, nameVerdict, type VerdictForm, verdicts } from '../verdict.svelte'
+  import { nameVerdict, type VerdictForm, verdicts } from '../verdict.svelte'
   import { advice, t } from '../words.svelte'
   import Problem from './Problem.svelte'
 
@@ -43,7 +43,7 @@
     await form.give()
     await tick()
     // An order heads the screen with its notice, and must stay in view.
-    if (form.taken) result?.focus({ preventScroll: Boolean(answer) })
+    if (form.taken) result?.focus({ preventScroll: second || Boolean(answer) })
   }
 
   let read = 0
@@ -83,9 +83,10 @@
       <p class="fine">
         <span aria-hidden="true">✓</span> {t('verdict.taken', { verdict: nameVerdict(form.said || 'possible', onDocument) })}
       </p>
-      {#if taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
-      <!-- The advice to wait for a second person is over once the record is decided. -->
-      {#if !(decided && taken.awaits)}<p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>{/if}
+      {#if !second && taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
+      {#if !second && taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
+      <!-- The second line's record has the order at its top. -->
+      {#if !second}<p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>{/if}
       {#if !second && taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
@@ -127,21 +128,23 @@
         {#if form.verdict !== 'possible'}
           <fieldset class="grounds" bind:this={why} aria-describedby={form.lacking ? `${id}-lacking` : undefined}>
             <legend>{t('verdict.grounds')}</legend>
-            {#each grounds as g (g)}<label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>{/each}
+            {#each form.offeredGrounds as g (g)}
+              <label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>
+            {/each}
           </fieldset>
           {#if form.verdict === 'not_same_person' && form.open.length}
             <label class="check"><input type="checkbox" bind:checked={form.them} /> {t('verdict.others', { n: form.open.length })}</label>
           {/if}
           {#if form.lacking && !form.grounds.length}<p class="wrong" id="{id}-lacking" role="alert">{t('verdict.lacking')}</p>{/if}
         {/if}
-        {#if second}
-          <div class="field">
-            <label for="{id}-note">{t('verdict.note')}</label>
-            <textarea id="{id}-note" rows="2" maxlength="300" bind:value={form.note} aria-describedby="{id}-more"></textarea>
-            <p class="hint" id="{id}-more">{t('verdict.note.hint')}</p>
-          </div>
-        {/if}
         <button class="main" aria-disabled={form.sending}>{t(form.sending ? 'verdict.sending' : 'verdict.give')}</button>
+        {#if second}
+          <details>
+            <summary id="{id}-note">{t('verdict.note')}</summary>
+            <textarea rows="2" maxlength="300" bind:value={form.note} aria-labelledby="{id}-note" aria-describedby="{id}-more"></textarea>
+            <p class="hint" id="{id}-more">{t('verdict.note.hint')}</p>
+          </details>
+        {/if}
       </form>
     {/if}
     {#if form.sending && !session.reachable}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('verdict.waiting')}</p>{/if}

@@ -4,6 +4,8 @@
 
   let { rows }: { rows: Row[] } = $props()
   const signs = { same: '=', similar: '≈', different: '≠', unknown: '?' }
+  const ranks = { different: 0, similar: 1, same: 2, unknown: 3 }
+  const sorted = $derived([...rows].sort((a, b) => ranks[a.agreement] - ranks[b.agreement]))
   const sides = $derived((['traveller', 'entry'] as const).filter((side) => rows.some((row) => row[side]?.length)))
 </script>
 
@@ -15,7 +17,7 @@
     </tr>
   </thead>
   <tbody>
-    {#each rows as row (row.field)}
+    {#each sorted as row (row.field)}
       <tr data-agreement={row.agreement}>
         <th scope="row">
           {t(labels[row.field])}

@@ -13,25 +13,23 @@
 </script>
 
 <section class="entry-read" aria-label={more('record.entry')}>
-  <h3 class="name"><bdi>{e.names[0]?.full ?? t(`category.${e.category}`)}</bdi></h3>
+  <h3 class="name">{brief ? t('stop.listed', { name: '' }) : ''}<bdi>{e.names[0]?.full ?? t(`category.${e.category}`)}</bdi></h3>
   {#if e.limited}<p class="caveats"><span aria-hidden="true">▲</span> {advice(e.limited.notice)}</p>{/if}
-  {#if e.specimen}<p><span class="mark">{t('card.specimen')}</span></p>{/if}
   {#if !brief && e.names.length > 1}<p>{t('card.alias', { names: '' })}{#each e.names.slice(1) as n, i (i)}{i ? ' · ' : ''}<bdi>{n.full}</bdi>{/each}</p>{/if}
   {#if e.status !== 'active'}<p>{more('record.inactive')}</p>
   {:else if !ended && doubt && Date.parse(e.expires_at) <= Date.parse(doubt.machine)}<p><strong>{t('card.doubt')}</strong></p>
   {:else if !ended}
-    <p>{t('card.action')}{colon()}<strong>{t(`action.${e.action}`)}</strong> ({t(`category.${e.category}`)})</p>
+    <p>{t('card.action')}{colon()}<strong>{t(`action.${e.action}`)}</strong></p>
   {/if}
   {#if !brief && e.caveats?.length}
     <p class="caveats"><strong><span aria-hidden="true">▲</span> {t('card.caveats')}</strong> {e.caveats.join(' · ')}</p>
   {/if}
-  <dl class="read">
-    {#if !brief}
+  {#if !brief}
+    <dl class="read">
       {#if births.length}<div><dt>{t('zone.birth')}</dt><dd>{births.join(' ; ')}</dd></div>{/if}
       {#if e.nationalities?.length}<div><dt>{t('zone.nationality')}</dt><dd>{e.nationalities.map(country).join(', ')}</dd></div>{/if}
       {#if documents.length}<div><dt>{t('zone.number')}</dt><dd>{documents.join(' ; ')}</dd></div>{/if}
-    {/if}
-    <div><dt>{more('record.basis')}</dt><dd>{e.legal_basis || more('record.unshared')}</dd></div>
-  </dl>
-  {#if !brief}<CaseFacts entry={e} />{/if}
+    </dl>
+    <CaseFacts entry={e} />
+  {/if}
 </section>

@@ -1,77 +1,94 @@
 <script lang="ts">
+  import { tick } from 'svelte'
   import type { Schemas } from '../api'
+  import { readEnding, readFacts } from '../facts'
   import Problem from '../parts/Problem.svelte'
   import { session } from '../session.svelte'
-  import { moment } from '../words.svelte'
-  import { recordMeasure } from './measure'
+  import type { Standing } from '../standing'
+  import { languages, moment } from '../words.svelte'
+  import type { FollowUpForm } from './followup.svelte'
   import { nameAccount } from './names'
-  import type { Opened } from './record.svelte'
   import { t } from './words'
 
-  // What followed a hit. A measure can't be taken back, so it is chosen first and then saved.
-  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
+  // What followed a hit, and its handover page, for the second line and for an officer who is alone.
+  // isStale leaves only the release, until a change of the entry is read. version changes with the traveller's data.
+  type Props = { record: Standing; form: FollowUpForm; done?: Schemas['FollowUp'][]; isStale?: boolean; version?: number }
+  let { record, form, done = [], isStale = false, version }: Props = $props()
   const id = $props.id()
-  const measures = $derived((record.instruction?.measures ?? []).filter((measure) => measure === 'released' || !one.mustLookAgain))
-  const needsCheck = $derived(record.instruction?.needs_owner && one.measure !== 'released')
-  let checked = $state(false)
-  let sending = $state(false)
-  let problem = $state.raw<unknown>(null)
+  const offer = $derived(session.may('verdicts.give') ? record.instruction : undefined)
+  const measures = $derived(offer?.measures?.filter((measure) => measure === 'released' || !isStale) ?? [])
+  const chosen = $derived(measures.find((measure) => measure === form.measure))
+  const asksOwner = $derived(chosen && chosen !== 'released' && (offer?.needs_owner || !session.me?.stamp.connected))
+  const canPrint = $derived(offer?.can_print && !isStale && (!chosen || chosen === 'handed_over'))
+  let recipient = $state<HTMLElement>()
 
-  async function save() {
-    const { measure } = one
-    if (!measure || sending) return
-    problem = needsCheck && !checked ? t('follow.call') : null
-    if (problem) return
-    sending = true
-    try {
-      if (measure !== 'released' && !(await one.recheck())) {
-        problem = one.problem
-        return
-      }
-      await recordMeasure(one.id, { measure, validity_checked: (needsCheck && checked) || undefined })
-      one.measure = ''
-      checked = false
-      await one.read()
-    } catch (e) {
-      problem = e
-    } finally {
-      sending = false
-    }
+  // The browser's own print command must not find a page that the record has outdated.
+  const printed = $derived(
+    [record.status, offer?.order, record.measure, done.length, readEnding(record), readFacts(record)?.revision, version].join(),
+  )
+  $effect(() => {
+    void printed
+    return () => form.dropPage()
+  })
+
+  async function choose(measure: Schemas['Measure']) {
+    form.measure = measure === chosen ? '' : measure
+    await tick()
+    if (chosen === 'handed_over') recipient?.focus()
+  }
+
+  // A document reader ends with Enter, which must record no measure.
+  function print(e: SubmitEvent) {
+    e.preventDefault()
+    if (!chosen) void form.print(record.id)
   }
 </script>
 
-<section class="follow-ups" aria-labelledby={id}>
-  <h3 {id}>{t(record.follow_ups?.length ? 'follow.title' : 'follow.ask')}</h3>
-  <div role="status">
-    {#each record.follow_ups ?? [] as done, i (i)}
-      <p>
-        <strong>{t(`measure.${done.measure}`)}</strong>
-        <span class="hint">{nameAccount(done.by, done.by_login)}, {moment(done.at)}</span>
-        {#if done.kept}<span class="mark">{t('record.kept')}</span>{/if}
-        {#if done.owner_agreed}<span class="mark">{t('follow.agreed')}</span>{/if}
-      </p>
-    {/each}
-  </div>
-  {#if measures.length && session.may('verdicts.decide')}
-    <div class="measures">
-      {#each measures as measure (measure)}
-        <button type="button" aria-pressed={one.measure === measure} onclick={() => (one.measure = measure)}>
-          {t(`measure.${measure}`)}
-        </button>
+{#if measures.length || done.length || canPrint}
+  <form class="follow-ups" novalidate aria-labelledby={id} onsubmit={print}>
+    <h3 {id}>{t(done.length ? 'follow.title' : 'follow.ask')}</h3>
+    <div role="status">
+      {#each done as step, i (i)}
+        <p>
+          <strong>{t(`measure.${step.measure}`)}</strong>
+          <span class="hint">{nameAccount(step.by, step.by_login)}, {moment(step.at)}</span>
+          {#if step.owner_agreed}<span class="mark">{t('follow.agreed')}</span>{/if}
+        </p>
       {/each}
     </div>
-    {#if one.measure && measures.includes(one.measure)}
-      {#if needsCheck}<label class="check"><input type="checkbox" bind:checked /> {t('follow.checked')}</label>{/if}
-      <button type="button" class="main" aria-disabled={sending} onclick={save}>{t(sending ? 'verdict.sending' : 'follow.save')}</button>
+    <div class="measures">
+      {#each measures as measure (measure)}
+        <button type="button" aria-pressed={chosen === measure} onclick={() => choose(measure)}>{t(`measure.${measure}`)}</button>
+      {/each}
+    </div>
+    {#if asksOwner}<label class="check"><input type="checkbox" bind:checked={form.ownerAgreed} /> {t('follow.checked')}</label>{/if}
+    {#if canPrint}
+      {#if offer?.order === 'release'}<p class="hint">{t('handover.ended')}</p>{/if}
+      <label for="{id}-to">{t('handover.recipient')}</label>
+      <div class="fields">
+        <input id="{id}-to" bind:this={recipient} bind:value={form.recipient} maxlength="200" autocomplete="off" />
+        <select aria-label={t('handover.language')} bind:value={form.language}>
+          {#each Object.entries(languages) as [code, name] (code)}<option value={code} lang={code}>{name}</option>{/each}
+        </select>
+        {#if !chosen}<button aria-disabled={form.busy}>{t(form.busy ? 'app.starting' : 'handover.print')}</button>{/if}
+      </div>
     {/if}
-    <Problem of={problem} />
-  {/if}
-</section>
+    <Problem of={form.problem} />
+    {#if chosen}
+      <button type="button" class="main" aria-disabled={form.busy} onclick={() => form.save(record)}>
+        {t(form.busy ? 'verdict.sending' : form.savesAndPrints ? 'follow.print' : 'follow.save')}
+      </button>
+    {/if}
+  </form>
+{/if}
 
 <style>
-  .follow-ups { margin: .6rem 0; padding: .5rem .8rem; border: 2px solid var(--main); border-radius: .6rem; }
-  h3 { margin: 0; font-size: 1.1rem; color: var(--ink); }
-  .measures { display: grid; grid-template-columns: repeat(auto-fit, minmax(8rem, 1fr)); gap: .5rem; margin: .5rem 0; }
-  .measures button { padding-inline: .4rem; line-height: 1.2; }
+  form { margin: .5rem 0; padding-bottom: .5rem; border-bottom: 1px solid var(--line); font-size: .9rem; }
+  h3 { margin: 0; color: var(--ink); }
+  .measures, .fields { display: flex; flex-wrap: wrap; gap: .4rem; margin: .3rem 0 .5rem; }
+  .measures button { flex: 1 1 0; max-width: 16rem; padding: .3rem; line-height: 1.15; }
   [aria-pressed='true'] { border: 3px solid var(--main); }
+  .fields input { flex: 1 1 9rem; width: 0; }
+  select { width: auto; padding-inline: .3rem; }
+  label { font-weight: 400; line-height: 1.2; }
 </style>

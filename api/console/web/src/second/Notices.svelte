@@ -2,15 +2,16 @@
   import type { Schemas } from '../api'
   import { readEnding, readFacts } from '../facts'
   import Instruction from '../parts/Instruction.svelte'
+  import OtherLeads from '../parts/OtherLeads.svelte'
   import { to } from '../route.svelte'
   import { findOverride } from '../standing'
   import { advice } from '../words.svelte'
-  import { describeListAge } from './names'
+  import { describeListAge, nameOrder } from './names'
+  import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
-  import Released from './Released.svelte'
   import { t } from './words'
 
-  // What must be known before anything else: that the entry has ended or changed, its warnings, and whom to call.
+  // What must be known before anything else: the warnings, whom to call, the order, and that the entry has ended or changed.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const now = $derived(readFacts(record))
   const order = $derived(findOverride(record))
@@ -18,9 +19,10 @@
   const dangers = $derived((now?.warnings ?? one.entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
   const warnings = $derived([...dangers, ...(one.entry?.caveats ?? [])])
   const contact = $derived(order !== 'call_owner' && (now?.contact ?? one.entry?.contact))
-  const sibling = $derived(record.stop?.record_id !== record.id && order === 'other_lead' && record.stop?.record_id)
-  const isHitWithoutAction = $derived(record.instruction?.state === 'hit' && !record.instruction.action)
-  const needsAdvice = $derived(now?.unknown || now?.may_have_expired || isHitWithoutAction)
+  const { stop } = $derived(record)
+  const isLedByOther = $derived(stop?.at_post && stop.record_id !== record.id)
+  const isDecided = $derived(record.status !== 'possible')
+  const needsAdvice = $derived(now?.unknown || now?.may_have_expired)
   const notice = $derived(record.instruction?.notice)
   // On a node that is cut off, the notice already says to ask the owner.
   const asksOwner = $derived(!ending && now?.stamp.connected)
@@ -34,27 +36,28 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-{#if order}
-  {#key order}
-    <div class="order-box" data-order={order} role="alert" {@attach reveal}>
-      <Instruction {record} tag="h3" />
-      {#if sibling}<a class="button" href={to('second', sibling)}><span class="warn">▲ {t('decision.sibling')}</span></a>{/if}
-      <Released {record} />
-    </div>
-  {/key}
-{:else if ending}
-  <p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${ending}`)}</p>
-{:else if record.instruction && needsAdvice}
-  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
-{/if}
-{#if notice}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(notice)}</p>{/if}
-{#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
 {#if warnings.length || contact}
   <div class="warnings">
     {#if warnings.length}<p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
     {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   </div>
 {/if}
+{#if stop && isLedByOther}
+  <div class="order-box" data-order="other_lead" role="alert">
+    <p><strong>{nameOrder(stop)}</strong></p>
+    <a class="button" href={to('second', stop.record_id)}>{t('record.leading')}</a>
+  </div>
+{:else if order || isDecided}
+  <div class="order-box" data-order={record.instruction?.order} role="alert"><Instruction {record} tag="h3" name="" ticket={false} /></div>
+{:else if record.instruction && needsAdvice}
+  <p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
+{:else if record.instruction?.order === 'confirm'}
+  <p class="problem" role="status"><strong>{advice(record.instruction.title)}</strong></p>
+{/if}
+<OtherLeads {record} records={queue.records} linked />
+{#if ending && (!order || isLedByOther)}<p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${ending}`)}</p>{/if}
+{#if notice}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(notice)}</p>{/if}
+{#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
 {#if record.predates_restore}<p class="problem"><span aria-hidden="true">▲</span> {t('record.restored')}</p>{/if}
 {#if record.stolen_machine}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>

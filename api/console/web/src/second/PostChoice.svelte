@@ -6,7 +6,7 @@
   import { t } from './words'
 
   // Narrows the queue to one post, and says what that hides.
-  const records = $derived(queue.records ?? [])
+  const records = $derived(queue.cards)
   const choices = $derived(postFilter.listChoices([session.me?.post, ...records.map((a) => a.post)]))
   const hidden = $derived(records.filter((a) => !postFilter.admits(a)).map(findGroup).filter((group) => group !== 'decided'))
   const releases = $derived(hidden.filter((group) => group === 'release').length)

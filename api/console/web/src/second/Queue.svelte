@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
-  import { age } from '../words.svelte'
+  import { findStopId, type Standing } from '../standing'
   import { chime } from './chime.svelte'
   import PostChoice from './PostChoice.svelte'
   import { postFilter } from './postfilter.svelte'
@@ -10,7 +10,7 @@
   import Record from './Record.svelte'
   import Row from './Row.svelte'
   import './second.css'
-  import type { Group } from './triage'
+  import { type Group, groups } from './triage'
   import { t } from './words'
 
   let { id }: { id: string } = $props()
@@ -30,8 +30,11 @@
     const timer = setInterval(() => document.hidden || queue.refresh(), refreshEvery)
     return () => clearInterval(timer)
   })
-  const otherReleases = $derived(queue.list('release').filter((a) => a.id !== id).length)
-  const otherCalls = $derived(queue.list('call_owner').filter((a) => a.id !== id).length)
+  const present = $derived(queue.cards.filter((a) => a.stop?.at_post && postFilter.admits(a)).length)
+  const opened = $derived(queue.records?.find((a) => a.id === id))
+  const isOpen = (a: Standing) => !!opened && findStopId(a) === findStopId(opened)
+  const otherReleases = $derived(queue.list('release').filter((a) => !isOpen(a)).length)
+  const otherCalls = $derived(queue.list('call_owner').filter((a) => !isOpen(a)).length)
 </script>
 
 {#snippet rows(group: Group)}
@@ -39,20 +42,18 @@
   {#if records.length}
     <h2>{t(`queue.group.${group}`, { n: records.length })}</h2>
     <ul class="rows {group}">
-      {#each records as a (a.id)}<li><Row of={a} open={a.id === id} /></li>{/each}
+      {#each records as a (a.id)}<li><Row of={a} open={isOpen(a)} /></li>{/each}
     </ul>
   {/if}
 {/snippet}
 
 <main id="content" class="wide queue" class:opened={id}>
   <section class="list">
-    <h1>{queue.records ? t('queue.waiting', { n: listShown('waiting').length }) : t('nav.second')}</h1>
-    <div class="liveness" class:cut={isCutOff}>
-      {#if isLive && isCutOff}
-        <p class="problem" role="status">{t('queue.cut', { age: age(session.me?.stamp.age_ms ?? 0) })}</p>
-      {:else}
-        <p class="hint" role="status">{t(isLive ? 'queue.live' : queue.records ? 'queue.lost' : 'app.starting')}</p>
-      {/if}
+    <h1>{queue.records ? t('queue.waiting', { n: present }) : t('nav.second')}</h1>
+    <div class="liveness">
+      <p class="hint" role="status">
+        {t(isLive ? (isCutOff ? 'queue.cut' : 'queue.live') : queue.records ? 'queue.lost' : 'app.starting')}
+      </p>
       {#if session.may('verdicts.decide')}
         <label class="check">
           <input type="checkbox" checked={chime.on} onchange={(e) => chime.choose(e.currentTarget.checked)} /> {t('queue.sound')}
@@ -62,11 +63,7 @@
     <PostChoice />
     {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
     <div aria-live="assertive">{@render rows('call_owner')}{@render rows('release')}</div>
-    {@render rows('waiting')}
-    {@render rows('conflict')}
-    {@render rows('hand_over')}
-    {@render rows('review')}
-    {@render rows('decided')}
+    {#each groups.slice(2) as group (group)}{@render rows(group)}{/each}
   </section>
   {#if id}
     <section class="one">
@@ -75,7 +72,7 @@
         {#if otherReleases}<span class="mark">{t('queue.releases', { n: otherReleases })}</span>{/if}
         {#if otherCalls}<span class="mark">{t('queue.group.call_owner', { n: otherCalls })}</span>{/if}
       </a>
-      {#key id}<Record {id} place={queue.records?.find((a) => a.id === id)?.place} />{/key}
+      {#key id}<Record {id} place={JSON.stringify([opened?.place, opened?.stop?.leads])} />{/key}
     </section>
   {/if}
 </main>

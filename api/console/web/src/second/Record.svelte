@@ -2,25 +2,27 @@
   import { onMount, untrack } from 'svelte'
   import type { Schemas } from '../api'
   import { readEnding } from '../facts'
+  import { nameSubject } from '../instruction'
   import Problem from '../parts/Problem.svelte'
   import Verdict from '../parts/Verdict.svelte'
+  import Who from '../parts/Who.svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findOverride } from '../standing'
   import { nameVerdict } from '../verdict.svelte'
-  import { age, moment } from '../words.svelte'
+  import { colon, moment } from '../words.svelte'
   import CaseFacts from './CaseFacts.svelte'
   import Clearance from './Clearance.svelte'
   import Entry from './Entry.svelte'
   import FollowUps from './FollowUps.svelte'
-  import Handover from './Handover.svelte'
-  import { nameAccount, nameStatus } from './names'
+  import { describeStay, nameAccount } from './names'
   import Notices from './Notices.svelte'
   import { opened } from './record.svelte'
   import ReportedDocument from './ReportedDocument.svelte'
   import Review from './Review.svelte'
+  import { scrollToTraveller } from './scroll'
   import Traveller from './Traveller.svelte'
-  import { findAction, findGroup } from './triage'
+  import { findAction } from './triage'
   import { t } from './words'
 
   // place changes when somebody says something: then it is read again.
@@ -34,10 +36,13 @@
   const mine = (s: Schemas['VerdictStep']) => s.by === session.me?.id
   const who = (s: Schemas['VerdictStep']) => (mine(s) ? t('record.you') : `${t(`record.role.${s.role}`)} ${nameAccount(s.by, s.by_login)}`)
 
-  /** On a phone the record begins at the top, so that the faces are in view with the warnings. */
+  const order = $derived(`${a?.instruction?.order} ${a?.stop?.instruction.order}`)
+
+  /** Brings the traveller to the top of the screen, with his warnings and each new order. */
   function begin(title: HTMLElement) {
-    title.focus()
-    if (matchMedia('(max-width: 30rem)').matches) title.scrollIntoView()
+    void order
+    title.focus({ preventScroll: true })
+    scrollToTraveller(title)
   }
 
   // A change of the entry is not in the stream.
@@ -52,41 +57,37 @@
   })
 </script>
 
+{#snippet followUps(record: Schemas['Adjudication'])}
+  <FollowUps {record} form={one.followUp} done={record.follow_ups} isStale={one.mustLookAgain} version={one.correction.saves} />
+{/snippet}
+
 <article class="record" aria-labelledby="record-title">
   <Problem of={one.problem} />
   {#if a}
     <h2 id="record-title" tabindex="-1" {@attach begin}>
-      {t('record.title', { post: a.post || t('status.nopost'), time: moment(a.searched_at) })}
+      <Who record={a} note={describeStay(a)} fetches={false} />
     </h2>
     <Notices {one} record={a} />
-    <p>
-      <strong>{a.instruction?.order === 'confirm' ? t('queue.awaits') : nameStatus(a)}</strong>
-      <span class="hint">
-        · {t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}
-        {#if findGroup(a) === 'waiting' && !a.discreet}· {t('queue.since', { age: age(session.nodeNow - Date.parse(a.searched_at)) })}{/if}
-      </span>
-      {#if a.unsent}<span class="mark">{t('queue.unsent')}</span>{/if}
-    </p>
+    {#if a.document}<ReportedDocument report={a.document} />{/if}
+    {#if !isOpen}{@render followUps(a)}{/if}
     {#if a.attention === 'skipped'}<p>{t(a.unsettled ? 'attention.question.help' : 'attention.skipped.help')}</p>
     {:else if a.unsettled && isOpen}<p><strong>{t('lead.title.unsettled')}.</strong> {t('record.unsettled')}</p>{/if}
     {#if decides && isReviewed}<Review {one} record={a} />{/if}
 
-    {#if a.document}<ReportedDocument report={a.document} />
-    {:else if one.entry}<Entry entry={one.entry} ended={!findAction(a)} brief />
-    {:else}
-      {@const action = findAction(a)}
-      {#if a.entry_name}<h3 class="name"><bdi>{a.entry_name}</bdi></h3>{/if}
-      {#if action}<p class="action">{t(`action.${action}`)}</p>{/if}
+    {#if one.entry}<Entry entry={one.entry} ended={!isOpen || !findAction(a)} brief />
+    {:else if !a.document}
+      {@const action = isOpen && findAction(a)}
+      {#if a.entry_name}<h3 class="name">{nameSubject(a)}</h3>{/if}
+      {#if action}<p>{t('card.action')}{colon()}<strong>{t(`action.${action}`)}</strong></p>{/if}
     {/if}
-    <Traveller {one} record={a} />
+    <Traveller {one} record={a}>
+      {#if one.mustLookAgain}<p class="problem">{t('changed.above')}</p>{/if}
+      {#if decides && verdicts.length && !isReviewed}
+        <Verdict form={one.verdict} second decided={!isOpen} onDocument={!!a.document} />
+      {/if}
+    </Traveller>
     {#if one.entry}<CaseFacts entry={one.entry} />{/if}
-
-    {#if one.mustLookAgain}<p class="problem">{t('changed.above')}</p>{/if}
-    {#if decides && verdicts.length && !isReviewed}
-      <Verdict form={one.verdict} second decided={!isOpen} onDocument={!!a.document} />
-    {/if}
-    {#if a.instruction?.measures?.length || a.follow_ups?.length}<FollowUps {one} record={a} />{/if}
-    {#if decides && a.instruction?.can_print}<Handover {one} />{/if}
+    {#if isOpen}{@render followUps(a)}{/if}
     {#if a.instruction?.can_clear || a.clearance}<Clearance {one} />{/if}
 
     <h3>{t('record.steps')}</h3>
@@ -108,7 +109,11 @@
     {#if session.may('evidence.export') && !a.document}
       <p><a class="button" href={to('log', `dossier/${id}`)}>{t('record.dossier')}</a></p>
     {/if}
-    <p class="hint id">{t('lead.query')} {a.query_id}<br />{t('record.until', { time: moment(a.keep_until) })}</p>
+    {#if a.unsent}<p class="mark">{t('queue.unsent')}</p>{/if}
+    <p class="hint id">
+      {t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)} · {t('lead.query')} {a.query_id}<br />
+      {t('record.until', { time: moment(a.keep_until) })}
+    </p>
   {:else if !one.problem}
     <p role="status">{t('app.starting')}</p>
   {/if}

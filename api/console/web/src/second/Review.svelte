@@ -3,7 +3,7 @@
   import { readEnding } from '../facts'
   import Problem from '../parts/Problem.svelte'
   import { session } from '../session.svelte'
-  import { grounds, nameVerdict } from '../verdict.svelte'
+  import { nameVerdict } from '../verdict.svelte'
   import { listed } from '../words.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'
@@ -44,7 +44,7 @@
         <summary>{t('release.other', { verdict: nameVerdict('not_same_person', !!record.document) })}</summary>
         <fieldset class="grounds">
           <legend>{t('verdict.grounds')}</legend>
-          {#each grounds as g (g)}
+          {#each form.offeredGrounds as g (g)}
             <label class="check"><input type="checkbox" value={g} bind:group={form.grounds} /> {t(`ground.${g}`)}</label>
           {/each}
         </fieldset>

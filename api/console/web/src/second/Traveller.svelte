@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { onDestroy, type Snippet, untrack } from 'svelte'
   import type { Schemas } from '../api'
   import { encodePhoto } from '../attachment'
   import { readFacts } from '../facts'
@@ -8,18 +8,19 @@
   import Problem from '../parts/Problem.svelte'
   import type { Photo } from '../photo'
   import { session } from '../session.svelte'
-  import { colon, listed, moment } from '../words.svelte'
+  import { findStopId } from '../standing'
+  import { colon, listed } from '../words.svelte'
   import { AttachmentView } from './attachment.svelte'
   import { listChecks, listRows } from './comparison'
   import Comparison from './Comparison.svelte'
   import Correction from './Correction.svelte'
   import Original from './Original.svelte'
+  import { findPresented } from './presented.svelte'
   import type { Opened } from './record.svelte'
-  import { findGroup } from './triage'
   import { t } from './words'
 
-  // The traveller beside the entry, then the evidence and what would settle the doubt.
-  let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
+  // The traveller beside the entry with the verdict, which is the children, then the evidence and what would settle the doubt.
+  let { one, record, children }: { one: Opened; record: Schemas['Adjudication']; children: Snippet } = $props()
   const view = new AttachmentView()
   // No officer referred a discreet alert or a skipped lead, so neither has an attachment.
   const hasAttachment = $derived(!record.discreet && record.attention !== 'skipped' && session.may('verdicts.decide'))
@@ -29,7 +30,7 @@
   const probe = $derived(one.photo?.url ?? view.photos.find((photo) => !photo.ofDocument)?.url)
   const otherPhotos = $derived(view.photos.filter((photo) => !faces.length || photo.url !== probe))
   const rows = $derived(listRows(view.found, one.entry))
-  const waits = $derived(findGroup(record) === 'waiting')
+  const waits = $derived(record.instruction?.verdicts?.includes('confirmed'))
   const canCorrect = $derived(view.found?.state === 'present' || view.found?.state === 'absent')
 
   async function addPhoto(photo: Photo) {
@@ -43,52 +44,54 @@
     if (version) untrack(read)
   })
   $effect(() => {
-    const documents = view.found?.traveller?.documents
-    if (documents) untrack(() => one.clearance.propose(documents.map((d) => d.number)))
+    const traveller = view.found?.traveller
+    untrack(() => {
+      findPresented(findStopId(record)).remember(traveller)
+      one.clearance.propose(traveller?.documents?.map((d) => d.number) ?? [])
+    })
   })
   onDestroy(() => view.close())
 </script>
 
-<section class="traveller" aria-label={t('traveller.title')}>
-  {#if faces.length || otherPhotos.length || canCorrect}
-    <div>
-      {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} others={otherPhotos} />
-      {:else}
+<div class:comparing={waits && !one.verdict.verdict && !one.verdict.taken}>
+  <section class="traveller" aria-label={t('traveller.title')}>
+    {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} others={otherPhotos} />
+    {:else if otherPhotos.length}
+      <div>
         {#each otherPhotos as photo (photo.url)}
           <figure><img src={photo.url} alt="" /><figcaption>{t(photo.ofDocument ? 'papers.photo' : 'photo.title')}</figcaption></figure>
         {/each}
+      </div>
+    {/if}
+    <div>
+      {#if rows.length}<Comparison {rows} />{/if}
+      <Problem of={view.problem} />
+      {#if view.found && view.found.state !== 'present'}
+        <p role="status">{t(`traveller.${view.found.state}`)}</p>
+      {:else if hasAttachment && !view.found && !view.problem}
+        <p role="status">{t('app.starting')}</p>
       {/if}
-      {#if one.photo}
-        {@const photo = one.photo}
-        {#if !faces.length}<img src={photo.url} alt={t('photo.taken')} />{/if}
-        {#if canCorrect}
-          <button type="button" aria-disabled={one.correction.busy} onclick={() => addPhoto(photo)}>{t('correct.photo')}</button>
-        {/if}
-        <button type="button" class="quiet" onclick={() => one.show(null)}>{t('photo.again')}</button>
-      {:else if canCorrect || (faces.length && record.status === 'possible')}
-        <details>
-          <summary>{t('record.compare')}</summary>
-          <p class="hint">{t('record.compare.hint')}</p>
-          <Camera taken={(photo) => one.take(photo)} />
-        </details>
+      {#if view.problem || view.found?.state === 'absent' || view.found?.state === 'unreachable'}
+        <button type="button" class="quiet" onclick={read}>{t('traveller.retry')}</button>
       {/if}
     </div>
+  </section>
+  {@render children()}
+</div>
+{#if one.photo}
+  {@const photo = one.photo}
+  {#if !faces.length}<img src={photo.url} alt={t('photo.taken')} />{/if}
+  {#if canCorrect}
+    <button type="button" aria-disabled={one.correction.busy} onclick={() => addPhoto(photo)}>{t('correct.photo')}</button>
   {/if}
-  <div>
-    {#if rows.length}<Comparison {rows} />{/if}
-    <Problem of={view.problem} />
-    {#if view.found && view.found.state !== 'present'}
-      <p role="status">{t(`traveller.${view.found.state}`)}</p>
-    {:else if view.found?.keep_until}
-      <p class="hint">{t('traveller.until', { time: moment(view.found.keep_until) })}</p>
-    {:else if hasAttachment && !view.found && !view.problem}
-      <p role="status">{t('app.starting')}</p>
-    {/if}
-    {#if view.problem || view.found?.state === 'absent' || view.found?.state === 'unreachable'}
-      <button type="button" class="quiet" onclick={read}>{t('traveller.retry')}</button>
-    {/if}
-  </div>
-</section>
+  <button type="button" class="quiet" onclick={() => one.show(null)}>{t('photo.again')}</button>
+{:else if canCorrect || (faces.length && record.status === 'possible')}
+  <details>
+    <summary>{t('record.compare')}</summary>
+    <p class="hint">{t('record.compare.hint')}</p>
+    <Camera taken={(photo) => one.take(photo)} />
+  </details>
+{/if}
 {#if view.found}<Original attachment={view.found} />{/if}
 {#if canCorrect}<Correction {one} traveller={view.found?.traveller} />{/if}
 <p>
@@ -102,8 +105,7 @@
 {/if}
 
 <style>
-  .traveller { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr)); gap: 0 1rem; margin: .6rem 0; }
+  .traveller { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(18rem, 100%), 1fr)); gap: 0 1rem; margin: .3rem 0; }
   figure { display: inline-block; margin: 0 .5rem 0 0; font-size: .88rem; }
   img { display: block; max-width: 100%; max-height: 14rem; border-radius: .5rem; }
-  details { margin-top: 0; }
 </style>

@@ -1,46 +1,50 @@
 import { untrack } from 'svelte'
 import { answer, api, type Schemas } from '../api'
 import { session } from '../session.svelte'
+import type { Standing } from '../standing'
 
 /** The pauses after which an attachment that may still be on its way is asked for again, in milliseconds. */
 const pauses = [1000, 2000, 4000, 8000, 15_000, 30_000]
-/** For how long after a referral its attachment is expected, in milliseconds. */
-const expectedFor = 5 * 60_000
+/** For how long after a search its attachment is expected, in milliseconds. */
+const expectedFor = 15 * 60_000
 
 export type AttachedPhoto = { url: string; ofDocument: boolean }
 
 export const decodePhoto = (base64: string) => new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))], { type: 'image/jpeg' })
 
-/** The traveller of a record. It is in memory only as long as that record is shown, or waits in the queue. */
+/** Reads a record's attachment, and again for a minute while that of a new referral has not arrived. */
+export async function readAttachment(record: Standing, signal: AbortSignal, take: (found: Schemas['Attachment']) => void) {
+  const params = { path: { adjudication: record.id } }
+  const isExpected = record.stop && untrack(() => session.nodeNow) - Date.parse(record.stop.since) < expectedFor
+  for (const pause of [0, ...(isExpected ? pauses : [])]) {
+    if (pause) await new Promise((ok) => setTimeout(ok, pause))
+    if (signal.aborted) return
+    const found = await answer(api.GET('/v1/adjudications/{adjudication}/attachment', { params }))
+    if (signal.aborted) return
+    take(found)
+    if (found.state === 'present' || found.state === 'erased') return
+  }
+}
+
+/** The traveller of a record. It is in memory only as long as that record is shown. */
 export class AttachmentView {
   found = $state.raw<Schemas['Attachment'] | null>(null)
   photos = $state.raw<AttachedPhoto[]>([])
   problem = $state.raw<unknown>(null)
-  /** Counts the readings, so that a late answer to an earlier one is dropped. */
-  private reading = 0
+  private reading: AbortController | undefined
 
-  /** Reads the attachment, and again for a minute while that of a new referral has not arrived. */
-  async read(record: Schemas['Adjudication']) {
-    const reading = ++this.reading
-    const params = { path: { adjudication: record.id } }
-    const expected = untrack(() => session.nodeNow) - Date.parse(record.opened_at) < expectedFor
-    for (const pause of [0, ...(expected ? pauses : [])]) {
-      if (pause) await new Promise((ok) => setTimeout(ok, pause))
-      if (reading !== this.reading) return
-      try {
-        const found = await answer(api.GET('/v1/adjudications/{adjudication}/attachment', { params }))
-        if (reading !== this.reading) return
-        this.show(found)
-        if (found.state === 'present' || found.state === 'erased') return
-      } catch (e) {
-        if (reading === this.reading) this.problem = e
-        return
-      }
+  async read(record: Standing) {
+    this.reading?.abort()
+    const { signal } = (this.reading = new AbortController())
+    try {
+      await readAttachment(record, signal, (found) => this.show(found))
+    } catch (e) {
+      if (!signal.aborted) this.problem = e
     }
   }
 
   close() {
-    this.reading++
+    this.reading?.abort()
     this.show(null)
   }
 

@@ -1,16 +1,13 @@
 import type { Schemas } from '../api'
 import { readFacts } from '../facts'
+import { session } from '../session.svelte'
 import { nameVerdict } from '../verdict.svelte'
-import { age, country } from '../words.svelte'
+import { advice, age, country, moment } from '../words.svelte'
+import { findStart } from './triage'
 import { t } from './words'
 
 /** Names an account by its login. Where the node knows none, as for an edge post's, the end of the id tells accounts apart. */
 export const nameAccount = (id: string, login: string | undefined) => login ?? `…${id.slice(-6)}`
-
-/** Names the listed person or the reported document that a record is about; '' where the reader may not know. */
-export function nameSubject({ document, entry_name }: Schemas['Adjudication']): string {
-  return document ? [t(`referred.${document.status ?? 'unknown'}`), document.number].filter(Boolean).join(' ') : (entry_name ?? '')
-}
 
 /** Says how a record stands, with the last thing that followed a hit. */
 export function nameStatus(record: Schemas['Adjudication']): string {
@@ -19,14 +16,22 @@ export function nameStatus(record: Schemas['Adjudication']): string {
   return nameVerdict(record.status, !!record.document) + (last ? ` · ${t(`measure.${last.measure}`)}` : '')
 }
 
-/** Says how old the list of a record's entry is, if this node is cut off or the entry's owner is late. */
+/** Words the one order for a stop's traveller in a few words. */
+export function nameOrder({ instruction: { order, action, title }, measure }: Schemas['TravellerStop']): string {
+  if (measure && (order === 'act' || order === 'none')) return t(`measure.${measure}`)
+  return action ? t(`action.${action}`) : advice(title)
+}
+
+/** Says how old the list of a record's entry is, if its owner is late. */
 export function describeListAge(record: Schemas['Adjudication']): string[] {
-  const now = readFacts(record)
-  if (!now) return []
-  const { connected, age_ms, partners = [] } = now.stamp
+  const partners = readFacts(record)?.stamp.partners ?? []
   const late = partners.filter((p) => (p.late || p.quarantine) && record.entry_id.startsWith(`${p.origin}-`))
-  return [
-    ...(connected ? [] : [t('stale.node', { age: age(age_ms) })]),
-    ...late.map((p) => t('stale.partner', { country: country(p.origin), age: age(p.age_ms) })),
-  ]
+  return late.map((p) => t('stale.partner', { country: country(p.origin), age: age(p.age_ms) }))
+}
+
+/** Says where a traveller is and how long he has waited, or where and when he was. */
+export function describeStay(record: Schemas['Adjudication']): string {
+  const post = record.post || t('status.nopost')
+  if (record.stop?.at_post) return t('queue.since', { post, age: age(session.nodeNow - findStart(record)) })
+  return t('queue.at', { post, time: moment(record.searched_at) })
 }

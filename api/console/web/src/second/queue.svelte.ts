@@ -2,7 +2,7 @@ import { answer, api, parseAnswer, Refused, type Schemas, Unreachable } from '..
 import { session } from '../session.svelte'
 import { chime } from './chime.svelte'
 import { keepPreviews } from './previews.svelte'
-import { compareUrgency, findGroup, type Group } from './triage'
+import { compareUrgency, findGroup, type Group, listCards } from './triage'
 
 /** How long a request may take, and the stream be silent, in ms: the node speaks every 15 s. */
 const patience = 40_000
@@ -17,26 +17,29 @@ type Adjudication = Schemas['Adjudication']
 class Queue {
   /** Undefined until the first answer. */
   records = $state.raw<Adjudication[]>()
+  /** One record for each traveller. */
+  readonly cards = $derived(listCards(this.records ?? []))
   live = $state(false)
   private since = ''
   private run = 0
   private running = false
   private call: AbortController | undefined
 
-  /** The records of a group: those that wait by urgency, the others with the newest first. */
+  /** The cards of a group: those who wait or are held by urgency, the others with the newest first. */
   list(group: Group, admits: (record: Adjudication) => boolean = () => true) {
-    const found = (this.records ?? []).filter((a) => findGroup(a) === group && admits(a))
-    if (group === 'waiting') return found.sort(compareUrgency)
+    const found = this.cards.filter((a) => findGroup(a) === group && admits(a))
+    if (group === 'waiting' || group === 'held') return found.sort(compareUrgency)
     return group === 'decided' ? found.slice(0, 30) : found
   }
 
   /** Reads the open records again. The stream tells neither that an entry has changed nor that a call for attention is over. */
   async refresh() {
-    const { run, records: before } = this
+    const { run, since, records: before } = this
     if (!this.live || !before?.some((a) => findGroup(a) !== 'decided')) return
     const open = await readOpen().catch(() => null) // The stream reports a lost link.
-    if (!open || run !== this.run) return
-    this.take([...before.filter((a) => a.attention && a.status !== 'possible').map((a) => ({ ...a, attention: undefined })), ...open])
+    if (!open || run !== this.run || since !== this.since) return
+    const close = (a: Adjudication) => ({ ...a, attention: undefined, stop: a.stop && { ...a.stop, at_post: false, held: false } })
+    this.take([...before.filter((a) => findGroup(a) !== 'decided' && a.status !== 'possible').map(close), ...open])
   }
 
   /** Follows the list, also behind a locked screen, until the person leaves. */
@@ -133,11 +136,16 @@ class Queue {
   take(changed: Adjudication[]) {
     const all = new Map((this.records ?? []).map((a) => [a.id, a]))
     const before = new Map(all)
-    for (const a of changed) if (!after(all.get(a.id)?.place ?? '0.0', a.place)) all.set(a.id, a)
+    for (const a of changed) {
+      if (after(all.get(a.id)?.place ?? '0.0', a.place)) continue
+      all.set(a.id, a)
+      // The stop's other records are not sent again when only its order changes.
+      for (const other of a.stop?.leads.flatMap((lead) => all.get(lead.id) ?? []) ?? []) all.set(other.id, { ...other, stop: a.stop })
+    }
     if (this.records) announce([...all.values()].filter((a) => !before.has(a.id) || findGroup(before.get(a.id)!) !== findGroup(a)))
     this.records = [...all.values()].sort((a, b) => (after(a.place, b.place) ? -1 : 1))
     const waiting = this.list('waiting')
-    session.orders = this.list('release').length + this.list('call_owner').length
+    session.orders = this.list('release').length + this.list('call_owner').length + this.list('held').length
     session.waiting = waiting.length + session.orders
     keepPreviews(waiting)
   }
@@ -146,14 +154,14 @@ class Queue {
 /** Sounds for records that have entered a group. One's own search is silent: the traveller of a discreet check would hear it. */
 function announce(moved: Adjudication[]) {
   if (moved.some((a) => findGroup(a) === 'release')) chime.play('release')
-  else if (moved.some((a) => ['call_owner', 'conflict'].includes(findGroup(a)))) chime.play('waiting')
+  else if (moved.some((a) => ['call_owner', 'held', 'conflict'].includes(findGroup(a)))) chime.play('waiting')
   else if (moved.some((a) => findGroup(a) === 'waiting' && a.searched_by !== session.me?.id)) chime.play('waiting')
 }
 
-/** Reads every record that is undecided or calls for attention. */
+/** Reads every record that is undecided, calls for attention or has its traveller at a post. */
 async function readOpen(signal?: AbortSignal): Promise<Adjudication[]> {
   const found: Adjudication[] = []
-  for (const filter of [{ status: 'possible' as const }, { attention: true }]) {
+  for (const filter of [{ status: 'possible' as const }, { attention: true }, { at_post: true }]) {
     let before: string | undefined
     do {
       const query = { ...filter, before, limit: 500 }

@@ -5,8 +5,8 @@ import type { Photo } from '../photo'
 import { session } from '../session.svelte'
 import { surely } from '../surely'
 import { VerdictForm } from '../verdict.svelte'
-import { lang } from '../words.svelte'
 import { CorrectionForm } from './correction.svelte'
+import { FollowUpForm } from './followup.svelte'
 import { queue } from './queue.svelte'
 
 /** How long a record and its entry may take to come, in milliseconds. */
@@ -88,11 +88,9 @@ export class Opened {
   problem = $state.raw<unknown>(null)
   /** The traveller at the desk, whose photo is sent only when somebody adds it to the record. */
   photo = $state.raw<Photo | null>(null)
-  /** What followed the hit, chosen and not saved yet. */
-  measure = $state<Schemas['Measure'] | ''>('')
+  followUp: FollowUpForm = new FollowUpForm(this)
   clearance = new ClearanceForm()
   correction = new CorrectionForm()
-  handover = $state({ recipient: '', language: lang() })
   verdict: VerdictForm = new CheckedVerdict(this)
   /** The version of the entry that the person has looked at. */
   private seen = $state<string>()
@@ -138,6 +136,7 @@ export class Opened {
       if (readEnding(record)) this.record = record // The order that follows an ending does not wait for the entry.
       this.entry = await this.readEntry(record, signal)
       this.record = record
+      this.verdict.hasPhoto = Boolean(this.entry?.faces.some((face) => face.has_photo))
       this.problem = null
       if (wasEnded && this.verdict.verdict === 'confirmed') this.verdict.verdict = ''
       if (this.seen === undefined || wasEnded) this.acknowledge()

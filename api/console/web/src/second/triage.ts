@@ -1,17 +1,36 @@
 // Where a record stands in the second line's queue.
 import type { Schemas } from '../api'
 import { readFacts } from '../facts'
+import { listLeading, listSameStop } from '../standing'
 
 type Adjudication = Schemas['Adjudication']
-export type Group = 'call_owner' | 'release' | 'waiting' | 'conflict' | 'hand_over' | 'review' | 'decided'
+/** The groups of the queue, from its top. */
+export const groups = ['call_owner', 'release', 'held', 'waiting', 'conflict', 'review', 'decided'] as const
+export type Group = (typeof groups)[number]
 
-export function findGroup({ attention, instruction }: Adjudication): Group {
+export function findGroup({ attention, instruction, stop }: Adjudication): Group {
+  if (stop?.at_post) {
+    const { order } = stop.instruction
+    if (order === 'release' || order === 'call_owner') return order
+    return stop.held ? 'held' : 'waiting'
+  }
   if (attention === 'release' || attention === 'call_owner' || attention === 'conflict') return attention
-  const order = instruction?.order
-  if (order === 'hand_over') return order
   if (attention) return 'review'
+  const order = instruction?.order
   return order === 'decide' || order === 'confirm' || order === 'compare_again' ? 'waiting' : 'decided'
 }
+
+/** Keeps one record for each stop: the one that gives the order or, once the traveller has left, one that still has a task. */
+export function listCards(records: Adjudication[]): Adjudication[] {
+  const hasTask = (a: Adjudication) => findGroup(a) !== 'decided'
+  const tasks = records.filter(hasTask)
+  return listLeading(records).map((a) => (hasTask(a) ? a : (listSameStop(a, tasks)[0] ?? a)))
+}
+
+export const isDangerous = (a: Adjudication) => [readFacts(a), ...(a.stop?.leads ?? [])].some((lead) => lead?.warnings?.length)
+
+/** Returns when the traveller was stopped, in Unix milliseconds. */
+export const findStart = (a: Adjudication) => Date.parse(a.stop?.since ?? a.searched_at)
 
 /** The action that is ordered or, before a decision, that the entry asks for. Readers who are not told get the record's first one. */
 export function findAction(a: Adjudication) {
@@ -22,12 +41,12 @@ export function findAction(a: Adjudication) {
 
 const priorities = ['urgent', 'high', 'normal'] as const
 
-export function findPriority(a: Adjudication): (typeof priorities)[number] {
-  if (readFacts(a)?.warnings?.length || a.instruction?.order === 'compare_again') return 'urgent'
+function findPriority(a: Adjudication): (typeof priorities)[number] {
+  if (isDangerous(a) || a.instruction?.order === 'compare_again') return 'urgent'
   return a.awaits || (findAction(a) === 'arrest' && !a.unsettled) ? 'high' : 'normal'
 }
 
 /** Orders by priority, and then by who has waited longest. */
 export function compareUrgency(a: Adjudication, b: Adjudication): number {
-  return priorities.indexOf(findPriority(a)) - priorities.indexOf(findPriority(b)) || Date.parse(a.searched_at) - Date.parse(b.searched_at)
+  return priorities.indexOf(findPriority(a)) - priorities.indexOf(findPriority(b)) || findStart(a) - findStart(b)
 }

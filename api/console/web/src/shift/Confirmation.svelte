@@ -1,19 +1,32 @@
 <script lang="ts">
-  import { untrack } from 'svelte'
+  import { onDestroy, untrack } from 'svelte'
   import type { Schemas } from '../api'
   import { readEnding, readFacts } from '../facts'
   import { nameSubject, wordInstruction } from '../instruction'
   import Decision from '../parts/Decision.svelte'
+  import OtherLeads from '../parts/OtherLeads.svelte'
   import Photos from '../parts/Photos.svelte'
+  import Problem from '../parts/Problem.svelte'
   import Verdict from '../parts/Verdict.svelte'
   import Warnings from '../parts/Warnings.svelte'
+  import Who from '../parts/Who.svelte'
   import { createVerdict } from '../referral'
+  import { referrals } from '../referrals.svelte'
   import { to } from '../route.svelte'
-  import { moment, wordBirths } from '../words.svelte'
-  import Measures from './Measures.svelte'
+  import { AttachmentView } from '../second/attachment.svelte'
+  import Comparison from '../second/Comparison.svelte'
+  import { FollowUpForm } from '../second/followup.svelte'
+  import FollowUps from '../second/FollowUps.svelte'
+  import { findPresented } from '../second/presented.svelte'
+  import { scrollToTraveller } from '../second/scroll'
+  import '../second/second.css'
+  import { session } from '../session.svelte'
+  import { findLeading, findStopId, readStage } from '../standing'
+  import { wordBirths } from '../words.svelte'
+  import { describeStay } from './stay'
   import { t } from './words'
 
-  // Lets the officer confirm or decline a referral whose lead has left the screen.
+  // The officer's page of one traveller, on which he confirms or declines, and records what followed.
   // It takes a verdict only on the revision that it was opened with. reopen shows the present one.
   let { referral, reopen }: { referral: Schemas['Referral']; reopen: () => void } = $props()
   const opened = untrack(() => referral)
@@ -21,29 +34,62 @@
   form.joined = opened
   const shown = readFacts(opened)
   form.revision = shown?.revision
+  form.hasPhoto = Boolean(shown?.faces?.length)
+  const followUp = new FollowUpForm(referrals)
+  const view = new AttachmentView()
+  const isOpen = $derived(form.status === 'possible')
+  const isAsked = $derived(isOpen && Boolean(referral.receipt))
+  // Once this lead is decided, the page is about the one that gives the traveller's order.
+  const record = $derived(isOpen ? (form.record ?? referral) : findLeading(form.record ?? referral, referrals.items))
+  const answer = $derived(isOpen ? form.answer : readStage(record) !== 'possible' && record)
+  const request = $derived(isAsked ? undefined : referrals.findRequest(record))
+  const probe = $derived(view.photos.find((photo) => !photo.ofDocument)?.url)
   // Each list brings a new receipt. The photo keeps the first one, or it would be fetched again each time.
   let receipt = $state(opened.receipt)
   $effect(() => {
     receipt ??= referral.receipt
   })
+  $effect(() => {
+    if (isAsked && opened.stop && session.reachable) untrack(() => void view.read(referral))
+  })
+  $effect(() => {
+    const traveller = view.found?.traveller
+    untrack(() => findPresented(findStopId(referral)).remember(traveller))
+  })
+  onDestroy(() => view.close())
+
+  function begin(page: HTMLElement) {
+    if (isAsked && view.found) scrollToTraveller(page)
+  }
 </script>
 
-<p class="action">{t(referral.colleague ? 'notice.colleague' : 'notice.earlier')} · {moment(referral.searched_at)}</p>
-{#if form.answer}<Decision answer={form.answer} />{:else}<h1>{wordInstruction(form.record ?? referral).heading}</h1>{/if}
-<article class="card">
-  <h2><bdi>{nameSubject(form.status === 'possible' ? opened : referral)}</bdi></h2>
-  {#if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
-  <Warnings record={form.record} />
-  {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
-    <Photos entry={opened.entry_id} faces={shown.faces} {receipt} />
+<article class="record" {@attach begin}>
+  <Who {record} note={describeStay(referral)} fetches={!isAsked} />
+  <Warnings {record} />
+  {#if answer}<Decision {answer} />{:else}<h1>{wordInstruction(record).heading}</h1>{/if}
+  <h2 class="name">{nameSubject(isOpen ? opened : record)}</h2>
+  <OtherLeads {record} />
+  {#if isOpen}
+    <div class:comparing={isAsked && !form.verdict && !form.taken}>
+      {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
+        <Photos entry={opened.entry_id} faces={shown.faces} {receipt} {probe} others={probe ? [] : view.photos} />
+      {/if}
+      {#if view.found?.comparison?.length}<Comparison rows={view.found.comparison} />
+      {:else if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
+      <Problem of={view.problem} />
+      {#if isAsked && !probe}<p>{t('shift.compare')}</p>{/if}
+      {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
+    </div>
   {/if}
-  {#if form.answer?.receipt}<p>{t('shift.compare')}</p>{/if}
-  {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
-  {#if referral.instruction?.can_print}<Measures {referral} />{/if}
+  {#if request && request.id !== referral.id}<a class="button" href={to('shift', request.id)}>{t('notice.compare')}</a>{/if}
+  <FollowUps {record} form={followUp} />
 </article>
 <a class="button" href={to('search')}>{t('shift.back')}</a>
 
 <style>
-  .card { margin: .5rem 0; padding-block: .3rem; }
-  .card :global(figure) { max-width: max(10rem, 45%); }
+  article { margin-bottom: .6rem; }
+  article h2.name { margin: .3rem 0; }
+  @media (max-width: 30rem) {
+    article { margin-inline: -.6rem; padding-top: .4rem; }
+  }
 </style>

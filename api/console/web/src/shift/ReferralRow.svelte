@@ -1,34 +1,36 @@
 <script lang="ts">
-  import { isUnacknowledged } from '../acknowledged.svelte'
   import type { Schemas } from '../api'
   import Acknowledge from '../parts/Acknowledge.svelte'
   import EntryNow from '../parts/EntryNow.svelte'
   import Instruction from '../parts/Instruction.svelte'
+  import OtherLeads from '../parts/OtherLeads.svelte'
   import Warnings from '../parts/Warnings.svelte'
+  import Who from '../parts/Who.svelte'
+  import { referrals } from '../referrals.svelte'
   import { to } from '../route.svelte'
   import { findOverride } from '../standing'
-  import { moment } from '../words.svelte'
-  import Measures from './Measures.svelte'
+  import { describeStay } from './stay'
   import { t } from './words'
 
-  // opened is the id of the row that shows its measures. It is only one, so that two handover pages are never printed together.
-  let { referral: r, opened = $bindable() }: { referral: Schemas['Referral']; opened: string } = $props()
-  const isOpen = $derived(opened === r.id)
+  // One traveller, by the record that gives his order.
+  let { referral: r }: { referral: Schemas['Referral'] } = $props()
+  const request = $derived(referrals.findRequest(r))
+  const isNew = $derived(referrals.unseen.includes(r))
 </script>
 
 <li class={findOverride(r) ? '' : r.status}>
-  <p class="hint">
-    {moment(r.searched_at)}{r.colleague ? ` · ${t('notice.colleague')}` : ''}
-    {#if isUnacknowledged(r)}<span class="mark">{t('shift.new')}</span>{/if}
-  </p>
-  <div class="order-box" data-order={findOverride(r)}><Instruction record={r} /></div>
+  <Who record={r} note={describeStay(r)} />
   <Warnings record={r} />
-  <EntryNow record={r} />
-  {#if r.receipt}<a class="button" href={to('shift', r.id)}>{t('notice.compare')}</a>{:else}<Acknowledge record={r} />{/if}
-  {#if r.instruction?.measures?.length || r.instruction?.can_print}
-    <button type="button" aria-expanded={isOpen} onclick={() => (opened = isOpen ? '' : r.id)}>{t('shift.measure')}</button>
-    {#if isOpen}<Measures referral={r} />{/if}
-  {/if}
+  <div class="order-box" data-order={findOverride(r)}><Instruction record={r} ticket={false} /></div>
+  <OtherLeads record={r} />
+  {#if referrals.current || r.stop?.held || (isNew && !request)}<EntryNow record={r} />{/if}
+  <div class="actions">
+    {#if request}<a class="button task" href={to('shift', request.id)}>{t('notice.compare')}</a>
+    {:else if r.instruction?.measures?.length || r.instruction?.can_print}
+      <a class="button" class:task={r.stop?.at_post} href={to('shift', r.id)}>{t('shift.measure')}</a>
+    {/if}
+    <Acknowledge record={r} />
+  </div>
 </li>
 
 <style>
@@ -36,5 +38,7 @@
   li { border-inline-start: 6px solid var(--main); }
   .possible { border-inline-start-color: var(--warn); }
   .confirmed { border-inline-start-color: var(--bad); }
-  p { margin: .1rem 0; }
+  .confirmed :global(.order) { font-weight: 700; }
+  .actions { display: flex; flex-wrap: wrap; gap: .4rem; margin-top: .3rem; }
+  .task { flex: auto; background: var(--main); color: var(--on-main); }
 </style>

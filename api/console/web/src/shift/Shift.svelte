@@ -1,11 +1,9 @@
 <script lang="ts">
-  import { isUnacknowledged } from '../acknowledged.svelte'
   import { answer, api, type Schemas } from '../api'
   import { wordOutlook } from '../instruction'
   import Problem from '../parts/Problem.svelte'
   import { referrals } from '../referrals.svelte'
   import { session } from '../session.svelte'
-  import { findOverride } from '../standing'
   import Confirmation from './Confirmation.svelte'
   import ReferralRow from './ReferralRow.svelte'
   import { t } from './words'
@@ -15,22 +13,19 @@
   let { id }: { id: string } = $props()
   const open = $derived(referrals.items?.find((r) => r.id === id))
   let openings = $state(0)
-  let opened = $state('')
   let shift = $state.raw<Schemas['Shift']>()
   let problem = $state.raw<unknown>(null)
-  const waiting = $derived(referrals.items?.filter((r) => r.status === 'possible'))
-  const decided = $derived(referrals.items?.filter((r) => r.status !== 'possible' && !isFinishedByColleague(r)))
-  const finished = $derived(referrals.items?.filter(isFinishedByColleague) ?? [])
+  const isAtPost = (r: Schemas['Referral']) => r.stop?.at_post ?? r.status === 'possible'
+  const waiting = $derived(referrals.items && referrals.stops.filter(isAtPost))
+  const gone = $derived(referrals.stops.filter((r) => !isAtPost(r)).sort((a, b) => b.changed_at.localeCompare(a.changed_at)))
+  const news = $derived(gone.filter((r) => referrals.unseen.includes(r)))
+  const decided = $derived(gone.filter((r) => !r.colleague && !news.includes(r)))
+  const finished = $derived(gone.filter((r) => r.colleague && !news.includes(r)))
   const counts = $derived([
-    ['searches', shift?.searches], ['alerts', shift?.alerts], ['waiting', waiting?.length],
-    ['confirmed', decided?.filter((r) => r.status === 'confirmed' && !r.colleague).length],
+    ['searches', shift?.searches], ['alerts', shift?.alerts],
+    ['confirmed', referrals.items && referrals.stops.filter((r) => r.status === 'confirmed' && !r.colleague).length],
     ...(shift?.skipped ? [['skipped', shift.skipped] as const] : []),
   ] as const)
-
-  function isFinishedByColleague(r: Schemas['Referral']) {
-    const awaitsMeasure = r.id === opened || (r.instruction?.order === 'act' && (!r.measure || r.measure === 'arrested'))
-    return r.colleague && r.status !== 'possible' && !awaitsMeasure && !findOverride(r) && !isUnacknowledged(r)
-  }
 
   async function readCounts() {
     try {
@@ -50,17 +45,13 @@
   {#if open}
     {#key `${open.id} ${openings}`}<Confirmation referral={open} reopen={() => openings++} />{/key}
   {:else}
-    <h1>{t('nav.shift')} <span class="hint">{t('shift.period')}</span></h1>
-    <Problem of={problem} />
-    <dl>
-      {#each counts as [name, count] (name)}<div><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
-    </dl>
+    <h1>{t('nav.shift')}</h1>
     {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {wordOutlook()}</p>{/if}
     <div aria-live="polite">
-      {#each [['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
+      {#each [['new', news], ['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
         {#if list?.length}
           <h2>{t(`shift.list.${name}`)}</h2>
-          <ul>{#each list as referral (referral.id)}<ReferralRow {referral} bind:opened />{/each}</ul>
+          <ul>{#each list as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
         {/if}
       {/each}
       {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
@@ -68,15 +59,19 @@
     {#if finished.length}
       <details>
         <summary>{t('shift.list.colleagues', { n: finished.length })}</summary>
-        <ul>{#each finished as referral (referral.id)}<ReferralRow {referral} bind:opened />{/each}</ul>
+        <ul>{#each finished as referral (referral.id)}<ReferralRow {referral} />{/each}</ul>
       </details>
     {/if}
+    <h2>{t('shift.period')}</h2>
+    <Problem of={problem} />
+    <dl>
+      {#each counts as [name, count] (name)}<div><dt>{t(`shift.${name}`)}</dt><dd>{count ?? '–'}</dd></div>{/each}
+    </dl>
   {/if}
 </main>
 
 <style>
   .shift { width: 100%; max-width: 44rem; margin: 0 auto; padding: .9rem .9rem 2rem; }
-  h1 .hint { font-weight: 400; white-space: nowrap; }
   dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(9rem, 1fr)); gap: .5rem; margin: 0; }
   dl div { display: flex; flex-direction: column-reverse; justify-content: start; padding: .4rem .8rem; }
   dl div { background: var(--card); border: 1px solid var(--line); border-radius: .6rem; }

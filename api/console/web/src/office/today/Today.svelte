@@ -11,7 +11,8 @@
   import Items from './Items.svelte'
   import Loaded from './Loaded.svelte'
   import Posts from './Posts.svelte'
-  import { listAttention, listWaiting } from './records'
+  import Present from './Present.svelte'
+  import { listAttention } from './records'
   import { makeSource, type Source } from './source'
   import { listArrests, listClearances } from './tasks'
   import './today.css'
@@ -81,13 +82,15 @@
     </section>
   {/if}
   <div class="panels">
-    {#each [['waiting', listWaiting], ['attention', listAttention]] as const as [name, list] (name)}
-      <section class="panel" aria-labelledby="today-{name}">
-        <h2 id="today-{name}">{t(`today.${name}`)}</h2>
-        {#if !live}<p class="problem">▲ {t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</p>{/if}
-        {#if queue.records}<Items items={list(queue.records)} />{/if}
-      </section>
-    {/each}
+    <section class="panel" aria-labelledby="today-waiting">
+      <h2 id="today-waiting">{t('today.waiting')}</h2>
+      {#if !live}<p class="problem">▲ {t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</p>{/if}
+      {#if queue.records}<Present />{/if}
+    </section>
+    <section class="panel" aria-labelledby="today-attention">
+      <h2 id="today-attention">{t('today.attention')}</h2>
+      {#if queue.records}<Items items={listAttention(queue.cards)} />{/if}
+    </section>
   </div>
   {#if isOwner && !cluster.value?.data.home}
     <div class="panels tasks">

@@ -1,0 +1,21 @@
+<script lang="ts">
+  import { to } from '../../route.svelte'
+  import { queue } from '../../second/queue.svelte'
+  import Row from '../../second/Row.svelte'
+  import { findGroup, groups, isDangerous } from '../../second/triage'
+  import Items from './Items.svelte'
+  import { t } from './words'
+
+  // The travellers at the posts, in the queue's order. Of those who merely wait, only the first are shown.
+  const mostShown = 3
+  const present = $derived(groups.flatMap((group) => queue.list(group, (a) => Boolean(a.stop?.at_post))))
+  const shown = $derived(present.filter((a, i) => i < mostShown || findGroup(a) !== 'waiting' || isDangerous(a)))
+  const n = $derived(present.length - shown.length)
+</script>
+
+{#if shown.length}
+  <ul class="rows">{#each shown as a (a.id)}<li><Row of={a} /></li>{/each}</ul>
+{:else}
+  <Items items={[{ level: 'good', text: t('today.waiting.none') }]} />
+{/if}
+{#if n}<Items items={[{ level: 'warn', text: t('today.more', { n }), href: to('second') }]} />{/if}

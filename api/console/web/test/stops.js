@@ -1,0 +1,187 @@
+// Three travellers wait at once, two on one entry and one with two warrants. Everybody works on the smallest phone.
+import assert from 'node:assert/strict'
+import { afterEach, test } from 'node:test'
+import { accessible, shot } from './browser.js'
+import { portraits } from './cluster.js'
+import { laptop, phone } from './sizes.js'
+import { makeZone, scan } from './wedge.js'
+import { seated, world } from './world.js'
+
+const { cluster } = world
+await cluster.ensureSecondNode()
+/** What is left of the phone at 130 % zoom. */
+const zoomed = { width: 277, height: 431 }
+const seats = [
+  await seated('moussa', { viewport: phone }),
+  await seated('aissata', { viewport: phone }),
+  await seated('binta', { role: 'supervisor', viewport: phone }),
+]
+const [desk, colleague, office] = seats.map((seat) => seat.page)
+afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), []))
+
+const listPerson = (full, date, fields, photo) =>
+  cluster.entry({ action: 'arrest', names: [{ kind: 'primary', full }], births: [{ date }], ...fields }, photo)
+await listPerson('Modou DRAZKOVEL', '1987-03-14', { warnings: ['armed'], contact: 'Permanence, 800 00 17' }, portraits[3])
+const warrants = [
+  await listPerson('Samba WEXOLAR', '1972-06-09', { case_reference: 'Dakar 12' }),
+  await listPerson('Samba WEXOLAR', '1972-06-09', { case_reference: 'Kolda 7', warnings: ['violent'] }),
+]
+await cluster.vigie('entry', 'link', warrants[0].id, '--same-person-as', warrants[1].id, '--reason', 'Mêmes empreintes')
+
+let taps = 0
+for (const page of [colleague, office]) {
+  await page.exposeFunction('countTap', () => taps++)
+  await page.evaluate(() => {
+    addEventListener('pointerdown', () => globalThis.countTap())
+    window.print = () => (globalThis.hasPrinted = true)
+  })
+}
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
+const read = (page, path) => page.request.get(`${world.url}/v1/${path}`)
+const findCard = ({ ticket }) => office.locator('a.entry', { hasText: ticket })
+const findBand = (page, { ticket }) => page.locator('.referral-notice', { hasText: ticket })
+
+async function refer(name, number, born, photo) {
+  if (photo) await desk.setInputFiles('input[type=file]', photo)
+  await scan(desk, makeZone(name.replace(' ', '<<'), number, { born }).join('\n'))
+  const sent = desk.waitForResponse('**/v1/adjudications')
+  await press(desk, /envoyer en deuxième ligne/i)
+  const { id, stop: { ticket } } = await (await sent).json()
+  await desk.getByText('Données du voyageur jointes').first().waitFor()
+  await desk.getByText(ticket).first().waitFor()
+  await press(desk, 'Voyageur suivant')
+  return { id, name, ticket }
+}
+
+async function giveVerdict(page, name, ground) {
+  await page.getByRole('button', { name }).click()
+  await page.getByLabel(ground).check()
+  assert.equal(await page.getByLabel('Visage comparé').count(), Math.min(1, await page.locator('.pair').count()))
+  await press(page, 'Enregistrer le verdict')
+}
+
+/** Fails unless the elements are wholly on the screen, with nothing over them. */
+async function assertInSight(elements, where) {
+  await elements.first().waitFor()
+  const hidden = await elements.evaluateAll((all) => all.filter((element) => {
+    const { left, width, top, bottom } = element.getBoundingClientRect()
+    return [top + 2, bottom - 2].some((y) => !element.contains(document.elementFromPoint(left + width / 2, y)))
+  }).map((element) => element.textContent || element.className))
+  assert.deepEqual(hidden, [], where)
+}
+
+async function assertCompares(page, traveller, where) {
+  await page.locator('.record .presented', { hasText: traveller.ticket }).getByText(traveller.name).waitFor()
+  await page.waitForFunction(() => [...document.querySelectorAll('.pair img')].filter((i) => i.naturalWidth > 0).length === 2)
+  await shot(page, `stops-${where}-opened`)
+  await assertInSight(page.locator('.record').locator('.presented, .danger, .frame, tbody tr:first-child, .offer button'), where)
+}
+
+async function inspect(page, name) {
+  await page.evaluate(() => scrollTo(0, 0))
+  for (const size of [laptop, zoomed, phone]) {
+    await page.setViewportSize(size)
+    await shot(page, `stops-${name}-${size.width}`)
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} overflows ${size.width} px`)
+    await assertInSight(page.locator('.danger:visible').first(), `${name} at ${size.width} px`)
+  }
+  await accessible(page, name)
+}
+
+/** Records the handover and prints its page, whose text it returns. */
+async function handOver(page, isCutOff) {
+  await page.evaluate(() => (globalThis.hasPrinted = false))
+  await press(page, 'Remise à une autorité')
+  await page.keyboard.type('Parquet de Saint-Louis')
+  if (isCutOff) await page.getByLabel('J’ai appelé le service signalant').check()
+  await shot(page, `stops-handover-${page === office ? 'supervisor' : 'officer'}`)
+  const [sent] = await Promise.all([page.waitForRequest('**/follow-ups'), press(page, 'Noter et imprimer')])
+  assert.equal(Boolean(sent.postDataJSON().validity_checked), isCutOff)
+  await page.waitForFunction(() => globalThis.hasPrinted)
+  return page.locator('#printed main').textContent()
+}
+
+async function finishThreeStops(isCutOff) {
+  const link = isCutOff ? 'cut' : 'live'
+  const innocent = await refer('DRAZKOVEL MAMADOU', 'K51120374', '870314')
+  const armed = await refer('DRAZKOVEL MODOU', 'P73019462', '870314', portraits[3])
+  const twice = await refer('WEXOLAR SAMBA', 'B20481937', '720609')
+  await visit(office, 'second')
+  await office.getByRole('heading', { name: '3 voyageurs' }).waitFor()
+  for (const traveller of [twice, armed, innocent]) {
+    await findCard(traveller).scrollIntoViewIfNeeded()
+    await findCard(traveller).locator('.presented').getByText(traveller.name).waitFor()
+  }
+  assert.match(await findCard(twice).innerText(), /Peut être violent/)
+  await inspect(office, `${link}-1-queue`)
+
+  taps = 0
+  await findCard(armed).click()
+  await assertCompares(office, armed, `${link}-2-record`)
+  await inspect(office, `${link}-2-record`)
+  assert.equal(await office.locator('main').getByText(/coupé/i).count(), Number(isCutOff))
+  await office.setViewportSize({ width: 1180, height: 760 })
+  if (!isCutOff) await shot(office, 'docs-second-line', { type: 'jpeg', quality: 62 })
+  await office.setViewportSize(phone)
+  await giveVerdict(office, 'Même personne', 'Visage comparé')
+  await findBand(colleague, armed).locator('img').waitFor()
+  assert.equal(await findBand(colleague, armed).getByRole('button').count(), 0, 'a request to confirm can be put away')
+  await inspect(colleague, `${link}-3-band`)
+  await findBand(colleague, armed).getByRole('link', { name: 'Comparer' }).click()
+  await assertCompares(colleague, armed, `${link}-4-confirmation`)
+  await inspect(colleague, `${link}-4-confirmation`)
+  await giveVerdict(colleague, 'Même personne', 'Visage comparé')
+  await office.locator('.record [data-order=act]', { hasText: 'Interpeller' }).waitFor()
+  assert.doesNotMatch(await office.locator('.record').innerText(), /Si l’identité/)
+  await inspect(office, `${link}-5-hit`)
+  assert.match(await handOver(office, isCutOff), /P73019462/)
+  assert.equal(taps, isCutOff ? 11 : 10, 'without a link, one more tap notes the owner’s word')
+
+  // One comparison each counts for both warrants, and whoever is held goes before those who have waited longer.
+  await visit(office, 'second')
+  await findCard(twice).click()
+  await giveVerdict(office, 'Même personne', 'Empreintes')
+  await visit(colleague, 'shift')
+  await colleague.locator('main li', { hasText: twice.ticket }).getByRole('link', { name: 'Comparer' }).waitFor()
+  await inspect(colleague, `${link}-6-shift`)
+  await colleague.getByRole('link', { name: 'Comparer' }).click()
+  await giveVerdict(colleague, 'Même personne', 'Empreintes')
+  for (const screen of ['today', 'second']) {
+    await visit(office, screen)
+    const first = office.locator(`main.${screen === 'today' ? 'today' : 'queue'} a.entry`).first()
+    await first.and(office.locator('[data-group=held]')).getByText(twice.name).waitFor()
+    assert.equal(await first.locator('.task').innerText(), 'Interpeller')
+    await inspect(office, `${link}-7-${screen}`)
+  }
+  const listPresent = async () => (await (await read(office, 'adjudications?at_post=true')).json()).items.map((a) => a.status).sort()
+  assert.deepEqual(await listPresent(), ['confirmed', 'confirmed', 'possible'])
+  assert.match(await handOver(colleague, isCutOff), /B20481937/)
+  await visit(colleague, 'search')
+
+  // An officer reads nothing of the entry unless he is asked to confirm, and nothing of a traveller who has left.
+  const readInnocent = () => read(colleague, `adjudications/${innocent.id}/attachment`)
+  const { traveller, comparison } = await (await readInnocent()).json()
+  assert.deepEqual([traveller.names, comparison], [[innocent.name], undefined])
+  await findCard(innocent).click()
+  await giveVerdict(office, 'Autre personne', 'Entretien')
+  const dismissal = /^№ \S+\s+DRAZKOVEL MAMADOU[^]*Poursuivez le contrôle normal[^]*Personne fichée.: Modou DRAZKOVEL/
+  assert.match(await findBand(desk, innocent).innerText(), dismissal)
+  await shot(desk, `stops-${link}-8-dismissed`)
+  await press(desk, 'J’ai lu')
+  assert.equal((await readInnocent()).status(), 403)
+  await office.getByRole('heading', { name: 'Personne en deuxième ligne' }).waitFor()
+  assert.deepEqual(await listPresent(), [])
+  for (const { page } of seats) {
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /DRAZKOVEL|WEXOLAR/i)
+  }
+}
+
+test('three travellers each come to the right end, the first in ten taps', () => finishThreeStops(false))
+
+test('three travellers each come to the right end at a post that is cut off', async () => {
+  await cluster.stop(1)
+  for (const { page } of seats) await page.getByText('Coupé du réseau').waitFor()
+  await finishThreeStops(true)
+})

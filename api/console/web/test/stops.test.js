@@ -1,0 +1,4 @@
+// Several travellers at one post, from the queue to their ends.
+import { runInBrowser } from './suite.js'
+
+await runInBrowser('./stops.js')
