@@ -206,7 +206,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if o := e.AlertOverride; o.State != "" {
 		w.Fieldf("alerts anyway", "%s: %s", w.Word(o.State), o.Reason)
 	}
-	writeAlerts(w, e.Alerts, e.Displaced, e.ReliesOnWord, e.ToAdd)
+	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.ToAdd)
 	for _, n := range e.Names {
 		w.Field(string(n.Kind)+" name", n.Full)
 	}
@@ -264,10 +264,22 @@ var conditionTexts = map[client.AlertCondition]string{
 	client.AlertConditionNever:         "NEVER: the person passes whatever papers they show",
 }
 
-// writeAlerts says when an entry alerts and what would improve that. It writes nothing if the node did not say.
-func writeAlerts(w *cli.Printer, when client.AlertCondition, displaced, reliesOnWord bool, toAdd []client.Settle) {
+// awaitsActivation reports whether an entry alerts nobody until somebody makes it active.
+func awaitsActivation(status client.EntryStatus) bool {
+	return status == client.EntryStatusDraft || status == client.EntryStatusSuspended
+}
+
+// writeAlerts says when an entry alerts and what would improve that.
+func writeAlerts(
+	w *cli.Printer, status client.EntryStatus, when client.AlertCondition, displaced, reliesOnWord bool, toAdd []client.Settle,
+) {
+	label := "alerts"
+	if awaitsActivation(status) {
+		w.Fieldf("alerts", "NOBODY until 'vigie entry edit ID --set status=active'")
+		label = "once active"
+	}
 	if when != "" {
-		w.Field("alerts", w.Word(cmp.Or(conditionTexts[when], string(when))))
+		w.Field(label, w.Word(cmp.Or(conditionTexts[when], string(when))))
 	}
 	if reliesOnWord {
 		w.Fieldf("", "the person goes free by lying about parents or birthplace: add a photo or a full date of birth")

@@ -63,7 +63,7 @@ func writeImpact(w *cli.Printer, i *client.Impact) {
 	w.Fieldf("status", "%s, revision %d", w.Word(i.Status), i.Revision)
 	w.Fieldf("expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
 		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
-	writeAlerts(w, i.Alerts, i.Displaced, i.ReliesOnWord, i.ToAdd)
+	writeAlerts(w, i.Status, i.Alerts, i.Displaced, i.ReliesOnWord, i.ToAdd)
 	if i.Indistinct {
 		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit its name and birth")
 		w.Fieldf("if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)

@@ -119,6 +119,9 @@ func formatEnd(l cli.Language, e *client.EntrySummary) string {
 
 // formatAlerts says in a few words when an entry alerts.
 func formatAlerts(l cli.Language, e *client.EntrySummary) string {
+	if awaitsActivation(e.Status) {
+		return l.Text("nobody (not active)")
+	}
 	text := cli.Dash(l.Word(e.Alerts))
 	if e.ReliesOnWord {
 		text += l.Text(" (a liar passes)")
