@@ -7311,6 +7311,7 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         authority: {type: string, description: 'The service of the country that the person works for; absent for the one that runs the cluster.'}
+        full_name: {$ref: '#/components/schemas/FullName'}
         service_flagged: {type: boolean, description: 'In the list: its service is among the cluster''s `service_flags`.'}
         disabled: {type: boolean}
         must_change: {type: boolean}
@@ -7335,6 +7336,8 @@ components:
         post: {$ref: '#/components/schemas/PostName'}
         authority: {$ref: '#/components/schemas/ServiceName'}
         must_change: {type: boolean, default: true}
+        full_name: {$ref: '#/components/schemas/FullName'}
+    FullName: {type: string, maxLength: 80, description: 'How the handover page and the files for a court name the person, beside the login. It needs feature level 11.'}
     ServiceName: {type: string, description: 'A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.', maxLength: 200, pattern: '^([^\s].*)?$'}
     PostName: {type: string, description: 'The border post: Latin letters, digits, spaces and `. _ '' - ( ) , /`. It is stored with accents composed and a plain apostrophe.', maxLength: 64}
     UserPatch:
@@ -7344,6 +7347,7 @@ components:
       properties:
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string, nullable: true, maxLength: 64, description: 'As `PostName`.'}
+        full_name: {type: string, nullable: true, maxLength: 80, description: 'As `FullName`.'}
         authority: {type: string, nullable: true, maxLength: 200, pattern: '^([^\s].*)?$'}
         disabled: {type: boolean}
         password: {$ref: '#/components/schemas/NewPassword'}
@@ -11543,6 +11547,25 @@ components:
         nodes: {type: array, description: 'The names of the nodes whose logs were read.', items: {type: string}}
         gaps: {type: array, items: {$ref: '#/components/schemas/AuditGap'}}
         next_until: {type: string, format: date-time, description: 'There are older events: ask again with this as `until`.'}
+        people: {type: array, description: 'Who did what in `items`, the earliest first. It lacks what `gaps` and `next_until` tell of.', items: {$ref: '#/components/schemas/AuditActor'}}
+    AuditActor:
+      type: object
+      additionalProperties: false
+      required: [principal, name, first, last, acts]
+      properties:
+        principal: {type: string}
+        name: {type: string, description: 'The present full name and login, a key''s label, a node''s name, or else the id.'}
+        first: {type: string, format: date-time}
+        last: {type: string, format: date-time, description: 'It may be that of an automatic refresh.'}
+        acts: {type: array, items: {$ref: '#/components/schemas/AuditAct'}}
+    AuditAct:
+      type: object
+      additionalProperties: false
+      required: [operation, refused, count]
+      properties:
+        operation: {type: string}
+        refused: {type: boolean, description: 'These calls were refused or failed.'}
+        count: {type: integer, description: 'Without automatic refreshes.'}
     AuditedEntry:
       type: object
       additionalProperties: false

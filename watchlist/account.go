@@ -45,6 +45,8 @@ type User struct {
 	StopLiftedAt int64 `json:"stop_lifted_at,omitempty" cbor:"14,keyasint,omitempty"`
 	// PasswordExposed tells that a stolen node holds the hash of the present password. Apply sets it.
 	PasswordExposed bool `json:"password_exposed,omitempty" cbor:"15,keyasint,omitempty"`
+	// FullName is how the handover page and the files for a court name the person, or "". It needs feature level 11.
+	FullName string `json:"full_name,omitempty" cbor:"16,keyasint,omitempty"`
 }
 
 // KeepAccount is how long a disabled account, or a key that no longer works, is kept, in

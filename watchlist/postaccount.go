@@ -19,6 +19,8 @@ type PostAccount struct {
 	Closed bool `cbor:"7,keyasint,omitempty"`
 	// Service is as User.Authority. A post reports it from feature level 11 on.
 	Service string `cbor:"8,keyasint,omitempty"`
+	// FullName is as in User, and is reported from the same level on.
+	FullName string `cbor:"9,keyasint,omitempty"`
 }
 
 // MaxPostAccounts bounds the accounts that a post reports, and also those that its home appoints or disables.
@@ -33,6 +35,7 @@ func (a PostAccount) Validate() ValidationError {
 	k.text("/id", a.ID, MaxShort, true)
 	k.text("/login", a.Login, MaxShort, false)
 	k.text("/service", a.Service, MaxShort, false)
+	k.text("/full_name", a.FullName, MaxShort, false)
 	oneOf(k, "/role", a.Role, RoleOfficer, RoleSupervisor, RoleAdministrator, RolePartner, RoleAuditor, RoleNode)
 	return k.errs
 }

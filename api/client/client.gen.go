@@ -2887,6 +2887,29 @@ type AttachmentInput struct {
 // AttachmentState `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
 type AttachmentState string
 
+// AuditAct defines model for AuditAct.
+type AuditAct struct {
+	// Count Without automatic refreshes.
+	Count     int    `json:"count"`
+	Operation string `json:"operation"`
+
+	// Refused These calls were refused or failed.
+	Refused bool `json:"refused"`
+}
+
+// AuditActor defines model for AuditActor.
+type AuditActor struct {
+	Acts  []AuditAct `json:"acts"`
+	First time.Time  `json:"first"`
+
+	// Last It may be that of an automatic refresh.
+	Last time.Time `json:"last"`
+
+	// Name The present full name and login, a key's label, a node's name, or else the id.
+	Name      string `json:"name"`
+	Principal string `json:"principal"`
+}
+
 // AuditEvent defines model for AuditEvent.
 type AuditEvent struct {
 	// Authority The service that the principal works for; absent for the one that runs the cluster.
@@ -3047,6 +3070,9 @@ type AuditTrail struct {
 
 	// Nodes The names of the nodes whose logs were read.
 	Nodes []string `json:"nodes"`
+
+	// People Who did what in `items`, the earliest first. It lacks what `gaps` and `next_until` tell of.
+	People []AuditActor `json:"people,omitempty,omitzero"`
 }
 
 // AuditVerification defines model for AuditVerification.
@@ -5065,6 +5091,9 @@ type FollowUpInput struct {
 	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
 }
+
+// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
+type FullName = string
 
 // Gallery The face index of this node.
 type Gallery struct {
@@ -8636,13 +8665,16 @@ type UnsettledRecipient struct {
 // User defines model for User.
 type User struct {
 	// Authority The service of the country that the person works for; absent for the one that runs the cluster.
-	Authority  string    `json:"authority,omitempty,omitzero"`
-	CreatedAt  time.Time `json:"created_at"`
-	Disabled   bool      `json:"disabled"`
-	Id         Uuid      `json:"id"`
-	Login      string    `json:"login"`
-	MustChange bool      `json:"must_change"`
-	Post       string    `json:"post,omitempty,omitzero"`
+	Authority string    `json:"authority,omitempty,omitzero"`
+	CreatedAt time.Time `json:"created_at"`
+	Disabled  bool      `json:"disabled"`
+
+	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
+	FullName   FullName `json:"full_name,omitempty,omitzero"`
+	Id         Uuid     `json:"id"`
+	Login      string   `json:"login"`
+	MustChange bool     `json:"must_change"`
+	Post       string   `json:"post,omitempty,omitzero"`
 
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
 	Provider string `json:"provider,omitempty,omitzero"`
@@ -8663,6 +8695,9 @@ type UserCreate struct {
 	// Authority A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.
 	Authority ServiceName `json:"authority,omitempty,omitzero"`
 
+	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
+	FullName FullName `json:"full_name,omitempty,omitzero"`
+
 	// Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
 	Login      Login `json:"login"`
 	MustChange bool  `json:"must_change,omitempty,omitzero"`
@@ -8682,8 +8717,11 @@ type UserList struct {
 
 // UserPatch defines model for UserPatch.
 type UserPatch struct {
-	Authority  string `json:"authority,omitempty,omitzero"`
-	Disabled   bool   `json:"disabled,omitempty,omitzero"`
+	Authority string `json:"authority,omitempty,omitzero"`
+	Disabled  bool   `json:"disabled,omitempty,omitzero"`
+
+	// FullName As `FullName`.
+	FullName   string `json:"full_name,omitempty,omitzero"`
 	MustChange bool   `json:"must_change,omitempty,omitzero"`
 
 	// Password At least 12 characters.

@@ -34,6 +34,7 @@ actions:
   - {target: "$.components.schemas.UserPatch.properties.disabled", update: {x-go-type-skip-optional-pointer: false}}
   # So do null, which clears a field, and an absent one.
   - {target: "$.components.schemas.UserPatch.properties.post", update: {x-go-type: json.RawMessage}}
+  - {target: "$.components.schemas.UserPatch.properties.full_name", update: {x-go-type: json.RawMessage}}
   - {target: "$.components.schemas.UserPatch.properties.authority", update: {x-go-type: json.RawMessage}}
   # A threshold of 0 and an absent one differ.
   - {target: "$.components.schemas.ReplayRequest.properties.min_score", update: {x-go-type-skip-optional-pointer: false}}

@@ -50,6 +50,8 @@ type RecordsQuery struct {
 	Epoch    uint64                      `cbor:"1,keyasint"`
 	After    watchlist.AdjudicationPlace `cbor:"2,keyasint"`
 	MinIndex uint64                      `cbor:"3,keyasint"`
+	// WantsNames asks for FullNames. Posts and homes below command.StopsReader refuse these two fields.
+	WantsNames bool `cbor:"4,keyasint,omitempty"`
 }
 
 // RecordsPage answers a RecordsQuery. Next is the After of the next query, and More tells that it is due at once.
@@ -60,6 +62,8 @@ type RecordsPage struct {
 	Records []watchlist.Adjudication    `cbor:"4,keyasint,omitempty"`
 	// Logins names the home's accounts in those records.
 	Logins map[string]string `cbor:"5,keyasint,omitempty"`
+	// FullNames holds their full names, and "" for an account without one.
+	FullNames map[string]string `cbor:"6,keyasint,omitempty"`
 }
 
 // recordsTail follows the changes of records, and remembers the last one of each edge post. The zero value is ready.
@@ -150,7 +154,7 @@ func (s *Server) readRecords(g guest, q RecordsQuery) (RecordsPage, error) {
 		return RecordsPage{}, err
 	}
 	index, _, _ := s.cfg.Registry.Position()
-	page := RecordsPage{Epoch: f.Epoch, Logins: map[string]string{}}
+	page := RecordsPage{Epoch: f.Epoch, Logins: map[string]string{}, FullNames: map[string]string{}}
 	if q.Epoch == f.Epoch {
 		page.Next = q.After
 	}
@@ -158,7 +162,7 @@ func (s *Server) readRecords(g guest, q RecordsQuery) (RecordsPage, error) {
 	err = scanRecords(s.cfg.Registry, &page.Next, func(a *watchlist.Adjudication) bool {
 		if of, _ := watchlist.SplitAccount(a.Encounter.By); of == g.post.Name && now.UnixMilli() < a.ChangedAt+watchlist.WatchHit {
 			page.Records = append(page.Records, *a)
-			s.addLogins(page.Logins, a)
+			s.nameAccounts(&page, a)
 		}
 		page.More = len(page.Records) == recordsPerPage
 		return !page.More
@@ -166,13 +170,17 @@ func (s *Server) readRecords(g guest, q RecordsQuery) (RecordsPage, error) {
 	if !page.More && page.Next.Index <= index {
 		page.Next = watchlist.AdjudicationPlace{Index: index, Place: math.MaxUint32}
 	}
+	if !q.WantsNames {
+		page.FullNames = nil
+	}
 	return page, err
 }
 
-func (s *Server) addLogins(logins map[string]string, a *watchlist.Adjudication) {
+func (s *Server) nameAccounts(page *RecordsPage, a *watchlist.Adjudication) {
 	add := func(account string) {
 		if u, err := s.cfg.Registry.User(watchlist.UserID(account)); err == nil {
-			logins[account] = u.Login
+			page.Logins[account] = u.Login
+			page.FullNames[account] = u.FullName
 		}
 	}
 	for _, step := range a.Steps {

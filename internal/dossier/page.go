@@ -54,6 +54,14 @@ func (v hitView) ComparedFaces() bool {
 	return v.Search != nil && slices.Contains(v.Search.Evidence, watchlist.EvidenceFace)
 }
 
+// People sums the lines up by person.
+func (v hitView) People() (summary watchlist.AuditSummary) {
+	for _, l := range v.Lines {
+		summary.Add(&l.AuditEvent, l.RefreshedAt)
+	}
+	return summary
+}
+
 // LaterChanges says in French what has changed since the arrest.
 func (v hitView) LaterChanges() []string {
 	return (&Handover{Language: "fr", Record: v.Record}).LaterChanges()

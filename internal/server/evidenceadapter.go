@@ -163,7 +163,7 @@ func (a evidenceAdapter) ReadTrail(ctx context.Context, q api.JournalDisclosure)
 	if err != nil {
 		return api.Trail{}, err
 	}
-	out := api.Trail{NextUntil: trail.NextUntil}
+	out := api.Trail{NextUntil: trail.NextUntil, Names: j.Accounts}
 	for _, l := range slices.Backward(trail.Lines) {
 		out.Events = append(out.Events, api.TrailEvent{
 			AuditEvent: l.AuditEvent, Node: l.Node, Refreshes: l.Refreshes, RefreshedAt: l.RefreshedAt,
@@ -303,8 +303,14 @@ func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
 	return dossier.PoolFolds(byFold)
 }
 
-// accountName returns the name for an id, or the id itself if it is unknown.
-func (a evidenceAdapter) accountName(id string) string { return cmp.Or(a.NameActor(id), id) }
+// accountName returns "Full name (login)" as far as these are known, or else the id.
+func (a evidenceAdapter) accountName(id string) string {
+	login := cmp.Or(a.NameActor(id), id)
+	if name := a.node.LocalRecords().FindFullName(id); name != "" {
+		return name + " (" + login + ")"
+	}
+	return login
+}
 
 // NameActor implements api.TrailReader.
 func (a evidenceAdapter) NameActor(id string) string {

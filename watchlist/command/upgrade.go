@@ -31,7 +31,7 @@ func fieldsReader(b Body) uint16 {
 		return max(
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
 			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
-			since(v.User.PasswordExposed, TheftsReader),
+			since(v.User.PasswordExposed, TheftsReader), since(v.User.FullName != "", StopsReader),
 		)
 	case SessionPut:
 		return max(since(v.Account != 0, GuardsReader), since(v.Session.Node != "", TheftsReader))
@@ -56,7 +56,7 @@ func fieldsReader(b Body) uint16 {
 		return since(v.CorrectedAt != 0, StopsReader)
 	case PostAccountsReport:
 		for _, a := range v.Accounts {
-			least = max(least, since(a.Service != "", StopsReader))
+			least = max(least, since(a.Service != "" || a.FullName != "", StopsReader))
 		}
 	case TheftReport:
 		return since(v.Posts != nil, LifecycleReader)

@@ -14,6 +14,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
+	"vigie/watchlist/plaintext"
 )
 
 // ListUsers lists the accounts by login.
@@ -51,6 +52,9 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	if in.Post, err = parsePost(in.Post); err != nil {
 		return nil, err
 	}
+	if in.FullName, err = parseFullName(in.FullName); err != nil {
+		return nil, err
+	}
 	hash, err := h.hashNewPassword(ctx, in.Password, in.Login, "/password")
 	if err != nil {
 		return nil, err
@@ -72,7 +76,7 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	}
 	u := watchlist.User{
 		ID: watchlist.UserID(id), Login: in.Login, Role: watchlist.Role(in.Role), PasswordHash: hash, Post: in.Post, Authority: service,
-		CreatedAt: h.Now().UnixMilli(), MustChange: in.MustChange == nil || *in.MustChange,
+		CreatedAt: h.Now().UnixMilli(), MustChange: in.MustChange == nil || *in.MustChange, FullName: in.FullName,
 	}
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
@@ -127,6 +131,10 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	if err != nil {
 		return nil, err
 	}
+	fullName, err := parseFullName(decodePatchText(in.FullName))
+	if err != nil {
+		return nil, err
+	}
 	hash, err := h.resetPassword(ctx, watchlist.UserID(req.User), &in)
 	if err != nil {
 		return nil, err
@@ -153,6 +161,9 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 		}
 		if in.Authority != nil {
 			u.Authority = service
+		}
+		if in.FullName != nil {
+			u.FullName = fullName
 		}
 		return h.checkUpdate(c, &before, u)
 	})
@@ -269,6 +280,9 @@ func describeUserPatch(in *gen.UserPatch) []string {
 	if in.Post != nil {
 		out = append(out, "post")
 	}
+	if in.FullName != nil {
+		out = append(out, "full_name")
+	}
 	if in.Authority != nil {
 		out = append(out, "authority="+decodePatchText(in.Authority))
 	}
@@ -307,7 +321,7 @@ func userOut(u *watchlist.User) gen.User {
 	return gen.User{
 		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
 		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: wire.TimeAt(u.CreatedAt),
-		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt),
+		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt), FullName: u.FullName,
 	}
 }
 
@@ -327,6 +341,15 @@ func parsePost(text string) (string, error) {
 		return "", request.FailField("invalid_request", "/post", "malformed", err.Error())
 	}
 	return post, nil
+}
+
+// parseFullName returns a full name on one line. Pages print the login after it in brackets, so the name has none.
+func parseFullName(text string) (string, error) {
+	name := strings.Join(strings.Fields(text), " ")
+	if strings.ContainsFunc(name, plaintext.IsControl) || strings.ContainsAny(name, "()") {
+		return "", request.FailField("invalid_request", "/full_name", "malformed", "write the name without brackets or control characters")
+	}
+	return name, nil
 }
 
 // refuseLookAlike refuses a login that a reader of the audit log could take for another account's. The state machine

@@ -1,6 +1,7 @@
 package oversight
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -62,12 +63,31 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 		out.Items = append(out.Items, item)
 	}
 	h.nameActors(out.Items)
+	out.People = summariseTrail(&trail)
 	for _, g := range trail.Gaps {
 		out.Gaps = append(out.Gaps, gen.AuditGap{Node: g.Node, Reason: g.Reason, Since: wire.OptionalTime(g.Since)})
 	}
 	out.Nodes = append(out.Nodes, trail.Nodes...)
 	out.NextUntil = wire.OptionalTime(trail.NextUntil)
 	return out, nil
+}
+
+// summariseTrail says who did what, the earliest first.
+func summariseTrail(trail *backend.Trail) (people []gen.AuditActor) {
+	var summary watchlist.AuditSummary
+	for _, e := range slices.Backward(trail.Events) {
+		summary.Add(&e.AuditEvent, e.RefreshedAt)
+	}
+	for _, a := range summary {
+		actor := gen.AuditActor{
+			Principal: a.Principal, Name: cmp.Or(trail.Names[a.Principal], a.Principal), First: wire.TimeAt(a.First), Last: wire.TimeAt(a.Last),
+		}
+		for _, act := range a.Acts {
+			actor.Acts = append(actor.Acts, gen.AuditAct{Operation: act.Operation, Refused: act.Refused, Count: act.Count})
+		}
+		people = append(people, actor)
+	}
+	return people
 }
 
 // nameActors adds the names of the accounts, keys and nodes that the events mention.

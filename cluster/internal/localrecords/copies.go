@@ -39,6 +39,8 @@ type copiesFile struct {
 	Sent map[watchlist.AdjudicationID]string `cbor:"6,keyasint,omitempty"`
 	// HomeLevel is the Level of the home's last feedserve.RecordsMark.
 	HomeLevel uint16 `cbor:"7,keyasint,omitempty"`
+	// FullNames is as in feedserve.RecordsPage.
+	FullNames map[string]string `cbor:"8,keyasint,omitempty"`
 }
 
 // Copies stores an edge post's copies of its records at home. On other nodes it stays empty. It is safe for concurrent use.
@@ -84,6 +86,8 @@ func (c *Copies) update(change func(*copiesFile)) error {
 	next := c.file
 	next.Records = slices.Clone(next.Records)
 	next.Logins, next.Sent = map[string]string{}, map[watchlist.AdjudicationID]string{}
+	next.FullNames = map[string]string{}
+	maps.Copy(next.FullNames, c.file.FullNames)
 	maps.Copy(next.Logins, c.file.Logins)
 	maps.Copy(next.Sent, c.file.Sent)
 	change(&next)

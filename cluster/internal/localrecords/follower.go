@@ -12,6 +12,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 const (
@@ -81,7 +82,9 @@ func (f *Follower) CatchUp(ctx context.Context, minIndex uint64) error {
 	defer f.fetching.Unlock()
 	for {
 		have := f.Copies.snapshot()
-		page, err := f.Fetch(ctx, feedserve.RecordsQuery{Epoch: have.Epoch, After: have.After, MinIndex: minIndex})
+		query := feedserve.RecordsQuery{Epoch: have.Epoch, After: have.After, MinIndex: minIndex}
+		query.WantsNames = have.HomeLevel >= command.StopsReader
+		page, err := f.Fetch(ctx, query)
 		if err != nil {
 			return err
 		}
@@ -98,6 +101,7 @@ func (f *copiesFile) addPage(page *feedserve.RecordsPage, post string) {
 	}
 	f.Served, f.Epoch, f.After = true, page.Epoch, page.Next
 	maps.Copy(f.Logins, page.Logins)
+	maps.Copy(f.FullNames, page.FullNames)
 	for _, a := range page.Records {
 		useLocalAccounts(&a, post)
 		f.Records = slices.DeleteFunc(f.Records, func(old watchlist.Adjudication) bool { return old.ID == a.ID })

@@ -171,11 +171,30 @@ func (v *View) FindLogin(account string) string {
 	if post == "" {
 		return v.Copies.findLogin(id)
 	}
-	posts, _ := v.Registry.EdgePosts() // Without the post the account has no login here.
-	for _, p := range posts {
-		if login := watchlist.FindPostAccount(p.Accounts, id).Login; p.Name == post && login != "" {
-			return post + "/" + login
-		}
+	if login := v.findPostAccount(post, id).Login; login != "" {
+		return post + "/" + login
 	}
 	return ""
+}
+
+// FindFullName returns the full name of an account of this cluster, of its home or of one of its edge posts, or "".
+func (v *View) FindFullName(account string) string {
+	post, id := watchlist.SplitAccount(account)
+	if post != "" {
+		return v.findPostAccount(post, id).FullName
+	}
+	if u, err := v.Registry.User(watchlist.UserID(id)); err == nil {
+		return u.FullName
+	}
+	return v.Copies.snapshot().FullNames[id]
+}
+
+func (v *View) findPostAccount(post, id string) watchlist.PostAccount {
+	posts, _ := v.Registry.EdgePosts() // Without the post the account is unknown here.
+	for _, p := range posts {
+		if account := watchlist.FindPostAccount(p.Accounts, id); p.Name == post && account.ID != "" {
+			return account
+		}
+	}
+	return watchlist.PostAccount{}
 }

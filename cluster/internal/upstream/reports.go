@@ -26,7 +26,7 @@ type accountReporter struct {
 	s    *Service
 	last reportState
 	sent []watchlist.PostAccount
-	// tookServices tells that the home knew PostAccount.Service at the last look. An older one refuses that field.
+	// tookServices tells that the home knew PostAccount.Service and FullName at the last look. An older one refuses these fields.
 	tookServices bool
 }
 
@@ -50,7 +50,7 @@ func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
 	accounts := listAccounts(users, keys, r.s.Now().UnixMilli())
 	if !takesServices {
 		for i := range accounts {
-			accounts[i].Service = ""
+			accounts[i].Service, accounts[i].FullName = "", ""
 		}
 	}
 	if now.epoch != r.last.epoch || !slices.Equal(accounts, r.sent) {
@@ -71,7 +71,9 @@ func listAccounts(users []watchlist.User, keys []watchlist.APIKey, now int64) (a
 		accounts = append(accounts, a)
 	}
 	for _, u := range users {
-		add(watchlist.PostAccount{ID: string(u.ID), Login: u.Login, Role: u.Role, Closed: u.Disabled, Service: u.Authority})
+		add(watchlist.PostAccount{
+			ID: string(u.ID), Login: u.Login, Role: u.Role, Closed: u.Disabled, Service: u.Authority, FullName: u.FullName,
+		})
 	}
 	for _, k := range keys {
 		hasExpired := k.ExpiresAt > 0 && k.ExpiresAt <= now

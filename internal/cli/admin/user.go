@@ -27,7 +27,7 @@ func UserCmd(env *cli.Env, resetPassword *cobra.Command) *cobra.Command {
 }
 
 func userAddCmd(env *cli.Env) *cobra.Command {
-	var role, post, service string
+	var role, post, service, name string
 	cmd := &cobra.Command{
 		Use: "add LOGIN", Short: "Create an account with a one-time password",
 		Long: `The password is drawn here and shown once. It must be changed at the first sign-in.
@@ -45,6 +45,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 			u, err := cli.Answer[client.UserWritten](env.Client().CreateUser(cmd.Context(),
 				&client.CreateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserCreate{
 					Login: args[0], Password: password, Role: client.Role(role), Post: post, Authority: service, MustChange: true,
+					FullName: name,
 				}))
 			if err != nil {
 				return err
@@ -54,6 +55,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 				Password string `json:"one_time_password"`
 			}{u, password}, func(w io.Writer) {
 				cli.Row(w, "login", u.User.Login)
+				cli.OptionalField(w, "name", u.User.FullName)
 				cli.Row(w, "role", u.User.Role)
 				cli.OptionalField(w, "service", u.User.Authority)
 				cli.Row(w, "one-time password", password)
@@ -62,6 +64,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 		},
 	}
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
+	cmd.Flags().StringVar(&name, "name", "", "full name, for handover pages and court files")
 	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
 	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the person works for")
 	cli.RestrictFlag(cmd, "role", cli.Choose(roles...))
@@ -74,9 +77,10 @@ func userListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.UserList](env.Client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.UserList) {
-				cli.Head(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID")
+				cli.Head(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID", "NAME")
 				for _, u := range list.Items {
-					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id)
+					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id,
+						cli.Dash(u.FullName))
 				}
 				for _, u := range list.Items {
 					if u.ServiceFlagged {

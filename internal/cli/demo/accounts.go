@@ -12,15 +12,20 @@ import (
 	"vigie/watchlist"
 )
 
-// The story has its own officer at its own post. The visitor's officer thus starts without notices and open referrals.
+// The story has its own officer, a colleague of the visitor's at the same post.
 const (
-	storyOfficer = "a.diop"
+	storyOfficer = "colleague"
 	storyPost    = "Pont"
-	visitorPost  = "Port"
 )
 
 // roles are the roles that people have. Each has an account whose login is the role's name.
 var roles = []string{"officer", "supervisor", "administrator", "auditor"}
+
+// fullNames holds what the handover page calls each login.
+var fullNames = map[string]string{
+	"officer": "Agent SPÉCIMEN", storyOfficer: "Collègue SPÉCIMEN", "supervisor": "Superviseur SPÉCIMEN",
+	"administrator": "Administrateur SPÉCIMEN", "auditor": "Auditeur SPÉCIMEN",
+}
 
 // openAccounts makes the accounts and the API key, and signs the story's officer and the supervisor in.
 func (d *demo) openAccounts(ctx context.Context) (err error) {
@@ -28,11 +33,7 @@ func (d *demo) openAccounts(ctx context.Context) (err error) {
 		return err
 	}
 	for _, role := range roles {
-		post := storyPost
-		if role == "officer" {
-			post = visitorPost
-		}
-		if err := d.home.addAccount(ctx, role, role, post, d.password); err != nil {
+		if err := d.home.addAccount(ctx, role, role, storyPost, d.password); err != nil {
 			return err
 		}
 	}
@@ -50,7 +51,7 @@ func (d *demo) openAccounts(ctx context.Context) (err error) {
 	}
 	// The nodes would warn of a key that ends within the period of notice.
 	end := time.Now().Add(2 * watchlist.ExpiryNotice).UTC().Truncate(time.Second)
-	in := client.KeyCreate{Label: "demo officer", Role: client.RoleOfficer, Post: visitorPost, ExpiresAt: end}
+	in := client.KeyCreate{Label: "demo officer", Role: client.RoleOfficer, Post: storyPost, ExpiresAt: end}
 	params := &client.CreateKeyParams{IdempotencyKey: cli.IdempotencyKey()}
 	key, err := cli.Answer[client.KeyCreated](d.home.admin[0].CreateKey(ctx, params, in))
 	if err != nil {
@@ -63,7 +64,9 @@ func (d *demo) openAccounts(ctx context.Context) (err error) {
 // addAccount makes an account that can sign in without choosing a password first.
 func (c *country) addAccount(ctx context.Context, login, role, post, password string) error {
 	// must_change is true unless it is sent, and the typed request leaves false out.
-	body, err := json.Marshal(map[string]any{"login": login, "password": password, "role": role, "post": post, "must_change": false})
+	body, err := json.Marshal(map[string]any{
+		"login": login, "password": password, "role": role, "post": post, "must_change": false, "full_name": fullNames[login],
+	})
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ func auditSearchCmd(env *cli.Env) *cobra.Command {
 	in, period := client.AuditSearch{}, periodFlags{}
 	cmd := &cobra.Command{
 		Use: "search", Short: "Find who saw and did what, on all nodes", Args: cli.NoArgs,
-		Long:    "It names the logs that are missing. Automatic refreshes of a queue are counted on the line of the first look.",
+		Long:    "It names missing logs, sums up by person, then lists the events. Automatic refreshes stand on the line of the first look.",
 		Example: "  vigie audit search --entry DKR-2026-12 --since 2026-03-01 --reason 'complaint 17/2026'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if in.Since, in.Until, err = period.read(); err != nil {
@@ -43,6 +43,7 @@ func writeTrail(w io.Writer, trail *client.AuditTrail) {
 	for _, gap := range trail.Gaps {
 		cli.Rowf(w, "INCOMPLETE: events of %s are missing (%s).", gap.Node, gap.Reason)
 	}
+	writePeople(w, trail)
 	cli.Head(w, "TIME", "NODE", "WHO", "OPERATION", "OUTCOME", "REFRESHES", "REASON")
 	for _, e := range trail.Items {
 		cli.Row(w, cli.FormatTime(e.Time), e.Node, cmp.Or(e.PrincipalName, e.Principal), e.Operation, e.Outcome,
@@ -52,6 +53,27 @@ func writeTrail(w io.Writer, trail *client.AuditTrail) {
 	if !trail.NextUntil.IsZero() {
 		cli.Rowf(w, "There are older events: ask again with --until %s", trail.NextUntil.UTC().Format(time.RFC3339Nano))
 	}
+}
+
+// writePeople sums the events up by person. A node of an earlier release sends no summary.
+func writePeople(w io.Writer, trail *client.AuditTrail) {
+	if len(trail.People) == 0 {
+		return
+	}
+	if !trail.NextUntil.IsZero() {
+		cli.Rowf(w, "INCOMPLETE: events before %s are not counted.", cli.FormatTime(trail.NextUntil))
+	}
+	cli.Row(w, "By person, counting only the events below:")
+	for _, p := range trail.People {
+		cli.Rowf(w, "%s, from %s to %s", cli.Dash(p.Name), cli.FormatTime(p.First), cli.FormatTime(p.Last))
+		for _, act := range p.Acts {
+			if act.Refused {
+				act.Operation += " (refused)"
+			}
+			cli.Rowf(w, "  %d × %s", act.Count, act.Operation)
+		}
+	}
+	cli.Row(w)
 }
 
 // writeFittingEntries answers a search whose --entry fits no entry or several.
