@@ -5098,7 +5098,7 @@ paths:
         - {name: ticket, in: query, description: 'Only the records of that stop, among those that changed in the last 30 days.', schema: {$ref: '#/components/schemas/Ticket'}}
         - name: at_post
           in: query
-          description: Only records on which a traveller waits, is held or is to be released, among those that changed in the last 30 days.
+          description: Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
           schema: {type: boolean}
       responses:
         '200':

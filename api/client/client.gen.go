@@ -9100,7 +9100,7 @@ type ListAdjudicationsParams struct {
 	// Ticket Only the records of that stop, among those that changed in the last 30 days.
 	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
 
-	// AtPost Only records on which a traveller waits, is held or is to be released, among those that changed in the last 30 days.
+	// AtPost Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
 	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`
 }
 

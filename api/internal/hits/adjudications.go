@@ -124,14 +124,10 @@ func (h *Handler) ListAdjudications(
 // recordFilter narrows a list by what the stored records do not say. The nil filter admits all.
 type recordFilter func(watchlist.Adjudication) bool
 
-// isPresent reports whether a record has a traveller at its post, by this node's list as it is now.
+// isPresent reports whether a record still counts and its traveller is at the post, by this node's list as it is now.
 func (h *Handler) isPresent(a watchlist.Adjudication) bool {
 	now := h.Now().UnixMilli()
-	if !lifecycle.IsWatched(&a, now) {
-		return false
-	}
-	h.Records.Refresh(&a)
-	return lifecycle.IsPresent(&a, now)
+	return lifecycle.IsWatched(&a, now) && h.Records.ReadStop(&a).IsAtPost(now)
 }
 
 // awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over. It also returns what the caller may

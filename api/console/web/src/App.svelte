@@ -5,7 +5,6 @@
   import Current from './parts/Current.svelte'
   import LeaveQuestion from './parts/LeaveQuestion.svelte'
   import Navigation from './parts/Navigation.svelte'
-  import Notice from './parts/Notice.svelte'
   import OtherNodes from './parts/OtherNodes.svelte'
   import StatusBar from './parts/StatusBar.svelte'
   import { referrals } from './referrals.svelte'
@@ -40,6 +39,10 @@
   })
 </script>
 
+{#snippet notice(locked: boolean)}
+  {#if officer}{#await come(() => import('./parts/Notice.svelte')) then part}<part.default {locked} />{/await}{/if}
+{/snippet}
+
 <svelte:window onbeforeunload={leaving} />
 
 <svelte:head><title>{session.waiting ? `(${session.waiting}) ` : ''}{where}{t('app.title')}</title></svelte:head>
@@ -58,12 +61,12 @@
   {#await come(() => import('./passkey/Due.svelte')) then due}<due.default />{/await}
 {:else if session.phase === 'locked'}
   {#if desk.held}<aside class="problem"><p role="status">{t('scan.locked')}</p></aside>{/if}
-  {#if officer}<Notice locked />{/if}
+  {@render notice(true)}
   {#if !session.reachable}<OtherNodes withRadio />{/if}
   <Lock />
 {:else}
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>
-  {#if officer}<Notice />{/if}
+  {@render notice(false)}
   <StatusBar />
   <Navigation />
   {#if doubt && doubt.machine > doubt.trusted && session.may('cluster.manage')}

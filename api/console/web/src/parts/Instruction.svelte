@@ -18,10 +18,6 @@
   {#if ticket && record.stop}<p class="ticket">№ {record.stop.ticket}</p>{/if}
   <svelte:element this={tag} class="title" id={isMain ? 'lead-title' : undefined} tabindex="-1">{heading}</svelte:element>
   <p class="order" id={isMain ? 'instruction' : undefined}>{text}</p>
-  {#if name}<div class="listed">{name}</div>{/if}
+  {#if name}<small>{name}</small>{/if}
   {#if contact}<p class="whom">{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
 </div>
-
-<style>
-  .listed { font-size: .85rem; }
-</style>

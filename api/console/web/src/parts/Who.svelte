@@ -1,19 +1,16 @@
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { come } from '../api'
-  import type { Presented } from '../second/presented.svelte'
+  import { findPresented, type Presented } from '../second/presented.svelte'
   import { session } from '../session.svelte'
   import { findStopId, type Standing } from '../standing'
 
   // The traveller whom an order is about: his photo, his ticket and the name that he presented.
   // They are fetched once in view, unless fetches is off because the screen reads the whole attachment itself.
   let { record, note = '', fetches = true }: { record: Standing; note?: string; fetches?: boolean } = $props()
-  let find = $state.raw<(stop: string) => Presented>()
   let known = $state.raw<Presented>()
   let inView = $state(false)
   const stop = $derived(findStopId(record))
   const isAtPost = $derived(record.stop?.at_post)
-  void come(() => import('../second/presented.svelte')).then((part) => (find = part.findPresented))
 
   function observe(element: HTMLElement) {
     const observer = new IntersectionObserver((seen) => (inView = seen.at(-1)!.isIntersecting))
@@ -22,8 +19,8 @@
   }
 
   $effect.pre(() => {
-    const found = (known = find?.(stop))
-    if (isAtPost) return found?.hold()
+    const found = (known = findPresented(stop))
+    if (isAtPost) return found.hold()
   })
   $effect(() => {
     const shown = record
