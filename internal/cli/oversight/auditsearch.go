@@ -63,7 +63,7 @@ func writePeople(w io.Writer, trail *client.AuditTrail) {
 	if !trail.NextUntil.IsZero() {
 		cli.Rowf(w, "INCOMPLETE: events before %s are not counted.", cli.FormatTime(trail.NextUntil))
 	}
-	cli.Row(w, "By person, counting only the events below:")
+	cli.Row(w, "By person, counting only the events below. Work on one entry also counts for those that it showed.")
 	for _, p := range trail.People {
 		cli.Rowf(w, "%s, from %s to %s", cli.Dash(p.Name), cli.FormatTime(p.First), cli.FormatTime(p.Last))
 		for _, act := range p.Acts {

@@ -11,6 +11,7 @@ const { cluster } = world
 const { page, wrong } = await tablet(world.browser, world.url, { viewport: laptop })
 const heading = page.getByRole('heading', { name: 'Qui a vu et fait quoi' })
 const findRows = (name) => page.getByRole('row', { name })
+const openRows = () => page.getByText('Événements comptés').click()
 let entry
 
 async function search(words, login = '', reason = 'Plainte 17/2026') {
@@ -52,6 +53,9 @@ test('looks on every node are found by name, case and login, and refreshes make 
 
   for (const [words, login] of [['', 'Moussa.Fall'], ['dkr-77/2026'], ["n'xambou fode"]]) {
     assert.doesNotMatch(await search(words, login), /xambou|dkr-77/i)
+    assert.match(await page.locator('.people li', { hasText: 'moussa.fall' }).innerText(), /3\s×\s+Consultation d’une fiche/)
+    assert.equal(await findRows(/moussa/).count(), 0, 'the summary comes before the rows')
+    await openRows()
     await findRows(/diama-1 moussa\.fall.*Consultation d’une fiche/).waitFor()
     assert.equal(await findRows(/dakar-1 moussa\.fall.*Consultation d’une fiche/).count(), 2)
     assert.equal(await page.getByText('Réponse incomplète').count(), 0)
@@ -86,6 +90,7 @@ test('a mistake is never answered as if nobody had looked', async () => {
     assert.equal(await page.getByText(/Événements\s:/).count(), 0)
   }
   await page.getByRole('button', { name: entry.id.slice(-6) }).click()
+  await openRows()
   await findRows(/diama-1/).waitFor()
   await inspect(page, 'audit-choice', heading)
 })
@@ -94,6 +99,7 @@ test('a stopped node is named, and the others answer', async () => {
   await cluster.stop(2)
   await search('Fodé N’Xambou')
   await page.getByRole('alert').getByText('diama-1 n’a pas répondu').waitFor()
+  await openRows()
   assert.deepEqual([await findRows(/dakar-1/).count(), await findRows(/diama-1/).count()], [2, 0])
   await inspect(page, 'audit-stopped', heading)
 })

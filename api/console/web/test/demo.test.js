@@ -61,6 +61,7 @@ test('the supervisor finds three travellers with their photos, and a handover', 
   await page.getByLabel('Autorité qui la reçoit').fill('Parquet')
   await page.getByRole('button', { name: 'Imprimer' }).click()
   assert.match(await page.locator('#printed main').textContent(), /Belvarez/i)
+  assert.match(await page.locator('#printed main').textContent(), /Superviseur SPÉCIMEN \(supervisor\)/)
   assert.equal(await page.locator('#printed img').count(), 2)
 })
 
@@ -68,6 +69,8 @@ test('the administrator is warned of no key, and the list begins with portraits'
   const page = await signIn(t, 'administrator')
   const status = await page.evaluate(async () => (await fetch('/v1/cluster')).json())
   assert.deepEqual([status.expiries ?? [], status.partners.map((list) => list.origin)], [[], ['MLI']])
+  const { items } = await page.evaluate(async () => (await fetch('/v1/users')).json())
+  assert.deepEqual([...new Set(items.map((user) => user.post).filter(Boolean))], ['Pont'])
   await page.setViewportSize({ width: 1366, height: 1600 })
   await openScreen(page, 'entries')
   await page.getByText('Mamadou Ndiaye').waitFor()

@@ -26,7 +26,7 @@ async function checkVerdicts(page, name) {
   }
 }
 
-test('a warrant needs no full name and no typed reason, and an empty reason does not skip the check', async () => {
+test('a warrant needs no full name and no typed reason, and Today leads back to its draft', async () => {
   await open('#/entries/new')
   await page.getByLabel('Nom de famille').fill('XOLBADJI')
   await page.getByLabel('Prénoms').fill('Ansou')
@@ -36,18 +36,13 @@ test('a warrant needs no full name and no typed reason, and an empty reason does
     await page.getByLabel(label).fill('Mandat 12/2026')
   }
   await inspect(page, 'warrant', page.locator('h1'))
-  await press('Enregistrer le brouillon')
+  await press('Continuer')
   await page.getByRole('heading', { name: 'Ansou XOLBADJI' }).waitFor()
-  await page.getByLabel('Motif').fill('')
-  await press('Contrôler')
-  await page.locator('[aria-invalid]').waitFor()
-  assert.equal(await page.getByRole('button', { name: 'Activer la fiche' }).count(), 0)
 
   await until(async () => (await world.cluster.vigie('status')).deadlines.drafts === 1, 'the draft is not counted')
   await open('#/today')
   await page.getByRole('link', { name: '1 brouillon à activer' }).click()
   await page.getByRole('link', { name: 'Ansou XOLBADJI' }).click()
-  await press('Contrôler')
   await page.getByRole('button', { name: 'Activer la fiche' }).waitFor()
 })
 

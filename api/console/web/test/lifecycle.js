@@ -267,8 +267,6 @@ test('a duplicate is merged with its referral, and so is a draft from its check'
 
   const draft = await listPerson('Malick Zuvakor', { status: 'draft', contact: 'Brigade de Podor' })
   await openEntry(draft)
-  await owner.getByRole('form', { name: 'Contrôle avant activation' }).getByLabel('Motif').fill('Nouveau mandat reçu')
-  await press(owner, 'Contrôler')
   await press(owner, 'Fusionner dans cette fiche')
   await dialog.getByRole('table').waitFor()
   await dialog.getByLabel('Motif').fill('Déjà inscrit')

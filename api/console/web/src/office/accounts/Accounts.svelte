@@ -59,7 +59,11 @@
     {#snippet children(l)}
       <Table label={t('accounts.title')} heads={[t('account.login'), t('account.role'), t('account.post'), t('entry.status'), t('account.since'), t('actions')]} rows={l.items} key={(u) => u.id} none={t('accounts.none')}>
         {#snippet row(u)}
-          <th scope="row">{u.login}{#if u.id === session.me?.id}<span class="note">{t('account.you')}</span>{/if}</th>
+          <th scope="row">
+            {u.login}
+            {#if u.full_name}<span class="note"><bdi>{u.full_name}</bdi></span>{/if}
+            {#if u.id === session.me?.id}<span class="note">{t('account.you')}</span>{/if}
+          </th>
           <td>{t(`role.${u.role}`)}</td>
           <td>{u.post || '–'}{#if u.authority}<span class="note"><bdi>{u.authority}</bdi></span>{/if}</td>
           <td>

@@ -23,6 +23,7 @@
   const was = (() => user)()
   const own = was?.id === session.me?.id
   let login = $state('')
+  let fullName = $state(was?.full_name ?? '')
   let role = $state<string>(was?.role ?? 'officer')
   let post = $state(was?.post ?? '')
   let authority = $state(was?.authority ?? '')
@@ -33,12 +34,17 @@
 
   const add = (key: string, signal: AbortSignal) => answer(api.POST('/v1/users', {
     params: { header: { 'Idempotency-Key': key } }, signal,
-    body: { login: login.trim().toLowerCase(), password, role: role as Schemas['Role'], must_change: true, ...(post.trim() && { post: post.trim() }), ...(authority.trim() && { authority: authority.trim() }) },
+    body: {
+      login: login.trim().toLowerCase(), password, role: role as Schemas['Role'], must_change: true,
+      ...(post.trim() && { post: post.trim() }), ...(authority.trim() && { authority: authority.trim() }),
+      ...(fullName.trim() && { full_name: fullName.trim() }),
+    },
   }))
   /** What was changed here, and no more: somebody else may have blocked the account meanwhile. */
   const changes = (u: Schemas['User']) => ({
     ...(post.trim() !== (u.post ?? '') && { post: post.trim() || null }),
     ...(authority.trim() !== (u.authority ?? '') && { authority: authority.trim() || null }),
+    ...(fullName.trim() !== (u.full_name ?? '') && { full_name: fullName.trim() || null }),
     ...(role !== u.role && { role: role as Schemas['Role'] }),
     ...(disabled !== u.disabled && { disabled }),
     ...(renew && { password, must_change: true }),
@@ -49,7 +55,8 @@
 
   async function save() {
     if (was && !Object.keys(changes(was)).length) return true
-    const got = await sending.run([was?.id, login, role, post, authority, disabled, renew], (key, signal) => (was ? change(was, key, signal) : add(key, signal)))
+    const typed = [was?.id, login, fullName, role, post, authority, disabled, renew]
+    const got = await sending.run(typed, (key, signal) => (was ? change(was, key, signal) : add(key, signal)))
     if (got) done(got, !was || renew ? password : undefined)
     return !!got
   }
@@ -57,6 +64,7 @@
 
 <Ask title={was ? t('account.change.of', { login: was.login }) : t('account.add')} go={t(was ? 'edit.save' : 'account.add.go')} {sending} submit={save} {close}>
   {#if !was}<Input label={t('account.login')} at="/login" bind:value={login} maxlength={64} autocapitalize="off" spellcheck="false" hint={t('account.login.hint')} />{/if}
+  <Input label={t('name.full')} at="/full_name" bind:value={fullName} maxlength={80} spellcheck="false" hint={t('account.name.hint')} />
   {#if own}<p class="hint">{t('account.own')}</p>
   {:else}<Input label={t('account.role')} at="/role" bind:value={role} options={roles} hint={t(`role.${role as 'officer'}.can`)} />{/if}
   <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />

@@ -1,14 +1,15 @@
 <!-- When an entry alerts, in a row of the list. -->
 <script lang="ts">
   import type { Schemas } from '../../api'
-  import { missesNewPassport } from './counts'
+  import { awaitsActivation, missesNewPassport } from './counts'
   import { t } from './words'
 
   let { entry }: { entry: Schemas['EntrySummary'] } = $props()
 </script>
 
 <td>
-  {#if !entry.alerts}–
+  {#if awaitsActivation(entry)}{t('alerts.inactive')}
+  {:else if !entry.alerts}–
   {:else if missesNewPassport(entry.alerts)}<span class="warn">▲&nbsp;{t(`alerts.${entry.alerts}`)}</span>
   {:else}{t(`alerts.${entry.alerts}`)}{#if entry.indistinct}<span class="note">{t('alerts.anyway')}</span>{/if}{/if}
   {#if entry.displaced}<span class="note">{t('alerts.displaced')}</span>{/if}

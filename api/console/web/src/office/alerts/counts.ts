@@ -21,3 +21,6 @@ export function countWorse(before: Counts, after: Counts): number {
 
 export const differ = (before: Counts, after: Counts) =>
   before.displaced !== after.displaced || lists.some((list) => conditions.some((when) => before[list][when] !== after[list][when]))
+
+/** Whether an entry alerts nobody until somebody makes it active. */
+export const awaitsActivation = ({ status }: { status: Schemas['EntryStatus'] }) => status === 'draft' || status === 'suspended'

@@ -4,10 +4,17 @@
   import { moment, word } from '../../words.svelte'
   import { t } from '../words'
   import Events from './Events.svelte'
+  import People from './People.svelte'
   import type { Trail } from './trail.svelte'
   import { t as own } from './words'
 
   let { trail, found }: { trail: Trail; found: Schemas['AuditTrail'] } = $props()
+
+  function describeScope({ since, until, account, post }: Schemas['AuditSearch']) {
+    const from = moment(found.next_until ?? since)
+    const period = until ? `${from} → ${moment(until)}` : own('trail.since', { from })
+    return [period, account, post].filter(Boolean).join(' · ')
+  }
 </script>
 
 {#if found.gaps.length}
@@ -21,8 +28,9 @@
   </div>
 {/if}
 <p class="hint">
+  {#if trail.asked}{describeScope(trail.asked)}.{/if}
   {own('trail.nodes', { names: found.nodes.join(', ') || '–' })}
-  {#if !trail.asked?.entry}{own('trail.discreet')}{/if}
+  {own(trail.asked?.entry ? 'trail.shown' : 'trail.discreet')}
 </p>
 {#if found.next_until}
   <p class="problem">
@@ -30,4 +38,12 @@
     <button type="button" aria-disabled={trail.sending.busy} onclick={() => trail.readOlder()}>{t('audit.older')}</button>
   </p>
 {/if}
-<Events events={found.items} label={own('trail.title')} />
+{#if found.people}
+  <People people={found.people} />
+  <details>
+    <summary>{own('trail.rows', { n: found.items.length })}</summary>
+    <Events events={found.items} label={own('trail.title')} />
+  </details>
+{:else}
+  <Events events={found.items} label={own('trail.title')} />
+{/if}

@@ -1,5 +1,6 @@
 import { answer, api, type Schemas } from '../../api'
 import { Sending } from '../send.svelte'
+import { joinPeople } from './people'
 
 /** A search of the logs of all nodes, and what it has found. */
 export class Trail {
@@ -22,7 +23,10 @@ export class Trail {
     const older = await this.ask({ ...asked, until: found.next_until })
     if (!older) return
     const gaps = older.gaps.filter((gap) => !found.gaps.some(({ node, reason }) => node === gap.node && reason === gap.reason))
-    this.found = { ...found, items: [...found.items, ...older.items], gaps: [...found.gaps, ...gaps], next_until: older.next_until }
+    this.found = {
+      ...found, items: [...found.items, ...older.items], gaps: [...found.gaps, ...gaps], next_until: older.next_until,
+      people: joinPeople(older.people, found.people),
+    }
   }
 
   clear() {

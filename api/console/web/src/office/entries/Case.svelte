@@ -1,5 +1,6 @@
 <script lang="ts">
   import { listActions, listCategories } from '../choices'
+  import Fold from '../parts/Fold.svelte'
   import Input from '../parts/Input.svelte'
   import { t } from '../words'
   import { type Draft, safetyWarnings } from './draft.svelte'
@@ -11,7 +12,7 @@
 <Input label={t('entry.action')} at="/action" required bind:value={draft.action} options={[['', t('choose')], ...listActions()]} />
 <fieldset>
   <legend>{t('entry.warnings')}</legend>
-  <div class="grid">
+  <div class="checks">
     {#each safetyWarnings as warning (warning)}
       <label class="check"><input type="checkbox" value={warning} bind:group={draft.warnings} /> {t(`entry.warning.${warning}`)}</label>
     {/each}
@@ -21,19 +22,20 @@
 <Input label={t('entry.offence')} at="/offence" required bind:value={draft.offence} maxlength={4000} />
 <Input label={t('entry.basis')} at="/legal_basis" required bind:value={draft.basis} maxlength={4000} hint={t('edit.basis.hint')} />
 <Input label={t('entry.reference')} at="/case_reference" required bind:value={draft.reference} maxlength={200} />
-<div class="grid">
-  <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
-  <Input label={t('entry.review')} at="/review_by" required bind:value={draft.review} maxlength={100}
-    onchange={() => draft.typed.readAhead('future_day', draft.review)} />
-  <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
-    onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
-</div>
-<details open={!!(draft.facts || draft.assessments || draft.caveats || draft.releasable)}>
-  <summary>{t('edit.more')}</summary>
+<Fold title={t('edit.dates', { from: draft.issued, to: draft.expires })} filled={!!draft.id}>
+  <div class="grid">
+    <Input label={t('entry.issued')} at="/issued" required bind:value={draft.issued} maxlength={100} />
+    <Input label={t('entry.review')} at="/review_by" required bind:value={draft.review} maxlength={100}
+      onchange={() => draft.typed.readAhead('future_day', draft.review)} />
+    <Input label={t('entry.expires')} at="/expires_at" required bind:value={draft.expires} maxlength={100}
+      onchange={() => draft.typed.readAhead('future_day', draft.expires)} />
+  </div>
+</Fold>
+<Fold title={t('edit.more')} filled={!!(draft.facts || draft.assessments || draft.caveats || draft.releasable || draft.specimen)}>
   <Input label={t('entry.facts')} at="/facts" rows={3} bind:value={draft.facts} maxlength={4000} hint={t('edit.facts.hint')} />
   <Input label={t('entry.assessments')} at="/assessments" rows={3} bind:value={draft.assessments} maxlength={4000} hint={t('edit.assessments.hint')} />
   <Input label={t('entry.caveats')} at="/caveats" rows={2} bind:value={draft.caveats} hint={t('edit.caveats.hint')} />
   <Input label={t('entry.releasable')} at="/releasable_to" bind:value={draft.releasable} maxlength={400}
     hint={draft.typed.nameCountries('countries', draft.releasable) || t('edit.releasable.hint')} />
-</details>
-<label class="check"><input type="checkbox" bind:checked={draft.specimen} /> {t('edit.specimen')}</label>
+  <label class="check"><input type="checkbox" bind:checked={draft.specimen} /> {t('edit.specimen')}</label>
+</Fold>

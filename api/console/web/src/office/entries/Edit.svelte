@@ -156,27 +156,25 @@
 <h1>{t(id ? 'edit.change' : 'edit.new')}</h1>
 <Fault of={problem} />
 {#if draft}
-  {#if apart}<p class="problem">{t('provisional.apart')}</p>{:else if !id}<p>{t('edit.steps')}</p>{/if}
+  {#if apart}<p class="problem">{t('provisional.apart')}</p>{/if}
   <p class="hint">{t('edit.required')}</p>
   <Form sending={draft.sending} go={t(id ? 'edit.save' : apart ? 'provisional.save' : 'edit.create')} submit={save} cancel={leave} label={t(id ? 'edit.change' : 'edit.new')} stick>
-    <div class="halves">
-      <section class="panel" aria-labelledby="who"><h2 id="who">{t('edit.person')}</h2><Person {draft} /></section>
+    <div class="halves warrant">
       <div>
+        <section class="panel" aria-labelledby="who"><h2 id="who">{t('edit.person')}</h2><Person {draft} /></section>
         {#if !id}
           <section class="panel" aria-labelledby="photos">
-            <h2 id="photos">{t('edit.photos')}</h2>
-            <p class="hint">{t('edit.photos.hint')}</p>
+            <h2 id="photos">{t('edit.photos')} <span class="note">{t('edit.photos.hint')}</span></h2>
             <Portraits all={draft.portraits} change={(all) => (draft.portraits = all)} />
             {#if !ready}<p class="wrong">{t('edit.photos.refused')}</p>{/if}
           </section>
         {/if}
-        <section class="panel" aria-labelledby="case"><h2 id="case">{t('edit.case')}</h2><Case {draft} /></section>
       </div>
+      <section class="panel" aria-labelledby="case"><h2 id="case">{t('edit.case')}</h2><Case {draft} /></section>
     </div>
     {#if other && other !== draft.samePersonAs && draft.distinct.every((d) => d.entry !== other)}
       <section class="panel">
         <h2>{t('twice.title')}</h2>
-        <p>{t('twice.help')}</p>
         <div class="does">
           <a class="button" href={to('entries', other)}>{t('entry.open')}</a>
           <button type="button" onclick={() => (draft.samePersonAs = other)}>{t('twice.same')}</button>

@@ -3,6 +3,7 @@
   import { session } from '../../session.svelte'
   import { country, moment, word } from '../../words.svelte'
   import Condition from '../alerts/Condition.svelte'
+  import { awaitsActivation } from '../alerts/counts'
   import Clearances from '../lifecycle/Clearances.svelte'
   import End from '../lifecycle/End.svelte'
   import Merge from '../lifecycle/Merge.svelte'
@@ -32,9 +33,12 @@
   let { id }: { id: string } = $props()
   const entry = new Reading<Schemas['Entry']>((consistency) => answer(api.GET('/v1/entries/{entry}', { params: { path: { entry: id }, query: { consistency } } })))
   const sending = new Sending()
-  let asking = $state<'suspended' | 'withdrawn' | 'erased' | 'linked' | 'unlinked' | 'relisted' | null>(null)
+  let asking = $state<'suspended' | 'withdrawn' | 'erased' | 'unlinked' | 'relisted' | null>(null)
   /** The entry to merge this one into, or '' while it is still to be chosen. */
   let mergeInto = $state<string>()
+  /** The same for the warrant to link this one with. */
+  let linkWith = $state<string>()
+  let check = $state<Impact>()
   let stops = $state<Stops>()
   $effect(() => {
     if (id) void entry.look()
@@ -44,6 +48,8 @@
   const foreign = (e: Schemas['Entry']) => session.me?.stamp.partners?.some((p) => p.origin === e.origin.country) ?? false
   const mine = (e: Schemas['Entry']) => session.may('entries.write') && !foreign(e)
   const over = (e: Schemas['Entry']) => e.status === 'withdrawn'
+  /** Whether no other part of the page gives this warning. */
+  const isUnsaid = ({ code }: Schemas['Warning']) => code !== 'indistinct' && !(code === 'likely_duplicate' && check?.showsDuplicates())
 
   async function become(status: 'active' | 'suspended', reason: string, e: Schemas['Entry']) {
     const got = await sending.run([id, status, reason, e.revision], (key, signal) => answer(api.PATCH('/v1/entries/{entry}', {
@@ -76,6 +82,17 @@
   }
 </script>
 
+{#snippet actions(e: Schemas['Entry'])}
+  <div class="does">
+    <a class="button" href={to('entries', `${e.id}/edit`)}>{t('entry.edit')}</a>
+    {#if e.status === 'active'}<button type="button" onclick={() => (asking = 'suspended')}>{t('entry.suspend')}</button>{/if}
+    {#if e.status !== 'expired'}<button type="button" onclick={() => (mergeInto = '')}>{lifecycle('merge.go')}</button>{/if}
+    {#if e.other_warrants}<button type="button" onclick={() => (asking = 'unlinked')}>{t('link.remove')}</button>
+    {:else}<button type="button" onclick={() => (linkWith = '')}>{t('link.go')}</button>{/if}
+    <button type="button" onclick={() => (asking = 'withdrawn')}>{t('entry.withdraw')}</button>
+  </div>
+{/snippet}
+
 <p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
 <h1><bdi>{entry.value ? (entry.value.names[0]?.full ?? t('entries.unnamed')) : t('entry.title')}</bdi></h1>
 <Shown of={entry}>
@@ -93,19 +110,11 @@
           <button type="button" onclick={() => (asking = 'erased')}>{t('entry.erase')}</button>
         </div>
       {/if}
-      {#if mine(e) && !over(e)}
-        <div class="does">
-          <a class="button" href={to('entries', `${e.id}/edit`)}>{t('entry.edit')}</a>
-          {#if e.status === 'active'}<button type="button" onclick={() => (asking = 'suspended')}>{t('entry.suspend')}</button>{/if}
-          {#if e.status !== 'expired'}<button type="button" onclick={() => (mergeInto = '')}>{lifecycle('merge.go')}</button>{/if}
-          {#if e.other_warrants}<button type="button" onclick={() => (asking = 'unlinked')}>{t('link.remove')}</button>
-          {:else}<button type="button" onclick={() => (asking = 'linked')}>{t('link.go')}</button>{/if}
-          <button type="button" onclick={() => (asking = 'withdrawn')}>{t('entry.withdraw')}</button>
-        </div>
-      {/if}
+      {#if mine(e) && !over(e) && !awaitsActivation(e)}{@render actions(e)}{/if}
     </header>
+    {#if awaitsActivation(e)}<p class="problem"><strong>{t('entry.inactive')}</strong></p>{/if}
     {#if foreign(e)}<p class="problem">{t('entry.foreign', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}</p>{/if}
-    {#each warnings(e.id).filter((one) => one.code !== 'indistinct') as one, i (i)}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>{/each}
+    {#each warnings(e.id).filter(isUnsaid) as one, i (i)}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>{/each}
     {#if e.withdrawn_reason || e.end_kind}
       <p class="problem">
         {#if e.end_kind}<strong>{lifecycle(`end.${e.end_kind}`)}.</strong>{/if}
@@ -114,10 +123,14 @@
     {/if}
     {#if e.merged_into}<p><a class="button" href={to('entries', e.merged_into)}>{lifecycle('merge.open')}</a></p>{/if}
     <Warrants of={e.other_warrants} />
-    <Condition entry={e} />
+    {#if !awaitsActivation(e)}<Condition entry={e} />{/if}
 
-    {#if mine(e) && (e.status === 'draft' || e.status === 'suspended')}
-      <Impact entry={e} activate={(reason) => become('active', reason, e)} merge={(into) => (mergeInto = into)} {sending} />
+    {#if mine(e) && awaitsActivation(e)}
+      {#key e.revision}
+        <Impact bind:this={check} entry={e} {sending} activate={(reason) => become('active', reason, e)} reread={() => entry.look()}
+          merge={(into) => (mergeInto = into)} link={(other) => (linkWith = other)} />
+      {/key}
+      <div class="top">{@render actions(e)}</div>
     {/if}
     {#if session.may('verdicts.decide')}<Clearances {id} />{/if}
     <div class="halves">
@@ -158,8 +171,8 @@
       <End entry={e} done={showWritten} close={() => (asking = null)} />
     {:else if asking === 'relisted'}
       <Relist entry={e} done={showWritten} close={() => (asking = null)} />
-    {:else if asking === 'linked'}
-      <Merge entry={e} asLink done={showWritten} close={() => (asking = null)} />
+    {:else if linkWith !== undefined}
+      <Merge entry={e} into={linkWith} asLink done={showWritten} close={() => (linkWith = undefined)} />
     {:else if asking === 'unlinked'}
       <Ask title={t('link.remove')} go={t('link.remove')} {sending} submit={(reason) => removeLink(reason, e)}
         close={() => (asking = null)} reason={t('reason')} hint={t('reason.hint')}><p>{t('link.remove.help')}</p></Ask>

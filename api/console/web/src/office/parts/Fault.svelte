@@ -11,6 +11,7 @@
   let ready = $state(false)
   $effect(() => {
     ready = true
+    for (const { pointer } of fields(of)) unfoldField(pointer)
     if (of) box?.scrollIntoView({ block: 'nearest' })
   })
 
@@ -21,12 +22,21 @@
     if (p.advice?.fr) return advice(p.advice)
     return word('fault', p.code, '') || t('problem.other', { code: p.code, trace: p.trace_id })
   }
+  /** Finds the field of a value, the first field of a group, or the field that holds a list. */
+  function findField(pointer = '') {
+    if (!pointer) return null
+    const id = idAt(pointer)
+    return document.getElementById(id) ?? document.querySelector<HTMLElement>(`[id^="${CSS.escape(id)}-"]`) ??
+      document.getElementById(id.replace(/-\d+$/, ''))
+  }
   /** The field's label, where the page shows the field. */
-  const labelled = (pointer = '') => document.querySelector(`label[for="${idAt(pointer)}"]`)?.textContent
+  const labelled = (pointer = '') => document.querySelector(`label[for="${findField(pointer)?.id}"]`)?.textContent
+  function unfoldField(pointer = '') {
+    findField(pointer)?.closest('details')?.setAttribute('open', '')
+  }
   function go(pointer = '') {
-    const field = document.getElementById(idAt(pointer))
-    field?.closest('details')?.setAttribute('open', '')
-    field?.focus()
+    unfoldField(pointer)
+    findField(pointer)?.focus()
   }
 </script>
 

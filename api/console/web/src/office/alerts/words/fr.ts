@@ -5,7 +5,8 @@ export default {
   'alerts.after_question': 'Après une question',
   'alerts.with_document': 'Seulement avec un document inscrit',
   'alerts.never': 'Jamais',
-  'alerts.always.help': 'Cette fiche alerte toujours : les papiers de la personne suffisent, même un nouveau passeport.',
+  'alerts.inactive': 'Aucune : inactive',
+  'alerts.always.help': 'Alerte sur ses papiers, même un nouveau passeport.',
   'alerts.after_question.help':
     'Cette fiche alerte après une question : Vigie demande à l’agent une photo, les parents ou le lieu de naissance.',
   'alerts.with_document.help': 'Cette fiche n’alerte qu’avec un document qui y est inscrit : la personne passe avec un nouveau passeport.',

@@ -89,6 +89,8 @@ const en: Words = {
   'account.change.of': 'Edit the account {login}',
   'account.login': 'Login',
   'account.login.hint': 'Such as awa.diop, aïssatou.ba or m.n’diaye@police.sn.',
+  'rule.malformed.full_name': 'No brackets or invisible characters.',
+  'account.name.hint': 'Printed on the handover page.',
   'account.role': 'Role',
   'account.post': 'Post',
   'account.post.hint': 'The border post where the person works.',

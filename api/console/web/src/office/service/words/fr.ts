@@ -89,6 +89,8 @@ const fr = {
   'account.change.of': 'Modifier le compte {login}',
   'account.login': 'Identifiant',
   'account.login.hint': 'Comme awa.diop, aïssatou.ba ou m.n’diaye@police.sn.',
+  'rule.malformed.full_name': 'Sans parenthèses ni caractères invisibles.',
+  'account.name.hint': 'Imprimé sur la fiche de remise.',
   'account.role': 'Rôle',
   'account.post': 'Poste',
   'account.post.hint': 'Le poste-frontière où travaille la personne.',

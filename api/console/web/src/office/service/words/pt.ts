@@ -89,6 +89,8 @@ const pt: Words = {
   'account.change.of': 'Alterar a conta {login}',
   'account.login': 'Identificador',
   'account.login.hint': 'Como awa.diop, aïssatou.ba ou m.n’diaye@police.sn.',
+  'rule.malformed.full_name': 'Sem parênteses nem caracteres invisíveis.',
+  'account.name.hint': 'Impresso na ficha de entrega.',
   'account.role': 'Função',
   'account.post': 'Posto',
   'account.post.hint': 'O posto fronteiriço onde a pessoa trabalha.',
