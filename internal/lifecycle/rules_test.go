@@ -221,6 +221,7 @@ func (j *judge) checkDoubtsGoToTheOwner() {
 	j.require(hasGround || j.mayGo(), "he is kept without any ground")
 	for i, next := range j.orders {
 		a := j.stop[i].Record
+		j.require(next.Order != OrderCheckValidity, "he waits for a search that does not come")
 		isSettled := j.alerts[findAlertNumber(a)].soleArrest[j.traveller]
 		j.require(next.Order != OrderHandOver || isSettled, "a handover on an alert that may have been executed on another man")
 		if next.Order == OrderCallOwner {
