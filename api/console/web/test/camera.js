@@ -132,6 +132,7 @@ test('the view stays in sight, a frozen camera says so and restarts, and a reloa
     await page.locator('#number').focus()
     await shot(page, `face-scrolled-${size.height}`)
     await expectUncovered(page, page.locator('#number'))
+    await page.locator('#number').blur()
   }
   await freezeCamera(page)
   await page.getByText('Image figée').waitFor()
@@ -159,13 +160,13 @@ test('eyes that the viewfinder called covered give no plain “no lead”', asyn
 })
 
 test('a frame rules nobody out until the officer has said that it shows the traveller', async () => {
-  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Moussa CISSE' }], births: [{ date: '1980' }] }, portraits[4])
+  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Moussa CISSE' }], births: [{ date: '1980' }] }, portraits[2])
   const { page, context, wrong } = await openCamera(portraits[3])
   for (const [answer, heading, photos] of [['Oui', 'Aucune piste', 1], ['Non', fr.lead, 0]]) {
     await page.locator('#name').fill('Moussa Cisse')
     await page.locator('#day').fill('12051980')
     await press(page, fr.search)
-    await waitForHeading(page, 'Est-ce bien le voyageur')
+    assert.match(await page.locator('dialog, .lead').textContent(), /Est-ce bien le voyageur/)
     await accessible(page, 'whose face')
     await shot(page, 'face-whose')
     await press(page, answer)

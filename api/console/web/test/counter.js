@@ -31,7 +31,10 @@ test('a typed card takes four taps and no scrolling', async () => {
   const { page, context, wrong, searches } = await openDesk({ viewport: phone })
   async function tap(target, text = '') {
     await expectUncovered(page, target)
-    await target.tap()
+    // The driver's own tap would scroll.
+    await target.and(page.locator(':not([aria-disabled=true])')).waitFor()
+    const { x, y } = await target.boundingBox()
+    await page.touchscreen.tap(x + 20, y + 20)
     await page.keyboard.type(text, { delay: 70 })
     assert.equal(await page.evaluate(() => scrollY), 0)
   }

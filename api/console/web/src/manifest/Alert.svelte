@@ -1,6 +1,7 @@
 <script lang="ts">
   import { readEnding } from '../facts'
   import Candidate from '../parts/Candidate.svelte'
+  import Dangers from '../parts/Dangers.svelte'
   import Decision from '../parts/Decision.svelte'
   import Outcome from '../parts/Outcome.svelte'
   import Verdict from '../parts/Verdict.svelte'
@@ -53,6 +54,7 @@
   {:else}
     <Outcome lead={asLead(traveller)} />
   {/if}
+  <Dangers candidates={traveller.candidates} {forms} />
   <Remarks {traveller} />
   {#each traveller.documents ?? [] as found, i (i)}
     {@const isFirst = traveller.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}

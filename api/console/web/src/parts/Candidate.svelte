@@ -12,11 +12,10 @@
   // probe: the photo of whoever was searched, to compare with.
   // folded: the evidence and the entry's further details open at a touch.
   // receipt: that of the candidate's lead, when it is not the lead at the desk.
-  // omitsDangers: they stand above the card already.
-  type Props = {
-    candidate: Schemas['Candidate']; verdict?: VerdictForm; probe?: string; folded?: boolean; receipt?: string; omitsDangers?: boolean
-  }
-  let { candidate: c, verdict, probe, folded = false, receipt, omitsDangers = false }: Props = $props()
+  type Props = { candidate: Schemas['Candidate']; verdict?: VerdictForm; probe?: string | undefined; folded?: boolean; receipt?: string }
+  let { candidate: c, verdict, probe, folded = false, receipt }: Props = $props()
+  /** A result has the dangers right above its first card. */
+  const omitsDangers = $derived(folded && c.rank === 1 && c.threshold !== 'below')
   const dots = { strong: '●●●', possible: '●●○', weak: '●○○' }
   const rtl = { Arab: 'ar', Nkoo: 'nqo', Latn: undefined }
 

@@ -12,13 +12,13 @@
   import Basis from './Basis.svelte'
   import Candidate from './Candidate.svelte'
   import CannotAnswer from './CannotAnswer.svelte'
+  import Dangers from './Dangers.svelte'
   import Decision from './Decision.svelte'
   import Namesakes from './Namesakes.svelte'
   import NextStep from './NextStep.svelte'
   import Outcome from './Outcome.svelte'
   import Searched from './Searched.svelte'
   import Verdict from './Verdict.svelte'
-  import Warnings from './Warnings.svelte'
 
   let { lead }: { lead: Schemas['Lead'] } = $props()
   const kinds = ['face', 'name', 'birth', 'document'] as const
@@ -30,7 +30,6 @@
   const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
   const visible = $derived(lead.candidates.filter((c) => !isConcealed(c)))
   const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
-  const passing = $derived(visible.filter((c) => c.threshold !== 'below'))
   let barHeight = $state(0)
 
   function wordCue({ code, reason, document_only }: Schemas['Cue']): string[] {
@@ -54,12 +53,7 @@
     <Outcome {lead} failedPhotos={traveller.failedPhotos} isFaceUnchecked={traveller.isFaceUnchecked} needsRetake={traveller.needsRetake}
       ticket={traveller.ticket} />
   {/if}
-  <!-- A card may begin below the first screen, and its dangers must not. -->
-  {#each passing as candidate (candidate.entry_id)}
-    {@const form = traveller.verdicts[candidate.entry_id]}
-    {@const label = visible.length > 1 ? t('card.rank', { n: candidate.rank }) + colon() : ''}
-    {#if form?.status !== 'not_same_person'}<Warnings {candidate} record={form?.record} {label} part="dangers" />{/if}
-  {/each}
+  <Dangers candidates={visible} forms={traveller.verdicts} />
   {#if answer}<Decision {answer} {lead} />{/if}
   {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
   {#if traveller.needsRetake}<CannotAnswer {lead} question="photo" />{/if}
@@ -87,7 +81,7 @@
     <ol class="cards">
       {#each visible as candidate (candidate.entry_id)}
         {@const verdict = session.may('verdicts.give') ? traveller.verdicts[candidate.entry_id] : undefined}
-        <li><Candidate {candidate} {verdict} probe={traveller.photo?.url} omitsDangers={candidate === passing[0]} folded /></li>
+        <li><Candidate {candidate} {verdict} probe={traveller.photo?.url} folded /></li>
       {/each}
     </ol>
     {#if lead.truncated}<p>{t('lead.more')}</p>{/if}
