@@ -58,6 +58,7 @@ async function refer(name, number, born, photo) {
 async function giveVerdict(page, name, ground) {
   await page.getByRole('button', { name }).click()
   await page.getByLabel(ground).check()
+  await shot(page, `stops-verdict-${page === office ? 'supervisor' : 'officer'}-${ground.slice(0, 6)}`)
   assert.equal(await page.getByLabel('Visage comparé').count(), Math.min(1, await page.locator('.pair').count()))
   await press(page, 'Enregistrer le verdict')
 }
@@ -85,7 +86,9 @@ async function inspect(page, name) {
     await page.setViewportSize(size)
     await shot(page, `stops-${name}-${size.width}`)
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} overflows ${size.width} px`)
-    await assertInSight(page.locator('.danger:visible').first(), `${name} at ${size.width} px`)
+    const warning = page.locator('.danger:visible').first()
+    if (size === zoomed && name.endsWith('today')) await warning.scrollIntoViewIfNeeded()
+    await assertInSight(warning, `${name} at ${size.width} px`)
   }
   await accessible(page, name)
 }

@@ -9,7 +9,7 @@
   import EntryNow from './EntryNow.svelte'
   import Instruction from './Instruction.svelte'
   import OtherLeads from './OtherLeads.svelte'
-  import Warnings from './Warnings.svelte'
+  import StopWarnings from './StopWarnings.svelte'
   import Who from './Who.svelte'
 
   // The most urgent news of a traveller. It stays above the screen until it is acknowledged or answered. A locked screen names nobody.
@@ -54,7 +54,7 @@
         <div role="alert">
           <Who {record} note="{from} · {moment(record.searched_at).slice(-5)}" />
           <div class="order-box" data-order={findOverride(record)}><Instruction {record} ticket={false} /></div>
-          <Warnings {record} />
+          <StopWarnings {record} brief={record.status !== 'confirmed'} />
           <OtherLeads {record} />
           <EntryNow {record} />
         </div>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Schemas } from '../api'
-  import { readFacts } from '../facts'
   import { nameSubject } from '../instruction'
   import { referrals } from '../referrals.svelte'
   import { toComparison } from '../route.svelte'
@@ -8,7 +7,7 @@
   import { nameVerdict } from '../verdict.svelte'
   import { advice, t } from '../words.svelte'
 
-  // The traveller's leads beside that of a record, with the warnings that it lacks. records are those that the screen knows in full.
+  // The traveller's leads beside that of a record. records are those that the screen knows in full.
   let { record, records = referrals.items, linked = false }: { record: Standing; records?: Standing[]; linked?: boolean } = $props()
   // After a merge or a second search, two records say the same of one entry.
   const isCopy = (lead: Schemas['StopLead']) => lead.entry_id === record.entry_id && lead.status === record.status
@@ -19,19 +18,10 @@
     const action = lead.order === 'act' && !record.stop?.measure && full?.instruction?.action
     return action ? t(`action.${action}`) : advice(lead.title)
   }
-
-  function listWarnings(lead: Schemas['StopLead'], full?: Standing) {
-    const said = readFacts(record)
-    const dangers = lead.warnings?.filter((w) => !said?.warnings?.includes(w)).map((w) => t(`card.warning.${w}`))
-    const caveats = isDismissal(lead.status) ? [] : readFacts(full)?.caveats?.filter((caveat) => !said?.caveats?.includes(caveat))
-    return [...(dangers ?? []), ...(caveats ?? [])]
-  }
 </script>
 
 {#each leads as lead (lead.id)}
   {@const full = records?.find((other) => other.id === lead.id)}
-  {@const warnings = listWarnings(lead, full)}
-  {#if warnings.length}<div class="warnings"><p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p></div>{/if}
   <svelte:element this={linked ? 'a' : 'span'} class="other-lead" href={linked ? toComparison(lead.id) : undefined}>
     + {nameSubject(full ?? lead)} · {wordState(lead, full)}
   </svelte:element>

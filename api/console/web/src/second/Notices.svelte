@@ -3,6 +3,7 @@
   import { readEnding, readFacts } from '../facts'
   import Instruction from '../parts/Instruction.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
+  import StopWarnings from '../parts/StopWarnings.svelte'
   import { to } from '../route.svelte'
   import { findOverride } from '../standing'
   import { advice } from '../words.svelte'
@@ -16,9 +17,6 @@
   const now = $derived(readFacts(record))
   const order = $derived(findOverride(record))
   const ending = $derived(readEnding(record))
-  const dangers = $derived((now?.warnings ?? one.entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
-  const warnings = $derived([...dangers, ...(one.entry?.caveats ?? [])])
-  const contact = $derived(order !== 'call_owner' && (now?.contact ?? one.entry?.contact))
   const { stop } = $derived(record)
   const isLedByOther = $derived(stop?.at_post && stop.record_id !== record.id)
   const isDecided = $derived(record.status !== 'possible')
@@ -36,12 +34,7 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-{#if warnings.length || contact}
-  <div class="warnings">
-    {#if warnings.length}<p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
-    {#if contact}<p>{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
-  </div>
-{/if}
+<StopWarnings {record} records={queue.records} />
 {#if stop && isLedByOther}
   <div class="order-box" data-order="other_lead" role="alert">
     <p><strong>{nameOrder(stop)}</strong></p>

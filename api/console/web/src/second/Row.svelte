@@ -3,6 +3,7 @@
   import { readEnding, readFacts } from '../facts'
   import { nameSubject } from '../instruction'
   import OtherLeads from '../parts/OtherLeads.svelte'
+  import StopWarnings from '../parts/StopWarnings.svelte'
   import Who from '../parts/Who.svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
@@ -46,14 +47,11 @@
     ...(waits ? [now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),
     ...(waits ? describeListAge(a) : []),
   ].filter(Boolean))
-  const warnings = $derived([...(now?.warnings ?? []).map((w) => t(`card.warning.${w}`)), ...(now?.caveats ?? [])])
 </script>
 
 <a class="entry" data-group={group} data-order={order} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
   <Who record={a} note={describeStay(a)} />
-  {#if group !== 'decided' && warnings.length}
-    <div class="warnings"><p class="danger"><span aria-hidden="true">▲</span> {warnings.join(' · ')}</p></div>
-  {/if}
+  {#if group !== 'decided'}<StopWarnings record={a} records={queue.records} brief />{/if}
   <strong class="task">{task}</strong>
   <span class="gist">
     <span class="subject">{nameSubject(a)}</span>

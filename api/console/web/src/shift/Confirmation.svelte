@@ -8,7 +8,7 @@
   import Photos from '../parts/Photos.svelte'
   import Problem from '../parts/Problem.svelte'
   import Verdict from '../parts/Verdict.svelte'
-  import Warnings from '../parts/Warnings.svelte'
+  import StopWarnings from '../parts/StopWarnings.svelte'
   import Who from '../parts/Who.svelte'
   import { createVerdict } from '../referral'
   import { referrals } from '../referrals.svelte'
@@ -65,7 +65,7 @@
 
 <article class="record" {@attach begin}>
   <Who {record} note={describeStay(referral)} fetches={!isAsked} />
-  <Warnings {record} />
+  <StopWarnings {record} />
   {#if answer}<Decision {answer} />{:else}<h1>{wordInstruction(record).heading}</h1>{/if}
   <h2 class="name">{nameSubject(isOpen ? opened : record)}</h2>
   <OtherLeads {record} />

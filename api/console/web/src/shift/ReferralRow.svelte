@@ -4,7 +4,7 @@
   import EntryNow from '../parts/EntryNow.svelte'
   import Instruction from '../parts/Instruction.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
-  import Warnings from '../parts/Warnings.svelte'
+  import StopWarnings from '../parts/StopWarnings.svelte'
   import Who from '../parts/Who.svelte'
   import { referrals } from '../referrals.svelte'
   import { to } from '../route.svelte'
@@ -20,7 +20,7 @@
 
 <li class={findOverride(r) ? '' : r.status}>
   <Who record={r} note={describeStay(r)} />
-  <Warnings record={r} />
+  <StopWarnings record={r} brief={!r.stop?.held} />
   <div class="order-box" data-order={findOverride(r)}><Instruction record={r} ticket={false} /></div>
   <OtherLeads record={r} />
   {#if referrals.current || r.stop?.held || (isNew && !request)}<EntryNow record={r} />{/if}
