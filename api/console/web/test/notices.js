@@ -133,7 +133,7 @@ test('a second scan follows the open record or refers another traveller, and the
   await page.getByRole('link', { name: 'Mon service' }).click()
   await page.locator('main').getByRole('link', { name: 'Comparer' }).click()
   await giveVerdict(page, 'Autre personne')
-  await page.getByText('Enregistré : Autre personne').waitFor()
+  await page.locator('.decision', { hasText: 'Autre personne' }).waitFor()
   assert.deepEqual((await listRecords(person)).map((record) => record.steps.length).sort(), [1, 3])
 })
 

@@ -98,7 +98,7 @@ test('the queue puts danger first, sounds, and fetches a photo once and only in 
   assert.equal(looks, 1)
 })
 
-test('a suspended entry says release at once, and can be reopened when it is in force again', async () => {
+test('a suspended entry says release at once, and waits again when it is back in force', async () => {
   const lead = await meet('Hermione Jaxtrupp')
   const id = await give(lead, 'confirmed')
   await open(id, 'Jaxtrupp')
@@ -110,7 +110,6 @@ test('a suspended entry says release at once, and can be reopened when it is in 
   assert.equal(await button(/Même personne|Enregistrer le verdict|Rouvrir/).count(), 0)
   await edit(lead, 'status=active')
   await page.clock.fastForward(20_000)
-  await button('Rouvrir').click()
   await row('waiting', 'Jaxtrupp').waitFor()
   await button('Même personne').waitFor()
 

@@ -97,7 +97,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
   const full = { status: 507, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body }
   await desk.route('**/attachment', (route) => route.fulfill(full), { times: 1 })
   await scan(desk, passports.wanted)
-  await press(desk, 'Envoyer en deuxième ligne')
+  await press(desk, 'Non : envoyer en deuxième ligne')
   await desk.getByText('sans les données du voyageur').waitFor()
   await openRow(wanted, 'Interpeller')
   await office.getByText('Rien n’est joint').waitFor()
