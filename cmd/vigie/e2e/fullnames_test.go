@@ -24,7 +24,7 @@ func confirmWithCentre(o *outpost, atHome, atPost []string) (d *desk, hit string
 	o.appointSupervisor("second.line")
 	o.until("the list", func() bool { return strings.Contains(d.match(officer, referredName), referredName) })
 	hit = d.referName()
-	centre.until([]string{hit}, "hit", "list")
+	centre.until([]string{hit}, "hit", "list", "--all")
 	centre.until([]string{plantedName}, "hit", "traveller", hit)
 	centre.ok("hit", "decide", hit, "--verdict", "confirmed", "--ground", "interview")
 	d.second.until([]string{"centre.chief"}, "hit", "show", hit)

@@ -53,7 +53,9 @@ function makeWorkbook(sheets) {
 }
 
 test('a list is imported by answering the node’s questions, and its rejected rows come back', async () => {
-  await world.cluster.entry({ names: [{ kind: 'primary', full: 'Yoro Xidel' }], documents: [{ type: 'passport', number: 'A07700441' }] })
+  await world.cluster.entry({
+    names: [{ kind: 'primary', full: 'Yoro Xidel' }], documents: [{ type: 'passport', number: 'A07700441' }], case_reference: 'Q-4',
+  })
   const { page, context, wrong } = await openImport()
   await chooseFile(page, 'empty.csv', '\n')
   await page.getByText('Ce fichier est vide.').waitFor()

@@ -80,7 +80,7 @@
       <ol class="cards wide">
         {#each alike as c (c.entry_id)}
           <li>
-            <Candidate candidate={c} />
+            <Candidate candidate={c} folded />
             <div class="does">
               <a class="button" href={to('entries', c.entry_id)}>{t('entry.open')}</a>
               {#if c.origin?.country === entry.origin.country}
