@@ -63,7 +63,7 @@ async function refer(person) {
   await desk.getByText('Données du voyageur jointes').waitFor()
   await visit(office, 'second')
   await office.locator('a.entry', { hasText: person.full }).click()
-  await office.getByRole('heading', { name: person.full }).waitFor()
+  await office.getByRole('heading', { name: person.full, level: 3 }).waitFor()
 }
 
 async function confirm(page) {

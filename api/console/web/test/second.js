@@ -81,7 +81,7 @@ test('an officer and the second line make a hit together; one person alone does 
   await shot(page, 'queue-desktop')
   await page.route(/\/photo\?/, (route) => route.abort(), { times: 1 }) // a poor link
   await row.click()
-  await page.getByRole('heading', { name: wanted }).waitFor()
+  await page.getByRole('heading', { name: wanted, level: 3 }).waitFor()
   await page.getByText('La photo de la liste n’est pas arrivée').waitFor()
   await page.getByRole('button', { name: 'Réessayer' }).click()
   await page.waitForFunction(() => [...document.querySelectorAll('.frame img')].some((i) => i.naturalWidth > 0))
@@ -148,7 +148,7 @@ test('a record that is opened again shows its entry as it is by then', async () 
   const open = async () => {
     await page.getByRole('link', { name: 'Deuxième ligne' }).click()
     await page.locator('.list a.entry', { hasText: 'Wilhelmina Qxandor' }).click()
-    await page.getByRole('heading', { name: 'Wilhelmina Qxandor' }).waitFor()
+    await page.getByRole('heading', { name: 'Wilhelmina Qxandor', level: 3 }).waitFor()
   }
   await open()
   await world.cluster.vigie('entry', 'withdraw', id, '--reason', 'Erreur sur la personne')
