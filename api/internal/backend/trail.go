@@ -17,7 +17,7 @@ type TrailReader interface {
 // Trail is the contract's AuditTrail. Times are Unix milliseconds, and 0 when absent.
 type Trail struct {
 	// Names maps the principals of the events to their names as a court reads them.
-	Names map[string]string
+	Names     map[string]string
 	Events    []TrailEvent
 	Nodes     []string
 	Gaps      []TrailGap

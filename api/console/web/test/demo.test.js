@@ -58,7 +58,7 @@ test('the supervisor finds three travellers with their photos, and a handover', 
   await awaitPhotos(page, 6)
   await page.getByText('Karim Belvarez').click()
   await page.evaluate(() => void (window.print = () => {}))
-  await page.getByLabel('Autorité qui la reçoit').fill('Parquet')
+  await page.getByLabel('Autorité destinataire').fill('Parquet')
   await page.getByRole('button', { name: 'Imprimer' }).click()
   assert.match(await page.locator('#printed main').textContent(), /Belvarez/i)
   assert.match(await page.locator('#printed main').textContent(), /Superviseur SPÉCIMEN \(supervisor\)/)

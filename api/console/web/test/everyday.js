@@ -51,7 +51,7 @@ test('an armed man heads those who wait, and the navigation and the verdicts fit
   for (let n = 0; n < 3; n++) await refer(wanted)
   const armed = await refer('Bakary Wxarmand')
   await open('#/today')
-  await page.getByRole('region', { name: 'Qui attend' }).getByRole('link').first().getByText(/armé/i).waitFor()
+  await page.getByRole('region', { name: 'Voyageurs au poste' }).getByRole('link').first().getByText(/armé/i).waitFor()
   await inspect(page, 'today', page.locator('body'))
   const last = await page.getByRole('navigation').getByRole('link').last().boundingBox()
   assert.ok(last.y + last.height <= laptop.height)
