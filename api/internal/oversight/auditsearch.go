@@ -80,7 +80,8 @@ func summariseTrail(trail *backend.Trail) (people []gen.AuditActor) {
 	}
 	for _, a := range summary {
 		actor := gen.AuditActor{
-			Principal: a.Principal, Name: cmp.Or(trail.Names[a.Principal], a.Principal), First: wire.TimeAt(a.First), Last: wire.TimeAt(a.Last),
+			Principal: a.Principal, Name: cmp.Or(trail.Names[a.Principal], a.Principal),
+			First: wire.TimeAt(a.First), Last: wire.TimeAt(a.Last),
 		}
 		for _, act := range a.Acts {
 			actor.Acts = append(actor.Acts, gen.AuditAct{Operation: act.Operation, Refused: act.Refused, Count: act.Count})

@@ -16,7 +16,7 @@ func auditSearchCmd(env *cli.Env) *cobra.Command {
 	in, period := client.AuditSearch{}, periodFlags{}
 	cmd := &cobra.Command{
 		Use: "search", Short: "Find who saw and did what, on all nodes", Args: cli.NoArgs,
-		Long:    "It names missing logs, sums up by person, then lists the events. Automatic refreshes stand on the line of the first look.",
+		Long:    "It names missing logs, sums up by person, then lists the events. Automatic refreshes stand on the first look's line.",
 		Example: "  vigie audit search --entry DKR-2026-12 --since 2026-03-01 --reason 'complaint 17/2026'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if in.Since, in.Until, err = period.read(); err != nil {

@@ -114,7 +114,9 @@
     </header>
     {#if awaitsActivation(e)}<p class="problem"><strong>{t('entry.inactive')}</strong></p>{/if}
     {#if foreign(e)}<p class="problem">{t('entry.foreign', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}</p>{/if}
-    {#each warnings(e.id).filter(isUnsaid) as one, i (i)}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>{/each}
+    {#each warnings(e.id).filter(isUnsaid) as one, i (i)}
+      <p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>
+    {/each}
     {#if e.withdrawn_reason || e.end_kind}
       <p class="problem">
         {#if e.end_kind}<strong>{lifecycle(`end.${e.end_kind}`)}.</strong>{/if}

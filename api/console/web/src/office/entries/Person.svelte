@@ -81,7 +81,8 @@
       <legend>{t('edit.object', { n: i + 1 })}</legend>
       <div class="grid">
         <Input label={t('object.kind')} at="/objects/{i}/kind" bind:value={object.kind as string} options={objectKinds} />
-        <Input label={t(`object.value.${object.kind}`)} at="/objects/{i}/value" bind:value={object.value} maxlength={80} spellcheck="false" />
+        <Input label={t(`object.value.${object.kind}`)} at="/objects/{i}/value" bind:value={object.value} maxlength={80}
+          spellcheck="false" />
       </div>
     </fieldset>
   {/each}
