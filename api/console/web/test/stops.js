@@ -125,7 +125,7 @@ async function finishThreeStops(isCutOff) {
   await assertCompares(office, armed, `${link}-2-record`)
   await inspect(office, `${link}-2-record`)
   assert.equal(await office.locator('main').getByText(/coupé/i).count(), Number(isCutOff))
-  await office.setViewportSize({ width: 1180, height: 760 })
+  await office.setViewportSize({ width: 1366, height: 860 })
   if (!isCutOff) await shot(office, 'docs-second-line', { type: 'jpeg', quality: 62 })
   await office.setViewportSize(phone)
   await giveVerdict(office, 'Même personne', 'Visage comparé')

@@ -30,8 +30,10 @@
     const isInDoubt = now.unknown || now.may_have_expired
     const isCut = !(now.stamp.connected && referrals.current && session.reachable)
     const isOutageSaid = notice && session.reachable
+    // The header says that the link is down. What that means for a measure comes with the order.
+    const isOnlyComparing = record.receipt && !record.conflict && !now.stamp.connected
     return [
-      notice,
+      !isOnlyComparing && notice,
       isCut && !isOutageSaid && t('now.cut', { age: age(now.stamp.age_ms + silence) }),
       isInDoubt && record.status === 'possible' && record.instruction && advice(record.instruction.advice),
       now.changed && wordChanges(now),

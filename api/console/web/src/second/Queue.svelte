@@ -41,7 +41,7 @@
   {@const records = listShown(group)}
   {#if records.length}
     <h2>{t(`queue.group.${group}`, { n: records.length })}</h2>
-    <ul class="rows {group}">
+    <ul class="rows" class:release={group === 'release'}>
       {#each records as a (a.id)}<li><Row of={a} open={isOpen(a)} /></li>{/each}
     </ul>
   {/if}

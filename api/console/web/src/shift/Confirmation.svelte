@@ -70,7 +70,7 @@
   <h2 class="name">{nameSubject(isOpen ? opened : record)}</h2>
   <OtherLeads {record} />
   {#if isOpen}
-    <div class:comparing={isAsked && !form.verdict && !form.taken}>
+    <div class="beside" class:comparing={isAsked && !form.verdict && !form.taken}>
       {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
         <Photos entry={opened.entry_id} faces={shown.faces} {receipt} {probe} others={probe ? [] : view.photos} />
       {/if}
@@ -89,6 +89,10 @@
 <style>
   article { margin-bottom: .6rem; }
   article h2.name { margin: .3rem 0; }
+  @media (min-width: 44rem) {
+    .beside { display: grid; grid-template-columns: 1fr 1fr; gap: 0 .8rem; align-items: start; }
+    .beside > :global(.verdict) { grid-column: 1 / -1; }
+  }
   @media (max-width: 30rem) {
     article { margin-inline: -.6rem; padding-top: .4rem; }
   }

@@ -9,7 +9,8 @@
   // The travellers at the posts, in the queue's order. Of those who merely wait, only the first are shown.
   const mostShown = 3
   const present = $derived(groups.flatMap((group) => queue.list(group, (a) => Boolean(a.stop?.at_post))))
-  const shown = $derived(present.filter((a, i) => i < mostShown || findGroup(a) !== 'waiting' || isDangerous(a)))
+  const later = $derived(present.filter((a) => findGroup(a) === 'waiting').slice(mostShown))
+  const shown = $derived(present.filter((a) => !later.includes(a) || isDangerous(a)))
   const n = $derived(present.length - shown.length)
 </script>
 
