@@ -8,7 +8,8 @@ import { fr, password, seated, until, wantedEntry, world } from './world.js'
 
 const findButton = (page, name) => page.getByRole('button', { name, exact: true })
 const waitForHeading = (page, name) => page.getByRole('heading', { name }).waitFor()
-const listRecords = (page, { id }) => page.evaluate(async (id) => (await (await fetch(`/v1/adjudications?entry_id=${id}`)).json()).items, id)
+const listRecords = (page, { id }) =>
+  page.evaluate(async (id) => (await (await fetch(`/v1/adjudications?entry_id=${id}`)).json()).items, id)
 
 test('the header is one line for every role, and the page forbids translation', async () => {
   for (const role of ['officer', 'supervisor', 'administrator']) {

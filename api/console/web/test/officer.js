@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
+import { expectUncovered } from './sizes.js'
 import { enterZone, scan } from './wedge.js'
 import { en, enter, fr, held, password, pt, seated, world } from './world.js'
 
@@ -140,6 +141,7 @@ test('a reader types the lines wherever the focus is; a misread one is put right
   // The reader took a 5 for an S.
   await scan(page, 'P<GINDIALLO<<MAMADOU<<<<<<<<<<<<<<<<<<<<<<<<\nO0001234S1GIN8405173M3001019<<<<<<<<<<<<<<<6')
   await page.getByText('À relire sur le document').waitFor()
+  await expectUncovered(page, page.getByText('À relire sur le document'))
   await accessible(page, 'wrong check digits')
   await shot(page, 'zone')
   await page.getByRole('button', { name: 'Prendre cette lecture' }).first().click()
@@ -193,6 +195,7 @@ test('several faces: the officer taps the traveller’s', async () => {
   await page.setInputFiles('input[type=file]', { name: 'two.jpg', mimeType: 'image/jpeg', buffer: Buffer.from(two) })
   await searching(page)
   await page.getByText('Plusieurs visages').waitFor()
+  await expectUncovered(page, page.getByText('Plusieurs visages'))
   await accessible(page, 'several faces')
   await shot(page, 'faces')
   // The boxes come largest first: take the one on the right.

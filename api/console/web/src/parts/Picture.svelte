@@ -6,6 +6,9 @@
   let { onface }: { onface: () => void } = $props()
   const photo = $derived(traveller.photo!)
   const part = (n: number, of: number) => `${(100 * n) / of}%`
+  $effect(() => {
+    if (traveller.boxes.length) scrollTo({ top: 0 })
+  })
 
   function choose(box: Schemas['Box']) {
     traveller.choose(box)

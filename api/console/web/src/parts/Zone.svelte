@@ -84,7 +84,7 @@
     {#if reading.consistent}
       {#if !expired && !doubtful}<p class="fine"><span aria-hidden="true">✓</span> {t('zone.good')}</p>{/if}
     {:else}
-      <div class="problem">
+      <div class="problem" {@attach (fault) => void (traveller.problem && fault.scrollIntoView({ block: 'center' }))}>
         <strong><span aria-hidden="true">▲</span> {t('zone.bad')}</strong>
         <ul>{#each r.advice?.filter((a) => a !== expired) ?? [] as a (a.code)}<li>{advice(a.advice)}</li>{/each}</ul>
       </div>
