@@ -46,7 +46,6 @@
     {#key `${open.id} ${openings}`}<Confirmation referral={open} reopen={() => openings++} />{/key}
   {:else}
     <h1>{t('nav.shift')}</h1>
-    {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {wordOutlook()}</p>{/if}
     <div aria-live="polite">
       {#each [['new', news], ['waiting', waiting], ['decided', decided]] as const as [name, list] (name)}
         {#if list?.length}
@@ -56,6 +55,7 @@
       {/each}
       {#if referrals.current && referrals.items?.length === 0}<p>{t('shift.none')}</p>{/if}
     </div>
+    {#if !referrals.current}<p class="problem" role="status"><span aria-hidden="true">▲</span> {wordOutlook()}</p>{/if}
     {#if finished.length}
       <details>
         <summary>{t('shift.list.colleagues', { n: finished.length })}</summary>
