@@ -24,6 +24,13 @@ type hardCase struct {
 	bound *benchmarks.Goal
 }
 
+// makeGoal names the bound of a case that has one.
+func (c hardCase) makeGoal() benchmarks.Goal {
+	g := *c.bound
+	g.What, g.Unit = c.traveller+": "+c.end.name, benchmarks.Share
+	return g
+}
+
 // ending is a way in which a visit may end.
 type ending struct {
 	name  string
@@ -81,10 +88,10 @@ type CaseCount struct {
 	Asked     Count  `json:"asked"`
 }
 
-// countCases sends the travellers of all hard cases.
-func (r *round) countCases(ctx context.Context, row *Row) error {
-	for i, c := range hardCases {
-		if err := r.countCase(ctx, c, &row.Cases[i]); err != nil {
+// countCases sends the travellers of some cases, and adds to the count of each.
+func (r *round) countCases(ctx context.Context, cases []hardCase, counts []CaseCount) error {
+	for i, c := range cases {
+		if err := r.countCase(ctx, c, &counts[i]); err != nil {
 			return fmt.Errorf("%s: %w", c.traveller, err)
 		}
 	}

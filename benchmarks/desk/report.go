@@ -64,6 +64,8 @@ type Row struct {
 	Hidden          Count `json:"hidden"`
 	// Cases are counted on the usual lists only.
 	Cases [len(hardCases)]CaseCount `json:"cases,omitzero"`
+	// Plain counts the listed persons with the listed full date, and the listed name as it is or mistyped.
+	Plain [len(plainCases)]CaseCount `json:"plain,omitzero"`
 }
 
 // isUsual reports whether the row is of a list that most goals hold for.
@@ -161,10 +163,12 @@ func (r *Report) Goals() []benchmarks.Goal {
 	}
 	for i, c := range hardCases {
 		if c.bound != nil {
-			g := *c.bound
-			g.What, g.Unit = c.traveller+": "+c.end.name, benchmarks.Share
-			goals = append(goals, r.judge(g, usual, each(func(row Row) Count { return row.Cases[i].Ended })))
+			goals = append(goals, r.judge(c.makeGoal(), usual, each(func(row Row) Count { return row.Cases[i].Ended })))
 		}
+	}
+	long := func(row Row) bool { return row.series == series{Names: namesOfficials} && row.Entries >= usualSize }
+	for i, c := range plainCases {
+		goals = append(goals, r.judge(c.makeGoal(), long, each(func(row Row) Count { return row.Plain[i].Ended })))
 	}
 	return goals
 }
@@ -182,7 +186,7 @@ func (r *Report) judge(g benchmarks.Goal, keep func(Row) bool, pick func(Row) (C
 	return g
 }
 
-// tables gives the counts of all rows. Without byPapers it leaves out the table that does not depend on the face encoder.
+// tables gives the counts of all rows. Without byPapers it leaves out the tables that do not depend on the face encoder.
 func (r *Report) tables(byPapers bool) string {
 	var b strings.Builder
 	table := func(headings []string, cells func(Row) []string) {
@@ -204,6 +208,9 @@ func (r *Report) tables(byPapers bool) string {
 	if byPapers {
 		table([]string{"found: entry has a name and a full date", "a year", "parents", "at most a passport"}, func(row Row) []string {
 			return []string{each(row.FullDate), each(row.Year), each(row.ByParents), each(row.NoBirth)}
+		})
+		table([]string{"found: " + plainCases[0].traveller, plainCases[1].traveller, plainCases[2].traveller}, func(row Row) []string {
+			return []string{each(row.Plain[0].Ended), each(row.Plain[1].Ended), each(row.Plain[2].Ended)}
 		})
 	}
 	table([]string{

@@ -51,8 +51,14 @@ func (r *round) measure(ctx context.Context, rows []Row) (err error) {
 				return err
 			}
 		}
-		if rows[i].isUsual() && !r.faces.isPair() {
-			if err := r.countCases(ctx, &rows[i]); err != nil {
+		if r.faces.isPair() {
+			continue
+		}
+		if err := r.countCases(ctx, plainCases[:], rows[i].Plain[:]); err != nil {
+			return err
+		}
+		if rows[i].isUsual() {
+			if err := r.countCases(ctx, hardCases[:], rows[i].Cases[:]); err != nil {
 				return err
 			}
 		}
