@@ -40,8 +40,10 @@ type budgets struct {
 	// own is for the country's own entries, foreign for those of partners and public lists. alone is what own
 	// would be if the foreign entries spent nothing.
 	own, foreign, alone limits
-	// spent is the share of strangers whom the fused evidence is expected to refer.
+	// spent is how much of the budget for false alerts the floor and the fused evidence are expected to take.
 	spent float64
+	// floor is the share of strangers who have a listed name and its full date of birth.
+	floor float64
 }
 
 // leastBudgets hold where nothing is known of the list, or the probe has no name.
@@ -110,8 +112,9 @@ func (m *Matcher) spendBudgets(list *watchlist.ListMakeup, key budgetKey) (b bud
 	own, ownAgreeing := predictPapers(list, key.shape, faces != nil, isOwn)
 	foreign, foreignAgreeing := predictPapers(list, key.shape, faces != nil, isForeign)
 
-	alerts := own.alerts(faces)
-	b.own.refer, b.foreign.refer, b.spent = divideBudget(alerts, foreign.alerts(faces), key.alerts, leastThreshold)
+	alerts, foreignAlerts := own.alerts(faces), foreign.alerts(faces)
+	b.floor = alerts[floorBin] + foreignAlerts[floorBin]
+	b.own.refer, b.foreign.refer, b.spent = divideBudget(alerts, foreignAlerts, key.alerts, leastThreshold)
 	ownQuestions, foreignQuestions := own.questions(b.own.refer), foreign.questions(b.foreign.refer)
 	b.own.ask, b.foreign.ask, _ = divideBudget(ownQuestions, foreignQuestions, key.questions, leastToAsk)
 	b.alone.refer, _ = alerts.thresholdFor(key.alerts, leastThreshold)
@@ -141,14 +144,14 @@ func (l *limits) divideQuestions(all, agreeing prediction) {
 
 // divideBudget gives the thresholds of own and foreign entries, and what they spend together. One threshold serves
 // both, which finds the most, unless it leaves the own entries less than ownShare could buy them.
-func divideBudget(own, foreign *histogram, budget, floor float64) (ownLLR, foreignLLR, spent float64) {
+func divideBudget(own, foreign *histogram, budget, least float64) (ownLLR, foreignLLR, spent float64) {
 	both := *own
 	both.add(foreign, lowestLLR, math.Inf(1))
-	joint, spent := both.thresholdFor(budget, floor)
-	ownLLR, ownSpent := own.thresholdFor(ownShare*budget, floor)
+	joint, spent := both.thresholdFor(budget, least)
+	ownLLR, ownSpent := own.thresholdFor(ownShare*budget, least)
 	if ownLLR >= joint {
 		return joint, joint, spent
 	}
-	foreignLLR, spent = foreign.thresholdFor(budget-ownSpent, floor)
+	foreignLLR, spent = foreign.thresholdFor(budget-ownSpent, least)
 	return ownLLR, foreignLLR, ownSpent + spent
 }

@@ -19,13 +19,12 @@ type scored struct {
 	lacksOneParent bool
 }
 
-// passes reports whether a candidate reaches the first line. Three things pass whatever the rest
-// says: an identical document number, a face beyond its share of the budget, and the name of an
-// entry that two administrators have made to alert anyway. Everything else is decided by the
-// fused evidence.
+// passes reports whether a candidate reaches the first line. Four things need no threshold on the
+// fused evidence: an identical document number, the listed name with the listed date, a face beyond
+// its share of the budget, and the name of an entry that two administrators have made to alert anyway.
 func (q *query) passes(c *scored, face *faceHit) bool {
 	switch {
-	case slices.ContainsFunc(c.Evidence, isSameDocument):
+	case slices.ContainsFunc(c.Evidence, isSameDocument), q.meetsFloor(c):
 		return true
 	case face != nil && q.llr(*face) >= leastFaceLLR && bounds(q.thresholds.faces[face.space]).Meets(face.Score, face.LowQuality):
 		return true

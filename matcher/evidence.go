@@ -87,6 +87,11 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 				ev, by.Birth = part, true
 			}
 		}
+		if !by.Name {
+			if aliased := q.compareWithWeakAlias(e); aliased.LLR > max(0, ev.LLR) {
+				ev, by.Birth = aliased, true
+			}
+		}
 		add(ev, true)
 	}
 	if p.Birth != (watchlist.Birth{}) && len(e.Births) > 0 {

@@ -24,6 +24,11 @@ const (
 	// shareUnit is the unit in which shares of strangers are added up. Integer sums do not depend
 	// on the order of the entries, which differs between nodes.
 	shareUnit = 1e-13
+	// floorBin holds the strangers whom the floor refers, since they are above every threshold.
+	floorBin = llrBins - 1
+	// leastBesideFloor is the share of a budget that is left for other evidence however much the floor takes. Without it,
+	// one slip would hide the rarest name.
+	leastBesideFloor = 0.1
 )
 
 // histogram holds the expected number of entries per stranger at each LLR.
@@ -94,6 +99,25 @@ type prediction [answerSets]*histogram
 // nameCounts holds two histograms of names in units of shareUnit: of all strangers, and of those whose nationality does not disagree.
 type nameCounts struct{ all, agreeing [llrBins]int64 }
 
+// add counts one way in which names agree; agrees tells that the nationality does not disagree.
+func (n *nameCounts) add(bin int, share int64, agrees bool) {
+	n.all[bin] += share
+	if agrees {
+		n.agreeing[bin] += share
+	}
+}
+
+// classCounts holds the names of one class of entries. whole is the part that the floor refers if the date is the same too.
+type classCounts struct{ names, whole nameCounts }
+
+// raiseToFloor moves the strangers with a whole name and the same date from the LLR of their papers to floorBin.
+func (h *histogram) raiseToFloor(whole *[llrBins]int64, sameDate score.Chance) {
+	for bin, share := range histogramOf(whole).combine([]score.Chance{sameDate}) {
+		h[bin] = max(0, h[bin]-share)
+		h[floorBin] += share
+	}
+}
+
 func histogramOf(counts *[llrBins]int64) *histogram {
 	h := new(histogram)
 	for bin, n := range counts {
@@ -108,7 +132,7 @@ func predictPapers(
 	list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool,
 ) (p, agreeing prediction) {
 	cal := score.Shipped()
-	var names [answerSets][watchlist.BirthByDay + 1]*nameCounts
+	var names [answerSets][watchlist.BirthByDay + 1]*classCounts
 	var sameYear, dated int64
 	for _, e := range list.Sample {
 		if e.Birth != watchlist.BirthUnknown {
@@ -120,7 +144,7 @@ func predictPapers(
 		}
 		counts := &names[answersOf(e, faces)][min(e.Birth, shape.birth)]
 		if *counts == nil {
-			*counts = new(nameCounts)
+			*counts = new(classCounts)
 		}
 		addNameChances(*counts, e, shape, list.ShortNames)
 	}
@@ -137,17 +161,21 @@ func predictPapers(
 			if answers(a)&answerPhoto != 0 {
 				birthChances = cal.BirthChances
 			}
-			births := birthChances(watchlist.BirthPrecision(birth), float64(sameYear/max(1, dated))*shareUnit)
-			p[a].add(histogramOf(&counts.all).combine(births), lowestLLR, math.Inf(1))
+			ofYear := float64(sameYear/max(1, dated)) * shareUnit
+			births := birthChances(watchlist.BirthPrecision(birth), ofYear)
+			p[a].add(histogramOf(&counts.names.all).combine(births), lowestLLR, math.Inf(1))
 			births = slices.DeleteFunc(slices.Clone(births), func(c score.Chance) bool { return c.LLR <= -undecided })
-			agreeing[a].add(histogramOf(&counts.agreeing).combine(births), lowestLLR, math.Inf(1))
+			agreeing[a].add(histogramOf(&counts.names.agreeing).combine(births), lowestLLR, math.Inf(1))
+			sameDate := cal.SameDateChance(watchlist.BirthPrecision(birth), ofYear)
+			p[a].raiseToFloor(&counts.whole.all, sameDate)
+			agreeing[a].raiseToFloor(&counts.whole.agreeing, sameDate)
 		}
 	}
 	return p, agreeing
 }
 
 // addNameChances adds how strangers' names, nationalities, sexes and passports compare with one entry.
-func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
+func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
 	cal := score.Shipped()
 	var compatriot, foreigner float64
 	if shape.nationality && e.HasNationality {
@@ -161,11 +189,12 @@ func addNameChances(counts *nameCounts, e watchlist.EntryProfile, shape probeSha
 		if e.HasSex {
 			llr += score.SexChance().LLR
 		}
-		for _, c := range chances {
+		for i, c := range chances {
 			bin, share := binOf(c.LLR+llr), int64(c.Share*max(1, e.Weight)/shareUnit)
-			counts.all[bin] += share
-			if agrees {
-				counts.agreeing[bin] += share
+			counts.names.add(bin, share, agrees)
+			// The first chance is that of the whole name.
+			if i == 0 && e.HasFullDate && shape.birth == watchlist.BirthByDay {
+				counts.whole.add(bin, share, agrees)
 			}
 		}
 	}
@@ -233,11 +262,12 @@ func faceChances(c Calibration) (out []score.Chance) {
 	return out
 }
 
-// thresholdFor gives the lowest LLR, and not less than floor, that at most a share budget of
-// strangers reach, and the share who reach that LLR.
-func (h *histogram) thresholdFor(budget, floor float64) (llr, spent float64) {
-	bin := llrBins
-	for bin > binOf(floor) && spent+h[bin-1] <= budget {
+// thresholdFor gives the lowest LLR, and not less than least, that at most a share budget of
+// strangers reach, and how much of the budget they take. The floor is paid first.
+func (h *histogram) thresholdFor(budget, least float64) (llr, spent float64) {
+	bin := floorBin
+	spent = min(h[floorBin], (1-leastBesideFloor)*budget)
+	for bin > binOf(least) && spent+h[bin-1] <= budget {
 		bin--
 		spent += h[bin]
 	}

@@ -61,6 +61,9 @@ func isWorse(a, b watchlist.AlertCondition) bool {
 }
 
 func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) {
+	if f.budgets.floor > f.m.target() {
+		out.FloorOverBudget = min(1, f.budgets.floor)
+	}
 	plain := *e
 	plain.AlertOverride = nil
 	out.When = f.condition(&plain, f.budgets)

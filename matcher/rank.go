@@ -110,6 +110,9 @@ func (q *query) weigh(s *suspect) (c scored, ok bool) {
 	case len(undenied) < len(evidence):
 		c.Band = q.m.c.Fuser.Fuse(undenied, by, c.Prior).Band
 	}
+	if c.Band == watchlist.BandWeak && q.meetsFloor(&c) {
+		c.Band = watchlist.BandPossible
+	}
 	return c, true
 }
 

@@ -112,7 +112,7 @@ func (q *query) compareNamesInPart(e *watchlist.Entry) (watchlist.Evidence, bool
 	}
 	count := q.counts.among(q.nationalityOf(e), p.Nationality != "")
 	ev, ok := score.NewNamesBy(q.table, p.Names).CompareInPart(e.Names, count)
-	isSameDate := slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return precision(b) == fullDate && b.From == p.Birth.From })
+	isSameDate := q.sharesFullDate(e)
 	switch ev.Code {
 	case score.CodeNameSingle:
 		return ev, isSameDate

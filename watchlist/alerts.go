@@ -29,4 +29,7 @@ type AlertForecast struct {
 	ReliesOnWord bool
 	// ToAdd names what would make an indistinct entry alert, the most telling first. It is empty for any other entry.
 	ToAdd []Settle
+	// FloorOverBudget is the share of strangers who are expected to have a listed name and its full date of birth, if
+	// they alone exceed the false-alert budget, and otherwise 0. It is the same for all entries of a list.
+	FloorOverBudget float64
 }

@@ -36,6 +36,8 @@ type EntryProfile struct {
 	Public bool
 	// Weight is the number of entries that this one stands for in ListMakeup.Sample.
 	Weight float64
+	// HasFullDate tells that a date of birth has a day, which may be a register's default.
+	HasFullDate bool
 }
 
 // Proportion is a count among a total.

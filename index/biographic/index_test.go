@@ -54,6 +54,8 @@ func TestBornAlike(t *testing.T) {
 		{"Papa Ibrahima Tandian", "1985", nil},
 		{"Papa Ibrahima Tandian", "", nil},
 		{"Awa Diop", "1982-01-01", nil},
+		{"Ibrahina Tanduan", "1982-06-07", []watchlist.EntryID{"day", "range"}},
+		{"Mpussa Dipo", "1982-01-01", []watchlist.EntryID{"default"}},
 		{"Babatunde Akinwole", "1982-08-17", []watchlist.EntryID{"rare"}},
 	} {
 		if got := x.BornAlike([]watchlist.Name{{Full: c.name}}, birth(t, c.date, "")); !slices.Equal(got, c.want) {
@@ -74,8 +76,8 @@ func TestCountsFollowTheList(t *testing.T) {
 	if got := x.Count(diallo); got != (watchlist.Proportion{Count: 3, Total: 3}) {
 		t.Errorf("holders of Diallo in any spelling: %v", got)
 	}
-	if got := x.CountAmong(diallo, "GIN").National; got != (watchlist.Proportion{Count: 1, Total: 1}) {
-		t.Errorf("holders of Diallo among an entry's compatriots: %v", got)
+	if got := x.CountAmong(diallo, "GIN").National; got != (watchlist.Proportion{}) {
+		t.Errorf("holders of Diallo among too few compatriots: %v", got)
 	}
 	before := x.Makeup()
 	if before != x.Makeup() || len(before.Sample) != 3 || x.Nationals("GIN") != (watchlist.Proportion{Count: 2, Total: 3}) {
@@ -92,8 +94,19 @@ func TestCountsFollowTheList(t *testing.T) {
 		}
 	}
 	l := x.list
-	if len(l.spellings)+len(l.words)+len(l.postings)+len(l.nationalWords) != 0 || x.Nationals("GIN") != (watchlist.Proportion{}) {
+	if len(l.spellings)+len(l.words)+len(l.byText)+len(l.postings)+len(l.nationalWords) != 0 || x.Nationals("GIN") != (watchlist.Proportion{}) {
 		t.Errorf("an empty list still holds %d spellings, %d words, %d postings", len(l.spellings), len(l.words), len(l.postings))
+	}
+}
+
+func TestEntryIsNotItsOwnCompatriot(t *testing.T) {
+	x := New()
+	for i := range leastNationals {
+		put(t, x, watchlist.EntryID(fmt.Sprint(i)), []string{"Abebe BEKELE", "Girma DESTA"}[i%2], birth(t, "1982", ""), "ETH")
+	}
+	got := x.CountAmong(names.Split(watchlist.Name{Full: "Bekele"})[0], "ETH").National
+	if got != (watchlist.Proportion{Count: leastNationals/2 - 1, Total: leastNationals - 1}) {
+		t.Errorf("holders among an entry's compatriots: %v", got)
 	}
 }
 

@@ -53,8 +53,8 @@ type record struct {
 	nationality watchlist.Country
 	public      bool
 	isMale      bool
-	// The entry has a photo, a sex, a parent, a place of birth, a document.
-	hasFace, hasSex, hasParents, hasBirthPlace, hasDocument bool
+	// The entry has a photo, a sex, a parent, a place of birth, a document, a weak alias.
+	hasFace, hasSex, hasParents, hasBirthPlace, hasDocument, hasWeakAlias bool
 }
 
 // posting is the key of the entries that hold a word and may have been born in a year.
@@ -155,6 +155,7 @@ func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	}
 	for _, n := range e.Names {
 		r.names = append(r.names, spellName(n, spell)...)
+		r.hasWeakAlias = r.hasWeakAlias || n.Kind == watchlist.NameWeak
 	}
 	return r
 }

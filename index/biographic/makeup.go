@@ -13,6 +13,9 @@ const (
 	sampleSize = 4000
 	// leastOfGroup is the number of entries that are sampled of a group, however small a part of the list it is.
 	leastOfGroup = 1000
+	// leastNationals is the number of entries from which a nationality shows which of its names are common. Fewer are
+	// often one family or one network.
+	leastNationals = 30
 )
 
 // Count gives the share of the active entries that hold a word in some spelling.
@@ -50,16 +53,15 @@ func (l *list) shareOf(nationality watchlist.Country) watchlist.Proportion {
 	return watchlist.Proportion{Count: l.nationals[nationality], Total: l.nationals[""]}
 }
 
-// countWord counts a word of an entry. Among its nationality the entry itself is left out where the table knows
-// the word, since every entry would otherwise make its own name look common among a few compatriots. Of a word that
-// the table lacks, that one entry is all that is known.
+// countWord counts a word of an entry. Among its nationality the entry itself is left out, since every entry would
+// otherwise make its own name look common.
 func (l *list) countWord(s *spelling, nationality watchlist.Country) watchlist.WordCount {
 	out := watchlist.WordCount{Regional: s.regional, Listed: watchlist.Proportion{Count: s.word.holders, Total: l.entries}}
-	if nationality == "" {
+	if nationality == "" || l.nationals[nationality] < leastNationals {
 		return out
 	}
 	out.National = watchlist.Proportion{Count: l.nationalWords[nationalWord{s.word, nationality}], Total: l.nationals[nationality]}
-	if s.inTable && out.National.Count > 0 {
+	if out.National.Count > 0 {
 		out.National.Count--
 		out.National.Total--
 	}
@@ -120,6 +122,7 @@ func (l *list) profile(r *record) watchlist.EntryProfile {
 		Entries:        l.entries,
 		Birth:          birth.Precision(),
 		SameYear:       watchlist.Proportion{Count: l.years[birth.From.Year], Total: l.dated},
+		HasFullDate:    slices.ContainsFunc(r.births, func(b watchlist.Birth) bool { return b.From.Day != 0 && b.To.IsZero() }),
 		HasFace:        r.hasFace,
 		HasNationality: r.nationality != "",
 		Nationality:    l.shareOf(r.nationality),

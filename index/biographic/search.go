@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 // mostHoldersOfRare is the number of entries up to which a word finds its holders by the year alone. That finds a rare
@@ -12,7 +13,7 @@ const mostHoldersOfRare = 10
 
 // BornAlike lists, in the order of their ids, the entries that share the full date of birth and
 // one word of a name with a probe, or the year of birth and two words or a rare one. Day and month may have
-// changed places.
+// changed places, and any word but the rare one may have a slip.
 func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watchlist.EntryID {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -20,12 +21,18 @@ func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watch
 	for _, n := range probe {
 		spelt = append(spelt, spellName(n, x.list.lookUp)...)
 	}
+	asTyped := len(distinctWords(spelt))
+	for _, n := range probe {
+		for _, raw := range names.Split(n) {
+			spelt = append(spelt, x.list.findSlips(raw))
+		}
+	}
 	words := distinctWords(spelt)
 	var found []watchlist.EntryID
 	for _, year := range birthYears(birth) {
 		shared := map[*record]int{}
-		for _, w := range words {
-			isRare := w.holders <= mostHoldersOfRare
+		for i, w := range words {
+			isRare := i < asTyped && w.holders <= mostHoldersOfRare
 			for _, r := range x.list.postings[posting{w, year}] {
 				shared[r]++
 				if isRare || shared[r] == 2 || r.bornOn(birth) {
@@ -39,10 +46,11 @@ func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watch
 }
 
 // bornOn reports whether the record has the same full date of birth. A register's default day is shared by so many that it
-// counts only for a woman who may have married, and whom her parents or her photo can tell from the others.
+// counts only where something else can tell the person from the others: a weak alias, or the parents or the photo of a
+// woman who may have married.
 func (r *record) bornOn(birth watchlist.Birth) bool {
 	mayBeWife := !r.isMale && (r.hasParents || r.hasFace)
-	countsDefault := mayBeWife && birth.From.IsRegisterDefault()
+	countsDefault := (mayBeWife || r.hasWeakAlias) && birth.From.IsRegisterDefault()
 	if birth.Precision() != watchlist.BirthByDay && !countsDefault {
 		return false
 	}

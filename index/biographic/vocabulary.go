@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"vigie/internal/slip"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -12,6 +13,8 @@ import (
 type vocabulary struct {
 	spellings map[names.Raw]*spelling
 	words     map[string]*word
+	// byText has the spellings by their letters without accents.
+	byText map[string][]*spelling
 }
 
 // word stands for all spellings of one spelling family or, outside the families, of one sound.
@@ -34,7 +37,7 @@ type spelling struct {
 }
 
 func newVocabulary() vocabulary {
-	return vocabulary{spellings: map[names.Raw]*spelling{}, words: map[string]*word{}}
+	return vocabulary{spellings: map[names.Raw]*spelling{}, words: map[string]*word{}, byText: map[string][]*spelling{}}
 }
 
 // lookUp gives the spelling of a word without changing the vocabulary. It returns nil for a
@@ -72,6 +75,7 @@ func (v vocabulary) intern(raw names.Raw) *spelling {
 	if s.uses++; s.uses == 1 {
 		v.spellings[raw], v.words[s.word.key] = s, s.word
 		s.word.spellings++
+		v.byText[raw.Text] = append(v.byText[raw.Text], s)
 	}
 	return s
 }
@@ -81,9 +85,28 @@ func (v vocabulary) release(s *spelling) {
 		return
 	}
 	delete(v.spellings, s.raw)
+	text := s.raw.Text
+	v.byText[text] = slices.DeleteFunc(v.byText[text], func(o *spelling) bool { return o == s })
+	if len(v.byText[text]) == 0 {
+		delete(v.byText, text)
+	}
 	if s.word.spellings--; s.word.spellings == 0 {
 		delete(v.words, s.word.key)
 	}
+}
+
+// findSlips returns the listed spellings that are one slip from a word. Two spellings that the table knows are left to it.
+func (v vocabulary) findSlips(raw names.Raw) (found []*spelling) {
+	typed := v.lookUp(raw)
+	isKnown := typed != nil && typed.inTable
+	for text := range slip.List(raw.Text) {
+		for _, s := range v.byText[string(text)] {
+			if !isKnown || !s.inTable {
+				found = append(found, s)
+			}
+		}
+	}
+	return found
 }
 
 // spellName gives the spellings of each reading of a name, without weak aliases.

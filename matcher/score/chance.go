@@ -20,6 +20,8 @@ const (
 	// defaultDates is the share of travellers whose default day is counted against entries with a full date. More have such
 	// a day, but they meet those entries at the higher threshold for papers with a year.
 	defaultDates = 0.06
+	// oneDefaultDay is the share of travellers born on 1 January by their papers. As many have 31 December.
+	oneDefaultDay = 0.1
 	// ownNationality is the share of listed persons who travel under a nationality that their entry has.
 	ownNationality = 0.75
 	// maxNationalityLLR caps a fitting nationality: one that is rare on the list may be common at the post.
@@ -109,6 +111,15 @@ func (c *Calibration) CloseBirthChances(precision watchlist.BirthPrecision, same
 		out = append(out, Chance{2 * (mostYearsOff - fewYearsOff) * sameYear, c.birth[birthFar]})
 	}
 	return out
+}
+
+// SameDateChance is the part of BirthChances in which a stranger has the very date of an entry with a full date.
+// Such an entry has the precision BirthByYear if its day is a register's default.
+func (c *Calibration) SameDateChance(precision watchlist.BirthPrecision, sameYear float64) Chance {
+	if precision == watchlist.BirthByYear {
+		return Chance{oneDefaultDay * sameYear, c.birth[birthYear]}
+	}
+	return Chance{c.birthShare(birthExact) * sameYear / c.birthShare(birthYear), c.birth[birthExact]}
 }
 
 // SameYear is the share of pairs of strangers who were born in one year, as calibrated.

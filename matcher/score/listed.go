@@ -46,12 +46,8 @@ type NationalCounter func(word names.Raw) watchlist.WordCount
 
 // CompareCounted is CompareListed that takes a word for as common as it is among the entry's compatriots.
 func (n Names) CompareCounted(entry []watchlist.Name, count NationalCounter) (watchlist.Evidence, bool) {
-	best, ok := n.best(entry)
-	if !ok {
-		return watchlist.Evidence{}, false
-	}
-	best.listed = count
-	return best.evidence(true), true
+	n.listed = count
+	return n.Compare(entry, true)
 }
 
 // Smooth estimates a share from a count on the list and from what is expected without a list.
@@ -74,17 +70,17 @@ func nationalFrequency(w watchlist.WordCount) float64 {
 func wordFrequency(w watchlist.WordCount) float64 { return max(listFrequency(w), nationalFrequency(w)) }
 
 // frequencyOf is the share of names that hold the commoner word of a pair.
-func (m nameMatch) frequencyOf(p names.Pair) (frequency float64) {
-	for _, t := range [2]*names.Token{m.probe[p.Probe], m.entry[p.Entry]} {
-		f := t.Frequency
-		if m.listed != nil {
-			count := m.listed(t.Raw)
-			count.Regional = f
-			f = wordFrequency(count)
-		}
-		frequency = max(frequency, f)
+func (m nameMatch) frequencyOf(p names.Pair) float64 {
+	return max(m.frequencyOfWord(m.probe[p.Probe]), m.frequencyOfWord(m.entry[p.Entry]))
+}
+
+func (m nameMatch) frequencyOfWord(t *names.Token) float64 {
+	if m.listed == nil {
+		return t.Frequency
 	}
-	return frequency
+	count := m.listed(t.Raw)
+	count.Regional = t.Frequency
+	return wordFrequency(count)
 }
 
 // weighPair gives the LLR of two words that were paired. A title that is also a given name

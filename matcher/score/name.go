@@ -1,6 +1,7 @@
 package score
 
 import (
+	"slices"
 	"strconv"
 
 	"vigie/watchlist"
@@ -38,6 +39,8 @@ type nameMatch struct {
 	probeSurname, entrySurname string
 	// listed counts the words on the list that is searched; nil without a list.
 	listed NationalCounter
+	// slips has the LLR of each word of the probe that is one slip from its pair, by its place.
+	slips map[int]float64
 }
 
 func (m nameMatch) evidence(explain bool) watchlist.Evidence {
@@ -92,6 +95,9 @@ func (m nameMatch) weigh() (each []float64, total float64) {
 			leftEntry++
 		case p.Probe >= 0 && p.Entry >= 0:
 			each[i] = m.weighPair(p)
+			if asSlip, ok := m.slips[p.Probe]; ok {
+				each[i] = max(each[i], asSlip)
+			}
 			agree += each[i]
 		}
 	}
@@ -128,7 +134,7 @@ func (m nameMatch) word(differs bool) (code, reason string) {
 		}
 	}
 	switch {
-	case m.c.Score < partialFrom:
+	case m.c.Score < partialFrom, m.c.Score < nearFrom && m.listed != nil && slices.ContainsFunc(m.c.Pairs, m.areTwoSurnames):
 		return CodeNameDifferent, "Noms différents."
 	case differs || m.c.Score < nearFrom || missing > 0 || weakest == names.RuleTwoNames:
 		return CodeNamePartial, "Une partie du nom correspond."

@@ -23,6 +23,8 @@ type Names struct {
 	cal      *Calibration
 	table    *names.Table
 	readings []nameReading
+	// listed is set in the copy that one comparison with a listed entry works on.
+	listed NationalCounter
 }
 
 // nameReading is one reading of a name with its words.
@@ -94,6 +96,10 @@ func (n Names) improve(best *nameMatch, probe, entry nameReading, place int) {
 	}
 	m := compareTokens(probe.tokens, entry.tokens, entry.Kind)
 	m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, place, probe.Surname, entry.Surname
+	if n.listed != nil {
+		m.listed = n.listed
+		m = m.allowForSlips()
+	}
 	if m.score < best.score || probe.lacksSurname(m.c, true) || entry.lacksSurname(m.c, false) {
 		return
 	}

@@ -81,11 +81,11 @@ func (m nameMatch) noteRelatives(ev *watchlist.Evidence, llrs []float64) {
 // name beside the same surname, an entry's name of one word within the probe's, and the given name under another surname.
 // The caller decides whether the rest of the records supports the last two.
 func (n Names) CompareInPart(entry []watchlist.Name, count NationalCounter) (watchlist.Evidence, bool) {
+	n.listed = count
 	m, ok := n.best(entry)
 	if !ok || m.kind == watchlist.NameWeak {
 		return watchlist.Evidence{}, false
 	}
-	m.listed = count
 	llrs, _ := m.weigh()
 	agreement := 0.0
 	for i, p := range m.c.Pairs {
