@@ -10008,6 +10008,12 @@ components:
         partners: {$ref: '#/components/schemas/AlertTally'}
         unchanged: {$ref: '#/components/schemas/AlertTally'}
         displaced: {type: integer, description: 'Own entries that would alert under a better condition without partners'' entries and public lists.'}
+        floor_over_budget:
+          type: number
+          format: double
+          description: |
+            The share of innocent travellers who are expected to have a listed name and its full date of birth. They are always
+            referred. Present only if they alone exceed the false-alert budget.
         last_change: {type: integer, format: int64, description: 'When one of the own entries was last written, in Unix milliseconds; 0 without any.'}
         counted_at: {type: string, format: date-time}
     AlertTally:

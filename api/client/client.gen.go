@@ -2782,6 +2782,10 @@ type AlertCounts struct {
 	// Displaced Own entries that would alert under a better condition without partners' entries and public lists.
 	Displaced int `json:"displaced"`
 
+	// FloorOverBudget The share of innocent travellers who are expected to have a listed name and its full date of birth. They are always
+	// referred. Present only if they alone exceed the false-alert budget.
+	FloorOverBudget float64 `json:"floor_over_budget,omitempty,omitzero"`
+
 	// LastChange When one of the own entries was last written, in Unix milliseconds; 0 without any.
 	LastChange int64 `json:"last_change"`
 

@@ -35,6 +35,10 @@ func AlertLines(c *client.AlertCounts) []string {
 	if c.Displaced > 0 {
 		lines = append(lines, DescribeDisplaced(c))
 	}
+	if c.FloorOverBudget > 0 {
+		lines = append(lines, fmt.Sprintf("FALSE-ALERT BUDGET EXCEEDED: about %.2g %% of innocent travellers have a listed name and date "+
+			"of birth, and are always referred; shorten the list or raise the budget.", 100*c.FloorOverBudget))
+	}
 	return lines
 }
 

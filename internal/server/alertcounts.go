@@ -146,7 +146,9 @@ func (a *alertCounter) tally(ctx context.Context, unchangedSince int64) (api.Ale
 				Unchanged: e.UpdatedAt <= unchangedSince,
 			}
 			t := census.Groups[group]
-			t.Add(e, forecast(e))
+			f := forecast(e)
+			census.FloorOverBudget = f.FloorOverBudget
+			t.Add(e, f)
 			census.Groups[group] = t
 		}
 		after = next

@@ -264,6 +264,8 @@ type AlertCensus struct {
 	// At is when the count began, in Unix milliseconds, and 0 before the first count.
 	At     int64
 	Groups map[AlertGroup]AlertTally
+	// FloorOverBudget is as in watchlist.AlertForecast.
+	FloorOverBudget float64
 }
 
 // AlertGroup is what the entries of one tally have in common. Canaries are no group: a count that left them out would give them away.

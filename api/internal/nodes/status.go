@@ -308,6 +308,7 @@ func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visib
 		return out
 	}
 	out.CountedAt = wire.TimeAt(c.At)
+	out.FloorOverBudget = c.FloorOverBudget
 	for group, t := range c.Groups {
 		switch {
 		case !reader.SeesAllOf(group.Owner):

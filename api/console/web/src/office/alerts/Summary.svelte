@@ -13,6 +13,9 @@
 {#if counts}
   <ToComplete filter="indistinct" n={counts.own.with_document + counts.own.never} />
   <ToComplete filter="displaced" n={counts.displaced} />
+  {#if counts.floor_over_budget}
+    <p class="problem">▲ {t('alerts.over_budget', { n: Math.round(1 / counts.floor_over_budget) })}</p>
+  {/if}
   <details bind:open>
     <summary>{t('alerts.title')}</summary>
     {#if open}

@@ -12,6 +12,7 @@ export default {
   'alerts.never.help': 'This entry never alerts on papers: the person passes whichever they show.',
   'alerts.add': 'If you can, add:',
   'alerts.anyway': 'Made to alert anyway',
+  'alerts.over_budget': 'Over the false-alert budget: 1 innocent traveller in {n} has a listed name and date of birth. Shorten the list.',
   'alerts.displaced': 'Would alert more readily without partners’ entries and public lists.',
   'alerts.word': 'Would go free by lying.',
   'alerts.word.help': 'By lying about parents or place of birth, the person would go free. A photo or a full date of birth would help.',

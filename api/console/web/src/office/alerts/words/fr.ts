@@ -13,6 +13,8 @@ export default {
   'alerts.never.help': 'Cette fiche n’alerte jamais sur des papiers : la personne passe quels qu’ils soient.',
   'alerts.add': 'Ajoutez si possible :',
   'alerts.anyway': 'Alerte quand même, par décision',
+  'alerts.over_budget':
+    'Budget de fausses alertes dépassé : 1 innocent sur {n} a le nom et la date de naissance d’une fiche. Réduisez la liste.',
   'alerts.displaced': 'Alerterait plus facilement sans les fiches des partenaires et les listes publiques.',
   'alerts.word': 'Passerait en mentant.',
   'alerts.word.help':

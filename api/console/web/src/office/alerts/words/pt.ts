@@ -12,6 +12,8 @@ export default {
   'alerts.never.help': 'Esta ficha nunca alerta por documentos: a pessoa passa com quaisquer que mostre.',
   'alerts.add': 'Acrescente, se puder:',
   'alerts.anyway': 'Alerta mesmo assim, por decisão',
+  'alerts.over_budget':
+    'Limite de falsos alertas excedido: 1 inocente em {n} tem o nome e a data de nascimento de uma ficha. Reduza a lista.',
   'alerts.displaced': 'Alertaria mais facilmente sem as fichas dos parceiros e as listas públicas.',
   'alerts.word': 'Passaria se mentisse.',
   'alerts.word.help':

@@ -1,0 +1,127 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+	"vigie/watchlist/mrz"
+)
+
+// commoner is a made-up person with one of the commonest names, mostly born on a register's default day.
+type commoner struct{ surname, given, birth string }
+
+// drawCommoners returns different persons in random order.
+func drawCommoners(r *rand.Rand) (out []commoner) {
+	for _, surname := range []string{"NDIAYE", "DIOP", "FALL", "BA"} {
+		for _, given := range []string{"MAMADOU", "IBRAHIMA", "CHEIKH", "PAPA OUSMANE"} {
+			for year := 1970; year < 1995; year++ {
+				day := []string{"01-01", "12-31", "01-01", "12-31", "06-17"}[r.IntN(5)]
+				out = append(out, commoner{surname, given, fmt.Sprintf("%d-%s", year, day)})
+			}
+		}
+	}
+	r.Shuffle(len(out), func(i, j int) { out[i], out[j] = out[j], out[i] })
+	return out
+}
+
+// isAmong reports whether the person's own entry is one of the candidates.
+func (p commoner) isAmong(t *testing.T, candidates []client.Candidate) bool {
+	return slices.ContainsFunc(candidates, func(c client.Candidate) bool {
+		shown := string(mustJSON(t, c))
+		return strings.Contains(shown, p.given+" "+p.surname) && strings.Contains(shown, p.birth)
+	})
+}
+
+// listRows imports the rows of a CSV file as warrants.
+func listRows(t *testing.T, admin *cli, content string) {
+	t.Helper()
+	admin.ok("import", "file", writeFile(t, filepath.Join(t.TempDir(), "list.csv"), []byte(content)),
+		"--set", "category=smuggler", "--set", "action=arrest", "--set", "legal_basis=test", "--set", "offence=test",
+		"--set", "case_reference=1/26", "--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
+}
+
+// checkAtBorder runs a command of 'vigie match' and decodes its answer.
+func checkAtBorder[Answer any](t *testing.T, officer *cli, args ...string) (answer Answer) {
+	t.Helper()
+	out := officer.ok(slices.Concat([]string{"match"}, args, []string{"--purpose", "border_check", "--reason", "bus", "--json"})...)
+	must(t, json.Unmarshal([]byte(out), &answer))
+	return answer
+}
+
+func screenRows(t *testing.T, officer *cli, content string) client.ManifestResult {
+	t.Helper()
+	file := writeFile(t, filepath.Join(t.TempDir(), "bus.csv"), []byte(content))
+	result := checkAtBorder[client.ManifestResult](t, officer, "manifest", file)
+	if want := strings.Count(content, "\n") - 1; len(result.Travellers) != want {
+		t.Fatalf("%d travellers, want %d", len(result.Travellers), want)
+	}
+	return result
+}
+
+// TestE2EFloorHoldsWhileTheListGrows: the listed name with the listed date is referred when it is typed, read from an MRZ
+// or on a manifest, under any nationality, until the floor alone exceeds the budget and the status says so.
+func TestE2EFloorHoldsWhileTheListGrows(t *testing.T) {
+	t.Parallel()
+	admin := newCLI(t, startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"match.target_fpir": "0.001"}}))
+	r := rand.New(rand.NewPCG(2026, 1))
+	persons, listed := drawCommoners(r), 0
+	for _, size := range []int{10, 80, len(persons)} {
+		rows := "Nom;Prénom;Date de naissance;Nationalité\n"
+		for _, p := range persons[listed:size] {
+			rows += fmt.Sprintf("%s;%s;%s;SEN\n", p.surname, p.given, p.birth)
+		}
+		listRows(t, admin, rows)
+		listed = size
+
+		bus, travellers := "Nom;Prénom;Date de naissance;Nationalité\n", r.Perm(size)[:6]
+		for _, at := range travellers {
+			p, nationality := persons[at], []string{"SEN", "GMB", "FRA"}[r.IntN(3)]
+			bus += fmt.Sprintf("%s;%s;%s;%s\n", p.surname, p.given, p.birth, nationality)
+			zone, err := mrz.Compose(mrz.TD3, mrz.Fields{
+				Code: "P", Issuer: nationality, Nationality: nationality, Surname: p.surname, Given: p.given,
+				Number: "B07718204", Birth: strings.ReplaceAll(p.birth, "-", "")[2:], Expiry: "350808", Sex: "M",
+			})
+			must(t, err)
+			typed := []string{"name", p.given + " " + p.surname, "--birth", p.birth, "--nationality", nationality}
+			for _, search := range [][]string{typed, append([]string{"mrz"}, zone...)} {
+				if lead := checkAtBorder[client.Lead](t, admin, search...); lead.Outcome != "refer" || !p.isAmong(t, lead.Candidates) {
+					t.Errorf("among %d, %v: %s", size, search, lead.Outcome)
+				}
+			}
+		}
+		for i, screened := range screenRows(t, admin, bus).Travellers {
+			if p := persons[travellers[i]]; screened.Outcome != "refer" || !p.isAmong(t, screened.Candidates) {
+				t.Errorf("among %d, %v on a manifest: %s", size, p, screened.Outcome)
+			}
+		}
+	}
+	until(t, patience, "the status tells of the floor", func() bool {
+		return strings.Contains(admin.ok("status"), "FALSE-ALERT BUDGET EXCEEDED")
+	})
+}
+
+// TestE2EPublishedNamesAreFound: a rare name that is listed with a nationality, and a clan's name that is listed as a weak alias.
+func TestE2EPublishedNamesAreFound(t *testing.T) {
+	t.Parallel()
+	admin := newCLI(t, startNodes(t, clustertest.Options{Nodes: 1}))
+	listRows(t, admin, "Name;Nationality\nOsagie EHIGIATOR;NGA\nKibrom GHEBREHIWET;ERI\n")
+	for _, screened := range screenRows(t, admin, "Name;Seat\nOsagie Ehigiator;1\nKibrom Ghebrehiwet;2\n").Travellers {
+		if screened.Outcome != "refer" {
+			t.Errorf("line %d: %s", screened.Line, screened.Outcome)
+		}
+	}
+	listRows(t, admin, "name,weakAlias,birthDate\nFathi Milad Omran al-Kikli,Al Warfalli,1984-03-27\n")
+	if lead := checkAtBorder[client.Lead](t, admin, "name", "Fathi Al Warfalli", "--birth", "1984-03-27"); lead.Outcome != "refer" {
+		t.Errorf("given name, weak alias and date: %s", lead.Outcome)
+	}
+}
