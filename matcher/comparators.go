@@ -26,7 +26,7 @@ func standard() comparators {
 		names: func(table *names.Table, probe []watchlist.Name) compareWithEntry {
 			return score.NewNamesBy(table, probe).CompareCounted
 		},
-		birth:       score.CompareBirth,
+		birth:       score.CompareListedBirth,
 		sex:         score.CompareSex,
 		nationality: score.CompareNationality,
 		document:    score.CompareDocument,

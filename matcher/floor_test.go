@@ -130,3 +130,14 @@ func TestWeakAliasCountsBesideGivenNameAndDate(t *testing.T) {
 		d.want("another day", d.check("Fathi Al Warfalli", "1984-08-15"), "none")
 	}
 }
+
+func TestDefaultDayCountsLessBesideAKnownDay(t *testing.T) {
+	weigh := func(listed, shown string) float64 {
+		d := newDesk(t)
+		d.list("Tekleab WOLDEZGHI", listed)
+		return findLine(d.check("Tekleab Woldezghi", shown).Candidates[0].Evidence, watchlist.EvidenceBirth).LLR
+	}
+	if onPapers, onList := weigh("1980-09-14", "1980-12-31"), weigh("1980-12-31", "1980-09-14"); onPapers >= onList || onPapers <= 0 {
+		t.Errorf("a default day is worth %v on the papers and %v on the list", onPapers, onList)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 
 	"vigie/watchlist"
@@ -46,6 +47,9 @@ const (
 	fewYearsOffLLR = -0.1
 	// mostYearsOff is the number of years by which an estimated age is often wrong.
 	mostYearsOff = 5
+	// knownDayCost is what a register's default day on the papers loses beside an entry that knows the true day. It is
+	// an estimate: at most one such person in four has papers without it.
+	knownDayCost = 0.5
 )
 
 // The outcomes of a comparison of two dates of birth, in the calibration file.
@@ -175,6 +179,17 @@ func (c *Calibration) CompareBirth(probe watchlist.Birth, entry []watchlist.Birt
 		}
 	}
 	return best, found
+}
+
+// CompareListedBirth is CompareBirth for a traveller's papers against an entry. A list often writes 1 January for a day
+// that it does not know, while papers seldom lack a day that the list has.
+func CompareListedBirth(probe watchlist.Birth, entry []watchlist.Birth) (watchlist.Evidence, bool) {
+	ev, ok := CompareBirth(probe, entry)
+	lacksDay := slices.ContainsFunc(entry, func(b watchlist.Birth) bool { return b.Precision() == watchlist.BirthByYear })
+	if ev.Code == CodeBirthYearDefault && !lacksDay {
+		ev.LLR -= knownDayCost
+	}
+	return ev, ok
 }
 
 func (c *Calibration) births(p, e watchlist.Birth) watchlist.Evidence {

@@ -93,7 +93,7 @@ func (c *Calibration) BirthChances(precision watchlist.BirthPrecision, sameYear 
 		out = append(out, Chance{2 * sameYear, fewYearsOffLLR})
 	case watchlist.BirthByDay:
 		near, far = []string{birthExact, birthSwapped, birthYearOnly, birthDayMonth, birthNearFull}, []string{birthFarFull, birthVeryFar}
-		out = append(out, Chance{sameYear * defaultDates, c.birth[birthYearDefault]})
+		out = append(out, Chance{sameYear * defaultDates, c.birth[birthYearDefault] - knownDayCost})
 	}
 	for _, line := range near {
 		out = append(out, Chance{c.birthShare(line) * sameYear / c.birthShare(birthYear), c.birth[line]})
