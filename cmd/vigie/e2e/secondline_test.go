@@ -253,7 +253,7 @@ func TestE2EHandover(t *testing.T) {
 		t.Fatalf("digests: %q", digests)
 	}
 	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over")
-	export := func() (file, page string) {
+	export := func(hit string) (file, page string) {
 		file = filepath.Join(t.TempDir(), "dossier.zip")
 		admin.ok("hit", "export", hit, "--unconfirmed", "--to", file, "--recipient", "Parquet", "--reason", "requisition 112/2026")
 		archive, err := zip.OpenReader(file)
@@ -263,11 +263,15 @@ func TestE2EHandover(t *testing.T) {
 		must(t, err)
 		return file, string(b)
 	}
-	file, page := export()
+	file, page := export(hit)
 	admin.has(admin.ok("audit", "verify", file, "--ca", d.c.Admin.CAFile), digests...)
 	admin.has(page, plantedName, "12/03/1984", "data:image/jpeg", "fiche de remise établie", digests[0])
 	d.decide(hit, "possible")
-	if _, page := export(); strings.Contains(page, plantedName) {
+	if _, page := export(hit); !strings.Contains(page, plantedName) {
+		t.Error("the evidence of a handover is lost when the record is reopened")
+	}
+	waiting, _ := d.refer(d.match(d.officer, referredName))
+	if _, page := export(waiting.Id); strings.Contains(page, plantedName) {
 		t.Error("a traveller who is not confirmed is disclosed")
 	}
 }
