@@ -81,6 +81,9 @@ func TestAFileChangesNothingThatItHasNoColumnFor(t *testing.T) {
 			headers, cells = headers+";"+columns[i].header, cells+";"+value
 			columns[i].change(want, value)
 		}
+		if want.Births == nil {
+			want.Facts += "\nplace of birth : Podor"
+		}
 		want.Names = slices.DeleteFunc(want.Names, func(n watchlist.Name) bool { return n.Full == "" })
 		want.Documents = slices.DeleteFunc(want.Documents, func(d watchlist.Document) bool { return d.Number == "" })
 		want.Objects = slices.DeleteFunc(want.Objects, func(o watchlist.Object) bool { return o.Value == "" })

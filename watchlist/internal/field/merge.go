@@ -107,6 +107,17 @@ func mergeBirthDates(e, row *entry, _ Mode) {
 	}
 }
 
+// keepBirthPlaces moves the stored places of birth among the facts of an entry that has lost its dates: a birth needs a date.
+func keepBirthPlaces(e, stored *entry) {
+	lines := splitFacts(e.Facts)
+	for _, birth := range stored.Births {
+		if birth.Place != "" {
+			lines = addMissing(lines, []string{"place of birth : " + birth.Place})
+		}
+	}
+	e.Facts = strings.Join(lines, "\n")
+}
+
 func mergeBirthPlaces(e, row *entry, _ Mode) {
 	for i := range min(len(e.Births), len(row.Births)) {
 		e.Births[i].Place = row.Births[i].Place

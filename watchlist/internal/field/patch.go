@@ -96,6 +96,9 @@ func (p Patch) Apply(stored, row *watchlist.Entry, headers []string) *watchlist.
 			Parts[i].Merge(e, row, Mode{Adds: p.Added&(1<<i) != 0, Headers: headers})
 		}
 	}
+	if len(e.Births) == 0 && p.Stated&ByKey["births.place"] == 0 {
+		keepBirthPlaces(e, stored)
+	}
 	e.ReviewBy = min(e.ReviewBy, e.ExpiresAt)
 	return e
 }
