@@ -32,7 +32,8 @@ func (l *List) findKind(question *Hold) string {
 	case codeWithdrawn, "heading", "hidden":
 		return ""
 	case "remark", "label", "offence", "marked":
-		if wanted.MentionsProtected(question.Text) {
+		isNotAccused := question.Code == "offence" && wanted.MentionsNotAccused(question.Text)
+		if isNotAccused || wanted.MentionsProtected(question.Text) {
 			return kindProtected
 		}
 		if wanted.MentionsDeath(question.Text) {

@@ -27,7 +27,7 @@ var holdDetails = map[string]string{
 	"label_empty":    "the row has no role or status, while others in this column are not wanted",
 	"remark":         "this may speak of an arrest, a death, a lifted measure, a victim or a child",
 	"remark_unknown": "this remark is not understood: read whether the person is still wanted",
-	"offence":        "this may be said of a migrant, a victim or a witness, who are never listed",
+	"offence":        "this reason is not known as an offence to list: missing persons, migrants, victims and witnesses are never listed",
 	"hidden":         "the row is hidden, which may be a filter left on, or the office's way to take a person off the list",
 	"marked":         "by this column the person may not be wanted",
 }
@@ -259,7 +259,7 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 func (v *reviewer) isStrayProtected(text roster.Text) bool {
 	kind := v.kinds[text.Column]
 	isShortDetail := kind == wanted.Details && strings.Count(text.Value, " ") < 3
-	return (kind == wanted.Other || isShortDetail) && v.readLabel(text.Value) == wanted.Protected
+	return (kind == wanted.Other || kind == wanted.Reasons || isShortDetail) && v.readLabel(text.Value) == wanted.Protected
 }
 
 func (l *List) askOfHidden(s *Step) {
@@ -281,11 +281,7 @@ func (v *reviewer) reviewTexts(s *Step, row *roster.Row, isVouched bool) {
 	for _, text := range slices.Concat(row.Texts(roster.Facts), row.Texts(roster.Assessments), row.Texts(roster.Caveats)) {
 		v.ask(s, "remark", text, v.searchText(text.Value))
 	}
-	for _, text := range row.Texts(roster.Offence) {
-		if meaning := v.readOffence(text.Value); meaning != wanted.Unknown || !isVouched {
-			v.ask(s, "offence", text, meaning)
-		}
-	}
+	v.reviewReasons(s, row, isVouched)
 	for _, field := range []roster.Field{roster.Action, roster.LegalBasis, roster.CaseReference, roster.Alias} {
 		for _, text := range row.Texts(field) {
 			v.ask(s, "remark", text, v.readCaseText(text.Value))
@@ -328,7 +324,7 @@ func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted
 		v.ask(s, "marked", marked, wanted.Doubtful)
 	case kind == wanted.Remarks && !isEmpty:
 		v.ask(s, "remark", text, v.readRemark(text.Value))
-	case kind != wanted.Victims && !isEmpty:
+	case kind != wanted.Victims && kind != wanted.Reasons && !isEmpty:
 		v.ask(s, "remark", text, v.searchText(text.Value))
 	}
 	return wanted.Neutral

@@ -30,6 +30,8 @@ const (
 	Victims
 	// Sensitive holds ethnicity, religion, politics or health, for which an entry has no place.
 	Sensitive
+	// Reasons says why the persons are sought.
+	Reasons
 )
 
 var (
@@ -44,6 +46,9 @@ var (
 	privateLife   = regexp.MustCompile(`matrimonia|marital|famil|civil|profession|geograph|connue|known|اجتماعية`)
 	detailsHeader = regexp.MustCompile(`\b(prof\w*|metier|occupation|ocupa\w+|activite|emploi|job|grade|rank|alias|surnom|lieu|place|` +
 		`locali[sz]a\w+|location|whereabouts|paradeiro|paradero|domicil\w*|ad+ress\w*|residen\w+|morada|signalement|description)\b|مهنة`)
+	reasonsHeader = regexp.MustCompile(`^(motifs?|raisons?|causes?|reasons?|grounds?|motivos?|razao|causa|procurad[oa] por|case type)$|` +
+		`^(motif|raison|cause|objet|nature|type|reason|ground|motivo|razao|causa|natureza|tipo)s? (\w{1,3} ){1,2}` +
+		`(recherche|signalement|inscription|affaire|alert[ea]?|search|listing|case|procura|busca|inclusao|caso)s?$`)
 	// migrantHeader matches what is recorded of migrants alone.
 	migrantHeader = regexp.MustCompile(`\b(sauvetage|rescue|resgate|rescate|rapatriement|repatriation|` +
 		`(somme|montant|prix) (versee?|payee?)|(amount|fee|fare) paid)\b`)
@@ -61,6 +66,8 @@ func ReadHeader(header string) Column {
 		return Remarks
 	case labelsHeader.MatchString(words) && !privateLife.MatchString(words):
 		return Labels
+	case reasonsHeader.MatchString(words):
+		return Reasons
 	case migrantHeader.MatchString(words):
 		return Endings
 	case validityHeader.MatchString(words):

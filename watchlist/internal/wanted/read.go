@@ -186,30 +186,6 @@ func searchClauses(text string) Meaning {
 	return meaning
 }
 
-// These patterns match folded offences. A word of smugglerOffence turns any of the others into a smuggler's: "aide au séjour irrégulier".
-var (
-	migrantOffence = regexp.MustCompile(`\b(tentative d.(emigration|embarquement|immigration)|embarquement|sejour|` +
-		`entree (illegale|irreg)|defaut de (visa|titre|carte)|disparition|fugue|temoin|overstay|(illegal|unlawful) (entry|stay)|` +
-		`missing|witness|stowaway|(entrada|estancia|permanencia) (ilegal|irregular)|desaparec|testemunha|testigo)`)
-	migration       = regexp.MustCompile(`\b(e|im|in|i)?migra(tion|cao|cion)\b|\bbackway\b`)
-	smugglerOffence = regexp.MustCompile(`traf|\btra(ite|ta)\b|smuggl|\baid|assist|auxil|ayuda|favorec|facilit|organi|complic|convoy|` +
-		`recru|transport|escroq|fraud|faux|fals|forg|reseau|associa|promo|incit|subornation|passeur|agent|finan|heberg|provoc`)
-)
-
-// ReadOffence is ReadCaseText, and also doubts what migrants are charged with. Irregular migration as such is Unknown, because
-// offices file smugglers under it too.
-func ReadOffence(text string) Meaning {
-	switch meaning, folded := ReadCaseText(text), cell.Fold(text); {
-	case meaning != Neutral || smugglerOffence.MatchString(folded):
-		return meaning
-	case migrantOffence.MatchString(folded):
-		return Doubtful
-	case migration.MatchString(folded):
-		return Unknown
-	}
-	return Neutral
-}
-
 // ReadCaseText reads an offence, a legal basis or an action. These speak of arrests and victims as a matter of course, so only
 // a clause that begins with such a word counts. It returns Neutral or Doubtful.
 func ReadCaseText(text string) Meaning {
