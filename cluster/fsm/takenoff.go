@@ -6,6 +6,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/internal/takenoff"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // keepDigests replaces what editions know of an entry by digests, before the entry is erased.
@@ -25,9 +26,12 @@ func (s *step) keepDigests(e *watchlist.Entry) error {
 	if err != nil {
 		return err
 	}
-	digests := takenoff.Digest(key, e, history, parts)
+	digests := takenoff.DigestByList(key, e, history, parts)
 	if len(digests) == 0 {
-		return nil
+		return nil // Only an entry that came from a list leaves digests.
+	}
+	if s.reader >= command.StopsReader {
+		digests = takenoff.Digest(key, e, history, parts)
 	}
 	if err := s.tx.PutTakenOff(watchlist.TakenOff{Entry: e.ID, Digests: digests}); err != nil {
 		return err

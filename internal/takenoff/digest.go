@@ -4,6 +4,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/binary"
+	"maps"
 	"slices"
 	"strings"
 
@@ -13,9 +14,27 @@ import (
 // maxDigests is the most digests of one entry.
 const maxDigests = 2048
 
-// Digest returns the digests of an entry in all its versions and merged parts. There are none unless the entry came from a list and
-// its person was taken off: an expiry, a merge and an undone import decide nothing about the person.
-func Digest(key []byte, e *watchlist.Entry, history []watchlist.EntryChange, parts []watchlist.MergedPart) (digests []uint64) {
+// Digest returns the digests of an entry in all its versions and merged parts, which every list of its owner finds. There are none
+// unless its person was taken off.
+func Digest(key []byte, e *watchlist.Entry, history []watchlist.EntryChange, parts []watchlist.MergedPart) []uint64 {
+	seen := map[uint64]bool{}
+	for _, version := range listVersions(e, history, parts) {
+		for _, mark := range markEntry(version) {
+			list := unnamedList
+			if strings.HasPrefix(mark, idMark) {
+				list = nameList(version.Source) // Another publisher may use the same id for somebody else.
+			}
+			if len(seen) < maxDigests {
+				seen[digestMark(key, e.Origin, list, mark)] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(seen))
+}
+
+// listVersions returns all versions and merged parts of an entry whose person was taken off, and else nil. An expiry, a merge and an
+// undone import decide nothing about the person.
+func listVersions(e *watchlist.Entry, history []watchlist.EntryChange, parts []watchlist.MergedPart) []*watchlist.Entry {
 	isUndone := slices.ContainsFunc(history, func(c watchlist.EntryChange) bool {
 		return c.Op == watchlist.ChangeUndo && c.Revision == e.Revision
 	})
@@ -26,14 +45,19 @@ func Digest(key []byte, e *watchlist.Entry, history []watchlist.EntryChange, par
 	for i := range parts {
 		versions = append(versions, &parts[i].Entry)
 	}
-	isImported := false
 	for _, c := range history {
 		if c.Before != nil {
 			versions = append(versions, c.Before)
-		} else if c.Batch != "" {
-			isImported = true
 		}
 	}
+	return versions
+}
+
+// DigestByList is Digest as it is stored below feature level 11. Only the lists that the entry came from find these digests, so an
+// entry that was made by hand has none.
+func DigestByList(key []byte, e *watchlist.Entry, history []watchlist.EntryChange, parts []watchlist.MergedPart) (digests []uint64) {
+	versions := listVersions(e, history, parts)
+	isImported := slices.ContainsFunc(history, func(c watchlist.EntryChange) bool { return c.Before == nil && c.Batch != "" })
 	lists := nameLists(versions)
 	if len(lists) == 0 && isImported {
 		lists = []string{unnamedList}
@@ -54,7 +78,7 @@ func Digest(key []byte, e *watchlist.Entry, history []watchlist.EntryChange, par
 	return digests
 }
 
-// unnamedList stands for the imports that named no list. Any office's list may turn out to be their next edition.
+// unnamedList stands for no list in particular. Every import looks for its digests.
 const unnamedList = watchlist.SourceOffice + "/"
 
 func nameList(s watchlist.Source) string {

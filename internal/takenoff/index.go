@@ -1,6 +1,10 @@
 package takenoff
 
-import "vigie/watchlist"
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
 
 // Row is what a list says of a person. CaseReference is "" unless the row has one of its own.
 type Row struct {
@@ -8,7 +12,7 @@ type Row struct {
 	Documents, SourceIDs       []string
 }
 
-// Index finds those who were taken off one list of one owner.
+// Index finds those whom one owner has taken off.
 type Index struct {
 	key     []byte
 	owner   watchlist.Origin
@@ -16,16 +20,10 @@ type Index struct {
 	entries map[uint64]watchlist.EntryID
 }
 
-// NewIndex returns an empty index for the rows of a list. A file that names no list is no edition, and finds nobody.
+// NewIndex returns an empty index for the rows of a list, which may have no name.
 func NewIndex(key []byte, owner watchlist.Origin, list watchlist.Source) *Index {
-	x := &Index{key: key, owner: owner, entries: map[uint64]watchlist.EntryID{}}
-	switch {
-	case list.IsPublic():
-		x.lists = []string{nameList(list)}
-	case list.ID != "":
-		x.lists = []string{nameList(list), unnamedList}
-	}
-	return x
+	lists := slices.Compact([]string{unnamedList, nameList(list)})
+	return &Index{key: key, owner: owner, lists: lists, entries: map[uint64]watchlist.EntryID{}}
 }
 
 // Add takes the digests of an entry. Of two entries of one person, the one with the later id is found.

@@ -46,11 +46,27 @@ func TestFind(t *testing.T) {
 	for what, other := range map[string]*Index{
 		"key":   NewIndex([]byte("other"), e.Origin, mbour),
 		"owner": NewIndex(testKey, watchlist.Origin{Authority: "customs"}, mbour),
-		"list":  NewIndex(testKey, e.Origin, watchlist.Source{Format: "un"}),
 	} {
 		other.Add(e.ID, digests)
 		if other.Find(Row{Name: "Ousmane Diallo"}) != "" {
 			t.Errorf("found with another %s", what)
+		}
+	}
+}
+
+func TestEveryListFindsThePersonButNotTheID(t *testing.T) {
+	un := watchlist.Source{Format: "un", ID: "7"}
+	lists := []watchlist.Source{{}, mbour, un, {Format: "ftm", ID: "8"}}
+	for _, from := range lists {
+		e := makeWithdrawn("Ali Xa")
+		e.Source = from
+		for _, list := range lists {
+			index := NewIndex(testKey, e.Origin, list)
+			index.Add(e.ID, Digest(testKey, e, nil, nil))
+			isFoundByID := index.Find(Row{SourceIDs: []string{un.ID}}) != ""
+			if index.Find(Row{Name: "Ali Xa"}) != e.ID || isFoundByID != (from == un && list == un) {
+				t.Errorf("taken off %v, looked for by %v", from, list)
+			}
 		}
 	}
 }
@@ -64,9 +80,9 @@ func TestOnlyWhoWasTakenOffLeavesDigests(t *testing.T) {
 		"hand-made": func(e *watchlist.Entry) { e.Source = watchlist.Source{} },
 	} {
 		e := makeWithdrawn("Ali Xa")
-		before := Digest(testKey, e, undo, nil)
+		before := DigestByList(testKey, e, undo, nil)
 		edit(e)
-		if after := Digest(testKey, e, undo, nil); len(before) == 0 || len(after) > 0 {
+		if after := DigestByList(testKey, e, undo, nil); len(before) == 0 || len(after) > 0 {
 			t.Errorf("%s: %d digests, and %d otherwise", what, len(after), len(before))
 		}
 	}

@@ -12,10 +12,13 @@ import (
 // maxWords is how many words of a name count.
 const maxWords = 6
 
+// idMark begins the mark of an id in another service's list.
+const idMark = "id|"
+
 // markEntry returns the marks of an entry. A mark is a combination of facts, and one that a row shares is enough for a question.
 func markEntry(e *watchlist.Entry) (marks []string) {
 	if e.Source.IsPublic() {
-		marks = append(marks, "id|"+e.Source.ID)
+		marks = append(marks, idMark+e.Source.ID)
 	}
 	for _, d := range e.Documents {
 		marks = append(marks, markDocument(d.Number)...)
@@ -39,7 +42,7 @@ func markEntry(e *watchlist.Entry) (marks []string) {
 // markRow returns the marks to look for, the surest first. A name alone counts only if the row or the entry has no birth.
 func markRow(row Row) (marks []string) {
 	for _, id := range row.SourceIDs {
-		marks = append(marks, "id|"+id)
+		marks = append(marks, idMark+id)
 	}
 	for _, number := range row.Documents {
 		marks = append(marks, markDocument(number)...)

@@ -20,7 +20,7 @@ type ownList struct {
 	takenOff *takenoff.Index
 }
 
-// loadOwnList reads the caller's entries, and who was taken off the given list.
+// loadOwnList reads the caller's entries, and who was taken off, for the rows of the given list.
 func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own ownList, _ error) {
 	origin, err := h.Access.Owner(request.CallOf(ctx))
 	if err != nil {
