@@ -126,6 +126,7 @@ func (s *step) undoEntries(c *command.BatchUndo, superseded []watchlist.EntryID)
 	}
 	out := command.Result{Code: command.OK}
 	room := maxUndo
+	var changed []registry.Undo
 	for _, u := range list {
 		if room -= max(1, len(u.Created)); room < 0 {
 			out.More = true
@@ -143,13 +144,20 @@ func (s *step) undoEntries(c *command.BatchUndo, superseded []watchlist.EntryID)
 			if r.Code == command.NotFound && len(u.Created) > 0 {
 				continue // erased since, and its id stays in the list
 			}
+			if r.Code == command.Conflict {
+				changed = append(changed, one)
+			}
 			out.Items = append(out.Items, r)
 		}
 		if err := s.tx.DropUndo(c.Batch, u); err != nil {
 			return command.Result{}, err
 		}
 	}
-	return out, nil
+	// Only the last part of an undo keeps records, because a further part would begin with them again.
+	if out.More || !s.chainsUndos() {
+		return out, nil
+	}
+	return out, s.keepUndos(c.Batch, changed)
 }
 
 // single gives what a record says of each entry. Of a list it leaves out those that have a
@@ -191,9 +199,12 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo, isSuperseded bool)
 		return command.Result{Code: command.BadTransition, Entry: u.Entry, Revision: now.Revision, WasWithdrawn: wasWithdrawn}, nil
 	}
 	e := u.Prior
+	var restored uint64
 	if e == nil {
 		e = now.Clone()
 		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, c.Reason
+	} else {
+		restored = e.Revision
 	}
 	e.Revision, e.CreatedAt, e.UpdatedAt, e.Extensions, e.Creation = now.Revision+1, now.CreatedAt, s.now, now.Extensions, now.Creation
 	e.InheritOverride(now)
@@ -208,7 +219,7 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo, isSuperseded bool)
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision, WasWithdrawn: wasWithdrawn}, nil
+	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision, WasWithdrawn: wasWithdrawn}, s.renewEarlierUndo(e, restored)
 }
 
 // listUndoableWithdrawals returns the changes by which batches that can still be undone have withdrawn some of the entries.

@@ -36,7 +36,9 @@ func (s *step) putSource(c *command.SourcePut) (command.Result, error) {
 	case at < 0 && len(all) >= maxSources:
 		return invalid("/name", "too_many", "the cluster remembers 1000 lists already: forget one that has no more editions")
 	case at >= 0 && source.Batch != c.Batch:
-		source.Prior = source.Settings
+		if source.Prior, err = s.encodePrior(listSettings(source)); err != nil {
+			return command.Result{}, err
+		}
 	}
 	// The batch may have written no entry, and must exist to be undone.
 	if r, err := writeBatch(s, "", c.Batch, "", nil, s.entryPut); err != nil || r.Code != command.OK {
@@ -56,16 +58,56 @@ func (s *step) undoSources(batch watchlist.BatchID) error {
 		return err
 	}
 	for _, x := range all {
-		switch {
-		case x.Batch != batch:
-		case x.Prior == nil:
-			err = s.tx.DropListSource(x)
-		default:
-			err = s.tx.PutListSource(watchlist.ListSource{Owner: x.Owner, Name: x.Name, Settings: x.Prior})
-		}
-		if err != nil {
+		if err := s.undoSource(x, batch); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (s *step) undoSource(source watchlist.ListSource, batch watchlist.BatchID) error {
+	all := listSettings(source)
+	left := slices.DeleteFunc(all, func(v settingsVersion) bool { return v.Batch == batch })
+	switch len(left) {
+	case len(all):
+		return nil
+	case 0:
+		return s.tx.DropListSource(source)
+	}
+	prior, err := s.encodePrior(left[1:])
+	if err != nil {
+		return err
+	}
+	source.Settings, source.Batch, source.Prior = left[0].Settings, left[0].Batch, prior
+	return s.tx.PutListSource(source)
+}
+
+// settingsVersion is the settings that one batch gave a list.
+type settingsVersion struct {
+	Batch    watchlist.BatchID `cbor:"1,keyasint,omitempty"`
+	Settings []byte            `cbor:"2,keyasint"`
+}
+
+// maxPriorSettings is how many earlier settings a list keeps. A list that is undone further back forgets its settings.
+const maxPriorSettings = 5
+
+// encodePrior returns the ListSource.Prior for earlier settings, the newest first. It is an array of them in CBOR, or below feature
+// level 11 the JSON of the newest alone.
+func (s *step) encodePrior(versions []settingsVersion) ([]byte, error) {
+	switch {
+	case len(versions) == 0:
+		return nil, nil
+	case !s.chainsUndos():
+		return versions[0].Settings, nil
+	}
+	return command.Marshal(versions[:min(len(versions), maxPriorSettings)])
+}
+
+// listSettings returns the present and earlier settings of a list, the newest first.
+func listSettings(source watchlist.ListSource) []settingsVersion {
+	var earlier []settingsVersion
+	if source.Prior != nil && command.Unmarshal(source.Prior, &earlier) != nil {
+		earlier = []settingsVersion{{Settings: source.Prior}}
+	}
+	return slices.Insert(earlier, 0, settingsVersion{Batch: source.Batch, Settings: source.Settings})
 }

@@ -203,9 +203,23 @@ func undoBatch(ctx context.Context, env *request.Env, idem request.Idempotency, 
 		}
 		c.Event.Changes = []string{"undone=" + strconv.Itoa(out.Undone), "kept=" + strconv.Itoa(out.Kept)}
 		if !r.More {
-			return out, nil
+			return out, refuseIdleUndo(out)
 		}
 	}
+}
+
+// codeNothingUndone is the problem of an undo that took no record back.
+const codeNothingUndone = "nothing_undone"
+
+func refuseIdleUndo(report gen.UndoReport) error {
+	switch {
+	case report.Undone > 0:
+		return nil
+	case report.Kept == 0:
+		return request.Fail(codeNothingUndone)
+	}
+	return request.FailDetail(codeNothingUndone, "The batch's records ("+strconv.Itoa(report.Kept)+
+		") were changed, erased or entered anew since. Undo later imports first, or correct each record.")
 }
 
 // resolveID returns the id that a line came with, or draws one if it is "". It refuses an id of another country.

@@ -248,12 +248,28 @@ func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObje
 	if err != nil {
 		return nil, err
 	}
+	hasSettings, err := h.hasSettingsOf(undo.Batch)
+	if err != nil {
+		return nil, err
+	}
 	var body command.Body = undo
 	if len(superseded) > 0 {
 		body = command.EditionUndo{Undo: undo, Superseded: superseded}
 	}
 	out, err := undoBatch(ctx, h.Env, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, body)
+	if hasSettings && out.Kept == 0 && request.HasCode(err, codeNothingUndone) {
+		err = nil // The batch changed only the settings of its list, and these were taken back.
+	}
 	return gen.UndoImport200JSONResponse(out), err
+}
+
+// hasSettingsOf reports whether a named list has its present settings from a batch.
+func (h *Importer) hasSettingsOf(batch watchlist.BatchID) (bool, error) {
+	if h.Editions == nil {
+		return false, nil
+	}
+	all, err := h.Editions.ListSources()
+	return slices.ContainsFunc(all, func(s watchlist.ListSource) bool { return s.Batch == batch }), err
 }
 
 // measurePut returns the size of a write in a batch, and refuses one that no batch can hold. It reduces a large

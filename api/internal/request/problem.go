@@ -103,6 +103,7 @@ var problemKinds = map[string]problemKind{
 	"attachment_away": {503, "The node that holds the traveller does not answer", "Send the correction again when it is back.", 5},
 	"not_confirmed": {409, "Nobody has confirmed it", "The record is no hit, and the file holds a listed person's data. " +
 		"Ask for it with unconfirmed if a court looks into a mistake.", 0},
+	"nothing_undone":    {409, "Nothing was undone", "The batch is undone already, or it wrote nothing: check its id.", 0},
 	"bad_transition":    {409, "The lifecycle doesn't allow it", "What is withdrawn stays withdrawn; an entry can't go back to draft.", 0},
 	"still_connected":   {409, "The list can be written", "This node has a quorum: create an ordinary entry, which all nodes get.", 0},
 	"provisional_full":  {409, "Too many provisional entries", "This node takes no more: drop some that are over.", 0},
