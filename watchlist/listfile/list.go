@@ -77,6 +77,9 @@ type List struct {
 	unchosenNames map[string]bool
 	// unreadNationalities has the lines whose nationality was not understood. They do not get that of Options.Set.
 	unreadNationalities map[int]bool
+	// unread has the numbers and births that no search compares. repeatedNames is the result of findRepeatedNames.
+	unread        unreadValues
+	repeatedNames *Hold
 	// fileDigest ties the answer for a kind of question to a table.
 	fileDigest string
 	// partSheets has the sheet of each run of lines; see RowOf.
@@ -129,6 +132,9 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 		if r.Entry.ID == "" {
 			list.reviewAge(s, opt.Today)
 		}
+		if list.rows == nil && !list.isExport {
+			list.warnOfMentions(r.Line, &r.Entry, []roster.Text{{Column: "/facts", Value: r.Entry.Facts}}, opt.Today)
+		}
 		own := r.Entry.Nationalities
 		defaults.apply(r)
 		if list.unreadNationalities[r.Line] {
@@ -154,6 +160,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	if !list.isExport {
 		list.Warnings = append(list.Warnings, Doubts(list.Records)...)
 	}
+	list.countMentions()
 	list.settlePlan()
 	return list, nil
 }
@@ -257,6 +264,9 @@ func (l *List) readTable(book *sheet.Book, opt *Options) error {
 	l.Warnings, l.Skipped = fromTable(table.Warnings...), fromTable(table.Skipped...)
 	l.NoPersons = table.NoPersons
 	l.numberRows()
+	if opt.Kind == roster.Entries {
+		l.warnOfNotes(table.Notes, opt.Today)
+	}
 	return nil
 }
 

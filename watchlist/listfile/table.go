@@ -26,6 +26,7 @@ func (l *List) readEntryRows(opt *Options) iter.Seq2[*Record, error] {
 	l.chooseKeptColumns(review.kinds)
 	l.unreadNationalities = map[int]bool{}
 	review.unread = l.findUnreadColumns(opt.Today)
+	l.repeatedNames = l.findRepeatedNames(opt)
 	var lacking []string
 	for _, f := range requiredFields {
 		// The day of issue is today unless the list says it.
@@ -113,6 +114,9 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 	if err := review.review(s, row); err != nil {
 		return nil, err
 	}
+	if l.repeatedNames != nil {
+		l.ask(s, *l.repeatedNames, false)
+	}
 	if len(row.Problems) > 0 && row.Problems[0].Column == "" {
 		return nil, fromTable(row.Problems...)
 	} else if len(v.found) > 0 {
@@ -130,6 +134,7 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 	s.keptTexts, s.columns = l.listKeptTexts(row, unread), listReadColumns(row)
 	l.Warnings = append(l.Warnings, fromTable(row.Warnings...)...)
 	l.Warnings = append(l.Warnings, v.warnings...)
+	l.warnOfMentions(row.Line, &r.Entry, l.listFreeTexts(row), opt.Today)
 	return r, nil
 }
 

@@ -78,7 +78,7 @@ func (t *table) continues(above *record, row sheet.Row) bool {
 	case counter != "":
 		return true
 	case marked:
-		return !conflicts || counterAbove != ""
+		return !conflicts || counterAbove != "" || t.sharesBirthAndCase(above.Row, row)
 	case len(values) == 0:
 		return false
 	case len(values) == 1 && !strings.ContainsAny(values[0], digits) && !beginsWithClause(values[0]):
@@ -90,6 +90,19 @@ func (t *table) continues(above *record, row sheet.Row) bool {
 		return false
 	}
 	return !named && !conflicts && (!identifies || counterAbove != "" && t.opt.Kind == Entries)
+}
+
+// sharesBirthAndCase reports whether a row of a list repeats the birth above it, as a merged cell does, and names no other case.
+func (t *table) sharesBirthAndCase(above, row sheet.Row) bool {
+	sharesBirth := false
+	for i := range t.columns {
+		field, text := t.columns[i].Field, cellAt(row, i)
+		if field == CaseReference && text != "" && text != cellAt(above, i) {
+			return false
+		}
+		sharesBirth = sharesBirth || field == Birth && strings.ContainsAny(text, digits) && text == cellAt(above, i)
+	}
+	return sharesBirth && t.opt.Kind == Entries
 }
 
 // isOutcome reports whether a text may say what has become of one person, as "Arrêté le 03/11/2026" does.

@@ -3,6 +3,7 @@ package roster
 import (
 	"cmp"
 	"iter"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -75,7 +76,7 @@ func (t *table) mergePersons(rows []Row, records []record) []Row {
 		row := &rows[i]
 		key := personKey{records[i].section, row.ID()}
 		if persons[key] == nil && row.isAlias() {
-			key.id = cmp.Or(strings.TrimRight(strings.TrimRightFunc(key.id, unicode.IsLetter), " .-"), key.id) // "7a" belongs to "7".
+			key = findMainKey(key, persons)
 		}
 		switch owners := persons[key]; {
 		case len(owners) == 1 && (row.isAlias() || t.trustsIDs):
@@ -88,6 +89,22 @@ func (t *table) mergePersons(rows []Row, records []record) []Row {
 		}
 	}
 	return slices.DeleteFunc(rows, func(row Row) bool { return row.isAbsorbed })
+}
+
+// aliasSuffix matches the last part of an alias's identifier. Its group is a letter that belongs to the part before.
+var aliasSuffix = regexp.MustCompile(`(?:[ ._(-]*\pL+|[ ._(-]+\d{1,2}|(\pL)\d{1,2})\)?$`)
+
+// findMainKey returns the key of the person whose identifier an alias's extends: "7a", "7a1" and "7.2" belong to "7", and "71" does not.
+func findMainKey(alias personKey, persons map[personKey][]*Row) personKey {
+	key := alias
+	for range 3 {
+		key.id = aliasSuffix.ReplaceAllString(key.id, "$1")
+		if persons[key] != nil {
+			return key
+		}
+	}
+	alias.id = cmp.Or(strings.TrimRight(strings.TrimRightFunc(alias.id, unicode.IsLetter), " .-"), alias.id)
+	return alias
 }
 
 // doubtRenamedRows notes the rows with a birth that differ from an earlier row by their names alone. They are aliases, or twins.

@@ -19,11 +19,6 @@ var (
 	// These two match the folded words before a number: those that announce a further document, and those of any other number.
 	furtherNumber = regexp.MustCompile(`^(and|or|et|ou|e)?$|\b(pass?[ea]?porte?|card|id|cni)( (no?|nr|number|numero))?$`)
 	foreignNumber = regexp.MustCompile(`\b(tel\w*|phone|issue|ref|dossier|pv|case|box)( (no?|nr|number|numero))?$`)
-
-	// labelledValue matches a clause that opens with what it gives. Its groups are a birth, a nationality, an alias and a document.
-	labelledValue = regexp.MustCompile(`(?i)^(?:alt\. )?(?:(?:dob|date of birth)[: ]+(.+)|(?:nationality|citizen)[: ]+(.+)|` +
-		`[af]\.k\.a\. '(.+)'|((?:(\pL+) )?(?:passe?port|national id\w*)\b[^\d]{0,45}\d.*))`)
-	fullStop = regexp.MustCompile(`([\pL\d)]{4}|\))\. +(\p{Lu}\p{Ll})`)
 )
 
 // readDescribedNumbers reads a cell that describes each document in a sentence. err is what cell.Documents says of the whole cell.
@@ -77,59 +72,3 @@ func findDocuments(text string) (found []watchlist.Document, unread *cell.Error)
 	}
 	return found, unread
 }
-
-// readLabelledValues reads the clauses of a published table's free text that open with a label, as in "DOB 28 Jul 1963; Passport
-// P0017003". The text stays among the facts, so what can't be read needs no warning.
-func (r *Row) readLabelledValues() {
-	for i := range r.table.columns {
-		c := &r.table.columns[i]
-		if !c.isProse {
-			continue
-		}
-		text := r.readText(c)
-		if !strings.Contains(text.Value, " ") {
-			continue
-		}
-		text.Dates.Future = false
-		for clause := range strings.SplitSeq(fullStop.ReplaceAllString(text.Value, "$1;$2"), ";") {
-			if words := joinWords(clause); kinWord.MatchString(words) || bystanderWord.MatchString(words) {
-				break // What follows may be about somebody else.
-			}
-			if m := labelledValue.FindStringSubmatch(strings.Trim(clause, " .\n")); m != nil {
-				r.readLabelledValue(text.Dates, m)
-			}
-		}
-	}
-}
-
-// readLabelledValue takes the groups of labelledValue.
-func (r *Row) readLabelledValue(dates cell.Dates, m []string) {
-	birth, nationality, alias, document, adjective := m[1], m[2], m[3], m[4], m[5]
-	if !r.table.columns.has(Birth) {
-		births, _, _ := dates.ReadBirths(birth)
-		r.Births = appendMissing(r.Births, births...)
-	}
-	countries, _ := cell.Countries(nationality)
-	r.addNationalities(countries)
-	if len(r.Names) > 0 {
-		r.Names = cell.AppendNames(r.Names, markWeak(cell.FullNames(alias))...)
-	}
-	if _, err := cell.Country(adjective); err != nil && !strings.EqualFold(adjective, "diplomatic") {
-		return // A "stolen passport" has an innocent holder.
-	}
-	for _, item := range items.Split(document, "") {
-		documents, _ := findDocuments(issuerCode.ReplaceAllString(item, ""))
-		for _, d := range documents {
-			d.Type = cmp.Or(d.Type, cell.FindDocumentType(document), string(IdentityCard))
-			r.addDocument(d)
-		}
-	}
-}
-
-var (
-	// proseHeader matches the result of splitHeader for the columns in which publishers write labelled values.
-	proseHeader = regexp.MustCompile(`^((other |additional |identifying )?(information|remarks?|comments?\d?|notes?)|ids|)$`)
-	kinWord     = regexp.MustCompile(`^(\w+ )?(wife|husband|spouse|son|daughter|brother|sister|associate|married)\b`)
-	// issuerCode matches the end of "Passport, U00242309, TR", which would pass for a part of the number.
-	issuerCode = regexp.MustCompile(`, [A-Z]{2}(,.*)?$`)
-)

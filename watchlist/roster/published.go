@@ -162,10 +162,11 @@ func (t *table) findRecordColumns() {
 			return c.Field == CaseReference || c.Field == Counter || c.key == "no" || c.Index == 1 && c.Header == "" && c.Field == Unused
 		})
 	}
+	hasOwnRemarks := t.isPublished || !t.namesOthers()
 	for i := range t.columns {
 		c := &t.columns[i]
 		isKept := c.Field == Facts || c.Field == Unused && !c.assigned
-		c.isProse = t.isPublished && isKept && proseHeader.MatchString(splitHeader(c.Header))
+		c.isProse = isKept && hasOwnRemarks && proseHeader.MatchString(splitHeader(c.Header))
 		if t.isPublished && c.Field == Unused && !c.assigned && c.Header == "identifiers" {
 			c.Field = DocumentNumber // FollowTheMoney has this one name for all numbers.
 		}

@@ -81,8 +81,24 @@ type List struct {
 	NoPersons int
 	// Skipped lists the titles and footers, so that no line is left out silently.
 	Skipped []Problem
+	// Notes has what the skipped lines say.
+	Notes []Note
 	// Warnings concern a sheet or a column.
 	Warnings []Problem
+}
+
+// Note is a title, subtitle or footer with its filled cells.
+type Note struct {
+	Sheet string
+	Line  int
+	Cells []string
+}
+
+// skipLine records a line that is no row of a table.
+func (list *List) skipLine(why Problem, cells []string) {
+	filled := slices.DeleteFunc(slices.Clone(cells), func(text string) bool { return text == "" })
+	list.Skipped = append(list.Skipped, why)
+	list.Notes = append(list.Notes, Note{why.Sheet, why.Line, slices.Compact(filled)})
 }
 
 // Read reads a table. The error is a Problem, or a sheet.TooLargeError. With CodeChooseSheet, the list has its Sheets.

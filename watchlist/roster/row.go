@@ -3,12 +3,14 @@ package roster
 import (
 	"cmp"
 	"errors"
+	"html"
 	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/columnkind"
 	"vigie/watchlist/internal/field"
 	"vigie/watchlist/sheet"
 )
@@ -118,7 +120,7 @@ func (r *Row) readText(c *Column) Text {
 	text := Text{Column: c.Name(), Dates: cell.Dates{Order: c.Order, Today: t.opt.Today}}
 	text.Dates.Future = c.Field != Birth && c.Field != Issued && c.Field != Reported
 	if c.Index <= len(r.Cells) && (!sheet.Failed(r.Cells[c.Index-1]) || cell.Empty(r.Cells[c.Index-1])) {
-		text.Value = r.Cells[c.Index-1]
+		text.Value = dropMarkup(r.Cells[c.Index-1])
 	}
 	if len(t.values) > 0 && !slices.Contains(nameFields, c.Field) && !slices.Contains(numberFields, c.Field) {
 		if to, ok := t.values[cell.Fold(text.Value)]; ok {
@@ -126,6 +128,21 @@ func (r *Row) readText(c *Column) Text {
 		}
 	}
 	return text
+}
+
+var (
+	styleTag = regexp.MustCompile(`</?(?:b|i|u|em|strong|span|font)(?: [^<>]*)?>`)
+	entity   = regexp.MustCompile(`&#?\w{2,8};`)
+)
+
+// dropMarkup removes the HTML that an export from a web page leaves in a cell. A tag that strikes text out stays, since it has a meaning.
+func dropMarkup(text string) string {
+	if !strings.ContainsAny(text, ">&") {
+		return text
+	}
+	text = styleTag.ReplaceAllString(text, "")
+	text = entity.ReplaceAllStringFunc(text, html.UnescapeString)
+	return strings.TrimSpace(strings.ReplaceAll(text, "\u00a0", " "))
 }
 
 // addProblem records an error of a column's cell, if there is one.
@@ -264,6 +281,10 @@ func (r *Row) readDocuments(index int) {
 			d.Type = "other"
 		}
 		r.addDocument(d)
+		if number, ok := columnkind.TrimAffixes(d.Number); ok && r.isListed() {
+			d.Number = number
+			r.addDocument(d)
+		}
 	}
 }
 

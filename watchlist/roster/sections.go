@@ -226,8 +226,7 @@ func (t *table) collectRecords(list *List) (records []record, below []string) {
 			next.section = margin.apply(t, next.Row, current)
 			records = append(records, next)
 		} else if kind != emptyLine {
-			list.Skipped = append(list.Skipped,
-				Problem{Sheet: t.name, Line: row.Line, Code: "note", Detail: "skipped as a subtitle or footer"})
+			list.skipLine(Problem{Sheet: t.name, Line: row.Line, Code: "note", Detail: "skipped as a subtitle or footer"}, row.Cells)
 		}
 		if kind == personLine {
 			below = nil

@@ -83,9 +83,10 @@ func findTables(s *sheet.Sheet, opt *Options) []*table {
 		found, rows := readHeaders(s.Rows[i:], opt)
 		isTitle := countFilled(s.Rows[i].Cells) == 1 && i+1 < len(s.Rows) && countFilled(s.Rows[i+1].Cells) > 1 &&
 			slices.ContainsFunc(found, func(c Column) bool { return c.meaning.onlyRole || c.assigned })
-		if isTitle || holdsValues(s.Rows[i].Cells) && (best.score() > 1 || len(opt.Columns) == 0 && !found.areSure()) {
+		isData := holdsValues(s.Rows[i].Cells) || opt.numbersColumns() && resemblesRowsBelow(s.Rows[i:])
+		if isTitle || isData && (best.score() > 1 || len(opt.Columns) == 0 && !found.areSure()) {
 			found = nil
-		} else if holdsValues(s.Rows[i].Cells) && !newColumns(s.Rows[i].Cells, &Options{Kind: opt.Kind}).areSure() {
+		} else if isData && !newColumns(s.Rows[i].Cells, &Options{Kind: opt.Kind}).areSure() {
 			found, rows = newColumns(make([]string, len(s.Rows[i].Cells)), opt), 0 // The columns are given by number, and have no headers.
 		}
 		// A single known word is a header only in the first row: further down it may be a cell.
@@ -133,6 +134,39 @@ func holdsValues(cells []string) bool {
 		return text != "" && numericDate.FindString(text) == text || valueDigits.MatchString(text)
 	})
 }
+
+// numbersColumns reports whether the caller names columns, and all by their numbers, as a file without headers needs.
+func (opt *Options) numbersColumns() bool {
+	for name := range opt.Columns {
+		if !isInteger(name) {
+			return false
+		}
+	}
+	return len(opt.Columns) > 0
+}
+
+func isInteger(text string) bool { return text != "" && strings.Trim(text, digits) == "" }
+
+// resemblesRowsBelow reports whether the first row is data like the others: in some column, it and a row below both have a number or
+// a year, or the same value. Headers that are known, or that are repeated as a whole, are none.
+func resemblesRowsBelow(rows []sheet.Row) bool {
+	first := rows[0].Cells
+	if newColumns(first, &Options{Kind: Entries}).areSure() {
+		return false
+	}
+	for _, row := range rows[1:min(len(rows), maxTitles)] {
+		for i, text := range first {
+			below := cellAt(row, i)
+			isRepeated := text != "" && text == below && !slices.Equal(first, row.Cells)
+			if isRepeated || numberOrYear.MatchString(text) && numberOrYear.MatchString(below) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+var numberOrYear = regexp.MustCompile(`^\d+$|\b19\d\d\b`)
 
 // areSure reports whether headers can't be the cells of a person, among which "Passeur" and "Passeport" may be.
 func (all columns) areSure() bool {
@@ -207,7 +241,7 @@ func sortUnique[T any](list []T, from int, key func(T) int) []T {
 // readTitles collects the lines above the headers.
 func (t *table) readTitles(list *List) {
 	for _, row := range t.titles {
-		list.Skipped = append(list.Skipped, Problem{Sheet: t.name, Line: row.Line, Code: "title", Detail: "skipped as a title"})
+		list.skipLine(Problem{Sheet: t.name, Line: row.Line, Code: "title", Detail: "skipped as a title"}, row.Cells)
 		t.topTitles = append(t.topTitles, joinCells(row))
 	}
 	t.titleTexts = limitTexts(slices.Concat(t.topTitles, t.titleTexts))
