@@ -52,7 +52,7 @@ type Manifest struct {
 	Transport []string
 	// Columns says how the columns of a table were read.
 	Columns []Column
-	// Persons are in the order of the file.
+	// Persons are in the order of the file. Those of its titles and notes come last.
 	Persons []Person
 	// Warnings are about the file as a whole.
 	Warnings []Warning
@@ -94,6 +94,9 @@ func Read(file []byte, opt Options) (*Manifest, error) {
 	}
 	if len(m.Persons) == 0 {
 		return nil, errNobody()
+	}
+	for i := range m.Persons {
+		m.Persons[i].addBareNumbers()
 	}
 	return m, nil
 }

@@ -89,6 +89,16 @@ func (p *Person) addStrayNumbers(text roster.Text, lacksDocument bool, today tim
 	}
 }
 
+// addBareNumbers searches each number without the codes around it too.
+func (p *Person) addBareNumbers() {
+	for _, d := range p.Documents {
+		if number, ok := columnkind.TrimAffixes(d.Number); ok {
+			d.Number = number
+			p.addFoundDocument(d)
+		}
+	}
+}
+
 // addFoundDocument adds a document unless the person has its number already.
 func (p *Person) addFoundDocument(d watchlist.Document) {
 	d.Type = cmp.Or(d.Type, "other")

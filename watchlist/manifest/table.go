@@ -37,10 +37,9 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 	}
 	m := &Manifest{Format: FormatTable}
 	unread := surveyUnread(list.Rows, opt.Today)
-	fields := map[[2]string]string{} // fields is indexed by sheet and column.
+	fields := mapFields(list.Columns)
 	for _, c := range list.Columns {
 		field := columnFields[c.Field]
-		fields[[2]string{c.Sheet, c.Name()}] = field
 		if c.Field == roster.Unused && unread.get(c.Sheet, c.Name()).kind == columnkind.DocumentNumbers {
 			field = FieldDocument
 		}
@@ -71,8 +70,12 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 		m.Persons = append(m.Persons, p)
 	}
 	m.Persons = append(m.Persons, listReplacementNotes(book, list.Skipped)...)
-	if len(list.Skipped) > 0 {
-		m.Warnings = append(m.Warnings, warnLinesSkipped(listLines(list.Skipped)))
+	skipped := m.addNotedPersons(list, opt)
+	if len(m.Persons) > MaxPersons {
+		return nil, convertTableError(sheet.TooLargeError{Detail: "those in its titles and notes count too"})
+	}
+	if len(skipped) > 0 {
+		m.Warnings = append(m.Warnings, warnLinesSkipped(listLines(skipped)))
 	}
 	for _, p := range list.Warnings {
 		if w, ok := convertTableWarning(p); ok {
@@ -82,10 +85,23 @@ func readTable(file []byte, opt Options) (*Manifest, error) {
 	return m, nil
 }
 
+// mapFields returns the field of each column, by sheet and name.
+func mapFields(columns []roster.Column) map[[2]string]string {
+	fields := map[[2]string]string{}
+	for _, c := range columns {
+		fields[[2]string{c.Sheet, c.Name()}] = columnFields[c.Field]
+	}
+	return fields
+}
+
+func (opt Options) makeTableOptions() roster.Options {
+	order := map[string]cell.Order{"dmy": cell.DayFirst, "mdy": cell.MonthFirst}[opt.DateOrder]
+	return roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order}
+}
+
 // loadTable reads a file by its headers or, if it is a text without any, as one traveller a line.
 func loadTable(file []byte, opt Options) (book *sheet.Book, list *roster.List, isTyped bool, err error) {
-	order := map[string]cell.Order{"dmy": cell.DayFirst, "mdy": cell.MonthFirst}[opt.DateOrder]
-	options := roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order}
+	options := opt.makeTableOptions()
 	book, err = roster.Load(file, options)
 	if err != nil {
 		return nil, nil, false, err

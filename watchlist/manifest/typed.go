@@ -23,7 +23,7 @@ var (
 	// titleLine matches the folded beginning of a line about the journey, and roleLabel what may stand before a name.
 	titleLine = regexp.MustCompile(`^(?:(?:list[ea]?|manif\w+|passag\w+|passengers?|voyageurs|bus|ferry|vol|flight|depart\w*|dat[ea]|` +
 		`nom[es]?|names?)\b|[\pL ]+:)`)
-	roleLabel = regexp.MustCompile(`(?i)^(?:chauffeur|apprenti|driver|motorista|capitaine|captain|nome?|name|passager|passenger)[ \d]*: *`)
+	roleLabel = regexp.MustCompile(`(?i)^(?:` + crewWords + `|nome?|name|passager|passenger)[ \d]*: *`)
 	// nameEnd matches the first separator or number behind a name, and pieceEnd any separator.
 	pieceEnd = regexp.MustCompile(`[,;\t|]| [-–—/] | \d\d?[.)] `)
 	nameEnd  = regexp.MustCompile(pieceEnd.String() + `|\([^)]*\d|(?:\b[A-Z] )?[\pL+]*\d`)
@@ -31,6 +31,9 @@ var (
 	detailWord = regexp.MustCompile(`^(?:[mfh]|n[°ºo]?|ne\(?e?\)?|le|born|on|dob|ddn|tel|)$`)
 	bornBefore = regexp.MustCompile(`\b(?:nee?|born|nas?cid[oa]|dob|ddn|naissance)\b[^\d,;]*$`)
 )
+
+// typedHeaders head the table that typed lines are turned into. It is only read.
+var typedHeaders = []string{"Full name", "Date of birth", "Document number", "Remarks"}
 
 // typedLine is what a line of a typed manifest says.
 type typedLine struct {
@@ -63,7 +66,7 @@ func tabulateTyped(file []byte, today time.Time) (book *sheet.Book, titles []ros
 	if err != nil {
 		return nil, nil
 	}
-	rows := []sheet.Row{{Cells: []string{"Full name", "Date of birth", "Document number", "Remarks"}}}
+	rows := []sheet.Row{{Cells: typedHeaders}}
 	number, travellers := 0, 0
 	for line := range strings.Lines(string(text)) {
 		number++

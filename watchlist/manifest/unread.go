@@ -130,6 +130,8 @@ func (u *unreadColumns) warn(p *Person, row *roster.Row) {
 		hasDigit := strings.ContainsFunc(text.Value, unicode.IsDigit)
 		switch {
 		case c.kind == columnkind.DocumentNumbers:
+		case p.Birth.From.IsZero() && mentionsBirth(text.Value, u.today):
+			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
 		case c.otherHeader && (c.kind != columnkind.BirthDates || len(text.Value) <= 4): // A fare may look like a year.
 		case hasDigit && p.Birth.From.IsZero() &&
 			(c.birthHeader || c.kind == columnkind.BirthDates || len(text.Value) > 4 && isOldDate(text.Value, u.today)):
@@ -143,6 +145,12 @@ func (u *unreadColumns) warn(p *Person, row *roster.Row) {
 			p.warn(warnColumnUnread(FieldBirth, text.Column, row.Line))
 		}
 	}
+}
+
+func mentionsBirth(text string, today time.Time) bool {
+	return slices.ContainsFunc(columnkind.FindMentions("", text, today), func(m columnkind.Mention) bool {
+		return m.Kind == columnkind.BirthDates && m.IsLabelled
+	})
 }
 
 // hasBothNames reports whether a row has given names and a surname in cells of their own.
