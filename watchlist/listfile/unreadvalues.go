@@ -77,7 +77,8 @@ func (l *List) warnOfCell(line int, column string) {
 	}
 	l.Warnings = append(l.Warnings, Problem{
 		Line: line, Field: column, Code: codeMentionUnread,
-		Detail: "this seems to hold a document number or a birth that is not compared: if it is the wanted person's, put it in its own column",
+		Detail: "this seems to hold a document number or a birth that is not compared: " +
+			"if it is the wanted person's, put it in its own column",
 	})
 }
 

@@ -18,7 +18,8 @@ func TestE2ENothingGoesUnread(t *testing.T) {
 		"XOL;Ali;14/03/1981;Passeport A07712093\nXAR;Omar;15/04/1979;Voyage avec le passeport B05530418\n"+
 		"XEL;Aly;16/05/1970;Vu à Joal\nXIR;Musa;17/06/1971;Vu à Joal\nXUL;Baye;18/07/1972;Vu à Joal\n"))
 	report := v.ok("import", "file", list, "--set", "category=smuggler", "--set", "action=refuse", "--set", "legal_basis=test",
-		"--set", "offence=smuggling", "--set", "case_reference=T-1", "--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
+		"--set", "offence=smuggling", "--set", "case_reference=T-1",
+		"--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
 	v.has(report, "(1 in all), such as: B05530418", "line 3: Observations")
 
 	bus := writeFile(t, filepath.Join(t.TempDir(), "bus.csv"), []byte("Chauffeur : Modou WXO, passeport A07712093\n"+

@@ -83,7 +83,9 @@ func readLabel(before, previous string) string {
 func (m Mention) IsAmong(births []watchlist.Birth, documents []watchlist.Document, today time.Time) bool {
 	if m.Kind == DocumentNumbers {
 		number := docnum.Read(m.Value).Bare
-		return slices.ContainsFunc(documents, func(d watchlist.Document) bool { return strings.Contains(docnum.Normalise(d.Number), number) })
+		return slices.ContainsFunc(documents, func(d watchlist.Document) bool {
+			return strings.Contains(docnum.Normalise(d.Number), number)
+		})
 	}
 	for _, order := range []cell.Order{cell.DayFirst, cell.MonthFirst} {
 		read, _, _ := cell.Dates{Order: order, Today: today}.ReadBirths(m.Value)

@@ -17,7 +17,9 @@ const withDetail = ['file_unreadable', 'value_set_aside']
 /** Says in the user's language what a finding means and what to do, or else in the node's English. */
 export function explain({ code = '', field = '', detail, advice }: Finding): string {
   const numbered = withNumber.find((known) => known === code)
-  if (numbered) return t(`rule.${numbered}`, { n: Number(/\d+/.exec(detail)?.[0] ?? 0) })
+  const n = Number(/\d+/.exec(detail)?.[0] ?? 0)
+  if (numbered) return t(`rule.${numbered}`, { n })
+  if (code === 'mentions_unread') return t('rule.mentions_unread', { n, examples: detail.slice(detail.indexOf(': ') + 2) })
   if (withDetail.includes(code)) return `${word('rule', code)} (${detail})`
   if (advice || word('rule', code, '')) return ruled({ code, pointer: field, detail, advice })
   return word('warning', code, '') || word('fault', code, '') || detail || code

@@ -466,6 +466,8 @@ const en: Words = {
   'hold.label': 'This role or status is not known to mean “wanted”.',
   'hold.column_unread':
     'This column seems to hold document numbers or dates of birth. Choose its field, or list the persons without comparing it.',
+  'hold.names_repeated':
+    'This column was read as the names, but repeats a few values for different persons. Choose the column of the names.',
   'hold.not_a_person': 'The row has no birth, and may be a company or a ship.',
   'hold.row_of_another': 'The row may be another name of a person in another row.',
   'hold.death': 'This speaks of a death, which may be the person’s.',
@@ -488,6 +490,10 @@ const en: Words = {
   'hold.dead': 'The source says that the person has died.',
   'hold.listing_ended': 'The source says that the listing has ended.',
   'rule.line_repeated': 'It repeats line {n}, and is entered once.',
+  'rule.mention_unread':
+    'A document number or a birth here is not compared. If it is the wanted person’s, put it in its own column.',
+  'rule.mentions_unread':
+    '{n, plural, one {# number or birth is} other {# numbers or births are}} not compared, such as {examples}.',
   'rule.value_unread': 'Not understood: kept among the facts, and not compared.',
   'rule.value_cut': 'More than an entry holds. The rest is kept among the facts as far as they have room.',
   'rule.column_withheld': 'Not stored: it seems to hold victims, witnesses, ethnicity, religion, politics or health.',

@@ -471,6 +471,8 @@ const fr = {
   'hold.column_unread':
     'Cette colonne semble contenir des numéros de documents ou des dates de naissance. Choisissez son champ, ou inscrivez les personnes' +
     ' sans la comparer.',
+  'hold.names_repeated':
+    'Cette colonne, lue comme les noms, répète quelques valeurs pour des personnes différentes. Choisissez la colonne des noms.',
   'hold.not_a_person': 'La ligne est sans naissance : ce peut être une société ou un navire.',
   'hold.row_of_another': 'La ligne peut être un autre nom de la personne d’une autre ligne.',
   'hold.death': 'Il est question d’un décès, peut-être celui de la personne.',
@@ -495,6 +497,10 @@ const fr = {
   'hold.dead': 'Selon la source, la personne est décédée.',
   'hold.listing_ended': 'Selon la source, l’inscription a pris fin.',
   'rule.line_repeated': 'Elle répète la ligne {n} et n’est inscrite qu’une fois.',
+  'rule.mention_unread':
+    'Un numéro de document ou une naissance n’est pas comparé. S’il s’agit de la personne recherchée, mettez-le dans sa colonne.',
+  'rule.mentions_unread':
+    '{n, plural, one {# numéro ou naissance n’est pas comparé} other {# numéros ou naissances ne sont pas comparés}}, comme {examples}.',
   'rule.value_unread': 'Valeur non comprise : gardée dans les faits, sans être comparée.',
   'rule.value_cut': 'Trop long pour une fiche. Le reste est gardé dans les faits, dans la limite de leur place.',
   'rule.column_withheld': 'Non enregistrée : elle semble porter sur des victimes, témoins, ethnie, religion, politique ou santé.',

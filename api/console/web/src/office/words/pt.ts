@@ -469,6 +469,8 @@ const pt: Words = {
   'hold.column_unread':
     'Esta coluna parece conter números de documentos ou datas de nascimento. Escolha o seu campo, ou inscreva as pessoas sem a ' +
     'comparar.',
+  'hold.names_repeated':
+    'Esta coluna, lida como os nomes, repete alguns valores para pessoas diferentes. Escolha a coluna dos nomes.',
   'hold.not_a_person': 'A linha não tem nascimento: pode ser uma empresa ou um navio.',
   'hold.row_of_another': 'A linha pode ser outro nome da pessoa de outra linha.',
   'hold.death': 'Fala-se de uma morte, talvez a da pessoa.',
@@ -491,6 +493,10 @@ const pt: Words = {
   'hold.dead': 'Segundo a fonte, a pessoa faleceu.',
   'hold.listing_ended': 'Segundo a fonte, a inscrição terminou.',
   'rule.line_repeated': 'Repete a linha {n} e só é inscrita uma vez.',
+  'rule.mention_unread':
+    'Um número de documento ou um nascimento não é comparado. Se for da pessoa procurada, coloque-o na sua coluna.',
+  'rule.mentions_unread':
+    '{n, plural, one {# número ou nascimento não é comparado} other {# números ou nascimentos não são comparados}}, como {examples}.',
   'rule.value_unread': 'Valor não compreendido: guardado nos factos, sem ser comparado.',
   'rule.value_cut': 'Demasiado para uma ficha. O resto fica nos factos, até onde couber.',
   'rule.column_withheld': 'Não guardada: parece conter vítimas, testemunhas, etnia, religião, política ou saúde.',
