@@ -163,13 +163,14 @@ func TestE2ECutOffVoterWeighsBothAlerts(t *testing.T) {
 	wantedLead, ending, lasting := listTwice("Quirinella Wxowatch")
 	wanted := refer(wantedLead, ending)
 
-	// The orders below are the same if a slow machine lets the alerts expire before the cut.
 	end := time.Now().Add(5 * time.Second)
 	for _, entry := range []string{first, second, ending} {
 		d.patchEntry(entry, string(mustJSON(t, object{"review_by": end, "expires_at": end})))
 	}
 	c.Kill9(1)
 	c.Kill9(2)
+	// On a slow machine the alerts may expire while there is a leader, and their end is then certain.
+	mayBeCertain := time.Now().After(end)
 	until(t, patience, "the node does not notice", func() bool { return !d.readRecord(wanted).EntryNow.Stamp.Connected })
 	refer(wantedLead, lasting)
 	until(t, patience, "the alerts do not expire", func() bool { return d.readRecord(wanted).EntryNow.Ended != "" })
@@ -180,10 +181,15 @@ func TestE2ECutOffVoterWeighsBothAlerts(t *testing.T) {
 	for _, r := range shift.Referrals {
 		toOfficer[r.Id] = r.Instruction.Order
 	}
-	for id, want := range map[string]client.Order{free: client.OrderRelease, wanted: client.OrderOtherLead} {
-		if got := d.readRecord(id).Instruction.Order; got != want || toOfficer[id] != want {
-			t.Errorf("the second line gets %q and the officer %q, want %q", got, toOfficer[id], want)
+	for id, ifCertain := range map[string]client.Order{free: client.OrderRelease, wanted: client.OrderOtherLead} {
+		got := d.readRecord(id).Instruction.Order
+		isRight := got == client.OrderCallOwner || mayBeCertain && got == ifCertain
+		if !isRight || toOfficer[id] != got {
+			t.Errorf("the second line gets %q and the officer %q, want a call to the owner", got, toOfficer[id])
 		}
+	}
+	if got := d.readRecord(wanted).Stop.Instruction.Order; got != client.OrderDecide {
+		t.Errorf("the traveller with an alert in force has the order %q", got)
 	}
 }
 
