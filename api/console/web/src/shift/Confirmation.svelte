@@ -90,7 +90,7 @@
   article { margin-bottom: .6rem; }
   article h2.name { margin: .3rem 0; }
   @media (min-width: 44rem) {
-    .beside { display: grid; grid-template-columns: 1fr 1fr; gap: 0 .8rem; align-items: start; }
+    .beside { display: grid; grid-template-columns: 2fr 3fr; gap: 0 .8rem; align-items: start; }
     .beside > :global(.verdict) { grid-column: 1 / -1; }
   }
   @media (max-width: 30rem) {
