@@ -103,3 +103,15 @@ func TestMildDisagreementIsAskedAbout(t *testing.T) {
 	d.wantAsked("three years off", d.check("Moussa Diop", "1983-05-17"), asks)
 	d.wantAsked("nine years off", d.check("Moussa Diop", "1989-05-17"), "none")
 }
+
+func TestLeadSaysWhenTheFaceRuledSomebodyOut(t *testing.T) {
+	d := newDesk(t)
+	d.list("Moussa CISSE", "1980", d.photo(0.05))
+	d.list("Ibrahima DIOP", "1950-03-04")
+	for name, want := range map[string]bool{"Moussa Cissé": true, "Ibrahima Diop": false} {
+		lead := d.check(name, "1980-05-12", photographed)
+		if lead.FaceRuledOut != want || lead.Decision.RuledOut != 1 {
+			t.Errorf("%s: by the face: %t, ruled out: %d", name, lead.FaceRuledOut, lead.Decision.RuledOut)
+		}
+	}
+}

@@ -120,6 +120,7 @@ func (q *query) setOutcome(list []scored) {
 		c.Unsettled = isFinal && q.isUnsettled(c)
 		if !isReferred(*c) {
 			q.lead.Decision.RuledOut++
+			q.lead.FaceRuledOut = q.lead.FaceRuledOut || q.isRuledOutByFace(*c)
 		}
 	}
 	switch {
@@ -139,6 +140,16 @@ func (q *query) setOutcome(list []scored) {
 	default:
 		q.lead.Outcome = watchlist.OutcomeNone
 	}
+}
+
+// isRuledOutByFace reports whether a candidate who is not referred would pass, or raise a question, without the traveller's photo.
+func (q *query) isRuledOutByFace(c scored) bool {
+	if findLine(c.Evidence, watchlist.EvidenceFace).Code == "" {
+		return false
+	}
+	c.deciding = withoutLines(c.deciding, func(ev watchlist.Evidence) bool { return ev.Kind == watchlist.EvidenceFace })
+	worthPhoto, _ := q.isWorthAsking(&c)
+	return worthPhoto || q.isUnresolved(&c) || q.passes(&c, nil)
 }
 
 // isReported reports whether a finding is about the document shown. A number that is one character

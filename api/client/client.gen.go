@@ -5552,8 +5552,11 @@ type Lead struct {
 
 	// Documents What is reported of the documents, not of the person.
 	Documents []DocumentFinding `json:"documents,omitempty,omitzero"`
-	Faces     []ProbeFace       `json:"faces"`
-	Models    StringMap         `json:"models"`
+
+	// FaceRuledOut The papers alone would have raised a lead or a question that the photo ended.
+	FaceRuledOut bool        `json:"face_ruled_out,omitempty,omitzero"`
+	Faces        []ProbeFace `json:"faces"`
+	Models       StringMap   `json:"models"`
 
 	// Mrz What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
 	Mrz    MrzResult `json:"mrz,omitempty,omitzero"`
