@@ -31,6 +31,10 @@ func TestE2ECorrectedTraveller(t *testing.T) {
 	admin.has(admin.ok("hit", "traveller", hit), both...)
 	awaitAttachments(t, c, 1)
 
+	// The confirmations were of a traveller with another name.
+	d.second.fails(exitFailure, "decide first", "hit", "follow-up", hit, "--measure", "arrested")
+	d.decide(hit, "confirmed")
+	admin.ok("hit", "decide", hit, "--verdict", "confirmed", "--ground", "interview")
 	d.second.ok("hit", "follow-up", hit, "--measure", "arrested")
 	admin.ok("entry", "withdraw", entry, "--reason", "a released program gives no kind")
 	admin.ok("entry", "erase", entry, "--reason", "end of the test")

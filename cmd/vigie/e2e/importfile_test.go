@@ -26,7 +26,7 @@ import (
 func testImportFile(t *testing.T, c *clustertest.Cluster, engine bool) {
 	v, dir := newCLI(t, c), t.TempDir()
 	end := time.Now().AddDate(2, 0, 0).Format(time.DateOnly)
-	held := strings.NewReplacer("O00012345", "QW7700112", "DIALLO", "WXOTENU").Replace(exampleEntry(t))
+	held := strings.NewReplacer("O00012345", "QW7700112", "DIALLO", "WXOTENU", "DKR-2026-0012", "F-3").Replace(exampleEntry(t))
 	held = held[:strings.Index(held, `"expires_at"`)] + `"expires_at": "` + end + `", "status": "draft"}`
 	v.ok("entry", "add", writeFile(t, filepath.Join(dir, "held.json"), []byte(held)), "--json")
 
