@@ -207,7 +207,9 @@ func checkArrow(t *testing.T, s source, p string) {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
 	}
 	// These are the parts of internal that the libraries may import.
-	shared := []string{"internal/durable", "internal/localsocket", "internal/lifecycle", "internal/takenoff", "internal/logistic"}
+	shared := []string{
+		"internal/durable", "internal/localsocket", "internal/lifecycle", "internal/takenoff", "internal/logistic", "internal/slip",
+	}
 	if !ours || slices.Contains(shared, rest) {
 		return
 	}
