@@ -177,7 +177,10 @@ func TestMinorsAmongServices(t *testing.T) {
 		{watchlist.ActionLocate, watchlist.ActionDiscreetCheck, 0},
 	} {
 		e.Action = x.now
-		r.w.judged.list = []watchlist.Adjudication{{ID: id, Service: "Douanes", Action: x.opened, Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true, At: testNow.UnixMilli()}, Status: watchlist.VerdictPossible, Index: 3}}
+		r.w.judged.list = []watchlist.Adjudication{{
+			ID: id, Service: "Douanes", Action: x.opened, Status: watchlist.VerdictPossible, Index: 3,
+			Encounter: watchlist.Encounter{Entry: e.ID, Band: watchlist.BandStrong, Discreet: true, At: testNow.UnixMilli()},
+		}}
 		if l := decode[gen.AdjudicationList](t, r.want(200, ask{path: "/v1/adjudications", token: customs})); len(l.Items) != x.told {
 			t.Errorf("%s, now %s: another service is told of %d", x.opened, x.now, len(l.Items))
 		}

@@ -25,7 +25,8 @@ type ownerStop struct {
 
 func newOwnerStop(x watchlist.Arrest, alert lifecycle.Alert) ownerStop {
 	stop := ownerStop{alert: alert, Stop: gen.Stop{
-		Id: string(x.Record), EntryId: string(alert.ID), Post: x.Post, At: wire.TimeAt(x.At), Since: wire.TimeAt(x.At), Erased: alert.Entry == nil,
+		Id: string(x.Record), EntryId: string(alert.ID), Post: x.Post,
+		At: wire.TimeAt(x.At), Since: wire.TimeAt(x.At), Erased: alert.Entry == nil,
 	}}
 	// A release from before the record was opened again says nothing of where the traveller is now.
 	if lifecycle.IsCustody(x.Measure) {

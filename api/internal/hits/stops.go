@@ -17,7 +17,9 @@ const maxOtherLeads = 49
 
 // referOtherLeads returns the findings that send the other leads of a search to the second line, if the verdict f on the record id
 // sends its traveller there.
-func (h *Handler) referOtherLeads(id watchlist.AdjudicationID, f *watchlist.Finding, leads []watchlist.Encounter) (out []watchlist.Finding) {
+func (h *Handler) referOtherLeads(
+	id watchlist.AdjudicationID, f *watchlist.Finding, leads []watchlist.Encounter,
+) (out []watchlist.Finding) {
 	isDiscreet := func(e watchlist.Encounter) bool {
 		entry := h.Records.FindAlert(&watchlist.Adjudication{Encounter: e}).Entry
 		return entry != nil && entry.Action == watchlist.ActionDiscreetCheck

@@ -140,8 +140,8 @@ func (s *Service) requireLevel(least uint16) error {
 	return nil
 }
 
-// Correct adds the second line's correction to the attachment of a record's stop, on the node that holds it. Beside the errors of Attach, it
-// returns watchlist.ErrMemberAway if that node does not answer.
+// Correct adds the second line's correction to the attachment of a record's stop, on the node that holds it. Beside the errors of Attach,
+// it returns watchlist.ErrMemberAway if that node does not answer.
 func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error {
 	if bad := c.Traveller.Validate(); len(bad) > 0 {
 		return bad

@@ -18,7 +18,8 @@ const customsSeeNothing = "grants: []\ncaveats: []\nservices:\n  - service: Doua
 func clearAndDecide(record string) []string {
 	until := time.Now().AddDate(0, 3, 0).Format(time.DateOnly)
 	return []string{
-		"hit", "clear", record, "--decide", "--ground", "interview", "--document", clearedPassport, "--until", until, "--reason", "a mere namesake",
+		"hit", "clear", record, "--decide", "--ground", "interview",
+		"--document", clearedPassport, "--until", until, "--reason", "a mere namesake",
 	}
 }
 
@@ -69,7 +70,8 @@ func TestE2EStopIsForItsService(t *testing.T) {
 
 // finishAsOfficer lets the supervisor search and confirm, and the officer do all the rest.
 func (d *desk) finishAsOfficer(name string) (hit string) {
-	inquiry := d.report(d.second, d.second.ok("match", "name", name, "--purpose", "investigation", "--reason", "case 12", "--json"), "confirmed")
+	searched := d.second.ok("match", "name", name, "--purpose", "investigation", "--reason", "case 12", "--json")
+	inquiry := d.report(d.second, searched, "confirmed")
 	hit = d.report(d.second, d.match(d.second, name), "confirmed").Id
 	if out := d.officer.ok("hit", "shift", "--json"); !strings.Contains(out, hit) || strings.Contains(out, inquiry.Id) {
 		d.t.Fatalf("the officer must see the stop, and no investigation:\n%s", out)

@@ -73,7 +73,8 @@ func tellStops(env *cli.Env, stops []client.Stop) {
 
 // tellTasks shows what the owner has to do about an entry that has just ended.
 func tellTasks(ctx context.Context, env *cli.Env, written *client.EntryWritten) {
-	list, err := cli.Answer[client.StopList](env.Client().ListStops(ctx, &client.ListStopsParams{EntryId: written.Id, MinIndex: written.Index}))
+	params := client.ListStopsParams{EntryId: written.Id, MinIndex: written.Index}
+	list, err := cli.Answer[client.StopList](env.Client().ListStops(ctx, &params))
 	if err != nil {
 		return // The entry has ended all the same, and 'vigie today' has the tasks.
 	}

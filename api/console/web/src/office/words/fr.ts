@@ -306,7 +306,8 @@ const fr = {
   'fault.not_found': 'Cela n’existe pas, ou plus.',
   'fault.foreign_origin': 'Cela appartient à une autre autorité, qui seule le change.',
   'fault.exists': 'Cela existe déjà.',
-  'fault.nothing_undone': 'Rien n’a été annulé. Le lot l’est déjà, ou ses lignes ont changé depuis. Annulez d’abord les imports plus récents.',
+  'fault.nothing_undone':
+    'Rien n’a été annulé. Le lot l’est déjà, ou ses lignes ont changé depuis. Annulez d’abord les imports plus récents.',
   'fault.bad_transition': 'Ce qui est retiré le reste, et une fiche ne redevient pas un brouillon.',
   'fault.duplicate_face': 'La fiche a déjà cette photo.',
   'fault.entry_too_large': 'La fiche est trop longue.',
@@ -482,7 +483,8 @@ const fr = {
   'hold.label_empty': 'La case est vide, et d’autres dans cette colonne ne sont pas recherchés.',
   'hold.remark': 'Il est peut-être question d’arrestation, de décès, de mainlevée, de victime ou d’enfant.',
   'hold.remark_unknown': 'Cette observation n’est pas comprise. Lisez si la personne est toujours recherchée.',
-  'hold.offence': 'Ce motif n’est pas connu comme une infraction à inscrire. Les disparus, migrants, victimes et témoins ne sont jamais inscrits.',
+  'hold.offence':
+    'Ce motif n’est pas connu comme une infraction à inscrire. Les disparus, migrants, victimes et témoins ne sont jamais inscrits.',
   'hold.marked': 'D’après cette colonne, la personne n’est peut-être pas recherchée.',
   'hold.child': 'La personne a peut-être moins de 18 ans.',
   'hold.struck_through': 'Du texte est barré.',

@@ -307,7 +307,8 @@ const pt: Words = {
   'fault.not_found': 'Este elemento não existe ou foi eliminado.',
   'fault.foreign_origin': 'Estes dados pertencem a outra autoridade. Só ela os pode alterar.',
   'fault.exists': 'Isto já existe.',
-  'fault.nothing_undone': 'Nada foi anulado: o lote já foi anulado ou as suas linhas mudaram entretanto. Anule primeiro as importações mais recentes.',
+  'fault.nothing_undone':
+    'Nada foi anulado: o lote já foi anulado ou as suas linhas mudaram entretanto. Anule primeiro as importações mais recentes.',
   'fault.bad_transition': 'Uma retirada não pode ser anulada e uma ficha não pode voltar a rascunho.',
   'fault.duplicate_face': 'A ficha já tem esta foto.',
   'fault.entry_too_large': 'A ficha é demasiado longa.',
@@ -478,7 +479,8 @@ const pt: Words = {
   'hold.label_empty': 'A célula está vazia, e outros nesta coluna não são procurados.',
   'hold.remark': 'Pode tratar-se de detenção, morte, medida levantada, vítima ou criança.',
   'hold.remark_unknown': 'Esta observação não foi compreendida. Leia se a pessoa ainda é procurada.',
-  'hold.offence': 'Este motivo não é conhecido como infração a inscrever. Desaparecidos, migrantes, vítimas e testemunhas nunca são inscritos.',
+  'hold.offence':
+    'Este motivo não é conhecido como infração a inscrever. Desaparecidos, migrantes, vítimas e testemunhas nunca são inscritos.',
   'hold.marked': 'Segundo esta coluna, a pessoa pode não ser procurada.',
   'hold.child': 'A pessoa pode ter menos de 18 anos.',
   'hold.struck_through': 'Há texto riscado.',
