@@ -289,7 +289,7 @@ test('several candidates are ruled out by one word', async () => {
 test('an administrator gives a court the file on a hit, which can be checked anywhere', async () => {
   const { page, context, wrong } = await seated('fatou.admin', { role: 'administrator', ...desktop })
   await page.getByRole('link', { name: 'Deuxième ligne' }).click()
-  await page.locator('a.entry', { hasText: 'Même personne' }).first().click()
+  await page.locator('a.entry[data-group=held]').first().click()
   await page.getByRole('link', { name: 'Dossier pour la justice' }).click()
   await page.getByLabel('Destinataire').fill('Tribunal de Dakar')
   await page.getByLabel('Motif').fill('réquisition 112/2026')
