@@ -7701,7 +7701,7 @@ components:
         chip: {$ref: '#/components/schemas/ChipNotice'}
         receipt: {type: string, description: 'To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.'}
         outcome: {$ref: '#/components/schemas/LeadOutcome'}
-        face_ruled_out: {type: boolean, description: 'The papers alone would have raised a lead or a question that the photo ended.'}
+        ruled_out_by_face: {type: integer, description: 'How many entries would have raised a lead or a question without the photo.'}
         decision: {$ref: '#/components/schemas/LeadDecision'}
         open_referrals: {type: array, description: 'Those of the last 12 hours on these candidates or documents.', items: {$ref: '#/components/schemas/OpenReferral'}}
         ask_for: {type: array, description: 'With `need_more`: what to ask the traveller for, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}

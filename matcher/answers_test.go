@@ -108,10 +108,10 @@ func TestLeadSaysWhenTheFaceRuledSomebodyOut(t *testing.T) {
 	d := newDesk(t)
 	d.list("Moussa CISSE", "1980", d.photo(0.05))
 	d.list("Ibrahima DIOP", "1950-03-04")
-	for name, want := range map[string]bool{"Moussa Cissé": true, "Ibrahima Diop": false} {
+	for name, want := range map[string]int{"Moussa Cissé": 1, "Ibrahima Diop": 0} {
 		lead := d.check(name, "1980-05-12", photographed)
-		if lead.FaceRuledOut != want || lead.Decision.RuledOut != 1 {
-			t.Errorf("%s: by the face: %t, ruled out: %d", name, lead.FaceRuledOut, lead.Decision.RuledOut)
+		if lead.RuledOutByFace != want || lead.Decision.RuledOut != 1 {
+			t.Errorf("%s: by the face: %d, ruled out: %d", name, lead.RuledOutByFace, lead.Decision.RuledOut)
 		}
 	}
 }

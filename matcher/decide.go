@@ -120,7 +120,9 @@ func (q *query) setOutcome(list []scored) {
 		c.Unsettled = isFinal && q.isUnsettled(c)
 		if !isReferred(*c) {
 			q.lead.Decision.RuledOut++
-			q.lead.FaceRuledOut = q.lead.FaceRuledOut || q.isRuledOutByFace(*c)
+			if q.isRuledOutByFace(*c) {
+				q.lead.RuledOutByFace++
+			}
 		}
 	}
 	switch {

@@ -162,8 +162,8 @@ type Lead struct {
 	Outcome  LeadOutcome
 	Decision LeadDecision
 	AskFor   []Settle
-	// FaceRuledOut tells that the papers alone would have raised a lead or a question that the photo ended.
-	FaceRuledOut bool
+	// RuledOutByFace counts those of Decision.RuledOut that would have raised a lead or a question without the photo.
+	RuledOutByFace int
 	// Candidates are those that pass the threshold; with OutcomeNeedMore the namesakes; and
 	// for a purpose with a wide list every retrieved entry.
 	Candidates     []Candidate

@@ -5552,11 +5552,8 @@ type Lead struct {
 
 	// Documents What is reported of the documents, not of the person.
 	Documents []DocumentFinding `json:"documents,omitempty,omitzero"`
-
-	// FaceRuledOut The papers alone would have raised a lead or a question that the photo ended.
-	FaceRuledOut bool        `json:"face_ruled_out,omitempty,omitzero"`
-	Faces        []ProbeFace `json:"faces"`
-	Models       StringMap   `json:"models"`
+	Faces     []ProbeFace       `json:"faces"`
+	Models    StringMap         `json:"models"`
 
 	// Mrz What the machine-readable zone says, and which check digits hold. In a problem only `format` and `checks`.
 	Mrz    MrzResult `json:"mrz,omitempty,omitzero"`
@@ -5587,6 +5584,9 @@ type Lead struct {
 
 	// Receipt To say what became of a candidate (`POST /v1/adjudications`), at any node. Absent without a candidate or a reported document.
 	Receipt string `json:"receipt,omitempty,omitzero"`
+
+	// RuledOutByFace How many entries would have raised a lead or a question without the photo.
+	RuledOutByFace int `json:"ruled_out_by_face,omitempty,omitzero"`
 
 	// SecondOperatingPoint The operating point of the second encoder's scores; absent where the node
 	// has none. Target, size and false match rate are those of the first one's:

@@ -39,7 +39,7 @@ func LeadOut(l *watchlist.Lead, explain bool, now time.Time) gen.Lead {
 		OperatingPoint: PointOut(l.OperatingPoint), SecondOperatingPoint: SecondPointOut(l.SecondPoint),
 		Stamp: StampOut(l.Stamp), Models: ModelsOut(l.Models),
 		Stages: Map(l.Stages, StageOut), Faces: Map(l.Faces, ProbeFaceOut),
-		Truncated: l.Truncated, FaceRuledOut: l.FaceRuledOut,
+		Truncated: l.Truncated, RuledOutByFace: l.RuledOutByFace,
 	}
 }
 

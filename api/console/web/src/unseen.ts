@@ -6,7 +6,7 @@ import { listReferable } from './referral'
 /** Reports whether the face in a search may have ruled out somebody whom the papers brought up. */
 export function mayHaveRuledOut(lead: Schemas['Lead'], request: Schemas['MatchRequest']) {
   const hasPapers = request.names || request.documents || request.mrz || request.chip
-  return Boolean(hasPapers && lead.faces.length && !findPhotoCue(lead) && (lead.face_ruled_out || lead.cleared))
+  return Boolean(hasPapers && lead.faces.length && !findPhotoCue(lead) && (lead.ruled_out_by_face || lead.cleared))
 }
 
 /** Reports whether a lead refers somebody whom another does not, or leaves a doubt where the other has none. */
