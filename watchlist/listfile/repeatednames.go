@@ -5,11 +5,16 @@ import (
 	"regexp"
 	"slices"
 
+	"vigie/watchlist"
 	"vigie/watchlist/roster"
 )
 
-// minRepeatedPersons is the fewest persons among whom shared names mean anything.
-const minRepeatedPersons = 4
+const (
+	// minRepeatedPersons is the fewest persons among whom shared names mean anything.
+	minRepeatedPersons = 4
+	// fewNames is the most names that are suspect merely because their bearers' births differ. A long list is full of namesakes.
+	fewNames = 6
+)
 
 var nameShape = regexp.MustCompile(`^\p{Lu}[\pL'’.,-]*( \p{Lu}[\pL'’.-]*){1,5}$`)
 
@@ -20,14 +25,21 @@ func (l *List) findRepeatedNames(opt *Options) *Hold {
 	if at < 0 || slices.Contains(slices.Collect(maps.Values(opt.Columns)), roster.FullName) {
 		return nil
 	}
-	names, persons := map[string]bool{}, map[[2]string]bool{}
+	names, unreadNames, births := map[string]bool{}, map[string]bool{}, map[watchlist.PartialDate]bool{}
 	for i := range l.rows {
 		if row := &l.rows[i]; len(row.Names) > 0 {
 			names[row.Names[0].Full] = true
-			persons[[2]string{row.Names[0].Full, findDistinction(row)}] = true
+			unreadNames[findUnreadName(row)] = true
+			if len(row.Births) > 0 {
+				births[row.Births[0].From] = true
+			}
 		}
 	}
-	if len(persons) < max(minRepeatedPersons, 2*len(names)) {
+	persons := len(unreadNames)
+	if len(names) <= fewNames {
+		persons = max(persons, len(births))
+	}
+	if persons < max(minRepeatedPersons, 2*len(names)) {
 		return nil
 	}
 	column := l.Columns[at].Name()
@@ -38,11 +50,8 @@ func (l *List) findRepeatedNames(opt *Options) *Hold {
 	}
 }
 
-// findDistinction returns what tells a row's person from others of that name: the birth, or else an unread cell that looks like a name.
-func findDistinction(row *roster.Row) string {
-	if len(row.Births) > 0 {
-		return row.Births[0].From.String()
-	}
+// findUnreadName returns an unread cell of a row that looks like a name, or "".
+func findUnreadName(row *roster.Row) string {
 	for _, text := range row.Texts(roster.Unused) {
 		if nameShape.MatchString(text.Value) {
 			return text.Value
