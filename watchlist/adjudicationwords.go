@@ -12,9 +12,9 @@ func NextStep(status Verdict, awaits, single bool) Advice {
 		}
 	case status == VerdictPossible:
 		return Advice{
-			"Transmis à la deuxième ligne : accompagnez-y le voyageur.",
-			"Passed on to the second line: take the traveller there.",
-			"Transmitido à segunda linha: acompanhe o viajante.",
+			"Transmis à la deuxième ligne : accompagnez-y le voyageur, sans le traiter en suspect.",
+			"Passed on to the second line: take the traveller there, and do not treat them as a suspect.",
+			"Transmitido à segunda linha: acompanhe o viajante, sem o tratar como suspeito.",
 		}
 	case status == VerdictConfirmed && single:
 		return Advice{
