@@ -14,6 +14,11 @@ info:
     before the answer leaves; if it can't be made, the answer is 503
     `audit_unavailable` and nothing is disclosed.
 
+    **Idle sessions** end after `sign_in.idle` without a request (401); API keys never do. A screen sends
+    `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such requests, and
+    a browser's event streams, are no activity. Once idle, a screen's session gets them answered only for the
+    operations marked `x-locked-screen`, until `POST /v1/me/presence` proves that the person is back.
+
     **Errors** are RFC 9457 problems (`application/problem+json`). `code` is
     stable and `type` is `urn:vigie:problem:<code>`. 400 means that the request
     does not fit this contract, 422 that it fits but breaks a rule. No error
@@ -117,6 +122,7 @@ paths:
       description: Ends the session of this request on every node that can be reached, and clears the cookie.
       x-permission: own
       x-audit: logout
+      x-locked-screen: true
       responses:
         '204':
           description: Signed out.
@@ -325,6 +331,7 @@ paths:
       description: The account of this request with its permissions, and the stamp of the node's list, for a status line that is always visible.
       x-permission: own
       x-audit: none
+      x-locked-screen: true
       responses:
         '200':
           description: The account.
@@ -393,6 +400,7 @@ paths:
         the identity provider has no password: it proves itself by a passkey, or signs in again.
       x-permission: own
       x-audit: login
+      x-locked-screen: true
       x-max-body: 16384
       requestBody:
         required: true
@@ -819,6 +827,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Consistency'}
         - {$ref: '#/components/parameters/MinIndex'}
+        - {name: made_by, in: query, description: 'The id of an account or key: lists only the working keys that it made, also through other keys.', schema: {type: string, maxLength: 200}}
       responses:
         '200':
           description: The keys.
@@ -885,7 +894,9 @@ paths:
       operationId: revokeKey
       tags: [accounts]
       summary: Revoke an API key
-      description: The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
+      description: |
+        The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
+        Keys that it made go on working: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists them.
       x-permission: accounts.manage
       x-audit: policy
       parameters:
@@ -5063,6 +5074,7 @@ paths:
         or was, at that post, and must not notice. The answer is this node's copy.
       x-permission: verdicts.read
       x-audit: read
+      x-locked-screen: true
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/Limit'}
@@ -5127,8 +5139,8 @@ paths:
         candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
         that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
         person, or to take a document, it takes two people, one of them of the second
-        line (`awaits`). The same account does not count twice (403 `same_person`), an
-        API key not at all (403 `people_only`). `advice` says what to do next.
+        line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+        on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 
         A reported document is referred and decided in the same way, with the `report_id`
         of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -5188,6 +5200,7 @@ paths:
         node's copy; each message is in the audit log before it leaves.
       x-permission: verdicts.read
       x-audit: read
+      x-locked-screen: true
       parameters:
         - name: since
           in: query
@@ -5519,6 +5532,7 @@ paths:
         change neither `version` nor when the answer comes.
       x-permission: verdicts.give
       x-audit: read
+      x-locked-screen: true
       parameters:
         - &shiftHours
           name: hours
@@ -6040,6 +6054,8 @@ paths:
         `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
         Once the entry has ended, `data.ended` and
         `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+        `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+        the place of `confirmed` in the type, as in `adjudication.released`.
         `data.skipped` marks a lead that got no verdict.
         When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
         `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -6049,8 +6065,12 @@ paths:
         another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
         means taken; anything else is tried again, ever less often, up to every five minutes, or
         after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-        it then goes on where it was. Messages come in order and at least once, a second time
-        under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+        it then goes on where it was.
+
+        A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+        or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+        (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+        under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
         takes a later one meanwhile, it is set aside, and tried again now and then.
       x-permission: webhooks.manage
       x-audit: policy
@@ -7254,6 +7274,7 @@ components:
       properties:
         token: {type: string}
         expires_at: {type: string, format: date-time}
+        idle_s: {type: integer, format: int64, description: 'It ends earlier after so many seconds without a request; absent for never.'}
         user: {$ref: '#/components/schemas/User'}
     OtherNode:
       type: object
@@ -7318,6 +7339,7 @@ components:
         provider: {type: string, description: 'The identity provider that the account comes from and that says what it is; absent for one that was made here.'}
         created_at: {type: string, format: date-time}
         stopped: {type: boolean, description: 'In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.'}
+        last_sign_in_at: {type: string, format: date-time, description: 'Absent if there was none since feature level 11.'}
         stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a stop.'}
     UserList:
       type: object
@@ -7382,6 +7404,7 @@ components:
       properties:
         user: {$ref: '#/components/schemas/User'}
         index: {type: integer, format: int64}
+        keys_left: {type: array, x-go-type-skip-optional-pointer: false, description: 'If the account does not administer any more: the keys that it made, also through other keys, and that still work.', items: {$ref: '#/components/schemas/APIKey'}}
         office_warnings: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OfficeWarning'}}
     APIKey:
       type: object
@@ -7399,6 +7422,9 @@ components:
         revoked: {type: boolean}
         templates: {type: boolean, description: 'The key of an officer''s machine may search by face templates that it computed. Absent otherwise.'}
         made_by: {type: string, description: 'The account or key that made it, and answers for what is done with it; absent for keys of earlier releases.'}
+        made_by_name: {type: string, description: 'The login or label of `made_by`.'}
+        maker_gone: {type: boolean, description: 'The key works, although its maker, or a maker of that key, is disabled, revoked, expired or no administrator any more.'}
+        outlives_maker: {type: boolean, description: 'The key works, and ends later than the key that made it.'}
     KeyList:
       type: object
       additionalProperties: false
@@ -10855,6 +10881,7 @@ components:
         partners: {type: array, description: 'The lists received of partner countries; on an edge post also that of its home.', items: {$ref: '#/components/schemas/PartnerList'}}
         home: {$ref: '#/components/schemas/Home'}
         last_backup: {$ref: '#/components/schemas/LastBackup'}
+        access_warnings: {type: array, description: 'For administrators: where the second factor is not set up, and keys that have outlived their makers.', items: {$ref: '#/components/schemas/Advice'}}
         key_files_warning: {type: string, description: 'Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.'}
         webhooks_set_aside: {type: integer, description: 'Messages that a webhook''s receiver refused, and that nobody has looked at.'}
         webhooks_disabled: {type: integer, description: 'Webhooks that get nothing, because their receiver said that it is gone.'}

@@ -47,6 +47,9 @@ type User struct {
 	PasswordExposed bool `json:"password_exposed,omitempty" cbor:"15,keyasint,omitempty"`
 	// FullName is how the handover page and the files for a court name the person, or "". It needs feature level 11.
 	FullName string `json:"full_name,omitempty" cbor:"16,keyasint,omitempty"`
+	// LastSignInAt is when the person last signed in at this cluster, in Unix milliseconds, or 0. Apply sets it from feature level 11 on,
+	// and leaves Revision alone.
+	LastSignInAt int64 `json:"last_sign_in_at,omitempty" cbor:"30,keyasint,omitempty"`
 }
 
 // KeepAccount is how long a disabled account, or a key that no longer works, is kept, in
@@ -70,6 +73,20 @@ type Session struct {
 	ExpiresAt int64 `json:"expires_at" cbor:"4,keyasint"`
 	// Node is where the person signed in, or "" if that is not known.
 	Node NodeID `json:"node,omitempty" cbor:"5,keyasint,omitempty"`
+	// Terms is zero before feature level 11.
+	Terms SessionTerms `json:"-" cbor:"6,keyasint,omitzero"`
+}
+
+// SessionTerms says what may end a session before its time. The session carries them, so that all nodes judge it alike.
+type SessionTerms struct {
+	// IdleLimit is how long the session may go unused, in milliseconds, or 0 for no limit.
+	IdleLimit int64 `cbor:"1,keyasint,omitempty"`
+	// ActiveAt is the last use that the cluster knows of, in Unix milliseconds.
+	ActiveAt int64 `cbor:"2,keyasint,omitempty"`
+	// IsScreen marks a console's session, whose locked screen goes on announcing referrals and releases.
+	IsScreen bool `cbor:"3,keyasint,omitempty"`
+	// HasOneFactor tells that the sign-in would not do for a role that needs two factors.
+	HasOneFactor bool `cbor:"4,keyasint,omitempty"`
 }
 
 // APIKey is the credential of a machine. Only the hash of its secret is kept.

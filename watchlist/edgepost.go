@@ -73,6 +73,8 @@ type Home struct {
 	Accounts []PostAccount `cbor:"14,keyasint,omitempty"`
 	// UnconfirmedAt is since when the home, which was restored, withholds new records from this post, or 0. It is in Unix milliseconds.
 	UnconfirmedAt int64 `cbor:"15,keyasint,omitempty"`
+	// TwoFactors lists the roles that need two factors at home. It needs feature level 11.
+	TwoFactors []Role `cbor:"30,keyasint,omitempty"`
 	// Stolen tells that the home has reported this post as stolen.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

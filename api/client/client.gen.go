@@ -2599,10 +2599,19 @@ type APIKey struct {
 	Label     string    `json:"label"`
 
 	// MadeBy The account or key that made it, and answers for what is done with it; absent for keys of earlier releases.
-	MadeBy  string `json:"made_by,omitempty,omitzero"`
-	Post    string `json:"post,omitempty,omitzero"`
-	Revoked bool   `json:"revoked"`
-	Role    Role   `json:"role"`
+	MadeBy string `json:"made_by,omitempty,omitzero"`
+
+	// MadeByName The login or label of `made_by`.
+	MadeByName string `json:"made_by_name,omitempty,omitzero"`
+
+	// MakerGone The key works, although its maker, or a maker of that key, is disabled, revoked, expired or no administrator any more.
+	MakerGone bool `json:"maker_gone,omitempty,omitzero"`
+
+	// OutlivesMaker The key works, and ends later than the key that made it.
+	OutlivesMaker bool   `json:"outlives_maker,omitempty,omitzero"`
+	Post          string `json:"post,omitempty,omitzero"`
+	Revoked       bool   `json:"revoked"`
+	Role          Role   `json:"role"`
 
 	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
 	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
@@ -3617,6 +3626,9 @@ type ClockDoubt struct {
 
 // ClusterStatus defines model for ClusterStatus.
 type ClusterStatus struct {
+	// AccessWarnings For administrators: where the second factor is not set up, and keys that have outlived their makers.
+	AccessWarnings []Advice `json:"access_warnings,omitempty,omitzero"`
+
 	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
 	// entries the rules between services show the account in full.
 	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
@@ -8009,8 +8021,11 @@ type ServiceRule struct {
 // Session defines model for Session.
 type Session struct {
 	ExpiresAt time.Time `json:"expires_at"`
-	Token     string    `json:"token"`
-	User      User      `json:"user"`
+
+	// IdleS It ends earlier after so many seconds without a request; absent for never.
+	IdleS int64  `json:"idle_s,omitempty,omitzero"`
+	Token string `json:"token"`
+	User  User   `json:"user"`
 }
 
 // SessionCreate defines model for SessionCreate.
@@ -8677,11 +8692,14 @@ type User struct {
 	Disabled  bool      `json:"disabled"`
 
 	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
-	FullName   FullName `json:"full_name,omitempty,omitzero"`
-	Id         Uuid     `json:"id"`
-	Login      string   `json:"login"`
-	MustChange bool     `json:"must_change"`
-	Post       string   `json:"post,omitempty,omitzero"`
+	FullName FullName `json:"full_name,omitempty,omitzero"`
+	Id       Uuid     `json:"id"`
+
+	// LastSignInAt Absent if there was none since feature level 11.
+	LastSignInAt time.Time `json:"last_sign_in_at,omitempty,omitzero"`
+	Login        string    `json:"login"`
+	MustChange   bool      `json:"must_change"`
+	Post         string    `json:"post,omitempty,omitzero"`
 
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
 	Provider string `json:"provider,omitempty,omitzero"`
@@ -8741,7 +8759,10 @@ type UserPatch struct {
 
 // UserWritten defines model for UserWritten.
 type UserWritten struct {
-	Index          int64            `json:"index"`
+	Index int64 `json:"index"`
+
+	// KeysLeft If the account does not administer any more: the keys that it made, also through other keys, and that still work.
+	KeysLeft       *[]APIKey        `json:"keys_left,omitempty"`
 	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
 	User           User             `json:"user"`
 }
@@ -9690,6 +9711,9 @@ type ListKeysParams struct {
 
 	// MinIndex Wait until the node has applied this index.
 	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// MadeBy The id of an account or key: lists only the working keys that it made, also through other keys.
+	MadeBy string `form:"made_by,omitempty" json:"made_by,omitempty,omitzero"`
 }
 
 // ListKeysParamsConsistency defines parameters for ListKeys.
@@ -10452,8 +10476,8 @@ type ClientInterface interface {
 	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
-	// line (`awaits`). The same account does not count twice (403 `same_person`), an
-	// API key not at all (403 `people_only`). `advice` says what to do next.
+	// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+	// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 	//
 	// A reported document is referred and decided in the same way, with the `report_id`
 	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -10474,8 +10498,8 @@ type ClientInterface interface {
 	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
-	// line (`awaits`). The same account does not count twice (403 `same_person`), an
-	// API key not at all (403 `people_only`). `advice` says what to do next.
+	// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+	// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 	//
 	// A reported document is referred and decided in the same way, with the `report_id`
 	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -12362,6 +12386,7 @@ type ClientInterface interface {
 	// RevokeKey Revoke an API key
 	//
 	// The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
+	// Keys that it made go on working: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists them.
 	//
 	// Corresponds with DELETE /v1/keys/{key} (the `RevokeKey` operationId).
 	RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -13481,6 +13506,8 @@ type ClientInterface interface {
 	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+	// the place of `confirmed` in the type, as in `adjudication.released`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -13490,8 +13517,12 @@ type ClientInterface interface {
 	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 	// means taken; anything else is tried again, ever less often, up to every five minutes, or
 	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-	// it then goes on where it was. Messages come in order and at least once, a second time
-	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// it then goes on where it was.
+	//
+	// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+	// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+	// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+	// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes any type of body and a specified content type.
@@ -13512,6 +13543,8 @@ type ClientInterface interface {
 	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+	// the place of `confirmed` in the type, as in `adjudication.released`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -13521,8 +13554,12 @@ type ClientInterface interface {
 	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 	// means taken; anything else is tried again, ever less often, up to every five minutes, or
 	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-	// it then goes on where it was. Messages come in order and at least once, a second time
-	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// it then goes on where it was.
+	//
+	// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+	// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+	// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+	// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes a body of the `application/json` content type.
@@ -13651,8 +13688,8 @@ func (c *Raw) ListAdjudications(ctx context.Context, params *ListAdjudicationsPa
 // candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
-// line (`awaits`). The same account does not count twice (403 `same_person`), an
-// API key not at all (403 `people_only`). `advice` says what to do next.
+// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 //
 // A reported document is referred and decided in the same way, with the `report_id`
 // of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -13683,8 +13720,8 @@ func (c *Raw) GiveVerdictWithBody(ctx context.Context, params *GiveVerdictParams
 // candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
-// line (`awaits`). The same account does not count twice (403 `same_person`), an
-// API key not at all (403 `people_only`). `advice` says what to do next.
+// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 //
 // A reported document is referred and decided in the same way, with the `report_id`
 // of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -17111,6 +17148,7 @@ func (c *Raw) CreateKey(ctx context.Context, params *CreateKeyParams, body Creat
 // RevokeKey Revoke an API key
 //
 // The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
+// Keys that it made go on working: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists them.
 //
 // Corresponds with DELETE /v1/keys/{key} (the `RevokeKey` operationId).
 func (c *Raw) RevokeKey(ctx context.Context, key KeyId, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -19210,6 +19248,8 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 // `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 // Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+// the place of `confirmed` in the type, as in `adjudication.released`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -19219,8 +19259,12 @@ func (c *Raw) RemoveWebhook(ctx context.Context, webhook WebhookName, reqEditors
 // another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 // means taken; anything else is tried again, ever less often, up to every five minutes, or
 // after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-// it then goes on where it was. Messages come in order and at least once, a second time
-// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// it then goes on where it was.
+//
+// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 // takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes any type of body and a specified content type.
@@ -19251,6 +19295,8 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 // `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 // Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+// the place of `confirmed` in the type, as in `adjudication.released`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -19260,8 +19306,12 @@ func (c *Raw) SetWebhookWithBody(ctx context.Context, webhook WebhookName, conte
 // another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 // means taken; anything else is tried again, ever less often, up to every five minutes, or
 // after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-// it then goes on where it was. Messages come in order and at least once, a second time
-// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// it then goes on where it was.
+//
+// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 // takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes a body of the `application/json` content type.
@@ -24688,6 +24738,14 @@ func NewListKeysRequest(server string, params *ListKeysParams) (*http.Request, e
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "made_by", params.MadeBy, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if encoded := queryValues.Encode(); encoded != "" {
 			rawQueryFragments = append(rawQueryFragments, encoded)
 		}
@@ -28260,8 +28318,8 @@ type ClientWithResponsesInterface interface {
 	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
-	// line (`awaits`). The same account does not count twice (403 `same_person`), an
-	// API key not at all (403 `people_only`). `advice` says what to do next.
+	// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+	// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 	//
 	// A reported document is referred and decided in the same way, with the `report_id`
 	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -28282,8 +28340,8 @@ type ClientWithResponsesInterface interface {
 	// candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 	// that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 	// person, or to take a document, it takes two people, one of them of the second
-	// line (`awaits`). The same account does not count twice (403 `same_person`), an
-	// API key not at all (403 `people_only`). `advice` says what to do next.
+	// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+	// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 	//
 	// A reported document is referred and decided in the same way, with the `report_id`
 	// of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -30244,6 +30302,7 @@ type ClientWithResponsesInterface interface {
 	// RevokeKeyWithResponse Revoke an API key
 	//
 	// The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
+	// Keys that it made go on working: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists them.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -31435,6 +31494,8 @@ type ClientWithResponsesInterface interface {
 	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+	// the place of `confirmed` in the type, as in `adjudication.released`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -31444,8 +31505,12 @@ type ClientWithResponsesInterface interface {
 	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 	// means taken; anything else is tried again, ever less often, up to every five minutes, or
 	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-	// it then goes on where it was. Messages come in order and at least once, a second time
-	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// it then goes on where it was.
+	//
+	// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+	// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+	// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+	// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -31466,6 +31531,8 @@ type ClientWithResponsesInterface interface {
 	// `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 	// Once the entry has ended, `data.ended` and
 	// `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+	// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+	// the place of `confirmed` in the type, as in `adjudication.released`.
 	// `data.skipped` marks a lead that got no verdict.
 	// When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 	// `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -31475,8 +31542,12 @@ type ClientWithResponsesInterface interface {
 	// another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 	// means taken; anything else is tried again, ever less often, up to every five minutes, or
 	// after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-	// it then goes on where it was. Messages come in order and at least once, a second time
-	// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+	// it then goes on where it was.
+	//
+	// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+	// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+	// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+	// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 	// takes a later one meanwhile, it is set aside, and tried again now and then.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -38443,8 +38514,8 @@ func (c *ClientWithResponses) ListAdjudicationsWithResponse(ctx context.Context,
 // candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
-// line (`awaits`). The same account does not count twice (403 `same_person`), an
-// API key not at all (403 `people_only`). `advice` says what to do next.
+// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 //
 // A reported document is referred and decided in the same way, with the `report_id`
 // of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -38471,8 +38542,8 @@ func (c *ClientWithResponses) GiveVerdictWithBodyWithResponse(ctx context.Contex
 // candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
 // that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
 // person, or to take a document, it takes two people, one of them of the second
-// line (`awaits`). The same account does not count twice (403 `same_person`), an
-// API key not at all (403 `people_only`). `advice` says what to do next.
+// line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
+// on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
 //
 // A reported document is referred and decided in the same way, with the `report_id`
 // of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
@@ -41357,6 +41428,7 @@ func (c *ClientWithResponses) CreateKeyWithResponse(ctx context.Context, params 
 // RevokeKeyWithResponse Revoke an API key
 //
 // The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
+// Keys that it made go on working: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists them.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -43136,6 +43208,8 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 // `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 // Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+// the place of `confirmed` in the type, as in `adjudication.released`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -43145,8 +43219,12 @@ func (c *ClientWithResponses) RemoveWebhookWithResponse(ctx context.Context, web
 // another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 // means taken; anything else is tried again, ever less often, up to every five minutes, or
 // after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-// it then goes on where it was. Messages come in order and at least once, a second time
-// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// it then goes on where it was.
+//
+// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 // takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -43173,6 +43251,8 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 // `other_lead` it also ends the type, as in `adjudication.release`. `data.ticket` names the stop.
 // Once the entry has ended, `data.ended` and
 // `data.end_kind` say how, and a case that is over has the type `adjudication.closed`.
+// `data.measure` is the measure that was recorded last: `arrested`, `refused`, `handed_over` or `released`. It takes
+// the place of `confirmed` in the type, as in `adjudication.released`.
 // `data.skipped` marks a lead that got no verdict.
 // When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
 // `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
@@ -43182,8 +43262,12 @@ func (c *ClientWithResponses) SetWebhookWithBodyWithResponse(ctx context.Context
 // another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
 // means taken; anything else is tried again, ever less often, up to every five minutes, or
 // after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-// it then goes on where it was. Messages come in order and at least once, a second time
-// under the same `webhook-id`. Only one that keeps failing is overtaken: if the receiver
+// it then goes on where it was.
+//
+// A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
+// or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
+// (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
+// under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
 // takes a later one meanwhile, it is set aside, and tried again now and then.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).

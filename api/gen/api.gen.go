@@ -2600,10 +2600,19 @@ type APIKey struct {
 	Label     string    `json:"label"`
 
 	// MadeBy The account or key that made it, and answers for what is done with it; absent for keys of earlier releases.
-	MadeBy  string `json:"made_by,omitempty,omitzero"`
-	Post    string `json:"post,omitempty,omitzero"`
-	Revoked bool   `json:"revoked"`
-	Role    Role   `json:"role"`
+	MadeBy string `json:"made_by,omitempty,omitzero"`
+
+	// MadeByName The login or label of `made_by`.
+	MadeByName string `json:"made_by_name,omitempty,omitzero"`
+
+	// MakerGone The key works, although its maker, or a maker of that key, is disabled, revoked, expired or no administrator any more.
+	MakerGone bool `json:"maker_gone,omitempty,omitzero"`
+
+	// OutlivesMaker The key works, and ends later than the key that made it.
+	OutlivesMaker bool   `json:"outlives_maker,omitempty,omitzero"`
+	Post          string `json:"post,omitempty,omitzero"`
+	Revoked       bool   `json:"revoked"`
+	Role          Role   `json:"role"`
 
 	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
 	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
@@ -3618,6 +3627,9 @@ type ClockDoubt struct {
 
 // ClusterStatus defines model for ClusterStatus.
 type ClusterStatus struct {
+	// AccessWarnings For administrators: where the second factor is not set up, and keys that have outlived their makers.
+	AccessWarnings []Advice `json:"access_warnings,omitempty,omitzero"`
+
 	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
 	// entries the rules between services show the account in full.
 	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
@@ -8010,8 +8022,11 @@ type ServiceRule struct {
 // Session defines model for Session.
 type Session struct {
 	ExpiresAt time.Time `json:"expires_at"`
-	Token     string    `json:"token"`
-	User      User      `json:"user"`
+
+	// IdleS It ends earlier after so many seconds without a request; absent for never.
+	IdleS int64  `json:"idle_s,omitempty,omitzero"`
+	Token string `json:"token"`
+	User  User   `json:"user"`
 }
 
 // SessionCreate defines model for SessionCreate.
@@ -8678,11 +8693,14 @@ type User struct {
 	Disabled  bool      `json:"disabled"`
 
 	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
-	FullName   FullName `json:"full_name,omitempty,omitzero"`
-	Id         Uuid     `json:"id"`
-	Login      string   `json:"login"`
-	MustChange bool     `json:"must_change"`
-	Post       string   `json:"post,omitempty,omitzero"`
+	FullName FullName `json:"full_name,omitempty,omitzero"`
+	Id       Uuid     `json:"id"`
+
+	// LastSignInAt Absent if there was none since feature level 11.
+	LastSignInAt time.Time `json:"last_sign_in_at,omitempty,omitzero"`
+	Login        string    `json:"login"`
+	MustChange   bool      `json:"must_change"`
+	Post         string    `json:"post,omitempty,omitzero"`
 
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
 	Provider string `json:"provider,omitempty,omitzero"`
@@ -8742,7 +8760,10 @@ type UserPatch struct {
 
 // UserWritten defines model for UserWritten.
 type UserWritten struct {
-	Index          int64            `json:"index"`
+	Index int64 `json:"index"`
+
+	// KeysLeft If the account does not administer any more: the keys that it made, also through other keys, and that still work.
+	KeysLeft       *[]APIKey        `json:"keys_left,omitempty"`
 	OfficeWarnings *[]OfficeWarning `json:"office_warnings,omitempty"`
 	User           User             `json:"user"`
 }
@@ -9691,6 +9712,9 @@ type ListKeysParams struct {
 
 	// MinIndex Wait until the node has applied this index.
 	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// MadeBy The id of an account or key: lists only the working keys that it made, also through other keys.
+	MadeBy string `form:"made_by,omitempty" json:"made_by,omitempty,omitzero"`
 }
 
 // ListKeysParamsConsistency defines parameters for ListKeys.
@@ -13465,6 +13489,13 @@ func (w *ServerInterfaceWrapper) ListKeys(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// ------------- Optional query parameter "made_by" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "made_by", ctx.QueryParams(), &params.MadeBy, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter made_by: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments

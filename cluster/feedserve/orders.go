@@ -28,6 +28,8 @@ type Orders struct {
 	Calibrations []OrderedCalibration `cbor:"3,keyasint,omitempty"`
 	// Rules are the search rules in force.
 	Rules watchlist.SearchRules `cbor:"4,keyasint"`
+	// TwoFactors is as in watchlist.Home. Only a post that reads feed.BodiesV5 gets it.
+	TwoFactors []watchlist.Role `cbor:"30,keyasint,omitempty"`
 	// Between is the encoded sharing policy that stands between the services of the country.
 	Between []byte `cbor:"5,keyasint,omitempty"`
 	// Accounts are those of the post's accounts that the home has appointed or disabled. A post that would refuse this field has
@@ -61,6 +63,7 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 		return Orders{}, err
 	}
 	o := Orders{Accounts: h.Accounts, UnconfirmedAt: h.UnconfirmedAt}
+	o.TwoFactors = h.TwoFactors
 	if f.Off {
 		o.FacesOff, o.Reason = true, f.Reason
 	}
@@ -133,6 +136,9 @@ func (s *Server) readOrders(f *registry.Feed) (Orders, error) {
 	bodies := f.BodyVersion()
 	if bodies >= feed.BodiesV4 {
 		o.UnconfirmedAt = f.UnconfirmedAt
+	}
+	if err == nil && bodies >= feed.BodiesV5 {
+		o.TwoFactors, err = s.cfg.Registry.TwoFactorRoles()
 	}
 	if err != nil || bodies >= feed.BodiesV3 || len(o.Between) == 0 {
 		return o, err

@@ -70,6 +70,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 		return refused(command.NotFound)
 	}
 	u.CreatedAt, u.StopLiftedAt = s.now, old.StopLiftedAt
+	u.LastSignInAt = old.LastSignInAt
 	u.PasswordExposed = old.PasswordExposed && u.PasswordHash == old.PasswordHash
 	if found {
 		u.CreatedAt = old.CreatedAt
@@ -157,6 +158,11 @@ func (s *step) sessionPut(n watchlist.Session) (command.Result, error) {
 	old, found, err := optional(s.tx.Session(n.TokenHash))
 	if err != nil {
 		return command.Result{}, err
+	}
+	if !found {
+		if err := s.noteSignIn(u, &n); err != nil {
+			return command.Result{}, err
+		}
 	}
 	n.CreatedAt = s.now
 	if found {

@@ -177,6 +177,10 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.passkeyDrop(&body)
 	case command.PasskeyUse:
 		return s.passkeyUse(&body)
+	case command.SessionTouch:
+		return s.touchSession(body)
+	case command.TwoFactorsPut:
+		return s.putTwoFactors(body)
 	case command.StopLift:
 		return s.stopLift(body.User)
 	case command.KeySwitch:

@@ -170,6 +170,7 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		}
 		old.Accounts = h.Accounts
 		old.UnconfirmedAt = h.UnconfirmedAt
+		old.TwoFactors = h.TwoFactors
 		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true

@@ -129,6 +129,8 @@ func decodeCluster(b bucket, r Record) (key []byte, err error) {
 		_, err = decodeAs[command.ClusterSetup](b, r)
 	case bytes.Equal(r.Key, keyFaces):
 		_, err = decodeAs[watchlist.FaceSearch](b, r)
+	case bytes.Equal(r.Key, keyTwoFactors):
+		_, err = decodeAs[[]command.TwoFactorsPut](b, r)
 	case bytes.Equal(r.Key, keyFormerLogs):
 		_, err = decodeAs[[]command.FormerLog](b, r)
 	case bytes.Equal(r.Key, keyRestoration):

@@ -112,6 +112,8 @@ const (
 	KindPostAccountPut     Kind = 160
 	KindPostAccountsReport Kind = 165
 	KindHomeNotes          Kind = 166
+	KindSessionTouch       Kind = 167
+	KindTwoFactorsPut      Kind = 168
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -104,6 +104,8 @@ func samples() map[string]command.Envelope {
 	bodies["reencode"] = command.Reencode{Model: "a+b", Items: []command.ReencodeEntry{{
 		Entry: e.ID, Faces: []command.ReencodeFace{{ID: "f1", Photo: e.Faces[0].Photo, IfModel: "a", Values: []byte{1, 2, 3, 4}}},
 	}}}
+	bodies["session_touch"] = command.SessionTouch{TokenHash: "aa", At: 7}
+	bodies["two_factors_put"] = command.TwoFactorsPut{Node: "n1", Roles: []watchlist.Role{watchlist.RoleAdministrator}}
 	bodies["stop_lift"] = command.StopLift{User: "u2"}
 	bodies["alert_override_put"] = command.AlertOverridePut{
 		Entry: e.ID, IfRevision: 4, Step: watchlist.OverridePropose, Reason: "expected this week", NameAlerts: 2.5,

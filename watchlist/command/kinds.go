@@ -20,6 +20,8 @@ var kinds = map[Kind]kindInfo{
 	KindUserPut:             {decodeAs[UserPut], 1},
 	KindSessionPut:          {decodeAs[SessionPut], 1},
 	KindSessionDrop:         {decodeAs[SessionDrop], 1},
+	KindSessionTouch:        {decodeAs[SessionTouch], StopsReader},
+	KindTwoFactorsPut:       {decodeAs[TwoFactorsPut], StopsReader},
 	KindAPIKeyPut:           {decodeAs[APIKeyPut], 1},
 	KindMemberPut:           {decodeAs[MemberPut], 1},
 	KindMemberDrop:          {decodeAs[MemberDrop], 1},
@@ -114,6 +116,8 @@ func (BatchUndo) Kind() Kind           { return KindBatchUndo }
 func (UserPut) Kind() Kind             { return KindUserPut }
 func (SessionPut) Kind() Kind          { return KindSessionPut }
 func (SessionDrop) Kind() Kind         { return KindSessionDrop }
+func (SessionTouch) Kind() Kind        { return KindSessionTouch }
+func (TwoFactorsPut) Kind() Kind       { return KindTwoFactorsPut }
 func (APIKeyPut) Kind() Kind           { return KindAPIKeyPut }
 func (MemberPut) Kind() Kind           { return KindMemberPut }
 func (MemberDrop) Kind() Kind          { return KindMemberDrop }

@@ -24,6 +24,7 @@ func fieldsReader(b Body) uint16 {
 		return v.Version
 	case HomePut:
 		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader),
+			since(len(v.Home.TwoFactors) > 0, StopsReader),
 			since(v.Home.Stolen, TheftsReader), since(len(v.Home.Accounts) > 0 || v.Home.UnconfirmedAt != 0, LifecycleReader))
 	case KeySwitch:
 		return since(len(v.Replaces) > 0, AuthorityReader)
@@ -31,12 +32,13 @@ func fieldsReader(b Body) uint16 {
 		return max(
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
 			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
+			since(v.User.LastSignInAt != 0, StopsReader),
 			since(v.User.PasswordExposed, TheftsReader), since(v.User.FullName != "", StopsReader),
 		)
 	case SessionPut:
-		return max(since(v.Account != 0, GuardsReader), since(v.Session.Node != "", TheftsReader))
+		return max(since(v.Account != 0, GuardsReader), sessionReader(&v.Session))
 	case PasskeyUse:
-		return since(v.Session.Node != "", TheftsReader)
+		return sessionReader(&v.Session)
 	case APIKeyPut:
 		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
 	case CaseOpen:
@@ -81,6 +83,10 @@ func fieldsReader(b Body) uint16 {
 		}
 	}
 	return least
+}
+
+func sessionReader(s *watchlist.Session) uint16 {
+	return max(since(s.Node != "", TheftsReader), since(s.Terms != watchlist.SessionTerms{}, StopsReader))
 }
 
 // since is the version that a body needs when it has something new in it.
