@@ -65,6 +65,7 @@ var matrix = map[string][]watchlist.Role{
 	"replaceCountryKeys": {admin},
 
 	"getCountry": {admin}, "listReturned": {admin}, "setUpCountry": {admin}, "certifyCountry": {admin}, "openEpoch": {admin}, "getSharingPolicy": {admin}, "setSharingPolicy": {admin},
+	"updateEdgePost": {admin}, "listPostsToCall": {admin},
 	"listEdgePosts": {admin}, "inviteEdgePost": {admin}, "removeEdgePost": {admin}, "moveHome": {admin}, "listPartners": {admin}, "getPartner": {admin}, "addPartner": {admin}, "removePartner": {admin}, "rotatePartner": {admin},
 	"exportPartnerFeed": {admin}, "previewPartnerEntry": {admin}, "previewServiceEntry": {admin}, "listDisclosures": {admin}, "disclosePartnerEntry": {admin},
 	"giveVerdict":        {watchlist.RoleOfficer, watchlist.RoleSupervisor, admin},

@@ -1740,7 +1740,7 @@ paths:
     get:
       operationId: listEntryHolders
       tags: [entries]
-      summary: Which partner countries still hold an entry
+      summary: Which partner countries and edge posts still hold an entry
       description: |
         For each present partner that was shown the entry: what it was told last, and whether it
         has confirmed that. After a withdrawal or an erasure, `may_hold` means that the partner
@@ -3644,7 +3644,7 @@ paths:
       operationId: listEdgePosts
       tags: [cluster]
       summary: The own posts that follow the signed feed
-      description: For links that raft is too much for, see ADR 0021. What is sent to each post, and how far it has got. Posts that were removed stay on the list.
+      description: For links that raft is too much for, see ADR 0021. Every node gives the same answer, with the posts in trouble first. Posts that were removed stay on the list.
       x-permission: cluster.manage
       x-audit: none
       parameters:
@@ -3746,7 +3746,72 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/posts-to-call:
+    get:
+      operationId: listPostsToCall
+      tags: [entries]
+      summary: The edge posts that lack a withdrawal
+      description: |
+        Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
+        which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+      x-permission: entries.write
+      x-audit: none
+      parameters:
+        - {$ref: '#/components/parameters/Consistency'}
+        - {$ref: '#/components/parameters/MinIndex'}
+      responses:
+        '200':
+          description: The same on every node.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PostToCallList'}
+              example: {items: [{name: kidira, phone: '+221 33 000 00 00', asked_at: '2026-12-23T11:00:00Z', lacks: true, cut_off: true}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/edge-posts/{post}:
+    patch:
+      operationId: updateEdgePost
+      tags: [cluster]
+      summary: Set the phone numbers of an edge post
+      description: They are shown wherever somebody should call the post. An empty text removes them.
+      x-permission: cluster.manage
+      x-audit: cluster
+      x-max-body: 1024
+      parameters:
+        - name: post
+          in: path
+          required: true
+          schema: {$ref: '#/components/schemas/EdgePostName'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EdgePostUpdate'}
+            example: {phone: '+221 33 000 00 00'}
+      responses:
+        '204':
+          description: On a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
     delete:
       operationId: removeEdgePost
       tags: [cluster]
@@ -8686,6 +8751,8 @@ components:
       additionalProperties: false
       required: [since, counted_at, all, posts, missing]
       properties:
+        edge_posts: {$ref: '#/components/schemas/PostSummary'}
+        posts_to_call: {type: array, description: 'For those who may change the list: as `listPostsToCall`.', items: {$ref: '#/components/schemas/PostToCall'}}
         tasks: {$ref: '#/components/schemas/StopList'}
         since: {type: string, format: date-time, description: 'The start of the first hour.'}
         counted_at: {type: string, format: date-time}
@@ -9787,6 +9854,7 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/EntryHolder'}}
+        posts: {type: array, description: 'The edge posts that have not confirmed that the entry is off the list.', items: {$ref: '#/components/schemas/PostToCall'}}
     EntryHolder:
       type: object
       additionalProperties: false
@@ -10881,6 +10949,7 @@ components:
         partners: {type: array, description: 'The lists received of partner countries; on an edge post also that of its home.', items: {$ref: '#/components/schemas/PartnerList'}}
         home: {$ref: '#/components/schemas/Home'}
         last_backup: {$ref: '#/components/schemas/LastBackup'}
+        edge_posts: {$ref: '#/components/schemas/PostSummary'}
         access_warnings: {type: array, description: 'For administrators: where the second factor is not set up, and keys that have outlived their makers.', items: {$ref: '#/components/schemas/Advice'}}
         key_files_warning: {type: string, description: 'Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.'}
         webhooks_set_aside: {type: integer, description: 'Messages that a webhook''s receiver refused, and that nobody has looked at.'}
@@ -10916,6 +10985,66 @@ components:
       properties:
         name: {$ref: '#/components/schemas/EdgePostName'}
         addresses: {type: array, minItems: 1, maxItems: 8, description: 'HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move.', items: {type: string, minLength: 3, maxLength: 200}}
+        phone: {$ref: '#/components/schemas/PostPhone'}
+    PostPhone: {type: string, maxLength: 64, description: 'One or more phone numbers: digits, spaces and `+ ( ) . , / -`.'}
+    EdgePostUpdate:
+      type: object
+      additionalProperties: false
+      required: [phone]
+      properties:
+        phone: {$ref: '#/components/schemas/PostPhone'}
+    PostToCallList:
+      type: object
+      additionalProperties: false
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PostToCall'}}
+    PostToCall:
+      type: object
+      additionalProperties: false
+      required: [name, lacks, cut_off]
+      properties:
+        name: {type: string}
+        phone: {type: string}
+        asked_at: {type: string, format: date-time, description: 'The last contact.'}
+        lacks: {type: boolean, description: 'It has not confirmed a withdrawal, so its officers may still stop that person.'}
+        cut_off: {type: boolean, description: 'It is silent or refuses the list, so waiting does not help.'}
+    PostProblem:
+      type: object
+      additionalProperties: false
+      required: [code, detail, remedy]
+      properties:
+        code:
+          type: string
+          description: |
+            The worst first: `lacks_withdrawal`, `silent`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`, `nobody_decides`, `unsent`,
+            `provisional`, `models`, `lacks_keys`, `invitation_ended`. These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+        detail: {type: string}
+        remedy: {type: string}
+    PostReport:
+      type: object
+      description: What a post said of its machine at its last contact. Absent for a post of an older release.
+      additionalProperties: false
+      required: [release, model, calibration, disk, disk_free_percent, clock_ahead_s, unsent, provisional]
+      properties:
+        release: {type: string}
+        model: {type: string, description: 'The face encoder.'}
+        second_model: {type: string}
+        calibration: {type: string}
+        disk: {type: string, description: 'As `DiskState`.'}
+        disk_free_percent: {type: integer}
+        clock_ahead_s: {type: integer, format: int64, description: 'Negative if its clock is behind the home''s.'}
+        unsent: {type: integer, format: int64, description: 'Verdicts, measures and alerts that wait for the home.'}
+        provisional: {type: integer, format: int64, description: 'Entries that only this post has.'}
+    PostSummary:
+      type: object
+      description: For administrators of a home with edge posts.
+      additionalProperties: false
+      required: [total, unknown, troubled]
+      properties:
+        total: {type: integer, description: 'The posts that are invited or have joined.'}
+        unknown: {type: integer, description: 'Those whose `health` is `unknown`.'}
+        troubled: {type: array, description: 'The worst first, without their accounts.', items: {$ref: '#/components/schemas/EdgePost'}}
     EdgePostInvitation:
       type: object
       additionalProperties: false
@@ -10965,13 +11094,19 @@ components:
         removed_at: {type: string, format: date-time}
         records: {type: integer, format: int64, description: 'Entries and reported documents that it is shown, less those that it says it lacks.'}
         size: {type: integer, format: int64, description: 'Steps of the feed.'}
-        verified_size: {type: integer, format: int64, description: 'Steps that the post had when it last asked this node, less one for each record that it lacks.'}
+        verified_size: {type: integer, format: int64, description: 'Steps that the post had at its last contact, less one for each record that it lacks.'}
         lacks_keys: {type: boolean, description: 'The post has not taken the new keys of this cluster yet.'}
         late_findings: {type: integer, description: 'Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.'}
         unconfirmed: {type: boolean, description: 'Since a restore it gets no new records, until somebody confirms it.'}
-        in_quarantine: {type: boolean, description: 'It refused the list when it last asked this node, so `records` and `verified_size` do not say what it holds.'}
-        clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock when it last asked this node.'}
-        asked_at: {type: string, format: date-time, description: 'When it last asked this node since the node started. A post that has all steps asks every minute.'}
+        in_quarantine: {type: boolean, description: 'It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.'}
+        clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock at its last contact.'}
+        asked_at: {type: string, format: date-time, description: 'Its last contact with any node. For a linked post this is up to two minutes ago.'}
+        phone: {type: string}
+        list_current_at: {type: string, format: date-time, description: 'When it last had the whole list.'}
+        health: {type: string, description: '`trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.'}
+        problems: {type: array, items: {$ref: '#/components/schemas/PostProblem'}}
+        report: {$ref: '#/components/schemas/PostReport'}
+        deciders: {type: integer, x-go-type-skip-optional-pointer: false, description: 'The accounts that can decide there. Absent if it has reported no accounts.'}
         accounts:
           type: array
           description: Absent for a post of an older release.

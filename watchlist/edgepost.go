@@ -33,6 +33,10 @@ type EdgePost struct {
 	LateFindings uint32 `cbor:"11,keyasint,omitempty"`
 	// Accounts are the post's accounts, as it has reported them.
 	Accounts []PostAccount `cbor:"12,keyasint,omitempty"`
+	// Phone holds the numbers under which the post's staff are reached.
+	Phone string `cbor:"30,keyasint,omitempty"`
+	// Contact is the last one that a node of the home has recorded, or the zero value.
+	Contact PostContact `cbor:"31,keyasint,omitzero"`
 	// Stolen tells that nothing more is accepted from the post, which is removed. Apply sets it.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
 }

@@ -2517,6 +2517,24 @@ func (e PreviewPartnerEntryParamsConsistency) Valid() bool {
 	}
 }
 
+// Defines values for ListPostsToCallParamsConsistency.
+const (
+	ListPostsToCallParamsConsistencyLeader ListPostsToCallParamsConsistency = "leader"
+	ListPostsToCallParamsConsistencyLocal  ListPostsToCallParamsConsistency = "local"
+)
+
+// Valid indicates whether the value is a known member of the ListPostsToCallParamsConsistency enum.
+func (e ListPostsToCallParamsConsistency) Valid() bool {
+	switch e {
+	case ListPostsToCallParamsConsistencyLeader:
+		return true
+	case ListPostsToCallParamsConsistencyLocal:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for PreviewServiceEntryParamsConsistency.
 const (
 	PreviewServiceEntryParamsConsistencyLeader PreviewServiceEntryParamsConsistency = "leader"
@@ -3647,6 +3665,9 @@ type ClusterStatus struct {
 	// Divergence Which states of nodes differ, and what to do; absent when all agree as far as is known.
 	Divergence string `json:"divergence,omitempty,omitzero"`
 
+	// EdgePosts For administrators of a home with edge posts.
+	EdgePosts PostSummary `json:"edge_posts,omitempty,omitzero"`
+
 	// Expiries The earliest first.
 	Expiries []Expiry `json:"expiries,omitempty,omitzero"`
 
@@ -4084,13 +4105,19 @@ type EdgePost struct {
 	AddedAt  time.Time      `json:"added_at"`
 	AddedBy  string         `json:"added_by"`
 
-	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
+	// AskedAt Its last contact with any node. For a linked post this is up to two minutes ago.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// ClockInDoubt The post distrusted its own clock when it last asked this node.
+	// ClockInDoubt The post distrusted its own clock at its last contact.
 	ClockInDoubt bool `json:"clock_in_doubt,omitempty,omitzero"`
 
-	// InQuarantine It refused the list when it last asked this node, so `records` and `verified_size` do not say what it holds.
+	// Deciders The accounts that can decide there. Absent if it has reported no accounts.
+	Deciders *int `json:"deciders,omitempty"`
+
+	// Health `trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.
+	Health string `json:"health,omitempty,omitzero"`
+
+	// InQuarantine It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.
 	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
 
 	// InvitationEndsAt Of an invited post.
@@ -4101,12 +4128,20 @@ type EdgePost struct {
 	LacksKeys bool `json:"lacks_keys,omitempty,omitzero"`
 
 	// LateFindings Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.
-	LateFindings int    `json:"late_findings,omitempty,omitzero"`
-	Name         string `json:"name"`
+	LateFindings int `json:"late_findings,omitempty,omitzero"`
+
+	// ListCurrentAt When it last had the whole list.
+	ListCurrentAt time.Time     `json:"list_current_at,omitempty,omitzero"`
+	Name          string        `json:"name"`
+	Phone         string        `json:"phone,omitempty,omitzero"`
+	Problems      []PostProblem `json:"problems,omitempty,omitzero"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`
 	RemovedAt time.Time `json:"removed_at,omitempty,omitzero"`
+
+	// Report What a post said of its machine at its last contact. Absent for a post of an older release.
+	Report PostReport `json:"report,omitempty,omitzero"`
 
 	// Size Steps of the feed.
 	Size  int64         `json:"size"`
@@ -4115,7 +4150,7 @@ type EdgePost struct {
 	// Unconfirmed Since a restore it gets no new records, until somebody confirms it.
 	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 
-	// VerifiedSize Steps that the post had when it last asked this node, less one for each record that it lacks.
+	// VerifiedSize Steps that the post had at its last contact, less one for each record that it lacks.
 	VerifiedSize int64 `json:"verified_size"`
 }
 
@@ -4127,6 +4162,9 @@ type EdgePostInput struct {
 	// Addresses HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move.
 	Addresses []string     `json:"addresses"`
 	Name      EdgePostName `json:"name"`
+
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone PostPhone `json:"phone,omitempty,omitzero"`
 }
 
 // EdgePostInvitation defines model for EdgePostInvitation.
@@ -4146,6 +4184,12 @@ type EdgePostList struct {
 
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
+
+// EdgePostUpdate defines model for EdgePostUpdate.
+type EdgePostUpdate struct {
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone PostPhone `json:"phone"`
+}
 
 // EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
 // its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
@@ -4294,6 +4338,9 @@ type EntryHolderState string
 // EntryHolderList defines model for EntryHolderList.
 type EntryHolderList struct {
 	Items []EntryHolder `json:"items"`
+
+	// Posts The edge posts that have not confirmed that the entry is off the list.
+	Posts []PostToCall `json:"posts,omitempty,omitzero"`
 }
 
 // EntryId defines model for EntryId.
@@ -7222,6 +7269,72 @@ type PostActivity struct {
 // PostName The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 type PostName = string
 
+// PostPhone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+type PostPhone = string
+
+// PostProblem defines model for PostProblem.
+type PostProblem struct {
+	// Code The worst first: `lacks_withdrawal`, `silent`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`, `nobody_decides`, `unsent`,
+	// `provisional`, `models`, `lacks_keys`, `invitation_ended`. These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+	Code   string `json:"code"`
+	Detail string `json:"detail"`
+	Remedy string `json:"remedy"`
+}
+
+// PostReport What a post said of its machine at its last contact. Absent for a post of an older release.
+type PostReport struct {
+	Calibration string `json:"calibration"`
+
+	// ClockAheadS Negative if its clock is behind the home's.
+	ClockAheadS int64 `json:"clock_ahead_s"`
+
+	// Disk As `DiskState`.
+	Disk            string `json:"disk"`
+	DiskFreePercent int    `json:"disk_free_percent"`
+
+	// Model The face encoder.
+	Model string `json:"model"`
+
+	// Provisional Entries that only this post has.
+	Provisional int64  `json:"provisional"`
+	Release     string `json:"release"`
+	SecondModel string `json:"second_model,omitempty,omitzero"`
+
+	// Unsent Verdicts, measures and alerts that wait for the home.
+	Unsent int64 `json:"unsent"`
+}
+
+// PostSummary For administrators of a home with edge posts.
+type PostSummary struct {
+	// Total The posts that are invited or have joined.
+	Total int `json:"total"`
+
+	// Troubled The worst first, without their accounts.
+	Troubled []EdgePost `json:"troubled"`
+
+	// Unknown Those whose `health` is `unknown`.
+	Unknown int `json:"unknown"`
+}
+
+// PostToCall defines model for PostToCall.
+type PostToCall struct {
+	// AskedAt The last contact.
+	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
+
+	// CutOff It is silent or refuses the list, so waiting does not help.
+	CutOff bool `json:"cut_off"`
+
+	// Lacks It has not confirmed a withdrawal, so its officers may still stop that person.
+	Lacks bool   `json:"lacks"`
+	Name  string `json:"name"`
+	Phone string `json:"phone,omitempty,omitzero"`
+}
+
+// PostToCallList defines model for PostToCallList.
+type PostToCallList struct {
+	Items []PostToCall `json:"items"`
+}
+
 // PresenceInput defines model for PresenceInput.
 type PresenceInput struct {
 	// Passkey An authenticator's answer: the fields of WebAuthn's AuthenticatorAssertionResponse.
@@ -8520,12 +8633,18 @@ type Ticket = string
 
 // Today defines model for Today.
 type Today struct {
-	All       PostActivity      `json:"all"`
-	CountedAt time.Time         `json:"counted_at"`
+	All       PostActivity `json:"all"`
+	CountedAt time.Time    `json:"counted_at"`
+
+	// EdgePosts For administrators of a home with edge posts.
+	EdgePosts PostSummary       `json:"edge_posts,omitempty,omitzero"`
 	Missing   []MissingActivity `json:"missing"`
 
 	// Posts The posts where anything was counted, and the edge posts.
 	Posts []PostActivity `json:"posts"`
+
+	// PostsToCall For those who may change the list: as `listPostsToCall`.
+	PostsToCall []PostToCall `json:"posts_to_call,omitempty,omitzero"`
 
 	// Since The start of the first hour.
 	Since time.Time `json:"since"`
@@ -9908,6 +10027,18 @@ type ConvertPhotoMultipartBody struct {
 	Photo openapi_types.File `json:"photo"`
 }
 
+// ListPostsToCallParams defines parameters for ListPostsToCall.
+type ListPostsToCallParams struct {
+	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
+	Consistency ListPostsToCallParamsConsistency `form:"consistency,omitempty" json:"consistency,omitempty,omitzero"`
+
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+}
+
+// ListPostsToCallParamsConsistency defines parameters for ListPostsToCall.
+type ListPostsToCallParamsConsistency string
+
 // CreateProvisionalParams defines parameters for CreateProvisional.
 type CreateProvisionalParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
@@ -10157,6 +10288,9 @@ type WithdrawReportJSONRequestBody = ReasonInput
 
 // InviteEdgePostJSONRequestBody defines body for InviteEdgePost for application/json ContentType.
 type InviteEdgePostJSONRequestBody = EdgePostInput
+
+// UpdateEdgePostJSONRequestBody defines body for UpdateEdgePost for application/json ContentType.
+type UpdateEdgePostJSONRequestBody = EdgePostUpdate
 
 // SetPostAccountJSONRequestBody defines body for SetPostAccount for application/json ContentType.
 type SetPostAccountJSONRequestBody = PostAccountInput
@@ -11461,7 +11595,7 @@ type ClientInterface interface {
 
 	// ListEdgePosts The own posts that follow the signed feed
 	//
-	// For links that raft is too much for, see ADR 0021. What is sent to each post, and how far it has got. Posts that were removed stay on the list.
+	// For links that raft is too much for, see ADR 0021. Every node gives the same answer, with the posts in trouble first. Posts that were removed stay on the list.
 	//
 	// Corresponds with GET /v1/edge-posts (the `ListEdgePosts` operationId).
 	ListEdgePosts(ctx context.Context, params *ListEdgePostsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -11490,6 +11624,24 @@ type ClientInterface interface {
 	//
 	// Corresponds with DELETE /v1/edge-posts/{post} (the `RemoveEdgePost` operationId).
 	RemoveEdgePost(ctx context.Context, post EdgePostName, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// UpdateEdgePostWithBody Set the phone numbers of an edge post
+	//
+	// They are shown wherever somebody should call the post. An empty text removes them.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+	UpdateEdgePostWithBody(ctx context.Context, post EdgePostName, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// UpdateEdgePost Set the phone numbers of an edge post
+	//
+	// They are shown wherever somebody should call the post. An empty text removes them.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+	UpdateEdgePost(ctx context.Context, post EdgePostName, body UpdateEdgePostJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// SetPostAccountWithBody Appoint or disable an account of an edge post
 	//
@@ -11796,7 +11948,7 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
 	RepairFace(ctx context.Context, entry EntryId, face FaceId, body RepairFaceJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ListEntryHolders Which partner countries still hold an entry
+	// ListEntryHolders Which partner countries and edge posts still hold an entry
 	//
 	// For each present partner that was shown the entry: what it was told last, and whether it
 	// has confirmed that. After a withdrawal or an erasure, `may_hold` means that the partner
@@ -12995,6 +13147,14 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
 	ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListPostsToCall The edge posts that lack a withdrawal
+	//
+	// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
+	// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+	//
+	// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
+	ListPostsToCall(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListProvisional List the entries that match on this node alone
 	//
@@ -15473,7 +15633,7 @@ func (c *Raw) WithdrawReport(ctx context.Context, report ReportId, params *Withd
 
 // ListEdgePosts The own posts that follow the signed feed
 //
-// For links that raft is too much for, see ADR 0021. What is sent to each post, and how far it has got. Posts that were removed stay on the list.
+// For links that raft is too much for, see ADR 0021. Every node gives the same answer, with the posts in trouble first. Posts that were removed stay on the list.
 //
 // Corresponds with GET /v1/edge-posts (the `ListEdgePosts` operationId).
 func (c *Raw) ListEdgePosts(ctx context.Context, params *ListEdgePostsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -15533,6 +15693,44 @@ func (c *Raw) InviteEdgePost(ctx context.Context, body InviteEdgePostJSONRequest
 // Corresponds with DELETE /v1/edge-posts/{post} (the `RemoveEdgePost` operationId).
 func (c *Raw) RemoveEdgePost(ctx context.Context, post EdgePostName, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewRemoveEdgePostRequest(c.Server, post)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// UpdateEdgePostWithBody Set the phone numbers of an edge post
+//
+// They are shown wherever somebody should call the post. An empty text removes them.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+func (c *Raw) UpdateEdgePostWithBody(ctx context.Context, post EdgePostName, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewUpdateEdgePostRequestWithBody(c.Server, post, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// UpdateEdgePost Set the phone numbers of an edge post
+//
+// They are shown wherever somebody should call the post. An empty text removes them.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+func (c *Raw) UpdateEdgePost(ctx context.Context, post EdgePostName, body UpdateEdgePostJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewUpdateEdgePostRequest(c.Server, post, body)
 	if err != nil {
 		return nil, err
 	}
@@ -16078,7 +16276,7 @@ func (c *Raw) RepairFace(ctx context.Context, entry EntryId, face FaceId, body R
 	return c.Client.Do(req)
 }
 
-// ListEntryHolders Which partner countries still hold an entry
+// ListEntryHolders Which partner countries and edge posts still hold an entry
 //
 // For each present partner that was shown the entry: what it was told last, and whether it
 // has confirmed that. After a withdrawal or an erasure, `may_hold` means that the partner
@@ -18228,6 +18426,24 @@ func (c *Raw) ConvertPhotoWithBody(ctx context.Context, contentType string, body
 // Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
 func (c *Raw) ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewConvertPhotoRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListPostsToCall The edge posts that lack a withdrawal
+//
+// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
+// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+//
+// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
+func (c *Raw) ListPostsToCall(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListPostsToCallRequest(c.Server, params)
 	if err != nil {
 		return nil, err
 	}
@@ -22276,6 +22492,53 @@ func NewRemoveEdgePostRequest(server string, post EdgePostName) (*http.Request, 
 	if err != nil {
 		return nil, err
 	}
+
+	return req, nil
+}
+
+// NewUpdateEdgePostRequest calls the generic UpdateEdgePost builder with application/json body
+func NewUpdateEdgePostRequest(server string, post EdgePostName, body UpdateEdgePostJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewUpdateEdgePostRequestWithBody(server, post, "application/json", bodyReader)
+}
+
+// NewUpdateEdgePostRequestWithBody constructs an http.Request for the UpdateEdgePost method, with any body, and a specified content type
+func NewUpdateEdgePostRequestWithBody(server string, post EdgePostName, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	var pathParam0 string
+
+	pathParam0, err = runtime.StyleParamWithOptions("simple", false, "post", post, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationPath, Type: "string", Format: ""})
+	if err != nil {
+		return nil, err
+	}
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/edge-posts/%s", pathParam0)
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPatch, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -26437,6 +26700,64 @@ func NewConvertPhotoRequestWithBody(server string, contentType string, body io.R
 	return req, nil
 }
 
+// NewListPostsToCallRequest constructs an http.Request for the ListPostsToCall method
+func NewListPostsToCallRequest(server string, params *ListPostsToCallParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/posts-to-call")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "consistency", params.Consistency, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "min_index", params.MinIndex, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListProvisionalRequest constructs an http.Request for the ListProvisional method
 func NewListProvisionalRequest(server string) (*http.Request, error) {
 	var err error
@@ -29343,7 +29664,7 @@ type ClientWithResponsesInterface interface {
 
 	// ListEdgePostsWithResponse The own posts that follow the signed feed
 	//
-	// For links that raft is too much for, see ADR 0021. What is sent to each post, and how far it has got. Posts that were removed stay on the list.
+	// For links that raft is too much for, see ADR 0021. Every node gives the same answer, with the posts in trouble first. Posts that were removed stay on the list.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -29376,6 +29697,24 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with DELETE /v1/edge-posts/{post} (the `RemoveEdgePost` operationId).
 	RemoveEdgePostWithResponse(ctx context.Context, post EdgePostName, reqEditors ...RequestEditorFn) (*RemoveEdgePostResponse, error)
+
+	// UpdateEdgePostWithBodyWithResponse Set the phone numbers of an edge post
+	//
+	// They are shown wherever somebody should call the post. An empty text removes them.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+	UpdateEdgePostWithBodyWithResponse(ctx context.Context, post EdgePostName, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*UpdateEdgePostResponse, error)
+
+	// UpdateEdgePostWithResponse Set the phone numbers of an edge post
+	//
+	// They are shown wherever somebody should call the post. An empty text removes them.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+	UpdateEdgePostWithResponse(ctx context.Context, post EdgePostName, body UpdateEdgePostJSONRequestBody, reqEditors ...RequestEditorFn) (*UpdateEdgePostResponse, error)
 
 	// SetPostAccountWithBodyWithResponse Appoint or disable an account of an edge post
 	//
@@ -29692,7 +30031,7 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/entries/{entry}/faces/{face}/repair (the `RepairFace` operationId).
 	RepairFaceWithResponse(ctx context.Context, entry EntryId, face FaceId, body RepairFaceJSONRequestBody, reqEditors ...RequestEditorFn) (*RepairFaceResponse, error)
 
-	// ListEntryHoldersWithResponse Which partner countries still hold an entry
+	// ListEntryHoldersWithResponse Which partner countries and edge posts still hold an entry
 	//
 	// For each present partner that was shown the entry: what it was told last, and whether it
 	// has confirmed that. After a withdrawal or an erasure, `may_hold` means that the partner
@@ -30947,6 +31286,16 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
 	ConvertPhotoWithResponse(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*ConvertPhotoResponse, error)
+
+	// ListPostsToCallWithResponse The edge posts that lack a withdrawal
+	//
+	// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
+	// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
+	ListPostsToCallWithResponse(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*ListPostsToCallResponse, error)
 
 	// ListProvisionalWithResponse List the entries that match on this node alone
 	//
@@ -33871,6 +34220,40 @@ func (r RemoveEdgePostResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r RemoveEdgePostResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type UpdateEdgePostResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+}
+
+// GetBody returns the raw response body bytes
+func (r UpdateEdgePostResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r UpdateEdgePostResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r UpdateEdgePostResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r UpdateEdgePostResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -36924,6 +37307,47 @@ func (r ConvertPhotoResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ConvertPhotoResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ListPostsToCallResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *PostToCallList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListPostsToCallResponse) GetJSON200() *PostToCallList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListPostsToCallResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListPostsToCallResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListPostsToCallResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListPostsToCallResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -40019,7 +40443,7 @@ func (c *ClientWithResponses) WithdrawReportWithResponse(ctx context.Context, re
 
 // ListEdgePostsWithResponse The own posts that follow the signed feed
 //
-// For links that raft is too much for, see ADR 0021. What is sent to each post, and how far it has got. Posts that were removed stay on the list.
+// For links that raft is too much for, see ADR 0021. Every node gives the same answer, with the posts in trouble first. Posts that were removed stay on the list.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -40075,6 +40499,36 @@ func (c *ClientWithResponses) RemoveEdgePostWithResponse(ctx context.Context, po
 		return nil, err
 	}
 	return ParseRemoveEdgePostResponse(rsp)
+}
+
+// UpdateEdgePostWithBodyWithResponse Set the phone numbers of an edge post
+//
+// They are shown wherever somebody should call the post. An empty text removes them.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+func (c *ClientWithResponses) UpdateEdgePostWithBodyWithResponse(ctx context.Context, post EdgePostName, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*UpdateEdgePostResponse, error) {
+	rsp, err := c.UpdateEdgePostWithBody(ctx, post, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseUpdateEdgePostResponse(rsp)
+}
+
+// UpdateEdgePostWithResponse Set the phone numbers of an edge post
+//
+// They are shown wherever somebody should call the post. An empty text removes them.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with PATCH /v1/edge-posts/{post} (the `UpdateEdgePost` operationId).
+func (c *ClientWithResponses) UpdateEdgePostWithResponse(ctx context.Context, post EdgePostName, body UpdateEdgePostJSONRequestBody, reqEditors ...RequestEditorFn) (*UpdateEdgePostResponse, error) {
+	rsp, err := c.UpdateEdgePost(ctx, post, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseUpdateEdgePostResponse(rsp)
 }
 
 // SetPostAccountWithBodyWithResponse Appoint or disable an account of an edge post
@@ -40530,7 +40984,7 @@ func (c *ClientWithResponses) RepairFaceWithResponse(ctx context.Context, entry 
 	return ParseRepairFaceResponse(rsp)
 }
 
-// ListEntryHoldersWithResponse Which partner countries still hold an entry
+// ListEntryHoldersWithResponse Which partner countries and edge posts still hold an entry
 //
 // For each present partner that was shown the entry: what it was told last, and whether it
 // has confirmed that. After a withdrawal or an erasure, `may_hold` means that the partner
@@ -42360,6 +42814,22 @@ func (c *ClientWithResponses) ConvertPhotoWithResponse(ctx context.Context, body
 		return nil, err
 	}
 	return ParseConvertPhotoResponse(rsp)
+}
+
+// ListPostsToCallWithResponse The edge posts that lack a withdrawal
+//
+// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
+// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
+func (c *ClientWithResponses) ListPostsToCallWithResponse(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*ListPostsToCallResponse, error) {
+	rsp, err := c.ListPostsToCall(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListPostsToCallResponse(rsp)
 }
 
 // ListProvisionalWithResponse List the entries that match on this node alone
@@ -44714,6 +45184,22 @@ func ParseRemoveEdgePostResponse(rsp *http.Response) (*RemoveEdgePostResponse, e
 	return response, nil
 }
 
+// ParseUpdateEdgePostResponse parses an HTTP response from a UpdateEdgePostWithResponse call
+func ParseUpdateEdgePostResponse(rsp *http.Response) (*UpdateEdgePostResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &UpdateEdgePostResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
 // ParseSetPostAccountResponse parses an HTTP response from a SetPostAccountWithResponse call
 func ParseSetPostAccountResponse(rsp *http.Response) (*SetPostAccountResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -46593,6 +47079,32 @@ func ParseConvertPhotoResponse(rsp *http.Response) (*ConvertPhotoResponse, error
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest PhotoFile
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListPostsToCallResponse parses an HTTP response from a ListPostsToCallWithResponse call
+func ParseListPostsToCallResponse(rsp *http.Response) (*ListPostsToCallResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListPostsToCallResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest PostToCallList
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

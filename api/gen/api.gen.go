@@ -2518,6 +2518,24 @@ func (e PreviewPartnerEntryParamsConsistency) Valid() bool {
 	}
 }
 
+// Defines values for ListPostsToCallParamsConsistency.
+const (
+	ListPostsToCallParamsConsistencyLeader ListPostsToCallParamsConsistency = "leader"
+	ListPostsToCallParamsConsistencyLocal  ListPostsToCallParamsConsistency = "local"
+)
+
+// Valid indicates whether the value is a known member of the ListPostsToCallParamsConsistency enum.
+func (e ListPostsToCallParamsConsistency) Valid() bool {
+	switch e {
+	case ListPostsToCallParamsConsistencyLeader:
+		return true
+	case ListPostsToCallParamsConsistencyLocal:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for PreviewServiceEntryParamsConsistency.
 const (
 	PreviewServiceEntryParamsConsistencyLeader PreviewServiceEntryParamsConsistency = "leader"
@@ -3648,6 +3666,9 @@ type ClusterStatus struct {
 	// Divergence Which states of nodes differ, and what to do; absent when all agree as far as is known.
 	Divergence string `json:"divergence,omitempty,omitzero"`
 
+	// EdgePosts For administrators of a home with edge posts.
+	EdgePosts PostSummary `json:"edge_posts,omitempty,omitzero"`
+
 	// Expiries The earliest first.
 	Expiries []Expiry `json:"expiries,omitempty,omitzero"`
 
@@ -4085,13 +4106,19 @@ type EdgePost struct {
 	AddedAt  time.Time      `json:"added_at"`
 	AddedBy  string         `json:"added_by"`
 
-	// AskedAt When it last asked this node since the node started. A post that has all steps asks every minute.
+	// AskedAt Its last contact with any node. For a linked post this is up to two minutes ago.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// ClockInDoubt The post distrusted its own clock when it last asked this node.
+	// ClockInDoubt The post distrusted its own clock at its last contact.
 	ClockInDoubt bool `json:"clock_in_doubt,omitempty,omitzero"`
 
-	// InQuarantine It refused the list when it last asked this node, so `records` and `verified_size` do not say what it holds.
+	// Deciders The accounts that can decide there. Absent if it has reported no accounts.
+	Deciders *int `json:"deciders,omitempty"`
+
+	// Health `trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.
+	Health string `json:"health,omitempty,omitzero"`
+
+	// InQuarantine It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.
 	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
 
 	// InvitationEndsAt Of an invited post.
@@ -4102,12 +4129,20 @@ type EdgePost struct {
 	LacksKeys bool `json:"lacks_keys,omitempty,omitzero"`
 
 	// LateFindings Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.
-	LateFindings int    `json:"late_findings,omitempty,omitzero"`
-	Name         string `json:"name"`
+	LateFindings int `json:"late_findings,omitempty,omitzero"`
+
+	// ListCurrentAt When it last had the whole list.
+	ListCurrentAt time.Time     `json:"list_current_at,omitempty,omitzero"`
+	Name          string        `json:"name"`
+	Phone         string        `json:"phone,omitempty,omitzero"`
+	Problems      []PostProblem `json:"problems,omitempty,omitzero"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`
 	RemovedAt time.Time `json:"removed_at,omitempty,omitzero"`
+
+	// Report What a post said of its machine at its last contact. Absent for a post of an older release.
+	Report PostReport `json:"report,omitempty,omitzero"`
 
 	// Size Steps of the feed.
 	Size  int64         `json:"size"`
@@ -4116,7 +4151,7 @@ type EdgePost struct {
 	// Unconfirmed Since a restore it gets no new records, until somebody confirms it.
 	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 
-	// VerifiedSize Steps that the post had when it last asked this node, less one for each record that it lacks.
+	// VerifiedSize Steps that the post had at its last contact, less one for each record that it lacks.
 	VerifiedSize int64 `json:"verified_size"`
 }
 
@@ -4128,6 +4163,9 @@ type EdgePostInput struct {
 	// Addresses HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move.
 	Addresses []string     `json:"addresses"`
 	Name      EdgePostName `json:"name"`
+
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone PostPhone `json:"phone,omitempty,omitzero"`
 }
 
 // EdgePostInvitation defines model for EdgePostInvitation.
@@ -4147,6 +4185,12 @@ type EdgePostList struct {
 
 // EdgePostName defines model for EdgePostName.
 type EdgePostName = string
+
+// EdgePostUpdate defines model for EdgePostUpdate.
+type EdgePostUpdate struct {
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone PostPhone `json:"phone"`
+}
 
 // EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
 // its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
@@ -4295,6 +4339,9 @@ type EntryHolderState string
 // EntryHolderList defines model for EntryHolderList.
 type EntryHolderList struct {
 	Items []EntryHolder `json:"items"`
+
+	// Posts The edge posts that have not confirmed that the entry is off the list.
+	Posts []PostToCall `json:"posts,omitempty,omitzero"`
 }
 
 // EntryId defines model for EntryId.
@@ -7223,6 +7270,72 @@ type PostActivity struct {
 // PostName The border post: Latin letters, digits, spaces and `. _ ' - ( ) , /`. It is stored with accents composed and a plain apostrophe.
 type PostName = string
 
+// PostPhone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+type PostPhone = string
+
+// PostProblem defines model for PostProblem.
+type PostProblem struct {
+	// Code The worst first: `lacks_withdrawal`, `silent`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`, `nobody_decides`, `unsent`,
+	// `provisional`, `models`, `lacks_keys`, `invitation_ended`. These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+	Code   string `json:"code"`
+	Detail string `json:"detail"`
+	Remedy string `json:"remedy"`
+}
+
+// PostReport What a post said of its machine at its last contact. Absent for a post of an older release.
+type PostReport struct {
+	Calibration string `json:"calibration"`
+
+	// ClockAheadS Negative if its clock is behind the home's.
+	ClockAheadS int64 `json:"clock_ahead_s"`
+
+	// Disk As `DiskState`.
+	Disk            string `json:"disk"`
+	DiskFreePercent int    `json:"disk_free_percent"`
+
+	// Model The face encoder.
+	Model string `json:"model"`
+
+	// Provisional Entries that only this post has.
+	Provisional int64  `json:"provisional"`
+	Release     string `json:"release"`
+	SecondModel string `json:"second_model,omitempty,omitzero"`
+
+	// Unsent Verdicts, measures and alerts that wait for the home.
+	Unsent int64 `json:"unsent"`
+}
+
+// PostSummary For administrators of a home with edge posts.
+type PostSummary struct {
+	// Total The posts that are invited or have joined.
+	Total int `json:"total"`
+
+	// Troubled The worst first, without their accounts.
+	Troubled []EdgePost `json:"troubled"`
+
+	// Unknown Those whose `health` is `unknown`.
+	Unknown int `json:"unknown"`
+}
+
+// PostToCall defines model for PostToCall.
+type PostToCall struct {
+	// AskedAt The last contact.
+	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
+
+	// CutOff It is silent or refuses the list, so waiting does not help.
+	CutOff bool `json:"cut_off"`
+
+	// Lacks It has not confirmed a withdrawal, so its officers may still stop that person.
+	Lacks bool   `json:"lacks"`
+	Name  string `json:"name"`
+	Phone string `json:"phone,omitempty,omitzero"`
+}
+
+// PostToCallList defines model for PostToCallList.
+type PostToCallList struct {
+	Items []PostToCall `json:"items"`
+}
+
 // PresenceInput defines model for PresenceInput.
 type PresenceInput struct {
 	// Passkey An authenticator's answer: the fields of WebAuthn's AuthenticatorAssertionResponse.
@@ -8521,12 +8634,18 @@ type Ticket = string
 
 // Today defines model for Today.
 type Today struct {
-	All       PostActivity      `json:"all"`
-	CountedAt time.Time         `json:"counted_at"`
+	All       PostActivity `json:"all"`
+	CountedAt time.Time    `json:"counted_at"`
+
+	// EdgePosts For administrators of a home with edge posts.
+	EdgePosts PostSummary       `json:"edge_posts,omitempty,omitzero"`
 	Missing   []MissingActivity `json:"missing"`
 
 	// Posts The posts where anything was counted, and the edge posts.
 	Posts []PostActivity `json:"posts"`
+
+	// PostsToCall For those who may change the list: as `listPostsToCall`.
+	PostsToCall []PostToCall `json:"posts_to_call,omitempty,omitzero"`
 
 	// Since The start of the first hour.
 	Since time.Time `json:"since"`
@@ -9909,6 +10028,18 @@ type ConvertPhotoMultipartBody struct {
 	Photo openapi_types.File `json:"photo"`
 }
 
+// ListPostsToCallParams defines parameters for ListPostsToCall.
+type ListPostsToCallParams struct {
+	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
+	Consistency ListPostsToCallParamsConsistency `form:"consistency,omitempty" json:"consistency,omitempty,omitzero"`
+
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+}
+
+// ListPostsToCallParamsConsistency defines parameters for ListPostsToCall.
+type ListPostsToCallParamsConsistency string
+
 // CreateProvisionalParams defines parameters for CreateProvisional.
 type CreateProvisionalParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
@@ -10158,6 +10289,9 @@ type WithdrawReportJSONRequestBody = ReasonInput
 
 // InviteEdgePostJSONRequestBody defines body for InviteEdgePost for application/json ContentType.
 type InviteEdgePostJSONRequestBody = EdgePostInput
+
+// UpdateEdgePostJSONRequestBody defines body for UpdateEdgePost for application/json ContentType.
+type UpdateEdgePostJSONRequestBody = EdgePostUpdate
 
 // SetPostAccountJSONRequestBody defines body for SetPostAccount for application/json ContentType.
 type SetPostAccountJSONRequestBody = PostAccountInput
@@ -10524,6 +10658,9 @@ type ServerInterface interface {
 	// RemoveEdgePost Remove an edge post
 	// (DELETE /v1/edge-posts/{post})
 	RemoveEdgePost(ctx echo.Context, post EdgePostName) error
+	// UpdateEdgePost Set the phone numbers of an edge post
+	// (PATCH /v1/edge-posts/{post})
+	UpdateEdgePost(ctx echo.Context, post EdgePostName) error
 	// SetPostAccount Appoint or disable an account of an edge post
 	// (PUT /v1/edge-posts/{post}/accounts/{account})
 	SetPostAccount(ctx echo.Context, post EdgePostName, account string) error
@@ -10566,7 +10703,7 @@ type ServerInterface interface {
 	// RepairFace Turn a photo upright that was enrolled upside down
 	// (POST /v1/entries/{entry}/faces/{face}/repair)
 	RepairFace(ctx echo.Context, entry EntryId, face FaceId) error
-	// ListEntryHolders Which partner countries still hold an entry
+	// ListEntryHolders Which partner countries and edge posts still hold an entry
 	// (GET /v1/entries/{entry}/holders)
 	ListEntryHolders(ctx echo.Context, entry EntryId, params ListEntryHoldersParams) error
 	// EntryImpact What an entry does to the list
@@ -10752,6 +10889,9 @@ type ServerInterface interface {
 	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
 	// (POST /v1/photos/convert)
 	ConvertPhoto(ctx echo.Context) error
+	// ListPostsToCall The edge posts that lack a withdrawal
+	// (GET /v1/posts-to-call)
+	ListPostsToCall(ctx echo.Context, params ListPostsToCallParams) error
 	// ListProvisional List the entries that match on this node alone
 	// (GET /v1/provisional)
 	ListProvisional(ctx echo.Context) error
@@ -12201,6 +12341,22 @@ func (w *ServerInterfaceWrapper) RemoveEdgePost(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.RemoveEdgePost(ctx, post)
+	return err
+}
+
+// UpdateEdgePost converts echo context to params.
+func (w *ServerInterfaceWrapper) UpdateEdgePost(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "post" -------------
+	var post EdgePostName
+
+	err = runtime.BindStyledParameterWithOptions("simple", "post", ctx.Param("post"), &post, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter post: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.UpdateEdgePost(ctx, post)
 	return err
 }
 
@@ -14264,6 +14420,31 @@ func (w *ServerInterfaceWrapper) ConvertPhoto(ctx echo.Context) error {
 	return err
 }
 
+// ListPostsToCall converts echo context to params.
+func (w *ServerInterfaceWrapper) ListPostsToCall(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListPostsToCallParams
+	// ------------- Optional query parameter "consistency" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "consistency", ctx.QueryParams(), &params.Consistency, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter consistency: %s", err))
+	}
+
+	// ------------- Optional query parameter "min_index" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListPostsToCall(ctx, params)
+	return err
+}
+
 // ListProvisional converts echo context to params.
 func (w *ServerInterfaceWrapper) ListProvisional(ctx echo.Context) error {
 	var err error
@@ -15166,6 +15347,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/edge-posts", wrapper.ListEdgePosts, options.OperationMiddlewares["listEdgePosts"]...)
 	router.POST(options.BaseURL+"/v1/edge-posts", wrapper.InviteEdgePost, options.OperationMiddlewares["inviteEdgePost"]...)
 	router.DELETE(options.BaseURL+"/v1/edge-posts/:post", wrapper.RemoveEdgePost, options.OperationMiddlewares["removeEdgePost"]...)
+	router.PATCH(options.BaseURL+"/v1/edge-posts/:post", wrapper.UpdateEdgePost, options.OperationMiddlewares["updateEdgePost"]...)
 	router.PUT(options.BaseURL+"/v1/edge-posts/:post/accounts/:account", wrapper.SetPostAccount, options.OperationMiddlewares["setPostAccount"]...)
 	router.GET(options.BaseURL+"/v1/entries", wrapper.ListEntries, options.OperationMiddlewares["listEntries"]...)
 	router.POST(options.BaseURL+"/v1/entries", wrapper.CreateEntry, options.OperationMiddlewares["createEntry"]...)
@@ -15242,6 +15424,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/partners/:country/rotate", wrapper.RotatePartner, options.OperationMiddlewares["rotatePartner"]...)
 	router.POST(options.BaseURL+"/v1/passkeys/challenge", wrapper.CreatePasskeyChallenge, options.OperationMiddlewares["createPasskeyChallenge"]...)
 	router.POST(options.BaseURL+"/v1/photos/convert", wrapper.ConvertPhoto, options.OperationMiddlewares["convertPhoto"]...)
+	router.GET(options.BaseURL+"/v1/posts-to-call", wrapper.ListPostsToCall, options.OperationMiddlewares["listPostsToCall"]...)
 	router.GET(options.BaseURL+"/v1/provisional", wrapper.ListProvisional, options.OperationMiddlewares["listProvisional"]...)
 	router.POST(options.BaseURL+"/v1/provisional", wrapper.CreateProvisional, options.OperationMiddlewares["createProvisional"]...)
 	router.POST(options.BaseURL+"/v1/provisional/:entry/accept", wrapper.AcceptProvisional, options.OperationMiddlewares["acceptProvisional"]...)
@@ -16577,6 +16760,23 @@ type RemoveEdgePost204Response struct {
 }
 
 func (response RemoveEdgePost204Response) VisitRemoveEdgePostResponse(w http.ResponseWriter) error {
+	w.WriteHeader(204)
+	return nil
+}
+
+type UpdateEdgePostRequestObject struct {
+	Post EdgePostName `json:"post"`
+	Body *UpdateEdgePostJSONRequestBody
+}
+
+type UpdateEdgePostResponseObject interface {
+	VisitUpdateEdgePostResponse(w http.ResponseWriter) error
+}
+
+type UpdateEdgePost204Response struct {
+}
+
+func (response UpdateEdgePost204Response) VisitUpdateEdgePostResponse(w http.ResponseWriter) error {
 	w.WriteHeader(204)
 	return nil
 }
@@ -18338,6 +18538,28 @@ func (response ConvertPhoto200JSONResponse) VisitConvertPhotoResponse(w http.Res
 	return err
 }
 
+type ListPostsToCallRequestObject struct {
+	Params ListPostsToCallParams
+}
+
+type ListPostsToCallResponseObject interface {
+	VisitListPostsToCallResponse(w http.ResponseWriter) error
+}
+
+type ListPostsToCall200JSONResponse PostToCallList
+
+func (response ListPostsToCall200JSONResponse) VisitListPostsToCallResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListProvisionalRequestObject struct {
 }
 
@@ -19301,6 +19523,9 @@ type StrictServerInterface interface {
 	// RemoveEdgePost Remove an edge post
 	// (DELETE /v1/edge-posts/{post})
 	RemoveEdgePost(ctx context.Context, request RemoveEdgePostRequestObject) (RemoveEdgePostResponseObject, error)
+	// UpdateEdgePost Set the phone numbers of an edge post
+	// (PATCH /v1/edge-posts/{post})
+	UpdateEdgePost(ctx context.Context, request UpdateEdgePostRequestObject) (UpdateEdgePostResponseObject, error)
 	// SetPostAccount Appoint or disable an account of an edge post
 	// (PUT /v1/edge-posts/{post}/accounts/{account})
 	SetPostAccount(ctx context.Context, request SetPostAccountRequestObject) (SetPostAccountResponseObject, error)
@@ -19343,7 +19568,7 @@ type StrictServerInterface interface {
 	// RepairFace Turn a photo upright that was enrolled upside down
 	// (POST /v1/entries/{entry}/faces/{face}/repair)
 	RepairFace(ctx context.Context, request RepairFaceRequestObject) (RepairFaceResponseObject, error)
-	// ListEntryHolders Which partner countries still hold an entry
+	// ListEntryHolders Which partner countries and edge posts still hold an entry
 	// (GET /v1/entries/{entry}/holders)
 	ListEntryHolders(ctx context.Context, request ListEntryHoldersRequestObject) (ListEntryHoldersResponseObject, error)
 	// EntryImpact What an entry does to the list
@@ -19529,6 +19754,9 @@ type StrictServerInterface interface {
 	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
 	// (POST /v1/photos/convert)
 	ConvertPhoto(ctx context.Context, request ConvertPhotoRequestObject) (ConvertPhotoResponseObject, error)
+	// ListPostsToCall The edge posts that lack a withdrawal
+	// (GET /v1/posts-to-call)
+	ListPostsToCall(ctx context.Context, request ListPostsToCallRequestObject) (ListPostsToCallResponseObject, error)
 	// ListProvisional List the entries that match on this node alone
 	// (GET /v1/provisional)
 	ListProvisional(ctx context.Context, request ListProvisionalRequestObject) (ListProvisionalResponseObject, error)
@@ -21749,6 +21977,54 @@ func (sh *strictHandler) RemoveEdgePost(ctx echo.Context, post EdgePostName) err
 		return err
 	} else if validResponse, ok := response.(RemoveEdgePostResponseObject); ok {
 		return validResponse.VisitRemoveEdgePostResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// UpdateEdgePost operation middleware
+func (sh *strictHandler) UpdateEdgePost(ctx echo.Context, post EdgePostName) error {
+	var request UpdateEdgePostRequestObject
+
+	request.Post = post
+
+	var body UpdateEdgePostJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.UpdateEdgePost(ctx.Request().Context(), request.(UpdateEdgePostRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "UpdateEdgePost")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(UpdateEdgePostResponseObject); ok {
+		return validResponse.VisitUpdateEdgePostResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}
@@ -24676,6 +24952,31 @@ func (sh *strictHandler) ConvertPhoto(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ConvertPhotoResponseObject); ok {
 		return validResponse.VisitConvertPhotoResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListPostsToCall operation middleware
+func (sh *strictHandler) ListPostsToCall(ctx echo.Context, params ListPostsToCallParams) error {
+	var request ListPostsToCallRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListPostsToCall(ctx.Request().Context(), request.(ListPostsToCallRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListPostsToCall")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListPostsToCallResponseObject); ok {
+		return validResponse.VisitListPostsToCallResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -66,6 +66,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.noteRetiredKeyUse(&body)
 	case command.HomeRekey:
 		return s.rekeyHome(&body)
+	case command.EdgePostPhone:
+		return s.setPostPhone(&body)
 	case command.EdgePostLate:
 		return s.countLateFindings(&body)
 	case command.BorderEpoch:
@@ -79,7 +81,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.FeedRekey:
 		return s.feedRekey(&body.Keys)
 	case command.FeedTick:
-		return s.feedTick()
+		return s.feedTick(&body)
 	case command.ReceivedParts:
 		return s.receivedParts(&body)
 	case command.ReceivedPiece:

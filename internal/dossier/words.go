@@ -77,6 +77,7 @@ var words = map[string]string{
 	"createJoinToken": "jeton donné à un serveur", "removeMember": "exclusion d'un serveur",
 	"promoteMember": "un serveur vote désormais", "rotateDataKey": "remplacement d'une clé des serveurs",
 	"transferLeadership": "un autre serveur dirige", "inviteEdgePost": "invitation d'un poste",
+	"updateEdgePost": "changement du téléphone d'un poste", "listPostsToCall": "lecture des postes à appeler",
 	"removeEdgePost": "exclusion d'un poste", "moveHome": "nouvelle adresse du centre",
 	"switchFaceSearch":   "recherche par visage suspendue ou reprise",
 	"proposeSearchRules": "proposition d'une règle de recherche", "reviewSearchRules": "décision sur une règle de recherche",

@@ -105,6 +105,7 @@ const (
 	KindRetiredKeyUse Kind = 143
 	KindHomeRekey     Kind = 144
 	KindEdgePostLate  Kind = 145
+	KindEdgePostPhone Kind = 146
 
 	KindStateRestored  Kind = 152
 	KindRestoreConfirm Kind = 153

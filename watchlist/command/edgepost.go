@@ -20,6 +20,12 @@ type EdgePostJoin struct {
 	Keys      FeedKeys `cbor:"5,keyasint"`
 }
 
+// EdgePostPhone sets the phone numbers of an edge post.
+type EdgePostPhone struct {
+	Name  string `cbor:"1,keyasint"`
+	Phone string `cbor:"2,keyasint"`
+}
+
 // EdgePostDrop removes an edge post. It gets nothing more of the feed.
 type EdgePostDrop struct {
 	Name string `cbor:"1,keyasint"`

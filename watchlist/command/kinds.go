@@ -93,6 +93,7 @@ var kinds = map[Kind]kindInfo{
 	KindPartnerRekey:        {decodeAs[PartnerRekey], TheftsReader},
 	KindRetiredKeyUse:       {decodeAs[RetiredKeyUse], TheftsReader},
 	KindHomeRekey:           {decodeAs[HomeRekey], TheftsReader},
+	KindEdgePostPhone:       {decodeAs[EdgePostPhone], StopsReader},
 	KindEdgePostLate:        {decodeAs[EdgePostLate], TheftsReader},
 	KindWebhookDrop:         {decodeAs[WebhookDrop], 4},
 	KindWebhooksTaken:       {decodeAs[WebhooksTaken], 4},
@@ -188,6 +189,7 @@ func (BorderTaken) Kind() Kind         { return KindBorderTaken }
 func (PartnerRekey) Kind() Kind        { return KindPartnerRekey }
 func (RetiredKeyUse) Kind() Kind       { return KindRetiredKeyUse }
 func (HomeRekey) Kind() Kind           { return KindHomeRekey }
+func (EdgePostPhone) Kind() Kind       { return KindEdgePostPhone }
 func (EdgePostLate) Kind() Kind        { return KindEdgePostLate }
 func (WebhookPut) Kind() Kind          { return KindWebhookPut }
 func (WebhookDrop) Kind() Kind         { return KindWebhookDrop }

@@ -72,4 +72,7 @@ type FeedRekey struct {
 
 // FeedTick renews the time of the feeds and goes on with what is unfinished in them:
 // records to be looked at again after a change of policy, and feeds to be deleted.
-type FeedTick struct{}
+type FeedTick struct {
+	// Contacts are the edge posts' latest requests. They travel with the tick, so that an idle home writes nothing more for them.
+	Contacts []watchlist.PostContact `cbor:"1,keyasint,omitempty"`
+}

@@ -52,6 +52,10 @@ func fieldsReader(b Body) uint16 {
 		for _, f := range v.Findings {
 			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader), since(f.NeedsStops(), StopsReader))
 		}
+	case FeedTick:
+		return since(len(v.Contacts) > 0, StopsReader)
+	case EdgePostPut:
+		return since(v.Post.Phone != "", StopsReader)
 	case Checkpoint:
 		return since(v.Post != "", LifecycleReader)
 	case Recheck:

@@ -69,6 +69,8 @@ const en: Words = {
   'operation.rotateDataKey': 'Cluster key replaced',
   'operation.transferLeadership': 'Leadership moved to another node',
   'operation.inviteEdgePost': 'Post invited',
+  'operation.updateEdgePost': 'Phone number of a post changed',
+  'operation.listPostsToCall': 'Posts that lack a withdrawal viewed',
   'operation.removeEdgePost': 'Post removed',
   'operation.setPostAccount': 'Rights of a post’s account changed',
   'operation.moveHome': 'Home cluster address changed',

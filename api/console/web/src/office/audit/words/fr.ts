@@ -69,6 +69,8 @@ const fr = {
   'operation.rotateDataKey': 'Remplacement d’une clé des serveurs',
   'operation.transferLeadership': 'Un autre serveur dirige',
   'operation.inviteEdgePost': 'Invitation d’un poste',
+  'operation.updateEdgePost': 'Changement du téléphone d’un poste',
+  'operation.listPostsToCall': 'Lecture des postes à appeler',
   'operation.removeEdgePost': 'Exclusion d’un poste',
   'operation.setPostAccount': 'Droits d’un compte de poste modifiés',
   'operation.moveHome': 'Nouvelle adresse du centre',

@@ -69,6 +69,8 @@ const pt: Words = {
   'operation.rotateDataKey': 'Chave dos nós substituída',
   'operation.transferLeadership': 'Liderança transferida para outro nó',
   'operation.inviteEdgePost': 'Posto convidado',
+  'operation.updateEdgePost': 'Telefone de um posto alterado',
+  'operation.listPostsToCall': 'Consulta dos postos a contactar',
   'operation.removeEdgePost': 'Posto removido',
   'operation.setPostAccount': 'Direitos de uma conta de posto alterados',
   'operation.moveHome': 'Novo endereço do centro',
