@@ -656,6 +656,9 @@ paths:
         Disabling an account or setting its password ends its sessions. One's
         own role, disabled flag and password can't be changed here (409
         `self_change`); `PUT /v1/me/password` asks for the old password.
+
+        An officer or supervisor whose post is an edge post is sent there by a patch that states the post or a password. Give a new
+        password when you move somebody from an edge post or give them another role than these two: the old one may end.
       x-permission: accounts.manage
       x-audit: policy
       x-max-body: 8192
@@ -7406,6 +7409,13 @@ components:
         stopped: {type: boolean, description: 'In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.'}
         last_sign_in_at: {type: string, format: date-time, description: 'Absent if there was none since feature level 11.'}
         stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a stop.'}
+        edge_post: {type: string, description: 'The edge post that gets this account, and at which it signs in without a link.'}
+        from_home: {type: boolean, description: 'At an edge post: its home keeps this account.'}
+        post_warnings:
+          description: Where the account does not work, or still works, contrary to this record. Given in the list and after a change.
+          type: array
+          x-go-type-skip-optional-pointer: false
+          items: {$ref: '#/components/schemas/OfficeWarning'}
     UserList:
       type: object
       additionalProperties: false
@@ -7459,6 +7469,12 @@ components:
             `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
             `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
             `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+
+            An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
+            `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older release.
+            `post_unconfirmed`: it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade.
+            `home_only`: no post gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local
+            account of that login. `accounts_unknown`: it has not reported its accounts.
         name: {type: string}
         nearest: {type: string, description: 'The known name that was probably meant; absent if none is near.'}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -11077,7 +11093,10 @@ components:
         login: {type: string, description: 'The login, or the label of a key.'}
         role: {$ref: '#/components/schemas/Role'}
         key: {type: boolean, description: 'It is an API key.'}
-        closed: {type: boolean, description: 'The post itself has disabled or revoked it.'}
+        closed: {type: boolean, description: 'The post itself has disabled or revoked it, or does not hold this member of staff.'}
+        staff: {type: boolean, description: 'The home keeps this account. It is changed under `/v1/users`, with the same id.'}
+        not_heard: {type: boolean, description: 'The post has not heard of the last change yet. A post of release 1.1.0 does not tell.'}
+        renewed: {type: boolean, description: 'It has lost its appointment, because its password was renewed at the post.'}
         decides: {type: boolean, description: 'The home has appointed it to the second line.'}
         disabled: {type: boolean, description: 'The home has shut it out.'}
     EdgePost:

@@ -47,6 +47,8 @@ type User struct {
 	PasswordExposed bool `json:"password_exposed,omitempty" cbor:"15,keyasint,omitempty"`
 	// FullName is how the handover page and the files for a court name the person, or "". It needs feature level 11.
 	FullName string `json:"full_name,omitempty" cbor:"16,keyasint,omitempty"`
+	// Posting says which edge posts may have the password. With it, PasswordHash may be "": no password opens the account here.
+	Posting Posting `json:"-" cbor:"17,keyasint,omitzero"`
 	// LastSignInAt is when the person last signed in at this cluster, in Unix milliseconds, or 0. Apply sets it from feature level 11 on,
 	// and leaves Revision alone.
 	LastSignInAt int64 `json:"last_sign_in_at,omitempty" cbor:"30,keyasint,omitempty"`

@@ -31,8 +31,11 @@ type EdgePost struct {
 	LacksKeys bool `cbor:"10,keyasint,omitempty"`
 	// LateFindings counts what the post sent after its removal, which only the audit log holds.
 	LateFindings uint32 `cbor:"11,keyasint,omitempty"`
-	// Accounts are the post's accounts, as it has reported them.
+	// Accounts are the post's staff, and its local accounts as it has reported them.
 	Accounts []PostAccount `cbor:"12,keyasint,omitempty"`
+	// AccountsVersion is the time of the home's last change to Accounts, and AccountsHeard the version that the post has taken over.
+	AccountsVersion int64 `cbor:"50,keyasint,omitempty"`
+	AccountsHeard   int64 `cbor:"51,keyasint,omitempty"`
 	// Phone holds the numbers under which the post's staff are reached.
 	Phone string `cbor:"30,keyasint,omitempty"`
 	// Contact is the last one that a node of the home has recorded, or the zero value.
@@ -75,6 +78,9 @@ type Home struct {
 	FaceSearch FaceSearch `cbor:"13,keyasint,omitzero"`
 	// Accounts are those of this post's accounts that the home has appointed or disabled.
 	Accounts []PostAccount `cbor:"14,keyasint,omitempty"`
+	// AccountsVersion and AccountsHeard are as in EdgePost. The version is 0 under a home that keeps no staff.
+	AccountsVersion int64 `cbor:"50,keyasint,omitempty"`
+	AccountsHeard   int64 `cbor:"51,keyasint,omitempty"`
 	// UnconfirmedAt is since when the home, which was restored, withholds new records from this post, or 0. It is in Unix milliseconds.
 	UnconfirmedAt int64 `cbor:"15,keyasint,omitempty"`
 	// TwoFactors lists the roles that need two factors at home. It needs feature level 11.

@@ -21,6 +21,18 @@ type PostAccount struct {
 	Service string `cbor:"8,keyasint,omitempty"`
 	// FullName is as in User, and is reported from the same level on.
 	FullName string `cbor:"9,keyasint,omitempty"`
+
+	// The remaining fields need feature level 11.
+
+	// Staff tells that the home keeps the account, and sets all of this record. Left then tells that the account must no longer work at
+	// the post, and Closed that the post does not hold it.
+	Staff bool `cbor:"10,keyasint,omitempty"`
+	Left  bool `cbor:"11,keyasint,omitempty"`
+	// ChangedAt is the EdgePost.AccountsVersion of the home's last change, and GrantedAt that of the last one which gave a right.
+	ChangedAt int64 `cbor:"12,keyasint,omitempty"`
+	GrantedAt int64 `cbor:"13,keyasint,omitempty"`
+	// Renewed tells that the account has lost its appointment, because somebody else has set its password at the post.
+	Renewed bool `cbor:"14,keyasint,omitempty"`
 }
 
 // MaxPostAccounts bounds the accounts that a post reports, and also those that its home appoints or disables.
@@ -41,7 +53,16 @@ func (a PostAccount) Validate() ValidationError {
 }
 
 // MayDecide reports whether the account's verdicts and measures count as the second line's.
-func (a PostAccount) MayDecide() bool { return a.Decides && !a.Disabled }
+func (a PostAccount) MayDecide() bool { return a.Decides && !a.Disabled && !a.Renewed }
+
+// MayHaveDecided reports whether a home accepts the account's decisions. Those from before a renewal may arrive after the news of it,
+// and the post allows no later ones.
+func (a PostAccount) MayHaveDecided() bool { return (a.Decides || a.Renewed) && !a.Disabled }
+
+// HasNotHeard reports whether the post has yet to take over the last change of an account. A post of release 1.1.0 does not tell.
+func (p *EdgePost) HasNotHeard(a PostAccount) bool {
+	return p.AccountsHeard > 0 && a.ChangedAt > p.AccountsHeard
+}
 
 // FindPostAccount returns the account with an id, or the zero value.
 func FindPostAccount(accounts []PostAccount, id string) PostAccount {

@@ -69,10 +69,16 @@ func (a *Adjudication) refuses(s *VerdictStep) VerdictRefusal {
 	case a.DecidedAt != 0 && (s.Verdict != VerdictPossible || s.Kept || !s.Role.SecondLine()):
 		return VerdictDecided
 	case s.Verdict == VerdictConfirmed && a.DecidedAt == 0 &&
-		slices.ContainsFunc(a.Confirmations(), func(x VerdictStep) bool { return x.By == s.By }):
+		slices.ContainsFunc(a.Confirmations(), func(x VerdictStep) bool { return a.isByOnePerson(x.By, s.By) }):
 		return VerdictSamePerson
 	}
 	return ""
+}
+
+// isByOnePerson reports whether two verdicts come from one account. Records without a stop are of feature levels at which no account
+// worked both at home and at an edge post.
+func (a *Adjudication) isByOnePerson(first, second string) bool {
+	return first == second || (a.Stop.ID != "" && SameAccount(first, second))
 }
 
 // Confirmations returns the confirmations that count: those since the record was last opened, unless late or void.

@@ -6624,6 +6624,12 @@ type OfficeWarning struct {
 	// Code `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
 	// `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
 	// `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+	//
+	// An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
+	// `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older release.
+	// `post_unconfirmed`: it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade.
+	// `home_only`: no post gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local
+	// account of that login. `accounts_unknown`: it has not reported its accounts.
 	Code string `json:"code"`
 	Name string `json:"name"`
 
@@ -7225,7 +7231,7 @@ type PopulationImpactState string
 
 // PostAccount An account or API key of an edge post.
 type PostAccount struct {
-	// Closed The post itself has disabled or revoked it.
+	// Closed The post itself has disabled or revoked it, or does not hold this member of staff.
 	Closed bool `json:"closed,omitempty,omitzero"`
 
 	// Decides The home has appointed it to the second line.
@@ -7240,7 +7246,16 @@ type PostAccount struct {
 
 	// Login The login, or the label of a key.
 	Login string `json:"login"`
-	Role  Role   `json:"role"`
+
+	// NotHeard The post has not heard of the last change yet. A post of release 1.1.0 does not tell.
+	NotHeard bool `json:"not_heard,omitempty,omitzero"`
+
+	// Renewed It has lost its appointment, because its password was renewed at the post.
+	Renewed bool `json:"renewed,omitempty,omitzero"`
+	Role    Role `json:"role"`
+
+	// Staff The home keeps this account. It is changed under `/v1/users`, with the same id.
+	Staff bool `json:"staff,omitempty,omitzero"`
 }
 
 // PostAccountInput defines model for PostAccountInput.
@@ -8811,6 +8826,12 @@ type User struct {
 	CreatedAt time.Time `json:"created_at"`
 	Disabled  bool      `json:"disabled"`
 
+	// EdgePost The edge post that gets this account, and at which it signs in without a link.
+	EdgePost string `json:"edge_post,omitempty,omitzero"`
+
+	// FromHome At an edge post: its home keeps this account.
+	FromHome bool `json:"from_home,omitempty,omitzero"`
+
 	// FullName How the handover page and the files for a court name the person, beside the login. It needs feature level 11.
 	FullName FullName `json:"full_name,omitempty,omitzero"`
 	Id       Uuid     `json:"id"`
@@ -8820,6 +8841,9 @@ type User struct {
 	Login        string    `json:"login"`
 	MustChange   bool      `json:"must_change"`
 	Post         string    `json:"post,omitempty,omitzero"`
+
+	// PostWarnings Where the account does not work, or still works, contrary to this record. Given in the list and after a change.
+	PostWarnings *[]OfficeWarning `json:"post_warnings,omitempty"`
 
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
 	Provider string `json:"provider,omitempty,omitzero"`

@@ -112,11 +112,12 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 		}
 	}
 	hasSameAccess := bytes.Equal(own.Between, want.Between) && slices.Equal(own.Accounts, want.Accounts) &&
-		own.UnconfirmedAt == want.UnconfirmedAt && slices.Equal(own.TwoFactors, want.TwoFactors)
+		own.AccountsVersion == want.AccountsVersion && own.UnconfirmedAt == want.UnconfirmedAt && slices.Equal(own.TwoFactors, want.TwoFactors)
 	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !hasSameAccess {
 		err := f.change(ctx, func(h *watchlist.Home) {
 			h.Accounts, h.UnconfirmedAt = want.Accounts, want.UnconfirmedAt
 			h.Rules, h.Between, h.FaceSearch = want.Rules, want.Between, watchlist.FaceSearch{}
+			h.AccountsVersion = want.AccountsVersion
 			h.TwoFactors = want.TwoFactors
 			if want.FacesOff {
 				h.FaceSearch = watchlist.FaceSearch{Off: true, By: f.in.actor, Reason: cmp.Or(want.Reason, "as at home")}

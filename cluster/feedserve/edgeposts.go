@@ -195,8 +195,8 @@ func ofPost(post *watchlist.EdgePost, list []watchlist.Finding) {
 		isAuthorised := true
 		if step := f.Step; step != nil {
 			account := watchlist.FindPostAccount(post.Accounts, step.By)
-			isAuthorised = !account.Disabled && (account.MayDecide() || !step.Role.SecondLine())
-			if f.Basis == nil || !account.MayDecide() || !step.Role.SecondLine() {
+			isAuthorised = !account.Disabled && (account.MayHaveDecided() || !step.Role.SecondLine())
+			if f.Basis == nil || !account.MayHaveDecided() || !step.Role.SecondLine() {
 				step.Role = watchlist.RoleOfficer
 			}
 			step.By, step.Kept, step.Revision = accountAtPost(post.Name, step.By), true, 0
@@ -206,7 +206,7 @@ func ofPost(post *watchlist.EdgePost, list []watchlist.Finding) {
 		if m := f.Measure; m != nil {
 			// An officer records what was ordered. The state machine notes a conflict if the record does not allow the measure.
 			account := watchlist.FindPostAccount(post.Accounts, m.By)
-			isAuthorised = account.MayDecide() || (m.ByFirstLine && !account.Disabled)
+			isAuthorised = account.MayHaveDecided() || (m.ByFirstLine && !account.Disabled)
 			m.By = accountAtPost(post.Name, m.By)
 		}
 		if f.Basis != nil {

@@ -92,6 +92,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
 	mux.HandleFunc("POST /feed/1/records", s.serveRecords)
 	mux.HandleFunc("POST /feed/1/accounts", s.serveAccounts)
+	mux.HandleFunc("POST /feed/1/staff", s.serveStaff)
 	mux.HandleFunc("POST /feed/1/incidents", s.serveIncidents)
 	mux.HandleFunc("POST /feed/1/notes", s.serveNotes)
 	mux.HandleFunc("POST /feed/1/held", s.admitted(true, s.serveHandIn))

@@ -37,6 +37,8 @@ type Orders struct {
 	Accounts []watchlist.PostAccount `cbor:"6,keyasint,omitempty"`
 	// UnconfirmedAt is as in watchlist.Home. Only a post that reads feed.BodiesV4 gets it.
 	UnconfirmedAt int64 `cbor:"7,keyasint,omitempty"`
+	// AccountsVersion replaces Accounts for a post that reads feed.BodiesV5, which fetches them with its staff.
+	AccountsVersion int64 `cbor:"8,keyasint,omitempty"`
 }
 
 // OrderedCalibration names a calibration; its file is fetched like a photo.
@@ -62,7 +64,10 @@ func OrdersOf(reg *registry.Store, by string) (Orders, error) {
 	case !errors.Is(err, watchlist.ErrNotFound):
 		return Orders{}, err
 	}
-	o := Orders{Accounts: h.Accounts, UnconfirmedAt: h.UnconfirmedAt}
+	o := Orders{AccountsVersion: h.AccountsVersion, UnconfirmedAt: h.UnconfirmedAt}
+	if h.AccountsVersion == 0 {
+		o.Accounts = registry.ListAccountOrders(h.Accounts)
+	}
 	o.TwoFactors = h.TwoFactors
 	if f.Off {
 		o.FacesOff, o.Reason = true, f.Reason
@@ -138,6 +143,7 @@ func (s *Server) readOrders(f *registry.Feed) (Orders, error) {
 		o.UnconfirmedAt = f.UnconfirmedAt
 	}
 	if err == nil && bodies >= feed.BodiesV5 {
+		o.Accounts, o.AccountsVersion = nil, readAccountsVersion(&p)
 		o.TwoFactors, err = s.cfg.Registry.TwoFactorRoles()
 	}
 	if err != nil || bodies >= feed.BodiesV3 || len(o.Between) == 0 {

@@ -21,7 +21,7 @@ func (s *Server) serveAttachment(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	in.By = accountAtPost(g.post.Name, in.By)
-	if c := in.Correction; c != nil && watchlist.FindPostAccount(g.post.Accounts, c.By).MayDecide() {
+	if c := in.Correction; c != nil && watchlist.FindPostAccount(g.post.Accounts, c.By).MayHaveDecided() {
 		c.By = accountAtPost(g.post.Name, c.By)
 	} else {
 		in.Correction = nil

@@ -34,7 +34,8 @@ func checkUser(u watchlist.User) watchlist.ValidationError {
 	if !knownRole(u.Role) {
 		add("/role", "unknown_value", "not one of the allowed values")
 	}
-	if (u.PasswordHash == "") != (u.Provider != "") {
+	mayLackPassword := u.Provider == "" && u.Posting != watchlist.Posting{}
+	if (u.PasswordHash == "") != (u.Provider != "") && !mayLackPassword {
 		add("/password", "required", "an account needs a password, or comes from an identity provider")
 	}
 	if len(u.Provider) > watchlist.MaxShort || len(u.Authority) > watchlist.MaxShort {
@@ -59,7 +60,7 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	owner, taken, err := optional(s.tx.LoginOwner(u.Login))
+	owner, taken, err := optional(s.tx.LoginOwner(u.LoginKey()))
 	if err != nil {
 		return command.Result{}, err
 	}
@@ -75,12 +76,24 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	if found {
 		u.CreatedAt = old.CreatedAt
 	}
+	if err := s.assignToPost(&u, &old); err != nil {
+		return command.Result{}, err
+	}
+	result, err := s.storeUser(&u, &old)
+	if err != nil || result.Code != command.OK {
+		return result, err
+	}
+	return result, s.trackStaff(&u, &old)
+}
+
+// storeUser stores the next revision of an account, and ends the sessions that the change makes void.
+func (s *step) storeUser(u, old *watchlist.User) (command.Result, error) {
 	if s.guarded() {
-		if r, err := s.guardUser(&u, &old); err != nil || r.Code != command.OK {
+		if r, err := s.guardUser(u, old); err != nil || r.Code != command.OK {
 			return r, err
 		}
 	}
-	if err := s.tx.PutUser(u); err != nil {
+	if err := s.tx.PutUser(*u); err != nil {
 		return command.Result{}, err
 	}
 	if u.Disabled || s.guarded() && u.PasswordHash != old.PasswordHash {

@@ -70,7 +70,8 @@ func (s *step) findClearingRole(a *watchlist.Adjudication) (watchlist.Role, erro
 	}
 	post, _, err := optional(s.tx.EdgePost(name))
 	stoppedAt, _ := watchlist.SplitAccount(a.Encounter.By)
-	if err != nil || stoppedAt != name || post.RemovedAt > 0 || !watchlist.FindPostAccount(post.Accounts, account).MayDecide() {
+	author := watchlist.FindPostAccount(post.Accounts, account)
+	if err != nil || stoppedAt != name || post.RemovedAt > 0 || !author.MayDecide() || author.Left {
 		return "", err
 	}
 	return watchlist.RoleSupervisor, nil

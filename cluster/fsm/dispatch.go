@@ -25,7 +25,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.SourcePut:
 		return s.putSource(&body)
 	case command.UserPut:
-		return s.putUserUnlessShutOut(body)
+		return s.putUserUnderOrders(body)
 	case command.SessionPut:
 		return s.signIn(&body)
 	case command.SessionDrop:
@@ -135,6 +135,10 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.edgePostDrop(body.Name)
 	case command.PostAccountPut:
 		return s.putPostAccount(body)
+	case command.StaffReport:
+		return s.recordStaffReport(body)
+	case command.HomeStaff:
+		return s.copyHomeStaff(body)
 	case command.PostAccountsReport:
 		return s.recordPostAccounts(body)
 	case command.HomeNotes:

@@ -165,10 +165,9 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		if err := s.ruledAtHome(h.Rules); err != nil {
 			return command.Result{}, err
 		}
-		if err := s.endShutOutSessions(old.Accounts, h.Accounts); err != nil {
+		if err := s.takeAnnouncedOrders(&old, &h); err != nil {
 			return command.Result{}, err
 		}
-		old.Accounts = h.Accounts
 		old.UnconfirmedAt = h.UnconfirmedAt
 		old.TwoFactors = h.TwoFactors
 		old.Stolen = old.Stolen || h.Stolen

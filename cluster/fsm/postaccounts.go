@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/staff"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -16,7 +17,13 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 	if err != nil || p.RemovedAt > 0 || i < 0 {
 		return refuseMissing(err)
 	}
-	account := &p.Accounts[i]
+	account := p.Accounts[i]
+	if account.Staff && c.Decides == account.Decides && c.Disabled == account.Disabled {
+		return command.Result{Code: command.OK}, nil
+	}
+	if account.Staff {
+		return invalid("/account", "not_allowed", "this cluster keeps the account: use 'vigie user disable', 'enable' or 'edit --role'")
+	}
 	isAppointment := c.Decides && !account.Decides
 	if isAppointment && account.Key {
 		return invalid("/decides", "not_allowed", "an API key never decides: appoint a person's account")
@@ -25,13 +32,19 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 		return invalid("/decides", "not_allowed", "only a supervisor or an administrator decides: change the account's role at the post first")
 	}
 	account.Decides, account.Disabled = c.Decides, c.Disabled
+	account.Renewed = false
+	if s.keepsStaff() {
+		staff.Order(&p, account, s.now)
+	} else {
+		p.Accounts[i] = account
+	}
 	if len(registry.ListAccountOrders(p.Accounts)) > watchlist.MaxPostAccounts {
 		return invalid("/account", "too_many", "at most 250 accounts of a post are appointed or disabled: take that back for closed ones")
 	}
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
 }
 
-// recordPostAccounts replaces the accounts of an edge post by those that it reports. An account that the home has appointed or
+// recordPostAccounts replaces the local accounts of an edge post by those that it reports. An account that the home has appointed or
 // disabled stays even if the report leaves it out, so that no sequence of reports undoes the home's decision.
 func (s *step) recordPostAccounts(c command.PostAccountsReport) (command.Result, error) {
 	p, err := s.tx.EdgePost(feed.ID(c.Feed).Post())
@@ -49,41 +62,20 @@ func (s *step) recordPostAccounts(c command.PostAccountsReport) (command.Result,
 		}
 		isReported[a.ID] = true
 		known := watchlist.FindPostAccount(p.Accounts, a.ID)
-		a.Decides, a.Disabled = known.Decides, known.Disabled
+		a.Decides, a.Disabled, a.Renewed = known.Decides, known.Disabled, known.Renewed
+		a.ChangedAt, a.GrantedAt = known.ChangedAt, known.GrantedAt
+		a.Staff, a.Left = false, false
+		if known.Staff {
+			a = known
+		}
 		accounts = append(accounts, a)
 	}
 	for _, a := range p.Accounts {
-		if a.HasOrder() && !isReported[a.ID] {
-			a.Closed = true
+		if (a.Staff || a.HasOrder()) && !isReported[a.ID] {
+			a.Closed = a.Closed || !a.Staff
 			accounts = append(accounts, a)
 		}
 	}
 	p.Accounts = accounts
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
-}
-
-// endShutOutSessions ends the sessions of the accounts that this edge post's home has newly disabled.
-func (s *step) endShutOutSessions(before, after []watchlist.PostAccount) error {
-	for _, a := range after {
-		if !a.Disabled || watchlist.FindPostAccount(before, a.ID).Disabled {
-			continue
-		}
-		if err := s.dropSessions(watchlist.UserID(a.ID)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// putUserUnlessShutOut is userPut, except that an edge post cannot change an account that its home has disabled.
-func (s *step) putUserUnlessShutOut(c command.UserPut) (command.Result, error) {
-	h, _, err := optional(s.tx.Home())
-	if err != nil {
-		return command.Result{}, err
-	}
-	if watchlist.FindPostAccount(h.Accounts, string(c.User.ID)).Disabled {
-		return invalid("/disabled", "not_allowed", "the home cluster has disabled this account: an administrator there opens it again "+
-			"with 'vigie cluster post account POST LOGIN --disabled=false'")
-	}
-	return s.userPut(c.User, c.Create)
 }

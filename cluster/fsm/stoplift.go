@@ -19,6 +19,10 @@ func (s *step) stopLift(id watchlist.UserID) (command.Result, error) {
 	if s.env.Actor == string(id) || key.By == string(id) {
 		return refused(command.SamePerson)
 	}
+	old := u
 	u.StopLiftedAt = s.now
+	if err := s.trackStaff(&u, &old); err != nil {
+		return command.Result{}, err
+	}
 	return command.Result{Code: command.OK}, s.tx.PutUser(u)
 }

@@ -58,6 +58,9 @@ func (s *step) openTheft(r command.TheftReport) (command.Result, error) {
 	if _, err := s.edgePostDrop(r.Machine); err != nil {
 		return result, err
 	}
+	if err := s.resetStaff(r.Machine); err != nil {
+		return result, err
+	}
 	post, err := s.tx.EdgePost(r.Machine)
 	if post.Stolen = true; err != nil {
 		return result, err
@@ -105,7 +108,7 @@ func (s *step) exposeAccounts(t *watchlist.Theft) error {
 		return err
 	}
 	for i, u := range users {
-		u.PasswordExposed = u.PasswordHash != ""
+		u.PasswordExposed = u.Provider == ""
 		if err := cmp.Or(s.tx.PutUser(u), s.endExposedSessions(t, &u)); err != nil {
 			return err
 		}

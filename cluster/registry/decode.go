@@ -81,7 +81,7 @@ func (in *inspector) decode(b bucket, r Record) (key []byte, err error) {
 	switch b.name {
 	case bucketUsers.name:
 		x, err := decodeAs[watchlist.User](b, r)
-		in.owned.Add(Record{Bucket: bucketLogins.name, Key: []byte(x.Login), Value: []byte(x.ID)})
+		in.owned.Add(Record{Bucket: bucketLogins.name, Key: []byte(x.LoginKey()), Value: []byte(x.ID)})
 		return []byte(x.ID), err
 	case bucketUndo.name:
 		x, err := decodeAs[Undo](b, r)

@@ -109,10 +109,10 @@ func decodeEdge(b bucket, r Record) (key []byte, err error) {
 	return nil, errors.New("unknown record")
 }
 
-// ListAccountOrders returns what a home has decided about a post's accounts, by id, without what the post has said of them.
+// ListAccountOrders returns what a home has decided about a post's local accounts, by id, without what the post has said of them.
 func ListAccountOrders(accounts []watchlist.PostAccount) (orders []watchlist.PostAccount) {
 	for _, a := range accounts {
-		if a.HasOrder() {
+		if a.HasOrder() && !a.Staff {
 			orders = append(orders, watchlist.PostAccount{ID: a.ID, Decides: a.Decides, Disabled: a.Disabled})
 		}
 	}

@@ -118,7 +118,8 @@ func (l *loader) add(r Record, summed bool) error {
 		if err != nil {
 			return err
 		}
-		run.records = append(run.records, loaded{b: bucketLogins, record: Record{Bucket: bucketLogins.name, Key: []byte(u.Login), Value: []byte(u.ID)}})
+		login := Record{Bucket: bucketLogins.name, Key: []byte(u.LoginKey()), Value: []byte(u.ID)}
+		run.records = append(run.records, loaded{b: bucketLogins, record: login})
 	}
 	if len(run.records) < loadRun {
 		return nil

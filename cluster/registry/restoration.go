@@ -29,6 +29,7 @@ func (v *View) Restoration() (Restoration, error) {
 func (t *Tx) PutRestoration(r Restoration) error { return t.putAs(bucketCluster, keyRestoration, r) }
 
 // Admitted names who has access to the list: posts by name, partners by country, accounts by login and API keys by id.
+// An edge post's local accounts and keys are among the accounts, as POST/LOGIN.
 type Admitted struct {
 	Posts    []string `json:"posts,omitempty"`
 	Partners []string `json:"partners,omitempty"`
@@ -41,7 +42,15 @@ func (s *Store) ListAdmitted(until int64) (*Admitted, error) {
 	feeds, errFeeds := s.Feeds()
 	users, errUsers := s.Users()
 	keys, errKeys := s.APIKeys()
+	posts, errPosts := s.EdgePosts()
 	out := &Admitted{}
+	for _, p := range posts {
+		for _, a := range p.Accounts {
+			if p.RemovedAt == 0 && p.AddedAt <= until && !a.Staff && !a.Disabled && !a.Closed {
+				out.Accounts = append(out.Accounts, p.Name+"/"+a.Login)
+			}
+		}
+	}
 	for _, f := range feeds {
 		switch {
 		case f.Ended || f.Began > until:
@@ -64,5 +73,5 @@ func (s *Store) ListAdmitted(until int64) (*Admitted, error) {
 	for _, names := range [][]string{out.Posts, out.Partners, out.Accounts} {
 		slices.Sort(names)
 	}
-	return out, errors.Join(errFeeds, errUsers, errKeys)
+	return out, errors.Join(errFeeds, errUsers, errKeys, errPosts)
 }

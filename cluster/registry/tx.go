@@ -223,14 +223,14 @@ func (t *Tx) Accounts() int { return t.accounts }
 func (t *Tx) PutUser(u watchlist.User) error {
 	old, err := t.User(u.ID)
 	switch {
-	case err == nil && old.Login != u.Login:
-		if err := t.drop(bucketLogins, []byte(old.Login)); err != nil {
+	case err == nil && old.LoginKey() != u.LoginKey():
+		if err := t.drop(bucketLogins, []byte(old.LoginKey())); err != nil {
 			return err
 		}
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):
 		return err
 	}
-	if err := t.put(bucketLogins, []byte(u.Login), []byte(u.ID)); err != nil {
+	if err := t.put(bucketLogins, []byte(u.LoginKey()), []byte(u.ID)); err != nil {
 		return err
 	}
 	return t.putAs(bucketUsers, []byte(u.ID), u)
@@ -241,7 +241,7 @@ func (t *Tx) DropUser(u watchlist.User) error {
 	if err := t.PutPasskeys(u.ID, nil); err != nil {
 		return err
 	}
-	if err := t.drop(bucketLogins, []byte(u.Login)); err != nil {
+	if err := t.drop(bucketLogins, []byte(u.LoginKey())); err != nil {
 		return err
 	}
 	return t.drop(bucketUsers, []byte(u.ID))

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"errors"
 	"slices"
 
 	"vigie/cluster/registry"
@@ -30,9 +31,12 @@ func (a postAdapter) User(id watchlist.UserID) (watchlist.User, error) {
 	return a.applyOrders(u), err
 }
 
-// UserByLogin implements auth.Accounts.
+// UserByLogin implements auth.Accounts. A local account comes before the home's account of the same login.
 func (a postAdapter) UserByLogin(login string) (watchlist.User, error) {
 	u, err := a.Store.UserByLogin(login)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		u, err = a.Store.UserByLogin(watchlist.StaffLogin(login))
+	}
 	return a.applyOrders(u), err
 }
 

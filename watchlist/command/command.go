@@ -115,6 +115,8 @@ const (
 	KindHomeNotes          Kind = 166
 	KindSessionTouch       Kind = 167
 	KindTwoFactorsPut      Kind = 168
+	KindStaffReport        Kind = 180
+	KindHomeStaff          Kind = 181
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -111,6 +111,13 @@ func samples() map[string]command.Envelope {
 	}}}
 	bodies["session_touch"] = command.SessionTouch{TokenHash: "aa", At: 7}
 	bodies["two_factors_put"] = command.TwoFactorsPut{Node: "n1", Roles: []watchlist.Role{watchlist.RoleAdministrator}}
+	bodies["staff_report"] = command.StaffReport{Feed: "f", Heard: 5, Held: []watchlist.HeldAccount{{
+		Account: watchlist.PostAccount{ID: "u1", Staff: true, Renewed: true}, PasswordHash: "h", IssuedAt: 3, LastSignInAt: 4,
+	}}}
+	bodies["home_staff"] = command.HomeStaff{
+		Staff:   []watchlist.User{{ID: "u1", Posting: watchlist.Posting{IssuedAt: 3, FromHome: true}}},
+		Unknown: []watchlist.UserID{"u2"}, Orders: []watchlist.PostAccount{{ID: "u1", Decides: true}}, Version: 5,
+	}
 	bodies["stop_lift"] = command.StopLift{User: "u2"}
 	bodies["alert_override_put"] = command.AlertOverridePut{
 		Entry: e.ID, IfRevision: 4, Step: watchlist.OverridePropose, Reason: "expected this week", NameAlerts: 2.5,

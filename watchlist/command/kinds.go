@@ -102,6 +102,8 @@ var kinds = map[Kind]kindInfo{
 	KindTheftAdvance:        {decodeAs[TheftAdvance], TheftsReader},
 	KindClockReset:          {decodeAs[ClockReset], ClockResetReader},
 	KindPostAccountPut:      {decodeAs[PostAccountPut], LifecycleReader},
+	KindStaffReport:         {decodeAs[StaffReport], StopsReader},
+	KindHomeStaff:           {decodeAs[HomeStaff], StopsReader},
 	KindPostAccountsReport:  {decodeAs[PostAccountsReport], LifecycleReader},
 	KindHomeNotes:           {decodeAs[HomeNotes], LifecycleReader},
 }

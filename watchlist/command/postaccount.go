@@ -16,3 +16,28 @@ type PostAccountsReport struct {
 	Feed     string                  `cbor:"1,keyasint"`
 	Accounts []watchlist.PostAccount `cbor:"2,keyasint,omitempty"`
 }
+
+// StaffReport records at home how an edge post holds its accounts. It can take rights away, and gives none.
+type StaffReport struct {
+	Feed string `cbor:"1,keyasint"`
+	// Heard is the version of the accounts that the post has taken over, or 0.
+	Heard int64                   `cbor:"2,keyasint,omitempty"`
+	Held  []watchlist.HeldAccount `cbor:"3,keyasint,omitempty"`
+}
+
+// HomeStaff stores at an edge post what its home says of its accounts. A long one is applied in parts, of which the last has Version.
+type HomeStaff struct {
+	// Staff are copies of the home's accounts. One that is disabled has nothing but its id.
+	Staff []watchlist.User `cbor:"1,keyasint,omitempty"`
+	// Unknown are the copies whose accounts a restore of the home has lost. They become local accounts.
+	Unknown []watchlist.UserID `cbor:"2,keyasint,omitempty"`
+	// Orders say who decides and which local accounts are disabled. They count only with Version.
+	Orders  []watchlist.PostAccount `cbor:"3,keyasint,omitempty"`
+	Version int64                   `cbor:"4,keyasint,omitempty"`
+}
+
+// Kind implements Body.
+func (StaffReport) Kind() Kind { return KindStaffReport }
+
+// Kind implements Body.
+func (HomeStaff) Kind() Kind { return KindHomeStaff }

@@ -24,7 +24,7 @@ func fieldsReader(b Body) uint16 {
 		return v.Version
 	case HomePut:
 		return max(since(len(v.Home.Between) > 0, ServicesReader), since(v.Home.FaceSearch != (watchlist.FaceSearch{}), OrdersReader),
-			since(len(v.Home.TwoFactors) > 0, StopsReader),
+			since(len(v.Home.TwoFactors) > 0 || v.Home.AccountsVersion != 0, StopsReader),
 			since(v.Home.Stolen, TheftsReader), since(len(v.Home.Accounts) > 0 || v.Home.UnconfirmedAt != 0, LifecycleReader))
 	case KeySwitch:
 		return since(len(v.Replaces) > 0, AuthorityReader)
@@ -32,7 +32,7 @@ func fieldsReader(b Body) uint16 {
 		return max(
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
 			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
-			since(v.User.LastSignInAt != 0, StopsReader),
+			since(v.User.LastSignInAt != 0 || v.User.Posting != watchlist.Posting{}, StopsReader),
 			since(v.User.PasswordExposed, TheftsReader), since(v.User.FullName != "", StopsReader),
 		)
 	case SessionPut:
@@ -62,7 +62,8 @@ func fieldsReader(b Body) uint16 {
 		return since(v.CorrectedAt != 0, StopsReader)
 	case PostAccountsReport:
 		for _, a := range v.Accounts {
-			least = max(least, since(a.Service != "" || a.FullName != "", StopsReader))
+			hasHomesFields := a.Staff || a.Left || a.Renewed || a.ChangedAt != 0 || a.GrantedAt != 0
+			least = max(least, since(a.Service != "" || a.FullName != "" || hasHomesFields, StopsReader))
 		}
 	case TheftReport:
 		return since(v.Posts != nil, LifecycleReader)

@@ -31,6 +31,9 @@ type Known struct {
 	// guests are the services of the accounts and keys that don't work for the host.
 	guests []string
 	rules  *sharing.Policy
+	// edges are the edge posts that were not removed. local has their people's own accounts, by the OfficeKey of the login.
+	edges []backend.EdgePostStatus
+	local map[string][]localAccount
 }
 
 // Read returns the names in use. Disabled accounts and ended keys don't count, so a mistyped name leaves with its last user.
@@ -38,8 +41,10 @@ func (d *Directory) Read() (*Known, error) {
 	host, errHost := d.Cluster.Origin()
 	users, errUsers := d.Accounts.Users()
 	keys, errKeys := d.Accounts.APIKeys()
-	posts, errPosts := d.listMachinesPosts()
-	if err := errors.Join(errHost, errUsers, errKeys, errPosts); err != nil {
+	edges, errEdges := d.EdgePosts.EdgePosts()
+	edges = slices.DeleteFunc(slices.Clone(edges), func(p backend.EdgePostStatus) bool { return p.RemovedAt > 0 })
+	posts, errPosts := d.listMachinesPosts(edges)
+	if err := errors.Join(errHost, errUsers, errKeys, errEdges, errPosts); err != nil {
 		return nil, err
 	}
 	var guests []string
@@ -55,6 +60,7 @@ func (d *Directory) Read() (*Known, error) {
 		}
 	}
 	k := &Known{Posts: sortNames(posts), host: host.Authority, guests: sortNames(guests), rules: d.Services.Between()}
+	k.edges, k.local = edges, indexLocalAccounts(edges)
 	// The rules' spelling wins, so that a new rule that is chosen from the list is spelled like the others.
 	services := watchlist.AddOffices(sortNames(k.rules.ListServices()), k.guests...)
 	k.Services = watchlist.AddOffices([]string{k.host}, sortNames(services)...)
@@ -62,16 +68,10 @@ func (d *Directory) Read() (*Known, error) {
 }
 
 // listMachinesPosts returns the posts of the nodes and of the edge posts.
-func (d *Directory) listMachinesPosts() ([]string, error) {
+func (d *Directory) listMachinesPosts(edges []backend.EdgePostStatus) ([]string, error) {
 	posts := []string{d.Post}
-	edges, err := d.EdgePosts.EdgePosts()
-	if err != nil {
-		return nil, err
-	}
 	for _, edge := range edges {
-		if edge.RemovedAt == 0 {
-			posts = append(posts, edge.Name)
-		}
+		posts = append(posts, edge.Name)
 	}
 	if d.Served == nil {
 		return posts, nil

@@ -31,9 +31,7 @@ func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
 		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine,
 	}
-	if len(p.Accounts) > 0 {
-		out.Accounts = new(wire.Map(p.Accounts, postAccountOut))
-	}
+	out.Accounts = postAccountsOut(&p.EdgePost)
 	if p.JoinedAt > 0 {
 		out.State, out.JoinedAt = gen.EdgePostStateJoined, wire.TimeAt(p.JoinedAt)
 	} else {

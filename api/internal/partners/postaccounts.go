@@ -20,8 +20,20 @@ func (h *Handler) SetPostAccount(ctx context.Context, req gen.SetPostAccountRequ
 	return gen.SetPostAccount204Response{}, err
 }
 
-func postAccountOut(a watchlist.PostAccount) gen.PostAccount {
-	return gen.PostAccount{
-		Id: a.ID, Login: a.Login, Role: gen.Role(a.Role), Key: a.Key, Closed: a.Closed, Decides: a.Decides, Disabled: a.Disabled,
+// postAccountsOut returns a post's accounts without the staff who have left it, or nil if there are none.
+func postAccountsOut(p *watchlist.EdgePost) *[]gen.PostAccount {
+	var out []gen.PostAccount
+	for _, a := range p.Accounts {
+		if a.Left && a.Closed {
+			continue
+		}
+		out = append(out, gen.PostAccount{
+			Id: a.ID, Login: a.Login, Role: gen.Role(a.Role), Key: a.Key, Closed: a.Closed, Decides: a.Decides,
+			Disabled: a.Disabled || a.Left, Staff: a.Staff, NotHeard: p.HasNotHeard(a), Renewed: a.Renewed,
+		})
 	}
+	if out == nil {
+		return nil
+	}
+	return &out
 }

@@ -3,13 +3,11 @@ package upstream
 import (
 	"context"
 	"errors"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 
 	"vigie/cluster/feedserve"
-	"vigie/cluster/internal/replica"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -105,14 +103,7 @@ func (c *noteCopier) apply(ctx context.Context, rest command.HomeNotes) error {
 		if len(part.Drop) == 0 {
 			part.Put = rest.Put[:countFitting(rest.Put)]
 		}
-		r, err := c.s.Cluster.Propose(ctx, command.New(replica.NodeActor, part))
-		if err != nil {
-			return err
-		}
-		if r.Code != command.OK {
-			return fmt.Errorf("the home's notes were refused: %s", r.Code)
-		}
-		if err := c.s.Cluster.WaitIndex(ctx, r.Index); err != nil {
+		if err := c.s.applyAtPost(ctx, part); err != nil {
 			return err
 		}
 		rest.Drop, rest.Put = rest.Drop[len(part.Drop):], rest.Put[len(part.Put):]

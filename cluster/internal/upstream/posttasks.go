@@ -2,8 +2,10 @@ package upstream
 
 import (
 	"context"
+	"fmt"
 	"time"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -37,6 +39,18 @@ func (s *Service) repeatAtPost(ctx context.Context, name string, task func(conte
 		pause = min(2*pause, maxTaskPause)
 		s.Log.Warn("an exchange with this post's home failed; it is tried again", "task", name, "error", err)
 	}
+}
+
+// applyAtPost stores what this post's home has sent, and returns once this node has applied it.
+func (s *Service) applyAtPost(ctx context.Context, body command.Body) error {
+	r, err := s.Cluster.Propose(ctx, command.New(replica.NodeActor, body))
+	if err != nil {
+		return err
+	}
+	if r.Code != command.OK {
+		return fmt.Errorf("what the home has sent was refused: %s", r.Code)
+	}
+	return s.Cluster.WaitIndex(ctx, r.Index)
 }
 
 // countFitting returns how many of the first items go into one request or command. That is at least one, if there is one.

@@ -62,7 +62,7 @@ func (r *accountReporter) report(ctx context.Context, h *watchlist.Home) error {
 	return nil
 }
 
-// listAccounts returns as many accounts and keys as a report holds. Closed ones are left out first, and the second line's last.
+// listAccounts returns as many local accounts and keys as a report holds. Closed ones are left out first, and the second line's last.
 func listAccounts(users []watchlist.User, keys []watchlist.APIKey, now int64) (accounts []watchlist.PostAccount) {
 	add := func(a watchlist.PostAccount) {
 		if len(a.Validate()) > 0 {
@@ -71,6 +71,9 @@ func listAccounts(users []watchlist.User, keys []watchlist.APIKey, now int64) (a
 		accounts = append(accounts, a)
 	}
 	for _, u := range users {
+		if u.Posting.FromHome {
+			continue
+		}
 		add(watchlist.PostAccount{
 			ID: string(u.ID), Login: u.Login, Role: u.Role, Closed: u.Disabled, Service: u.Authority, FullName: u.FullName,
 		})

@@ -63,6 +63,7 @@ func (s *Service) Run(ctx context.Context) {
 	defer tasks.Wait()
 	tasks.Go(func() { s.hearPartners(ctx) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "report accounts", (&accountReporter{s: s}).report) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "copy staff", (&staffCopier{s: s}).update) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "report incidents", (&incidentReporter{s: s}).report) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
 	tasks.Go(func() { s.keepPhotoCopies(ctx) })

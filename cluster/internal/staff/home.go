@@ -1,0 +1,132 @@
+package staff
+
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// MakeCopy returns an account as an edge post gets it. Of an account that must not work there, the post gets only the id.
+func MakeCopy(u *watchlist.User, post string) watchlist.User {
+	hash := findPasswordHash(u, post)
+	if u.Disabled || hash == "" || !u.IsStaffOf(post) {
+		return watchlist.User{ID: u.ID, Disabled: true}
+	}
+	return watchlist.User{
+		ID: u.ID, Login: u.Login, Role: u.Role, Post: u.Post, Authority: u.Authority, FullName: u.FullName, StopLiftedAt: u.StopLiftedAt,
+		PasswordHash: hash, MustChange: u.MustChange, Posting: watchlist.Posting{IssuedAt: u.Posting.IssuedAt, FromHome: true},
+	}
+}
+
+// Track notes in a post's record that an account has changed from old to u, and reports whether that concerns the post. Who has left the
+// post stays in its record, so that verdicts which are still on their way count, and court files name their authors.
+func Track(p *watchlist.EdgePost, old, u *watchlist.User, now int64) bool {
+	before := watchlist.FindPostAccount(p.Accounts, string(u.ID))
+	sent := MakeCopy(u, p.Name)
+	if before.ID == "" && sent.Disabled {
+		return false
+	}
+	account := before
+	account.ID = string(u.ID)
+	account.Staff = true
+	account.Closed = before.Closed || before.ID == ""
+	account.Disabled = u.Disabled
+	account.Left = sent.Disabled
+	if !sent.Disabled {
+		account.Login, account.FullName = u.Login, u.FullName
+		account.Role, account.Service = u.Role, u.Authority
+		account.Decides = u.Role.SecondLine()
+	}
+	if before.Staff && sent == MakeCopy(old, p.Name) && account.Left == before.Left && account.Role == before.Role {
+		putAccount(p, account) // The post has nothing to learn.
+		return account != before
+	}
+	Order(p, account, now)
+	return true
+}
+
+// Order stores what the home has decided about an account of a post, under a new version that the post has yet to hear of.
+func Order(p *watchlist.EdgePost, account watchlist.PostAccount, now int64) {
+	before := watchlist.FindPostAccount(p.Accounts, account.ID)
+	p.AccountsVersion = max(now, p.AccountsVersion+1)
+	account.ChangedAt = p.AccountsVersion
+	wasShut := before.ID == "" || before.Disabled || before.Left
+	isOpened := wasShut && !account.Disabled && !account.Left
+	isAppointed := account.Decides && !before.Decides
+	if isOpened || isAppointed {
+		account.GrantedAt = p.AccountsVersion
+	}
+	putAccount(p, account)
+}
+
+func putAccount(p *watchlist.EdgePost, account watchlist.PostAccount) {
+	i := slices.IndexFunc(p.Accounts, func(a watchlist.PostAccount) bool { return a.ID == account.ID })
+	if i < 0 {
+		p.Accounts = append(p.Accounts, account)
+		return
+	}
+	p.Accounts[i] = account
+}
+
+// Acknowledge notes which version of its accounts a post has taken over.
+func Acknowledge(p *watchlist.EdgePost, heard int64) {
+	p.AccountsHeard = heard
+	for i := range p.Accounts {
+		account := &p.Accounts[i]
+		if account.Staff && account.ChangedAt <= heard {
+			account.Closed = account.Left
+		}
+	}
+}
+
+// TakeReport applies what a post holds of one account. u is the home's account with that id, or zero; the caller stores and tracks it.
+// A right that the post has heard of and no longer holds was taken away, at the post or before a restore of the home, and ends here too.
+func TakeReport(p *watchlist.EdgePost, u *watchlist.User, held watchlist.HeldAccount, now int64) {
+	account := watchlist.FindPostAccount(p.Accounts, held.Account.ID)
+	knowsRights := p.AccountsHeard > 0 && account.GrantedAt <= p.AccountsHeard
+	if !account.Staff && !held.Account.Staff && knowsRights {
+		narrowLocalAccount(p, account, held.Account, now)
+	}
+	if !account.Staff || !held.Account.Staff || !u.IsStaffOf(p.Name) {
+		return
+	}
+	takeChosenPassword(u, p.Name, held)
+	u.LastSignInAt = max(u.LastSignInAt, min(held.LastSignInAt, now))
+	if !knowsRights || account.Left {
+		return
+	}
+	u.Disabled = u.Disabled || held.Account.Disabled
+	if held.Account.Role == watchlist.RoleOfficer {
+		u.Role = watchlist.RoleOfficer
+	}
+}
+
+func narrowLocalAccount(p *watchlist.EdgePost, account, held watchlist.PostAccount, now int64) {
+	isShutOut := held.Disabled && !account.Disabled
+	isUnappointed := account.Decides && (!held.Decides || held.Renewed)
+	if !isShutOut && !isUnappointed {
+		return
+	}
+	if account.ID == "" {
+		if len(ListOrders(p.Accounts)) >= watchlist.MaxPostAccounts {
+			return
+		}
+		account = watchlist.PostAccount{ID: held.ID, Login: held.Login, Role: held.Role, Key: held.Key}
+	}
+	account.Disabled = account.Disabled || held.Disabled
+	if isUnappointed {
+		account.Decides = false
+		account.Renewed = held.Renewed
+	}
+	Order(p, account, now)
+}
+
+// ListOrders returns who decides at a post, and which of its local accounts are disabled.
+func ListOrders(accounts []watchlist.PostAccount) (orders []watchlist.PostAccount) {
+	for _, a := range accounts {
+		if a.HasOrder() && !a.Left {
+			orders = append(orders, watchlist.PostAccount{ID: a.ID, Decides: a.Decides, Disabled: a.Disabled})
+		}
+	}
+	return orders
+}
