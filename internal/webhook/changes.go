@@ -79,6 +79,12 @@ func (r *changeReader) refreshReports(applied uint64) error {
 func describeRecord(a *watchlist.Adjudication) change {
 	next := lifecycle.Instruct(a, lifecycle.Alert{})
 	event := string(a.Status)
+	// A hit that is confirmed anew after a release is an order to act again, and must not be announced by that release.
+	measure := a.LastMeasure()
+	isOutdated := next.Order == lifecycle.OrderAct && measure != watchlist.MeasureArrested
+	if a.Status == watchlist.VerdictConfirmed && measure != "" && !isOutdated {
+		event = string(measure)
+	}
 	switch next.Order {
 	case lifecycle.OrderRelease, lifecycle.OrderCallOwner, lifecycle.OrderHandOver, lifecycle.OrderOtherLead:
 		event = string(next.Order)
@@ -92,9 +98,20 @@ func describeRecord(a *watchlist.Adjudication) change {
 		Data: Record{
 			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
 			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Conflict: a.Conflict, Skipped: a.Skipped(),
-			Unsettled: a.Encounter.IsUnsettled(), Ticket: findTicket(a),
+			Unsettled: a.Encounter.IsUnsettled(), Ticket: findTicket(a), Measure: measure, Steps: listSteps(a),
 		},
 	}}
+}
+
+func listSteps(a *watchlist.Adjudication) (steps []Step) {
+	for _, s := range a.Steps {
+		steps = append(steps, Step{At: time.UnixMilli(s.At).UTC(), Verdict: s.Verdict, Void: s.Void || s.Late})
+	}
+	for _, f := range a.FollowUps {
+		steps = append(steps, Step{At: time.UnixMilli(f.At).UTC(), Measure: f.Measure})
+	}
+	slices.SortStableFunc(steps, func(a, b Step) int { return a.At.Compare(b.At) })
+	return steps
 }
 
 // findTicket returns the ticket of a record's stop, or "" if the record has stopped nobody.

@@ -46,3 +46,28 @@ func TestReportsAndRecordsShareOneOrder(t *testing.T) {
 	list.applied = 7
 	expect(place{Index: 5, Place: 1}, 9, "adjudication.possible", "hit_report.inconclusive")
 }
+
+func TestAMessageNamesTheMeasureAndEveryStep(t *testing.T) {
+	a := watchlist.Adjudication{
+		ID: "SEN-a", Action: watchlist.ActionArrest, Status: watchlist.VerdictConfirmed, DecidedAt: 2,
+		Steps: []watchlist.VerdictStep{{Verdict: watchlist.VerdictConfirmed, At: 1}, {Verdict: watchlist.VerdictConfirmed, At: 2}},
+	}
+	for i, measure := range []watchlist.Measure{watchlist.MeasureArrested, watchlist.MeasureReleased} {
+		a.FollowUps = append(a.FollowUps, watchlist.FollowUp{Measure: measure, At: int64(3 + i)})
+		m := describeRecord(&a).message
+		if m.Type != "adjudication."+string(measure) || m.Data.Measure != measure {
+			t.Errorf("after %s: %+v", measure, m)
+		}
+	}
+	a.Round, a.DecidedAt = 2, 6
+	a.Steps = append(a.Steps, watchlist.VerdictStep{Verdict: "possible", At: 5}, watchlist.VerdictStep{Verdict: "confirmed", At: 6})
+	m := describeRecord(&a).message
+	var steps []string
+	for _, s := range m.Data.Steps {
+		steps = append(steps, string(s.Verdict)+string(s.Measure))
+	}
+	want := []string{"confirmed", "confirmed", "arrested", "released", "possible", "confirmed"}
+	if m.Type != "adjudication.confirmed" || !slices.Equal(steps, want) {
+		t.Errorf("confirmed anew: %+v", m)
+	}
+}

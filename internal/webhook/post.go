@@ -28,7 +28,7 @@ const (
 
 // Message is the JSON body that a receiver gets.
 type Message struct {
-	// Type is "test", "adjudication.release" once the entry has ended, or else "adjudication." followed by the current verdict.
+	// Type is "test", or "adjudication." followed by an urgent order, "closed", the measure taken on a hit, or else the verdict.
 	// For a partner's report on an entry of this country it is "hit_report." followed by the partner's verdict.
 	Type string `json:"type"`
 	// Timestamp is when the record changed.
@@ -60,6 +60,19 @@ type Record struct {
 	Unsettled bool `json:"unsettled,omitempty"`
 	// Partner is the country that has sent a hit report.
 	Partner watchlist.Country `json:"partner,omitempty"`
+	// Measure is the one that was recorded last.
+	Measure watchlist.Measure `json:"measure,omitempty"`
+	// Steps lists all verdicts and measures by their time, so that a receiver that has missed a message misses none of them.
+	Steps []Step `json:"steps,omitempty"`
+}
+
+// Step is a verdict or a measure.
+type Step struct {
+	At      time.Time         `json:"at"`
+	Verdict watchlist.Verdict `json:"verdict,omitempty"`
+	Measure watchlist.Measure `json:"measure,omitempty"`
+	// Void marks a verdict that came too late, or that was taken back.
+	Void bool `json:"void,omitempty"`
 }
 
 // Fault says why a receiver did not accept a message. Code is "untrusted" for a bad certificate, "status_" followed by
