@@ -146,7 +146,7 @@ func parsePHC(s string) (Params, []byte, []byte, error) {
 
 // CheckNewPassword reports whether a password may be set for a login: at least
 // MinPassword characters, at most MaxPassword bytes, not containing the login,
-// and not one character repeated. It returns a watchlist.FieldError whose
+// not one character repeated, and not a common one. It returns a watchlist.FieldError whose
 // pointer is ptr, or nil.
 func CheckNewPassword(password, login, ptr string) error {
 	fail := func(code, detail string) error {
@@ -163,6 +163,9 @@ func CheckNewPassword(password, login, ptr string) error {
 	first, _ := utf8.DecodeRuneInString(password)
 	if strings.Trim(password, string(first)) == "" {
 		return fail("too_simple", "a password must not be one character repeated")
+	}
+	if isCommonPassword(password) {
+		return fail("too_common", "this password is among the first that an attacker tries: choose a sentence of several unrelated words")
 	}
 	return nil
 }
