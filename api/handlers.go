@@ -66,12 +66,13 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 
 	directory := newDirectory(d, env)
+	activity := &accounts.Activity{Env: env}
 	h := new(handlers)
 	if h.accountsHandler, err = accounts.New(accounts.Config{
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
-		Thefts: d.Thefts, Offices: directory,
+		Thefts: d.Thefts, Offices: directory, Activity: activity,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -118,7 +119,8 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
 	}
 	h.nodesHandler = &nodes.Handler{
-		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
+		AccessWarnings: h.ListAccessWarnings,
+		Env:            env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
 		Offices: directory, Recovery: findRecovery(d),
@@ -128,6 +130,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	guard := &request.Guard{
 		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
 		SyncSession: handover.SyncSession, CheckBudget: budget.CheckRequest, NeedsPasskey: h.accountsHandler.NeedsPasskey,
+		CheckSession: h.CheckSession, NoteRequest: activity.NoteRequest,
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil

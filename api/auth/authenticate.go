@@ -37,6 +37,9 @@ const maxPatience = time.Second
 // Which of them is not told, except by a KeyExpiredError.
 var ErrUnauthenticated = errors.New("not authenticated")
 
+// ErrIdle is the ErrUnauthenticated for a session that was not used for too long.
+var ErrIdle = fmt.Errorf("the session is idle: %w", ErrUnauthenticated)
+
 // KeyExpiredError is the ErrUnauthenticated for the right secret of a key that ended At, in Unix milliseconds.
 type KeyExpiredError struct{ At int64 }
 
@@ -65,6 +68,9 @@ type Identity struct {
 	Local bool
 	// KeyExpiresAt is watchlist.APIKey.ExpiresAt.
 	KeyExpiresAt int64
+	// SignedInAt and Terms are the session's CreatedAt and Terms.
+	SignedInAt int64
+	Terms      watchlist.SessionTerms
 }
 
 // Authenticator turns credentials into identities from this node's accounts.
@@ -173,5 +179,7 @@ func (a *Authenticator) session(ctx context.Context, t SessionToken, now time.Ti
 		MustChange: u.MustChange,
 		TokenHash:  s.TokenHash,
 		Local:      local,
+		SignedInAt: s.CreatedAt,
+		Terms:      s.Terms,
 	}, nil
 }

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -55,6 +56,8 @@ type ProviderConfig struct {
 	// one that may most counts.
 	Roles       map[string]watchlist.Role
 	Authorities map[string]string
+	// TwoFactorACR lists the values of the claim acr by which the provider says that it asked for two factors.
+	TwoFactorACR []string
 }
 
 // Provider signs people in by an identity provider, with the authorization code flow and
@@ -128,8 +131,21 @@ func draw() string {
 // Finish gives the account of a person whom the provider has sent back, as its claims say it
 // is. The error wraps one of those above.
 func (p *Provider) Finish(ctx context.Context, ticket, state, code string) (watchlist.User, error) {
-	refuse := func(err error) (watchlist.User, error) {
-		return watchlist.User{}, fmt.Errorf("%w: %w", ErrProviderRefused, err)
+	person, err := p.Identify(ctx, ticket, state, code)
+	return person.User, err
+}
+
+// Vouched is a person whom the provider has identified.
+type Vouched struct {
+	User watchlist.User
+	// HasTwoFactors tells that the provider says that it asked for two.
+	HasTwoFactors bool
+}
+
+// Identify is like Finish, and also tells how the person signed in.
+func (p *Provider) Identify(ctx context.Context, ticket, state, code string) (Vouched, error) {
+	refuse := func(err error) (Vouched, error) {
+		return Vouched{}, fmt.Errorf("%w: %w", ErrProviderRefused, err)
 	}
 	var v visit
 	if err := p.tickets.Take(purposeProvider, ticket, &v, p.now()); err != nil {
@@ -140,13 +156,13 @@ func (p *Provider) Finish(ctx context.Context, ticket, state, code string) (watc
 	}
 	ctx, known, err := p.discover(ctx)
 	if err != nil {
-		return watchlist.User{}, err
+		return Vouched{}, err
 	}
 	got, err := p.oauth(known).Exchange(ctx, code, oauth2.VerifierOption(v.Verifier))
 	if refused := (*oauth2.RetrieveError)(nil); errors.As(err, &refused) && refused.Response.StatusCode < 500 {
 		return refuse(fmt.Errorf("the code was not taken: %s %s: %s", refused.Response.Status, refused.ErrorCode, refused.ErrorDescription))
 	} else if err != nil {
-		return watchlist.User{}, fmt.Errorf("%w: %w", ErrProviderDown, err)
+		return Vouched{}, fmt.Errorf("%w: %w", ErrProviderDown, err)
 	}
 	raw, _ := got.Extra("id_token").(string)
 	token, err := known.Verifier(&oidc.Config{ClientID: p.cfg.ClientID, Now: p.now}).Verify(ctx, raw)
@@ -164,7 +180,25 @@ func (p *Provider) Finish(ctx context.Context, ticket, state, code string) (watc
 	if p.now().Sub(time.Unix(int64(at), 0)) > recent {
 		return refuse(errors.New("the person was not asked again"))
 	}
-	return p.account(token.Subject, claims)
+	u, err := p.account(token.Subject, claims)
+	hasLevel := slices.Contains(p.cfg.TwoFactorACR, first(claims, "acr"))
+	return Vouched{User: u, HasTwoFactors: hasLevel || namesTwoFactors(values(claims, "amr"))}, err
+}
+
+// factorMethods groups the methods of RFC 8176 by what a person knows, has and is.
+var factorMethods = [][]string{
+	{"pwd", "pin", "kba"}, {"otp", "hwk", "swk", "sc", "sms", "tel", "pop"}, {"face", "fpt", "iris", "retina", "vbm"},
+}
+
+// namesTwoFactors reports whether the claim amr says "mfa", or names methods of two kinds.
+func namesTwoFactors(methods []string) bool {
+	kinds := 0
+	for _, kind := range factorMethods {
+		if slices.ContainsFunc(methods, func(method string) bool { return slices.Contains(kind, method) }) {
+			kinds++
+		}
+	}
+	return kinds > 1 || slices.Contains(methods, "mfa")
 }
 
 // Account is the id of the account of a provider's subject.

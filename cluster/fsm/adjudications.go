@@ -178,7 +178,7 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 }
 
 // signs sets role and time of a verdict that is given now: only the account of an
-// officer, or of somebody above, gives one. What was kept was checked when it was.
+// officer, or of somebody above, gives one; a key only refers. What was kept was checked when it was.
 func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 	if v.Kept {
 		v.At = min(v.At, s.now)
@@ -189,10 +189,24 @@ func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 	if err != nil {
 		return "", err
 	}
+	if !found && s.reader >= command.StopsReader {
+		return s.signReferralOfKey(v)
+	}
 	if !found || u.Disabled || u.Role != watchlist.RoleOfficer && !u.Role.SecondLine() {
 		return command.PeopleOnly, nil
 	}
 	v.Role, v.At = u.Role, s.now
+	return command.OK, nil
+}
+
+// signReferralOfKey lets a key pass a traveller on. Whatever its role, it counts as an officer, so it opens no decided record.
+func (s *step) signReferralOfKey(v *watchlist.VerdictStep) (command.Code, error) {
+	key, _, err := optional(s.tx.APIKey(watchlist.KeyID(v.By)))
+	searches := key.Role == watchlist.RoleOfficer || key.Role.SecondLine()
+	if err != nil || !searches || key.Revoked || v.Verdict != watchlist.VerdictPossible || v.Corrected {
+		return command.PeopleOnly, err
+	}
+	v.Role, v.At = watchlist.RoleOfficer, s.now
 	return command.OK, nil
 }
 

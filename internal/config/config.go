@@ -252,6 +252,7 @@ func Default() Config {
 		Listen: Listen{API: "127.0.0.1:8443", Cluster: "127.0.0.1:8444"},
 		SignIn: SignIn{
 			Offline:  Duration(72 * time.Hour),
+			Idle:     Duration(30 * time.Minute),
 			Provider: Provider{Login: "preferred_username", Role: "roles", Scopes: []string{"profile"}, Trust: Duration(168 * time.Hour)},
 		},
 		Link:  Link{Profile: "lan"},
@@ -301,7 +302,7 @@ func (c *Config) resolve() {
 	c.SignIn.resolve(&c.Advertise)
 	c.SignIn.Provider.SecretFile, c.SignIn.Provider.CAFile = abs(c.SignIn.Provider.SecretFile), abs(c.SignIn.Provider.CAFile)
 	if p := &c.SignIn.Provider; p.Issuer != "" && p.Console == "" {
-		p.Console = "https://" + c.Advertise.API
+		p.Console = "https://" + strings.TrimSuffix(c.Advertise.API, ":443") // Providers compare the address letter by letter.
 	}
 }
 

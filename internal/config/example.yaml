@@ -92,7 +92,7 @@ sign_in:
   # node that lie in the domain, by advertise. Behind one name for all nodes, list that.
   origins: []
   # Roles that need their password and a passkey, such as [administrator]. They sign in at
-  # the console alone; scripts use API keys.
+  # the console alone; scripts use API keys. What one node lists holds on all.
   both: []
   # An identity provider (OpenID Connect) at which people may sign in too.
   provider:
@@ -126,9 +126,14 @@ sign_in:
     authorities: {}
     # How long after the provider vouched for somebody their passkeys go on working.
     trust: 168h
+    # The roles of 'both' need two factors at the provider too. List the values of the claim
+    # acr that stand for two, unless the provider says so in amr.
+    two_factor_acr: []
   # How old the list may be at a node that is cut off while people still sign in there, by
   # the accounts that it knows. 0s: nobody does until the link is back.
   offline: 72h
+  # How long a session may go unused. 0s: no limit. API keys never end for being idle.
+  idle: 30m
 
 link:
   # lan, regional or satellite: heartbeats and timeouts of the links between

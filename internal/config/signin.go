@@ -5,6 +5,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 )
 
 // SignIn says how people sign in. Write the same on all nodes.
@@ -22,6 +23,8 @@ type SignIn struct {
 	// Offline is how old a cut-off node's list may be while that node still lets people sign in; default 72h. With 0s
 	// nobody signs in at a cut-off node.
 	Offline Duration `yaml:"offline"`
+	// Idle is how long a session may go unused; default 30m, and 0s for no limit.
+	Idle Duration `yaml:"idle"`
 }
 
 // Provider is an OpenID Connect identity provider, and the meaning of its claims.
@@ -51,6 +54,8 @@ type Provider struct {
 	Authorities map[string]string `yaml:"authorities"`
 	// Trust is how long a person's passkeys keep working after the provider last vouched for the person; default 168h.
 	Trust Duration `yaml:"trust"`
+	// TwoFactorACR lists the values of the claim acr that stand for two factors, for a provider that does not say so in amr.
+	TwoFactorACR []string `yaml:"two_factor_acr"`
 }
 
 func (p *Provider) check() []finding {
@@ -73,6 +78,7 @@ func (p *Provider) check() []finding {
 		add(!slices.Contains(peopleRoles, r), "roles", "use officer, supervisor, administrator or auditor")
 	}
 	add((p.Authority == "") != (len(p.Authorities) == 0), "authorities", "authority_claim and authorities go together")
+	add(slices.Contains(p.TwoFactorACR, ""), "two_factor_acr", "an empty value would match every token without acr: take it out")
 	add(p.Trust.Std() < 0, "trust", "use 0s or more")
 	return out
 }
@@ -115,6 +121,7 @@ func (s *SignIn) check() []finding {
 			out = append(out, finding{"sign_in." + path, detail})
 		}
 	}
+	add(s.Idle != 0 && s.Idle.Std() < time.Second, "idle", "use a duration such as 30m, or 0s for no limit")
 	add(s.Offline.Std() < 0, "offline", "use 0s or more")
 	for _, r := range s.Both {
 		add(!slices.Contains(peopleRoles, r), "both", "list officer, supervisor, administrator or auditor")

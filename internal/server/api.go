@@ -183,6 +183,7 @@ func (s *server) openMetrics(ctx context.Context) error {
 // signInOptions converts the sign_in section of the configuration for the API.
 func signInOptions(c *config.Config) (api.SignIn, error) {
 	in := api.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
+	in.Idle = c.SignIn.Idle.Std()
 	for _, r := range c.SignIn.Both {
 		in.Both = append(in.Both, watchlist.Role(r))
 	}
@@ -199,8 +200,8 @@ func signInOptions(c *config.Config) (api.SignIn, error) {
 func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
 	out := &auth.ProviderConfig{
 		Issuer: p.Issuer, ClientID: p.ClientID, Redirect: p.Console + "/v1/sessions/provider/return",
-		Scopes: append([]string{"openid"}, p.Scopes...),
-		Login:  p.Login, Role: p.Role, Post: p.Post, Authority: p.Authority, Roles: map[string]watchlist.Role{}, Authorities: p.Authorities,
+		Scopes: append([]string{"openid"}, p.Scopes...), TwoFactorACR: p.TwoFactorACR,
+		Login: p.Login, Role: p.Role, Post: p.Post, Authority: p.Authority, Roles: map[string]watchlist.Role{}, Authorities: p.Authorities,
 	}
 	for value, role := range p.Roles {
 		out.Roles[value] = watchlist.Role(role)

@@ -132,7 +132,7 @@ func (s *server) run(ctx context.Context) (err error) {
 	s.contract = api.ReadContract()
 	for _, open := range []func(context.Context) error{
 		s.openEngine, s.openIndexes, s.openNode, s.openFeeds, s.openMatcher, s.openAuditor, s.openReencoder,
-		s.openBackups, s.openPasswordReset, s.openThefts, s.openAPI, s.openMetrics, s.openPartners,
+		s.openBackups, s.openPasswordReset, s.openThefts, s.openTwoFactors, s.openAPI, s.openMetrics, s.openPartners,
 	} {
 		if err := open(ctx); err != nil {
 			return err

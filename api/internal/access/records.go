@@ -132,8 +132,11 @@ func VisibleName(v Visibility, e *watchlist.Entry) string {
 	return e.Names[0].Full
 }
 
-// FindLogin returns the login of an account of this cluster, of its home or of one of its edge posts, or "".
+// FindLogin returns the login of an account, or the label of a key, of this cluster, of its home or of one of its edge posts, or "".
 func (rs *Records) FindLogin(account string) string {
+	if key, err := rs.Accounts.APIKey(watchlist.KeyID(account)); err == nil {
+		return key.Label
+	}
 	u, err := rs.Accounts.User(watchlist.UserID(account))
 	if err != nil && rs.Local != nil {
 		return rs.Local.FindLogin(account)

@@ -1,11 +1,10 @@
 package accounts
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"slices"
+	"strconv"
 	"time"
 
 	"vigie/api/auth"
@@ -25,7 +24,7 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	keys, err := h.AccountList.APIKeys()
+	makers, err := h.readKeyMakers()
 	if err != nil {
 		return nil, err
 	}
@@ -33,10 +32,12 @@ func (h *Handler) ListKeys(ctx context.Context, req gen.ListKeysRequestObject) (
 	if err != nil {
 		return nil, err
 	}
-	keys = slices.Clone(keys)
-	slices.SortStableFunc(keys, func(a, b watchlist.APIKey) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
+	keys := makers.keys
+	if req.Params.MadeBy != "" {
+		keys = makers.listMadeBy(req.Params.MadeBy)
+	}
 	return gen.ListKeys200JSONResponse{Items: wire.Map(keys, func(k watchlist.APIKey) gen.APIKey {
-		out := keyOut(&k)
+		out := makers.describeKey(k)
 		out.ServiceFlagged = !k.Revoked && known.IsFlagged(k.Authority)
 		return out
 	})}, nil
@@ -103,6 +104,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		}
 		out.Key, out.Secret = keyOut(&stored), ""
 	}
+	out.Key.OutlivesMaker = endsLater(k.ExpiresAt, c.Caller.KeyExpiresAt)
 	return out, nil
 }
 
@@ -123,6 +125,11 @@ func (h *Handler) RevokeKey(ctx context.Context, req gen.RevokeKeyRequestObject)
 			return nil, err
 		}
 	}
+	makers, err := h.readKeyMakers()
+	if err != nil {
+		return nil, err
+	}
+	c.Headers["X-Vigie-Keys-Left"] = strconv.Itoa(len(makers.listMadeBy(req.Key)))
 	return gen.RevokeKey204Response{}, nil
 }
 

@@ -91,10 +91,11 @@ func (h *Handler) signInByProvider(ctx context.Context, p gen.FinishProviderSess
 	if p.Code == "" || p.Error != "" { // the person gave up, or the provider refused them
 		return fmt.Errorf("%w: it says %s: %s", auth.ErrProviderRefused, cmp.Or(p.Error, "nothing"), p.ErrorDescription)
 	}
-	told, err := h.provider.Finish(ctx, p.VigieProvider, p.State, p.Code)
+	person, err := h.provider.Identify(ctx, p.VigieProvider, p.State, p.Code)
 	if err != nil {
 		return err
 	}
+	told := person.User
 	c.Caller.Principal = watchlist.Principal{
 		ID: string(told.ID), Name: told.Login, Role: told.Role, Post: told.Post, Authority: told.Authority,
 	}
@@ -105,7 +106,11 @@ func (h *Handler) signInByProvider(ctx context.Context, p gen.FinishProviderSess
 	if err != nil {
 		return err
 	}
-	_, err = h.startSession(ctx, &signedInUser{User: u, provider: true})
+	if !person.HasTwoFactors && h.needsTwoFactors(u.Role) {
+		return fmt.Errorf("claim amr names no two factors, and acr is not in sign_in.provider.two_factor_acr: %w",
+			request.Fail("provider_one_factor"))
+	}
+	_, err = h.startSession(ctx, &signedInUser{User: u, provider: true, hasTwoAtProvider: person.HasTwoFactors})
 	return err
 }
 

@@ -113,31 +113,6 @@ func (h *Handler) checkPassword(ctx context.Context, login, password string) (wa
 	return u, err
 }
 
-// checkSecondFactor demands a passkey beside the password if the account's role needs both. An account without a passkey gets in,
-// to add one.
-func (h *Handler) checkSecondFactor(ctx context.Context, u *signedInUser, proof *gen.PasskeyProof) error {
-	if !h.needsTwoFactors(u.Role) {
-		return nil
-	}
-	if proof.Ticket == "" {
-		list, err := h.Passkeys.Passkeys(u.ID)
-		if err == nil && len(list) > 0 {
-			err = request.Fail("passkey_required")
-		}
-		return err
-	}
-	in, err := decodeProof(proof)
-	if err != nil {
-		return err
-	}
-	if in.User() != u.ID {
-		return request.Fail("invalid_credentials")
-	}
-	got, err := h.checkPasskey(ctx, &in)
-	u.passkey = &got
-	return err
-}
-
 // recheckAccount returns the account as the leader has it now, so that a node which lags opens no session after a change of
 // password or for a disabled account. offline is true if the node is cut off and may rely on its own copy.
 func (h *Handler) recheckAccount(ctx context.Context, u *watchlist.User) (now watchlist.User, offline bool, err error) {

@@ -3,7 +3,6 @@ package accounts
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -28,6 +27,7 @@ type Config struct {
 	Budget        *access.Budget
 	Audit         *request.Recorder
 	Authenticator *auth.Authenticator
+	Activity      *Activity
 	Accounts      auth.Accounts
 	AccountList   backend.AccountLister
 	Passkeys      backend.PasskeyReader
@@ -100,6 +100,8 @@ type signedInUser struct {
 	passkey *auth.Proved
 	// password was asked for, or the provider has vouched for them.
 	password, provider bool
+	// hasTwoAtProvider tells that the provider asked for two factors.
+	hasTwoAtProvider bool
 	// offline: the session holds at this node alone, which is cut off, or whose cluster has no room for it.
 	offline bool
 }
@@ -117,8 +119,15 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	now := h.Now()
 	ends := now.Add(h.SessionLife)
 	session := watchlist.Session{TokenHash: token.Hash(), User: u.ID, CreatedAt: now.UnixMilli(), ExpiresAt: ends.UnixMilli()}
-	if st := h.Cluster.Status(); st.Reader >= int(command.TheftsReader) {
+	st := h.Cluster.Status()
+	if st.Reader >= int(command.TheftsReader) {
 		session.Node = st.Node.ID
+	}
+	if st.Reader >= int(command.StopsReader) {
+		session.Terms = watchlist.SessionTerms{
+			IdleLimit: h.SignIn.Idle.Milliseconds(), ActiveAt: session.CreatedAt,
+			IsScreen: c.IsBackground || u.provider, HasOneFactor: !u.hasTwoFactors(),
+		}
 	}
 	c.Event.Changes = append(c.Event.Changes, u.describeMethods()...)
 	if !u.offline {
@@ -153,7 +162,9 @@ func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Sessio
 	cookie.MaxAge = int(h.SessionLife.Seconds()) // A browser whose clock is ahead of the node's would drop the cookie by its date.
 	c.Headers["Set-Cookie"] = cookie.String()
 	h.Metrics.Logins.WithLabelValues("ok").Inc()
-	return gen.Session{Token: token.String(), ExpiresAt: wire.TimeAt(ends.UnixMilli()), User: userOut(&u.User)}, nil
+	return gen.Session{
+		Token: token.String(), ExpiresAt: wire.TimeAt(ends.UnixMilli()), IdleS: session.Terms.IdleLimit / 1000, User: userOut(&u.User),
+	}, nil
 }
 
 // describeMethods lists for the audit event how the person signed in.
@@ -224,27 +235,6 @@ func (h *Handler) startLocalSession(u *signedInUser, session watchlist.Session, 
 	return nil
 }
 
-// needsTwoFactors reports whether a role signs in with a password and a passkey.
-func (h *Handler) needsTwoFactors(role watchlist.Role) bool {
-	return h.passkeys != nil && slices.Contains(h.SignIn.Both, role)
-}
-
-// NeedsPasskey reports whether an account must add a passkey before anything else.
-func (h *Handler) NeedsPasskey(who *auth.Identity) (bool, error) {
-	if who.Machine || !h.needsTwoFactors(who.Role) {
-		return false, nil
-	}
-	u, err := h.Accounts.User(watchlist.UserID(who.ID))
-	if err != nil {
-		return false, err
-	}
-	list, err := h.Passkeys.Passkeys(u.ID)
-	if err != nil {
-		return false, fmt.Errorf("read the passkeys: %w", err)
-	}
-	return len(list) == 0 && u.Provider == "", nil
-}
-
 // freshSession is the age up to which a session counts as a password.
 const freshSession = 10 * time.Minute
 
@@ -264,6 +254,7 @@ func (h *Handler) ConfirmPresence(ctx context.Context, req gen.ConfirmPresenceRe
 	} else if _, err := h.confirmByPassword(ctx, req.Body.Password); err != nil {
 		return nil, err
 	}
+	h.Activity.NoteRequest(ctx, &c.Caller, true)
 	return gen.ConfirmPresence204Response{}, nil
 }
 
@@ -343,8 +334,10 @@ type SignIn struct {
 	Provider     *auth.ProviderConfig
 	ProviderName string
 	Trust        time.Duration
-	// Both lists the roles that need their password and a passkey.
+	// Both lists the roles that need their password and a passkey, beside those that other members or the home name.
 	Both []watchlist.Role
 	// Offline is how old the list of accounts may be while people still sign in at a node that is cut off; 0: nobody does.
 	Offline time.Duration
+	// Idle is how long a session that begins here may go unused; 0 for no limit.
+	Idle time.Duration
 }

@@ -82,14 +82,18 @@ func (h *Handler) recordVerdict(
 	c.Event.Query, c.Event.Subject = e.Query, "adjudication:"+string(id)
 	c.RecordSubject(e.Entry, h.Records.IsReport(e.Entry))
 	c.Event.Changes = []string{"verdict=" + string(in.verdict)}
-	if c.Caller.Machine {
-		return out, request.FailWithAdvice("people_only")
+	// To say that two searches met one traveller is a decision too: the verdicts on one then count for the other.
+	isOwnReferral := in.verdict == gen.VerdictPossible && e.By == c.Caller.ID && in.sameAs == ""
+	if c.Caller.Machine && !isOwnReferral {
+		refusal := request.FailWithAdvice("people_only")
+		refusal.Detail = "An API key can only refer a lead of its own search: give possible, without same_as, or sign in with an account."
+		return out, refusal
 	}
 	step := watchlist.VerdictStep{
 		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
 		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(), Corrected: in.isCorrection,
 	}
-	if h.Records.RequireAppointed(c) != nil {
+	if c.Caller.Machine || h.Records.RequireAppointed(c) != nil {
 		step.Role = watchlist.RoleOfficer
 	}
 	if step.ID, err = h.DeriveID(c, i, "verdict"); err != nil {

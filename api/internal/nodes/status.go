@@ -37,6 +37,8 @@ type Handler struct {
 	Recovery    backend.Recovery
 	Thefts      backend.Thefts
 	SessionLife time.Duration
+	// AccessWarnings says what a reader should know of second factors and keys.
+	AccessWarnings func(reader watchlist.Principal) ([]gen.Advice, error)
 
 	searched atomic.Bool // see hasSearched
 }
@@ -64,6 +66,10 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		return nil, err
 	}
 	flags, err := h.listServiceFlags(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
+	warnings, err := h.AccessWarnings(request.CallOf(ctx).Caller.Principal)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +108,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Quorum: quorumOut(&st.Quorum), Reader: st.Reader, FaceSearch: faceSearchOut(st.FaceSearch), Home: homeOut(st.Home),
 		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
-		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
+		Expiries: h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery, AccessWarnings: warnings,
 	}, nil
 }
 

@@ -176,6 +176,7 @@ func joinNames(names []string) string {
 }
 
 // isAcceptable reports whether Accept allows one of the answer's media types. Weights are ignored, because one type is offered.
+// Many clients ask for JSON with every request, so they get a file or a stream too, as RFC 9110 §12.5.1 allows.
 func isAcceptable(accept, produces []string) bool {
 	if len(accept) == 0 || len(produces) == 0 {
 		return true
@@ -183,12 +184,12 @@ func isAcceptable(accept, produces []string) bool {
 	for _, part := range strings.Split(strings.Join(accept, ","), ",") {
 		media, _, _ := strings.Cut(part, ";")
 		media = strings.ToLower(strings.TrimSpace(media))
-		if media == "*/*" {
+		if media == "*/*" || media == MediaJSON {
 			return true
 		}
 		for _, p := range produces {
 			group, _, _ := strings.Cut(p, "/")
-			if media == p && p != MediaProblem || media == group+"/*" && p != MediaProblem {
+			if media == p || media == group+"/*" {
 				return true
 			}
 		}

@@ -37,6 +37,8 @@ type Call struct {
 	// guard has let Caller in with credential. It is nil for a public operation.
 	guard      *Guard
 	credential string
+	// IsBackground tells that a screen has sent the request while nobody was working at it.
+	IsBackground bool
 	// IP is the peer's address, for limits only.
 	IP string
 	// Event is the audit event as far as it is known; the handler fills in what it alone knows.

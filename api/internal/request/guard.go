@@ -23,6 +23,10 @@ type Guard struct {
 	Failures *auth.Limiter
 	// SyncSession reconciles the sessions that began or ended while the node was cut off, and reports whether the caller's is valid.
 	SyncSession func(ctx context.Context, who *auth.Identity) bool
+	// CheckSession returns auth.ErrUnauthenticated for a session that is idle, or that lacks a second factor which its role now needs.
+	CheckSession func(c *Call, who *auth.Identity) error
+	// NoteRequest is told of each request of a known caller, and whether it shows that somebody is at work.
+	NoteRequest func(ctx context.Context, who *auth.Identity, isActivity bool)
 	// CheckBudget refuses a request of an account whose browsing is stopped.
 	CheckBudget func(ec echo.Context, c *Call) error
 	// NeedsPasskey reports whether an account must add a passkey before anything else.
@@ -65,6 +69,7 @@ func (g *Guard) authorise(next echo.HandlerFunc) echo.HandlerFunc {
 }
 
 func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
+	c.IsBackground = isBackground(ec.Request())
 	isLocalScrape := c.Operation.Permission == auth.MetricsRead && !g.MetricsNeedKey && isFromLoopback(ec.Request())
 	if c.Operation.Permission == auth.Public || isLocalScrape {
 		return nil
@@ -91,6 +96,9 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		return ok
 	}
 	who, err := g.Authenticator.Authenticate(ec.Request().Context(), credential, g.Now(), try)
+	if err == nil {
+		err = g.CheckSession(c, &who)
+	}
 	switch {
 	case errors.Is(err, auth.ErrUnauthenticated):
 		if !try() {
@@ -121,6 +129,9 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 			return Fail("cross_origin")
 		}
 	}
+	// An import that somebody has begun goes on behind a locked screen, so its writes count.
+	isPolling := c.IsBackground && (ec.Request().Method == http.MethodGet || c.Operation.ServesLockedScreen)
+	g.NoteRequest(ec.Request().Context(), &who, !isPolling)
 	if !auth.Allowed(who.Principal, c.Operation.Permission) {
 		c.RecordDenial()
 		return Fail("forbidden")
@@ -141,6 +152,12 @@ func (g *Guard) checkCaller(ec echo.Context, c *Call) error {
 		err = Fail("passkey_due")
 	}
 	return err
+}
+
+// isBackground reports whether a screen has sent a request by itself. A browser's event stream can't carry the header.
+func isBackground(r *http.Request) bool {
+	_, isCookie := readCredential(r)
+	return r.Header.Get("X-Vigie-Background") == "1" || isCookie && r.Header.Get("Accept") == MediaEvents
 }
 
 // RecheckCaller fails if the caller's session or key has ended since the request came in, or the account's role, post or service has
@@ -164,6 +181,9 @@ func (c *Call) RecheckCaller(ctx context.Context) error {
 // explainUnauthenticated tells the holder of an expired key when it ended. The code stays the one that clients know.
 func explainUnauthenticated(err error, doubt watchlist.ClockDoubt) *Error {
 	out := Fail("unauthenticated")
+	if errors.Is(err, auth.ErrIdle) {
+		out.Detail = "This session has ended, because it was not used for too long. Sign in again; a program should use an API key."
+	}
 	if key, ok := errors.AsType[*auth.KeyExpiredError](err); ok {
 		out.Detail, out.Advice = "This API key has expired.", wire.KeyExpiryOut(key.At, wire.TimeAt(key.At)).Advice
 		// A leap of the cluster's time may end every key, and then nobody can read in the status what has happened.

@@ -24,8 +24,10 @@ type Operation struct {
 	MaxBody, MaxMultipart int64
 	// MaxValues caps the list items and members of a JSON body.
 	maxValues int
-	// Consumes lists the request's media types, produces the answer's.
+	// Consumes lists the request's media types, produces those of a successful answer.
 	Consumes, produces []string
+	// ServesLockedScreen is true if a screen may still ask for it once its session is idle.
+	ServesLockedScreen bool
 	// query lists the query parameters that it knows.
 	query []string
 	// body is the schema of its JSON body, if any, and params are its parameters, both for the fast-path validator.
@@ -120,7 +122,7 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 	if kind != "none" {
 		o.Audit = watchlist.AuditKind(kind)
 	}
-	if err := errors.Join(readExtension(op, "x-max-body", &o.MaxBody),
+	if err := errors.Join(readExtension(op, "x-max-body", &o.MaxBody), readExtension(op, "x-locked-screen", &o.ServesLockedScreen),
 		readExtension(op, "x-max-multipart", &o.MaxMultipart), readExtension(op, "x-max-values", &o.maxValues)); err != nil {
 		return nil, err
 	}
@@ -135,9 +137,9 @@ func readOperation(item *openapi3.PathItem, op *openapi3.Operation) (*Operation,
 			}
 		}
 	}
-	for _, r := range op.Responses.Map() {
+	for status, r := range op.Responses.Map() {
 		for ct := range r.Value.Content {
-			if !slices.Contains(o.produces, ct) {
+			if status[0] == '2' && !slices.Contains(o.produces, ct) {
 				o.produces = append(o.produces, ct)
 			}
 		}

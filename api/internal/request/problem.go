@@ -50,6 +50,8 @@ var problemKinds = map[string]problemKind{
 	"provider_unmapped":        {403, "No role here", "The identity provider knows this person, and its claims give them no role here.", 0},
 	"provider_due":             {403, "Sign in at the identity provider", "It has not vouched for this account for too long.", 0},
 	"sign_in_again":            {403, "Sign in again", "This needs a session of the last ten minutes.", 0},
+	"provider_one_factor": {403, "A second factor is needed", "This role needs two factors, and the identity provider has not said " +
+		"that it asked for two. Set that up at the provider.", 0},
 	"passkey_required": {403, "A passkey is needed too", "This account signs in with its password and a passkey, " +
 		"in the web console. Scripts use an API key.", 0},
 	"password_required": {403, "The password is needed too", "This account signs in with its password and a passkey.", 0},
@@ -486,8 +488,11 @@ func FailWithAdvice(code string) *Error {
 	if a, ok := watchlist.VerdictAdvice(code); ok {
 		e.Advice = wire.AdviceOut(a)
 	}
-	if code == "people_only" {
+	switch code {
+	case "people_only":
 		e.Detail = "Only a person may do this, not an API key: sign in with an account."
+	case "bad_transition":
+		e.Detail = "This record is decided. The second line can open it again with the verdict possible, and then decide anew."
 	}
 	return e
 }

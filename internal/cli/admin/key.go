@@ -1,9 +1,11 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -52,6 +54,7 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "role", k.Key.Role)
 				cli.Row(w, "use", "VIGIE_KEY=… vigie status, or the header Authorization: Bearer …")
 				cli.WriteOfficeWarnings(w, k.OfficeWarnings)
+				writeMakerWarning(w, &k.Key)
 			})
 		},
 	}
@@ -74,9 +77,10 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 				cli.Head(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
 				for _, k := range list.Items {
 					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt),
-						k.Revoked, cli.Dash(k.MadeBy))
+						k.Revoked, cli.Dash(cmp.Or(k.MadeByName, k.MadeBy)))
 				}
 				for _, k := range list.Items {
+					writeMakerWarning(w, &k)
 					if k.ServiceFlagged {
 						writeServiceFlag(w, k.Id, k.Authority)
 					}
@@ -86,12 +90,33 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 	}
 }
 
+func writeMakerWarning(w io.Writer, k *client.APIKey) {
+	switch {
+	case k.MakerGone:
+		cli.Rowf(w, "MAKER GONE: key %s (%s) still works. Replace it, or run 'vigie key revoke %s'.", k.Id, k.Label, k.Id)
+	case k.OutlivesMaker:
+		cli.Rowf(w, "Key %s (%s) goes on working after the end of the key that made it.", k.Id, k.Label)
+	}
+}
+
+// describeKeysLeft returns the lines to append to the news that the maker of working keys is gone, or "".
+func describeKeysLeft(keys *[]client.APIKey) string {
+	if keys == nil || len(*keys) == 0 {
+		return ""
+	}
+	lines := []string{"", "These keys were made with that access, and STILL WORK. Replace them, or revoke them:"}
+	for _, k := range *keys {
+		lines = append(lines, fmt.Sprintf("  vigie key revoke %s  # %s (%s), made by %s", k.Id, k.Label, k.Role, k.MadeByName))
+	}
+	return strings.Join(lines, "\n")
+}
+
 func keyRevokeCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "revoke ID", Short: "Revoke a key", Args: cli.ExactArgs(1, "the id of a key"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			err := cli.Check(env.Client().RevokeKey(cmd.Context(), args[0]))
-			return env.Confirm(err, "Key %s is revoked.", args[0])
+			left, err := revokeKey(cmd.Context(), env.Client(), args[0])
+			return env.Confirm(err, "Key %s is revoked.%s", args[0], left)
 		},
 	}
 }
@@ -128,24 +153,33 @@ func runKeyForget(ctx context.Context, env *cli.Env, revoke bool) error {
 		if err != nil {
 			return err
 		}
-		err = revokeKey(ctx, env, link, string(key.ID))
+		left, err := revokeKeyVia(ctx, env, link, string(key.ID))
 		if err != nil && link.Token != "" { // The session may have ended, and an administrator's key can revoke itself.
 			link.Token = ""
-			err = revokeKey(ctx, env, link, string(key.ID))
+			left, err = revokeKeyVia(ctx, env, link, string(key.ID))
 		}
 		if err != nil {
 			return fmt.Errorf("the key stays in the file; if it works no more, leave --revoke out: %w", err)
 		}
-		fate = "It is revoked."
+		fate = "It is revoked." + left
 	}
 	file.Key = ""
 	return env.Confirm(cli.WriteContext(path, file), "Key %s is taken out of %s. %s", key.ID, path, fate)
 }
 
-func revokeKey(ctx context.Context, env *cli.Env, link cli.Link, id string) error {
+func revokeKeyVia(ctx context.Context, env *cli.Env, link cli.Link, id string) (left string, err error) {
 	c, err := env.DialWith(link)
 	if err != nil {
-		return err
+		return "", err
 	}
-	return cli.Check(c.RevokeKey(ctx, id))
+	return revokeKey(ctx, c, id)
+}
+
+// revokeKey revokes a key and describes the keys that it leaves behind. It asks for those first, because a key may revoke itself.
+func revokeKey(ctx context.Context, c *client.Client, id string) (left string, err error) {
+	// A node of an earlier release refuses the question, which must not keep the key alive.
+	if made, err := cli.Answer[client.KeyList](c.ListKeys(ctx, &client.ListKeysParams{MadeBy: id})); err == nil {
+		left = describeKeysLeft(&made.Items)
+	}
+	return left, cli.Check(c.RevokeKey(ctx, id))
 }

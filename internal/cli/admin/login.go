@@ -97,7 +97,11 @@ func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string, chang
 	}
 	f.Key = kept.Key // Keep the API key: it was shown once and can't be recovered.
 	err = cli.WriteContext(env.ContextPath(), f)
-	return env.Confirm(err, "Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, cli.FormatTime(s.ExpiresAt))
+	end := cli.FormatTime(s.ExpiresAt)
+	if s.IdleS > 0 {
+		end += fmt.Sprintf(", or %.3g min without a command", float64(s.IdleS)/60)
+	}
+	return env.Confirm(err, "Signed in as %s (%s) until %s.", s.User.Login, s.User.Role, end)
 }
 
 func createSession(ctx context.Context, env *cli.Env, f cli.Link, login, password string) (*client.Session, error) {
@@ -119,20 +123,15 @@ func runLogout(ctx context.Context, env *cli.Env, f cli.Link) error {
 	if err := cli.Check(c.EndSession(ctx)); err != nil && cli.ProblemCode(err) != "unauthenticated" {
 		return err
 	}
-	return env.Confirm(forgetSession(env, f.Token), "Signed out.")
-}
-
-// forgetSession takes a token out of the context file, and changes nothing else there.
-func forgetSession(env *cli.Env, token string) error {
 	kept, err := cli.ReadContext(env.ContextPath())
-	if err != nil || kept.Token != token {
-		return err
+	if err == nil && kept.Token == f.Token {
+		kept.Token = ""
+		err = cli.WriteContext(env.ContextPath(), kept)
 	}
-	if kept.Key != "" && cli.IsTerminal(env.Err) {
-		env.Note("%s still holds an API key, which commands use from now on.", env.ContextPath())
+	if kept.Key == "" {
+		return env.Confirm(err, "Signed out.")
 	}
-	kept.Token = ""
-	return cli.WriteContext(env.ContextPath(), kept)
+	return env.Confirm(err, "Signed out. Commands now use the API key in %s: 'vigie key forget --revoke' ends that.", env.ContextPath())
 }
 
 // readSecret asks for a secret without echo on a terminal, and otherwise reads one line of standard input.

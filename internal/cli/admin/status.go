@@ -87,6 +87,9 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)
 	cli.Lines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
+	for _, warning := range st.AccessWarnings {
+		cli.Rowf(w, "ACCESS: %s", warning.En)
+	}
 	if st.KeyFilesWarning != "" {
 		cli.Rowf(w, "KEYS: %s.", st.KeyFilesWarning)
 	}

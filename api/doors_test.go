@@ -1,0 +1,168 @@
+package api
+
+import (
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+func TestEveryOperationAcceptsJSON(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	for key, op := range r.s.pipeline.Operations {
+		method, path, _ := strings.Cut(key, " ")
+		a := ask{method: method, path: samplePath.Replace(path), role: admin}
+		want := r.do(a).Code
+		a.header = map[string]string{"Accept": request.MediaJSON}
+		if got := r.do(a).Code; got != want {
+			t.Errorf("%s answers %d, and %d without Accept", op.ID, got, want)
+		}
+	}
+}
+
+// ruledWorld is a world at feature level 11, in which other machines demand two factors.
+type ruledWorld struct {
+	*world
+	ofMembers, ofHome []watchlist.Role
+}
+
+func (w *ruledWorld) Status() ClusterStatus {
+	status := w.world.Status()
+	status.Reader = int(command.StopsReader)
+	return status
+}
+
+func (w *ruledWorld) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
+	return w.ofMembers, w.ofHome, nil
+}
+
+func (r *rig) useRules() *ruledWorld {
+	w := &ruledWorld{world: r.w}
+	r.deps.Cluster, r.deps.Accounts = w, w
+	r.restart()
+	return w
+}
+
+func (r *rig) readAccessWarnings() string {
+	status := decode[gen.ClusterStatus](r, r.want(200, ask{method: "GET", path: "/v1/cluster", role: admin}))
+	return jsonText(r, status.AccessWarnings)
+}
+
+// TestIdleSessions runs on a world that stores no use of a session, as is the case for a node that is cut off.
+func TestIdleSessions(t *testing.T) {
+	t.Parallel()
+	var minutes atomic.Int64
+	r := newRig(t, func(o *Options) {
+		o.SignIn.Idle = 30 * time.Minute
+		o.Now = func() time.Time { return testNow.Add(time.Duration(minutes.Load()) * time.Minute) }
+	})
+	r.person("awa", watchlist.RoleSupervisor)
+	signIn := func(a ask) string { return decode[gen.Session](t, r.want(201, a)).Token }
+	get := func(token, path string) ask { return ask{method: "GET", path: path, token: token} }
+	inBackground := func(a ask) ask {
+		a.header = map[string]string{"X-Vigie-Background": "1"}
+		return a
+	}
+	awa := login("awa", goodPassword)
+	beforeUpgrade := signIn(awa)
+	r.useRules()
+	busy, forgotten, screen := signIn(awa), signIn(awa), signIn(inBackground(awa))
+	stream := ask{method: "GET", path: judgedPath + "/stream?since=0.0", header: map[string]string{
+		"Cookie": request.SessionCookie + "=" + screen, "Accept": request.MediaEvents,
+	}}
+
+	minutes.Store(29)
+	r.want(200, get(busy, "/v1/me"))
+	r.want(200, inBackground(get(screen, "/v1/cluster")))
+	r.want(200, stream)
+
+	minutes.Store(30)
+	for _, token := range []string{busy, beforeUpgrade, r.tokens[admin]} {
+		r.want(200, get(token, "/v1/cluster"))
+	}
+	r.problem("unauthenticated", get(forgotten, "/v1/me"))
+	r.problem("unauthenticated", inBackground(get(forgotten, "/v1/me")))
+	r.problem("unauthenticated", get(screen, "/v1/me"))
+	r.want(200, inBackground(get(screen, "/v1/me/referrals")))
+	r.want(200, stream)
+	unlock := func(password string) ask {
+		return inBackground(ask{method: "POST", path: "/v1/me/presence", token: screen, body: gen.PresenceInput{Password: password}})
+	}
+	r.problem("invalid_credentials", unlock("wrong password 1"))
+	r.problem("unauthenticated", inBackground(get(screen, "/v1/cluster")))
+	r.want(204, unlock(goodPassword))
+	r.want(200, get(screen, "/v1/cluster"))
+}
+
+func TestTwoFactorsOfOtherMachines(t *testing.T) {
+	t.Parallel()
+	roles := []watchlist.Role{admin}
+	plain := newRig(t)
+	rules := plain.useRules()
+	plain.person("awa", admin)
+	rules.ofHome = roles
+	users := ask{method: "GET", path: "/v1/users", token: decode[gen.Session](t, plain.want(201, login("awa", goodPassword))).Token}
+	plain.want(200, users)
+	if got := plain.readAccessWarnings(); !strings.Contains(got, "a password alone opens this post") {
+		t.Errorf("a post without passkeys warns %s", got)
+	}
+	rules.ofMembers = roles
+	plain.problem("passkey_due", users)
+	plain.problem("passkey_due", login("awa", goodPassword))
+
+	now := testNow
+	post := newRig(t, withPasskeys, func(o *Options) { o.Now = func() time.Time { return now } })
+	rules = post.useRules()
+	id := post.person("awa", admin)
+	post.enrolDevice(decode[gen.Session](t, post.want(201, login("awa", goodPassword))).Token, id)
+	now = now.Add(time.Minute)
+	users.token = decode[gen.Session](t, post.want(201, login("awa", goodPassword))).Token
+	post.want(200, users)
+	rules.ofHome = roles
+	post.problem("unauthenticated", users)
+	post.problem("passkey_required", login("awa", goodPassword))
+}
+
+func TestTwoFactorsAtTheProvider(t *testing.T) {
+	t.Parallel()
+	v := newVisitor(t)
+	v.s.opt.SignIn.Provider.TwoFactorACR = []string{"gold"}
+	v.useRules().ofMembers = []watchlist.Role{officer}
+	for want, cases := range map[string][]map[string]any{
+		"provider_one_factor": {nil, {"amr": []any{"pwd"}}, {"amr": []any{"pwd", "pin"}}, {"amr": []any{"otp"}}, {"acr": "1"}},
+		"in":                  {{"amr": []any{"mfa"}}, {"amr": []any{"pwd", "otp"}}, {"acr": "gold"}},
+	} {
+		for _, said := range cases {
+			v.p.Be(claims(said))
+			token, told := v.enter(v.back())
+			if told != want || (token != "") != (want == "in") {
+				t.Errorf("%v: %s, want %s", said, told, want)
+			} else if token != "" {
+				v.want(200, ask{method: "GET", path: "/v1/me/referrals", token: token})
+			}
+		}
+	}
+}
+
+func TestAKeyRefersAndNeverDecides(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	gate := r.tokens[watchlist.RoleSupervisor]
+	lead := r.leadFor(gate)
+	give := func(token, verdict string) ask {
+		return ask{method: "POST", path: judgedPath, token: token, body: verdictOn(&lead, verdict)}
+	}
+	for _, verdict := range []string{"confirmed", "not_same_person", "inconclusive"} {
+		r.problem("people_only", give(gate, verdict))
+	}
+	r.problem("people_only", give(r.tokens[officer], "possible"))
+	if decode[gen.VerdictTaken](t, r.want(200, give(gate, "possible"))).AttachToken == "" {
+		t.Error("the gate can't attach its traveller")
+	}
+}

@@ -1,0 +1,108 @@
+package accounts
+
+import (
+	"cmp"
+	"slices"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+)
+
+// keyMakers knows who made which key, as of one moment.
+type keyMakers struct {
+	// keys has the newest first.
+	keys []watchlist.APIKey
+	// byID has every account and key.
+	byID map[string]maker
+}
+
+// maker is an account or a key.
+type maker struct {
+	name string
+	// isActive tells that an account still administers, or that a key still works.
+	isActive, isPerson bool
+	// madeBy and expiresAt are those of a key.
+	madeBy    string
+	expiresAt int64
+}
+
+func (h *Handler) readKeyMakers() (*keyMakers, error) {
+	keys, err := h.AccountList.APIKeys()
+	if err != nil {
+		return nil, err
+	}
+	users, err := h.AccountList.Users()
+	if err != nil {
+		return nil, err
+	}
+	m := &keyMakers{keys: slices.Clone(keys), byID: map[string]maker{}}
+	slices.SortStableFunc(m.keys, func(a, b watchlist.APIKey) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
+	for _, u := range users {
+		m.byID[string(u.ID)] = maker{name: u.Login, isActive: u.Administers(), isPerson: true}
+	}
+	orders, hasHome := h.Accounts.(auth.HomeOrders)
+	for _, k := range keys {
+		hasExpired := k.ExpiresAt != 0 && k.ExpiresAt <= h.Now().UnixMilli()
+		isShutOut := hasHome && orders.IsShutOut(string(k.ID))
+		m.byID[string(k.ID)] = maker{name: k.Label, isActive: !k.Revoked && !hasExpired && !isShutOut, madeBy: k.By, expiresAt: k.ExpiresAt}
+	}
+	return m, nil
+}
+
+// listMakers returns the ids of a working key's maker, of that one's maker and so on, as far as they are known.
+func (m *keyMakers) listMakers(k *watchlist.APIKey) (ids []string) {
+	if !m.byID[string(k.ID)].isActive {
+		return nil
+	}
+	for id := k.By; m.byID[id] != (maker{}) && !slices.Contains(ids, id); id = m.byID[id].madeBy {
+		ids = append(ids, id)
+	}
+	return ids
+}
+
+// listMadeBy returns the working keys that an account or a key has made, also through other keys.
+func (m *keyMakers) listMadeBy(id string) []watchlist.APIKey {
+	return slices.DeleteFunc(slices.Clone(m.keys), func(k watchlist.APIKey) bool { return !slices.Contains(m.listMakers(&k), id) })
+}
+
+// countWorrying counts the working keys that have outlived a person, and the administrators' keys that have outlived another key.
+// A gate's key that was made with the key of 'vigie init' is no cause for a standing warning.
+func (m *keyMakers) countWorrying() (count int) {
+	for _, k := range m.keys {
+		if slices.ContainsFunc(m.listMakers(&k), func(id string) bool {
+			return !m.byID[id].isActive && (m.byID[id].isPerson || k.Role == watchlist.RoleAdministrator)
+		}) {
+			count++
+		}
+	}
+	return count
+}
+
+func (m *keyMakers) describeKey(k watchlist.APIKey) gen.APIKey {
+	out, makers := keyOut(&k), m.listMakers(&k)
+	out.MadeByName = m.byID[k.By].name
+	out.MakerGone = slices.ContainsFunc(makers, func(id string) bool { return !m.byID[id].isActive })
+	out.OutlivesMaker = len(makers) > 0 && endsLater(k.ExpiresAt, m.byID[k.By].expiresAt)
+	return out
+}
+
+// endsLater compares the ends of two keys, where 0 is never.
+func endsLater(end, other int64) bool { return other != 0 && (end == 0 || end > other) }
+
+// listKeysLeft returns the working keys of an account that does not administer any more, or nil.
+func (h *Handler) listKeysLeft(u *watchlist.User) (*[]gen.APIKey, error) {
+	if u.Administers() {
+		return nil, nil
+	}
+	makers, err := h.readKeyMakers()
+	if err != nil {
+		return nil, err
+	}
+	makers.byID[string(u.ID)] = maker{name: u.Login, isPerson: true} // This node may not have applied the change yet.
+	if left := makers.listMadeBy(string(u.ID)); len(left) > 0 {
+		return new(wire.Map(left, makers.describeKey)), nil
+	}
+	return nil, nil
+}

@@ -1,0 +1,69 @@
+package server
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// ListTwoFactorRoles returns the roles of which the members demand two factors, and those of which an edge post's home does.
+func (a postAdapter) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
+	if h := a.home(); h != nil {
+		ofHome = h.TwoFactors
+	}
+	ofMembers, err = a.TwoFactorRoles()
+	return ofMembers, ofHome, err
+}
+
+func (s *server) openTwoFactors(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	var running sync.WaitGroup
+	s.onStop(func() error { cancel(); running.Wait(); return nil })
+	running.Go(func() { s.shareTwoFactorRoles(ctx) })
+	return nil
+}
+
+// shareTwoFactorRoles tries to tell the cluster this node's sign_in.both until it has, or ctx ends. That may take until the link is
+// back, or every member is upgraded.
+func (s *server) shareTwoFactorRoles(ctx context.Context) {
+	own := command.TwoFactorsPut{Node: s.node.ID()}
+	for _, role := range s.conf.SignIn.Both {
+		own.Roles = append(own.Roles, watchlist.Role(role))
+	}
+	for pause := 100 * time.Millisecond; s.putTwoFactorRoles(ctx, own) != nil; pause = min(2*pause, 5*time.Second) {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+// putTwoFactorRoles writes a node's demand, unless the cluster has it already.
+func (s *server) putTwoFactorRoles(ctx context.Context, own command.TwoFactorsPut) error {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	if err := s.node.Linearizable(ctx); err != nil {
+		return err
+	}
+	demands, err := s.node.Registry().TwoFactorDemands()
+	var stored []watchlist.Role
+	for _, demand := range demands {
+		if demand.Node == own.Node {
+			stored = demand.Roles
+		}
+	}
+	if err != nil || slices.Equal(stored, own.Roles) {
+		return err
+	}
+	result, err := s.node.Propose(ctx, command.New(string(own.Node), own))
+	if err == nil && result.Code != command.OK {
+		return errors.New(string(result.Code))
+	}
+	return err
+}
