@@ -67,7 +67,7 @@ func (r *reset) findAccount() error {
 	}
 	var administrators []string
 	for _, u := range users {
-		if u.Login == r.req.Login {
+		if u.Login == r.req.Login && (r.user.ID == "" || r.user.Posting.FromHome) {
 			r.user = u
 		}
 		if u.Administers() {
@@ -81,6 +81,8 @@ func (r *reset) findAccount() error {
 		return fmt.Errorf("there is no account with this login; the administrators are: %s", logins)
 	case r.user.Provider != "":
 		return errors.New("this account has its password at the identity provider: reset it there, or name a local account")
+	case r.user.Posting.FromHome:
+		return errors.New("the home cluster keeps this account: run 'vigie user renew' there, or name a local account")
 	case r.user.Disabled:
 		return fmt.Errorf("this account is disabled; 'vigie user renew' by one of these administrators opens it again: %s", logins)
 	}

@@ -41,3 +41,17 @@ func (r *Responder) addPostsTask(tasks *taskList, t *watchlist.Theft) error {
 	tasks.add("other_posts", posts...)
 	return nil
 }
+
+// addStaffTask names the accounts whose passwords the theft of an edge post has ended, until they are renewed.
+func (r *Responder) addStaffTask(tasks *taskList, t *watchlist.Theft) error {
+	if !t.IsPost {
+		return nil
+	}
+	users, err := r.Node.Registry().Users()
+	logins := pick(users, func(u watchlist.User) (string, bool) {
+		return u.Login, u.PasswordExposed && u.NeedsPassword() && !u.Disabled
+	})
+	slices.Sort(logins)
+	tasks.add("staff_reset", logins...)
+	return err
+}

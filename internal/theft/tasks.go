@@ -36,6 +36,8 @@ var instructions = map[string]string{
 		"in a webhook's address. Look through 'vigie audit list' for changes and passkeys that nobody of yours made.",
 	"other_posts": "The API keys of these posts still search: %s. Did the machine serve one of them? Then revoke its keys: " +
 		"'vigie cluster stolen NAME --post POST'.",
+	"staff_reset": "The post held the passwords of these accounts, which now open nothing. Renew them with 'vigie user renew LOGIN' " +
+		"or a staff sheet; 'vigie user list' marks them all: %s.",
 	"post_accounts": "Whoever had an account at %s must change that password wherever else they use it.",
 	"notify": "The thief can read the list. Tell the partners, and within 72 hours the data protection authority: " +
 		"'vigie incident add %s notified TEXT'.",
@@ -68,6 +70,9 @@ func (r *Responder) ListTasks(c *watchlist.Case) ([]watchlist.Task, error) {
 	}
 	if c.ClosedAt > 0 {
 		return tasks, nil
+	}
+	if err := r.addStaffTask(&tasks, t); err != nil {
+		return nil, err
 	}
 	tasks.add("backup", t.Machine)
 	if err := r.addChangeTasks(&tasks, c); err != nil {

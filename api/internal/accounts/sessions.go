@@ -1,6 +1,7 @@
 package accounts
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -81,10 +82,10 @@ func (h *Handler) countAttempt(ctx context.Context, login string) error {
 // checkLogin finds the account of a login and checks its password. The error does not reveal whether the login is unknown, the
 // password wrong or the account disabled.
 func (h *Handler) checkLogin(ctx context.Context, login, password string) (*signedInUser, error) {
-	u, err := h.checkPassword(ctx, login, password)
+	u, err := h.checkPasswordOfNamesakes(ctx, login, password)
 	if request.HasCode(err, "invalid_credentials") && h.Consistency.Stamp().Connected && h.CatchUp(ctx) == nil {
 		// The account may have been made, or its password changed, at another node a moment ago.
-		if now, rerr := h.Accounts.UserByLogin(login); rerr == nil && now.PasswordHash != u.PasswordHash {
+		if now, rerr := h.Accounts.UserByLogin(cmp.Or(u.LoginKey(), login)); rerr == nil && now.PasswordHash != u.PasswordHash {
 			u, err = h.checkPassword(ctx, login, password)
 		}
 	}

@@ -34,7 +34,7 @@ func (h *Handler) ListUsers(ctx context.Context, req gen.ListUsersRequestObject)
 	slices.SortFunc(users, func(a, b watchlist.User) int { return strings.Compare(a.Login, b.Login) })
 	out := gen.ListUsers200JSONResponse{Items: make([]gen.User, len(users))}
 	for i := range users {
-		out.Items[i] = userOut(&users[i])
+		out.Items[i] = describeUser(known, &users[i])
 		out.Items[i].ServiceFlagged = !users[i].Disabled && known.IsFlagged(users[i].Authority)
 		out.Items[i].Stopped = h.Budget.IsStopped(string(users[i].ID), users[i].Role)
 	}
@@ -97,7 +97,8 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 	}
 	c.Headers["Location"] = "/v1/users/" + string(u.ID)
 	warnings := offices.OmitEmpty(known.WarnOfAccount(u.Post, u.Authority))
-	return gen.CreateUser201JSONResponse{User: userOut(&u), Index: int64(r.Index), OfficeWarnings: warnings}, nil
+	written := h.describeWrittenUser(ctx, &u, r.Index)
+	return gen.CreateUser201JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
 
 // loadReplayedUser replaces u by the stored account if the write was a replay.
@@ -158,6 +159,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 			if u.Post, err = parsePost(u.Post); err != nil {
 				return err
 			}
+			h.assignToPost(u)
 		}
 		if in.Authority != nil {
 			u.Authority = service
@@ -171,7 +173,8 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 		return nil, err
 	}
 	warnings := offices.OmitEmpty(known.WarnOfAccount(decodePatchText(in.Post), service))
-	return gen.UpdateUser200JSONResponse{User: userOut(&u), Index: int64(r.Index), OfficeWarnings: warnings}, nil
+	written := h.describeWrittenUser(ctx, &u, r.Index)
+	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
 
 // maxChangeTries bounds how often a change of an account starts again because another one was faster.
@@ -321,7 +324,7 @@ func userOut(u *watchlist.User) gen.User {
 	return gen.User{
 		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
 		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: wire.TimeAt(u.CreatedAt),
-		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt), FullName: u.FullName,
+		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt), FullName: u.FullName, FromHome: u.Posting.FromHome,
 	}
 }
 

@@ -49,6 +49,9 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	if out.Replayed {
 		return out, stop, nil
 	}
+	if err := h.refuseSecondAccount(c, &a, f.Step.Verdict); err != nil {
+		return out, nil, err
+	}
 	if h.Records.HasStops() {
 		stop.Unite()
 	}

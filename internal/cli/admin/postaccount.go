@@ -15,11 +15,14 @@ import (
 func postAccountCmd(env *cli.Env) *cobra.Command {
 	var in client.PostAccountInput
 	cmd := &cobra.Command{
-		Use: "account POST LOGIN", Short: "Appoint a post's supervisor, or disable one of its accounts",
+		Use: "account POST LOGIN", Short: "Appoint or disable an account that was made at a post",
 		Args: cli.ExactArgs(2, "the name of a post, and a login, a key's label or an id from 'vigie cluster post list'"),
-		Long: `Run it at the home cluster. A post makes its own accounts, but only those that the home has
-appointed decide on referrals there. A disabled account or key stops working, and the post
-cannot open it again. A post that is cut off learns of either when its link returns.`,
+		Long: `Run it at the home cluster, for an account that was made at the post. For the staff that the
+home keeps, use 'vigie user'.
+
+A local account decides on referrals only once it is appointed, and until its password is
+renewed at the post. A disabled account or key stops working, and the post cannot open it
+again. A post that is cut off learns of either when its link returns.`,
 		Example: "  vigie cluster post account kidira awa --decides\n  vigie cluster post account kidira moussa --disabled",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			isSet := cmd.Flags().Changed
@@ -35,7 +38,7 @@ cannot open it again. A post that is cut off learns of either when its link retu
 				return err
 			}
 			if isSet("decides") {
-				account.Decides = in.Decides
+				account.Decides, account.Renewed = in.Decides, false
 			}
 			if isSet("disabled") {
 				account.Disabled = in.Disabled
@@ -65,6 +68,9 @@ func findPostAccount(posts []client.EdgePost, post, name string) (none client.Po
 			named = append(named, a)
 		}
 	}
+	if len(named) > 1 {
+		named = slices.DeleteFunc(named, func(a client.PostAccount) bool { return a.Staff })
+	}
 	switch len(named) {
 	case 0:
 		return none, cli.Usagef("%s has reported no account %s: make it at the post, and wait until 'vigie cluster post list' shows it",
@@ -83,10 +89,14 @@ func describePostAccount(a client.PostAccount) string {
 	switch {
 	case a.Disabled:
 		return "disabled by the home"
+	case a.Closed && a.Staff:
+		return "on its way"
 	case a.Closed:
 		return "closed at the post"
 	case canDecide(a):
 		return "decides"
+	case a.Renewed:
+		return "renewed at the post, no longer decides"
 	}
 	return "does not decide"
 }
@@ -98,13 +108,20 @@ func writePostAccounts(w io.Writer, posts []client.EdgePost) {
 			continue
 		}
 		cli.Row(w)
-		cli.Row(w, "ACCOUNT AT "+p.Name, "ROLE", "STATE", "ID")
+		cli.Row(w, "ACCOUNT AT "+p.Name, "ROLE", "STATE", "ID", "KEPT")
 		for _, a := range *p.Accounts {
 			role := string(a.Role)
 			if a.Key {
 				role += " (key)"
 			}
-			cli.Row(w, a.Login, role, describePostAccount(a), a.Id)
+			state, kept := describePostAccount(a), "at the post"
+			if a.NotHeard {
+				state += " (not heard yet)"
+			}
+			if a.Staff {
+				kept = "at home"
+			}
+			cli.Row(w, a.Login, role, state, a.Id, kept)
 		}
 	}
 }

@@ -1,12 +1,11 @@
 package admin
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -21,9 +20,9 @@ var roles = []string{"officer", "supervisor", "administrator", "partner", "audit
 
 // UserCmd returns the command 'vigie user'. Its subcommand resetPassword belongs with those that open a node's files.
 func UserCmd(env *cli.Env, resetPassword *cobra.Command) *cobra.Command {
-	return env.NodeGroup("user", "Add, list, correct, renew and disable the accounts of people", "",
+	return env.NodeGroup("user", "Add, list, move, renew and disable the accounts of people", "",
 		userAddCmd(env), userListCmd(env), userEditCmd(env), userOfficesCmd(env), userDisableCmd(env), userRenewCmd(env),
-		userLiftStopCmd(env), passkeyCmd(env), resetPassword)
+		userEnableCmd(env), userLiftStopCmd(env), passkeyCmd(env), resetPassword)
 }
 
 func userAddCmd(env *cli.Env) *cobra.Command {
@@ -31,6 +30,7 @@ func userAddCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "add LOGIN", Short: "Create an account with a one-time password",
 		Long: `The password is drawn here and shown once. It must be changed at the first sign-in.
+An officer or supervisor whose --post is an edge post signs in there, also without a link.
 
 With --service the person works for another service of the country than the one that runs
 the cluster: what an administrator of it writes belongs to that service, and
@@ -60,6 +60,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 				cli.OptionalField(w, "service", u.User.Authority)
 				cli.Row(w, "one-time password", password)
 				cli.WriteOfficeWarnings(w, u.OfficeWarnings)
+				writePostWarnings(w, u.User)
 			})
 		},
 	}
@@ -82,6 +83,7 @@ func userListCmd(env *cli.Env) *cobra.Command {
 					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id,
 						cli.Dash(u.FullName))
 				}
+				writePostWarnings(w, list.Items...)
 				for _, u := range list.Items {
 					if u.ServiceFlagged {
 						writeServiceFlag(w, u.Login, u.Authority)
@@ -92,17 +94,6 @@ func userListCmd(env *cli.Env) *cobra.Command {
 				}
 			})
 		},
-	}
-}
-
-func userDisableCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
-		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: cli.ExactArgs(1, "a login"),
-		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, args []string) error {
-			err := cli.Check(c.UpdateUserWithApplicationMergePatchPlusJSONBody(ctx, u.Id,
-				&client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, client.UserPatch{Disabled: true}))
-			return env.Confirm(err, "%s can't sign in any more.", args[0])
-		}),
 	}
 }
 
@@ -128,45 +119,6 @@ lifts their own stop. The incident stays open: see 'vigie incident list'.`,
 	return cmd
 }
 
-// renewal is the patch that resets an account. client.UserPatch can't express "disabled": false.
-type renewal struct {
-	Password   string `json:"password"`
-	MustChange bool   `json:"must_change"`
-	Disabled   bool   `json:"disabled"`
-}
-
-func userRenewCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
-		Use: "renew LOGIN", Short: "Give an account a new one-time password, and end its sessions", Args: cli.ExactArgs(1, "a login"),
-		Long: `For a password that was forgotten, and for a tablet or computer that was lost while somebody
-was signed in there: on every node that the change reaches, that session is over and the old
-password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
-A disabled account is opened again. If no administrator can sign in: 'vigie user reset-password'.`,
-		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
-			password, err := cli.OneTimePassword()
-			if err != nil {
-				return err
-			}
-			body, err := json.Marshal(renewal{Password: password, MustChange: true})
-			if err != nil {
-				return fmt.Errorf("encode the change: %w", err)
-			}
-			done, err := cli.Answer[client.UserWritten](c.UpdateUserWithBody(ctx,
-				u.Id, &client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}, "application/merge-patch+json", bytes.NewReader(body)))
-			if err != nil {
-				return err
-			}
-			return env.Emit(struct {
-				*client.UserWritten
-				Password string `json:"one_time_password"`
-			}{done, password}, func(w io.Writer) {
-				cli.Row(w, "login", done.User.Login)
-				cli.Row(w, "one-time password", password)
-			})
-		}),
-	}
-}
-
 // runForUser makes the work of a command whose first argument is a login: it finds the account, and passes it to run.
 func runForUser(env *cli.Env, run func(context.Context, *client.Client, *client.User, []string) error) cli.RunFunc {
 	return func(cmd *cobra.Command, args []string) error {
@@ -176,12 +128,15 @@ func runForUser(env *cli.Env, run func(context.Context, *client.Client, *client.
 			return err
 		}
 		stored, _ := auth.ParseLogin(login) // An earlier 'vigie init' took logins that are refused now.
-		for i := range list.Items {
-			if list.Items[i].Login == cmp.Or(stored, login) {
-				return run(cmd.Context(), c, &list.Items[i], args)
-			}
+		named := slices.DeleteFunc(list.Items, func(u client.User) bool { return u.Login != cmp.Or(stored, login) && u.Id != login })
+		if len(named) == 1 {
+			return run(cmd.Context(), c, &named[0], args)
 		}
-		return hint.Wrap(fmt.Errorf("there is no account %q", login), "'vigie user list' shows them.")
+		if len(named) > 1 {
+			return cli.Usagef("this post has a local account %s and one from its home: give the id from 'vigie user list'", login)
+		}
+		missing := fmt.Errorf("there is no account %q", login)
+		return hint.Wrap(missing, "'vigie user list' shows them."+nameLocalAccounts(cmd.Context(), c, login))
 	}
 }
 

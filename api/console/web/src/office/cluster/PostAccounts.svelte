@@ -8,7 +8,7 @@
   import { canBeAppointed, lacksSupervisor } from './appointments'
   import { t } from './words'
 
-  // The accounts that an edge post has reported, and what its home allows them.
+  // An edge post's accounts, and what its home allows them. Its staff are changed on the page of accounts.
   let { post, changed }: { post: Schemas['EdgePost']; changed: () => Promise<void> } = $props()
   type Setting = keyof Schemas['PostAccountInput']
   const sending = new Sending()
@@ -29,7 +29,7 @@
 
 {#snippet box(account: Schemas['PostAccount'], setting: Setting)}
   <label class="check">
-    <input type="checkbox" checked={account[setting]} disabled={!session.may('accounts.manage')} aria-disabled={sending.busy}
+    <input type="checkbox" checked={account[setting]} disabled={account.staff || !session.may('accounts.manage')} aria-disabled={sending.busy}
       aria-label="{t(`edge.${setting}`)}, {account.login}" onclick={(e) => toggleSetting(e, account, setting)} />
   </label>
 {/snippet}
@@ -38,7 +38,10 @@
 {#if lacksSupervisor(post)}<p class="problem"><span aria-hidden="true">▲</span> {t('edge.nobody', { name: post.name })}</p>{/if}
 <Table label={title} {heads} rows={post.accounts ?? []} key={(account) => account.id} none={t('edge.accounts.none')}>
   {#snippet row(account)}
-    {@const notes = [word('role', account.role), account.key && t('edge.key'), account.closed && t('edge.closed')]}
+    {@const notes = [
+      word('role', account.role), account.key && t('edge.key'), account.staff ? t('edge.staff') : account.closed && t('edge.closed'),
+      account.renewed && t('edge.renewed'), account.not_heard && t('edge.not_heard'),
+    ]}
     <th scope="row"><bdi>{account.login}</bdi><span class="note">{notes.filter(Boolean).join(' · ')}</span></th>
     <td>{#if canBeAppointed(account) || account.decides}{@render box(account, 'decides')}{:else}–{/if}</td>
     <td>{@render box(account, 'disabled')}</td>

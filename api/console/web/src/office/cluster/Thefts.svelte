@@ -8,6 +8,7 @@
   const codes = [
     'under_way', 'member_away', 'offline_signature', 'partner_keys', 'post_keys', 'authority', 'passwords', 'webhooks', 'since',
     'records', 'newcomers', 'other_posts', 'other_secrets', 'post_accounts', 'notify', 'close', 'backup', 'withdrawn', 'changed',
+    'staff_reset',
   ] as const
 
   function describeTask({ code, subject = '', detail }: Schemas['TheftTask']): string {
