@@ -87,6 +87,19 @@ func TestOriginsOfPasskeys(t *testing.T) {
 	}
 }
 
+func TestReturnAddressOfTheProvider(t *testing.T) {
+	const provider = "sign_in: {provider: {issuer: 'https://id.example', client_id: vigie, name: x, roles: {a: officer}}}\n"
+	for address, want := range map[string]string{"a.example:443": "https://a.example", "a.example:8443": "https://a.example:8443"} {
+		c, err := Parse("v.yaml", []byte(minimal+provider+"advertise: {api: '"+address+"'}\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := c.SignIn.Provider.Console; got != want {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+}
+
 func TestProblemsNameFileAndLine(t *testing.T) {
 	for _, tc := range []struct{ name, in, want string }{
 		{"unknown key", minimal + "node:\n  nmae: x\n", `v.yaml:5: unknown key "nmae"; known here: name, post`},

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"encoding/json"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -61,7 +62,19 @@ func TestE2EAPIGuide(t *testing.T) {
 	env = append(env, "ID="+regexp.MustCompile(`SEN-[0-9a-f-]{36}`).FindString(curl("Idempotency-Key")))
 	admin.has(curl("PATCH"), `"revision":2`)
 	curl("wanted.jpg")
-	admin.has(curl("traveller.jpg"), `"outcome":"refer"`)
+	lead := curl("traveller.jpg")
+	admin.has(lead, `"outcome":"refer"`)
+	var got struct {
+		ID, Receipt string
+		Token       string `json:"attach_token"`
+	}
+	must(t, json.Unmarshal([]byte(lead), &got))
+	env = append(env, "RECEIPT="+got.Receipt)
+	must(t, json.Unmarshal([]byte(curl("$RECEIPT")), &got))
+	env = append(env, "RECORD="+got.ID, "TOKEN="+got.Token)
+	curl("$TOKEN")
+	chief := newAccount(t, c, "chief", "supervisor", 0)
+	admin.has(string(chief.get("/v1/adjudications/"+got.ID+"/attachment")), "Landing Specimen")
 	admin.has(curl("/withdraw"), `"revision":4`)
 	admin.has(curl("traveller.jpg"), `"outcome":"none"`)
 

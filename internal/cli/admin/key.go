@@ -99,16 +99,16 @@ func writeMakerWarning(w io.Writer, k *client.APIKey) {
 	}
 }
 
-// describeKeysLeft returns the lines to append to the news that the maker of working keys is gone, or "".
+// describeKeysLeft returns the sentences to append to the news that the maker of working keys is gone, or "".
 func describeKeysLeft(keys *[]client.APIKey) string {
 	if keys == nil || len(*keys) == 0 {
 		return ""
 	}
-	lines := []string{"", "These keys were made with that access, and STILL WORK. Replace them, or revoke them:"}
+	var names []string
 	for _, k := range *keys {
-		lines = append(lines, fmt.Sprintf("  vigie key revoke %s  # %s (%s), made by %s", k.Id, k.Label, k.Role, k.MadeByName))
+		names = append(names, fmt.Sprintf("%s (%s, %s)", k.Id, k.Label, k.Role))
 	}
-	return strings.Join(lines, "\n")
+	return " Keys that were made with that access STILL WORK: " + strings.Join(names, ", ") + ". End each with 'vigie key revoke ID'."
 }
 
 func keyRevokeCmd(env *cli.Env) *cobra.Command {

@@ -84,6 +84,12 @@ class Session {
     }
     for (const kind of ['online', 'offline', 'visibilitychange']) addEventListener(kind, woken, true)
     setInterval(() => this.tick(), 1000)
+    api.use({
+      // Polling must not keep the session of an abandoned screen alive.
+      onRequest: ({ request }) => {
+        if (this.phase !== 'in' || Date.now() - this.touched > 2 * steady) request.headers.set('X-Vigie-Background', '1')
+      },
+    })
     return this.look()
   }
 

@@ -17,10 +17,13 @@ export async function surely<T>(send: (key: string, signal: AbortSignal) => Prom
   session.unsent++
   try {
     for (;;) {
+      // An idle session takes no write until its screen is unlocked.
+      let needsPerson: boolean
       try {
         return await answer(send(key, AbortSignal.timeout(patience)))
       } catch (e) {
-        if (e instanceof Refused && e.problem.code === 'unauthenticated') session.ended()
+        needsPerson = e instanceof Refused && e.problem.code === 'unauthenticated'
+        if (needsPerson) session.ended()
         else if (e instanceof Unreachable) session.silent()
         else if (!(e instanceof Refused && undecided.includes(e.problem.code))) throw e
         void session.look()
@@ -28,7 +31,7 @@ export async function surely<T>(send: (key: string, signal: AbortSignal) => Prom
       do {
         await new Promise((ok) => setTimeout(ok, pause))
         if (session.me && session.me.id !== who) throw new Unreachable()
-      } while (!session.reachable || !(session.phase === 'in' || session.phase === 'locked'))
+      } while (!session.reachable || !(session.phase === 'in' || (session.phase === 'locked' && !needsPerson)))
     }
   } finally {
     // Somebody may wait to be signed out.

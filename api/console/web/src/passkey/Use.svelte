@@ -10,7 +10,9 @@
   let busy = $state(false)
   let failure = $state.raw<unknown>(null)
   const told = new URLSearchParams(location.search).get('provider')
-  const why = { provider_down: 'provider.down', provider_unmapped: 'provider.unmapped', exists: 'provider.taken' } as const
+  const why = {
+    provider_down: 'provider.down', provider_unmapped: 'provider.unmapped', exists: 'provider.taken', provider_one_factor: 'provider.one_factor',
+  } as const
 
   async function go() {
     busy = true

@@ -25,12 +25,14 @@
   const offices = new Reading(readOffices)
   /** The warnings of the last change, without those that stand until somebody decides. */
   let newNames = $state.raw<Schemas['OfficeWarning'][]>([])
+  let keys = $state<Keys>()
   onMount(() => users.look())
   onMount(() => offices.look())
 
-  function done({ user, office_warnings: warnings = [] }: Schemas['UserWritten'], password?: string) {
+  function done({ user, office_warnings: warnings = [], keys_left: left }: Schemas['UserWritten'], password?: string) {
     if (password) once.password = { login: user.login, password }
     newNames = warnings.filter(({ code }) => code === 'new_post' || code === 'new_service')
+    keys?.showLeft(left)
     void offices.look()
     void users.look()
   }
@@ -72,7 +74,12 @@
             {#if u.stopped}<span class="tag suspended">{t('account.stopped')}</span>
             {:else if u.stop_lifted_at}<span class="note">{t('account.lifted', { day: day(u.stop_lifted_at) })}</span>{/if}
           </td>
-          <td>{day(u.created_at)}</td>
+          <td>
+            {day(u.created_at)}
+            <span class="note">
+              {u.last_sign_in_at ? officeWords('account.seen', { day: day(u.last_sign_in_at) }) : officeWords('account.unseen')}
+            </span>
+          </td>
           <td class="act">
             {#if u.stopped}
               <button type="button" aria-label={t('account.lift.of', { login: u.login })}
@@ -85,7 +92,7 @@
       </Table>
     {/snippet}
   </Shown>
-  <Keys changed={() => offices.look()} />
+  <Keys bind:this={keys} changed={() => offices.look()} />
   <Webhooks />
 </main>
 {#if editing}<User user={editing === 'new' ? null : editing} {done} {offerLift} close={() => (editing = null)} />

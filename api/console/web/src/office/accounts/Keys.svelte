@@ -21,6 +21,8 @@
   const sending = new Sending()
   let adding = $state(false)
   let revoking = $state.raw<Schemas['APIKey'] | null>(null)
+  /** The working keys whose maker has just lost access. */
+  let left = $state.raw<Schemas['APIKey'][]>([])
   let label = $state('')
   let role = $state('officer')
   let post = $state('')
@@ -47,11 +49,19 @@
     changed()
     void keys.look()
   }
+  export function showLeft(made: Schemas['APIKey'][] = []) {
+    left = made
+    void keys.look()
+  }
   async function revoke() {
     const key = revoking!.id
     const got = await sending.run(key, async (_, signal) => (await answer(api.DELETE('/v1/keys/{key}', { params: { path: { key } }, signal }))) ?? true)
-    if (got) refresh()
-    return !!got
+    if (!got) return false
+    refresh()
+    // If this fails, the list still marks each such key.
+    const made = await answer(api.GET('/v1/keys', { params: { query: { made_by: key } } })).catch(() => null)
+    left = made?.items ?? []
+    return true
   }
 </script>
 
@@ -61,6 +71,11 @@
 </header>
 <p>{t('keys.help')}</p>
 <OfficeWarnings {warnings} />
+{#if left.length}
+  <p class="problem" role="alert" {@attach (node) => node.scrollIntoView({ block: 'center' })}>
+    ▲ {officeWords('keys.left', { labels: left.map((k) => k.label).join(', ') })}
+  </p>
+{/if}
 <Shown of={keys}>
   {#snippet children(l)}
     <Table label={t('keys.title')} heads={[t('key.label'), t('account.role'), t('entry.status'), t('account.since'), t('key.until'), t('actions')]} rows={l.items} key={(k) => k.id} none={t('keys.none')}>
@@ -69,9 +84,14 @@
         <td>{t(`role.${k.role}`)}{#if k.post}<span class="note"><bdi>{k.post}</bdi></span>{/if}</td>
         <td>
           <span class="tag" class:active={!k.revoked} class:withdrawn={k.revoked}>{t(k.revoked ? 'key.revoked' : 'account.active')}</span>
+          {#if k.maker_gone}<span class="tag suspended">{officeWords('key.maker_gone')}</span>
+          {:else if k.outlives_maker}<span class="note">{officeWords('key.outlives')}</span>{/if}
           {#if k.service_flagged}<span class="tag suspended">{officeWords('offices.flagged')}</span>{/if}
         </td>
-        <td>{day(k.created_at)}</td>
+        <td>
+          {day(k.created_at)}
+          {#if k.made_by_name}<span class="note">{officeWords('key.maker', { name: k.made_by_name })}</span>{/if}
+        </td>
         <td>{k.expires_at ? day(k.expires_at) : '–'}</td>
         <td class="act">{#if !k.revoked}<button type="button" class="quiet" aria-label={t('key.revoke.of', { label: k.label })} onclick={() => (revoking = k)}>{t('key.revoke')}</button>{/if}</td>
       {/snippet}

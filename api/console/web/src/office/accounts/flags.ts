@@ -3,6 +3,7 @@ import { to } from '../../route.svelte'
 import { advice } from '../../words.svelte'
 import type { Item } from '../today/item'
 
-/** The lines for Today on the services that somebody must decide on. */
+/** The lines for Today on the services, keys and second factors that somebody must decide on. */
 export const listServiceFlags = (status: Schemas['ClusterStatus']): Item[] =>
-  (status.service_flags ?? []).map((flag) => ({ level: 'warn', text: advice(flag.advice), href: to('accounts') }))
+  [...(status.service_flags ?? []).map((flag) => flag.advice), ...(status.access_warnings ?? [])]
+    .map((words) => ({ level: 'warn', text: advice(words), href: to('accounts') }))

@@ -23,6 +23,7 @@ export default {
   'provider.use': 'Sign in with {name}',
   'provider.clears': 'Going through {name} clears what was typed.',
   'provider.down': 'This service does not answer. Use your password or a passkey.',
+  'provider.one_factor': 'Your role needs a second factor, and this service asked for none. See the administrator.',
   'provider.unmapped': 'This service knows you, but gives you no role here. See the administrator.',
   'provider.taken': 'Another account has your login, or nearly the same. See the administrator.',
   'provider.refused': 'The sign-in did not succeed. Try again.',

@@ -23,6 +23,7 @@ export default {
   'provider.use': 'Se connecter avec {name}',
   'provider.clears': 'Passer par {name} efface la saisie en cours.',
   'provider.down': 'Ce service ne répond pas. Prenez votre mot de passe ou une clé d’accès.',
+  'provider.one_factor': 'Votre rôle exige un second facteur, que ce service n’a pas demandé. Voyez l’administrateur.',
   'provider.unmapped': 'Ce service vous connaît, mais ne vous donne aucun rôle ici. Voyez l’administrateur.',
   'provider.taken': 'Un autre compte a déjà votre identifiant, ou presque le même. Voyez l’administrateur.',
   'provider.refused': 'La connexion n’a pas abouti. Réessayez.',

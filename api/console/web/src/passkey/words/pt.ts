@@ -23,6 +23,7 @@ export default {
   'provider.use': 'Entrar com {name}',
   'provider.clears': 'Entrar com {name} apaga o que foi escrito.',
   'provider.down': 'Este serviço não responde. Use a palavra-passe ou uma chave de acesso.',
+  'provider.one_factor': 'A sua função exige um segundo fator, que este serviço não pediu. Fale com o administrador.',
   'provider.unmapped': 'Este serviço conhece-o, mas não lhe dá nenhuma função aqui. Fale com o administrador.',
   'provider.taken': 'Outra conta já tem o seu identificador, ou quase o mesmo. Fale com o administrador.',
   'provider.refused': 'A sessão não foi iniciada. Tente de novo.',

@@ -1,4 +1,10 @@
 export default {
+  'account.seen': 'Last sign-in: {day}',
+  'account.unseen': 'No sign-in recorded',
+  'key.maker': 'Made by {name}',
+  'key.maker_gone': 'Its maker is gone',
+  'key.outlives': 'Outlasts the key that made it',
+  'keys.left': 'These keys still work, although their maker is gone: {labels}. Replace or revoke them.',
   'offices.new': 'This name is new. Check that it is not in the list already, spelled otherwise.',
   'offices.host': 'This is {name}, which runs Vigie. Leave it empty to give its rights.',
   'offices.flagged': 'Service to check',

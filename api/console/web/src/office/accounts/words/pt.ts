@@ -1,4 +1,10 @@
 export default {
+  'account.seen': 'Última sessão: {day}',
+  'account.unseen': 'Nenhuma sessão registada',
+  'key.maker': 'Criada por {name}',
+  'key.maker_gone': 'O autor já não tem acesso',
+  'key.outlives': 'Dura mais do que a chave que a criou',
+  'keys.left': 'Estas chaves continuam válidas, mas o autor já não tem acesso: {labels}. Substitua-as ou revogue-as.',
   'offices.new': 'Este nome é novo. Verifique se já não está na lista, escrito de outra forma.',
   'offices.host': 'É {name}, que gere o Vigie. Deixe vazio para dar os seus direitos.',
   'offices.flagged': 'Serviço a verificar',

@@ -1,0 +1,90 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+	"vigie/watchlist"
+)
+
+// restartWith restarts the first node after replacing pairs of texts in its configuration.
+func restartWith(t *testing.T, c *clustertest.Cluster, pairs ...string) {
+	t.Helper()
+	path := filepath.Join(c.Dir(0), "vigie.yaml")
+	must(t, c.Stop(0))
+	writeFile(t, path, []byte(strings.NewReplacer(pairs...).Replace(string(readFile(t, path)))))
+	must(t, c.Restart(t.Context(), 0))
+}
+
+// TestE2ETwoFactorsEverywhere sets the rule on one node only.
+func TestE2ETwoFactorsEverywhere(t *testing.T) {
+	t.Parallel()
+	o := newOutpost(t)
+	o.join()
+	_, err := o.home.Admit(t.Context(), "nonvoter")
+	must(t, err)
+	atNode, atPost := newAccount(t, o.home, "awa", "auditor", 1), newAccount(t, o.post, "binta", "auditor", 0)
+	passkeys := []string{`domain: ""`, "domain: localhost"}
+	restartWith(t, o.home, append(passkeys, "both: []", "both: [auditor]", "127.0.0.1:0", o.served)...)
+
+	o.homeV.until([]string{"ACCESS: Another node demands two factors of [auditor]"}, "status", "--server", o.home.URL(1))
+	atNode.fails(exitFailure, "passkey_due", "status")
+	o.postV.until([]string{"a password alone opens this post"}, "status")
+	atPost.ok("status")
+	restartWith(t, o.post, passkeys...)
+	atPost.fails(exitFailure, "passkey_due", "status")
+
+	restartWith(t, o.home, "both: [auditor]", "both: []")
+	for _, person := range []*cli{atNode, atPost} {
+		o.until("the rule is lifted", func() bool {
+			code, _, _ := person.run(t.Context(), "", "status")
+			return code == exitOK
+		})
+	}
+}
+
+func TestE2EAGateRefersAtAnEdgePost(t *testing.T) {
+	t.Parallel()
+	const name = "Zerbinetta Wxohalt"
+	o := newOutpost(t)
+	o.enrols(name, watchlist.ActionArrest)
+	o.join()
+	o.until("the list arrives", func() bool { return o.finds(name) })
+	var lead client.Lead
+	must(t, json.Unmarshal([]byte(o.matchPapers(o.postV, name)), &lead))
+	verdict := map[string]string{"receipt": lead.Receipt, "entry_id": o.entries[name], "verdict": "possible"}
+	var taken client.VerdictTaken
+	call(t, o.post, 0, "POST", "/v1/adjudications", mustJSON(t, verdict)).decode(t, &taken)
+	if taken.AttachToken == "" {
+		t.Fatalf("no referral: %+v", taken)
+	}
+	o.homeV.until([]string{taken.Id, `"officer"`}, "hit", "list", "--json")
+}
+
+func TestE2EKeysAndTheirMakers(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 1})
+	v, leaver := newCLI(t, c), newAdministrator(t, c, "leaver", 0)
+	newAdministrator(t, c, "stayer", 0).ok("key", "create", "unrelated")
+	var first client.KeyCreated
+	must(t, json.Unmarshal([]byte(leaver.ok("key", "create", "script", "--role", "administrator", "--days", "2", "--json")), &first))
+	v.has(v.ok("key", "create", "endless", "--days", "0", "--key", first.Secret), "after the end of the key that made it")
+	v.has(v.ok("user", "list"), "LAST SIGN-IN")
+	v.has(v.ok("user", "list", "--json"), "last_sign_in_at")
+
+	said := v.ok("user", "disable", "leaver")
+	v.has(said, "STILL WORK", first.Key.Id, "endless")
+	if strings.Contains(said, "unrelated") {
+		t.Errorf("another's key is named: %s", said)
+	}
+	v.has(v.ok("key", "list"), "leaver", "MAKER GONE: key "+first.Key.Id)
+	v.has(v.ok("status"), "their maker is gone: 2")
+	v.has(v.ok("key", "revoke", first.Key.Id, "--key", first.Secret), "STILL WORK", "endless")
+	v.has(v.ok("status"), "their maker is gone: 1")
+}
