@@ -49,6 +49,9 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	for _, flag := range st.ServiceFlags {
 		d.warn("services", "'vigie user edit LOGIN --service NAME', or 'vigie partner policy set'", "%s", flag.Advice.En)
 	}
+	for _, warning := range st.AccessWarnings {
+		d.warn("access", "'vigie status' lists this until it is done", "%s", warning.En)
+	}
 	d.checkRecovery(st)
 	d.checkCalibration(ctx, c)
 	d.checkCalendar(st)
