@@ -55,7 +55,7 @@ var matrix = map[string][]watchlist.Role{
 	"adoptCalibration":   {admin},
 	"getSearchRules":     {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor, watchlist.RoleNode},
 	"proposeSearchRules": {admin}, "reviewSearchRules": {admin},
-	"decideAlertOverride": {admin}, "liftStop": {admin}, "setPartnerBodyVersion": {admin},
+	"decideAlertOverride": {admin}, "liftStop": {admin}, "importStaff": {admin}, "setPartnerBodyVersion": {admin},
 	"listNameFamilies":    {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"listFamilyChanges":   {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},
 	"getFamilyChange":     {watchlist.RoleSupervisor, admin, watchlist.RoleAuditor},

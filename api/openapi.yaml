@@ -646,6 +646,50 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/staff-imports:
+    post:
+      operationId: importStaff
+      tags: [accounts]
+      summary: Create and change accounts from a staff sheet
+      description: |
+        Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+        service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+        If a row has a problem, nothing is written.
+
+        Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+        one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+        It needs feature level 11.
+      x-permission: accounts.manage
+      x-audit: policy
+      x-max-body: 8388608
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/StaffSheet'}
+            example: {file: bG9naW4scm9sZQptLmZhbGwsb2ZmaWNlcgo=, dry_run: true}
+      responses:
+        '200':
+          description: The problems, the plan, or the changes that were made.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/StaffImport'}
+              example: {changes: [{line: 2, login: m.fall, role: officer, actions: [create], new_password: true}], problems: [], unchanged: 0, remaining: 1}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/users/{user}:
     patch:
       operationId: updateUser
@@ -3694,6 +3738,7 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
         '408': {$ref: '#/components/responses/Timeout'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
@@ -7422,6 +7467,53 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/User'}}
+    StaffSheet:
+      type: object
+      additionalProperties: false
+      required: [file]
+      properties:
+        file: {type: string, format: byte}
+        dry_run: {type: boolean}
+        sheet: {type: string, maxLength: 200, description: 'The sheet to read, where several hold staff.'}
+        new_posts: {type: array, maxItems: 1000, description: 'Posts without a machine that no account has yet. Add those of the plan, since a post may be without staff between two requests.', items: {$ref: '#/components/schemas/PostName'}}
+    StaffImport:
+      type: object
+      additionalProperties: false
+      required: [changes, problems, unchanged, remaining]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/StaffChange'}}
+        problems: {type: array, items: {$ref: '#/components/schemas/StaffProblem'}}
+        unchanged: {type: integer, description: 'Rows that agree with their account.'}
+        remaining: {type: integer, description: 'Changes that are not made yet.'}
+        unread_columns: {type: array, items: {type: string}}
+        unknown_posts: {type: array, items: {type: string}}
+        without_account: {type: array, description: 'Logins to disable that no account has.', items: {type: string}}
+        sheets: {type: array, description: 'The sheets that hold staff, if there are several.', items: {type: string}}
+    StaffChange:
+      type: object
+      additionalProperties: false
+      required: [line, login, role, actions, new_password]
+      properties:
+        line: {type: integer}
+        login: {type: string}
+        full_name: {type: string}
+        actions: {type: array, description: '`create`, `disable`, `enable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.', items: {type: string}}
+        role: {$ref: '#/components/schemas/Role'}
+        post: {type: string}
+        authority: {type: string}
+        former_role: {$ref: '#/components/schemas/Role'}
+        former_post: {type: string}
+        new_password: {type: boolean}
+        one_time_password: {type: string, description: 'Absent from a plan.'}
+    StaffProblem:
+      type: object
+      additionalProperties: false
+      required: [line, code, detail]
+      properties:
+        line: {type: integer, description: '0 for the whole file.'}
+        column: {type: string}
+        code: {type: string}
+        detail: {type: string}
     UserCreate:
       type: object
       additionalProperties: false
@@ -10980,6 +11072,7 @@ components:
         service_flags: {type: array, description: 'For administrators: the services on which somebody must decide.', items: {$ref: '#/components/schemas/OfficeWarning'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
+        certificate_problem: {type: string, description: 'For administrators: what is wrong with the files of this node''s `api.certificate_file`, and the remedy.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}
     Settings:
       description: What the configuration of the node that is asked means for people. Durations are seconds.
@@ -10997,10 +11090,11 @@ components:
     EdgePostInput:
       type: object
       additionalProperties: false
-      required: [name, addresses]
+      required: [name]
       properties:
         name: {$ref: '#/components/schemas/EdgePostName'}
-        addresses: {type: array, minItems: 1, maxItems: 8, description: 'HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move.', items: {type: string, minLength: 3, maxLength: 200}}
+        replace: {type: boolean, description: 'Invites a new machine for an existing post. The former one works until the new one joins. It needs feature level 11.'}
+        addresses: {type: array, minItems: 1, maxItems: 8, description: 'HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move. By default, those of the voters.', items: {type: string, minLength: 3, maxLength: 200}}
         phone: {$ref: '#/components/schemas/PostPhone'}
     PostPhone: {type: string, maxLength: 64, description: 'One or more phone numbers: digits, spaces and `+ ( ) . , / -`.'}
     EdgePostUpdate:
@@ -11068,6 +11162,8 @@ components:
       properties:
         name: {type: string}
         invitation: {type: string, description: 'A credential: whoever has it first becomes the post.'}
+        addresses: {type: array, description: 'Where the post will call.', items: {type: string}}
+        replaces: {$ref: '#/components/schemas/EdgePost'}
         ends_at: {type: string, format: date-time}
         index: {type: integer, format: int64}
     EdgePostList:

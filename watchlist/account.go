@@ -45,6 +45,8 @@ type User struct {
 	StopLiftedAt int64 `json:"stop_lifted_at,omitempty" cbor:"14,keyasint,omitempty"`
 	// PasswordExposed tells that a stolen node holds the hash of the present password. Apply sets it.
 	PasswordExposed bool `json:"password_exposed,omitempty" cbor:"15,keyasint,omitempty"`
+	// RenewedBySheet identifies the staff sheet that last renewed the password, so that it does so once. It needs feature level 11.
+	RenewedBySheet string `json:"-" cbor:"47,keyasint,omitempty"`
 	// FullName is how the handover page and the files for a court name the person, or "". It needs feature level 11.
 	FullName string `json:"full_name,omitempty" cbor:"16,keyasint,omitempty"`
 	// Posting says which edge posts may have the password. With it, PasswordHash may be "": no password opens the account here.

@@ -40,8 +40,25 @@ type EdgePost struct {
 	Phone string `cbor:"30,keyasint,omitempty"`
 	// Contact is the last one that a node of the home has recorded, or the zero value.
 	Contact PostContact `cbor:"31,keyasint,omitzero"`
+	// Successor is the invitation of a machine that replaces this one when it joins, or nil. Apply sets it.
+	Successor *PostSuccessor `cbor:"47,keyasint,omitempty"`
 	// Stolen tells that nothing more is accepted from the post, which is removed. Apply sets it.
 	Stolen bool `cbor:"20,keyasint,omitempty"`
+}
+
+// PostSuccessor is the invitation of a post's next machine. Its fields are as in EdgePost.
+type PostSuccessor struct {
+	Feed    string `cbor:"1,keyasint"`
+	SPKI    string `cbor:"2,keyasint"`
+	AddedBy string `cbor:"3,keyasint"`
+	AddedAt int64  `cbor:"4,keyasint"`
+	EndsAt  int64  `cbor:"5,keyasint"`
+}
+
+// Next returns the record of a post's invited Successor, which must not be nil.
+func (p *EdgePost) Next() EdgePost {
+	n := p.Successor
+	return EdgePost{Name: p.Name, Phone: p.Phone, Feed: n.Feed, SPKI: n.SPKI, AddedBy: n.AddedBy, AddedAt: n.AddedAt, EndsAt: n.EndsAt}
 }
 
 // ValidPostName reports whether an edge post may be called so: 1 to 64 letters, digits,

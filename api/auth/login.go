@@ -58,9 +58,10 @@ func ParsePost(text string) (string, error) {
 }
 
 // LookAlike reports whether two logins differ in nothing but accents and the hooks or strokes of letters.
-func LookAlike(a, b string) bool { return plainLogin(a) == plainLogin(b) }
+func LookAlike(a, b string) bool { return PlainLogin(a) == PlainLogin(b) }
 
-func plainLogin(login string) string {
+// PlainLogin returns the form in which logins that look alike are equal.
+func PlainLogin(login string) string {
 	var plain strings.Builder
 	for _, r := range norm.NFD.String(login) {
 		if letters, ok := plainLetters[r]; ok {

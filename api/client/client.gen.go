@@ -3652,6 +3652,9 @@ type ClusterStatus struct {
 	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
 	AppliedIndex int64       `json:"applied_index"`
 
+	// CertificateProblem For administrators: what is wrong with the files of this node's `api.certificate_file`, and the remedy.
+	CertificateProblem string `json:"certificate_problem,omitempty,omitzero"`
+
 	// Clock What is wrong with the clock of the node that is asked, and what to do; absent when nothing is known against it.
 	Clock       string `json:"clock,omitempty,omitzero"`
 	CommitIndex int64  `json:"commit_index"`
@@ -4159,22 +4162,28 @@ type EdgePostState string
 
 // EdgePostInput defines model for EdgePostInput.
 type EdgePostInput struct {
-	// Addresses HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move.
-	Addresses []string     `json:"addresses"`
+	// Addresses HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move. By default, those of the voters.
+	Addresses []string     `json:"addresses,omitempty,omitzero"`
 	Name      EdgePostName `json:"name"`
 
 	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
 	Phone PostPhone `json:"phone,omitempty,omitzero"`
+
+	// Replace Invites a new machine for an existing post. The former one works until the new one joins. It needs feature level 11.
+	Replace bool `json:"replace,omitempty,omitzero"`
 }
 
 // EdgePostInvitation defines model for EdgePostInvitation.
 type EdgePostInvitation struct {
-	EndsAt time.Time `json:"ends_at"`
-	Index  int64     `json:"index"`
+	// Addresses Where the post will call.
+	Addresses []string  `json:"addresses,omitempty,omitzero"`
+	EndsAt    time.Time `json:"ends_at"`
+	Index     int64     `json:"index"`
 
 	// Invitation A credential: whoever has it first becomes the post.
-	Invitation string `json:"invitation"`
-	Name       string `json:"name"`
+	Invitation string   `json:"invitation"`
+	Name       string   `json:"name"`
+	Replaces   EdgePost `json:"replaces,omitempty,omitzero"`
 }
 
 // EdgePostList defines model for EdgePostList.
@@ -8365,6 +8374,66 @@ type SpellingBearers struct {
 	Spelling string `json:"spelling"`
 }
 
+// StaffChange defines model for StaffChange.
+type StaffChange struct {
+	// Actions `create`, `disable`, `enable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.
+	Actions     []string `json:"actions"`
+	Authority   string   `json:"authority,omitempty,omitzero"`
+	FormerPost  string   `json:"former_post,omitempty,omitzero"`
+	FormerRole  Role     `json:"former_role,omitempty,omitzero"`
+	FullName    string   `json:"full_name,omitempty,omitzero"`
+	Line        int      `json:"line"`
+	Login       string   `json:"login"`
+	NewPassword bool     `json:"new_password"`
+
+	// OneTimePassword Absent from a plan.
+	OneTimePassword string `json:"one_time_password,omitempty,omitzero"`
+	Post            string `json:"post,omitempty,omitzero"`
+	Role            Role   `json:"role"`
+}
+
+// StaffImport defines model for StaffImport.
+type StaffImport struct {
+	Changes  []StaffChange  `json:"changes"`
+	Problems []StaffProblem `json:"problems"`
+
+	// Remaining Changes that are not made yet.
+	Remaining int `json:"remaining"`
+
+	// Sheets The sheets that hold staff, if there are several.
+	Sheets []string `json:"sheets,omitempty,omitzero"`
+
+	// Unchanged Rows that agree with their account.
+	Unchanged     int      `json:"unchanged"`
+	UnknownPosts  []string `json:"unknown_posts,omitempty,omitzero"`
+	UnreadColumns []string `json:"unread_columns,omitempty,omitzero"`
+
+	// WithoutAccount Logins to disable that no account has.
+	WithoutAccount []string `json:"without_account,omitempty,omitzero"`
+}
+
+// StaffProblem defines model for StaffProblem.
+type StaffProblem struct {
+	Code   string `json:"code"`
+	Column string `json:"column,omitempty,omitzero"`
+	Detail string `json:"detail"`
+
+	// Line 0 for the whole file.
+	Line int `json:"line"`
+}
+
+// StaffSheet defines model for StaffSheet.
+type StaffSheet struct {
+	DryRun bool   `json:"dry_run,omitempty,omitzero"`
+	File   []byte `json:"file"`
+
+	// NewPosts Posts without a machine that no account has yet. Add those of the plan, since a post may be without staff between two requests.
+	NewPosts []PostName `json:"new_posts,omitempty,omitzero"`
+
+	// Sheet The sheet to read, where several hold staff.
+	Sheet string `json:"sheet,omitempty,omitzero"`
+}
+
 // Stage defines model for Stage.
 type Stage struct {
 	Stage string `json:"stage"`
@@ -10486,6 +10555,9 @@ type SetSharingPolicyJSONRequestBody = SharingPolicy
 
 // SkipLeadJSONRequestBody defines body for SkipLead for application/json ContentType.
 type SkipLeadJSONRequestBody = SkipInput
+
+// ImportStaffJSONRequestBody defines body for ImportStaff for application/json ContentType.
+type ImportStaffJSONRequestBody = StaffSheet
 
 // OpenSubjectRequestJSONRequestBody defines body for OpenSubjectRequest for application/json ContentType.
 type OpenSubjectRequestJSONRequestBody = SubjectRequestInput
@@ -13445,6 +13517,36 @@ type ClientInterface interface {
 	//
 	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
 	SkipLead(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ImportStaffWithBody Create and change accounts from a staff sheet
+	//
+	// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+	// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+	// If a row has a problem, nothing is written.
+	//
+	// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+	// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+	// It needs feature level 11.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+	ImportStaffWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ImportStaff Create and change accounts from a staff sheet
+	//
+	// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+	// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+	// If a row has a problem, nothing is written.
+	//
+	// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+	// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+	// It needs feature level 11.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+	ImportStaff(ctx context.Context, body ImportStaffJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// GetStatistics Searches, leads and verdicts per post and month
 	//
@@ -19010,6 +19112,56 @@ func (c *Raw) SkipLeadWithBody(ctx context.Context, contentType string, body io.
 // Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
 func (c *Raw) SkipLead(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewSkipLeadRequest(c.Server, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ImportStaffWithBody Create and change accounts from a staff sheet
+//
+// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+// If a row has a problem, nothing is written.
+//
+// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+// It needs feature level 11.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+func (c *Raw) ImportStaffWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewImportStaffRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ImportStaff Create and change accounts from a staff sheet
+//
+// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+// If a row has a problem, nothing is written.
+//
+// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+// It needs feature level 11.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+func (c *Raw) ImportStaff(ctx context.Context, body ImportStaffJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewImportStaffRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -27632,6 +27784,46 @@ func NewSkipLeadRequestWithBody(server string, contentType string, body io.Reade
 	return req, nil
 }
 
+// NewImportStaffRequest calls the generic ImportStaff builder with application/json body
+func NewImportStaffRequest(server string, body ImportStaffJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewImportStaffRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewImportStaffRequestWithBody constructs an http.Request for the ImportStaff method, with any body, and a specified content type
+func NewImportStaffRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/staff-imports")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	return req, nil
+}
+
 // NewGetStatisticsRequest constructs an http.Request for the GetStatistics method
 func NewGetStatisticsRequest(server string, params *GetStatisticsParams) (*http.Request, error) {
 	var err error
@@ -31616,6 +31808,36 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with POST /v1/skipped-leads (the `SkipLead` operationId).
 	SkipLeadWithResponse(ctx context.Context, body SkipLeadJSONRequestBody, reqEditors ...RequestEditorFn) (*SkipLeadResponse, error)
+
+	// ImportStaffWithBodyWithResponse Create and change accounts from a staff sheet
+	//
+	// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+	// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+	// If a row has a problem, nothing is written.
+	//
+	// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+	// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+	// It needs feature level 11.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+	ImportStaffWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ImportStaffResponse, error)
+
+	// ImportStaffWithResponse Create and change accounts from a staff sheet
+	//
+	// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+	// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+	// If a row has a problem, nothing is written.
+	//
+	// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+	// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+	// It needs feature level 11.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+	ImportStaffWithResponse(ctx context.Context, body ImportStaffJSONRequestBody, reqEditors ...RequestEditorFn) (*ImportStaffResponse, error)
 
 	// GetStatisticsWithResponse Searches, leads and verdicts per post and month
 	//
@@ -38092,6 +38314,47 @@ func (r SkipLeadResponse) ContentType() string {
 	return ""
 }
 
+type ImportStaffResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *StaffImport
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ImportStaffResponse) GetJSON200() *StaffImport {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ImportStaffResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ImportStaffResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ImportStaffResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ImportStaffResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type GetStatisticsResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -43320,6 +43583,48 @@ func (c *ClientWithResponses) SkipLeadWithResponse(ctx context.Context, body Ski
 	return ParseSkipLeadResponse(rsp)
 }
 
+// ImportStaffWithBodyWithResponse Create and change accounts from a staff sheet
+//
+// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+// If a row has a problem, nothing is written.
+//
+// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+// It needs feature level 11.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+func (c *ClientWithResponses) ImportStaffWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ImportStaffResponse, error) {
+	rsp, err := c.ImportStaffWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseImportStaffResponse(rsp)
+}
+
+// ImportStaffWithResponse Create and change accounts from a staff sheet
+//
+// Reads a table (xlsx, xls, ods, docx or CSV) with French, English or Portuguese headers: login, name, role, post,
+// service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
+// If a row has a problem, nothing is written.
+//
+// Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
+// one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+// It needs feature level 11.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/staff-imports (the `ImportStaff` operationId).
+func (c *ClientWithResponses) ImportStaffWithResponse(ctx context.Context, body ImportStaffJSONRequestBody, reqEditors ...RequestEditorFn) (*ImportStaffResponse, error) {
+	rsp, err := c.ImportStaff(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseImportStaffResponse(rsp)
+}
+
 // GetStatisticsWithResponse Searches, leads and verdicts per post and month
 //
 // Sums over all nodes, without personal data, fit to be published once a period is
@@ -47566,6 +47871,32 @@ func ParseSkipLeadResponse(rsp *http.Response) (*SkipLeadResponse, error) {
 	response := &SkipLeadResponse{
 		Body:         bodyBytes,
 		HTTPResponse: rsp,
+	}
+
+	return response, nil
+}
+
+// ParseImportStaffResponse parses an HTTP response from a ImportStaffWithResponse call
+func ParseImportStaffResponse(rsp *http.Response) (*ImportStaffResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ImportStaffResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest StaffImport
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
 	}
 
 	return response, nil

@@ -56,6 +56,7 @@ func (c *Client) CloseIdleConnections() { c.http.CloseIdleConnections() }
 func New(cfg Config) (*Client, error) {
 	conf := &tls.Config{MinVersion: tls.VersionTLS13}
 	if len(cfg.CA) > 0 {
+		conf.NextProtos = listProtocols(cfg.CA)
 		conf.RootCAs = x509.NewCertPool()
 		if !conf.RootCAs.AppendCertsFromPEM(cfg.CA) {
 			return nil, errors.New("the CA holds no PEM certificate")

@@ -3653,6 +3653,9 @@ type ClusterStatus struct {
 	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
 	AppliedIndex int64       `json:"applied_index"`
 
+	// CertificateProblem For administrators: what is wrong with the files of this node's `api.certificate_file`, and the remedy.
+	CertificateProblem string `json:"certificate_problem,omitempty,omitzero"`
+
 	// Clock What is wrong with the clock of the node that is asked, and what to do; absent when nothing is known against it.
 	Clock       string `json:"clock,omitempty,omitzero"`
 	CommitIndex int64  `json:"commit_index"`
@@ -4160,22 +4163,28 @@ type EdgePostState string
 
 // EdgePostInput defines model for EdgePostInput.
 type EdgePostInput struct {
-	// Addresses HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move.
-	Addresses []string     `json:"addresses"`
+	// Addresses HOST:PORT of the nodes that the post can reach, with the port of `listen.partners`. Names are better than numbers: they can move. By default, those of the voters.
+	Addresses []string     `json:"addresses,omitempty,omitzero"`
 	Name      EdgePostName `json:"name"`
 
 	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
 	Phone PostPhone `json:"phone,omitempty,omitzero"`
+
+	// Replace Invites a new machine for an existing post. The former one works until the new one joins. It needs feature level 11.
+	Replace bool `json:"replace,omitempty,omitzero"`
 }
 
 // EdgePostInvitation defines model for EdgePostInvitation.
 type EdgePostInvitation struct {
-	EndsAt time.Time `json:"ends_at"`
-	Index  int64     `json:"index"`
+	// Addresses Where the post will call.
+	Addresses []string  `json:"addresses,omitempty,omitzero"`
+	EndsAt    time.Time `json:"ends_at"`
+	Index     int64     `json:"index"`
 
 	// Invitation A credential: whoever has it first becomes the post.
-	Invitation string `json:"invitation"`
-	Name       string `json:"name"`
+	Invitation string   `json:"invitation"`
+	Name       string   `json:"name"`
+	Replaces   EdgePost `json:"replaces,omitempty,omitzero"`
 }
 
 // EdgePostList defines model for EdgePostList.
@@ -8366,6 +8375,66 @@ type SpellingBearers struct {
 	Spelling string `json:"spelling"`
 }
 
+// StaffChange defines model for StaffChange.
+type StaffChange struct {
+	// Actions `create`, `disable`, `enable`, `move`, `set_role`, `set_service`, `set_name` or `renew`.
+	Actions     []string `json:"actions"`
+	Authority   string   `json:"authority,omitempty,omitzero"`
+	FormerPost  string   `json:"former_post,omitempty,omitzero"`
+	FormerRole  Role     `json:"former_role,omitempty,omitzero"`
+	FullName    string   `json:"full_name,omitempty,omitzero"`
+	Line        int      `json:"line"`
+	Login       string   `json:"login"`
+	NewPassword bool     `json:"new_password"`
+
+	// OneTimePassword Absent from a plan.
+	OneTimePassword string `json:"one_time_password,omitempty,omitzero"`
+	Post            string `json:"post,omitempty,omitzero"`
+	Role            Role   `json:"role"`
+}
+
+// StaffImport defines model for StaffImport.
+type StaffImport struct {
+	Changes  []StaffChange  `json:"changes"`
+	Problems []StaffProblem `json:"problems"`
+
+	// Remaining Changes that are not made yet.
+	Remaining int `json:"remaining"`
+
+	// Sheets The sheets that hold staff, if there are several.
+	Sheets []string `json:"sheets,omitempty,omitzero"`
+
+	// Unchanged Rows that agree with their account.
+	Unchanged     int      `json:"unchanged"`
+	UnknownPosts  []string `json:"unknown_posts,omitempty,omitzero"`
+	UnreadColumns []string `json:"unread_columns,omitempty,omitzero"`
+
+	// WithoutAccount Logins to disable that no account has.
+	WithoutAccount []string `json:"without_account,omitempty,omitzero"`
+}
+
+// StaffProblem defines model for StaffProblem.
+type StaffProblem struct {
+	Code   string `json:"code"`
+	Column string `json:"column,omitempty,omitzero"`
+	Detail string `json:"detail"`
+
+	// Line 0 for the whole file.
+	Line int `json:"line"`
+}
+
+// StaffSheet defines model for StaffSheet.
+type StaffSheet struct {
+	DryRun bool   `json:"dry_run,omitempty,omitzero"`
+	File   []byte `json:"file"`
+
+	// NewPosts Posts without a machine that no account has yet. Add those of the plan, since a post may be without staff between two requests.
+	NewPosts []PostName `json:"new_posts,omitempty,omitzero"`
+
+	// Sheet The sheet to read, where several hold staff.
+	Sheet string `json:"sheet,omitempty,omitzero"`
+}
+
 // Stage defines model for Stage.
 type Stage struct {
 	Stage string `json:"stage"`
@@ -10488,6 +10557,9 @@ type SetSharingPolicyJSONRequestBody = SharingPolicy
 // SkipLeadJSONRequestBody defines body for SkipLead for application/json ContentType.
 type SkipLeadJSONRequestBody = SkipInput
 
+// ImportStaffJSONRequestBody defines body for ImportStaff for application/json ContentType.
+type ImportStaffJSONRequestBody = StaffSheet
+
 // OpenSubjectRequestJSONRequestBody defines body for OpenSubjectRequest for application/json ContentType.
 type OpenSubjectRequestJSONRequestBody = SubjectRequestInput
 
@@ -10970,6 +11042,9 @@ type ServerInterface interface {
 	// SkipLead Say that a lead was left without a verdict, or a question without an answer
 	// (POST /v1/skipped-leads)
 	SkipLead(ctx echo.Context) error
+	// ImportStaff Create and change accounts from a staff sheet
+	// (POST /v1/staff-imports)
+	ImportStaff(ctx echo.Context) error
 	// GetStatistics Searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx echo.Context, params GetStatisticsParams) error
@@ -14830,6 +14905,15 @@ func (w *ServerInterfaceWrapper) SkipLead(ctx echo.Context) error {
 	return err
 }
 
+// ImportStaff converts echo context to params.
+func (w *ServerInterfaceWrapper) ImportStaff(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ImportStaff(ctx)
+	return err
+}
+
 // GetStatistics converts echo context to params.
 func (w *ServerInterfaceWrapper) GetStatistics(ctx echo.Context) error {
 	var err error
@@ -15467,6 +15551,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.PUT(options.BaseURL+"/v1/sharing-policy", wrapper.SetSharingPolicy, options.OperationMiddlewares["setSharingPolicy"]...)
 	router.GET(options.BaseURL+"/v1/sign-in", wrapper.GetSignIn, options.OperationMiddlewares["getSignIn"]...)
 	router.POST(options.BaseURL+"/v1/skipped-leads", wrapper.SkipLead, options.OperationMiddlewares["skipLead"]...)
+	router.POST(options.BaseURL+"/v1/staff-imports", wrapper.ImportStaff, options.OperationMiddlewares["importStaff"]...)
 	router.GET(options.BaseURL+"/v1/statistics", wrapper.GetStatistics, options.OperationMiddlewares["getStatistics"]...)
 	router.GET(options.BaseURL+"/v1/stops", wrapper.ListStops, options.OperationMiddlewares["listStops"]...)
 	router.GET(options.BaseURL+"/v1/subject-requests", wrapper.ListSubjectRequests, options.OperationMiddlewares["listSubjectRequests"]...)
@@ -18945,6 +19030,28 @@ func (response SkipLead204Response) VisitSkipLeadResponse(w http.ResponseWriter)
 	return nil
 }
 
+type ImportStaffRequestObject struct {
+	Body *ImportStaffJSONRequestBody
+}
+
+type ImportStaffResponseObject interface {
+	VisitImportStaffResponse(w http.ResponseWriter) error
+}
+
+type ImportStaff200JSONResponse StaffImport
+
+func (response ImportStaff200JSONResponse) VisitImportStaffResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type GetStatisticsRequestObject struct {
 	Params GetStatisticsParams
 }
@@ -19835,6 +19942,9 @@ type StrictServerInterface interface {
 	// SkipLead Say that a lead was left without a verdict, or a question without an answer
 	// (POST /v1/skipped-leads)
 	SkipLead(ctx context.Context, request SkipLeadRequestObject) (SkipLeadResponseObject, error)
+	// ImportStaff Create and change accounts from a staff sheet
+	// (POST /v1/staff-imports)
+	ImportStaff(ctx context.Context, request ImportStaffRequestObject) (ImportStaffResponseObject, error)
 	// GetStatistics Searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx context.Context, request GetStatisticsRequestObject) (GetStatisticsResponseObject, error)
@@ -25627,6 +25737,52 @@ func (sh *strictHandler) SkipLead(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(SkipLeadResponseObject); ok {
 		return validResponse.VisitSkipLeadResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ImportStaff operation middleware
+func (sh *strictHandler) ImportStaff(ctx echo.Context) error {
+	var request ImportStaffRequestObject
+
+	var body ImportStaffJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ImportStaff(ctx.Request().Context(), request.(ImportStaffRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ImportStaff")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ImportStaffResponseObject); ok {
+		return validResponse.VisitImportStaffResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

@@ -30,7 +30,7 @@ const (
 	// post notes it.
 	listsEvery = 10 * time.Minute
 	// maxResult is the most bytes of the home's answer to what it is sent.
-	maxResult = watchlist.MaxAttachment
+	maxResult = 2 * watchlist.MaxAttachment
 )
 
 // homeCard makes an edge post's home look like a partner that is followed.

@@ -14,7 +14,18 @@ import (
 func (p *Puller) AskCorrection(
 	ctx context.Context, h *watchlist.Home, record watchlist.AdjudicationID,
 ) (answer feedserve.HomeCorrection, err error) {
-	b, err := postHome(ctx, p.preferLinked(*h), "correction", record, p.opt)
+	return p.askAttachment(ctx, h, "correction", record)
+}
+
+// AskTraveller asks an edge post's home for the attachment of a record that the post's former machine made.
+func (p *Puller) AskTraveller(ctx context.Context, h *watchlist.Home, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error) {
+	return p.askAttachment(ctx, h, "correction?inherited", record)
+}
+
+func (p *Puller) askAttachment(
+	ctx context.Context, h *watchlist.Home, path string, record watchlist.AdjudicationID,
+) (answer feedserve.HomeCorrection, err error) {
+	b, err := postHome(ctx, p.preferLinked(*h), path, record, p.opt)
 	if err != nil {
 		return answer, err
 	}

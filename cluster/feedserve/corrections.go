@@ -13,6 +13,8 @@ import (
 type HomeCorrection struct {
 	Correction *watchlist.Correction `cbor:"1,keyasint,omitempty"`
 	Login      string                `cbor:"2,keyasint,omitempty"`
+	// Inherited is the whole attachment. It is sent alone, when a post's new machine asks for it.
+	Inherited *watchlist.Attachment `cbor:"3,keyasint,omitempty"`
 }
 
 // serveCorrection sends an edge post the correction of one of its own travellers.
@@ -23,7 +25,7 @@ func (s *Server) serveCorrection(w http.ResponseWriter, req *http.Request) {
 		return
 	}
 	s.toPost(w, req, func() ([]byte, error) {
-		answer, err := s.readCorrection(req.Context(), g.post, id)
+		answer, err := s.readCorrection(req.Context(), g.post, id, req.URL.Query().Has("inherited"))
 		if err != nil {
 			return nil, err
 		}
@@ -31,7 +33,9 @@ func (s *Server) serveCorrection(w http.ResponseWriter, req *http.Request) {
 	})
 }
 
-func (s *Server) readCorrection(ctx context.Context, post *watchlist.EdgePost, id watchlist.AdjudicationID) (HomeCorrection, error) {
+func (s *Server) readCorrection(
+	ctx context.Context, post *watchlist.EdgePost, id watchlist.AdjudicationID, isInherited bool,
+) (HomeCorrection, error) {
 	if s.cfg.CatchUp != nil && s.cfg.CatchUp(ctx) != nil {
 		return HomeCorrection{}, errUnfinished
 	}
@@ -41,12 +45,15 @@ func (s *Server) readCorrection(ctx context.Context, post *watchlist.EdgePost, i
 	}
 	now, _ := s.Clock()
 	of, _ := watchlist.SplitAccount(record.Encounter.By)
-	if of != post.Name || record.CorrectedAt == 0 || now.UnixMilli() >= record.ChangedAt+watchlist.WatchHit {
+	if of != post.Name || record.CorrectedAt == 0 && !isInherited || now.UnixMilli() >= record.ChangedAt+watchlist.WatchHit {
 		return HomeCorrection{}, nil
 	}
 	a, state, err := s.cfg.Attachment(ctx, &record)
 	if err != nil || state == watchlist.AttachmentErased || state == watchlist.AttachmentAbsent {
 		return HomeCorrection{}, err
+	}
+	if a != nil && isInherited {
+		return HomeCorrection{Inherited: a}, nil
 	}
 	if a == nil || a.Correction == nil || a.Correction.At < record.CorrectedAt {
 		return HomeCorrection{}, errUnfinished // The member that holds it does not answer.

@@ -242,6 +242,8 @@ type guest struct {
 	post *watchlist.EdgePost
 	// lacksKeys tells that it has not yet shown that it took this cluster's new keys.
 	lacksKeys bool
+	// isSuccessor tells that it holds the invitation of a post's next machine. It may only join: the feed is still the present one's.
+	isSuccessor bool
 }
 
 // guest tells who is at the other end. It is asked anew for each request, so that who was
@@ -262,6 +264,9 @@ func (s *Server) guest(st *tls.ConnectionState) (guest, error) {
 	}
 	posts, err := s.cfg.Registry.EdgePosts()
 	for _, p := range posts {
+		if p.Successor != nil && p.Successor.SPKI == spki {
+			return guest{to: feed.ID(p.Feed).To(), post: new(p.Next()), isSuccessor: true}, nil
+		}
 		if p.SPKI == spki {
 			return guest{to: feed.ID(p.Feed).To(), post: &p, lacksKeys: p.LacksKeys && p.RemovedAt == 0}, nil
 		}

@@ -42,7 +42,7 @@ func (s *step) switchPostKeys(next *watchlist.Border) error {
 		case p.JoinedAt == 0:
 			_, err = s.edgePostDrop(p.Name)
 		default:
-			p.LacksKeys = true
+			p.LacksKeys, p.Successor = true, nil
 			err = s.tx.PutEdgePost(p)
 		}
 	}

@@ -47,6 +47,14 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
+	present, exists, err := optional(s.tx.EdgePost(p.Name))
+	if err != nil || c.Replace && !exists {
+		return refuseMissing(err)
+	}
+	p.Phone, p.Successor = cmp.Or(p.Phone, present.Phone), nil
+	if c.Replace && present.JoinedAt > 0 && present.RemovedAt == 0 {
+		return s.inviteSuccessor(present, p)
+	}
 	there := 0
 	for _, old := range list {
 		if old.RemovedAt > 0 {
@@ -89,6 +97,10 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 // edgePostJoin uses an invitation and begins the feed to the post.
 func (s *step) edgePostJoin(c *command.EdgePostJoin) (command.Result, error) {
 	p, err := s.tx.EdgePost(c.Name)
+	isSuccessor := p.Successor != nil
+	if isSuccessor {
+		p = p.Next()
+	}
 	switch {
 	case err != nil || p.RemovedAt > 0 || p.JoinedAt > 0 || p.SPKI != c.Invited:
 		return refuseMissing(err)
@@ -96,6 +108,11 @@ func (s *step) edgePostJoin(c *command.EdgePostJoin) (command.Result, error) {
 		return refused(command.Expired)
 	case c.Keys.Feed != p.Feed || c.Keys.Epoch != 1 || c.Keys.Generation != 1 || !soundKeys(&c.Keys) || len(c.SPKI) != 2*sha256.Size || len(c.Recipient) == 0 || len(c.Recipient) > feed.MaxWrapped:
 		return invalid("/keys", "malformed", "a feed begins with keys of the first generation")
+	}
+	if isSuccessor {
+		if err := s.retirePost(p.Name); err != nil {
+			return command.Result{}, err
+		}
 	}
 	f := &outFeed{Feed: registry.Feed{ID: feed.ID(p.Feed), Epoch: 1, Frontier: [][]byte{}, Began: s.now}}
 	if err := s.begin(f, c.Keys); err != nil {
@@ -112,7 +129,7 @@ func (s *step) edgePostDrop(name string) (command.Result, error) {
 		return refuseMissing(err)
 	}
 	s.endFeeds(func(f *outFeed) bool { return string(f.ID) == p.Feed })
-	p.RemovedAt, p.Recipient = s.now, nil
+	p.RemovedAt, p.Recipient, p.Successor = s.now, nil, nil
 	return command.Result{Code: command.OK, More: true}, s.tx.PutEdgePost(p)
 }
 

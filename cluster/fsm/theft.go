@@ -256,6 +256,9 @@ func (s *step) endInvitations() error {
 	for _, p := range posts {
 		if p.JoinedAt == 0 && p.RemovedAt == 0 && err == nil {
 			_, err = s.edgePostDrop(p.Name)
+		} else if p.Successor != nil && err == nil {
+			p.Successor = nil
+			err = s.tx.PutEdgePost(p)
 		}
 	}
 	return cmp.Or(err, failed)

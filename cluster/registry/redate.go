@@ -141,6 +141,10 @@ func (r *redating) redatePosts() {
 	posts, err := r.tx.EdgePosts()
 	r.err = errors.Join(r.err, err)
 	for _, p := range posts {
+		if next := p.Successor; next != nil && next.AddedAt > r.now {
+			r.moveTerm(&next.AddedAt, &next.EndsAt)
+			r.err = cmp.Or(r.err, r.tx.PutEdgePost(p))
+		}
 		if p.RemovedAt == 0 && p.AddedAt > r.now {
 			r.moveTerm(&p.AddedAt, &p.EndsAt)
 			r.moveBack(&p.JoinedAt)

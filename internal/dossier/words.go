@@ -49,7 +49,8 @@ var words = map[string]string{
 	"listMyReferrals": "ses propres pistes parcourues", "getMyShift": "ses propres contrôles comptés",
 	"measure": "suite", "arrested": "arrêté", "refused": "entrée refusée", "handed_over": "remis à une autorité", "released": "relâché",
 	"attachment": "pièce jointe", "present": "présente", "absent": "absente", "unreachable": "injoignable", "erased": "effacée",
-	"liftStop": "consultation rétablie pour un compte", "stop_lifted": "consultation rétablie",
+	"importStaff": "import du tableau du personnel",
+	"liftStop":    "consultation rétablie pour un compte", "stop_lifted": "consultation rétablie",
 	"listThumbnails": "vignette vue dans la liste", "matchManifest": "manifeste refusé",
 	"verdict": "verdict", "until": "jusqu'au", "misused_identity": "identité usurpée", "withdrawn": "retrait", "dry_run": "essai à blanc",
 

@@ -8,6 +8,8 @@ import "vigie/watchlist"
 type EdgePostPut struct {
 	Post   watchlist.EdgePost `cbor:"1,keyasint"`
 	Border *watchlist.Border  `cbor:"2,keyasint,omitempty"`
+	// Replace invites the next machine of an existing post. It needs feature level 11.
+	Replace bool `cbor:"10,keyasint,omitempty"`
 }
 
 // EdgePostJoin uses an invitation and begins the feed to the post. Invited is the hash

@@ -33,6 +33,7 @@ func fieldsReader(b Body) uint16 {
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
 			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
 			since(v.User.LastSignInAt != 0 || v.User.Posting != watchlist.Posting{}, StopsReader),
+			since(v.User.RenewedBySheet != "", StopsReader),
 			since(v.User.PasswordExposed, TheftsReader), since(v.User.FullName != "", StopsReader),
 		)
 	case SessionPut:
@@ -55,7 +56,7 @@ func fieldsReader(b Body) uint16 {
 	case FeedTick:
 		return since(len(v.Contacts) > 0, StopsReader)
 	case EdgePostPut:
-		return since(v.Post.Phone != "", StopsReader)
+		return since(v.Replace || v.Post.Successor != nil || v.Post.Phone != "", StopsReader)
 	case Checkpoint:
 		return since(v.Post != "", LifecycleReader)
 	case Recheck:

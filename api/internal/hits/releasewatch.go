@@ -82,7 +82,7 @@ func (w *releaseWatcher) lookAt(ctx context.Context, id watchlist.AdjudicationID
 	// The older a case, the more seldom it is looked at, so that a release that nobody recorded does not fill the audit log.
 	age := now - a.ChangedAt
 	isResting := now-w.lookedAt[id] < age/20
-	isOwn := a.Encounter.Node == w.searcher.Consistency.Stamp().Node
+	isOwn := a.Encounter.Node == w.searcher.Consistency.Stamp().Node || w.searcher.Records.IsEdgePost() // or its former machine
 	if !isResting && (isOwn || (lifecycle.AwaitsSearch(&a) && age > takeOverAfter)) {
 		w.lookedAt[id] = now
 		w.searcher.SearchIfDue(ctx, &a)

@@ -50,13 +50,19 @@ func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
+	former, err := h.prepareInvitation(ctx, in)
+	if err != nil {
+		return nil, err
+	}
 	put, invitation, err := h.EdgePosts.Invite(in.Name, in.Addresses)
 	if err != nil {
 		return nil, err
 	}
+	put.Replace = in.Replace
 	r, err := h.Propose(ctx, request.Idempotency{}, put)
 	return gen.InviteEdgePost201JSONResponse{
 		Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index),
+		Addresses: in.Addresses, Replaces: former,
 	}, err
 }
 

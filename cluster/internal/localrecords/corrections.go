@@ -14,6 +14,17 @@ func (c *Copies) ListCorrected() map[watchlist.AdjudicationID]int64 {
 	return corrected
 }
 
+// ListInherited returns the records of searches that another machine than own made at this post.
+func (c *Copies) ListInherited(own watchlist.NodeID) (ids []watchlist.AdjudicationID) {
+	records, _ := c.list()
+	for i := range records {
+		if records[i].Encounter.Node != own {
+			ids = append(ids, records[i].ID)
+		}
+	}
+	return ids
+}
+
 // NoteLogin notes the login of an account of the home.
 func (c *Copies) NoteLogin(account, login string) error {
 	return c.update(func(f *copiesFile) { f.Logins[account] = login })

@@ -26,10 +26,12 @@ type correctionRelay struct {
 	unannounced []watchlist.AdjudicationID
 	// fetched holds, at a post, each record's CorrectedAt that was last dealt with.
 	fetched map[watchlist.AdjudicationID]int64
+	// hasInherited holds the records of the post's former machine that were dealt with.
+	hasInherited map[watchlist.AdjudicationID]bool
 }
 
 func (s *Service) runCorrections(ctx context.Context) {
-	r := &correctionRelay{Service: s, fetched: map[watchlist.AdjudicationID]int64{}}
+	r := &correctionRelay{Service: s, fetched: map[watchlist.AdjudicationID]int64{}, hasInherited: map[watchlist.AdjudicationID]bool{}}
 	for pause := relayEvery; rpc.Pause(ctx, pause); {
 		pass := r.announceAll
 		if s.IsEdgePost() {
@@ -84,7 +86,7 @@ func (r *correctionRelay) fetchAll(ctx context.Context) error {
 	r.Store.takeCorrected() // A post's own corrections go home with their attachment.
 	announced := r.Copies.ListCorrected()
 	maps.DeleteFunc(r.fetched, func(id watchlist.AdjudicationID, at int64) bool { return announced[id] != at })
-	var errs []error
+	errs := []error{r.fetchInherited(ctx)}
 	for id, at := range announced {
 		if r.fetched[id] == at {
 			continue

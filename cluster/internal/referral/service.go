@@ -44,6 +44,7 @@ type Registry interface {
 type Home interface {
 	SendAttachment(ctx context.Context, a *watchlist.Attachment) error
 	AskReferrals(ctx context.Context, q watchlist.ReferralQuery) ([]watchlist.Referral, error)
+	AskTraveller(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error)
 	AskCorrection(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error)
 }
 

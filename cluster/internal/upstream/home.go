@@ -81,6 +81,15 @@ func (s *Service) AskCorrection(ctx context.Context, record watchlist.Adjudicati
 	return s.puller.AskCorrection(ctx, h, record)
 }
 
+// AskTraveller is like AskCorrection, for the attachment of a record that this post's former machine made.
+func (s *Service) AskTraveller(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error) {
+	h := s.home()
+	if h == nil || h.Removed || !s.puller.Linked() {
+		return feedserve.HomeCorrection{}, watchlist.ErrNoLeader
+	}
+	return s.puller.AskTraveller(ctx, h, record)
+}
+
 // HomeEpoch returns the epoch of the feed from this edge post's home, or 0. The epoch rises when the home is restored
 // from a backup or loses the end of its log, and may thereby have lost findings.
 func (s *Service) HomeEpoch() uint64 {

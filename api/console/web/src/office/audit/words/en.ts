@@ -131,6 +131,7 @@ const en: Words = {
   'operation.testWebhook': 'Test message sent to an external system',
   'operation.listCanaries': 'Decoy entries viewed',
   'operation.decideAlertOverride': 'Decision on a name-only alert',
+  'operation.importStaff': 'Staff sheet imported',
   'operation.liftStop': 'Account unblocked',
   'operation.setPartnerBodyVersion': 'Fields sent to a partner changed',
   'operation.markCanary': 'Decoy entry marked or unmarked',

@@ -131,6 +131,7 @@ const pt: Words = {
   'operation.testWebhook': 'Mensagem de teste enviada a um sistema externo',
   'operation.listCanaries': 'Consulta das fichas isco',
   'operation.decideAlertOverride': 'Decisão sobre o alerta só pelo nome',
+  'operation.importStaff': 'Importação do quadro de pessoal',
   'operation.liftStop': 'Conta desbloqueada',
   'operation.setPartnerBodyVersion': 'Alteração dos campos enviados a um parceiro',
   'operation.markCanary': 'Ficha isco marcada ou desmarcada',
