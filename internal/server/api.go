@@ -36,12 +36,7 @@ func (s *server) openAPI(ctx context.Context) error {
 	if _, err := certs.get(nil); err != nil {
 		return fmt.Errorf("issue the API certificate: %w", err)
 	}
-	chooseCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-		if own := s.ownCert.findFor(hello.ServerName); own != nil {
-			return own, nil
-		}
-		return certs.get(hello)
-	}
+	chooseCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) { return s.ownCert.choose(hello, certs) }
 	var proxies []net.IP
 	for _, proxy := range s.conf.API.TrustedProxies {
 		proxies = append(proxies, net.ParseIP(proxy))

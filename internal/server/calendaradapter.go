@@ -64,3 +64,8 @@ func (a calendarAdapter) registerMetrics(reg prometheus.Registerer) {
 		}
 	}))
 }
+
+// DescribeCertificateProblem says what is wrong with the organisation's certificate, or returns "".
+func (a calendarAdapter) DescribeCertificateProblem() string {
+	return a.ownCert.describeProblem(time.Now())
+}

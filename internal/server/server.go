@@ -91,9 +91,9 @@ func Run(ctx context.Context, conf *config.Config, version string, log *slog.Log
 	hangups := make(chan os.Signal, 1)
 	signal.Notify(hangups, syscall.SIGHUP)
 	defer signal.Stop(hangups)
-	own := &ownCertificate{files: conf.API}
+	own := &ownCertificate{conf: conf}
 	if err := own.load(time.Now()); err != nil {
-		return err
+		log.Error("the node shows the cluster's certificate until its own is mended and reloaded", "error", err)
 	}
 	go own.reloadOn(ctx, hangups, log)
 	for {

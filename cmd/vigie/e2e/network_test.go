@@ -29,7 +29,8 @@ func issueMinistryCertificate(t *testing.T, dir string, days int) *http.Transpor
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	must(t, err)
 	template := &x509.Certificate{
-		DNSNames: []string{ministryHost}, NotBefore: time.Now().AddDate(-1, 0, 0), NotAfter: time.Now().AddDate(0, 0, days),
+		DNSNames:  []string{ministryHost, "localhost"},
+		NotBefore: time.Now().AddDate(-1, 0, 0), NotAfter: time.Now().AddDate(0, 0, days),
 	}
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	must(t, err)
@@ -95,6 +96,10 @@ func TestE2EOwnCertificate(t *testing.T) {
 	oldKey := readFile(t, key)
 	for _, spoil := range []func(){
 		func() { issueMinistryCertificate(t, dir, -1) },
+		func() {
+			issueMinistryCertificate(t, dir, 90)
+			writeFile(t, chain, append(readFile(t, chain), readFile(t, chain)[:200]...))
+		},
 		func() { writeFile(t, key, oldKey) },
 		func() { writeFile(t, chain, []byte("half a file")) },
 		func() { must(t, os.Remove(chain)) },
@@ -102,11 +107,20 @@ func TestE2EOwnCertificate(t *testing.T) {
 		spoil()
 		hangUp(t, c, "the old one stays in use")
 		check(true)
+		admin.has(admin.ok("status"), "CERTIFICATE: api.certificate_file")
+		admin.fails(1, "api.certificate_file", "config", "check", "--config", filepath.Join(c.Dir(0), "vigie.yaml"))
 	}
+	restartWith(t, c, "", "")
+	_, findings, _ := admin.run(t.Context(), "", "doctor", "--config", filepath.Join(c.Dir(0), "vigie.yaml"))
+	admin.has(findings, "api.certificate_file")
 
 	tablet = issueMinistryCertificate(t, dir, 90)
 	hangUp(t, c, "the certificate was reloaded")
 	check(false)
+	// The command line trusts only the cluster's authority, also at a name that the own certificate covers.
+	if out := admin.ok("status", "--server", strings.Replace(c.URL(0), "127.0.0.1", "localhost", 1)); strings.Contains(out, "CERTIFICATE:") {
+		t.Errorf("the problem stays:\n%s", out)
+	}
 }
 
 func TestE2ELocalMetricsNeedAKeyInANewConfiguration(t *testing.T) {

@@ -1,13 +1,17 @@
 package node
 
 import (
+	"errors"
 	"io"
+	"io/fs"
+	"time"
 
 	"github.com/spf13/cobra"
 	"go.yaml.in/yaml/v3"
 
 	"vigie/internal/cli"
 	"vigie/internal/config"
+	"vigie/internal/owncert"
 )
 
 // ConfigCmd returns the command 'vigie config'.
@@ -30,6 +34,11 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 		RunE: func(*cobra.Command, []string) error {
 			c, err := env.LoadConfig()
 			if err != nil {
+				return err
+			}
+			if err := owncert.CheckFiles(c, time.Now()); errors.Is(err, owncert.ErrNoIssuer) || errors.Is(err, fs.ErrPermission) {
+				env.Note("warning: %v", err)
+			} else if err != nil {
 				return err
 			}
 			plain, err := configAsMap(c)

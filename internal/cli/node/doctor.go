@@ -92,6 +92,7 @@ func (d *doctor) run(ctx context.Context) {
 		d.checkDisk(conf)
 		d.checkKeys(conf)
 		d.checkContextFiles(ctx, conf)
+		d.checkCertificate(conf)
 		d.checkBackup(conf)
 		d.checkPorts(ctx, conf)
 		d.checkPopulation(conf)
