@@ -54,7 +54,6 @@ type initOutput struct {
 
 // InitCmd returns the command 'vigie init'.
 func InitCmd(env *cli.Env) *cobra.Command {
-	login := "admin"
 	cmd := &cobra.Command{
 		Use: "init", Short: "Make a new cluster with this machine as its first node", Args: cli.NoArgs,
 		Long: `Makes the cluster's certificate authority and keys, the first node's data folder, and
@@ -67,18 +66,17 @@ A new configuration turns the second face encoder reid-0095 on if it is installe
   vigie serve --config /etc/vigie/vigie.yaml`,
 	}
 	flags := addNodeFlags(env, cmd)
-	cmd.Flags().StringVar(&login, "admin", login, "login of the first administrator")
+	setup := addSetupFlags(cmd, "login of the first administrator")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "", "context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		login, err := parseAdminLogin(login)
-		if err != nil {
+		if err := setup.check(); err != nil {
 			return err
 		}
 		c, created, err := loadOrCreateConfig(env, flags)
 		if err != nil {
 			return err
 		}
-		out, err := initCluster(cmd.Context(), env, c, login)
+		out, err := initCluster(cmd.Context(), env, c, setup)
 		if out == nil {
 			if created {
 				os.Remove(c.Path()) // This run wrote the configuration, and no node uses it.
@@ -106,15 +104,28 @@ func writeInit(w io.Writer, out *initOutput, created bool) {
 	}
 	cli.Row(w, "data", out.DataDir)
 	writeEncoders(w, out.faces)
-	writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, out.ContextFile)
-	cli.Row(w, "administrator", out.AdminLogin, "one-time password "+out.AdminPassword)
+	if out.AdminKey == "" {
+		writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, "")
+		cli.Row(w, "context", out.ContextFile, "holds no key")
+	} else {
+		writeAccessFiles(w, out.CAFile, "give it to clients", out.CAFingerprint, out.ContextFile)
+	}
+	if out.AdminPassword == "" {
+		cli.Row(w, "administrator", out.AdminLogin, "has no known password; in an emergency: vigie-run user reset-password --help")
+	} else {
+		cli.Row(w, "administrator", out.AdminLogin, "one-time password "+out.AdminPassword)
+	}
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	cli.Row(w, "  "+out.start)
+	if out.AdminPassword == "" {
+		cli.Row(w, "  open "+out.console, "the post's staff sign in there, with the accounts that the home gave them")
+		return
+	}
 	cli.Row(w, "  open "+out.console, "sign in there: the console leads through accounts, a first list and a first search")
+	cli.Row(w, "  vigie login "+cli.ShellQuote(out.AdminLogin)+out.contextFlag, "to choose a password of your own")
 	cli.Row(w, "  vigie status"+out.contextFlag, "in another terminal")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add the second and third node: vigie join --token …")
-	cli.Row(w, "  vigie login "+cli.ShellQuote(out.AdminLogin)+out.contextFlag, "to choose a password of your own")
 }
 
 // startCommand returns the command that starts a new node. Only the service can open keys that the package's set-up sealed.
@@ -138,9 +149,9 @@ func writeAccessFiles(w io.Writer, ca, use, fingerprint, context string) {
 
 // initCluster creates the cluster, with more as additional first commands, and then its access files. If a file can't
 // be written the cluster exists all the same, so initCluster returns the one-time secrets together with the error.
-func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login string, more ...command.Envelope) (*initOutput, error) {
+func initCluster(ctx context.Context, env *cli.Env, c *config.Config, setup *setupFlags, more ...command.Envelope) (*initOutput, error) {
 	now := time.Now()
-	user, password, err := newFirstAdmin(ctx, login, now)
+	user, password, err := newFirstAdmin(ctx, setup.login, now)
 	if err != nil {
 		return nil, err
 	}
@@ -152,12 +163,14 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 	if err != nil {
 		return nil, err
 	}
-	commands := append([]command.Envelope{
-		command.New("local", command.UserPut{User: user, Create: true}),
-		command.New(string(user.ID), command.APIKeyPut{Key: key}), // The administrator is accountable for the key.
-		command.New("local", shipped),
-	}, more...)
-	ic := initConfig(c, commands...)
+	commands := []command.Envelope{command.New("local", command.UserPut{User: user, Create: true})}
+	if setup.noKey {
+		token = ""
+	} else {
+		commands = append(commands, command.New(string(user.ID), command.APIKeyPut{Key: key})) // The administrator answers for the key.
+	}
+	commands = append(commands, command.New("local", shipped))
+	ic := initConfig(c, append(commands, more...)...)
 	ic.Calibration = models.ShippedCalibration()
 	res, err := cluster.Init(ctx, ic)
 	if errors.Is(err, cluster.ErrNotEmpty) {
@@ -172,7 +185,7 @@ func initCluster(ctx context.Context, env *cli.Env, c *config.Config, login stri
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
 	out.contextFlag, out.start = contextFlag(env, out.ContextFile), startCommand(env, c.Path())
-	return out, err
+	return out, errors.Join(err, setup.saveRecipients(c))
 }
 
 // initConfig describes the first node of a new cluster, which begins with the given commands.

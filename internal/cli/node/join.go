@@ -24,7 +24,7 @@ import (
 
 // JoinCmd returns the command 'vigie join'.
 func JoinCmd(env *cli.Env) *cobra.Command {
-	token, invitation, login := "", "", "admin"
+	var token, invitation string
 	cmd := &cobra.Command{
 		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
 		Long: `Fetches the node's identity from the cluster with a token of 'vigie token create'. The
@@ -39,25 +39,28 @@ shows how far it is. If the other nodes run the second face encoder, install it 
 
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
 The machine becomes an edge post: it follows the cluster's list with little traffic,
-and has accounts and an audit log of its own ('vigie cluster post --help').`,
-		Example: `  vigie join --token vigie1.… --name dakar-2 --api 10.0.0.2:8443 --cluster 10.0.0.2:8444
+and gets the accounts of its staff ('vigie cluster post --help').`,
+		Example: `  vigie join --token vigie1.… --name dakar-2 --host 10.0.0.2
   vigie join --token - < token.txt
-  vigie join --feed vigie-post1.… --api 10.0.0.2:8443`,
+  vigie join --no-key --host 10.1.0.1 --feed vigie-post1.…`,
 	}
 	flags := addNodeFlags(env, cmd)
 	cmd.Flags().StringVar(&token, "token", "", "join token, or - to read it from standard input (required)")
 	cmd.Flags().StringVar(&invitation, "feed", "", "invitation of an edge post, or - to read it from standard input")
-	cmd.Flags().StringVar(&login, "admin", login, "with --feed: login of the post's first administrator")
+	setup := addSetupFlags(cmd, "with --feed: login of the post's first administrator")
 	cmd.Flags().StringVar(&env.ContextFile, "context", "",
 		"with --feed: context file to write ($VIGIE_CONTEXT, else ~/.config/vigie/context.json)")
 	cmd.MarkFlagsMutuallyExclusive("token", "feed")
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
+		if err := setup.check(); err != nil {
+			return err
+		}
 		if invitation != "" {
 			text, err := argOrStdin(env, invitation)
 			if err != nil {
 				return err
 			}
-			return joinFeed(cmd.Context(), env, flags, text, login)
+			return joinFeed(cmd.Context(), env, flags, text, setup)
 		}
 		if token == "" {
 			return hint.Wrap(cli.Usagef("--token is missing"), "Get one on a node of the cluster: vigie token create")
@@ -68,6 +71,9 @@ and has accounts and an audit log of its own ('vigie cluster post --help').`,
 		}
 		c, created, err := joinByToken(cmd.Context(), env, flags, token)
 		if err != nil {
+			return err
+		}
+		if err := setup.saveRecipients(c); err != nil {
 			return err
 		}
 		return env.Emit(struct {
@@ -180,14 +186,12 @@ func explainJoinError(c *config.Config, err error) error {
 }
 
 // joinFeed makes this machine an edge post: a cluster of its own that follows the list of the inviting cluster.
-func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text, login string) error {
+func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, setup *setupFlags) error {
 	inv, err := feed.ParseInvitation(text)
 	if err != nil {
 		return hint.Wrap(cli.AsUsage(err), "Copy the whole word that 'vigie cluster post add' printed.")
 	}
-	if login, err = parseAdminLogin(login); err != nil {
-		return err
-	}
+	flags.isPost = true
 	flags.defaults = map[string]string{
 		"origin.country": string(inv.Feed.Origin()), "origin.authority": inv.Authority, "node.name": inv.Feed.Post(),
 	}
@@ -214,9 +218,12 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text, login s
 		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err),
 			"An invitation works once and for a week; its addresses must be reachable from here. A new one: vigie cluster post add"))
 	}
-	out, err := initCluster(ctx, env, c, login, command.New("local", command.HomePut{Home: home}))
+	out, err := initCluster(ctx, env, c, setup, command.New("local", command.HomePut{Home: home}))
 	if out == nil {
 		return undo(err)
+	}
+	if setup.noKey {
+		out.AdminPassword = "" // Nobody has to keep it: the home runs the post.
 	}
 	return errors.Join(env.Emit(out, func(w io.Writer) {
 		cli.Row(w, "edge post", home.Post, "follows the list of "+string(inv.Feed.Origin())+", "+inv.Authority)

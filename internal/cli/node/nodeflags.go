@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -24,6 +25,9 @@ import (
 type nodeFlags struct {
 	values map[string]*string
 	set    []string
+	// host stands for the three addresses of a node. An edge post, which isPost marks, opens only that of the API.
+	host   string
+	isPost bool
 	// defaults holds values from an invitation or a token. They apply to a new configuration where no flag is given.
 	defaults map[string]string
 }
@@ -44,6 +48,8 @@ func addNodeFlags(env *cli.Env, cmd *cobra.Command) *nodeFlags {
 	for _, f := range nodeFlagKeys {
 		n.values[f.flag] = cmd.Flags().String(f.flag, "", f.help)
 	}
+	cmd.Flags().StringVar(&n.host, "host", "",
+		"this machine's IP address or host name: serves tablets on port 8443, nodes on 8444, posts and partners on 8445")
 	cmd.Flags().StringArrayVar(&n.set, "set", nil, "KEY=VALUE, any other key of the configuration, such as faces.engine=off; may be repeated")
 	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadOrigin), "country")
 	cli.ChoiceFlag(cmd, "profile", cli.Choose("lan", "regional", "satellite"))
@@ -67,7 +73,44 @@ func (n *nodeFlags) given() (map[string]string, error) {
 		}
 		given[k] = v
 	}
-	return given, nil
+	return given, n.addHost(given)
+}
+
+// addHost adds the addresses that --host stands for, unless other flags give them.
+func (n *nodeFlags) addHost(given map[string]string) error {
+	if n.host == "" {
+		return nil
+	}
+	isName := net.ParseIP(n.host) == nil
+	if isName && (strings.ContainsAny(n.host, ":/ ") || n.host == "HOST") {
+		return cli.Usagef("--host: give this machine's IP address or host name, without a port; --api and --cluster choose other ports")
+	}
+	if !isName {
+		// A mistyped address must not use up a token or an invitation.
+		l, err := net.Listen("tcp", net.JoinHostPort(n.host, "0"))
+		if err != nil {
+			return cli.Usagef("--host: %s is not an address of this machine: see 'ip address'", n.host)
+		}
+		l.Close()
+	}
+	for service, port := range map[string]string{"api": "8443", "cluster": "8444", "partners": "8445"} {
+		listen, advertise := "listen."+service, "advertise."+service
+		if _, isGiven := given[listen]; isGiven || n.isPost && service == "partners" {
+			continue
+		}
+		switch {
+		case n.isPost && service == "cluster" && !net.ParseIP(n.host).IsLoopback():
+			// The default is a loopback address.
+		case !isName:
+			given[listen] = net.JoinHostPort(n.host, port)
+		default:
+			given[listen] = net.JoinHostPort("0.0.0.0", port)
+			if service != "partners" {
+				given[advertise] = cmp.Or(given[advertise], net.JoinHostPort(n.host, port))
+			}
+		}
+	}
+	return nil
 }
 
 // loadOrCreateConfig loads the configuration, or writes it from the flags if there is none; created says which.
