@@ -174,7 +174,8 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	}
 	warnings := offices.OmitEmpty(known.WarnOfAccount(decodePatchText(in.Post), service))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
-	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings}, nil
+	left, err := h.listKeysLeft(&u)
+	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings, KeysLeft: left}, err
 }
 
 // maxChangeTries bounds how often a change of an account starts again because another one was faster.
@@ -325,6 +326,7 @@ func userOut(u *watchlist.User) gen.User {
 		Id: string(u.ID), Login: u.Login, Role: gen.Role(u.Role), Post: u.Post, Authority: u.Authority,
 		Disabled: u.Disabled, MustChange: u.MustChange, Provider: u.Provider, CreatedAt: wire.TimeAt(u.CreatedAt),
 		StopLiftedAt: wire.OptionalTime(u.StopLiftedAt), FullName: u.FullName, FromHome: u.Posting.FromHome,
+		LastSignInAt: wire.OptionalTime(u.LastSignInAt),
 	}
 }
 

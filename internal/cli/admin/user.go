@@ -78,10 +78,10 @@ func userListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.UserList](env.Client().ListUsers(cmd.Context(), &client.ListUsersParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.UserList) {
-				cli.Head(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID", "NAME")
+				cli.Head(w, "LOGIN", "ROLE", "SERVICE", "POST", "DISABLED", "CREATED", "ID", "NAME", "LAST SIGN-IN")
 				for _, u := range list.Items {
 					cli.Row(w, u.Login, u.Role, cli.Dash(u.Authority), cli.Dash(u.Post), u.Disabled, cli.FormatDate(u.CreatedAt), u.Id,
-						cli.Dash(u.FullName))
+						cli.Dash(u.FullName), cli.FormatDate(u.LastSignInAt))
 				}
 				writePostWarnings(w, list.Items...)
 				for _, u := range list.Items {

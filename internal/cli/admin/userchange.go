@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -48,6 +49,7 @@ func changeUser(ctx context.Context, c *client.Client, id string, patch userPatc
 func (u changedUser) writeWarnings(w io.Writer) {
 	cli.WriteOfficeWarnings(w, u.OfficeWarnings)
 	writePostWarnings(w, u.User)
+	cli.Lines(w, strings.TrimSpace(describeKeysLeft(u.KeysLeft)))
 }
 
 func userEditCmd(env *cli.Env) *cobra.Command {
