@@ -2,6 +2,7 @@
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
+  import { advice } from '../../words.svelte'
   import '../office.css'
   import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
@@ -26,6 +27,11 @@
   /** The warnings of the last change, without those that stand until somebody decides. */
   let newNames = $state.raw<Schemas['OfficeWarning'][]>([])
   let keys = $state<Keys>()
+  /** Where somebody who is disabled can still sign in. */
+  const openDoors = $derived((users.value?.items ?? []).filter((u) => u.disabled).flatMap((u) => u.post_warnings ?? [])
+    .filter(({ code }) => code === 'still_open' || code === 'namesake'))
+  /** A linked post hears of a change within this time, in milliseconds. */
+  const postDelay = 3000
   onMount(() => users.look())
   onMount(() => offices.look())
 
@@ -35,6 +41,7 @@
     keys?.showLeft(left)
     void offices.look()
     void users.look()
+    if (user.post_warnings) setTimeout(() => users.look(), postDelay)
   }
   async function lift(reason: string) {
     const user = lifting!.id
@@ -56,7 +63,7 @@
     <h1>{t('accounts.title')}</h1>
     <button type="button" class="main" onclick={() => (editing = 'new')}>{t('account.add')}</button>
   </header>
-  <OfficeWarnings warnings={[...newNames, ...(offices.value?.warnings ?? [])]} />
+  <OfficeWarnings warnings={[...newNames, ...openDoors, ...(offices.value?.warnings ?? [])]} />
   <Shown of={users}>
     {#snippet children(l)}
       <Table label={t('accounts.title')} heads={[t('account.login'), t('account.role'), t('account.post'), t('entry.status'), t('account.since'), t('actions')]} rows={l.items} key={(u) => u.id} none={t('accounts.none')}>
@@ -67,12 +74,17 @@
             {#if u.id === session.me?.id}<span class="note">{t('account.you')}</span>{/if}
           </th>
           <td>{t(`role.${u.role}`)}</td>
-          <td>{u.post || '–'}{#if u.authority}<span class="note"><bdi>{u.authority}</bdi></span>{/if}</td>
+          <td>
+            {u.post || '–'}{#if u.authority}<span class="note"><bdi>{u.authority}</bdi></span>{/if}
+            {#if u.edge_post && !u.disabled}<span class="note">{officeWords('staff.at', { post: u.edge_post })}</span>{/if}
+            {#if u.from_home}<span class="note">{officeWords('staff.from_home')}</span>{/if}
+          </td>
           <td>
             <span class="tag" class:active={!u.disabled} class:withdrawn={u.disabled}>{standing(u)}</span>
             {#if u.service_flagged}<span class="tag suspended">{officeWords('offices.flagged')}</span>{/if}
             {#if u.stopped}<span class="tag suspended">{t('account.stopped')}</span>
             {:else if u.stop_lifted_at}<span class="note">{t('account.lifted', { day: day(u.stop_lifted_at) })}</span>{/if}
+            {#each u.post_warnings ?? [] as warning, i (i)}<span class="note">{advice(warning.advice)}</span>{/each}
           </td>
           <td>
             {day(u.created_at)}

@@ -9,6 +9,7 @@
   import { drawPassword } from './password'
   import Post from './Post.svelte'
   import Service from './Service.svelte'
+  import { t as officeWords } from './words'
 
   /** The account to change, null for a new one; done is told the password that was drawn. */
   type Props = {
@@ -29,6 +30,8 @@
   let authority = $state(was?.authority ?? '')
   let disabled = $state(was?.disabled ?? false)
   let renew = $state(false)
+  const leavesEdgePost = $derived(!!was?.edge_post && (post.trim() !== was.post || !['officer', 'supervisor'].includes(role)))
+  const getsPassword = $derived(renew || leavesEdgePost)
   const password = drawPassword()
   const roles = (['officer', 'supervisor', 'administrator', 'auditor'] as const).map((r) => [r, t(`role.${r}`)] as const)
 
@@ -47,7 +50,7 @@
     ...(fullName.trim() !== (u.full_name ?? '') && { full_name: fullName.trim() || null }),
     ...(role !== u.role && { role: role as Schemas['Role'] }),
     ...(disabled !== u.disabled && { disabled }),
-    ...(renew && { password, must_change: true }),
+    ...(getsPassword && { password, must_change: true }),
   })
   const change = (u: Schemas['User'], key: string, signal: AbortSignal) => answer(api.PATCH('/v1/users/{user}', {
     params: { path: { user: u.id }, header: { 'Idempotency-Key': key } }, headers: { 'Content-Type': 'application/merge-patch+json' }, signal, body: changes(u),
@@ -57,7 +60,7 @@
     if (was && !Object.keys(changes(was)).length) return true
     const typed = [was?.id, login, fullName, role, post, authority, disabled, renew]
     const got = await sending.run(typed, (key, signal) => (was ? change(was, key, signal) : add(key, signal)))
-    if (got) done(got, !was || renew ? password : undefined)
+    if (got) done(got, !was || getsPassword ? password : undefined)
     return !!got
   }
 </script>
@@ -70,7 +73,8 @@
   <Post label={t('account.post')} bind:value={post} hint={t('account.post.hint')} />
   {#if !own}<Service bind:value={authority} />{/if}
   {#if was && !own}
-    <label class="check"><input type="checkbox" bind:checked={renew} /> {t('account.renew')}</label>
+    {#if leavesEdgePost}<p class="hint">{officeWords('staff.renewal', { post: was.edge_post ?? '' })}</p>
+    {:else if !was.from_home}<label class="check"><input type="checkbox" bind:checked={renew} /> {t('account.renew')}</label>{/if}
     <label class="check"><input type="checkbox" bind:checked={disabled} /> {t('account.disable')}</label>
     <Lost user={was} />
     <!-- Another node may have stopped an account that this one has not. Administrators are never stopped. -->

@@ -7,5 +7,8 @@ export default {
   'keys.left': 'These keys still work, although their maker is gone: {labels}. Replace or revoke them.',
   'offices.new': 'This name is new. Check that it is not in the list already, spelled otherwise.',
   'offices.host': 'This is {name}, which runs Vigie. Leave it empty to give its rights.',
+  'staff.renewal': 'A new one-time password comes with this change, since {post} holds the present one.',
+  'staff.at': 'signs in at {post}',
+  'staff.from_home': 'kept by the home cluster',
   'offices.flagged': 'Service to check',
 }
