@@ -13,8 +13,8 @@ import (
 	"vigie/watchlist"
 )
 
-// restartWith restarts the first node after replacing pairs of texts in its configuration.
-func restartWith(t *testing.T, c *clustertest.Cluster, pairs ...string) {
+// restartReconfigured restarts the first node after replacing pairs of texts in its configuration.
+func restartReconfigured(t *testing.T, c *clustertest.Cluster, pairs ...string) {
 	t.Helper()
 	path := filepath.Join(c.Dir(0), "vigie.yaml")
 	must(t, c.Stop(0))
@@ -31,16 +31,16 @@ func TestE2ETwoFactorsEverywhere(t *testing.T) {
 	must(t, err)
 	atNode, atPost := newAccount(t, o.home, "awa", "auditor", 1), newAccount(t, o.post, "binta", "auditor", 0)
 	passkeys := []string{`domain: ""`, "domain: localhost"}
-	restartWith(t, o.home, append(passkeys, "both: []", "both: [auditor]", "127.0.0.1:0", o.served)...)
+	restartReconfigured(t, o.home, append(passkeys, "both: []", "both: [auditor]", "127.0.0.1:0", o.served)...)
 
 	o.homeV.until([]string{"ACCESS: Another node demands two factors of [auditor]"}, "status", "--server", o.home.URL(1))
 	atNode.fails(exitFailure, "passkey_due", "status")
 	o.postV.until([]string{"a password alone opens this post"}, "status")
 	atPost.ok("status")
-	restartWith(t, o.post, passkeys...)
+	restartReconfigured(t, o.post, passkeys...)
 	atPost.fails(exitFailure, "passkey_due", "status")
 
-	restartWith(t, o.home, "both: [auditor]", "both: []")
+	restartReconfigured(t, o.home, "both: [auditor]", "both: []")
 	for _, person := range []*cli{atNode, atPost} {
 		o.until("the rule is lifted", func() bool {
 			code, _, _ := person.run(t.Context(), "", "status")
