@@ -15,8 +15,8 @@ info:
     `audit_unavailable` and nothing is disclosed.
 
     **Idle sessions** end after `sign_in.idle` without a request (401); API keys never do. A screen sends
-    `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such requests, and
-    a browser's event streams, are no activity. Once idle, a screen's session gets them answered only for the
+    `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such reads, and
+    a browser's event streams, are no activity. Once idle, a screen's session gets such requests answered only for the
     operations marked `x-locked-screen`, until `POST /v1/me/presence` proves that the person is back.
 
     **Errors** are RFC 9457 problems (`application/problem+json`). `code` is
@@ -5608,6 +5608,7 @@ paths:
         request changes nothing.
       x-permission: verdicts.give
       x-audit: write
+      x-locked-screen: true
       x-max-body: 32768
       requestBody:
         required: true

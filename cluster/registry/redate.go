@@ -105,7 +105,7 @@ func (r *redating) redateAccess() {
 		return end + watchlist.KeepAccount
 	}
 	redateBucket(r, bucketUsers, func(x *watchlist.User) int64 {
-		r.moveBack(&x.CreatedAt, &x.ProvedAt, &x.DisabledAt, &x.StopLiftedAt)
+		r.moveBack(&x.CreatedAt, &x.ProvedAt, &x.DisabledAt, &x.StopLiftedAt, &x.LastSignInAt)
 		return keepAfter(x.DisabledAt)
 	})
 	redateBucket(r, bucketAPIKeys, func(x *watchlist.APIKey) int64 {
