@@ -54,6 +54,9 @@ type (
 	DiskStatus         = backend.DiskStatus
 	Distinctness       = backend.Distinctness
 	DocumentHolders    = backend.DocumentHolders
+	PostHealth = backend.PostHealth
+	PostProblem = backend.PostProblem
+	PostSurveyor = backend.PostSurveyor
 	EdgePostStatus     = backend.EdgePostStatus
 	EdgePosts          = backend.EdgePosts
 	Enroller           = backend.Enroller
@@ -129,4 +132,11 @@ var (
 	ErrOtherDate        = backend.ErrOtherDate
 	ErrClockJump        = backend.ErrClockJump
 	ErrDateContradicted = backend.ErrDateContradicted
+)
+
+// The values of PostHealth.
+const (
+PostOK = backend.PostOK
+PostUnknown = backend.PostUnknown
+PostTrouble = backend.PostTrouble
 )

@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/upstream"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -215,3 +216,13 @@ func (n *Node) DropAuthority(ctx context.Context) error { return n.rotation.Drop
 
 // DeriveKeys returns keys that only the cluster's members can compute; see [rotation.Service.DeriveKeys].
 func (n *Node) DeriveKeys(purpose string) ([][]byte, error) { return n.rotation.DeriveKeys(purpose) }
+
+// WatchPosts gives the node the state that it reports as an edge post, and the contacts that it has as a home.
+func (n *Node) WatchPosts(describe func() watchlist.PostState, listContacts func() ([]watchlist.PostContact, error)) {
+	n.upstream.WatchPosts(upstream.PostWatch{Describe: describe, ListContacts: listContacts})
+}
+
+// GatherPostContacts asks the members for their contacts with edge posts; see [upstream.Service.GatherContacts].
+func (n *Node) GatherPostContacts(ctx context.Context) []watchlist.PostContact {
+	return n.upstream.GatherContacts(ctx)
+}

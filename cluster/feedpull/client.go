@@ -49,6 +49,8 @@ type answer struct {
 	records string
 	// notes marks the notes that an edge post copies from its home.
 	notes string
+	// wantsState tells that an edge post's home does not know the state that the post has named.
+	wantsState bool
 	// lost: the node's cluster lacks photos of its own entries.
 	lost bool
 	// time is what the clock of an edge post's home says, Unix milliseconds, 0 if it is not
@@ -258,6 +260,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
 	a.records = h.Get("Vigie-Records")
 	a.notes = h.Get("Vigie-Notes")
+	a.wantsState = h.Get(feedserve.StateWantedHeader) != ""
 	a.lost = h.Get("Vigie-Lost") != ""
 	a.time, _ = strconv.ParseInt(h.Get("Vigie-Time"), 10, 63)
 	a.next, _ = strconv.ParseUint(h.Get("Vigie-Next"), 10, 63) // 0 without one

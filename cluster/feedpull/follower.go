@@ -46,6 +46,9 @@ type follower struct {
 	record *homeRecord
 	// homeTime is Options.HomeTime.
 	homeTime func(time.Time)
+	// state is Options.State, and sentState the mark of the state that was last sent.
+	state func() (watchlist.PostState, bool)
+	sentState uint32
 	// records holds the mark that the home last gave to this edge post's records.
 	records *atomic.Pointer[feedserve.RecordsMark]
 	// news is where the rest of this edge post learns what the home has announced.
@@ -221,9 +224,12 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	}
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
 	if f.home {
-		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes)
+		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes) + f.describeState()
 	}
 	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second, maxSmall)
+	if err != nil || a.wantsState {
+		f.sentState = 0
+	}
 	f.lost = err == nil && a.lost
 	if err == nil && f.home {
 		f.linked.Store(true) // what is missing may take hours

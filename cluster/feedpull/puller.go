@@ -56,6 +56,8 @@ type Options struct {
 	Photo func(context.Context, watchlist.BlobID) ([]byte, error)
 	// HomeTime, if set, is told the time each time that this edge post's home says it.
 	HomeTime func(time.Time)
+	// State, if set, returns what this edge post tells its home of its machine.
+	State func() (state watchlist.PostState, isKnown bool)
 	// Witness is how often partners are asked what they show to all (0: ten minutes).
 	Witness time.Duration
 }
@@ -268,6 +270,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	case err == nil && x.Card.SPKI == h.SPKI:
 		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
 		f.records, f.news = &p.records, &p.news
+		f.state = p.opt.State
 		f.c, err = homeClient(&h, &p.opt)
 		return f, err
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):

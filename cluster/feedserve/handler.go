@@ -40,6 +40,8 @@ type request struct {
 	bad  bool
 	// holds is how many leaves the recipient has shown to have, with all that is live.
 	holds uint64
+	// wantsState tells that an edge post should send its whole state.
+	wantsState bool
 }
 
 // number reads a query parameter; one that is missing is 0.
@@ -136,6 +138,9 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 	}
 	defer in.leave()
 	part := strings.TrimPrefix(req.URL.Path, "/feed/1/")
+	if g.post != nil && part != "checkpoint" {
+		s.renewContact(g)
+	}
 	record := s.cfg.Disclosed != nil && g.post == nil && (strings.HasPrefix(part, "frames/") || part == "state/buckets" || part == "disclosures")
 	if record && !in.told.Allow() {
 		s.refuse(w, g.to, errUnfinished)
@@ -273,6 +278,9 @@ func (s *Server) serveCheckpoint(w http.ResponseWriter, req *http.Request) {
 		r := &request{guest: g, q: req.URL.Query()}
 		s.recordBodyVersion(req.Context(), r)
 		err := s.wait(req.Context(), r)
+		if r.wantsState {
+			w.Header().Set(StateWantedHeader, "1")
+		}
 		if <-waits; req.Context().Err() != nil {
 			return // the recipient has gone
 		}
@@ -314,6 +322,10 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 	}
 	if err := s.checkHistory(ctx, r); err != nil {
 		return err
+	}
+	r.wantsState = r.post != nil && s.noteContact(ctx, r)
+	if r.wantsState {
+		patience = min(patience, time.Second)
 	}
 	patient, cancel := context.WithTimeout(ctx, min(patience, maxWait))
 	defer cancel()

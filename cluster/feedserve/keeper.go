@@ -27,7 +27,7 @@ const (
 const Actor = "node"
 
 // Keeper has the leader renew the feeds: their time, their secrets, and what a change
-// of policy left to be done. All fields but Clock are required.
+// of policy left to be done. All fields but Clock and Contacts are required.
 type Keeper struct {
 	Registry *registry.Store
 	// Leads tells whether this node leads.
@@ -36,6 +36,10 @@ type Keeper struct {
 	Logger  *slog.Logger
 	// Clock gives the time that a command would be stamped with, as Config.Clock does.
 	Clock func() (now int64, trusted bool)
+	// Contacts collects the members' unrecorded contacts with edge posts.
+	Contacts func(context.Context) []watchlist.PostContact
+
+	collectedAt time.Time
 }
 
 // Run works until ctx ends.
@@ -72,14 +76,27 @@ func (k *Keeper) work(ctx context.Context) error {
 		}
 		due = due || f.Ended || f.Walk != "" || now.Sub(time.UnixMilli(f.Issued)) >= heartbeat
 	}
+	tick := command.FeedTick{Contacts: k.collectContacts(ctx, feeds, due)}
+	due = due || len(tick.Contacts) > 0
 	for due && ctx.Err() == nil {
-		r, err := k.Propose(ctx, command.New(Actor, command.FeedTick{}))
+		r, err := k.Propose(ctx, command.New(Actor, tick))
 		if err != nil {
 			return fmt.Errorf("renew the feeds: %w", err)
 		}
-		due = r.More
+		due, tick = r.More, command.FeedTick{}
 	}
 	return nil
+}
+
+// collectContacts returns the contacts for a tick that is due. A busy list needs no ticks, so it also returns them once a heartbeat.
+func (k *Keeper) collectContacts(ctx context.Context, feeds []registry.Feed, isTickDue bool) []watchlist.PostContact {
+	hasPosts := slices.ContainsFunc(feeds, func(f registry.Feed) bool { return f.ID.Post() != "" })
+	isDue := isTickDue || time.Since(k.collectedAt) >= heartbeat
+	if k.Contacts == nil || !hasPosts || !isDue {
+		return nil
+	}
+	k.collectedAt = time.Now()
+	return k.Contacts(ctx)
 }
 
 // Rekey draws the next secrets of a feed, on behalf of an actor.

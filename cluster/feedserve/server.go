@@ -114,11 +114,15 @@ type Server struct {
 
 	attempts atomic.Uint64
 	tail     recordsTail
+	// hasNews tells that something has changed at an edge post, and is not recorded yet.
+	hasNews atomic.Bool
 
 	mu    sync.Mutex
 	feeds map[string]*held // by recipient, see feed.ID.To
 	seen  map[string]Contact
 	addr  string // addr is where Serve listens.
+	// contacts are the edge posts' last requests, by recipient.
+	contacts map[string]watchlist.PostContact
 }
 
 // held is the mirror of the feed to one partner; mu is held while something is made of
@@ -215,6 +219,7 @@ func New(cfg Config) (*Server, error) {
 		return nil, err
 	}
 	s := &Server{cfg: cfg, codec: codec, began: time.Now(), feeds: map[string]*held{}, seen: map[string]Contact{}}
+	s.contacts = map[string]watchlist.PostContact{}
 	if cfg.CatchUp != nil {
 		s.firstIndex, _, _ = cfg.Registry.Position()
 		s.firstTime, _ = s.Clock()

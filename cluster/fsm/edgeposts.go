@@ -40,6 +40,8 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 		return invalid("/name", "malformed", "1 to 64 letters, digits, dots, dashes and underscores")
 	case id.Post() != p.Name || id.Origin() != s.setup.origin.Country || len(p.SPKI) != 2*sha256.Size:
 		return invalid("/feed", "malformed", "not a feed to this post")
+	case !watchlist.ValidPostPhone(p.Phone):
+		return refusePhone()
 	case p.EndsAt <= s.now:
 		return refused(command.Expired)
 	}
@@ -90,6 +92,11 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 		// Somebody else was first, and the invitation names the wrong keys.
 		return refused(command.Conflict)
 	}
+	earlier, _, err := optional(s.tx.EdgePost(p.Name))
+	if err != nil {
+		return command.Result{}, err
+	}
+	p.Phone = cmp.Or(p.Phone, earlier.Phone) // The number belongs to the place, and outlives its machine.
 	p.Recipient, p.AddedBy, p.AddedAt, p.JoinedAt, p.RemovedAt = nil, s.env.Actor, s.now, 0, 0
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
 }

@@ -30,7 +30,7 @@ func (s *step) recordContacts(contacts []watchlist.PostContact) error {
 // setPostPhone stores the phone numbers of an edge post.
 func (s *step) setPostPhone(c *command.EdgePostPhone) (command.Result, error) {
 	if !watchlist.ValidPostPhone(c.Phone) {
-		return invalid("/phone", "malformed", "write up to 64 digits and signs, such as +221 33 000 00 00")
+		return refusePhone()
 	}
 	post, err := s.tx.EdgePost(c.Name)
 	if err != nil || post.RemovedAt > 0 {
@@ -38,4 +38,8 @@ func (s *step) setPostPhone(c *command.EdgePostPhone) (command.Result, error) {
 	}
 	post.Phone = c.Phone
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(post)
+}
+
+func refusePhone() (command.Result, error) {
+	return invalid("/phone", "malformed", "write up to 64 digits and signs, such as +221 33 000 00 00")
 }

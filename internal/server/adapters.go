@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
-	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -18,6 +17,7 @@ import (
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
 	"vigie/index/name"
+	"vigie/internal/fleet"
 	"vigie/internal/webhook"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -226,37 +226,7 @@ type edgeAdapter struct {
 	reg    *registry.Store
 	server *feedserve.Server
 	*cluster.Node
-}
-
-// EdgePosts implements api.EdgePosts.
-func (a edgeAdapter) EdgePosts() ([]api.EdgePostStatus, error) {
-	posts, err := a.reg.EdgePosts()
-	if err != nil {
-		return nil, err
-	}
-	feeds, err := a.reg.Feeds()
-	if err != nil {
-		return nil, err
-	}
-	out := make([]api.EdgePostStatus, len(posts))
-	for i, p := range posts {
-		out[i].EdgePost = p
-		at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == p.Feed && !f.Ended })
-		if at < 0 {
-			continue
-		}
-		f := &feeds[at]
-		out[i].Records, out[i].Size = f.Live, f.Size
-		out[i].Unconfirmed = f.UnconfirmedAt != 0
-		if c, ok := a.server.Seen(f.ID.To()); ok {
-			// Each record that the post lacks is a step that it has to fetch again.
-			out[i].Asked, out[i].Verified = c.At, c.Size-min(c.Lacks, c.Size)
-			out[i].Records -= min(c.Lacks, f.Live)
-			out[i].ClockInDoubt = c.ClockInDoubt
-			out[i].InQuarantine = refusesFeed(c, f)
-		}
-	}
-	return out, nil
+	*fleet.Surveyor
 }
 
 // Invite implements api.EdgePosts.

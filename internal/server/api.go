@@ -141,7 +141,7 @@ func (s *server) apiDeps() api.Deps {
 		Losses:      partners,
 		Disclosures: partners,
 		Feeds:       courierAdapter{node, s.partners},
-		EdgePosts:   edgeAdapter{reg, s.partners, node},
+		EdgePosts:   edgeAdapter{reg, s.partners, node, s.newSurveyor()},
 	}
 }
 

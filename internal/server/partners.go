@@ -42,17 +42,24 @@ func (s *server) openFeeds(context.Context) (err error) {
 		UpgradeWait: 10 * time.Minute,
 		Logger:      s.log,
 	})
-	return err
+	if err != nil {
+		return err
+	}
+	s.node.WatchPosts(s.describePost, s.partners.ListContacts)
+	s.registerPostMetrics()
+	return nil
 }
 
 // openPartners renews the feeds while this node leads, and serves them if listen.partners is set.
 func (s *server) openPartners(ctx context.Context) error {
 	renewer := &feedserve.Keeper{
 		Registry: s.node.Registry(), Leads: s.node.Leads, Propose: s.node.Propose, Logger: s.log, Clock: s.node.TrustedTime,
+		Contacts: s.node.GatherPostContacts,
 	}
 	var wg sync.WaitGroup
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	wg.Go(func() { renewer.Run(life) })
+	wg.Go(func() { s.partners.RecordContacts(life) })
 	s.onStop(func() error {
 		cancel()
 		defer wg.Wait()

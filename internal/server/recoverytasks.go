@@ -4,15 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"time"
 
-	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
 
-// contactLife is how long a post's last request counts. The post may have turned to another node since.
-const contactLife = 45 * time.Minute
 
 // recoveryInstructions has the English text of each task after a loss. Its subject takes the place of SUBJECT.
 var recoveryInstructions = map[string]string{
@@ -99,7 +95,7 @@ func (a partnerAdapter) listPostTasks(f *registry.Feed) (tasks []watchlist.Task)
 	if isSilent(f) {
 		tasks = append(tasks, makeRecoveryTask("post_silent", f.ID.Post()))
 	}
-	if contact, _ := a.server.Seen(f.ID.To()); refusesFeed(contact, f) {
+	if post, err := a.reg.EdgePost(f.ID.Post()); err == nil && a.server.LastContact(&post).RefusesFeed {
 		tasks = append(tasks, makeRecoveryTask("post_quarantine", f.ID.Post()))
 	}
 	return tasks
@@ -120,12 +116,3 @@ func listPartnerTasks(f *registry.Feed, own watchlist.Border) (tasks []watchlist
 // isSilent reports whether the recipient's answer after a loss is still awaited.
 func isSilent(f *registry.Feed) bool { return f.Unsettled() != "" && f.Lost.At == 0 }
 
-// refusesFeed reports whether an edge post takes nothing from this node. A post of an older release does not say so, but shows that it
-// has another history or a longer one.
-func refusesFeed(c feedserve.Contact, f *registry.Feed) bool {
-	if time.Since(c.At) > contactLife {
-		return false
-	}
-	hasOtherLeaves := c.Epoch == f.Epoch && (c.Another || c.Size > f.Size)
-	return c.InQuarantine || hasOtherLeaves || c.Epoch > f.Epoch
-}

@@ -177,7 +177,7 @@ type EdgePosts interface {
 // EdgePostStatus is an edge post and where the feed to it stands.
 type EdgePostStatus struct {
 	watchlist.EdgePost
-	// Records are shown to it, Size counts the steps of the feed. Asked is when it last asked this node, zero for never; it had then
+	// Records are shown to it, Size counts the steps of the feed. Asked is its last contact, zero for never; it had then
 	// verified the first Verified steps.
 	Records, Size, Verified uint64
 	Asked                   time.Time
@@ -185,6 +185,15 @@ type EdgePostStatus struct {
 	ClockInDoubt bool
 	// Unconfirmed and InQuarantine are as in the contract.
 	Unconfirmed, InQuarantine bool
+	// LacksSince is the time of a withdrawal that the post has not confirmed, in Unix milliseconds, or 0.
+	LacksSince int64
+	// Health, Problems, Deciders and CutOff are as in the contract.
+	Health PostHealth
+	Problems []PostProblem
+	Deciders int
+	CutOff bool
+	// Unheard tells that no recent contact is known.
+	Unheard bool
 }
 
 // HomeStatus is the cluster that an edge post follows.

@@ -73,6 +73,10 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 	if err != nil {
 		return nil, err
 	}
+	posts, err := h.summarisePosts(request.CallOf(ctx))
+	if err != nil {
+		return nil, err
+	}
 	var alerts gen.AlertCounts
 	if c := request.CallOf(ctx); h.AlertCounts != nil && auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		v, err := h.Access.VisibilityOf(c)
@@ -109,8 +113,18 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Deadlines: deadlinesOut(st.Deadlines), LastBackup: backupOut(st.LastBackup, h.Now()), KeyFilesWarning: st.KeyFilesWarning,
 		WebhooksSetAside: st.Webhooks.SetAside, WebhooksDisabled: st.Webhooks.Disabled, WebhooksFailing: st.Webhooks.Failing,
 		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
-		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery, AccessWarnings: warnings,
+		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
+		AccessWarnings: warnings, EdgePosts: posts,
 	}, nil
+}
+
+// summarisePosts returns, for an administrator, the edge posts that are in trouble.
+func (h *Handler) summarisePosts(c *request.Call) (gen.PostSummary, error) {
+	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+		return gen.PostSummary{}, nil
+	}
+	posts, err := backend.SurveyPosts(h.EdgePosts)
+	return wire.PostSummaryOut(posts), err
 }
 
 // listServiceFlags returns, for an administrator, the services on which somebody must decide.

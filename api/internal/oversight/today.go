@@ -10,16 +10,14 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/wire"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
 
-const (
-	dayHours = 24
-	// edgeSilence is how long an edge post may be silent before it counts as cut off. A linked post asks every minute.
-	edgeSilence = 5 * time.Minute
-)
+const dayHours = 24
 
 // GetToday counts searches, leads, referrals and hits by post and hour, in the running hour and the 23 before it.
 func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (gen.GetTodayResponseObject, error) {
@@ -43,10 +41,11 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	}
 	// An officer of any post can use any member, so what a member lacks may be missing from every post.
 	everywhere := slices.Clone(out.Missing)
-	edges, err := h.listEdgeGaps(day.since)
+	posts, err := backend.SurveyPosts(h.EdgePosts)
 	if err != nil {
 		return nil, err
 	}
+	edges := listEdgeGaps(posts, day.since)
 	for _, edge := range edges {
 		post := day.ensurePost(edge.Name)
 		post.missing = append(post.missing, edge)
@@ -63,7 +62,11 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	for _, name := range slices.Sorted(maps.Keys(day.posts)) {
 		out.Posts = append(out.Posts, day.posts[name].convert(name, everywhere))
 	}
+	if auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.ClusterManage) {
+		out.EdgePosts = wire.PostSummaryOut(posts)
+	}
 	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesWrite) && status.Home == nil {
+		out.PostsToCall = wire.PostsToCallOut(posts)
 		out.Tasks, err = h.Tasks(c)
 	}
 	return gen.GetToday200JSONResponse(out), err
@@ -91,21 +94,20 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 }
 
 // listEdgeGaps names the edge posts. Each keeps its searches to itself, and a silent one may hold verdicts back too.
-func (h *Handler) listEdgeGaps(since time.Time) (gaps []gen.MissingActivity, _ error) {
-	posts, err := h.EdgePosts.EdgePosts()
+func listEdgeGaps(posts []backend.EdgePostStatus, since time.Time) (gaps []gen.MissingActivity) {
 	for _, p := range posts {
 		if p.JoinedAt == 0 || p.RemovedAt > 0 && p.RemovedAt < since.UnixMilli() {
 			continue
 		}
 		gap := gen.MissingActivity{
-			Name: p.Name, Reason: "edge_post", Searches: true, Verdicts: h.Now().Sub(p.Asked) > edgeSilence, HeardAt: p.Asked.UTC(),
+			Name: p.Name, Reason: "edge_post", Searches: true, Verdicts: p.Unheard || p.Asked.IsZero(), HeardAt: p.Asked.UTC(),
 		}
 		if p.RemovedAt > 0 {
 			gap.Reason = "removed"
 		}
 		gaps = append(gaps, gap)
 	}
-	return gaps, err
+	return gaps
 }
 
 // addVerdicts adds referrals and hits to the hour of their search. It reads only the records that changed within the day.

@@ -20,26 +20,13 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.EdgePosts.EdgePosts()
+	all, err := backend.SurveyPosts(h.EdgePosts)
 	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
 }
 
 func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
-	out := gen.EdgePost{
-		Name: p.Name, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt),
-		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
-		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
-		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine,
-	}
+	out := wire.EdgePostOut(p)
 	out.Accounts = postAccountsOut(&p.EdgePost)
-	if p.JoinedAt > 0 {
-		out.State, out.JoinedAt = gen.EdgePostStateJoined, wire.TimeAt(p.JoinedAt)
-	} else {
-		out.InvitationEndsAt = wire.TimeAt(p.EndsAt)
-	}
-	if p.RemovedAt > 0 {
-		out.State, out.RemovedAt = gen.EdgePostStateRemoved, wire.TimeAt(p.RemovedAt)
-	}
 	return out
 }
 
@@ -59,6 +46,7 @@ func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 		return nil, err
 	}
 	put.Replace = in.Replace
+	put.Post.Phone = in.Phone
 	r, err := h.Propose(ctx, request.Idempotency{}, put)
 	return gen.InviteEdgePost201JSONResponse{
 		Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index),

@@ -4,6 +4,9 @@ import (
 	"context"
 
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
 	"vigie/api/internal/request"
 	"vigie/watchlist/command"
 )
@@ -22,12 +25,16 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	posts, err := h.EdgePosts.EdgePosts()
-	out := gen.ListPostsToCall200JSONResponse{Items: []gen.PostToCall{}}
-	for _, p := range posts {
-		if p.Verified < p.Size {
-			out.Items = append(out.Items, gen.PostToCall{Name: p.Name, Phone: p.Phone, AskedAt: p.Asked, Lacks: true})
-		}
+	posts, err := backend.SurveyPosts(h.EdgePosts)
+	return gen.ListPostsToCall200JSONResponse{Items: append([]gen.PostToCall{}, wire.PostsToCallOut(posts)...)}, err
+}
+
+// listPostsLacking lists the edge posts that have not confirmed that an entry is off the list.
+func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]gen.PostToCall, error) {
+	surveyor, ok := h.EdgePosts.(backend.PostSurveyor)
+	if !ok {
+		return nil, nil
 	}
-	return out, err
+	posts, err := surveyor.ListLacking(string(id))
+	return wire.PostsToCallOut(posts), err
 }

@@ -235,16 +235,20 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 	if err != nil {
 		return nil, err
 	}
+	posts, err := h.listPostsLacking(id)
+	if err != nil {
+		return nil, err
+	}
 	e, err := h.Entries.Entry(id)
 	switch {
 	case err == nil:
 		if _, err := h.Access.RequireVisible(c, e, sharing.Core); err != nil {
 			return nil, err
 		}
-	case !errors.Is(err, watchlist.ErrNotFound) || len(all) == 0:
+	case !errors.Is(err, watchlist.ErrNotFound) || len(all)+len(posts) == 0:
 		return nil, err // an erased entry that partners may still hold is still asked for
 	}
-	return gen.ListEntryHolders200JSONResponse{Items: wire.Map(all, holderOut)}, nil
+	return gen.ListEntryHolders200JSONResponse{Items: wire.Map(all, holderOut), Posts: posts}, nil
 }
 
 func holderOut(h backend.EntryHolder) gen.EntryHolder {

@@ -52,6 +52,13 @@ func (b *Backlog) Add(findings []watchlist.Finding) {
 	b.isLoaded = true
 }
 
+// Count returns how many findings wait.
+func (b *Backlog) Count() int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.findings)
+}
+
 // IsLoaded reports whether the findings of earlier runs are here. Until then a record may look undecided although it is a hit.
 func (b *Backlog) IsLoaded() bool {
 	b.mu.Lock()

@@ -25,6 +25,7 @@ const HomeSource watchlist.NodeID = "home"
 func (s *Service) Register(control *http.ServeMux) {
 	control.HandleFunc("GET "+pathBlob+"{id}", s.serveBlobPiece)
 	control.HandleFunc("PUT "+pathBlob+"{id}", s.serveBlobPut)
+	rpc.Handle(control, pathContacts, s.listOwnContacts)
 }
 
 // Push stores a blob on a member.

@@ -1,10 +1,8 @@
 package admin
 
 import (
-	"fmt"
 	"io"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -27,7 +25,7 @@ The address is that of 'listen.partners' on nodes of this cluster.`
 
 func edgePostCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("post", "Posts on poor links, which follow the list with little traffic", edgePostLong,
-		edgePostAddCmd(env), edgePostListCmd(env), postAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
+		edgePostAddCmd(env), edgePostListCmd(env), edgePostPhoneCmd(env), postAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
 }
 
 func edgePostAddCmd(env *cli.Env) *cobra.Command {
@@ -55,54 +53,8 @@ joined, and the earlier word is worth nothing.`,
 	}
 	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil,
 		"HOST:PORT of a node that the post can reach (listen.partners there); several times for several")
+	cmd.Flags().StringVar(&in.Phone, "phone", "", "the number to call when the post is silent or lacks a withdrawal")
 	return cmd
-}
-
-func edgePostListCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
-		Use: "list", Short: "Show how far each post has got, and its accounts", Args: cli.NoArgs,
-		Long: "A post that has the whole list asks every minute. ASKED is what the node that\nanswers here knows: a post asks one node.",
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			reply := cli.Receive[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
-			return reply.Emit(env, func(w io.Writer, list *client.EdgePostList) {
-				cli.Head(w, "POST", "STATE", "RECORDS", "STEPS BEHIND", "ASKED")
-				for _, x := range list.Items {
-					behind, asked := "-", "-"
-					if !x.AskedAt.IsZero() {
-						behind, asked = fmt.Sprint(max(0, x.Size-x.VerifiedSize)), cli.FormatDuration(time.Since(x.AskedAt))+" ago"
-					}
-					if x.ClockInDoubt {
-						asked += ", CLOCK IN DOUBT: see 'vigie status' there"
-					}
-					state, records := string(x.State), fmt.Sprint(x.Records)
-					if x.InQuarantine {
-						state, records, behind = "IN QUARANTINE", "-", "-"
-					}
-					cli.Row(w, x.Name, state, records, behind, asked)
-				}
-				writePostAccounts(w, list.Items)
-				writePostAdvice(w, list.Items)
-			})
-		},
-	}
-}
-
-// writePostAdvice prints what needs a person's attention.
-func writePostAdvice(w io.Writer, posts []client.EdgePost) {
-	for _, p := range posts {
-		warnOfNoSupervisor(w, p)
-		if p.Unconfirmed {
-			cli.Rowf(w, "%s gets NO NEW ENTRIES since the restore: 'vigie status' says how to confirm it.", p.Name)
-		}
-		if p.LacksKeys {
-			cli.Rowf(w, "%s has not taken the new keys. It does when it next asks; on an older release, upgrade it first. "+
-				"If it has a link and this stays, remove it and set it up anew.", p.Name)
-		}
-		if p.LateFindings > 0 {
-			cli.Rowf(w, "%s sent verdicts or alerts after its removal (%d). They count for nothing: look for late_finding in "+
-				"'vigie audit list --lines' on the nodes that it asks, and call its officers.", p.Name, p.LateFindings)
-		}
-	}
 }
 
 func edgePostRemoveCmd(env *cli.Env) *cobra.Command {

@@ -126,17 +126,6 @@ func writePostAccounts(w io.Writer, posts []client.EdgePost) {
 	}
 }
 
-func warnOfNoSupervisor(w io.Writer, p client.EdgePost) {
-	switch {
-	case p.State != client.EdgePostStateJoined || slices.ContainsFunc(listAccounts(p.Accounts), canDecide):
-	case p.Accounts == nil:
-		cli.Rowf(w, "Nobody may decide at %s, which has reported no accounts. Start it, or upgrade it if it runs an older release.", p.Name)
-	default:
-		cli.Rowf(w, "Nobody may decide at %s, so its referrals wait while it is cut off. "+
-			"Appoint a supervisor: 'vigie cluster post account %s LOGIN --decides'.", p.Name, p.Name)
-	}
-}
-
 // listAccounts returns the accounts of a post. A post of an older release reports none.
 func listAccounts(accounts *[]client.PostAccount) []client.PostAccount {
 	if accounts == nil {

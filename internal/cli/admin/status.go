@@ -100,6 +100,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 		cli.Rowf(w, "THE NODES' STATES DIFFER: %s.", st.Divergence)
 	}
 	cli.Lines(w, cli.DescribeCalendar(st)...)
+	cli.Lines(w, cli.DescribePosts(st.EdgePosts)...)
 	if st.Clock != "" {
 		cli.Rowf(w, "THIS NODE'S CLOCK: %s.", st.Clock)
 	}

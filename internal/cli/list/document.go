@@ -163,6 +163,9 @@ func documentRemoveCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.ReportWritten](env.Client().WithdrawReport(cmd.Context(), args[0],
 				&client.WithdrawReportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
+			if reply.Err == nil {
+				defer tellPostsToCall(cmd.Context(), env)
+			}
 			return reply.Emit(env, writeReportWritten)
 		},
 	}

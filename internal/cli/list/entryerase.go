@@ -30,6 +30,7 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 			if err != nil {
 				return err
 			}
+			defer tellPostsToCall(cmd.Context(), env)
 			err = env.Print(out, func(w *cli.Printer) {
 				w.Field("erased", out.Erased)
 				for _, r := range out.Refused {

@@ -9,10 +9,10 @@ import (
 
 func entryHoldersCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "holders ID", Short: "Show which partner countries still hold an entry", Args: cli.ExactArgs(1, "the id of an entry"),
+		Use: "holders ID", Short: "Show which partners and edge posts still hold an entry", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `Each present partner that was shown the entry, with what it has confirmed. After a
 withdrawal it tells who has deleted the copy, and who may not have heard of it yet. That an
-entry was erased here changes nothing about it.
+entry was erased here changes nothing about it. Edge posts are named while they lack its withdrawal.
 
 Who has confirmed the deletion is left out some months later. A country whose pairing has
 ended is not listed either, and may keep what it had.`,
@@ -21,6 +21,7 @@ ended is not listed either, and may keep what it had.`,
 			params := &client.ListEntryHoldersParams{}
 			reply := cli.Receive[client.EntryHolderList](env.Client().ListEntryHolders(cmd.Context(), args[0], params))
 			return reply.Print(env, func(w *cli.Printer, list *client.EntryHolderList) {
+				cli.Lines(w, w.DescribePostsToCall(list.Posts)...)
 				if len(list.Items) == 0 {
 					w.Rowf("No present partner holds it.")
 					return

@@ -127,6 +127,9 @@ func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobr
 				return cli.Usagef("undoing a batch needs --reason; it is kept with the %s", records)
 			}
 			reply := cli.Receive[client.UndoReport](undo(cmd.Context(), args[0], client.ReasonInput{Reason: reason}))
+			if reply.Err == nil {
+				defer tellPostsToCall(cmd.Context(), env)
+			}
 			return reply.Emit(env, func(w io.Writer, r *client.UndoReport) {
 				cli.Row(w, "batch", r.Batch)
 				cli.Row(w, "undone", r.Undone)
@@ -244,6 +247,9 @@ func (im *importRun) run(ctx context.Context, good []*listfile.Record) (err erro
 	}
 	if im.finish != nil && err == nil {
 		err = im.finish()
+	}
+	if !im.flags.dryRun && im.report.Batch != "" && ctx.Err() == nil {
+		defer tellPostsToCall(ctx, im.env) // A row may suspend an entry, and an edition withdraws.
 	}
 	return cmp.Or(im.print(err), explainImport(err, im.report.Batch != "", im.report.Problems))
 }

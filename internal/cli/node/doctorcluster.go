@@ -53,6 +53,7 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 		d.warn("access", "'vigie status' lists this until it is done", "%s", warning.En)
 	}
 	d.checkRecovery(st)
+	d.checkEdgePosts(st.EdgePosts)
 	d.checkCalibration(ctx, c)
 	d.checkCalendar(st)
 	d.checkDisks(st)

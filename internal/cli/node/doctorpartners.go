@@ -35,3 +35,18 @@ func (d *doctor) checkRecovery(st *client.ClusterStatus) {
 		d.warn("recovery", "'vigie status' lists this until it is done", "%s", task.Detail)
 	}
 }
+
+// checkEdgePosts names the problems of the posts that are in trouble.
+func (d *doctor) checkEdgePosts(posts client.PostSummary) {
+	for _, p := range posts.Troubled {
+		for _, problem := range p.Problems {
+			d.warn("edge posts", problem.Remedy, "%s Phone: %s", problem.Detail, cli.Dash(p.Phone))
+		}
+	}
+	if posts.Unknown > 0 {
+		d.warn("edge posts", "see 'vigie cluster post list'", "%d of %d have not reported their state", posts.Unknown, posts.Total)
+	}
+	if healthy := posts.Total - posts.Unknown - len(posts.Troubled); healthy > 0 {
+		d.ok("edge posts", "%d of %d are linked and report no problem", healthy, posts.Total)
+	}
+}

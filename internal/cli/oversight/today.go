@@ -25,6 +25,8 @@ Where a node could not be counted, ">=12" means at least 12 and "?" means unknow
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			write := func(w io.Writer, day *client.Today) {
 				writeToday(w, day, byHour)
+				cli.Lines(w, cli.English.DescribePostsToCall(day.PostsToCall)...)
+				cli.Lines(w, cli.DescribePosts(day.EdgePosts)...)
 				writeTasks(cmd.Context(), w, env.Client())
 				if st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context())); err == nil {
 					cli.Lines(w, cli.DescribeCalendar(st)...)
@@ -87,7 +89,7 @@ func writeToday(w io.Writer, day *client.Today, byHour bool) {
 	for _, m := range day.Missing {
 		cli.Rowf(w, "MISSING: %s %s.", m.Name, cmp.Or(missingReasons[m.Reason], string(m.Reason)))
 		if m.Reason == "edge_post" && m.Verdicts {
-			cli.Rowf(w, "MISSING: %s has not called this node lately, and may hold referrals back.", m.Name)
+			cli.Rowf(w, "MISSING: %s has not been heard lately, and may hold referrals back.", m.Name)
 		}
 	}
 }

@@ -1,0 +1,68 @@
+package wire
+
+import (
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+)
+
+// EdgePostOut converts an edge post without its accounts.
+func EdgePostOut(p backend.EdgePostStatus) gen.EdgePost {
+	out := gen.EdgePost{
+		Name: p.Name, Phone: p.Phone, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: TimeAt(p.AddedAt),
+		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
+		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
+		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: OptionalTime(p.Contact.CurrentAt), Health: string(p.Health),
+	}
+	for _, problem := range p.Problems {
+		out.Problems = append(out.Problems, gen.PostProblem(problem))
+	}
+	if len(p.Accounts) > 0 {
+		out.Deciders = &p.Deciders
+	}
+	if state := p.Contact.State; p.Contact.HasState() {
+		out.Report = gen.PostReport{
+			Release: state.Release, Model: state.Model, SecondModel: state.SecondModel, Calibration: state.Calibration,
+			Disk: state.Disk, DiskFreePercent: int(state.DiskFreePercent), ClockAheadS: p.Contact.ClockAhead,
+			Unsent: int64(state.Unsent), Provisional: int64(state.Provisional),
+		}
+	}
+	if p.JoinedAt > 0 {
+		out.State, out.JoinedAt = gen.EdgePostStateJoined, TimeAt(p.JoinedAt)
+	} else {
+		out.InvitationEndsAt = TimeAt(p.EndsAt)
+	}
+	if p.RemovedAt > 0 {
+		out.State, out.RemovedAt = gen.EdgePostStateRemoved, TimeAt(p.RemovedAt)
+	}
+	return out
+}
+
+// PostSummaryOut returns the zero value, which answers leave out, for a cluster without edge posts.
+func PostSummaryOut(posts []backend.EdgePostStatus) gen.PostSummary {
+	out := gen.PostSummary{Troubled: []gen.EdgePost{}}
+	for _, p := range posts {
+		if p.RemovedAt == 0 {
+			out.Total++
+		}
+		if p.Health == backend.PostUnknown {
+			out.Unknown++
+		}
+		if p.Health == backend.PostTrouble {
+			out.Troubled = append(out.Troubled, EdgePostOut(p))
+		}
+	}
+	if out.Total == 0 {
+		return gen.PostSummary{}
+	}
+	return out
+}
+
+// PostsToCallOut converts those posts that lack a withdrawal or are cut off.
+func PostsToCallOut(posts []backend.EdgePostStatus) (out []gen.PostToCall) {
+	for _, p := range posts {
+		if p.LacksSince > 0 || p.CutOff {
+			out = append(out, gen.PostToCall{Name: p.Name, Phone: p.Phone, AskedAt: p.Asked, Lacks: p.LacksSince > 0, CutOff: p.CutOff})
+		}
+	}
+	return out
+}

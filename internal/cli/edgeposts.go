@@ -1,0 +1,51 @@
+package cli
+
+import (
+	"cmp"
+	"fmt"
+
+	"vigie/api/client"
+)
+
+// DescribePosts counts the edge posts, and says what to do for each that is in trouble.
+func DescribePosts(posts client.PostSummary) []string {
+	if posts.Total == 0 {
+		return nil
+	}
+	lines := []string{fmt.Sprintf("Edge posts: %d, of which %d in trouble and %d not reported. See 'vigie cluster post list'.",
+		posts.Total, len(posts.Troubled), posts.Unknown)}
+	for _, p := range posts.Troubled {
+		lines = append(lines, DescribePostProblems(p)...)
+	}
+	return lines
+}
+
+// DescribePostProblems returns how to reach a post, and a line for each of its problems. Without problems it returns nothing.
+func DescribePostProblems(p client.EdgePost) []string {
+	if len(p.Problems) == 0 {
+		return nil
+	}
+	lines := []string{English.describeReach(client.PostToCall{Name: p.Name, Phone: p.Phone, AskedAt: p.AskedAt}) + ":"}
+	for _, problem := range p.Problems {
+		lines = append(lines, "  "+problem.Detail+" "+problem.Remedy)
+	}
+	return lines
+}
+
+// DescribePostsToCall returns a line for each post that lacks a withdrawal.
+func (l Language) DescribePostsToCall(posts []client.PostToCall) (lines []string) {
+	for _, p := range posts {
+		if p.Lacks {
+			lines = append(lines, l.Text("CALL %s: it has not confirmed a withdrawal, and may still stop that person.", l.describeReach(p)))
+		}
+	}
+	return lines
+}
+
+func (l Language) describeReach(p client.PostToCall) string {
+	phone := cmp.Or(p.Phone, l.Text("no phone number"))
+	if p.AskedAt.IsZero() {
+		return fmt.Sprintf("%s (%s)", p.Name, phone)
+	}
+	return l.Text("%s (%s, last contact %s)", p.Name, phone, FormatTime(p.AskedAt))
+}

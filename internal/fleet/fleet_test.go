@@ -1,0 +1,125 @@
+package fleet
+
+import (
+	"iter"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/api"
+	"vigie/cluster/feed"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+)
+
+var testNow = time.Date(2027, 1, 5, 12, 0, 0, 0, time.UTC)
+
+func minutesAgo(n time.Duration) int64 { return testNow.Add(-n * time.Minute).UnixMilli() }
+
+type post = api.EdgePostStatus
+
+func makeHealthyPost() post {
+	return post{EdgePost: watchlist.EdgePost{
+		Name: "kidira", JoinedAt: minutesAgo(1000), Accounts: []watchlist.PostAccount{{Role: watchlist.RoleSupervisor, Decides: true}},
+		Contact: watchlist.PostContact{
+			At: minutesAgo(2), CurrentAt: minutesAgo(2), StateMark: 1, State: watchlist.PostState{Disk: "ok", DiskFreePercent: 50},
+		},
+	}}
+}
+
+func describeJudgement(p post) string {
+	words := []string{string(p.Health)}
+	for _, problem := range p.Problems {
+		words = append(words, problem.Code)
+	}
+	return strings.Join(words, " ")
+}
+
+func TestProblemsAndTheirOrder(t *testing.T) {
+	var posts []post
+	for i, tc := range []struct {
+		want   string
+		change func(*post)
+	}{
+		{"trouble lacks_withdrawal silent", func(p *post) { p.Contact.At, p.LacksSince = minutesAgo(6), minutesAgo(0) }},
+		{"trouble lacks_withdrawal", func(p *post) { p.LacksSince = minutesAgo(6) }},
+		{"trouble silent", func(p *post) { p.Contact.At, p.Contact.CurrentAt = minutesAgo(60), minutesAgo(60) }},
+		{"trouble silent", func(p *post) { p.Contact.At = minutesAgo(-60) }},
+		{"trouble silent not_reported", func(p *post) { p.Contact = watchlist.PostContact{} }},
+		{"trouble quarantine", func(p *post) { p.InQuarantine = true }},
+		{"trouble list_old", func(p *post) { p.Contact.CurrentAt = minutesAgo(16) }},
+		{"trouble disk", func(p *post) { p.Contact.State.DiskFreePercent = 9 }},
+		{"trouble disk", func(p *post) { p.Contact.State.Disk = "slow" }},
+		{"trouble clock", func(p *post) { p.Contact.ClockAhead = -301 }},
+		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Disabled = true }},
+		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Key = true }},
+		{"trouble unsent", func(p *post) { p.Contact.UnsentSince = minutesAgo(16) }},
+		{"trouble provisional", func(p *post) { p.Contact.State.Provisional = 1 }},
+		{"trouble models", func(p *post) { p.Contact.State.ModelsBehind = true }},
+		{"trouble invitation_ended", func(p *post) { p.JoinedAt, p.EndsAt = 0, minutesAgo(1) }},
+		{"unknown not_reported", func(p *post) { p.Contact.StateMark, p.Contact.State = 0, watchlist.PostState{} }},
+		{"ok", func(p *post) { p.LacksSince, p.Contact.UnsentSince = minutesAgo(1), minutesAgo(1) }},
+		{"", func(p *post) { p.RemovedAt, p.Contact.At = minutesAgo(60), minutesAgo(60) }},
+	} {
+		p := makeHealthyPost()
+		tc.change(&p)
+		judgePost(&p, testNow, true)
+		if got := describeJudgement(p); got != tc.want {
+			t.Errorf("case %d is %q, want %q", i, got, tc.want)
+		}
+		posts = append(posts, p)
+	}
+	if !slices.IsSortedFunc(posts, compareUrgency) || compareUrgency(posts[0], posts[2]) >= 0 {
+		t.Error("the cases above are not ordered by urgency")
+	}
+}
+
+func TestNoPostIsCalledSilentBeforeTheNodesShareContacts(t *testing.T) {
+	p := makeHealthyPost()
+	p.Contact, p.LacksSince = watchlist.PostContact{}, minutesAgo(60)
+	judgePost(&p, testNow, false)
+	if got := describeJudgement(p); got != "unknown contact_unknown" {
+		t.Error(got)
+	}
+}
+
+type leaves []feed.Leaf
+
+func (l leaves) FeedRecord(_ *registry.Feed, record string) (uint64, bool, error) {
+	at := slices.IndexFunc(l, func(leaf feed.Leaf) bool { return leaf.Record == record })
+	return uint64(at), at >= 0, nil
+}
+
+func (l leaves) FeedLeaf(_ *registry.Feed, seq uint64) (feed.Kept, error) {
+	return feed.Kept{Leaf: &l[seq]}, nil
+}
+
+func (l leaves) FeedLeaves(f *registry.Feed, from uint64) iter.Seq2[feed.Kept, error] {
+	return func(yield func(feed.Kept, error) bool) {
+		for seq := from; seq < uint64(len(l)); seq++ {
+			if !yield(l.FeedLeaf(f, seq)) {
+				return
+			}
+		}
+	}
+}
+
+func TestAPostLacksTheWithdrawalsThatItHasNotConfirmed(t *testing.T) {
+	log := leaves{
+		{Type: feed.Put}, {Type: feed.Tombstone, Record: "first", Time: 10}, {Type: feed.Tombstone, Time: 20}, {Type: feed.Put},
+	}
+	f := &registry.Feed{Epoch: 3, Size: 4, Fork: &feed.Fork{Epoch: 2, Size: 2}}
+	var scanner withdrawalScanner
+	for _, tc := range []struct {
+		epoch, held    uint64
+		ofAny, ofFirst int64
+	}{{3, 0, 10, 10}, {3, 1, 10, 10}, {3, 2, 20, 0}, {3, 3, 0, 0}, {3, 1, 10, 10}, {2, 9, 20, 0}, {1, 9, 10, 10}} {
+		contact := watchlist.PostContact{Epoch: tc.epoch, Size: 9, Held: tc.held}
+		ofAny, _ := scanner.findFirst(log, f, contact)
+		ofFirst, _ := findWithdrawalOf("first", log, f, contact)
+		if ofAny != tc.ofAny || ofFirst != tc.ofFirst {
+			t.Errorf("%+v: got %d and %d", tc, ofAny, ofFirst)
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package fleet
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"vigie/api"
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Surveyor reads the posts from a node's registry. It implements api.PostSurveyor, and is safe for concurrent use.
+type Surveyor struct {
+	Registry    *registry.Store
+	LastContact func(*watchlist.EdgePost) watchlist.PostContact
+	Now         func() time.Time
+
+	scanner withdrawalScanner
+}
+
+// withdrawalFinder returns the time of a withdrawal that a post lacks, or 0.
+type withdrawalFinder func(feedReader, *registry.Feed, watchlist.PostContact) (int64, error)
+
+// EdgePosts lists the posts by name. It is quicker than Survey, because it does not look for withdrawals.
+func (s *Surveyor) EdgePosts() ([]api.EdgePostStatus, error) { return s.readPosts(nil) }
+
+// Survey lists the posts, the worst first.
+func (s *Surveyor) Survey() ([]api.EdgePostStatus, error) {
+	posts, err := s.readPosts(s.scanner.findFirst)
+	slices.SortStableFunc(posts, compareUrgency)
+	return posts, err
+}
+
+// ListLacking lists the posts that have not confirmed that a record is off the list.
+func (s *Surveyor) ListLacking(record string) ([]api.EdgePostStatus, error) {
+	posts, err := s.readPosts(func(v feedReader, f *registry.Feed, c watchlist.PostContact) (int64, error) {
+		return findWithdrawalOf(record, v, f, c)
+	})
+	return slices.DeleteFunc(posts, func(p api.EdgePostStatus) bool { return p.LacksSince == 0 }), err
+}
+
+func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostStatus, err error) {
+	level, errLevel := s.Registry.Reader()
+	posts, errPosts := s.Registry.EdgePosts()
+	if err := errors.Join(errLevel, errPosts); err != nil {
+		return nil, err
+	}
+	out := make([]api.EdgePostStatus, len(posts))
+	for i := range posts {
+		out[i].EdgePost = posts[i]
+		out[i].Contact = s.LastContact(&posts[i])
+	}
+	now := s.Now()
+	v, err := s.Registry.View()
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	feeds, err := v.Feeds()
+	if err != nil {
+		return nil, err
+	}
+	for i := range out {
+		p := &out[i]
+		at := slices.IndexFunc(feeds, func(f registry.Feed) bool { return string(f.ID) == p.Feed && !f.Ended })
+		if at >= 0 {
+			addProgress(p, &feeds[at])
+		}
+		if at >= 0 && findWithdrawal != nil {
+			p.LacksSince, err = findWithdrawal(v, &feeds[at], p.Contact)
+			if err != nil {
+				return nil, err
+			}
+		}
+		judgePost(p, now, level >= command.StopsReader)
+	}
+	return out, nil
+}
+
+// addProgress says how far a post has got in its feed. Each record that it lacks is a step that it has to fetch again.
+func addProgress(p *api.EdgePostStatus, f *registry.Feed) {
+	c := p.Contact
+	p.Size = f.Size
+	p.Records = f.Live - min(c.Lacks, f.Live)
+	p.Verified = c.Size - min(c.Lacks, c.Size)
+	p.Unconfirmed = f.UnconfirmedAt != 0
+	p.ClockInDoubt = c.ClockInDoubt
+	p.InQuarantine = c.RefusesFeed
+	if c.At > 0 {
+		p.Asked = time.UnixMilli(c.At).UTC()
+	}
+}

@@ -1,0 +1,151 @@
+package fleet
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"vigie/api"
+	"vigie/watchlist"
+)
+
+const (
+	// maxSilence is well above the two minutes by which the recorded contact of a linked post may lag.
+	maxSilence = 5 * time.Minute
+	// maxDelay is how long a linked post may take to fetch the list or to send its work.
+	maxDelay = 15 * time.Minute
+	// maxClockSeconds is how far a post's clock may be from its home's.
+	maxClockSeconds = 300
+	minFreePercent  = 10
+)
+
+// problemKind is one thing that can be wrong with a post. POST in its texts stands for the post's name.
+type problemKind struct {
+	code           string
+	health         api.PostHealth
+	detail, remedy string
+}
+
+// problemKinds are in the order of urgency.
+var problemKinds = []problemKind{
+	{
+		"lacks_withdrawal", api.PostTrouble, "POST may still stop somebody who is off the list.",
+		"Call it, and have it check every lead with the home before any measure.",
+	},
+	{"silent", api.PostTrouble, "POST is silent.", "Call it, and have power, link and 'vigie status' checked there."},
+	{"quarantine", api.PostTrouble, "POST refuses the list, which is IN QUARANTINE there.", "Read 'vigie status' there, or set it up anew."},
+	{
+		"unconfirmed", api.PostTrouble, "POST gets NO NEW ENTRIES since the restore.",
+		"If it was not stolen: 'vigie cluster confirm --post POST --reason TEXT'.",
+	},
+	{"list_old", api.PostTrouble, "POST is linked, but lacks a part of the list.", "Check its link's speed, and 'vigie status' there."},
+	{"disk", api.PostTrouble, "The disk of POST is nearly full, slow or failing.", "Run 'vigie doctor' there; make room or replace it."},
+	{"clock", api.PostTrouble, "The clock of POST is wrong or in doubt.", "Set it as 'vigie status' there says, and check its battery."},
+	{
+		"nobody_decides", api.PostTrouble, "Nobody may decide at POST, so its referrals wait while it is cut off.",
+		"Give it a supervisor, or appoint one of its own: 'vigie cluster post account POST LOGIN --decides'.",
+	},
+	{"unsent", api.PostTrouble, "POST holds verdicts or alerts that the home lacks.", "Ask it who is held there, and read its log."},
+	{
+		"provisional", api.PostTrouble, "POST has provisional entries that no other post finds.",
+		"Read 'vigie provisional list' there, and enter them at home.",
+	},
+	{
+		"models", api.PostTrouble, "POST lacks a face model or calibration that the list needs.",
+		"Run 'vigie doctor' there, and install the home's release and models.",
+	},
+	{
+		"lacks_keys", api.PostTrouble, "POST has not taken the new keys.",
+		"It does when it next asks; on an older release, upgrade it first. If it has a link and this stays, set it up anew.",
+	},
+	{"invitation_ended", api.PostTrouble, "The invitation of POST has ended unused.", "Add the post again, or remove it."},
+	{
+		"contact_unknown", api.PostUnknown, "POST has not asked this node lately, and may ask another.",
+		"Upgrade all nodes of the home, which then share their contacts.",
+	},
+	{"not_reported", api.PostUnknown, "POST has not reported its whole state.", "Start it, or upgrade it if it runs an older release."},
+	{
+		"late_findings", "", "POST sent verdicts or alerts after its removal, which count for nothing.",
+		"Look for late_finding in 'vigie audit list --lines' on the nodes that it asks, and call its officers.",
+	},
+}
+
+// judgePost fills in a post's problems and health. sharesContacts is false while each node knows only the posts that ask it.
+func judgePost(p *api.EdgePostStatus, now time.Time, sharesContacts bool) {
+	var found map[string]bool
+	switch {
+	case p.RemovedAt > 0:
+		found = map[string]bool{"late_findings": p.LateFindings > 0}
+	case p.JoinedAt == 0:
+		p.Health = api.PostUnknown
+		found = map[string]bool{"invitation_ended": now.UnixMilli() >= p.EndsAt}
+	default:
+		p.Health = api.PostOK
+		p.Deciders = countDeciders(p.Accounts)
+		found = findProblems(p, now, sharesContacts)
+	}
+	p.Unheard = found["silent"] || found["contact_unknown"]
+	p.CutOff = found["silent"] || found["quarantine"]
+	for _, kind := range problemKinds {
+		if !found[kind.code] {
+			continue
+		}
+		if len(p.Problems) == 0 {
+			p.Health = kind.health
+		}
+		p.Problems = append(p.Problems, api.PostProblem{
+			Code: kind.code, Detail: strings.ReplaceAll(kind.detail, "POST", p.Name), Remedy: strings.ReplaceAll(kind.remedy, "POST", p.Name),
+		})
+	}
+}
+
+// findProblems says, by code, what is wrong with a post in service.
+func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map[string]bool {
+	isOlder := func(at int64, limit time.Duration) bool { return at > 0 && now.Sub(time.UnixMilli(at)).Abs() > limit }
+	c, state := p.Contact, p.Contact.State
+	isUnheard := isOlder(cmp.Or(c.At, p.JoinedAt), maxSilence)
+	isElsewhere := !sharesContacts && (isUnheard || c.At == 0)
+	isCutOff := isUnheard || p.InQuarantine
+	isWithdrawalLate := isCutOff || isOlder(p.LacksSince, maxSilence)
+	isDiskBad := state.Disk != "ok" || state.DiskFreePercent < minFreePercent
+	return map[string]bool{
+		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate && !isElsewhere,
+		"silent":           isUnheard && !isElsewhere,
+		"quarantine":       p.InQuarantine,
+		"unconfirmed":      p.Unconfirmed,
+		"list_old":         !isCutOff && !p.Unconfirmed && isOlder(cmp.Or(c.CurrentAt, p.JoinedAt), maxDelay),
+		"disk":             c.HasState() && isDiskBad,
+		"clock":            c.ClockInDoubt || max(c.ClockAhead, -c.ClockAhead) > maxClockSeconds,
+		"nobody_decides":   p.Deciders == 0,
+		"unsent":           isOlder(c.UnsentSince, maxDelay),
+		"provisional":      state.Provisional > 0,
+		"models":           state.ModelsBehind,
+		"lacks_keys":       p.LacksKeys,
+		"contact_unknown":  isElsewhere,
+		"not_reported":     !c.HasState() && !isElsewhere,
+	}
+}
+
+// countDeciders counts the persons who can decide at a post. A key never decides.
+func countDeciders(accounts []watchlist.PostAccount) (count int) {
+	for _, a := range accounts {
+		if a.MayDecide() && !a.Closed && !a.Key && a.Role.SecondLine() {
+			count++
+		}
+	}
+	return count
+}
+
+// compareUrgency orders posts by their worst problem. Removed posts come last.
+func compareUrgency(a, b api.EdgePostStatus) int { return cmp.Compare(rankPost(&a), rankPost(&b)) }
+
+func rankPost(p *api.EdgePostStatus) int {
+	switch {
+	case p.RemovedAt > 0:
+		return len(problemKinds) + 1
+	case len(p.Problems) == 0:
+		return len(problemKinds)
+	}
+	return slices.IndexFunc(problemKinds, func(kind problemKind) bool { return kind.code == p.Problems[0].Code })
+}
