@@ -54,9 +54,9 @@ type (
 	DiskStatus         = backend.DiskStatus
 	Distinctness       = backend.Distinctness
 	DocumentHolders    = backend.DocumentHolders
-	PostHealth = backend.PostHealth
-	PostProblem = backend.PostProblem
-	PostSurveyor = backend.PostSurveyor
+	PostHealth         = backend.PostHealth
+	PostProblem        = backend.PostProblem
+	PostSurveyor       = backend.PostSurveyor
 	EdgePostStatus     = backend.EdgePostStatus
 	EdgePosts          = backend.EdgePosts
 	Enroller           = backend.Enroller
@@ -136,7 +136,7 @@ var (
 
 // The values of PostHealth.
 const (
-PostOK = backend.PostOK
-PostUnknown = backend.PostUnknown
-PostTrouble = backend.PostTrouble
+	PostOK      = backend.PostOK
+	PostUnknown = backend.PostUnknown
+	PostTrouble = backend.PostTrouble
 )

@@ -34,12 +34,24 @@ func BenchmarkIdle(b *testing.B) {
 	for _, p := range pairs {
 		p.bytes.Store(0)
 	}
+	firstIndex, firstIndexReleased := readIndex(current), readIndex(released)
 	time.Sleep(countFor)
 	now, before := float64(current.bytes.Load()), float64(released.bytes.Load())
 	b.ReportMetric(now, "B")
 	b.ReportMetric(before, "B-released")
 	b.ReportMetric(now/before, "ratio")
+	b.ReportMetric(readIndex(current)-firstIndex, "writes")
+	b.ReportMetric(readIndex(released)-firstIndexReleased, "writes-released")
 	if now == 0 || now > maxIdleRatio*before {
 		b.Errorf("an idle post has exchanged %.0f bytes, and one of the last release %.0f", now, before)
 	}
+}
+
+// readIndex returns the raft index of a pair's home.
+func readIndex(p *pair) float64 {
+	var status struct {
+		Index float64 `json:"applied_index"`
+	}
+	p.call(p.home, "GET", "/v1/cluster", nil, &status)
+	return status.Index
 }

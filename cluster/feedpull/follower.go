@@ -47,7 +47,7 @@ type follower struct {
 	// homeTime is Options.HomeTime.
 	homeTime func(time.Time)
 	// state is Options.State, and sentState the mark of the state that was last sent.
-	state func() (watchlist.PostState, bool)
+	state     func() (watchlist.PostState, bool)
 	sentState uint32
 	// records holds the mark that the home last gave to this edge post's records.
 	records *atomic.Pointer[feedserve.RecordsMark]

@@ -307,3 +307,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} compares faces by an earlier calibration."
           resume: "{{ $labels.instance }} compare les visages selon un étalonnage antérieur."
+  - name: vigie-edge-posts
+    rules:
+      - alert: VigiePostLacksWithdrawal
+        expr: max by (post, problem) (vigie_edge_post_problem{problem="lacks_withdrawal"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.post }} lacks a withdrawal, and may stop somebody wrongly."
+          resume: "{{ $labels.post }} n'a pas reçu un retrait, et peut retenir quelqu'un à tort."
+      - alert: VigiePostSilent
+        expr: max by (post, problem) (vigie_edge_post_problem{problem="silent"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.post }} is silent."
+          resume: "{{ $labels.post }} ne répond plus."
+      - alert: VigiePostTrouble
+        expr: max by (post, problem) (vigie_edge_post_problem{problem!~"lacks_withdrawal|silent|not_reported|contact_unknown"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.post }} is in trouble: {{ $labels.problem }}."
+          resume: "{{ $labels.post }} est à traiter : {{ $labels.problem }}."

@@ -9,7 +9,6 @@ import (
 	"vigie/watchlist"
 )
 
-
 // recoveryInstructions has the English text of each task after a loss. Its subject takes the place of SUBJECT.
 var recoveryInstructions = map[string]string{
 	"went_back": "THIS NODE HAS GONE BACK IN TIME, as to a snapshot of its disk: SUBJECT held a later list that it had signed. " +
@@ -115,4 +114,3 @@ func listPartnerTasks(f *registry.Feed, own watchlist.Border) (tasks []watchlist
 
 // isSilent reports whether the recipient's answer after a loss is still awaited.
 func isSilent(f *registry.Feed) bool { return f.Unsettled() != "" && f.Lost.At == 0 }
-

@@ -188,10 +188,10 @@ type EdgePostStatus struct {
 	// LacksSince is the time of a withdrawal that the post has not confirmed, in Unix milliseconds, or 0.
 	LacksSince int64
 	// Health, Problems, Deciders and CutOff are as in the contract.
-	Health PostHealth
+	Health   PostHealth
 	Problems []PostProblem
 	Deciders int
-	CutOff bool
+	CutOff   bool
 	// Unheard tells that no recent contact is known.
 	Unheard bool
 }

@@ -10,10 +10,10 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
-	"vigie/api/internal/wire"
 	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
 	"vigie/watchlist"
 )
 

@@ -5,9 +5,9 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
-	"vigie/api/internal/request"
 	"vigie/watchlist/command"
 )
 

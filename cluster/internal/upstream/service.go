@@ -48,7 +48,7 @@ type Service struct {
 	puller  *feedpull.Puller
 	ages    listAges
 	missing missingFiles
-	watch atomic.Pointer[PostWatch]
+	watch   atomic.Pointer[PostWatch]
 	// homeIsAhead tells that the time which the home last told in this run contradicts Wall.
 	homeIsAhead atomic.Bool
 }
@@ -56,8 +56,8 @@ type Service struct {
 // Init completes s. It must be called once, before any other method.
 func (s *Service) Init() {
 	s.puller = feedpull.New(s.Cluster, feedpull.Options{
-Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost,
-})
+		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost,
+	})
 }
 
 // Run pulls the feeds whenever this node leads, until ctx ends.

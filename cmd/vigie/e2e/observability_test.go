@@ -193,10 +193,10 @@ func TestAlertRulesAndDashboard(t *testing.T) {
 }
 
 // labelsAllowed are the labels of vigie's own metrics. Each has as many values as
-// there are nodes, operations, problems, stages or versions: none grows with use.
+// there are nodes, posts, operations, problems, stages or versions: none grows with use.
 var labelsAllowed = []string{
 	"node", "name", "outcome", "operation", "status", "stage", "queue", "code", "level", "kernel", "le", "used", "in_force", "state",
-	"direction", "webhook", "list", "when", "kind",
+	"direction", "webhook", "list", "when", "kind", "post", "health", "problem", "release", "model", "second_model", "calibration",
 }
 
 // TestE2EObservability: every metric that an alert or a panel asks for is exported
@@ -204,8 +204,10 @@ var labelsAllowed = []string{
 // words what happened.
 func TestE2EObservability(t *testing.T) {
 	t.Parallel()
-	c := startNodes(t, clustertest.Options{Nodes: 3})
+	c := startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	v := newCLI(t, c)
+	// An edge post's metrics exist once there is one.
+	startNodes(t, clustertest.Options{Nodes: 1, Feed: v.invitePostAt("kidira", partnerAddr(t, c, 0))})
 	const planted = "PLANTEDNAME"
 	in := importer.EntryInput(&specimen.Entries(1, time.Now())[0])
 	in.Names[0].Full = planted + " Quelquun"

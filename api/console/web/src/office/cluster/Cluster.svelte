@@ -18,6 +18,7 @@
   import Map from './Map.svelte'
   import Member from './Member.svelte'
   import Posts from './Posts.svelte'
+  import PostTrouble from './PostTrouble.svelte'
   import Safety from './Safety.svelte'
   import Recovery from './Recovery.svelte'
   import Stolen from './Stolen.svelte'
@@ -53,6 +54,7 @@
     {#snippet children(c)}
       <Thefts thefts={c.thefts} changed={() => cluster.look()} />
       <Recovery tasks={c.recovery_tasks} changed={() => cluster.look()} />
+      <PostTrouble posts={c.edge_posts?.troubled} />
       <Notices notices={c.exports} />
       {#if c.quorum && !c.home}
         <p class={c.quorum.answering > c.quorum.needed ? 'fine' : 'problem'}><span aria-hidden="true">{c.quorum.answering > c.quorum.needed ? '✓' : '▲'}</span>

@@ -10,9 +10,13 @@
   import Table from '../parts/Table.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
-  import { number, t } from '../words'
+  import { t } from '../words'
   import PostAccounts from './PostAccounts.svelte'
+  import PostFigures from './PostFigures.svelte'
+  import PostPhone from './PostPhone.svelte'
+  import { describeProblems } from './problems'
   import Stolen from './Stolen.svelte'
+  import { t as fleet } from './words'
 
   /** Posts on a link too poor for a node: they follow the cluster's signed feed. */
   const posts = new Reading<Schemas['EdgePostList']>((consistency) => answer(api.GET('/v1/edge-posts', { params: { query: { consistency } } })))
@@ -21,13 +25,29 @@
   let removing = $state('')
   let name = $state('')
   let addresses = $state('')
-  onMount(() => posts.look())
+  let phone = $state('')
+  let chosen = $state('')
+  const refreshEvery = 30_000
+  const figures = ['contact', 'list', 'release', 'free', 'offset', 'waiting', 'deciders'] as const
+  const heads = $derived([t('account.post'), t('entry.status'), ...figures.map((figure) => fleet(`fleet.${figure}`)), t('actions')])
+  const joined = $derived(posts.value?.items.filter((post) => post.state === 'joined') ?? [])
+  const shown = $derived(joined.find((post) => post.name === chosen))
+  // The choice stays when the order of the posts changes, so that a click never lands on another post's account.
+  $effect(() => {
+    if (!shown) chosen = joined[0]?.name ?? ''
+  })
+  onMount(() => {
+    void posts.look()
+    const timer = setInterval(() => document.hidden || posts.busy || void posts.look(), refreshEvery)
+    return () => clearInterval(timer)
+  })
 
   async function invite() {
-    const body = { name: name.trim().toLowerCase(), addresses: addresses.split(/[\s,;]+/).filter(Boolean) }
+    const body = { name: name.trim().toLowerCase(), addresses: addresses.split(/[\s,;]+/).filter(Boolean), phone: phone.trim() }
     const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/edge-posts', { body, signal })))
     if (!got) return false
     once.invitation = got
+    phone = ''
     void posts.look()
     return true
   }
@@ -45,19 +65,23 @@
 </header>
 <Shown of={posts}>
   {#snippet children(l)}
-    <Table label={t('posts.title')} heads={[t('account.post'), t('entry.status'), t('post.behind'), t('partner.asked'), t('actions')]} rows={l.items} key={(p) => p.name} none={t('posts.none')}>
+    <Table label={t('posts.title')} {heads} rows={l.items} key={(p) => p.name + p.added_at} none={t('posts.none')}>
       {#snippet row(p)}
-        <th scope="row">{p.name}</th>
+        <th scope="row">{p.name}<span class="note phone">{p.phone}</span></th>
         <td>
-          <span class="tag" class:active={p.state === 'joined'} class:draft={p.state === 'invited'}>{t(`post.${p.state}`)}</span>
-          {#if p.clock_in_doubt}<span class="note">▲ {t('post.clock')}</span>{/if}
-          {#if p.lacks_keys}<span class="note">▲ {t('post.keys')}</span>{/if}
-          {#if p.late_findings}<span class="note">▲ {t('post.late', { n: p.late_findings })}</span>{/if}
+          {#if p.health === 'trouble'}
+            <span class="tag suspended"><span aria-hidden="true">▲</span> {fleet('fleet.trouble')}</span>
+          {:else if p.health === 'unknown' && p.state === 'joined'}
+            <span class="tag">{fleet('fleet.unknown')}</span>
+          {:else}
+            <span class="tag" class:active={p.state === 'joined'} class:draft={p.state === 'invited'}>{t(`post.${p.state}`)}</span>
+          {/if}
+          {#each describeProblems(p) as { text, note } (text)}<span class="note">{text}. {p.health === 'trouble' ? '' : note}</span>{/each}
         </td>
-        <td>{p.state === 'joined' && !p.in_quarantine ? number(p.size - p.verified_size) : '–'}</td>
-        <td>{p.asked_at ? moment(p.asked_at) : '–'}</td>
+        <PostFigures post={p} />
         <td class="act">
           {#if p.state !== 'removed'}
+            <PostPhone post={p} changed={() => posts.look()} />
             <button type="button" class="quiet" aria-label={t('node.remove.of', { name: p.name })} onclick={() => (removing = p.name)}>
               {t('node.remove')}
             </button>
@@ -66,13 +90,24 @@
         </td>
       {/snippet}
     </Table>
-    {#each l.items.filter((p) => p.state === 'joined') as post (post.name)}<PostAccounts {post} changed={() => posts.look()} />{/each}
+    {#if joined.length > 1}
+      <div class="field">
+        <label for="chosen-post">{fleet('fleet.details')}</label>
+        <select id="chosen-post" bind:value={chosen}>{#each joined as post (post.name)}<option>{post.name}</option>{/each}</select>
+      </div>
+    {/if}
+    {#if shown?.report}
+      {@const models = [shown.report.model, shown.report.second_model].filter(Boolean).join(' + ')}
+      <p class="hint">{fleet('fleet.uses', { name: shown.name, models, calibration: shown.report.calibration })}</p>
+    {/if}
+    {#if shown}{#key shown.name}<PostAccounts post={shown} changed={() => posts.look()} />{/key}{/if}
   {/snippet}
 </Shown>
 {#if inviting}
   <Ask title={t('post.add')} go={t('post.invite')} {sending} submit={invite} close={() => (inviting = false)}>
     <Input label={t('post.name')} at="/name" bind:value={name} maxlength={64} spellcheck="false" hint={t('post.name.hint')} />
     <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={addresses} hint={t('country.addresses.hint')} />
+    <Input label={fleet('fleet.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
   </Ask>
 {:else if removing}
   <Ask title={t('node.remove.of', { name: removing })} go={t('node.remove')} {sending} submit={remove} close={() => (removing = '')}><p>{t('post.remove.help')}</p></Ask>

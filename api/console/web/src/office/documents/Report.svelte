@@ -6,6 +6,7 @@
   import Ask from '../parts/Ask.svelte'
   import Clashes, { type Clash } from '../parts/Clashes.svelte'
   import Input from '../parts/Input.svelte'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import { type Choices, mergeEdits } from '../parts/merge'
   import { day, t } from '../words'
   import { listStatuses } from './kind'
@@ -81,7 +82,10 @@
 </script>
 
 {#if withdrawing}
-  <Ask title={t('report.withdraw.title')} go={t('entry.withdraw')} {sending} submit={withdraw} {close} reason={t('reason')} hint={t('reason.hint')}><p>{t('report.withdraw.help')}</p></Ask>
+  <Ask title={t('report.withdraw.title')} go={t('entry.withdraw')} {sending} submit={withdraw} {close} reason={t('reason')} hint={t('reason.hint')}>
+    <p>{t('report.withdraw.help')}</p>
+    <PostsToCall ahead />
+  </Ask>
 {:else}
   <Ask title={was ? t('report.change.of', { number: was.number }) : t('report.add')} go={t('edit.save')} {sending} submit={save}
     close={() => withdrawing || close()} unsaved={draft.isUnsaved}>

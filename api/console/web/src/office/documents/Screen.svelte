@@ -3,6 +3,7 @@
   import { session } from '../../session.svelte'
   import Import, { wipeUploads } from '../imports/Import.svelte'
   import '../office.css'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import { t } from '../words'
   import Documents from './Documents.svelte'
   import { documents } from './kind'
@@ -12,6 +13,7 @@
 </script>
 
 <main id="content" class="wide office">
+  <PostsToCall />
   {#if id === 'import'}
     <p><a class="back" href={to('documents')}>← {t('documents.title')}</a></p>
     <h1>{t('import.documents')}</h1>

@@ -12,6 +12,7 @@
   import { t as lifecycle } from '../lifecycle/words'
   import Ask from '../parts/Ask.svelte'
   import Lines from '../parts/Lines.svelte'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import Shown from '../parts/Shown.svelte'
   import { to } from '../../route.svelte'
   import EntryHits from '../../second/EntryHits.svelte'
@@ -117,6 +118,7 @@
     {#each warnings(e.id).filter(isUnsaid) as one, i (i)}
       <p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>
     {/each}
+    <PostsToCall entry={id} />
     {#if e.withdrawn_reason || e.end_kind}
       <p class="problem">
         {#if e.end_kind}<strong>{lifecycle(`end.${e.end_kind}`)}.</strong>{/if}

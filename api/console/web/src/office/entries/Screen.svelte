@@ -9,6 +9,7 @@
   import ChangeMany from '../many/ChangeMany.svelte'
   import { t as many } from '../many/words'
   import '../office.css'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import { t } from '../words'
   import Provisional from '../provisional/Provisional.svelte'
   import Edit, { wipeDraft } from './Edit.svelte'
@@ -28,6 +29,7 @@
 </script>
 
 <main id="content" class="wide office">
+  {#if ['', 'due', 'import'].includes(entry)}<PostsToCall />{/if}
   {#if entry === 'new'}<Edit />
   {:else if entry === 'provisional'}<Provisional />
   {:else if entry === 'names'}<Names />

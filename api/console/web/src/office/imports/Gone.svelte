@@ -7,6 +7,7 @@
   import Warrants from '../entries/Warrants.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { day, t } from '../words'
@@ -98,6 +99,7 @@
     <Ask title={t('gone.withdraw', { n: offered.length })} go={t('entry.withdraw')} {sending} submit={withdrawAll}
       close={() => (isAsking = false)} reason={t('entry.withdraw.reason')} hint={t('reason.hint')}>
       <p>{leaving('leaving.undo')}</p>
+      <PostsToCall ahead />
       {@render caution()}
       {#if plan?.needs_confirmation}
         <Input label={leaving('leaving.confirm')} at="/confirm_gone" bind:value={confirmed} inputmode="numeric" maxlength={6} />

@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import { session } from '../../session.svelte'
   import { country, listed } from '../../words.svelte'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import { describeCall, describePlace, listPartnersToCall, readStops } from './stops'
   import { t } from './words'
 
@@ -37,3 +38,4 @@
     {/if}
   {/await}
 </div>
+<PostsToCall ahead />

@@ -6,8 +6,9 @@
   import { t as shell } from '../../shell/words'
   import { age, moment } from '../../words.svelte'
   import '../office.css'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import Activity from './Activity.svelte'
-  import { checkBackup, checkCalendar, checkEntries, checkLinks, checkSupervisors } from './checks'
+  import { checkBackup, checkCalendar, checkEntries, checkLinks, checkSupervisors, listPostTrouble } from './checks'
   import Items from './Items.svelte'
   import Loaded from './Loaded.svelte'
   import Posts from './Posts.svelte'
@@ -26,14 +27,12 @@
   const isOwner = session.may('entries.write')
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
   const clearances = makeSource<Schemas['ClearanceList']>((signal) => api.GET('/v1/clearances', { signal }), closed.signal)
-  const params = { query: { consistency: 'local' as const } }
-  const edgePosts = makeSource<Schemas['EdgePostList']>((signal) => api.GET('/v1/edge-posts', { params, signal }), closed.signal)
   const sources: Source<unknown>[] = [cluster, ...(mayCount ? [day] : []), ...(isOwner ? [stops, clearances] : [])]
-  if (session.may('cluster.manage')) sources.push(edgePosts)
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
   const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
-  const unsupervised = $derived(checkSupervisors(cluster.value?.data.home, edgePosts.value?.data.items))
+  const unsupervised = $derived(checkSupervisors(cluster.value?.data.home))
+  const troubled = $derived(listPostTrouble(cluster.value?.data.edge_posts?.troubled))
   let post = $state<string | null>(null)
 
   function readSources() {
@@ -69,6 +68,7 @@
     </div>
     <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
   </header>
+  {#key day.value?.data.posts_to_call?.filter((post) => post.lacks).length ?? 0}<PostsToCall />{/key}
   {#if calendar.length}
     <section class="panel" aria-labelledby="today-calendar">
       <h2 id="today-calendar">{t('today.calendar')}</h2>
@@ -92,6 +92,12 @@
       {#if queue.records}<Items items={listAttention(queue.cards)} />{/if}
     </section>
   </div>
+  {#if troubled.length}
+    <section class="panel" aria-labelledby="today-trouble">
+      <h2 id="today-trouble">{t('today.edges.trouble')}</h2>
+      <Items items={troubled} />
+    </section>
+  {/if}
   {#if isOwner && !cluster.value?.data.home}
     <div class="panels tasks">
       <section class="panel" aria-labelledby="today-arrests">

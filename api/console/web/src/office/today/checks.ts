@@ -4,7 +4,7 @@ import { to } from '../../route.svelte'
 import { session } from '../../session.svelte'
 import { advice, age, country, moment } from '../../words.svelte'
 import { listServiceFlags } from '../accounts/flags'
-import { lacksSupervisor } from '../cluster/appointments'
+import { describeProblems } from '../cluster/problems'
 import { maxBackupAge, maxListAge } from '../cluster/limits'
 import type { Item } from './item'
 import { t } from './words'
@@ -54,12 +54,15 @@ export function checkLinks(status: Status, day?: Schemas['Today']): Item[] {
   return [checkNodes(status, day), checkEdgePosts(day), checkPartners(status), listServiceFlags(status)].flat()
 }
 
-/** Names the edge posts at which nobody may decide: this node if it has a home, or else those that follow it. */
-export function checkSupervisors(home?: Schemas['Home'], posts: Schemas['EdgePost'][] = []): Item[] {
-  if (home) return home.supervisors ? [] : [{ level: 'warn', text: t('today.supervisors.here'), note: t('today.supervisors.ask') }]
-  return posts.filter(lacksSupervisor).map(({ name }) => ({
-    level: 'warn', text: t('today.supervisors.none', { name }), note: t('today.supervisors.appoint'), href: to('nodes'),
-  }))
+/** Warns if this node is an edge post at which nobody may decide. */
+export function checkSupervisors(home?: Schemas['Home']): Item[] {
+  return !home || home.supervisors ? [] : [{ level: 'warn', text: t('today.supervisors.here'), note: t('today.supervisors.ask') }]
+}
+
+/** Names the problems of the edge posts that are in trouble, the worst first. */
+export function listPostTrouble(posts: Schemas['EdgePost'][] = []): Item[] {
+  return posts.flatMap((post) =>
+    describeProblems(post).map(({ text, note }): Item => ({ level: 'warn', text, note: `${note} ${post.phone ?? ''}`, href: to('nodes') })))
 }
 
 /** Counts the own entries that are drafts, due for review, about to end or unable to alert. */

@@ -5,6 +5,12 @@ const en: Words = {
   'clash.help': 'Nothing is saved yet. Choose the value to keep for each field.',
   'clash.mine': 'Keep mine',
   'clash.theirs': 'Take theirs',
+  'tocall.any': 'These posts have not confirmed a withdrawal, and may stop somebody wrongly. Call them.',
+  'tocall.entry': 'These posts may still have this entry. Call them.',
+  'tocall.ahead': 'These posts are cut off and will not learn of it. Call them.',
+  'tocall.unknown': 'It is not known whether every post is up to date.',
+  'tocall.no_phone': 'no phone number',
+  'tocall.contact': 'last contact {at}',
   'unsaved.drop': 'What you typed is not saved. Discard it?',
 }
 

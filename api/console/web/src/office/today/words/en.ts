@@ -1,4 +1,6 @@
 export default {
+  'today.edges.trouble': 'Posts in trouble',
+  'today.fix.edge': 'Call the post.',
   'today.age': 'As of {at}, {age} ago',
   'today.refresh': 'Refresh',
   'today.loading': 'Loading…',
@@ -10,8 +12,6 @@ export default {
   'today.waiting.stale': 'Waiting for the link: leads may be missing.',
   'today.waiting.local': 'The link is down: leads of other posts may be missing.',
   'today.supervisors': 'Supervisors to appoint',
-  'today.supervisors.none': 'Nobody may decide at {name}',
-  'today.supervisors.appoint': 'Appoint a supervisor among that post’s accounts.',
   'today.supervisors.here': 'Nobody may decide at this post',
   'today.supervisors.ask': 'Its leads are handled at the centre. Ask it to appoint a supervisor.',
   'today.more': '{n} more in the queue',
@@ -76,7 +76,6 @@ export default {
   'today.backup.last': '{name}: verified backup from {age} ago',
   'today.fix.backup': 'Its operator must schedule “vigie backup”.',
   'today.fix.link': 'The operator must check the machine and its link.',
-  'today.fix.edge': 'Call the post: it is cut off, or uses another node.',
   'today.fix.partner': 'Call the partner.',
   'today.fix.admin': 'Ask an administrator.',
   'today.arrests': 'Arrests on your entries',

@@ -1,4 +1,6 @@
 export default {
+  'today.edges.trouble': 'Postes à traiter',
+  'today.fix.edge': 'Appelez le poste.',
   'today.age': 'État du {at}, il y a {age}',
   'today.refresh': 'Actualiser',
   'today.loading': 'Lecture…',
@@ -10,8 +12,6 @@ export default {
   'today.waiting.stale': 'En attente de la liaison : des pistes peuvent manquer.',
   'today.waiting.local': 'Liaison coupée : des pistes d’autres postes peuvent manquer.',
   'today.supervisors': 'Superviseurs à désigner',
-  'today.supervisors.none': 'Personne ne peut décider à {name}',
-  'today.supervisors.appoint': 'Désignez un superviseur parmi les comptes de ce poste.',
   'today.supervisors.here': 'Personne ne peut décider à ce poste',
   'today.supervisors.ask': 'Ses pistes se traitent au centre. Demandez-lui de désigner un superviseur.',
   'today.more': '{n, plural, one {# autre} other {# autres}} dans la file',
@@ -78,7 +78,6 @@ export default {
   'today.backup.last': '{name} : sauvegarde vérifiée d’il y a {age}',
   'today.fix.backup': 'Son exploitant doit planifier « vigie backup ».',
   'today.fix.link': 'L’exploitant doit vérifier la machine et sa liaison.',
-  'today.fix.edge': 'Appelez le poste : il est isolé, ou passe par un autre serveur.',
   'today.fix.partner': 'Appelez le partenaire.',
   'today.fix.admin': 'Voyez un administrateur.',
   'today.arrests': 'Arrestations sur vos fiches',

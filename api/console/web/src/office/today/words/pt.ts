@@ -1,4 +1,6 @@
 export default {
+  'today.edges.trouble': 'Postos a resolver',
+  'today.fix.edge': 'Ligue ao posto.',
   'today.age': 'Situação em {at}, há {age}',
   'today.refresh': 'Atualizar',
   'today.loading': 'A carregar…',
@@ -10,8 +12,6 @@ export default {
   'today.waiting.stale': 'À espera da ligação: podem faltar pistas.',
   'today.waiting.local': 'Ligação cortada: podem faltar pistas de outros postos.',
   'today.supervisors': 'Supervisores a designar',
-  'today.supervisors.none': 'Ninguém pode decidir em {name}',
-  'today.supervisors.appoint': 'Designe um supervisor entre as contas desse posto.',
   'today.supervisors.here': 'Ninguém pode decidir neste posto',
   'today.supervisors.ask': 'As suas pistas são tratadas no centro. Peça-lhe que designe um supervisor.',
   'today.more': 'Mais {n} na fila',
@@ -76,7 +76,6 @@ export default {
   'today.backup.last': '{name}: cópia verificada de há {age}',
   'today.fix.backup': 'O seu operador deve agendar «vigie backup».',
   'today.fix.link': 'O operador deve verificar a máquina e a ligação.',
-  'today.fix.edge': 'Ligue ao posto: está isolado ou usa outro nó.',
   'today.fix.partner': 'Contacte o parceiro.',
   'today.fix.admin': 'Fale com um administrador.',
   'today.arrests': 'Detenções nos seus registos',

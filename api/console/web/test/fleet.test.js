@@ -1,0 +1,82 @@
+// An administrator finds the one silent post among 45. That post is real, and so is the withdrawal that it lacks.
+// Its five minutes of silence and the 44 other posts are simulated.
+import assert from 'node:assert/strict'
+import { existsSync } from 'node:fs'
+import { test } from 'node:test'
+import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
+import { binary, Cluster, portraits } from './cluster.js'
+
+const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
+const password = 'une longue phrase de poste'
+const phone = '+221 33 000 00 45'
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+const openScreen = (page, name) => page.getByRole('navigation').getByRole('link', { name }).click()
+
+async function signIn(page, home) {
+  await page.getByLabel('Identifiant', { exact: true }).fill('admin')
+  await page.getByLabel('Mot de passe', { exact: true }).fill(home.nodes[0].printed.admin_password)
+  await press(page, 'Se connecter')
+  await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
+  await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
+  await page.getByRole('button', { name: 'Enregistrer' }).click()
+}
+
+async function simulateFleet(page) {
+  const read = (path) => page.evaluate(async (url) => (await fetch(url)).json(), path)
+  const [real] = (await read('/v1/edge-posts')).items
+  const healthy = { ...real, deciders: 2, health: 'ok', problems: [] }
+  const at = new Date(Date.now() - 3.5 * 3_600_000).toISOString()
+  const silent = { ...healthy, asked_at: at, list_current_at: at, health: 'trouble', problems: [{ code: 'silent' }] }
+  const others = Array.from({ length: 44 }, (_, i) => ({ ...healthy, name: `poste-${i + 1}`, phone: `+221 33 000 01 ${i + 10}` }))
+  Object.assign(others[0], { report: undefined, health: 'unknown', problems: [{ code: 'not_reported' }] })
+  const status = { ...(await read('/v1/cluster')), edge_posts: { total: 45, unknown: 1, troubled: [silent] } }
+  const headers = { 'cache-control': 'no-store' }
+  await page.route('**/v1/edge-posts?*', (route) => route.fulfill({ headers, json: { items: [silent, ...others] } }))
+  await page.route('**/v1/cluster', (route) => route.fulfill({ headers, json: status }))
+}
+
+test('the silent post among 45 is found, and a withdrawal names it', { skip: missing && `missing ${missing}` }, async (t) => {
+  const home = await Cluster.neighbour('SEN', 'Rosso')
+  t.after(() => home.close())
+  const post = await Cluster.joinAsPost(home, 'salemata', home.nodes[0].partners)
+  t.after(() => post.close())
+  const { id } = await home.entry({ names: [{ kind: 'primary', full: 'Oumar BALDÉ' }] })
+  await post.waitFor(0, () => post.vigie('entry', 'get', id))
+  const browser = await browse(portraits[0], home.dir)
+  t.after(() => browser.close())
+  const { page, wrong } = await tablet(browser, home.url(), { viewport: sizes.desktop })
+  await signIn(page, home)
+  await openScreen(page, 'Serveurs')
+  await press(page, 'Téléphone de salemata')
+  await page.getByRole('dialog').getByRole('textbox').fill(phone)
+  await press(page, 'Enregistrer')
+  await page.getByRole('row', { name: /salemata/ }).getByText(phone).waitFor()
+
+  await post.stop(0)
+  await simulateFleet(page)
+  await openScreen(page, /Aujourd/)
+  await page.getByRole('link', { name: 'salemata ne répond plus' }).click()
+  const warning = page.getByRole('region', { name: 'salemata', exact: true })
+  assert.match(await warning.innerText(), /000 00 45.*Appelez/s)
+  assert.ok((await warning.boundingBox()).y < sizes.desktop.height / 2, 'it is seen without scrolling')
+  const rows = page.getByRole('region', { name: 'Postes sur un lien faible' }).locator('tbody tr')
+  await rows.nth(44).waitFor()
+  assert.match(await rows.first().innerText(), /salemata.*À traiter.*3\sh/s)
+  assert.match(await rows.nth(1).innerText(), /non communiqué/)
+  assert.equal(await rows.getByText('À traiter').count(), 1)
+  await shot(page, 'fleet', { fullPage: true })
+  await accessible(page, 'fleet')
+  await fits(page, 'fleet')
+
+  await page.evaluate((entry) => (location.hash = `#/entries/${entry}`), id)
+  await press(page, 'Suspendre')
+  await page.getByRole('dialog').getByText('Aucun voyageur en attente').waitFor()
+  await page.getByRole('dialog').getByRole('textbox').fill('identité à vérifier')
+  await press(page.getByRole('dialog'), 'Suspendre')
+  const toCall = page.getByRole('status').filter({ hasText: phone })
+  await toCall.getByText('cette fiche').waitFor()
+  await shot(page, 'fleet-withdrawal')
+  await openScreen(page, /Aujourd/)
+  await toCall.getByText('un retrait').waitFor()
+  assert.deepEqual(wrong, [])
+})
