@@ -92,11 +92,6 @@ func (s *step) edgePostPut(c *command.EdgePostPut) (command.Result, error) {
 		// Somebody else was first, and the invitation names the wrong keys.
 		return refused(command.Conflict)
 	}
-	earlier, _, err := optional(s.tx.EdgePost(p.Name))
-	if err != nil {
-		return command.Result{}, err
-	}
-	p.Phone = cmp.Or(p.Phone, earlier.Phone) // The number belongs to the place, and outlives its machine.
 	p.Recipient, p.AddedBy, p.AddedAt, p.JoinedAt, p.RemovedAt = nil, s.env.Actor, s.now, 0, 0
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(p)
 }

@@ -54,6 +54,8 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 		{"trouble clock", func(p *post) { p.Contact.ClockAhead = -301 }},
 		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Disabled = true }},
 		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Key = true }},
+		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Left = true }},
+		{"trouble nobody_decides", func(p *post) { p.AccountsHeard, p.Accounts[0].ChangedAt, p.Accounts[0].GrantedAt = 1, 2, 2 }},
 		{"trouble unsent", func(p *post) { p.Contact.UnsentSince = minutesAgo(16) }},
 		{"trouble provisional", func(p *post) { p.Contact.State.Provisional = 1 }},
 		{"trouble models", func(p *post) { p.Contact.State.ModelsBehind = true }},

@@ -82,7 +82,7 @@ func judgePost(p *api.EdgePostStatus, now time.Time, sharesContacts bool) {
 		found = map[string]bool{"invitation_ended": now.UnixMilli() >= p.EndsAt}
 	default:
 		p.Health = api.PostOK
-		p.Deciders = countDeciders(p.Accounts)
+		p.Deciders = countDeciders(&p.EdgePost)
 		found = findProblems(p, now, sharesContacts)
 	}
 	p.Unheard = found["silent"] || found["contact_unknown"]
@@ -128,9 +128,11 @@ func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map
 }
 
 // countDeciders counts the persons who can decide at a post. A key never decides.
-func countDeciders(accounts []watchlist.PostAccount) (count int) {
-	for _, a := range accounts {
-		if a.MayDecide() && !a.Closed && !a.Key && a.Role.SecondLine() {
+func countDeciders(p *watchlist.EdgePost) (count int) {
+	for _, a := range p.Accounts {
+		isOnItsWay := p.HasNotHeard(a) && a.GrantedAt > p.AccountsHeard
+		isThere := !a.Closed && !a.Left && !isOnItsWay
+		if isThere && a.MayDecide() && !a.Key && a.Role.SecondLine() {
 			count++
 		}
 	}
