@@ -187,6 +187,26 @@ test('the home appoints an edge post’s supervisor, disables an account there, 
   await admin.getByRole('row', { name: /Tablette perdue.*Signalé par le poste kidira/ }).waitFor()
 })
 
+test('the accounts page names the post that has not heard of a dismissal', async () => {
+  await home.vigie('user', 'add', 'kidira.agent', '--post', 'kidira')
+  const admin = await openSeat('fatou.admin', { role: 'administrator', ...desktop })
+  const hasHeard = async () => !(await readJSON(admin, '/v1/users')).items.find((u) => u.login === 'kidira.agent').post_warnings
+  await until(hasHeard, 'the account does not reach its post')
+  await openScreen(admin, 'accounts')
+  await admin.getByRole('row', { name: /kidira.agent.*se connecte à kidira/ }).waitFor()
+  link.cut()
+  try {
+    await press(admin, 'Modifier le compte kidira.agent')
+    await admin.getByLabel('Bloquer ce compte').check()
+    await press(admin, 'Enregistrer')
+    await admin.getByRole('status').filter({ hasText: 'kidira n’est pas encore informé' }).waitFor()
+    await inspect(admin, 'dismissal')
+  } finally {
+    link.mend()
+  }
+  await until(hasHeard, 'the dismissal does not reach the post')
+})
+
 test('an edge post goes from a face to the printed page without its link', async () => {
   const crossing = await staffCrossing(post, 'kidira')
   await openScreen(crossing.office, 'nodes')
