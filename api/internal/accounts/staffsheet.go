@@ -66,7 +66,7 @@ func (h *Handler) readStaff(ctx context.Context, newPosts []string) (c staff.Clu
 	if err := h.CatchUp(ctx); err != nil {
 		return c, err
 	}
-	if !h.Budget.Receipts.HasStops() {
+	if h.Cluster.Status().Reader < int(command.StopsReader) {
 		return c, watchlist.ErrUpgrading
 	}
 	users, errUsers := h.AccountList.Users()

@@ -75,7 +75,6 @@ func (s *Sheet) Plan(c Cluster) Plan {
 			p.planRow(&row)
 		}
 	}
-	p.keepAdministrator()
 	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return a.Line - b.Line })
 	slices.SortStableFunc(p.plan.Changes, func(a, b Change) int { return a.rank() - b.rank() })
 	return p.plan
@@ -117,6 +116,9 @@ func (p *planner) planRow(row *person) {
 		next.Disabled = true
 		p.addChange(Change{Line: row.line, Before: old, After: next})
 	default:
+		if row.renews && old.NeedsPassword() {
+			old.RenewedBySheet = "" // A theft has ended the password that this sheet may have given.
+		}
 		p.addChange(Change{Line: row.line, Before: old, After: p.applyRow(row, old)})
 	}
 }
@@ -134,6 +136,9 @@ func (p *planner) applyRow(row *person, u watchlist.User) watchlist.User {
 	}
 	if row.post != "" && (!watchlist.SameOffice(row.post, u.Post) || u.Post == "" || p.areTwoEdgePosts(row.post, u.Post)) {
 		u.Post = p.findPost(row)
+	}
+	if row.post != "" && watchlist.HasOffice(p.EdgePosts, u.Post) && u.CanBeStaff() && !u.Disabled && !u.IsStaffOf(u.Post) {
+		u.Posting.Add(u.Post) // An account from before the upgrade goes to its post only when somebody says so.
 	}
 	if row.service != "" && !watchlist.SameOffice(row.service, cmp.Or(u.Authority, p.Services[0])) {
 		switch u.Authority = findOffice(p.Services, row.service); u.Authority {
@@ -183,28 +188,28 @@ func (p *planner) addChange(c Change) {
 	old, next := &c.Before, &c.After
 	c.Actions = listActions(old, next)
 	// A password that was chosen at an edge post holds only there.
-	changesMachine := old.Post != next.Post || watchlist.HasOffice(p.EdgePosts, next.Post) && worksAtPost(old.Role) != worksAtPost(next.Role)
+	changesMachine := old.Post != next.Post || watchlist.HasOffice(p.EdgePosts, next.Post) && old.CanBeStaff() != next.CanBeStaff()
 	c.NeedsPassword = old.ID == "" || changesMachine || old.RenewedBySheet != next.RenewedBySheet
 	changesAccess := c.NeedsPassword || old.Role != next.Role || old.Authority != next.Authority
 	switch {
 	case len(c.Actions) == 0:
 		p.plan.Unchanged++
+	case old.Posting.FromHome:
+		p.sheet.report(c.Line, "", "from_home")
 	case old.Disabled && next.Disabled:
 		p.sheet.reportCell(c.Line, fieldStatus, "is_disabled")
 	case old.Provider != "" && changesAccess:
 		p.sheet.report(c.Line, "", "of_provider")
 	case old.ID == p.Caller && (changesAccess || next.Disabled):
 		p.sheet.report(c.Line, "", "self_change")
+	case old.Administers() && !next.Administers():
+		p.sheet.report(c.Line, "", "administrator")
 	default:
 		if c.NeedsPassword {
 			next.Post = cmp.Or(findOffice(p.EdgePosts, next.Post), next.Post)
 		}
 		p.plan.Changes = append(p.plan.Changes, c)
 	}
-}
-
-func worksAtPost(role watchlist.Role) bool {
-	return role == watchlist.RoleOfficer || role == watchlist.RoleSupervisor
 }
 
 func listActions(old, next *watchlist.User) (actions []string) {
@@ -218,28 +223,10 @@ func listActions(old, next *watchlist.User) (actions []string) {
 	}
 	add("disable", next.Disabled && !old.Disabled)
 	add("enable", old.Disabled && !next.Disabled)
-	add("move", old.Post != next.Post)
+	add("move", old.Post != next.Post || old.Posting != next.Posting)
 	add("set_role", old.Role != next.Role)
 	add("set_service", old.Authority != next.Authority)
 	add("set_name", old.FullName != next.FullName)
 	add("renew", old.RenewedBySheet != next.RenewedBySheet)
 	return actions
-}
-
-// keepAdministrator reports the row that would remove the last of the present administrators.
-func (p *planner) keepAdministrator() {
-	left := 0
-	for _, u := range p.Users {
-		if u.Administers() {
-			left++
-		}
-	}
-	for _, c := range p.plan.Changes {
-		if !c.Before.Administers() || c.After.Administers() {
-			continue
-		}
-		if left--; left == 0 {
-			p.sheet.report(c.Line, "", "last_admin")
-		}
-	}
 }

@@ -28,7 +28,8 @@ var details = map[string]string{
 	"is_disabled":     "the account is disabled: write active under Status to enable it, or disabled to leave it",
 	"of_provider":     "the identity provider keeps this account's role, post and password: change them there",
 	"self_change":     "this would change your own access: ask another administrator",
-	"last_admin":      "none of the present administrators would be left: keep one until a new one has signed in",
+	"administrator":   "a sheet removes no administrator: disable or change this account by hand, which names the keys that it leaves",
+	"from_home":       "the home cluster keeps this account: import the sheet there",
 }
 
 // report notes a problem of a row, or with line 0 of the file.

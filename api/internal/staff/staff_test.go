@@ -11,7 +11,7 @@ import (
 )
 
 func newCluster() Cluster {
-	return Cluster{
+	c := Cluster{
 		EdgePosts: []string{"kidira", "rosso"}, Posts: []string{"Kidira", "Aéroport"}, Services: []string{"Police", "Douanes"}, Caller: "5",
 		Users: []watchlist.User{
 			{ID: "1", Login: "admin", Role: watchlist.RoleAdministrator},
@@ -19,8 +19,11 @@ func newCluster() Cluster {
 			{ID: "3", Login: "0042", Role: watchlist.RoleOfficer, Post: "rosso", Disabled: true},
 			{ID: "4", Login: "sso", Role: watchlist.RoleOfficer, Provider: "https://id.example"},
 			{ID: "5", Login: "me", Role: watchlist.RoleAuditor},
+			{ID: "6", Login: "old", Role: watchlist.RoleOfficer, Post: "rosso"},
 		},
 	}
+	c.Users[1].Posting.Add("kidira")
+	return c
 }
 
 // describe returns a sheet's problems, or else its changes. A star marks a new password.
@@ -49,6 +52,7 @@ func TestPlan(t *testing.T) {
 		"login,role\nm.fall,auditor":                           "m.fall* [set_role] auditor kidira Moussa Fall",
 		"login,renew\nm.fall,oui":                              "m.fall* [renew] officer kidira Moussa Fall",
 		"login,service\nm.fall,douanes\nadmin,POLICE":          "m.fall [set_service] officer kidira Moussa Fall",
+		"login,post\nold,Rosso\nm.fall,kidira":                 "old [move] officer rosso",
 		"login,actif\n0042,oui":                                "0042 [enable] officer rosso",
 		"login,post\n0042,rosso\nm.fall,":                      "",
 		"login,post\n0042,kidira":                              "2 is_disabled",
@@ -60,7 +64,7 @@ func TestPlan(t *testing.T) {
 		"login,role\nab,brigadier":                             "2 role",
 		"login,name\nm.fall,Mariama Fall":                      "2 other_name",
 		"login,name,status\nm.fal,Moussa Fall,dismissed":       "2 no_account",
-		"login,role\nsso,auditor\nme,admin\nadmin,agent":       "2 of_provider; 3 self_change; 4 last_admin",
+		"login,role\nsso,auditor\nme,admin\nadmin,agent":       "2 of_provider; 3 self_change; 4 administrator",
 		"login,post,poste\nab,rosso,kidira":                    "1 column_twice",
 		"login,name,post\nab,Ba, Ali,rosso\ncd,Sy,rosso":       "2 row",
 		"name,post\nAli Ba,rosso":                              "0 no_headers",
@@ -79,7 +83,7 @@ func TestPlan(t *testing.T) {
 		}
 		for _, change := range plan.Changes {
 			c.Users = slices.DeleteFunc(c.Users, func(u watchlist.User) bool { return u.Login == change.After.Login })
-			change.After.ID = "written"
+			change.After.ID, change.After.PasswordHash = "written", "hash"
 			c.Users = append(c.Users, change.After)
 		}
 		if again := describe(s, s.Plan(c)); again != "" {

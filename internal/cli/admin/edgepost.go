@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,44 +14,37 @@ const edgePostLong = `A node takes part in raft, which costs its link some gigab
 A post on a satellite or 2G link follows the cluster's signed feed in its place: it
 matches on all that this country's nodes hold, gets withdrawals first, goes on for weeks when
 it is cut off, and says in every answer how old its list is. Verdicts and discreet alerts
-travel back. It has officers' accounts and an audit log of its own.
+travel back. Its staff's accounts are kept here.
 
-  here, once for each post:   vigie cluster post add kidira --address sn1.example:8445
-  on the post's machine:      vigie join --feed vigie-post1.… --api 10.0.0.2:8443
-                              vigie serve
+  here, once for each post:   vigie cluster post add kidira
+  on the post's machine:      vigie-run --start join --no-key --host 10.1.0.1 --feed vigie-post1.…
 
-The address is that of 'listen.partners' on nodes of this cluster.`
+The post calls the voters at the port of 'listen.partners'.`
 
 func edgePostCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("post", "Posts on poor links, which follow the list with little traffic", edgePostLong,
-		edgePostAddCmd(env), edgePostListCmd(env), edgePostPhoneCmd(env), postAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
+		edgePostAddCmd(env), edgePostReplaceCmd(env),
+		edgePostListCmd(env), edgePostPhoneCmd(env), postAccountCmd(env), edgePostRemoveCmd(env), edgePostHomeCmd(env))
 }
 
 func edgePostAddCmd(env *cli.Env) *cobra.Command {
 	in := client.EdgePostInput{}
 	cmd := &cobra.Command{
-		Use: "add NAME --address HOST:PORT", Short: "Invite a post", Args: cli.ExactArgs(1, "a name for the post, such as kidira"),
+		Use: "add NAME", Short: "Invite a post", Args: cli.ExactArgs(1, "a name for the post, such as kidira"),
 		Long: `Prints the word that the post's machine joins with, once and within a week. Whoever has it
 first becomes the post: hand it over as you would a key. Add a post again that has not
 joined, and the earlier word is worth nothing.`,
 		Example: "  vigie cluster post add kidira --address sn1.example:8445 --address sn2.example:8445",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if len(in.Addresses) == 0 {
-				return cli.Usagef("give --address, HOST:PORT of listen.partners on a node that the post can reach")
-			}
 			in.Name = args[0]
 			reply := cli.Receive[client.EdgePostInvitation](env.Client().InviteEdgePost(cmd.Context(), in))
 			if err := reply.Err; cli.ProblemCode(err) == "exists" {
-				return hint.Wrap(err, "%s has joined already. To set it up anew: 'vigie cluster post remove %s' first.", in.Name, in.Name)
+				return hint.Wrap(err, "%s has joined already. For a new machine: vigie cluster post replace %s", in.Name, in.Name)
 			}
-			return reply.Emit(env, func(w io.Writer, out *client.EdgePostInvitation) {
-				cli.Row(w, "invited", out.Name, "until "+cli.FormatTime(out.EndsAt))
-				cli.Row(w, "on its machine", "vigie join --feed "+out.Invitation)
-			})
+			return reply.Emit(env, writeInvitation)
 		},
 	}
-	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil,
-		"HOST:PORT of a node that the post can reach (listen.partners there); several times for several")
+	cmd.Flags().StringArrayVar(&in.Addresses, "address", nil, postAddressHelp)
 	cmd.Flags().StringVar(&in.Phone, "phone", "", "the number to call when the post is silent or lacks a withdrawal")
 	return cmd
 }

@@ -22,7 +22,7 @@ var roles = []string{"officer", "supervisor", "administrator", "partner", "audit
 func UserCmd(env *cli.Env, resetPassword *cobra.Command) *cobra.Command {
 	return env.NodeGroup("user", "Add, list, move, renew and disable the accounts of people", "",
 		userAddCmd(env), userListCmd(env), userEditCmd(env), userOfficesCmd(env), userDisableCmd(env), userRenewCmd(env),
-		userEnableCmd(env), userLiftStopCmd(env), passkeyCmd(env), resetPassword)
+		userEnableCmd(env), userLiftStopCmd(env), userImportCmd(env), passkeyCmd(env), resetPassword)
 }
 
 func userAddCmd(env *cli.Env) *cobra.Command {

@@ -97,6 +97,7 @@ func (d *doctor) checkCalendar(st *client.ClusterStatus) {
 	if st.Clock != "" && st.Stamp.ClockDoubt == nil {
 		d.warn("clock", "", "the clock of %s: %s", st.Node.Name, st.Clock)
 	}
+	d.checkServedCertificate(st.CertificateProblem)
 	for _, e := range st.Expiries {
 		if e.Ended && e.Kind != "api_key" { // A key may have been meant to end.
 			d.fail("expiry", "", "%s", e.Advice.En)

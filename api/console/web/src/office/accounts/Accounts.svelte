@@ -12,6 +12,7 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { readOffices } from '../services'
+  import StaffSheet from '../staff/StaffSheet.svelte'
   import { day, t } from '../words'
   import Keys from './Keys.svelte'
   import OfficeWarnings from './OfficeWarnings.svelte'
@@ -43,6 +44,10 @@
     void users.look()
     if (user.post_warnings) setTimeout(() => users.look(), postDelay)
   }
+  function showImported() {
+    void users.look()
+    setTimeout(() => users.look(), postDelay)
+  }
   async function lift(reason: string) {
     const user = lifting!.id
     const got = await sending.run([user, reason], (key, signal) => answer(api.POST('/v1/users/{user}/lift-stop', {
@@ -63,6 +68,7 @@
     <h1>{t('accounts.title')}</h1>
     <button type="button" class="main" onclick={() => (editing = 'new')}>{t('account.add')}</button>
   </header>
+  <StaffSheet changed={showImported} />
   <OfficeWarnings warnings={[...newNames, ...openDoors, ...(offices.value?.warnings ?? [])]} />
   <Shown of={users}>
     {#snippet children(l)}

@@ -11,9 +11,11 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { readAddresses } from './invitation'
   import PostAccounts from './PostAccounts.svelte'
   import PostFigures from './PostFigures.svelte'
   import PostPhone from './PostPhone.svelte'
+  import PostReplace from './PostReplace.svelte'
   import { describeProblems } from './problems'
   import Stolen from './Stolen.svelte'
   import { t as fleet } from './words'
@@ -23,6 +25,7 @@
   const sending = new Sending()
   let inviting = $state(false)
   let removing = $state('')
+  let replacing = $state.raw<Schemas['EdgePost'] | null>(null)
   let name = $state('')
   let addresses = $state('')
   let phone = $state('')
@@ -43,7 +46,7 @@
   })
 
   async function invite() {
-    const body = { name: name.trim().toLowerCase(), addresses: addresses.split(/[\s,;]+/).filter(Boolean), phone: phone.trim() }
+    const body = { name: name.trim().toLowerCase(), ...readAddresses(addresses), phone: phone.trim() }
     const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/edge-posts', { body, signal })))
     if (!got) return false
     once.invitation = got
@@ -82,6 +85,9 @@
         <td class="act">
           {#if p.state !== 'removed'}
             <PostPhone post={p} changed={() => posts.look()} />
+            <button type="button" class="quiet" aria-label={fleet('successor.of', { name: p.name })} onclick={() => (replacing = p)}>
+              {fleet('successor.go')}
+            </button>
             <button type="button" class="quiet" aria-label={t('node.remove.of', { name: p.name })} onclick={() => (removing = p.name)}>
               {t('node.remove')}
             </button>
@@ -106,11 +112,15 @@
 {#if inviting}
   <Ask title={t('post.add')} go={t('post.invite')} {sending} submit={invite} close={() => (inviting = false)}>
     <Input label={t('post.name')} at="/name" bind:value={name} maxlength={64} spellcheck="false" hint={t('post.name.hint')} />
-    <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={addresses} hint={t('country.addresses.hint')} />
+    <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={addresses} hint={fleet('successor.addresses')} />
     <Input label={fleet('fleet.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
   </Ask>
+{:else if replacing}
+  <PostReplace post={replacing} close={() => (replacing = null)} />
 {:else if removing}
   <Ask title={t('node.remove.of', { name: removing })} go={t('node.remove')} {sending} submit={remove} close={() => (removing = '')}><p>{t('post.remove.help')}</p></Ask>
 {:else if once.invitation}
-  <Secret title={t('post.word', { name: once.invitation.name })} help={t('post.word.help', { at: moment(once.invitation.ends_at) })} secret="vigie join --feed {once.invitation.invitation}" close={() => (once.invitation = null)} />
+  <Secret title={t('post.word', { name: once.invitation.name })}
+    help="{t('post.word.help', { at: moment(once.invitation.ends_at) })} {fleet('successor.host')}"
+    secret="vigie-run --start join --no-key --host HOST --feed {once.invitation.invitation}" close={() => (once.invitation = null)} />
 {/if}

@@ -94,8 +94,11 @@ export function checkBackup({ last_backup: backup, node: { name } }: Status): It
 }
 
 /** Names the clocks in doubt, and the certificates and keys that end within a month. */
-export function checkCalendar({ members, expiries = [] }: Status): Item[] {
+export function checkCalendar({ members, node, expiries = [], certificate_problem: problem }: Status): Item[] {
+  const own: Item[] = problem
+    ? [{ level: 'warn', text: t('today.certificate', { name: node.name }), note: t('today.fix.certificate') }]
+    : []
   const clocks = members.flatMap(({ name, clock_doubt: doubt }): Item[] =>
     doubt ? [{ level: 'bad', text: t('status.clock', { name }), note: `${advice(doubt.advice)} ${advice(doubt.remedy)}` }] : [])
-  return [...clocks, ...expiries.map((end): Item => ({ level: end.ended ? 'bad' : 'warn', text: advice(end.advice) }))]
+  return [...clocks, ...own, ...expiries.map((end): Item => ({ level: end.ended ? 'bad' : 'warn', text: advice(end.advice) }))]
 }

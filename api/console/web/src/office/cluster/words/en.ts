@@ -116,4 +116,13 @@ export default {
   'home.nobody': 'Nobody may decide here. Ask the centre to appoint a supervisor.',
   'home.photos': 'Listed photos held here: {n, number}',
   'home.photos.missing': 'Photos still to be fetched: {n, number}',
+  'successor.go': 'Replace',
+  'successor.of': 'Replace the machine of {name}',
+  'successor.keeps': 'The new machine gets the list, the staff and the open referrals. The former one works until the new one joins.',
+  'successor.loses': 'Unsent work, provisional entries and local accounts are lost. Keep the former disk for its log.',
+  'successor.contact': 'Last contact: {at}. Ask the staff what happened since.',
+  'successor.unsent': 'Unsent at that time: {count}.',
+  'successor.stolen': 'If the machine was stolen, report the theft first.',
+  'successor.addresses': 'Leave it empty, unless the post reaches the nodes at other addresses (HOST:PORT).',
+  'successor.host': 'Replace HOST with that machine’s address.',
 }

@@ -120,4 +120,15 @@ export default {
   'home.nobody': 'Personne ne peut décider ici. Demandez au centre de désigner un superviseur.',
   'home.photos': 'Photos de la liste gardées ici : {n, number}',
   'home.photos.missing': 'Photos encore à recevoir : {n, number}',
+  'successor.go': 'Remplacer',
+  'successor.of': 'Remplacer la machine de {name}',
+  'successor.keeps':
+    'La nouvelle machine reçoit la liste, le personnel et les dossiers ouverts. L’ancienne fonctionne jusqu’à son arrivée.',
+  'successor.loses':
+    'Le travail non transmis, les fiches provisoires et les comptes locaux sont perdus. Gardez l’ancien disque pour son journal.',
+  'successor.contact': 'Dernier contact : {at}. Demandez au personnel ce qui s’est passé depuis.',
+  'successor.unsent': 'Non transmis à ce moment : {count}.',
+  'successor.stolen': 'Si la machine a été volée, déclarez d’abord le vol.',
+  'successor.addresses': 'Laissez vide, sauf si le poste joint les serveurs à d’autres adresses (HÔTE:PORT).',
+  'successor.host': 'Remplacez HOST par l’adresse de cette machine.',
 }

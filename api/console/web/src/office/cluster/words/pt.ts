@@ -116,4 +116,14 @@ export default {
   'home.nobody': 'Ninguém pode decidir aqui. Peça ao centro que designe um supervisor.',
   'home.photos': 'Fotos da lista guardadas aqui: {n, number}',
   'home.photos.missing': 'Fotos ainda por receber: {n, number}',
+  'successor.go': 'Substituir',
+  'successor.of': 'Substituir a máquina de {name}',
+  'successor.keeps': 'A nova máquina recebe a lista, o pessoal e os casos abertos. A antiga funciona até a nova se ligar.',
+  'successor.loses':
+    'Perdem-se o trabalho não enviado, as fichas provisórias e as contas locais. Guarde o disco antigo, que tem o registo.',
+  'successor.contact': 'Último contacto: {at}. Pergunte ao pessoal o que aconteceu desde então.',
+  'successor.unsent': 'Por enviar nessa altura: {count}.',
+  'successor.stolen': 'Se a máquina foi roubada, comunique primeiro o roubo.',
+  'successor.addresses': 'Deixe vazio, salvo se o posto chegar aos nós por outros endereços (HOST:PORTA).',
+  'successor.host': 'Substitua HOST pelo endereço dessa máquina.',
 }

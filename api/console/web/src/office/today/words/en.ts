@@ -74,6 +74,8 @@ export default {
   'today.backup': 'Backup',
   'today.backup.none': '{name} has no verified backup',
   'today.backup.last': '{name}: verified backup from {age} ago',
+  'today.certificate': 'The HTTPS certificate of {name} has a problem',
+  'today.fix.certificate': 'Its operator must run “vigie status”, which gives the cause.',
   'today.fix.backup': 'Its operator must schedule “vigie backup”.',
   'today.fix.link': 'The operator must check the machine and its link.',
   'today.fix.partner': 'Call the partner.',

@@ -76,6 +76,8 @@ export default {
   'today.backup': 'Sauvegarde',
   'today.backup.none': '{name} n’a aucune sauvegarde vérifiée',
   'today.backup.last': '{name} : sauvegarde vérifiée d’il y a {age}',
+  'today.certificate': 'Le certificat HTTPS de {name} a un problème',
+  'today.fix.certificate': 'Son exploitant doit lancer « vigie status », qui en donne la cause.',
   'today.fix.backup': 'Son exploitant doit planifier « vigie backup ».',
   'today.fix.link': 'L’exploitant doit vérifier la machine et sa liaison.',
   'today.fix.partner': 'Appelez le partenaire.',

@@ -74,6 +74,8 @@ export default {
   'today.backup': 'Cópia de segurança',
   'today.backup.none': '{name} não tem cópia verificada',
   'today.backup.last': '{name}: cópia verificada de há {age}',
+  'today.certificate': 'O certificado HTTPS de {name} tem um problema',
+  'today.fix.certificate': 'O seu operador deve executar «vigie status», que indica a causa.',
   'today.fix.backup': 'O seu operador deve agendar «vigie backup».',
   'today.fix.link': 'O operador deve verificar a máquina e a ligação.',
   'today.fix.partner': 'Contacte o parceiro.',

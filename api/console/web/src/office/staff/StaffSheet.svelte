@@ -1,0 +1,86 @@
+<!-- Imports a staff sheet: its problems or its plan, and then the one-time passwords. -->
+<script lang="ts">
+  import { word } from '../../words.svelte'
+  import Fault from '../parts/Fault.svelte'
+  import Table from '../parts/Table.svelte'
+  import { t as common } from '../words'
+  import Slips from './Slips.svelte'
+  import { staff } from './staff.svelte'
+  import { t } from './words'
+
+  let { changed }: { changed: () => void } = $props()
+  const plan = $derived(staff.plan)
+  const heads = $derived([common('account.login'), t('staff.change'), common('account.role'), common('account.post')])
+
+  async function pick({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
+    const file = input.files?.[0]
+    if (file) await staff.read(file)
+    input.value = '' // The same file can be chosen again once it is corrected.
+  }
+  async function apply() {
+    await staff.apply()
+    changed()
+  }
+  function close() {
+    if (!staff.slips.length || confirm(t('staff.forget'))) staff.clear()
+  }
+</script>
+
+<section aria-label={t('staff.import')}>
+  {#if !staff.hasBegun}
+    <label class="button"><input type="file" class="unseen" onchange={pick} />{t('staff.import')}</label>
+    <p class="hint">{t('staff.help')}</p>
+  {/if}
+  <Fault of={staff.sending.problem} />
+  {#if staff.sending.state === 'waiting'}<p class="problem" role="alert">{common('send.waiting')}</p>{/if}
+  {#if staff.problems.length}
+    <div class="problem" role="alert">
+      {#if !staff.hasBegun}<p>{t('staff.refused')}</p>{/if}
+      <ul>
+        {#each staff.problems as { line, column, code, detail }, i (i)}
+          <li>
+            {#if line}<strong>{t('staff.line', { line: String(line) })}{column ? `, ${column}` : ''}.</strong>{/if}
+            {word('staff.problem', code, detail)}
+          </li>
+        {/each}
+      </ul>
+    </div>
+  {/if}
+  {#if plan && staff.hasBegun}
+    <p role="status">{t('staff.done', { done: staff.done.length, all: plan.changes.length })}</p>
+    {#if staff.done.some((change) => change.former_post)}<p>{t('staff.cutoff')}</p>{/if}
+    {#if staff.lost.length}<p class="problem" role="alert">{t('staff.lost', { names: staff.lost.join(', ') })}</p>{/if}
+    {#if staff.slips.length && staff.sending.state !== 'sending'}<Slips slips={staff.slips} />{/if}
+  {:else if plan}
+    {#if plan.unread_columns}<p>{t('staff.unread', { names: plan.unread_columns.join(', ') })}</p>{/if}
+    {#if plan.without_account}<p class="problem">{t('staff.absent', { names: plan.without_account.join(', ') })}</p>{/if}
+    {#if !staff.problems.length}
+      <p role="status">{t('staff.plan', { changes: plan.changes.length, unchanged: plan.unchanged })}</p>
+      <Table label={t('staff.change')} {heads} rows={plan.changes} key={(change) => change.login} none="">
+        {#snippet row({ login, full_name, actions, role, former_role, post, former_post, authority })}
+          <th scope="row">{login}<span class="note"><bdi>{full_name}</bdi></span></th>
+          <td>{actions.map((action) => word('staff.action', action, action)).join(', ')}</td>
+          <td>{former_role && former_role !== role ? `${common(`role.${former_role}`)} → ` : ''}{common(`role.${role}`)}</td>
+          <td>{former_post && former_post !== post ? `${former_post} → ` : ''}{post ?? '–'}<span class="note">{authority}</span></td>
+        {/snippet}
+      </Table>
+    {/if}
+  {/if}
+  {#if plan && !staff.sending.busy}
+    <div class="does">
+      {#if staff.remaining && plan.changes.length}<button type="button" class="main" onclick={apply}>{t('staff.apply')}</button>{/if}
+      {#if plan.unknown_posts}
+        {@const posts = plan.unknown_posts}
+        <button type="button" onclick={() => staff.makePlan({ new_posts: posts })}>{t('staff.posts', { names: posts.join(', ') })}</button>
+      {/if}
+      {#each staff.hasBegun ? [] : (plan.sheets ?? []) as sheet (sheet)}
+        <button type="button" onclick={() => staff.makePlan({ sheet })}>{t('staff.sheet', { sheet })}</button>
+      {/each}
+      <button type="button" onclick={close}>{t('staff.close')}</button>
+    </div>
+  {/if}
+</section>
+
+<style>
+  section { margin-block-end: 1.5rem; }
+</style>
