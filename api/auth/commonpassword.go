@@ -2,7 +2,7 @@ package auth
 
 import (
 	_ "embed"
-	"encoding/json"
+	"maps"
 	"math"
 	"regexp"
 	"slices"
@@ -10,14 +10,14 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/ccojocar/zxcvbn-go/data"
 	"github.com/ccojocar/zxcvbn-go/match"
 	"github.com/ccojocar/zxcvbn-go/scoring"
+	"github.com/trustelem/zxcvbn/frequency"
 	"golang.org/x/text/unicode/norm"
 )
 
-// Passwords are judged by the lists and the scoring of zxcvbn (Wheeler, USENIX Security 2016). Its package matching is not used: it
-// unpacks all lists at the start of every command, and knows no French keyboard.
+// Passwords are judged by the lists and the scoring of zxcvbn (Wheeler, USENIX Security 2016). One port has the newer lists, and
+// the other the scoring. Their matchers are not used: they index all lists at the start of every command, and know no French keyboard.
 const (
 	// minPasswordBits stands for about 10^8 guesses, from which the paper's scale calls a password safely unguessable.
 	minPasswordBits = 27
@@ -45,14 +45,8 @@ var (
 
 // loadWordRanks returns the best place of each word in any list, from 1.
 var loadWordRanks = sync.OnceValue(func() map[string]int {
-	lists := [][]string{strings.Fields(regionalWords)}
-	for _, name := range []string{"Passwords", "English", "MaleNames", "FemaleNames"} {
-		var file struct{ List []string }
-		if err := json.Unmarshal(data.MustAsset("data/"+name+".json"), &file); err != nil {
-			panic(err) // The lists are part of the program.
-		}
-		lists = append(lists, file.List)
-	}
+	lists := slices.Collect(maps.Values(frequency.FrequencyLists))
+	lists = append(lists, strings.Fields(regionalWords))
 	ranks := map[string]int{}
 	for _, list := range lists {
 		for i, word := range list {
@@ -89,7 +83,7 @@ func countGuesses(text string, from, to int) int {
 	isRun := strings.Contains(keyRuns, part) || strings.Contains(keyRuns, string(backwards))
 	isRepeated := strings.Index(text, part) < from
 	switch {
-	case len(part) > 2 && (isRun || isRepeated), len(part) == 1 && strings.Contains("0123456789!@#$*.?_", part):
+	case len(part) > 2 && (isRun || isRepeated), len(part) == 1 && strings.Contains("0123456789!@#$*.?_-", part):
 		return fewGuesses
 	case yearPattern.MatchString(part):
 		return years

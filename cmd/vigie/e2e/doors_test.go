@@ -29,6 +29,7 @@ func TestE2ETwoFactorsEverywhere(t *testing.T) {
 	o.join()
 	_, err := o.home.Admit(t.Context(), "nonvoter")
 	must(t, err)
+	must(t, o.home.Restart(t.Context(), 1))
 	atNode, atPost := newAccount(t, o.home, "awa", "auditor", 1), newAccount(t, o.post, "binta", "auditor", 0)
 	passkeys := []string{`domain: ""`, "domain: localhost"}
 	restartReconfigured(t, o.home, append(passkeys, "both: []", "both: [auditor]", "127.0.0.1:0", o.served)...)
@@ -87,4 +88,12 @@ func TestE2EKeysAndTheirMakers(t *testing.T) {
 	v.has(v.ok("status"), "their maker is gone: 2")
 	v.has(v.ok("key", "revoke", first.Key.Id, "--key", first.Secret), "STILL WORK", "endless")
 	v.has(v.ok("status"), "their maker is gone: 1")
+
+	if code, _, errs := v.run(t.Context(), "another long sentence\nmotdepasse123\n", "login", "stayer", "--new-password"); code == exitOK {
+		t.Error("a common password is taken")
+	} else {
+		v.has(errs, "among the first that an attacker tries")
+	}
+	v.run(t.Context(), "another long sentence\n", "login", "stayer")
+	v.has(v.ok("logout"), "Commands now use the API key")
 }

@@ -54,7 +54,9 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 				cli.Row(w, "role", k.Key.Role)
 				cli.Row(w, "use", "VIGIE_KEY=… vigie status, or the header Authorization: Bearer …")
 				cli.WriteOfficeWarnings(w, k.OfficeWarnings)
-				writeMakerWarning(w, &k.Key)
+				if k.Key.OutlivesMaker {
+					cli.Row(w, "note", "it goes on working after the end of the key that made it")
+				}
 			})
 		},
 	}
@@ -80,22 +82,15 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 						k.Revoked, cli.Dash(cmp.Or(k.MadeByName, k.MadeBy)))
 				}
 				for _, k := range list.Items {
-					writeMakerWarning(w, &k)
+					if k.MakerGone {
+						cli.Rowf(w, "MAKER GONE: key %s (%s) still works. Replace it, or run 'vigie key revoke %s'.", k.Id, k.Label, k.Id)
+					}
 					if k.ServiceFlagged {
 						writeServiceFlag(w, k.Id, k.Authority)
 					}
 				}
 			})
 		},
-	}
-}
-
-func writeMakerWarning(w io.Writer, k *client.APIKey) {
-	switch {
-	case k.MakerGone:
-		cli.Rowf(w, "MAKER GONE: key %s (%s) still works. Replace it, or run 'vigie key revoke %s'.", k.Id, k.Label, k.Id)
-	case k.OutlivesMaker:
-		cli.Rowf(w, "Key %s (%s) goes on working after the end of the key that made it.", k.Id, k.Label)
 	}
 }
 
