@@ -107,7 +107,7 @@ mkdir -p /run/systemd/system; ln -s /bin/true /usr/local/bin/systemctl; ln -s /b
 clean; vigie-run init $flags 2>&1 | grep 'NOT SEALED'; sealed 0; test -z "$(ls -A /etc/credstore.encrypted)"
 # systemd-creds is the real one; only the service manager is a stand-in.
 ln -sf /bin/true /usr/local/bin/systemd-run
-clean; vigie-run init $flags >/dev/null; sealed 2
+clean; vigie-run --start init ${flags#--config * } >/dev/null; sealed 2
 grep LoadCredentialEncrypted=vigie-master /etc/systemd/system/vigie{,-backup}.service.d/credential.conf
 run vigie-run
 vigie-run fsck --config /etc/vigie/vigie.yaml

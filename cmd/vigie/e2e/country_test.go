@@ -1,0 +1,285 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+	"vigie/watchlist/sheet"
+)
+
+const countryGuide = "docs/guide/country.md"
+
+// technician types the commands of the country guide. A machine is a folder and a loopback address. He stands in for apt, scp,
+// the editor and systemd, and counts these commands too.
+type technician struct {
+	t       *testing.T
+	dir     string
+	network string
+	// words replace the guide's words in capitals, and sheet is what he types into the editor.
+	words    map[string]string
+	sheet    string
+	nodes    map[string]*os.Process
+	commands int
+}
+
+var (
+	guideAddress = regexp.MustCompile(`\b10\.(\d)\.0\.(\d)\b`)
+	guideWords   = map[string]*regexp.Regexp{
+		"RECIPIENT": regexp.MustCompile(`(age1\w+)`), "TOKEN": regexp.MustCompile(`(vigie1\.\S+)`),
+		"INVITATION": regexp.MustCompile(`(vigie-post1\.\S+)`), "PASSWORD": regexp.MustCompile(`one-time password (\S+)`),
+	}
+	cardFingerprint = regexp.MustCompile(`\b[A-Z0-9]{4}(-[A-Z0-9]{4}){4,}\b`)
+)
+
+func (te *technician) path(machine, file string) string { return filepath.Join(te.dir, machine, file) }
+
+// shell returns the command line of a machine.
+func (te *technician) shell(machine string) *cli {
+	return &cli{t: te.t, env: map[string]string{"HOME": te.path(machine, ""), "VIGIE_CONFIG": te.path(machine, "vigie.yaml")}}
+}
+
+// follow types the commands of a section, and returns what they printed.
+func (te *technician) follow(section string) (printed string) {
+	te.t.Helper()
+	_, text, found := strings.Cut(string(readFile(te.t, filepath.Join(repoRoot, countryGuide))), "\n## "+section+"\n")
+	if !found {
+		te.t.Fatalf("the guide has no section %q", section)
+	}
+	text, _, _ = strings.Cut(strings.ReplaceAll(text, "\\\n", ""), "\n## ")
+	machine := ""
+	for _, block := range shellBlock.FindAllStringSubmatch(text, -1) {
+		for line := range strings.SplitSeq(strings.TrimSpace(block[1]), "\n") {
+			if name, ok := strings.CutPrefix(line, "# "); ok {
+				machine = name
+				continue
+			}
+			te.commands++
+			printed += te.typeLine(machine, line)
+		}
+	}
+	return printed
+}
+
+func (te *technician) typeLine(machine, line string) (printed string) {
+	te.t.Helper()
+	switch rest, starts := strings.CutPrefix(line, "vigie-run --start "); {
+	case strings.HasSuffix(line, "apt install ./vigie.deb"):
+		must(te.t, os.Mkdir(te.path(machine, ""), 0o700))
+	case line == "scp root@10.0.0.1:/etc/vigie/ca.pem .":
+		writeFile(te.t, te.path(machine, "ca.pem"), readFile(te.t, te.path("dakar-1", "ca.pem")))
+	case line == "editor staff.csv":
+		writeFile(te.t, te.path(machine, "staff.csv"), []byte(te.sheet))
+	case starts:
+		printed = te.runVigie(machine, rest+" --data-dir data --set faces.engine=off")
+		te.startNode(machine, te.localise(guideAddress.FindString(rest))+":8443")
+	default:
+		printed = te.runVigie(machine, strings.TrimPrefix(line, "vigie "))
+	}
+	return printed
+}
+
+func (te *technician) localise(text string) string {
+	return guideAddress.ReplaceAllString(text, te.network+".1${1}${2}")
+}
+
+func (te *technician) makeCommand(machine, args string) *exec.Cmd {
+	cmd := exec.CommandContext(te.t.Context(), "sh", "-c", `exec "$0" `+args, vigieBinary(te.t))
+	cmd.Dir = te.path(machine, "")
+	cmd.Env = []string{"HOME=" + cmd.Dir, "VIGIE_CONFIG=" + te.path(machine, "vigie.yaml"), "PATH=" + os.Getenv("PATH")}
+	return cmd
+}
+
+func (te *technician) runVigie(machine, args string) string {
+	te.t.Helper()
+	args = te.localise(args)
+	for word, value := range te.words {
+		args = strings.ReplaceAll(args, " "+word, " "+value)
+	}
+	var out []byte
+	until(te.t, patience, args, func() bool {
+		cmd := te.makeCommand(machine, args)
+		cmd.Stdin = strings.NewReader(te.words["PASSWORD"] + "\n" + chosenPassword + "\n")
+		var err error
+		if out, err = cmd.CombinedOutput(); err != nil && !strings.Contains(string(out), "(no_leader") {
+			te.t.Fatalf("%s: vigie %s: %v\n%s", machine, args, err, out)
+		}
+		return err == nil
+	})
+	for word, pattern := range guideWords {
+		if found := pattern.FindSubmatch(out); found != nil {
+			te.words[word] = string(found[1])
+		}
+	}
+	return string(out)
+}
+
+func (te *technician) startNode(machine, address string) {
+	cmd := te.makeCommand(machine, "serve >log 2>&1")
+	must(te.t, cmd.Start())
+	te.nodes[machine] = cmd.Process
+	te.t.Cleanup(func() {
+		_ = cmd.Wait() // The test's context has killed it.
+		if log := readFile(te.t, te.path(machine, "log")); te.t.Failed() {
+			te.t.Logf("%s:\n%s", machine, log[max(0, len(log)-1000):])
+		}
+	})
+	until(te.t, patience, machine+" does not listen", func() bool {
+		conn, err := net.Dial("tcp", address)
+		return err == nil && conn.Close() == nil
+	})
+}
+
+// signIn waits until a post has an account, and signs in there. A one-time password becomes chosenPassword.
+func (te *technician) signIn(machine, login, password string) *cli {
+	te.t.Helper()
+	until(te.t, patience, machine+" does not get "+login, func() bool { return te.hasHeard(login) })
+	dir := te.t.TempDir()
+	file := writeFile(te.t, filepath.Join(dir, "context.json"), readFile(te.t, te.path(machine, ".config/vigie/context.json")))
+	person := &cli{t: te.t, env: map[string]string{"HOME": dir, "VIGIE_CONTEXT": file}}
+	if code, _, errs := person.run(te.t.Context(), password+"\n"+chosenPassword+"\n", "login", login); code != 0 {
+		te.t.Fatalf("%s at %s: %s", login, machine, errs)
+	}
+	return person
+}
+
+// hasHeard reports whether a working post lists an account, and no such post lacks its last change.
+func (te *technician) hasHeard(login string) (isListed bool) {
+	var posts client.EdgePostList
+	must(te.t, json.Unmarshal([]byte(te.shell("office").ok("cluster", "post", "list", "--json")), &posts))
+	for _, post := range posts.Items {
+		if post.State != "joined" || post.Accounts == nil {
+			continue
+		}
+		for _, account := range *post.Accounts {
+			if account.Login == login && account.NotHeard {
+				return false
+			}
+			isListed = isListed || account.Login == login
+		}
+	}
+	return isListed
+}
+
+// awaitWord repeats a command, which may fail, until it says a word.
+func (te *technician) awaitWord(person *cli, word string, args ...string) (out string) {
+	te.t.Helper()
+	until(te.t, patience, fmt.Sprint(args, " does not say ", word), func() bool {
+		var errs string
+		_, out, errs = person.run(te.t.Context(), "", args...)
+		return strings.Contains(out+errs, word)
+	})
+	return out
+}
+
+// pairWithMali follows the guide's section on a partner, whose own commands are not counted.
+func (te *technician) pairWithMali() {
+	te.typeLine("bamako", "apt install ./vigie.deb")
+	te.typeLine("bamako", "vigie-run --start init --host 10.9.0.1 --country MLI --authority Police")
+	card := te.runVigie("bamako", "partner init ../office/mali.card --name Police --key mali.key --address 10.9.0.1:8445")
+	te.words["FINGERPRINT"] = cardFingerprint.FindString(card)
+	te.words["FINGERPRINT"] = cardFingerprint.FindString(te.follow("A partner"))
+	te.runVigie("bamako", "partner add ../office/senegal.card --fingerprint FINGERPRINT --share identity")
+}
+
+// setUpCountry follows the guide, and returns the one-time passwords by login.
+func (te *technician) setUpCountry() map[string]string {
+	t, office := te.t, te.shell("office")
+	te.follow("The home")
+	until(t, patience, "there are not three voters", func() bool {
+		return len(regexp.MustCompile(`dakar-\d .*\bvoter\b`).FindAllString(office.ok("cluster", "members"), -1)) == 3
+	})
+	office.has(te.follow("The posts"), te.localise("10.0.0.3:8445"), "no known password")
+	te.sheet = readCodeBlock(t, countryGuide, "csv")
+	for i := range 38 {
+		te.sheet += fmt.Sprintf("agent%d,,officer,%s\n", i, []string{"Kidira", "ROSSO"}[i%2])
+	}
+	office.has(te.follow("The staff"), "Accounts changed: 42.")
+	te.pairWithMali()
+	if t.Logf("%d commands", te.commands); te.commands > 35 {
+		t.Error("the guide takes more than 35 commands")
+	}
+	office.has(string(readFile(t, te.path("dakar-3", "backup.recipients"))), te.words["RECIPIENT"])
+	for _, machine := range []string{"dakar-1", "kidira"} {
+		te.shell(machine).fails(1, "unauthenticated", "user", "list")
+	}
+	book, err := sheet.Load(readFile(t, te.path("office", "passwords.xlsx")), sheet.Limits{Rows: 100})
+	must(t, err)
+	passwords := map[string]string{}
+	for _, row := range book.Sheets[0].Rows {
+		passwords[row.Cells[2]] = row.Cells[3]
+	}
+	return passwords
+}
+
+func TestE2ECountryGuide(t *testing.T) {
+	t.Parallel()
+	skipIfShort(t)
+	te := &technician{
+		t: t, dir: t.TempDir(), network: fmt.Sprintf("127.%d.%d", 1+rand.IntN(250), rand.IntN(250)),
+		words: map[string]string{}, nodes: map[string]*os.Process{},
+	}
+	passwords, office := te.setUpCountry(), te.shell("office")
+	bad := writeFile(t, te.path("office", "bad.csv"), []byte("Login,Post\nm.fall,rosso\nn.ba,roso\n"))
+	_, refusal, _ := office.run(t.Context(), "", "user", "import", bad, "--yes")
+	office.has(refusal, "line 3, Post", "Nothing was written")
+	office.has(te.runVigie("office", "user import staff.csv"), "0 to change, 42 unchanged")
+	te.runVigie("office", "entry add --name 'KONATE, Zoumana' --birth 1984-05-17 --category smuggler --action arrest --legal-basis warrant "+
+		"--offence smuggling --case DKR-12 --releasable-to MLI --until "+time.Now().AddDate(0, 6, 0).Format(time.DateOnly))
+	search := []string{"match", "name", "Zoumana Konaté", "--birth", "1984-05-17", "--purpose", "border_check", "--reason", "lane 1", "--json"}
+	te.awaitWord(te.shell("bamako"), "KONATE", search...)
+	supervisor := te.signIn("kidira", "a.diop", passwords["a.diop"])
+
+	moussa := te.signIn("kidira", "m.fall", passwords["m.fall"])
+	te.sheet = strings.Replace(te.sheet, "Fall,officer,kidira", "Fall,officer,rosso", 1)
+	moved := regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(te.follow("Transfer an officer"))
+	te.awaitWord(moussa, "unauthenticated", "status")
+	te.awaitWord(te.signIn("rosso", "m.fall", moved), "KONATE", search...)
+
+	ndeye := te.signIn("kidira", "n.ba", passwords["n.ba"])
+	must(t, te.nodes["kidira"].Signal(syscall.SIGSTOP))
+	office.has(te.follow("Dismiss an officer"), "kidira")
+	must(t, te.nodes["kidira"].Signal(syscall.SIGCONT))
+	te.awaitWord(ndeye, "unauthenticated", "status")
+
+	// An invitation that nobody uses leaves the post at work.
+	office.fails(1, "No post is called", "cluster", "post", "replace", "kidra")
+	office.ok("cluster", "post", "replace", "kidira")
+	officer := te.signIn("kidira", "agent0", passwords["agent0"])
+	lead := writeFile(t, te.path("kidira", "lead.json"), []byte(te.awaitWord(officer, "KONATE", search...)))
+	report := officer.ok("hit", "report", "--lead", lead, "--verdict", "possible", "--name", "Zoumana Konaté", "--json")
+	record := regexp.MustCompile(`"id": *"(SEN-[^"]+)"`).FindStringSubmatch(report)[1]
+	te.awaitWord(office, "Konaté", "hit", "traveller", record)
+
+	te.awaitWord(supervisor, "KONATE", search...)
+	must(t, te.nodes["kidira"].Signal(syscall.SIGSTOP))
+	office.has(te.follow("Replace a post's machine"), "MAY BE LOST", "+221 33 000 00 01")
+	relief := te.signIn("spare", "a.diop", chosenPassword)
+	te.awaitWord(relief, "KONATE", search...)
+	te.awaitWord(relief, "Konaté", "hit", "traveller", record)
+	relief.ok("hit", "decide", record, "--verdict", "not_same_person", "--ground", "fingerprints")
+	te.awaitWord(office, "not_same_person", "hit", "show", record, "--json")
+	must(t, te.nodes["kidira"].Signal(syscall.SIGCONT))
+	until(t, patience, "the former machine keeps its list", func() bool {
+		_, out, _ := supervisor.run(t.Context(), "", search...)
+		return !strings.Contains(out, "KONATE")
+	})
+
+	// Without a key, root at the post can still back it up and make an emergency account.
+	te.runVigie("spare", "backup --to post.backup --recipient RECIPIENT")
+	te.words["PASSWORD"] = regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(te.runVigie("spare", "user reset-password admin --reason outage"))
+	te.runVigie("spare", "login admin")
+	te.runVigie("spare", "user add stand.in")
+}
