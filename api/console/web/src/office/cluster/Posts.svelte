@@ -92,7 +92,10 @@
               {t('node.remove')}
             </button>
           {/if}
-          <Stolen name={p.name} machine={p.name} kind="post" changed={() => posts.look()} />
+          <!-- A theft is reported by name, which would remove the machine that has replaced this one. -->
+          {#if p.state !== 'removed' || !joined.some((post) => post.name === p.name)}
+            <Stolen name={p.name} machine={p.name} kind="post" changed={() => posts.look()} />
+          {/if}
         </td>
       {/snippet}
     </Table>

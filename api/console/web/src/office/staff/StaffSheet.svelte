@@ -10,6 +10,7 @@
 
   let { changed }: { changed: () => void } = $props()
   const plan = $derived(staff.plan)
+  const sheets = $derived(staff.hasBegun ? [] : (plan?.sheets ?? []))
   const heads = $derived([common('account.login'), t('staff.change'), common('account.role'), common('account.post')])
 
   async function pick({ currentTarget: input }: { currentTarget: HTMLInputElement }) {
@@ -73,7 +74,7 @@
         {@const posts = plan.unknown_posts}
         <button type="button" onclick={() => staff.makePlan({ new_posts: posts })}>{t('staff.posts', { names: posts.join(', ') })}</button>
       {/if}
-      {#each staff.hasBegun ? [] : (plan.sheets ?? []) as sheet (sheet)}
+      {#each sheets as sheet (sheet)}
         <button type="button" onclick={() => staff.makePlan({ sheet })}>{t('staff.sheet', { sheet })}</button>
       {/each}
       <button type="button" onclick={close}>{t('staff.close')}</button>
