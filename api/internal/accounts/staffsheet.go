@@ -36,7 +36,8 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	} else if err != nil {
 		return nil, request.FailField("list_unreadable", "/file", "file_unreadable", err.Error())
 	}
-	cluster, err := h.readStaff(ctx, in.NewPosts)
+	importer := staffImporter{h}
+	cluster, err := importer.readStaff(ctx, in.NewPosts)
 	if err != nil {
 		return nil, err
 	}
@@ -56,13 +57,16 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	case in.DryRun:
 		out.Changes = append(out.Changes, wire.Map(plan.Changes, staffChangeOut)...)
 	default:
-		err = h.writeStaff(ctx, plan.Changes, &out)
+		err = importer.writeStaff(ctx, plan.Changes, &out)
 	}
 	return gen.ImportStaff200JSONResponse(out), err
 }
 
+// staffImporter reads and writes the accounts of a staff sheet.
+type staffImporter struct{ *Handler }
+
 // readStaff returns the accounts, posts and services as the leader has them.
-func (h *Handler) readStaff(ctx context.Context, newPosts []string) (c staff.Cluster, err error) {
+func (h staffImporter) readStaff(ctx context.Context, newPosts []string) (c staff.Cluster, err error) {
 	if err := h.CatchUp(ctx); err != nil {
 		return c, err
 	}
@@ -97,7 +101,7 @@ func (h *Handler) readStaff(ctx context.Context, newPosts []string) (c staff.Clu
 }
 
 // writeStaff makes the first changes. Once one is made it returns no error, which would lose the passwords: the next request meets it.
-func (h *Handler) writeStaff(ctx context.Context, changes []staff.Change, out *gen.StaffImport) error {
+func (h staffImporter) writeStaff(ctx context.Context, changes []staff.Change, out *gen.StaffImport) error {
 	began := time.Now()
 	for i, change := range changes[:min(len(changes), maxStaffChanges)] {
 		password, err := h.writeStaffChange(ctx, &change)
@@ -123,7 +127,7 @@ func (h *Handler) writeStaff(ctx context.Context, changes []staff.Change, out *g
 }
 
 // writeStaffChange writes one account, and returns its new password, if any. The cluster refuses it if the account changed meanwhile.
-func (h *Handler) writeStaffChange(ctx context.Context, change *staff.Change) (password string, err error) {
+func (h staffImporter) writeStaffChange(ctx context.Context, change *staff.Change) (password string, err error) {
 	u, isNew := &change.After, change.Before.ID == ""
 	if isNew {
 		id, err := h.NewID()
@@ -148,7 +152,7 @@ func (h *Handler) writeStaffChange(ctx context.Context, change *staff.Change) (p
 }
 
 // auditStaffChange gives a change an audit event of its own. If that fails it returns false, and the request's event takes its place.
-func (h *Handler) auditStaffChange(ctx context.Context, change *staff.Change, outcome string) bool {
+func (h staffImporter) auditStaffChange(ctx context.Context, change *staff.Change, outcome string) bool {
 	c, u := request.CallOf(ctx), &change.After
 	event := c.Event
 	event.Subject = string(u.ID)

@@ -171,8 +171,8 @@ so the new node can't be fooled into another cluster. Treat it as a password.`,
 				cli.Row(w, "token", tok.Token)
 				cli.Row(w, "role", tok.Role)
 				cli.Row(w, "works until", cli.FormatTime(tok.ExpiresAt))
-				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --host HOST "+
-					"--country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
+				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster "+
+					"HOST:8444 --country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
 			})
 		},
 	}
