@@ -119,11 +119,10 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
 	}
 	h.nodesHandler = &nodes.Handler{
-		AccessWarnings: h.ListAccessWarnings,
-		Env:            env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
+		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
-		Offices: directory, Recovery: findRecovery(d),
+		Offices: directory, Recovery: findRecovery(d), AccessWarnings: h.ListAccessWarnings,
 	}
 
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}

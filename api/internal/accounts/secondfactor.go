@@ -23,8 +23,8 @@ var secondFactorElsewhere = gen.Advice{
 	Pt: "A sua função exige uma chave de acesso, que este nó não consegue verificar. Use outro nó e avise o administrador.",
 }
 
-func (h *Handler) listTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
-	if rules, ok := h.Accounts.(factorRules); ok {
+func listTwoFactorRoles(accounts auth.Accounts) (ofMembers, ofHome []watchlist.Role, err error) {
+	if rules, ok := accounts.(factorRules); ok {
 		return rules.ListTwoFactorRoles()
 	}
 	return nil, nil, nil
@@ -33,7 +33,7 @@ func (h *Handler) listTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err 
 // needsTwoFactors reports whether a role signs in with two factors, and says yes if the rule can't be read. An edge post without
 // passkeys does not follow its home, because its staff have no other node to turn to.
 func (h *Handler) needsTwoFactors(role watchlist.Role) bool {
-	ofMembers, ofHome, err := h.listTwoFactorRoles()
+	ofMembers, ofHome, err := listTwoFactorRoles(h.Accounts)
 	if err != nil || slices.Contains(ofMembers, role) {
 		return true
 	}

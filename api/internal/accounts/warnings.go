@@ -41,7 +41,7 @@ func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []gen
 		text.Fr, text.En, text.Pt = fmt.Sprintf(text.Fr, value), fmt.Sprintf(text.En, value), fmt.Sprintf(text.Pt, value)
 		warnings = append(warnings, text)
 	}
-	ofMembers, ofHome, err := h.listTwoFactorRoles()
+	ofMembers, ofHome, err := listTwoFactorRoles(h.Accounts)
 	if err != nil {
 		return nil, err
 	}

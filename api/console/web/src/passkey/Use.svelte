@@ -11,7 +11,8 @@
   let failure = $state.raw<unknown>(null)
   const told = new URLSearchParams(location.search).get('provider')
   const why = {
-    provider_down: 'provider.down', provider_unmapped: 'provider.unmapped', exists: 'provider.taken', provider_one_factor: 'provider.one_factor',
+    provider_down: 'provider.down', provider_unmapped: 'provider.unmapped', exists: 'provider.taken',
+    provider_one_factor: 'provider.one_factor',
   } as const
 
   async function go() {
