@@ -22,13 +22,14 @@ type Posting struct {
 
 // Includes reports whether a post may have got the present password.
 func (p Posting) Includes(post string) bool {
-	return slices.Contains(strings.Fields(p.Offices), OfficeKey(post))
+	key := OfficeKey(post)
+	return key != "" && slices.Contains(strings.Split(p.Offices, " "), key)
 }
 
 // Add lets a post have the present password.
 func (p *Posting) Add(post string) {
 	if !p.Includes(post) {
-		p.Offices = strings.TrimSpace(p.Offices + " " + OfficeKey(post))
+		p.Offices = strings.Trim(p.Offices+" "+OfficeKey(post), " ")
 	}
 }
 
