@@ -103,6 +103,7 @@ func (s *sync) leaves(ctx context.Context, first []command.ReceivedPart) error {
 		first = nil
 	}
 	var ahead chan frame
+	began := time.Now()
 	for n := 0; at < s.h.Size; n++ {
 		var f frame
 		if ahead != nil {
@@ -122,7 +123,8 @@ func (s *sync) leaves(ctx context.Context, first []command.ReceivedPart) error {
 		}
 		end := min((at/feed.FrameLeaves+1)*feed.FrameLeaves, s.h.Size)
 		// On a slow link all of this takes minutes, and there may be withdrawals by now.
-		enough := n+1 >= framesInRow && s.newest > s.h.Size
+		isLong := n+1 >= framesInRow || (s.home && time.Since(began) > newsEvery)
+		enough := isLong && s.newest > s.h.Size
 		if end < s.h.Size && !enough {
 			// The next one is on its way while this one is taken over.
 			ahead = make(chan frame, 1)
@@ -156,6 +158,9 @@ func (s *sync) needsEnds(first []command.ReceivedPart, f *frame) bool {
 // framesInRow is how many frames are taken over before the partner's news are looked at,
 // if there are any: about a quarter of a minute at 512 kbit/s.
 const framesInRow = 8
+
+// An edge post that is fetching a long list looks for withdrawals after newsEvery, or after about recordsInRow records of the state.
+const newsEvery, recordsInRow = 500 * time.Millisecond, 4096
 
 type frame struct {
 	answer
@@ -212,6 +217,9 @@ func (s *sync) repair(ctx context.Context) error {
 		if want, err = s.buckets(ctx, theirs, want); err != nil {
 			return err
 		}
+		if s.home && s.newest > s.h.Size {
+			break // The next round takes the withdrawals, and then goes on with the buckets that still differ.
+		}
 	}
 	return nil
 }
@@ -240,6 +248,9 @@ func differ(ours, theirs []byte) (want []int, gone bool, err error) {
 // the next one.
 func (s *sync) buckets(ctx context.Context, table []byte, list []int) (rest []int, err error) {
 	some := list[:min(len(list), 512)]
+	if s.home {
+		some = some[:min(len(some), int(recordsInRow*feed.Buckets/(s.h.Live+1))+1)]
+	}
 	a, err := s.get(ctx, feed.MaxFrame+(5<<20), "state/buckets?epoch=%d&size=%d&want=%s", s.h.Epoch, s.h.Size, ranges(some))
 	if err != nil {
 		return nil, err

@@ -19,26 +19,32 @@ const (
 
 // recordBodyVersion has the feed follow the version of the bodies that a request for a
 // checkpoint names; an older release names none. The version also falls, since a recipient may
-// go back to its older release. A failure is only logged: the next request names it again.
-func (s *Server) recordBodyVersion(ctx context.Context, r *request) {
+// go back to its older release. After a failure, the next request names it again.
+func (s *Server) recordBodyVersion(ctx context.Context, r *request) error {
 	reader, err := s.cfg.Registry.Reader()
 	if err != nil || reader < command.DetailsReader {
-		return // no entry has a field of version 2 yet
+		return nil // no entry has a field of version 2 yet
 	}
 	newest := received.BodyVersion(reader)
 	want := uint8(min(max(r.number("bodies"), uint64(feed.BodiesV1)), uint64(newest)))
 	f, err := s.head(r.to)
+	mayHaveFallen := f.BodiesFell || reader < command.StopsReader
 	switch {
 	case err != nil || r.bad || s.cfg.Propose == nil || want == f.BodyVersion():
-		return
+		return nil
 	case r.q.Get("held") != "" && lacks(&f, r.number("epoch"), r.number("from")):
-		return // what the recipient hands in first is read by the version that the feed had
-	case want > f.BodyVersion() && f.Issued-f.BodiesAt < bodiesHold.Milliseconds():
-		return
+		return nil // what the recipient hands in first is read by the version that the feed had
+	case want > f.BodyVersion() && mayHaveFallen && f.Issued-f.BodiesAt < bodiesHold.Milliseconds():
+		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, bodiesTimeout)
 	defer cancel()
-	if _, err := s.cfg.Propose(ctx, command.New(Actor, command.FeedBodies{Feed: string(f.ID), Version: want})); err != nil {
+	isNew := r.post != nil && r.number("epoch") == 0 && reader >= command.StopsReader
+	if _, err := s.apply(ctx, Actor, command.FeedBodies{Feed: string(f.ID), Version: want, IsNew: isNew}); err != nil {
 		s.cfg.Logger.Debug("the version of the bodies that a recipient reads could not be recorded", "error", err)
+		if isNew {
+			return errUnfinished // The command may still replace the leaves that the post would get now.
+		}
 	}
+	return nil
 }

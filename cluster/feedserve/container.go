@@ -19,7 +19,15 @@ func Export(reg *registry.Store, to string, from, lost uint64, w io.Writer) (siz
 		return 0, err
 	}
 	// A mirror of its own: a long file holds up no partner.
-	n, err := newMoment(reg, codec, to, newMirror())
+	feeds, err := reg.Feeds()
+	if err != nil {
+		return 0, err
+	}
+	f, err := findFeedTo(feeds, to)
+	if err != nil {
+		return 0, err
+	}
+	n, err := newMoment(reg, codec, f.ID, newMirror(f.LogID()))
 	if err != nil {
 		return 0, err
 	}

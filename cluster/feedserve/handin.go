@@ -26,13 +26,17 @@ const maxBack = 40 << 10
 // lacks reports whether a recipient that has accepted from leaves of an epoch may hold some
 // that this cluster has lost, and that it was not asked for yet.
 func lacks(f *registry.Feed, epoch, from uint64) bool {
+	if f.Lost != nil && f.Lost.At == 0 && mayHaveMoved(f, epoch) {
+		return true // The sizes of two logs can't be compared.
+	}
 	return f.Lost != nil && f.Fork != nil && epoch >= f.Fork.Epoch && epoch < f.Epoch && from > max(f.Fork.Size, f.Lost.Size)
 }
 
 // remains tells a recipient what is left here of the feed: the number of leaves (8 bytes)
 // and the table of bucket hashes.
 func (s *Server) remains(r *request, n *moment) (answer, error) {
-	if s.held(r.to).owesProof.Load() {
+	contact, _ := s.Seen(r.to)
+	if s.held(r.to).owesProof.Load() || mayHaveMoved(&n.f, contact.Epoch) {
 		return answer{body: append(binary.BigEndian.AppendUint64(nil, 0), n.m.live.Table()...)}, nil
 	}
 	if n.f.Lost == nil || n.f.Fork == nil {
@@ -219,6 +223,15 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 			}
 			continue
 		}
+		if mayHaveMoved(&n.f, c.Epoch) && registry.HasMoved(c.Feed, c.Fork) {
+			isKnown, err := n.isSameRevision(x.Leaf)
+			if err != nil {
+				return err
+			}
+			if isKnown {
+				continue
+			}
+		}
 		if err := out.add(x); err != nil {
 			return err
 		}
@@ -262,6 +275,8 @@ func (n *moment) common(c *feed.Checkpoint) uint64 {
 	switch {
 	case c.Epoch == n.f.Fork.Epoch:
 		return min(n.f.Fork.Size, c.Size)
+	case registry.HasMoved(c.Feed, c.Fork) && mayHaveMoved(&n.f, c.Epoch):
+		return n.f.Fork.Size // A post moves only when it holds all its leaves.
 	case c.Fork != nil && c.Fork.Epoch == n.f.Fork.Epoch:
 		return min(n.f.Fork.Size, c.Fork.Size)
 	}

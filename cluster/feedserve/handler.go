@@ -276,8 +276,10 @@ func (s *Server) serveCheckpoint(w http.ResponseWriter, req *http.Request) {
 			return
 		}
 		r := &request{guest: g, q: req.URL.Query()}
-		s.recordBodyVersion(req.Context(), r)
-		err := s.wait(req.Context(), r)
+		err := s.recordBodyVersion(req.Context(), r)
+		if err == nil {
+			err = s.wait(req.Context(), r)
+		}
 		if r.wantsState {
 			w.Header().Set(StateWantedHeader, "1")
 		}
@@ -326,6 +328,9 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 	r.wantsState = r.post != nil && s.noteContact(ctx, r)
 	if r.wantsState {
 		patience = min(patience, time.Second)
+	}
+	if f, err := s.head(r.to); err == nil {
+		s.shareLog(ctx, r, &f)
 	}
 	patient, cancel := context.WithTimeout(ctx, min(patience, maxWait))
 	defer cancel()

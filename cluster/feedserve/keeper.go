@@ -74,7 +74,7 @@ func (k *Keeper) work(ctx context.Context) error {
 			}
 			due = true
 		}
-		due = due || f.Ended || f.Walk != "" || now.Sub(time.UnixMilli(f.Issued)) >= heartbeat
+		due = due || f.Ended || f.Walk != "" || len(f.FormerLayers) > 0 || now.Sub(time.UnixMilli(f.Issued)) >= heartbeat
 	}
 	tick := command.FeedTick{Contacts: k.collectContacts(ctx, feeds, due)}
 	due = due || len(tick.Contacts) > 0

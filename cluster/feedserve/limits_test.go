@@ -71,12 +71,12 @@ func TestMirrorRests(t *testing.T) {
 	}
 	h := s.held("post/kidira")
 	h.mu.Lock()
-	h.id, h.m = "SEN/post/kidira/0123456789abcdef", newMirror()
+	h.m = newMirror(1)
 	h.mu.Unlock()
 	h.rest.Reset(time.Millisecond)
 	for end := time.Now().Add(time.Minute); ; time.Sleep(time.Millisecond) {
 		h.mu.Lock()
-		gone := h.m == nil && h.id == ""
+		gone := h.m == nil
 		h.mu.Unlock()
 		if gone {
 			return

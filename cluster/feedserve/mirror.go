@@ -14,8 +14,9 @@ import (
 // fetching the state while the feed goes on.
 const keptTables = 8
 
-// mirror is one feed's trees in memory. It is for one goroutine at a time.
+// mirror is one log's trees in memory. It is for one goroutine at a time.
 type mirror struct {
+	log  uint64
 	tree *feed.Tree
 	live *feed.Live
 	// touched is for each bucket one past the place of the last leaf about a record of
@@ -50,8 +51,8 @@ type table struct {
 	bytes []byte
 }
 
-func newMirror() *mirror {
-	m := &mirror{tree: feed.NewTree(), live: feed.NewLive(), gone: map[unique.Handle[string]]uint64{}}
+func newMirror(log uint64) *mirror {
+	m := &mirror{log: log, tree: feed.NewTree(), live: feed.NewLive(), gone: map[unique.Handle[string]]uint64{}}
 	m.readLeaves()
 	return m
 }
@@ -107,8 +108,15 @@ func (m *mirror) follow(v *registry.View, f *registry.Feed) error {
 
 // begin takes over what is left of the leaves that are forgotten.
 func (m *mirror) begin(v *registry.View, f *registry.Feed) error {
-	t, err := v.FeedTrim(f)
-	if err != nil || t.Size == 0 || m.tree.Size() > 0 {
+	if m.tree.Size() > 0 {
+		return nil
+	}
+	feeds, err := v.Feeds()
+	if err != nil {
+		return err
+	}
+	t, err := v.LogTrim(f, feeds)
+	if err != nil || t.Size == 0 {
 		return err
 	}
 	if m.tree, err = feed.NewTreeFrom(t.Size, t.Frontier); err != nil {

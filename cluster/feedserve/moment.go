@@ -84,14 +84,20 @@ type moment struct {
 	held bool
 }
 
-// newMoment brings a mirror to the present state of the feed to a recipient.
-func newMoment(reg *registry.Store, codec *feed.Codec, to string, m *mirror) (*moment, error) {
+// newMoment brings a mirror to the present state of a feed.
+func newMoment(reg *registry.Store, codec *feed.Codec, id feed.ID, m *mirror) (*moment, error) {
 	v, err := reg.View()
 	if err != nil {
 		return nil, err
 	}
-	f, err := feedTo(v, to)
-	if err == nil {
+	f, err := v.Feed(id)
+	switch {
+	case f.Ended || errors.Is(err, watchlist.ErrNotFound):
+		err = errNoFeed
+	case err != nil:
+	case f.LogID() != m.log:
+		err = errUnfinished // The feed has just moved to another log.
+	default:
 		err = m.follow(v, &f)
 	}
 	n := &moment{v: v, f: f, m: m, codec: codec}
@@ -126,6 +132,10 @@ func feedTo(v *registry.View, to string) (registry.Feed, error) {
 	if err != nil {
 		return registry.Feed{}, err
 	}
+	return findFeedTo(list, to)
+}
+
+func findFeedTo(list []registry.Feed, to string) (registry.Feed, error) {
 	i := slices.IndexFunc(list, func(f registry.Feed) bool { return f.ID.To() == to && !f.Ended })
 	if i < 0 {
 		return registry.Feed{}, errNoFeed
@@ -218,6 +228,9 @@ func (n *moment) proof(from, to uint64) ([][]byte, error) {
 		return nil, errBehind
 	}
 	if from > 0 && from < n.trim.Size {
+		if registry.HasMoved(n.f.ID, n.f.Fork) && from < n.f.Entered {
+			return nil, nil // The post counts the leaves of its former log, from which there is no proof in any case.
+		}
 		return nil, errForgotten
 	}
 	return feed.Consistency(n.m.tree, from, to)

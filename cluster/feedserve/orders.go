@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -132,10 +133,12 @@ func (o Orders) Mark() string {
 // readOrders gives the orders for the post of a feed. A post that gets no objects would refuse rules
 // that name them.
 func (s *Server) readOrders(f *registry.Feed) (Orders, error) {
-	p, err := s.cfg.Registry.EdgePost(f.ID.Post())
-	if err != nil {
-		return Orders{}, err
+	posts, err := s.listPosts()
+	i := slices.IndexFunc(posts, func(p watchlist.EdgePost) bool { return p.Feed == string(f.ID) })
+	if i < 0 {
+		return Orders{}, cmp.Or(err, watchlist.ErrNotFound)
 	}
+	p := posts[i]
 	o, err := OrdersOf(s.cfg.Registry, "")
 	o.Accounts = registry.ListAccountOrders(p.Accounts)
 	bodies := f.BodyVersion()

@@ -37,7 +37,7 @@ const (
 	mirrorLife = time.Hour
 )
 
-// maxMirrors is how many bytes all mirrors together may take: 64 edge posts with a
+// maxMirrors is how many bytes all mirrors together may take: 64 separate logs with a
 // quarter of a million records each. Beyond that, a recipient's is made anew when it asks, at the cost of reading
 // its whole feed. Only a test changes it.
 var maxMirrors = 1 << 30
@@ -112,13 +112,15 @@ type Server struct {
 	firstIndex uint64
 	firstTime  time.Time
 
-	attempts atomic.Uint64
-	tail     recordsTail
+	attempts  atomic.Uint64
+	tail      recordsTail
+	feedCache stateCache[registry.Feed]
+	postCache stateCache[watchlist.EdgePost]
 	// hasNews tells that something has changed at an edge post, and is not recorded yet.
 	hasNews atomic.Bool
 
 	mu    sync.Mutex
-	feeds map[string]*held // by recipient, see feed.ID.To
+	feeds map[string]*held // by recipient (feed.ID.To), and by nameMirror
 	seen  map[string]Contact
 	addr  string // addr is where Serve listens.
 	// contacts are the edge posts' last requests, by recipient.
@@ -133,7 +135,6 @@ type held struct {
 	waits chan struct{}
 	told  *rate.Limiter
 	mu    sync.Mutex
-	id    feed.ID
 	m     *mirror
 	// referralWaits bounds the requests of an edge post that wait for a decision.
 	referralWaits chan struct{}
@@ -146,15 +147,16 @@ type held struct {
 	// rest drops the mirror when nobody has asked for mirrorLife.
 	rest *time.Timer
 	// asked is when the recipient asked last, bytes what its mirror takes; Server.mu guards
-	// both.
+	// both, and log, which is that of the mirror.
 	asked time.Time
 	bytes int
+	log   uint64
 }
 
 func (s *Server) drop(h *held) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.id, h.m = "", nil
+	h.m = nil
 	h.photo.drop()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -167,7 +169,7 @@ func (s *Server) drop(h *held) {
 func (s *Server) makeRoom(own *held) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	own.asked, own.bytes = time.Now(), own.m.bytes()
+	own.asked, own.bytes, own.log = time.Now(), own.m.bytes(), own.m.log
 	sum := 0
 	for _, h := range s.feeds {
 		sum += h.bytes
@@ -178,7 +180,7 @@ func (s *Server) makeRoom(own *held) {
 	for _, h := range slices.SortedFunc(maps.Values(s.feeds), func(a, b *held) int { return a.asked.Compare(b.asked) }) {
 		if sum > maxMirrors && h.bytes > 0 && h != own && h.mu.TryLock() {
 			sum -= h.bytes
-			h.id, h.m, h.bytes = "", nil, 0
+			h.m, h.bytes = nil, 0
 			h.mu.Unlock()
 		}
 	}
@@ -267,7 +269,7 @@ func (s *Server) guest(st *tls.ConnectionState) (guest, error) {
 			return guest{to: string(p.Card.Country), lacksKeys: p.LacksKeys}, nil
 		}
 	}
-	posts, err := s.cfg.Registry.EdgePosts()
+	posts, err := s.listPosts()
 	for _, p := range posts {
 		if p.Successor != nil && p.Successor.SPKI == spki {
 			return guest{to: feed.ID(p.Feed).To(), post: new(p.Next()), isSuccessor: true}, nil
@@ -385,22 +387,28 @@ func (s *Server) held(to string) *held {
 
 // at runs fn on the present moment of the feed to a recipient.
 func (s *Server) at(to string, fn func(*moment) error) (err error) {
-	f, err := s.head(to)
+	feeds, err := s.listFeeds()
 	if err != nil {
 		return err
 	}
-	h := s.held(to)
+	f, err := findFeedTo(feeds, to)
+	if err != nil {
+		return err
+	}
+	s.dropUnusedMirrors(feeds)
+	s.held(to).rest.Reset(mirrorLife)
+	h := s.held(nameMirror(&f))
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.rest.Reset(mirrorLife)
-	if h.id != f.ID {
-		h.id, h.m = f.ID, newMirror()
+	if h.m == nil || h.m.log != f.LogID() {
+		h.m = newMirror(f.LogID())
 	}
-	n, err := newMoment(s.cfg.Registry, s.codec, to, h.m)
+	n, err := newMoment(s.cfg.Registry, s.codec, f.ID, h.m)
 	if errors.Is(err, errMirror) {
 		// A restored state may have taken the place of the one that was followed.
-		h.m = newMirror()
-		n, err = newMoment(s.cfg.Registry, s.codec, to, h.m)
+		h.m = newMirror(f.LogID())
+		n, err = newMoment(s.cfg.Registry, s.codec, f.ID, h.m)
 	}
 	if err != nil {
 		return err
@@ -411,11 +419,10 @@ func (s *Server) at(to string, fn func(*moment) error) (err error) {
 }
 
 // head reads where the feed to a recipient stands.
-func (s *Server) head(to string) (f registry.Feed, err error) {
-	v, err := s.cfg.Registry.View()
+func (s *Server) head(to string) (registry.Feed, error) {
+	feeds, err := s.listFeeds()
 	if err != nil {
-		return f, err
+		return registry.Feed{}, err
 	}
-	defer func() { err = errors.Join(err, v.Close()) }()
-	return feedTo(v, to)
+	return findFeedTo(feeds, to)
 }

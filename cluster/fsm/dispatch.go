@@ -79,6 +79,9 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.PartnerDrop:
 		return s.partnerDrop(body.Country)
 	case command.FeedRekey:
+		if body.MoveAt > 0 {
+			return s.moveFeed(&body)
+		}
 		return s.feedRekey(&body.Keys)
 	case command.FeedTick:
 		return s.feedTick(&body)

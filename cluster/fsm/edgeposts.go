@@ -227,10 +227,16 @@ func (s *step) endFeeds(which func(*outFeed) bool) {
 
 // begin puts a new feed beside the others.
 func (s *step) begin(f *outFeed, k command.FeedKeys) error {
-	if err := s.rekey(f, k); err != nil {
+	var err error
+	if common := registry.FindCommonLog(s.listRecords(), 0); common != nil && f.ID.Post() != "" && s.reader >= command.StopsReader {
+		err = s.enterLog(f, common, k)
+	} else {
+		s.open(f)
+		err = s.rekey(f, k)
+	}
+	if err != nil {
 		return err
 	}
-	s.open(f)
 	s.feeds = append(slices.Clone(s.feeds), f)
 	// In the order in which the registry gives them back.
 	slices.SortFunc(s.feeds, func(a, b *outFeed) int {

@@ -25,6 +25,11 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if c.Version == f.BodyVersion() {
 		return command.Result{Code: command.OK}, nil
 	}
+	f.BodiesFell = s.hasWarrants() && f.BodiesAt != 0 && c.Version < f.BodyVersion()
+	if c.IsNew && f.ID.Post() != "" && f.Epoch == 1 {
+		return command.Result{Code: command.OK, More: true}, s.restartFeed(f, c.Version)
+	}
+	s.splitLog(f)
 	f.Bodies, f.BodiesAt, f.changed = c.Version, s.now, true
 	if f.publisher != nil { // otherwise the whole list is published once the epoch has its keys
 		f.publisher = f.publisher.WithBodies(c.Version)

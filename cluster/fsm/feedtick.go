@@ -47,11 +47,16 @@ func (s *step) feedTick(c *command.FeedTick) (command.Result, error) {
 		if err != nil {
 			return command.Result{}, err
 		}
-		forgetting = forgetting || more
+		isCompacting, err := s.compactLog(f, &trimmed)
+		if err != nil {
+			return command.Result{}, err
+		}
+		forgetting = forgetting || more || isCompacting
 		for f.Walk != "" && looked > 0 && leaves > 0 {
 			if err := s.walk(f, &looked, &leaves); err != nil {
 				return command.Result{}, err
 			}
+			s.updateSharers(f)
 		}
 	}
 	s.feeds = kept
@@ -68,8 +73,7 @@ func (s *step) trim(f *outFeed, room *int) (gone bool, err error) {
 	if *room == 0 {
 		return false, nil
 	}
-	n, err := s.tx.TrimFeed(&f.Feed, *room)
-	if *room -= n; err != nil || *room == 0 {
+	if err := s.deleteLayers(slices.Concat(f.ListLayers(), f.FormerLayers), room); err != nil || *room == 0 {
 		return false, err
 	}
 	return true, s.tx.DropFeed(&f.Feed)

@@ -40,11 +40,24 @@ func (s *step) sweep(f *outFeed, room *int) (more bool, err error) {
 	if *room == 0 {
 		return true, nil
 	}
-	looked, next, err := s.tx.SweepFeed(&f.Feed, t.Swept, t.Size, *room)
+	// Only what every post of a log has forgotten is deleted, once, and nothing that another log rests on.
+	all, err := s.tx.LogTrim(&f.Feed, s.listRecords())
+	if err != nil {
+		return false, err
+	}
+	if all.Size <= f.Log.Swept || len(f.Log.Layers) > 1 {
+		t.Swept = t.Size
+		return false, s.tx.PutFeedTrim(t)
+	}
+	looked, next, err := s.tx.SweepFeed(&f.Feed, t.Swept, all.Size, *room)
 	if err != nil {
 		return false, err
 	}
 	*room -= looked
 	t.Swept = next
+	if next == all.Size && len(f.Log.Layers) > 0 {
+		t.Swept, f.Log.Swept = t.Size, next
+		s.updateSharers(f)
+	}
 	return t.Swept < t.Size, s.tx.PutFeedTrim(t)
 }

@@ -307,6 +307,9 @@ func (s *step) feedRekey(k *command.FeedKeys) (command.Result, error) {
 		return invalid("/keys", "malformed", "keys of another length")
 	}
 	again := f.publisher == nil
+	if again {
+		s.splitLog(s.listSharers(f)...) // After a loss, each post is shown what it has proved to hold.
+	}
 	if err := s.rekey(f, *k); err != nil {
 		return command.Result{}, err
 	}

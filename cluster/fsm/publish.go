@@ -147,7 +147,7 @@ func (r record) dueKey() []byte {
 
 // publish tells every partner what changed for it, after a record was written.
 func (s *step) publish(r record) error {
-	for _, f := range s.feeds {
+	for f := range s.eachLog() {
 		if _, err := s.publishTo(f, r); err != nil {
 			return err
 		}
@@ -213,6 +213,9 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 		f.Live++
 	case next.Leaf.Type == feed.Tombstone && last != nil:
 		f.Live--
+		if err := s.forgetSeeds(f, r.id()); err != nil {
+			return false, err
+		}
 	}
 	if err := s.tx.PutFeedRecord(&f.Feed, r.id(), f.Size); err != nil {
 		return false, err
@@ -255,6 +258,7 @@ func (s *step) appendLeaf(f *outFeed, p feed.Published) error {
 	}
 	f.Frontier, f.Size = frontier, f.Size+1
 	f.touch(s)
+	s.updateSharers(f)
 	return nil
 }
 

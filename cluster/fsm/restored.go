@@ -20,6 +20,7 @@ func (s *step) noteRestored(c command.StateRestored) (command.Result, error) {
 	}
 	for _, f := range s.feeds {
 		if f.ID.Post() != "" && !f.Ended && f.UnconfirmedAt == 0 {
+			s.splitLog(s.listSharers(f)...)
 			f.UnconfirmedAt, f.changed = s.now, true
 		}
 	}

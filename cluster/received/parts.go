@@ -185,6 +185,8 @@ func (t *Taking) revocations(b []byte) error {
 	if err != nil {
 		return err
 	}
+	// An edge post may have been moved to another log, so the places that its copies came from tell nothing.
+	isOtherHistory := t.r.Skip || (t.r.Feed.Post() != "" && t.pins.Bodies >= feed.BodiesV5)
 	n := 0
 	for _, r := range set.Records {
 		at, i, ok := t.find(r.Record)
@@ -194,7 +196,7 @@ func (t *Taking) revocations(b []byte) error {
 		}
 		// After a cut, the leaves that copies came with were of another history.
 		here := &t.buckets[at][i]
-		if here.Revoked == r.Seq && here.Epoch == set.Epoch || here.From > r.Seq && !t.r.Skip {
+		if here.Revoked == r.Seq && here.Epoch == set.Epoch || here.From > r.Seq && !isOtherHistory {
 			continue
 		}
 		if n++; n > maxRevoked {

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"iter"
+	"math"
 
 	"vigie/cluster/feed"
 	"vigie/watchlist"
@@ -58,6 +59,13 @@ type Feed struct {
 	// UnconfirmedAt is the stamped time of the restore since which an edge post gets no new records. It is 0 once a person has confirmed
 	// the post.
 	UnconfirmedAt int64 `cbor:"33,keyasint,omitempty"`
+	// BodiesFell tells that the last change of Bodies was to a lower version. It is kept from feature level 11 on.
+	BodiesFell bool `cbor:"37,keyasint,omitempty"`
+	// Log has the leaves. Entered is how many it had when this feed came to it: they withdraw nothing that the recipient holds.
+	Log     FeedLog `cbor:"34,keyasint,omitzero"`
+	Entered uint64  `cbor:"35,keyasint,omitempty"`
+	// FormerLayers are those of the logs that the feed has left, until they are deleted.
+	FormerLayers []uint64 `cbor:"36,keyasint,omitempty"`
 }
 
 // BodyVersion is the version of the bodies that the feed is published in.
@@ -105,7 +113,7 @@ const (
 	WalkHits    = "hit_reports"
 )
 
-// key is the number in the feed's id, 8 bytes that begin the keys of all that is its.
+// key is the number in the feed's id, in 8 bytes.
 func (f *Feed) key() []byte {
 	id := string(f.ID)
 	k, err := hex.DecodeString(id[max(len(id)-16, 0):])
@@ -115,15 +123,16 @@ func (f *Feed) key() []byte {
 	return k
 }
 
-func (f *Feed) leafKey(seq uint64) []byte { return binary.BigEndian.AppendUint64(f.key(), seq) }
-
-func (f *Feed) recordKey(record string) []byte { return append(f.key(), record...) }
-
 // Feeds lists all feeds to partners, by their numbers.
 func (s *Store) Feeds() ([]Feed, error) { return read(s, (*View).Feeds) }
 
 // Feeds lists all feeds to partners, by their numbers.
 func (v *View) Feeds() ([]Feed, error) { return allAs[Feed](v, bucketFeeds) }
+
+// Feed returns the feed with an id, or watchlist.ErrNotFound.
+func (v *View) Feed(id feed.ID) (Feed, error) {
+	return getAs[Feed](v, bucketFeeds, (&Feed{ID: id}).key())
+}
 
 // PutFeed stores where a feed stands.
 func (t *Tx) PutFeed(f Feed) error {
@@ -140,7 +149,14 @@ func (t *Tx) DropFeed(f *Feed) error {
 
 // FeedLeaf gives a leaf of a feed, or watchlist.ErrNotFound.
 func (v *View) FeedLeaf(f *Feed, seq uint64) (feed.Kept, error) {
-	return getAs[feed.Kept](v, bucketFeedLeaves, f.leafKey(seq))
+	r, found, err := v.getLayered(bucketFeedLeaves, f, f.leafKey(seq))
+	if err != nil {
+		return feed.Kept{}, err
+	}
+	if !found {
+		return feed.Kept{}, notFound(bucketFeedLeaves)
+	}
+	return decodeAs[feed.Kept](bucketFeedLeaves, r)
 }
 
 // PutFeedLeaf stores a leaf.
@@ -151,13 +167,19 @@ func (t *Tx) PutFeedLeaf(f *Feed, seq uint64, k feed.Kept) error {
 // FeedLeaves iterates over the leaves from one on, in their order.
 // It stops after an error.
 func (v *View) FeedLeaves(f *Feed, from uint64) iter.Seq2[feed.Kept, error] {
-	return scanAs[feed.Kept](v, bucketFeedLeaves, f.key(), f.leafKey(from))
+	return func(yield func(feed.Kept, error) bool) {
+		for _, k := range v.leavesOf(f, from, math.MaxUint64) {
+			if !yield(k.leaf, k.err) {
+				return
+			}
+		}
+	}
 }
 
-// TrimFeed deletes up to limit leaves and notes of a feed, and tells how many there
+// TrimFeed deletes up to limit leaves and notes of a feed's top layer, and tells how many there
 // were.
 func (t *Tx) TrimFeed(f *Feed, limit int) (int, error) {
-	n := 0
+	n, top := 0, makeLayerKey(f.ListLayers()[0])
 	for _, b := range []bucket{bucketFeedLeaves, bucketFeedRecords} {
 		bb := t.tx.Bucket([]byte(b.name))
 		if bb == nil {
@@ -165,7 +187,7 @@ func (t *Tx) TrimFeed(f *Feed, limit int) (int, error) {
 		}
 		var keys [][]byte
 		c := bb.Cursor()
-		for k, _ := c.Seek(f.key()); k != nil && bytes.HasPrefix(k, f.key()) && n+len(keys) < limit; k, _ = c.Next() {
+		for k, _ := c.Seek(top); k != nil && bytes.HasPrefix(k, top) && n+len(keys) < limit; k, _ = c.Next() {
 			keys = append(keys, bytes.Clone(k))
 		}
 		for _, k := range keys {
@@ -180,7 +202,7 @@ func (t *Tx) TrimFeed(f *Feed, limit int) (int, error) {
 
 // FeedRecord gives the place of the last leaf of a record, and whether there is one.
 func (v *View) FeedRecord(f *Feed, record string) (seq uint64, ok bool, err error) {
-	r, ok, err := v.get(bucketFeedRecords, f.recordKey(record))
+	r, ok, err := v.getLayered(bucketFeedRecords, f, f.recordKey(record))
 	if err != nil || !ok {
 		return 0, false, err
 	}

@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"bytes"
 	"encoding/binary"
 	"iter"
 
@@ -65,13 +64,17 @@ type storedLeaf struct {
 
 // leavesOf iterates over the leaves that are stored from one place to another.
 func (v *View) leavesOf(f *Feed, from, to uint64) iter.Seq2[uint64, storedLeaf] {
+	layers := f.ListLayers()
+	if len(layers) > 1 {
+		return v.lookUpLeaves(f, from, to)
+	}
 	return func(yield func(uint64, storedLeaf) bool) {
-		for r, err := range v.scan(bucketFeedLeaves, f.leafKey(from)) {
+		for r, err := range v.scanWithin(bucketFeedLeaves, makeLayerKey(layers[0]), f.leafKey(from)) {
 			if err != nil {
 				yield(0, storedLeaf{err: err})
 				return
 			}
-			if !bytes.HasPrefix(r.Key, f.key()) || len(r.Key) != 16 {
+			if len(r.Key) != 16 {
 				return
 			}
 			seq := binary.BigEndian.Uint64(r.Key[8:])
@@ -87,7 +90,7 @@ func (v *View) leavesOf(f *Feed, from, to uint64) iter.Seq2[uint64, storedLeaf] 
 }
 
 // SweepFeed deletes the leaves of a feed from one place to another that are not live, but for
-// that of the content key in force. It looks at up to limit leaves, and tells at how many and
+// those of the content keys in force. It looks at up to limit leaves, and tells at how many and
 // where to go on.
 func (t *Tx) SweepFeed(f *Feed, from, to uint64, limit int) (looked int, next uint64, err error) {
 	var gone []uint64
@@ -101,7 +104,7 @@ func (t *Tx) SweepFeed(f *Feed, from, to uint64, limit int) (looked int, next ui
 			break
 		}
 		looked++
-		if k.leaf.Live() || seq == f.KeyAt {
+		if k.leaf.Live() || seq == f.KeyAt || len(k.leaf.Wrapped) > 0 {
 			continue
 		}
 		gone = append(gone, seq)

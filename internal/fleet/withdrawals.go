@@ -20,11 +20,11 @@ type feedReader interface {
 func countConfirmed(f *registry.Feed, c watchlist.PostContact) uint64 {
 	switch {
 	case c.Epoch == f.Epoch:
-		return c.Held
+		return max(c.Held, f.Entered)
 	case f.Fork != nil && c.Epoch == f.Fork.Epoch:
-		return min(c.Held, f.Fork.Size) // The home was restored, and the post's later leaves are of another history.
+		return max(min(c.Held, f.Fork.Size), f.Entered) // The home was restored, and the post's later leaves are of another history.
 	}
-	return 0
+	return f.Entered
 }
 
 // withdrawalScanner remembers, by feed, a run of leaves without a withdrawal, so that a large import is read only once.

@@ -68,6 +68,9 @@ type PartnerDrop struct {
 // FeedRekey replaces the secrets of a feed.
 type FeedRekey struct {
 	Keys FeedKeys `cbor:"1,keyasint"`
+	// MoveAt, if it is the feed's size, moves an edge post to the log of the other posts. Keys are then those of the next epoch.
+	// It needs StopsReader.
+	MoveAt uint64 `cbor:"2,keyasint,omitempty"`
 }
 
 // FeedTick renews the time of the feeds and goes on with what is unfinished in them:

@@ -48,7 +48,9 @@ func fieldsReader(b Body) uint16 {
 	case SharingPut:
 		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
 	case FeedBodies:
-		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader))
+		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader), since(v.IsNew, StopsReader))
+	case FeedRekey:
+		return since(v.MoveAt > 0, StopsReader)
 	case Adjudicate:
 		for _, f := range v.Findings {
 			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader), since(f.NeedsStops(), StopsReader))
