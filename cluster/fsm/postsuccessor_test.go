@@ -9,7 +9,7 @@ import (
 )
 
 // inviteTwoMachines returns a home whose post has joined, and the open invitation of that post's next machine.
-func inviteTwoMachines(t *testing.T) (*one, command.EdgePostPut) {
+func inviteTwoMachines(t *testing.T) (one, command.EdgePostPut) {
 	o := newOne(t)
 	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
 	first, next := invite("kidira", o.now+1000), invite("kidira", o.now+1000)
