@@ -13,7 +13,7 @@ func inviteTwoMachines(t *testing.T) (one, command.EdgePostPut) {
 	o := newOne(t)
 	o.want(command.OK, command.ReaderPut{Version: command.StopsReader})
 	first, next := invite("kidira", o.now+1000), invite("kidira", o.now+1000)
-	first.Border, first.Post.Phone = &watchlist.Border{TLSCert: []byte("cert")}, "17"
+	first.Border, first.Post.Phone = &watchlist.Border{TLSCert: []byte("cert")}, "33 000 00 01"
 	next.Replace, next.Post.Feed, next.Post.SPKI = true, "SEN/post/kidira/fedcba9876543210", fmt.Sprintf("%x", seeded("next"))
 	o.want(command.NotFound, next)
 	o.want(command.OK, first)
@@ -33,7 +33,7 @@ func TestAPostWorksUntilItsSuccessorJoins(t *testing.T) {
 	o.want(command.OK, joins(next))
 	o.want(command.NotFound, joins(next))
 	posts, err := o.reg.EdgePosts()
-	if err != nil || len(posts) != 2 || posts[0].RemovedAt == 0 || posts[1].RemovedAt > 0 || posts[1].Phone != "17" {
+	if err != nil || len(posts) != 2 || posts[0].RemovedAt == 0 || posts[1].RemovedAt > 0 || posts[1].Phone != "33 000 00 01" {
 		t.Errorf("after the join: %+v, %v", posts, err)
 	}
 	for o.do(command.FeedTick{}).More {
