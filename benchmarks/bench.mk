@@ -1,7 +1,7 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
 .PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
-.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-post
+.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-post bench-country
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
@@ -71,6 +71,12 @@ bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows a
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \
 	  VIGIE_TESTDATA=$(abspath $(VIGIE_TESTDATA)) $(GO) test -v -run '^$$' -bench . -benchtime 1x -timeout 30m ./benchmarks/postbench
+
+# COUNTRY=Posts or COUNTRY=History runs one part.
+COUNTRY = .
+bench-country: build ## three voters with 45 edge posts against one; daily work after ten times the history
+	VIGIE_BINARY=$(abspath bin/vigie) $(GO) test -v -run '^$$' -bench '$(COUNTRY)' -benchtime 1x -timeout 120m \
+	  ./benchmarks/countrybench $(BENCH)
 
 # Without photos, or with DESK_PHOTOS= on the command line, bench-desk runs on names alone.
 DESK_PHOTOS = $(wildcard $(VIGIE_TESTDATA)/faces)

@@ -1,10 +1,8 @@
 package postbench
 
 import (
-	"io"
 	"net"
 	"os"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -27,42 +25,13 @@ func needPath(b *testing.B, variable string) string {
 	return path
 }
 
-// counter counts the bytes that are written to it.
-type counter struct{ atomic.Int64 }
-
-func (c *counter) Write(p []byte) (int, error) {
-	c.Add(int64(len(p)))
-	return len(p), nil
-}
-
-// relay passes connections on to target and counts both directions, until l is closed.
-func (c *counter) relay(l net.Listener, target string) {
-	pass := func(to, from net.Conn) {
-		_, _ = io.Copy(to, io.TeeReader(from, c))
-		_ = to.Close()
-	}
-	for {
-		near, err := l.Accept()
-		if err != nil {
-			return
-		}
-		far, err := net.Dial("tcp", target)
-		if err != nil {
-			_ = near.Close()
-			continue
-		}
-		go pass(near, far)
-		go pass(far, near)
-	}
-}
-
 // pair is a home and its edge post, with a link that counts.
 type pair struct {
 	b          *testing.B
 	opt        clustertest.Options
 	home, post *clustertest.Cluster
 	address    string
-	bytes      counter
+	bytes      harness.LinkCounter
 }
 
 func startHome(b *testing.B, opt clustertest.Options) *pair {
@@ -73,7 +42,7 @@ func startHome(b *testing.B, opt clustertest.Options) *pair {
 	must(b, err)
 	b.Cleanup(func() { must(b, l.Close()) })
 	p := &pair{b: b, opt: opt, address: l.Addr().String()}
-	go p.bytes.relay(l, addresses[0])
+	go p.bytes.Relay(l, addresses[0])
 	p.home = p.startNode("", map[string]string{"listen.partners": addresses[0]})
 	return p
 }

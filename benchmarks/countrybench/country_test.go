@@ -1,0 +1,130 @@
+package countrybench
+
+import (
+	"bytes"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
+	"vigie/cluster/clustertest"
+)
+
+var (
+	entryCount    = flag.Int("entries", 20_000, "the entries of the list")
+	documentCount = flag.Int("documents", 200_000, "the lost documents")
+	accountCount  = flag.Int("accounts", 1500, "the accounts")
+)
+
+// documentsPerRequest is the most that the API takes.
+const documentsPerRequest = 500
+
+func must(b *testing.B, err error) {
+	b.Helper()
+	if err != nil {
+		b.Fatal(err)
+	}
+}
+
+// country is a home of three voters with a made-up list.
+type country struct {
+	b    *testing.B
+	home *clustertest.Cluster
+	// names are those of the entries.
+	names []string
+}
+
+func startCluster(b *testing.B, opt clustertest.Options) *clustertest.Cluster {
+	opt.Binary = os.Getenv("VIGIE_BINARY")
+	if opt.Binary == "" {
+		b.Fatal("VIGIE_BINARY names no program: run make bench-country")
+	}
+	c, err := harness.StartCluster(b.Context(), opt)
+	must(b, err)
+	b.Cleanup(func() { must(b, harness.RemoveCluster(c)) })
+	return c
+}
+
+// startCountry starts the home, and imports the entries and documents.
+func startCountry(b *testing.B) *country {
+	// All machines share this one's cores, so the voters get the timeouts of a regional link.
+	settings := map[string]string{"link.profile": "regional"}
+	c := &country{b: b, home: startCluster(b, clustertest.Options{Nodes: 3, Partners: true, Set: settings})}
+	c.names = gen.Names(1, *entryCount)
+	for at := 0; at < *entryCount; at += harness.ImportLines {
+		body := harness.EncodeImport(at, *entryCount, func(i int) map[string]any { return harness.MakeEntry(c.names[i], nil, "") })
+		must(b, c.importLines("/v1/imports/country/entries", body))
+	}
+	must(b, c.importDocuments(0, *documentCount))
+	b.ReportMetric(0, "ns/op")
+	return c
+}
+
+func (c *country) call(at *clustertest.Cluster, method, path string, in, out any) {
+	c.b.Helper()
+	must(c.b, harness.CallPatiently(c.b.Context(), at, 0, method, path, in, out))
+}
+
+func (c *country) importLines(path string, body any) error {
+	var out struct{ Rejected int }
+	if err := harness.CallPatiently(c.b.Context(), c.home, 0, "POST", path, body, &out); err != nil {
+		return err
+	}
+	if out.Rejected > 0 {
+		return fmt.Errorf("%s has rejected %d lines", path, out.Rejected)
+	}
+	return nil
+}
+
+// importDocuments reports the passports with the numbers from first up to end as stolen.
+func (c *country) importDocuments(first, end int) error {
+	now := time.Now().UTC()
+	for at := first; at < end; at += documentsPerRequest {
+		var lines []map[string]any
+		for n := at; n < min(at+documentsPerRequest, end); n++ {
+			lines = append(lines, map[string]any{"line": n + 1, "report": map[string]any{
+				"type": "passport", "number": fmt.Sprintf("A%08d", 10_000_019+7*n), "issuer": "SEN", "status": "stolen", "specimen": true,
+				"reported": now.AddDate(0, -1, 0).Format(time.DateOnly), "reference": fmt.Sprint("PV ", n),
+				"keep_until": now.AddDate(3, 0, 0).Format(time.RFC3339),
+			}})
+		}
+		if err := c.importLines("/v1/documents/imports/lost", map[string]any{"lines": lines}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func namePost(n int) string { return fmt.Sprintf("post%02d", n) }
+
+// importStaff spreads the accounts over so many posts. The first of each post is its supervisor.
+func (c *country) importStaff(posts int) {
+	sheet := bytes.NewBufferString("Login,Role,Post\n")
+	for n := range *accountCount {
+		role := "officer"
+		if n < posts {
+			role = "supervisor"
+		}
+		fmt.Fprintf(sheet, "agent%04d,%s,%s\n", n, role, namePost(n%posts))
+	}
+	path := filepath.Join(c.b.TempDir(), "staff.csv")
+	must(c.b, os.WriteFile(path, sheet.Bytes(), 0o600))
+	args := []string{"user", "import", path, "--yes"}
+	for n := range posts {
+		args = append(args, "--new-post", namePost(n))
+	}
+	must(c.b, c.home.Run(c.b.Context(), nil, args...))
+}
+
+// reportAtMost reports a figure, and fails the benchmark if it is above its goal.
+func reportAtMost(b *testing.B, value, goal float64, unit string) {
+	b.Logf("%s: %.2f, goal at most %g", unit, value, goal)
+	b.ReportMetric(value, unit)
+	if value > goal {
+		b.Errorf("%s misses its goal", unit)
+	}
+}

@@ -1,0 +1,138 @@
+package countrybench
+
+import (
+	"flag"
+	"fmt"
+	"net"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+	"vigie/benchmarks/internal/harness"
+	"vigie/cluster/clustertest"
+)
+
+var postCount = flag.Int("posts", 45, "the edge posts")
+
+const (
+	// importedMeanwhile is how many documents are imported while entries are withdrawn.
+	importedMeanwhile = 10_000
+	withdrawals       = 3
+	mebibyte          = 1 << 20
+)
+
+// fleet is a country with edge posts. All ask the first voter, which is the worst case for its memory.
+type fleet struct {
+	*country
+	posts []*clustertest.Cluster
+	// link counts the bytes of the first post.
+	link harness.LinkCounter
+	// listed counts the entries in force.
+	listed int
+}
+
+// BenchmarkPosts compares a home with all its posts to the same home with one.
+func BenchmarkPosts(b *testing.B) {
+	f := &fleet{country: startCountry(b), listed: *entryCount}
+	f.importStaff(*postCount)
+	// The import's garbage would make the home with one post look larger than it is.
+	for voter := range f.home.Len() {
+		must(b, f.home.Stop(voter))
+		must(b, f.home.Restart(b.Context(), voter))
+	}
+	counted, err := net.Listen("tcp", "127.0.0.1:0")
+	must(b, err)
+	defer counted.Close()
+	go f.link.Relay(counted, f.home.PartnerAddr(0))
+
+	f.addPost(counted.Addr().String())
+	f.awaitList(f.posts[0], *documentCount)
+	one := measureMachine(b, f.home, "a voter with one post")
+	measureMachine(b, f.posts[0], "a post")
+	b.Logf("the first list has cost the link %.1f MiB", float64(f.link.Load())/mebibyte)
+	for len(f.posts) < *postCount {
+		f.addPost(f.home.PartnerAddr(0))
+		f.awaitList(f.posts[max(len(f.posts)-3, 0)], *documentCount) // Three fetch their lists at a time.
+	}
+	for _, post := range f.posts {
+		f.awaitList(post, *documentCount)
+	}
+	all := measureMachine(b, f.home, fmt.Sprintf("a voter with %d posts", len(f.posts)))
+	reportAtMost(b, all.resident/one.resident, 2, "memory-ratio")
+	reportAtMost(b, all.registry/one.registry, 2, "registry-ratio")
+	f.measureWithdrawals()
+}
+
+func (f *fleet) addPost(address string) {
+	var out client.EdgePostInvitation
+	f.call(f.home, "POST", "/v1/edge-posts", map[string]any{"name": namePost(len(f.posts)), "addresses": []string{address}}, &out)
+	f.posts = append(f.posts, startCluster(f.b, clustertest.Options{Nodes: 1, Feed: out.Invitation}))
+}
+
+// countRecords returns how many entries and documents a post holds.
+func (f *fleet) countRecords(post *clustertest.Cluster) (entries, documents int) {
+	var status client.ClusterStatus
+	f.call(post, "GET", "/v1/cluster", nil, &status)
+	for _, list := range status.Partners {
+		documents += int(list.Reports)
+	}
+	return status.Stamp.Entries, documents
+}
+
+// awaitList waits until a post has exactly the entries in force, and at least so many documents.
+func (f *fleet) awaitList(post *clustertest.Cluster, wantDocuments int) {
+	must(f.b, harness.Poll(f.b.Context(), 200*time.Millisecond, func() (bool, error) {
+		entries, documents := f.countRecords(post)
+		return entries == f.listed && documents >= wantDocuments, nil
+	}))
+}
+
+// machine has the sizes of a node, in MiB.
+type machine struct{ resident, registry float64 }
+
+func measureMachine(b *testing.B, c *clustertest.Cluster, name string) machine {
+	file, err := os.Stat(filepath.Join(c.Dir(0), "data", "registry.db"))
+	must(b, err)
+	readMemory := func(key string) float64 {
+		return float64(harness.ReadKilobytes(fmt.Sprintf("/proc/%d/status", c.PID(0)), key)) / 1024
+	}
+	m := machine{resident: readMemory("VmRSS"), registry: float64(file.Size()) / mebibyte}
+	b.Logf("%s: %.0f MiB resident, of which %.0f are not files; registry %.0f MiB", name, m.resident, readMemory("RssAnon"), m.registry)
+	return m
+}
+
+func (f *fleet) measureWithdrawals() {
+	var page struct{ Items []harness.ListedEntry }
+	f.call(f.home, "GET", fmt.Sprint("/v1/entries?limit=", 2*withdrawals), nil, &page)
+	reportAtMost(f.b, f.timeWithdrawals(page.Items[:withdrawals]), 10, "withdrawal-s")
+
+	// The first half of the import is at home already, so every post has a backlog when the first withdrawal is made.
+	half, end := *documentCount+importedMeanwhile/2, *documentCount+importedMeanwhile
+	must(f.b, f.importDocuments(*documentCount, half))
+	imported := make(chan error, 1)
+	go func() { imported <- f.importDocuments(half, end) }()
+	reportAtMost(f.b, f.timeWithdrawals(page.Items[withdrawals:]), 10, "withdrawal-in-import-s")
+	must(f.b, <-imported)
+	for _, post := range f.posts {
+		f.awaitList(post, end)
+	}
+}
+
+// timeWithdrawals returns the longest time from the request to withdraw an entry until the last post has dropped it, in seconds.
+func (f *fleet) timeWithdrawals(entries []harness.ListedEntry) (longest float64) {
+	for _, e := range entries {
+		began := time.Now()
+		f.call(f.home, "POST", "/v1/entries/"+e.ID+"/withdraw", map[string]any{"kind": "mistaken", "reason": "benchmark"}, nil)
+		f.listed--
+		for _, post := range f.posts {
+			f.awaitList(post, 0)
+		}
+		took := time.Since(began).Seconds()
+		_, documents := f.countRecords(f.posts[0])
+		f.b.Logf("a withdrawal took %.1f s; the first post then had %d documents", took, documents)
+		longest = max(longest, took)
+	}
+	return longest
+}
