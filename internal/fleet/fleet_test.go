@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/api"
+	"vigie/cluster/disk"
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -23,7 +24,7 @@ func makeHealthyPost() post {
 	return post{EdgePost: watchlist.EdgePost{
 		Name: "kidira", JoinedAt: minutesAgo(1000), Accounts: []watchlist.PostAccount{{Role: watchlist.RoleSupervisor, Decides: true}},
 		Contact: watchlist.PostContact{
-			At: minutesAgo(2), CurrentAt: minutesAgo(2), StateMark: 1, State: watchlist.PostState{Disk: "ok", DiskFreePercent: 50},
+			At: minutesAgo(2), CurrentAt: minutesAgo(2), StateMark: 1, State: watchlist.PostState{Disk: disk.Healthy.String(), DiskFreePercent: 50},
 		},
 	}}
 }

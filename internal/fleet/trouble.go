@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/api"
+	"vigie/cluster/disk"
 	"vigie/watchlist"
 )
 
@@ -108,7 +109,7 @@ func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map
 	isElsewhere := !sharesContacts && (isUnheard || c.At == 0)
 	isCutOff := isUnheard || p.InQuarantine
 	isWithdrawalLate := isCutOff || isOlder(p.LacksSince, maxSilence)
-	isDiskBad := state.Disk != "ok" || state.DiskFreePercent < minFreePercent
+	isDiskBad := state.Disk != disk.Healthy.String() || state.DiskFreePercent < minFreePercent
 	return map[string]bool{
 		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate && !isElsewhere,
 		"silent":           isUnheard && !isElsewhere,

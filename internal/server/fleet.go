@@ -10,6 +10,9 @@ import (
 	"vigie/watchlist"
 )
 
+// freeStep is the step, in percent, to which a post rounds its free disk space down.
+const freeStep = 5
+
 // newSurveyor goes by the time that the contacts are dated with.
 func (s *server) newSurveyor() *fleet.Surveyor {
 	return &fleet.Surveyor{Registry: s.node.Registry(), LastContact: s.partners.LastContact, Now: func() time.Time {
@@ -21,10 +24,11 @@ func (s *server) newSurveyor() *fleet.Surveyor {
 // describePost returns what this node tells its home if it is an edge post. The figures are coarse, because each change is sent.
 func (s *server) describePost() watchlist.PostState {
 	disk, first := s.node.Disk(), s.galleries.First
+	free := uint8(min(100, 100*disk.Free/max(disk.Size, 1)))
 	state := watchlist.PostState{
 		Release: s.version, Model: first.Model(), Calibration: first.Status().Used,
 		ModelsBehind: lacksCalibration(first) || first.Stats().Skipped > 0,
-		Disk:         disk.State.String(), DiskFreePercent: uint8(min(100, 100*disk.Free/max(disk.Size, 1))),
+		Disk:         disk.State.String(), DiskFreePercent: free - free%freeStep,
 		Unsent: uint32(s.node.LocalRecords().Backlog.Count()), Provisional: uint32(len(s.node.Provisional().All())),
 	}
 	if second := s.galleries.Second; second != nil {

@@ -63,6 +63,13 @@ func TestE2EFleet(t *testing.T) {
 	if r := before["kidira"].Report; r.Release == "" || r.Model == "" || r.Disk == "" || before["diama"].Report != (client.PostReport{}) {
 		t.Errorf("only kidira should report its state: %+v", before)
 	}
+	for _, problem := range before["kidira"].Problems {
+		r := before["kidira"].Report
+		isOfThisMachine := problem.Code == "disk" && (r.Disk == "slow" || r.DiskFreePercent < 10)
+		if problem.Code != "nobody_decides" && !isOfThisMachine {
+			t.Errorf("a new post has the problem %s", problem.Code)
+		}
+	}
 	v.has(v.ok("cluster", "post", "list"), phone, "33 000 00 02", "not reported", "Nobody may decide at kidira")
 	v.has(v.ok("status"), "2 in trouble", phone)
 	v.has(exported(t, o.home, 0), `vigie_edge_post_problem{post="diama",problem="not_reported"} 1`, `_disk_free_ratio{post="kidira"}`)

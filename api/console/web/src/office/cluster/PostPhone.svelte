@@ -27,7 +27,7 @@
   }
 </script>
 
-<button type="button" class="quiet" aria-label={title} onclick={openDialog}>{t('fleet.phone')}</button>
+<button type="button" aria-label={title} onclick={openDialog}>{t('fleet.phone')}</button>
 {#if isOpen}
   <Ask {title} go={office('edit.save')} {sending} submit={savePhone} close={() => (isOpen = false)}>
     <Input label={t('fleet.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />

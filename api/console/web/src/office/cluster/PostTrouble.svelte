@@ -9,9 +9,9 @@
 </script>
 
 {#each posts as post (post.name)}
-  <section class="problem" aria-label={post.name}>
+  <div class="problem" role="group" aria-label={post.name}>
     <strong><span aria-hidden="true">▲</span> {post.name}</strong> · {post.phone ?? t('tocall.no_phone')}
     {#if post.asked_at}· {t('tocall.contact', { at: moment(post.asked_at) })}{/if}
     <ul>{#each describeProblems(post) as { text, note } (text)}<li><strong>{text}.</strong> {note}</li>{/each}</ul>
-  </section>
+  </div>
 {/each}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, tick } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { moment } from '../../words.svelte'
   import { once } from '../once.svelte'
@@ -32,12 +32,14 @@
   let chosen = $state('')
   const refreshEvery = 30_000
   const figures = ['contact', 'list', 'release', 'free', 'offset', 'waiting', 'deciders'] as const
-  const heads = $derived([t('account.post'), t('entry.status'), ...figures.map((figure) => fleet(`fleet.${figure}`)), t('actions')])
-  const joined = $derived(posts.value?.items.filter((post) => post.state === 'joined') ?? [])
-  const shown = $derived(joined.find((post) => post.name === chosen))
+  const heads = $derived([t('account.post'), t('entry.status'), ...figures.map((figure) => fleet(`fleet.${figure}`))])
+  /** A removed machine may have the name of its successor. */
+  const identify = (post: Schemas['EdgePost']) => post.name + post.added_at
+  const shown = $derived(posts.value?.items.filter((post) => identify(post) === chosen) ?? [])
   // The choice stays when the order of the posts changes, so that a click never lands on another post's account.
   $effect(() => {
-    if (!shown) chosen = joined[0]?.name ?? ''
+    const first = posts.value?.items[0]
+    if (first && !shown.length) chosen = identify(first)
   })
   onMount(() => {
     void posts.look()
@@ -45,6 +47,11 @@
     return () => clearInterval(timer)
   })
 
+  async function choosePost(post: Schemas['EdgePost']) {
+    chosen = identify(post)
+    await tick()
+    document.getElementById('chosen-post')?.focus()
+  }
   async function invite() {
     const body = { name: name.trim().toLowerCase(), ...readAddresses(addresses), phone: phone.trim() }
     const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/edge-posts', { body, signal })))
@@ -68,9 +75,11 @@
 </header>
 <Shown of={posts}>
   {#snippet children(l)}
-    <Table label={t('posts.title')} {heads} rows={l.items} key={(p) => p.name + p.added_at} none={t('posts.none')}>
+    <Table label={t('posts.title')} {heads} rows={l.items} key={identify} none={t('posts.none')}>
       {#snippet row(p)}
-        <th scope="row">{p.name}<span class="note phone">{p.phone}</span></th>
+        <th scope="row" class="post">
+          <button type="button" class="quiet" onclick={() => choosePost(p)}>{p.name} <span class="note">{p.phone}</span></button>
+        </th>
         <td>
           {#if p.health === 'trouble'}
             <span class="tag suspended"><span aria-hidden="true">▲</span> {fleet('fleet.trouble')}</span>
@@ -82,34 +91,33 @@
           {#each describeProblems(p) as { text, note } (text)}<span class="note">{text}. {p.health === 'trouble' ? '' : note}</span>{/each}
         </td>
         <PostFigures post={p} />
-        <td class="act">
+      {/snippet}
+    </Table>
+    {#each shown as p (identify(p))}
+      <section class="panel" aria-labelledby="chosen-post">
+        <h3 id="chosen-post" tabindex="-1">{p.name}</h3>
+        <div class="does">
           {#if p.state !== 'removed'}
             <PostPhone post={p} changed={() => posts.look()} />
-            <button type="button" class="quiet" aria-label={fleet('successor.of', { name: p.name })} onclick={() => (replacing = p)}>
+            <button type="button" aria-label={fleet('successor.of', { name: p.name })} onclick={() => (replacing = p)}>
               {fleet('successor.go')}
             </button>
-            <button type="button" class="quiet" aria-label={t('node.remove.of', { name: p.name })} onclick={() => (removing = p.name)}>
+            <button type="button" aria-label={t('node.remove.of', { name: p.name })} onclick={() => (removing = p.name)}>
               {t('node.remove')}
             </button>
           {/if}
           <!-- A theft is reported by name, which would remove the machine that has replaced this one. -->
-          {#if p.state !== 'removed' || !joined.some((post) => post.name === p.name)}
+          {#if p.state !== 'removed' || !l.items.some((post) => post.state === 'joined' && post.name === p.name)}
             <Stolen name={p.name} machine={p.name} kind="post" changed={() => posts.look()} />
           {/if}
-        </td>
-      {/snippet}
-    </Table>
-    {#if joined.length > 1}
-      <div class="field">
-        <label for="chosen-post">{fleet('fleet.details')}</label>
-        <select id="chosen-post" bind:value={chosen}>{#each joined as post (post.name)}<option>{post.name}</option>{/each}</select>
-      </div>
-    {/if}
-    {#if shown?.report}
-      {@const models = [shown.report.model, shown.report.second_model].filter(Boolean).join(' + ')}
-      <p class="hint">{fleet('fleet.uses', { name: shown.name, models, calibration: shown.report.calibration })}</p>
-    {/if}
-    {#if shown}{#key shown.name}<PostAccounts post={shown} changed={() => posts.look()} />{/key}{/if}
+        </div>
+        {#if p.report}
+          {@const models = [p.report.model, p.report.second_model].filter(Boolean).join(' + ')}
+          <p class="hint">{fleet('fleet.uses', { name: p.name, models, calibration: p.report.calibration })}</p>
+        {/if}
+        {#if p.state === 'joined'}<PostAccounts post={p} changed={() => posts.look()} />{/if}
+      </section>
+    {/each}
   {/snippet}
 </Shown>
 {#if inviting}

@@ -12,7 +12,6 @@ export default {
   'fleet.unknown': 'Not known',
   'fleet.phone': 'Phone',
   'fleet.phone.of': 'Phone of {name}',
-  'fleet.details': 'Accounts and models of',
   'fleet.uses': '{name} compares faces with {models}, calibration {calibration}.',
   'fleet.lacks_withdrawal': '{name} may still stop somebody who is off the list',
   'fleet.lacks_withdrawal.fix': 'Have it check every lead with the centre before any measure.',

@@ -12,7 +12,6 @@ export default {
   'fleet.unknown': 'État inconnu',
   'fleet.phone': 'Téléphone',
   'fleet.phone.of': 'Téléphone de {name}',
-  'fleet.details': 'Comptes et modèles de',
   'fleet.uses': '{name} compare les visages avec {models}, étalonnage {calibration}.',
   'fleet.lacks_withdrawal': '{name} peut encore retenir une personne retirée de la liste',
   'fleet.lacks_withdrawal.fix': 'Demandez-lui de vérifier chaque piste auprès du centre avant toute mesure.',

@@ -12,7 +12,6 @@ export default {
   'fleet.unknown': 'Estado desconhecido',
   'fleet.phone': 'Telefone',
   'fleet.phone.of': 'Telefone de {name}',
-  'fleet.details': 'Contas e modelos de',
   'fleet.uses': '{name} compara rostos com {models}, calibração {calibration}.',
   'fleet.lacks_withdrawal': '{name} ainda pode reter alguém que saiu da lista',
   'fleet.lacks_withdrawal.fix': 'Peça-lhe que confirme cada pista com o centro antes de qualquer medida.',
