@@ -42,7 +42,7 @@ var apiArrows = map[string][]string{
 	"edition":  {},
 	"request":  {"backend", "wire"},
 	"access":   {"backend", "wire", "request"},
-	"offices":  {"backend", "request"},
+	"offices":  {"backend", "wire", "request"},
 	"accounts": apiShared, "search": apiShared, "list": append([]string{"edition"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
 }

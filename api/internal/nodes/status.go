@@ -124,7 +124,7 @@ func (h *Handler) summarisePosts(c *request.Call) (gen.PostSummary, error) {
 		return gen.PostSummary{}, nil
 	}
 	posts, err := backend.SurveyPosts(h.EdgePosts)
-	return wire.PostSummaryOut(posts), err
+	return offices.PostSummaryOut(posts), err
 }
 
 // listServiceFlags returns, for an administrator, the services on which somebody must decide.

@@ -12,8 +12,8 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
-	"vigie/api/internal/wire"
 	"vigie/watchlist"
 )
 
@@ -63,10 +63,10 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		out.Posts = append(out.Posts, day.posts[name].convert(name, everywhere))
 	}
 	if auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.ClusterManage) {
-		out.EdgePosts = wire.PostSummaryOut(posts)
+		out.EdgePosts = offices.PostSummaryOut(posts)
 	}
 	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesWrite) && status.Home == nil {
-		out.PostsToCall = wire.PostsToCallOut(posts)
+		out.PostsToCall = offices.PostsToCallOut(posts)
 		out.Tasks, err = h.Tasks(c)
 	}
 	return gen.GetToday200JSONResponse(out), err

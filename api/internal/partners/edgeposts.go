@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -25,7 +26,7 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 }
 
 func edgePostOut(p backend.EdgePostStatus) gen.EdgePost {
-	out := wire.EdgePostOut(p)
+	out := offices.EdgePostOut(p)
 	out.Accounts = postAccountsOut(&p.EdgePost)
 	return out
 }

@@ -5,8 +5,8 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
-	"vigie/api/internal/wire"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -26,7 +26,7 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 		return nil, err
 	}
 	posts, err := backend.SurveyPosts(h.EdgePosts)
-	return gen.ListPostsToCall200JSONResponse{Items: append([]gen.PostToCall{}, wire.PostsToCallOut(posts)...)}, err
+	return gen.ListPostsToCall200JSONResponse{Items: append([]gen.PostToCall{}, offices.PostsToCallOut(posts)...)}, err
 }
 
 // listPostsLacking lists the edge posts that have not confirmed that an entry is off the list.
@@ -36,5 +36,5 @@ func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]gen.PostToCall, erro
 		return nil, nil
 	}
 	posts, err := surveyor.ListLacking(string(id))
-	return wire.PostsToCallOut(posts), err
+	return offices.PostsToCallOut(posts), err
 }

@@ -1,17 +1,19 @@
-package wire
+package offices
 
 import (
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
+	"vigie/api/internal/wire"
 )
 
 // EdgePostOut converts an edge post without its accounts.
 func EdgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 	out := gen.EdgePost{
-		Name: p.Name, Phone: p.Phone, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: TimeAt(p.AddedAt),
+		Name: p.Name, Phone: p.Phone, State: gen.EdgePostStateInvited, AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt),
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
 		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
-		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: OptionalTime(p.Contact.CurrentAt), Health: string(p.Health),
+		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: wire.OptionalTime(p.Contact.CurrentAt),
+		Health: string(p.Health),
 	}
 	for _, problem := range p.Problems {
 		out.Problems = append(out.Problems, gen.PostProblem(problem))
@@ -27,12 +29,12 @@ func EdgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		}
 	}
 	if p.JoinedAt > 0 {
-		out.State, out.JoinedAt = gen.EdgePostStateJoined, TimeAt(p.JoinedAt)
+		out.State, out.JoinedAt = gen.EdgePostStateJoined, wire.TimeAt(p.JoinedAt)
 	} else {
-		out.InvitationEndsAt = TimeAt(p.EndsAt)
+		out.InvitationEndsAt = wire.TimeAt(p.EndsAt)
 	}
 	if p.RemovedAt > 0 {
-		out.State, out.RemovedAt = gen.EdgePostStateRemoved, TimeAt(p.RemovedAt)
+		out.State, out.RemovedAt = gen.EdgePostStateRemoved, wire.TimeAt(p.RemovedAt)
 	}
 	return out
 }
