@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math/big"
 	"strings"
+
+	"golang.org/x/crypto/argon2"
 )
 
 // passwordAlphabet leaves out letters and digits that are easily confused.
@@ -26,4 +28,21 @@ func DrawPassword() (string, error) {
 		groups[i] = b.String()
 	}
 	return strings.Join(groups, "-"), nil
+}
+
+// drawnParams are the costs for a password of DrawPassword. Nobody can guess 98 random bits, so a slow hash would only make a staff
+// sheet take minutes.
+var drawnParams = Params{Memory: 96, Time: 1, Threads: 1}
+
+// DrawHashedPassword returns a password of DrawPassword and its hash.
+func DrawHashedPassword() (password, hash string, err error) {
+	if password, err = DrawPassword(); err != nil {
+		return "", "", err
+	}
+	salt := make([]byte, saltSize)
+	if _, err := rand.Read(salt); err != nil {
+		return "", "", fmt.Errorf("draw a salt: %w", err)
+	}
+	p := drawnParams
+	return password, p.phc(salt, argon2.IDKey([]byte(password), salt, p.Time, p.Memory, p.Threads, hashSize)), nil
 }

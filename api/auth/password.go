@@ -104,6 +104,12 @@ func (h *Hasher) Verify(ctx context.Context, hash, password string) error {
 	if err != nil {
 		return err
 	}
+	if p == drawnParams {
+		// The time must not tell that the account still has its first password.
+		if _, err := h.run(ctx, password, salt, h.params, hashSize); err != nil {
+			return err
+		}
+	}
 	got, err := h.run(ctx, password, salt, p, uint32(len(want)))
 	if err != nil {
 		return err

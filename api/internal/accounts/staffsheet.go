@@ -17,8 +17,7 @@ import (
 	"vigie/watchlist/sheet"
 )
 
-// One request changes at most so many accounts, and starts no change after so long. A password's hash is slow on purpose, and a
-// lost answer loses its passwords.
+// One request changes at most so many accounts, and starts no change after so long, because a lost answer loses its passwords.
 const (
 	maxStaffChanges = 25
 	maxStaffTime    = 5 * time.Second
@@ -137,12 +136,7 @@ func (h staffImporter) writeStaffChange(ctx context.Context, change *staff.Chang
 		u.ID, u.CreatedAt = watchlist.UserID(id), h.Now().UnixMilli()
 	}
 	if change.NeedsPassword {
-		if password, err = auth.DrawPassword(); err != nil {
-			return "", err
-		}
-		hctx, cancel := context.WithTimeout(ctx, hashTimeout)
-		defer cancel()
-		if u.PasswordHash, err = h.hasher.Hash(hctx, password); err != nil {
+		if password, u.PasswordHash, err = auth.DrawHashedPassword(); err != nil {
 			return "", err
 		}
 		u.MustChange = true
