@@ -117,6 +117,14 @@ func (in *intake) try(id feed.ID, parts []command.ReceivedPart) (t *received.Tak
 // take tries parts and, if they hold, has every node take them over, all or none. At
 // most one of them may be longer than a command.
 func (in *intake) take(ctx context.Context, id feed.ID, parts []command.ReceivedPart) error {
+	isShortFrame := len(parts) == 1 && feed.PartType(parts[0].Type) == feed.PartFrame && len(parts[0].Data) <= inline/2
+	if id.Post() != "" && isShortFrame {
+		// The state machine verifies the frame too, and a post need not guard its log against its home. Only a refusal is tried
+		// here, to learn its reason.
+		if _, err := in.propose(ctx, command.ReceivedParts{Origin: in.origin, Feed: string(id), Parts: parts}); !errors.Is(err, errRaced) {
+			return err
+		}
+	}
 	t, err := in.try(id, parts)
 	if err != nil {
 		return err

@@ -121,7 +121,14 @@ func (s *Store) ReceivedAll() ([]Received, error) { return read(s, (*View).Recei
 // ReceivedBucket gives the live records of one bucket of a feed, in the order of
 // their ids.
 func (v *View) ReceivedBucket(origin watchlist.Country, bucket int) ([]ReceivedRecord, error) {
-	return getOr[[]ReceivedRecord](v, bucketReceivedRecords, receivedKey(origin, bucket), nil)
+	r, found, err := v.get(bucketReceivedRecords, receivedKey(origin, bucket))
+	if !found {
+		return nil, err
+	}
+	if records, ok := decodeReceivedBucket(r.Value); ok {
+		return records, nil
+	}
+	return decodeAs[[]ReceivedRecord](bucketReceivedRecords, r)
 }
 
 // ReceivedNext gives the first bucket of a feed that has records; ok is false when
@@ -172,6 +179,9 @@ func (t *Tx) PutReceivedBucket(origin watchlist.Country, bucket int, records []R
 	key := receivedKey(origin, bucket)
 	if len(records) == 0 {
 		return t.dropAny(bucketReceivedRecords, key)
+	}
+	if value, ok := encodeReceivedBucket(records); ok {
+		return t.put(bucketReceivedRecords, key, value)
 	}
 	return t.putAs(bucketReceivedRecords, key, records)
 }
