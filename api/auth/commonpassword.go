@@ -25,7 +25,7 @@ const (
 	maxJudged = 100
 )
 
-// regionalWords is a hand-written list of what people here would try first, since zxcvbn's lists are English.
+// regionalWords is a model-written list of what people here would try first, since zxcvbn's lists are English.
 //
 //go:embed commonwords.txt
 var regionalWords string
