@@ -5888,6 +5888,18 @@ paths:
           in: query
           description: Only those on this entry.
           schema: {$ref: '#/components/schemas/EntryId'}
+        - name: origin
+          in: query
+          description: Only those on this country's entries.
+          schema: {$ref: '#/components/schemas/Country'}
+        - name: limit
+          in: query
+          description: Only so many of the newest. Without it, all are listed.
+          schema: {type: integer, minimum: 1, maximum: 100000}
+        - name: seen
+          in: query
+          description: The `version` of an earlier answer. While the list is the same, the answer has no items and logs nothing.
+          schema: {type: string, maxLength: 64}
       responses:
         '200':
           description: As this node has it.
@@ -8351,6 +8363,8 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ListedClearance'}}
+        more: {type: boolean, description: '`limit` has left older ones out.'}
+        version: {type: string, description: Changes whenever this list does.}
     EntryNow:
       description: |
         The entry or reported document of a record, as the answering node has it now. What follows from it is in the record's

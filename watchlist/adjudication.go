@@ -228,12 +228,30 @@ type AdjudicationQuery struct {
 	Post string
 	// Ticket lists only the records of that stop; "" lists all.
 	Ticket string
+	// Desk lists only the records of that desk; the zero value lists all.
+	Desk Desk
+	// Unfinished lets a store leave out the records that were dismissed, or whose traveller has left. Admits ignores it.
+	Unfinished bool
+}
+
+// Desk names the searches of an account, those at a post and those at an edge post, together. An empty field names none.
+type Desk struct {
+	Account, Post, EdgePost string
+}
+
+func (d Desk) hasMade(e *Encounter) bool {
+	edgePost, _ := SplitAccount(e.By)
+	isAtPost := d.Post != "" && SameOffice(d.Post, e.Post)
+	return isAtPost || (d.Account != "" && d.Account == e.By) || (d.EdgePost != "" && d.EdgePost == edgePost)
 }
 
 // Admits reports whether a record is one that the query asks for.
 func (q *AdjudicationQuery) Admits(a *Adjudication) bool {
 	e := &a.Encounter
 	if q.Ticket != "" && q.Ticket != a.Ticket() {
+		return false
+	}
+	if q.Desk != (Desk{}) && !q.Desk.hasMade(e) {
 		return false
 	}
 	isOnEntry := q.Entry == "" || q.Entry == e.Entry || q.Entry == a.MergedInto

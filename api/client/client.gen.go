@@ -3579,6 +3579,12 @@ type ClearanceInput struct {
 // ClearanceList defines model for ClearanceList.
 type ClearanceList struct {
 	Items []ListedClearance `json:"items"`
+
+	// More `limit` has left older ones out.
+	More bool `json:"more,omitempty,omitzero"`
+
+	// Version Changes whenever this list does.
+	Version string `json:"version,omitempty,omitzero"`
 }
 
 // ClearanceWithdrawal defines model for ClearanceWithdrawal.
@@ -9466,6 +9472,15 @@ type ListClearancesParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
+	// Origin Only those on this country's entries.
+	Origin Country `form:"origin,omitempty" json:"origin,omitempty,omitzero"`
+
+	// Limit Only so many of the newest. Without it, all are listed.
+	Limit int `form:"limit,omitempty" json:"limit,omitempty,omitzero"`
+
+	// Seen The `version` of an earlier answer. While the list is the same, the answer has no items and logs nothing.
+	Seen string `form:"seen,omitempty" json:"seen,omitempty,omitzero"`
 }
 
 // ConfirmRestoreParams defines parameters for ConfirmRestore.
@@ -21222,6 +21237,30 @@ func NewListClearancesRequest(server string, params *ListClearancesParams) (*htt
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "entry_id", params.EntryId, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "origin", params.Origin, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "limit", params.Limit, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "seen", params.Seen, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {

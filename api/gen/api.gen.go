@@ -3580,6 +3580,12 @@ type ClearanceInput struct {
 // ClearanceList defines model for ClearanceList.
 type ClearanceList struct {
 	Items []ListedClearance `json:"items"`
+
+	// More `limit` has left older ones out.
+	More bool `json:"more,omitempty,omitzero"`
+
+	// Version Changes whenever this list does.
+	Version string `json:"version,omitempty,omitzero"`
 }
 
 // ClearanceWithdrawal defines model for ClearanceWithdrawal.
@@ -9467,6 +9473,15 @@ type ListClearancesParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
+	// Origin Only those on this country's entries.
+	Origin Country `form:"origin,omitempty" json:"origin,omitempty,omitzero"`
+
+	// Limit Only so many of the newest. Without it, all are listed.
+	Limit int `form:"limit,omitempty" json:"limit,omitempty,omitzero"`
+
+	// Seen The `version` of an earlier answer. While the list is the same, the answer has no items and logs nothing.
+	Seen string `form:"seen,omitempty" json:"seen,omitempty,omitzero"`
 }
 
 // ConfirmRestoreParams defines parameters for ConfirmRestore.
@@ -11766,6 +11781,27 @@ func (w *ServerInterfaceWrapper) ListClearances(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
+	// ------------- Optional query parameter "origin" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "origin", ctx.QueryParams(), &params.Origin, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter origin: %s", err))
+	}
+
+	// ------------- Optional query parameter "limit" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "limit", ctx.QueryParams(), &params.Limit, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter limit: %s", err))
+	}
+
+	// ------------- Optional query parameter "seen" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "seen", ctx.QueryParams(), &params.Seen, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter seen: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
