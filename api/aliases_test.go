@@ -44,6 +44,9 @@ func collectMembers(typ reflect.Type, lines map[string]bool) {
 		}
 		return
 	}
+	if typ.Kind() != reflect.Struct {
+		return
+	}
 	for f := range typ.Fields() {
 		if f.IsExported() {
 			add(f.Name, f.Type)

@@ -11168,7 +11168,7 @@ components:
       required: [total, unknown, troubled]
       properties:
         total: {type: integer, description: 'The posts that are invited or have joined.'}
-        unknown: {type: integer, description: 'Those whose `health` is `unknown`.'}
+        unknown: {type: integer, description: 'Those whose `condition` is `unknown`.'}
         troubled: {type: array, description: 'The worst first, without their accounts.', items: {$ref: '#/components/schemas/EdgePost'}}
     EdgePostInvitation:
       type: object
@@ -11233,7 +11233,7 @@ components:
         asked_at: {type: string, format: date-time, description: 'Its last contact with any node. For a linked post this is up to two minutes ago.'}
         phone: {type: string}
         list_current_at: {type: string, format: date-time, description: 'When it last had the whole list.'}
-        health: {type: string, description: '`trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.'}
+        condition: {type: string, description: '`trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.'}
         problems: {type: array, items: {$ref: '#/components/schemas/PostProblem'}}
         report: {$ref: '#/components/schemas/PostReport'}
         deciders: {type: integer, x-go-type-skip-optional-pointer: false, description: 'The accounts that can decide there. Absent if it has reported no accounts.'}

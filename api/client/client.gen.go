@@ -4120,11 +4120,11 @@ type EdgePost struct {
 	// ClockInDoubt The post distrusted its own clock at its last contact.
 	ClockInDoubt bool `json:"clock_in_doubt,omitempty,omitzero"`
 
+	// Condition `trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.
+	Condition string `json:"condition,omitempty,omitzero"`
+
 	// Deciders The accounts that can decide there. Absent if it has reported no accounts.
 	Deciders *int `json:"deciders,omitempty"`
-
-	// Health `trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.
-	Health string `json:"health,omitempty,omitzero"`
 
 	// InQuarantine It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.
 	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
@@ -7342,7 +7342,7 @@ type PostSummary struct {
 	// Troubled The worst first, without their accounts.
 	Troubled []EdgePost `json:"troubled"`
 
-	// Unknown Those whose `health` is `unknown`.
+	// Unknown Those whose `condition` is `unknown`.
 	Unknown int `json:"unknown"`
 }
 

@@ -187,7 +187,7 @@ type EdgePostStatus struct {
 	Unconfirmed, InQuarantine bool
 	// LacksSince is the time of a withdrawal that the post has not confirmed, in Unix milliseconds, or 0.
 	LacksSince int64
-	// Health, Problems, Deciders and CutOff are as in the contract.
+	// Health is the contract's condition. Problems, Deciders and CutOff are as in the contract.
 	Health   PostHealth
 	Problems []PostProblem
 	Deciders int

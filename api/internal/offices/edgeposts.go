@@ -13,7 +13,7 @@ func EdgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		Records: int64(p.Records), Size: int64(p.Size), VerifiedSize: int64(p.Verified), AskedAt: p.Asked, ClockInDoubt: p.ClockInDoubt,
 		LacksKeys: p.LacksKeys && p.RemovedAt == 0, LateFindings: int(p.LateFindings),
 		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: wire.OptionalTime(p.Contact.CurrentAt),
-		Health: string(p.Health),
+		Condition: string(p.Health),
 	}
 	for _, problem := range p.Problems {
 		out.Problems = append(out.Problems, gen.PostProblem(problem))

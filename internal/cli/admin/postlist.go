@@ -46,7 +46,7 @@ func writePosts(w io.Writer, posts []client.EdgePost) {
 	cli.Head(w, "POST", "STATE", "CONTACT", "LIST AGE", "RECORDS", "RELEASE", "DISK FREE", "CLOCK", "UNSENT", "DECIDERS", "PHONE")
 	for _, p := range posts {
 		state := string(p.State)
-		if p.Health == "trouble" {
+		if p.Condition == "trouble" {
 			state += ", TROUBLE"
 		}
 		cli.Row(w, slices.Concat([]any{p.Name, state}, listPostFigures(p), []any{cli.Dash(p.Phone)})...)

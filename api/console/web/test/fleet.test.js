@@ -24,11 +24,11 @@ async function signIn(page, home) {
 async function simulateFleet(page) {
   const read = (path) => page.evaluate(async (url) => (await fetch(url)).json(), path)
   const [real] = (await read('/v1/edge-posts')).items
-  const healthy = { ...real, deciders: 2, health: 'ok', problems: [] }
+  const healthy = { ...real, deciders: 2, condition: 'ok', problems: [] }
   const at = new Date(Date.now() - 3.5 * 3_600_000).toISOString()
-  const silent = { ...healthy, asked_at: at, list_current_at: at, health: 'trouble', problems: [{ code: 'silent' }] }
+  const silent = { ...healthy, asked_at: at, list_current_at: at, condition: 'trouble', problems: [{ code: 'silent' }] }
   const others = Array.from({ length: 44 }, (_, i) => ({ ...healthy, name: `poste-${i + 1}`, phone: `+221 33 000 01 ${i + 10}` }))
-  Object.assign(others[0], { report: undefined, health: 'unknown', problems: [{ code: 'not_reported' }] })
+  Object.assign(others[0], { report: undefined, condition: 'unknown', problems: [{ code: 'not_reported' }] })
   const status = { ...(await read('/v1/cluster')), edge_posts: { total: 45, unknown: 1, troubled: [silent] } }
   const headers = { 'cache-control': 'no-store' }
   await page.route('**/v1/edge-posts?*', (route) => route.fulfill({ headers, json: { items: [silent, ...others] } }))

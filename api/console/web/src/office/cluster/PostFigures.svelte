@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../../api'
   import { session } from '../../session.svelte'
-  import { age } from '../../words.svelte'
+  import { age, lang } from '../../words.svelte'
   import { t } from './words'
 
   // The cells of an edge post's row that come from its last contact.
@@ -15,7 +15,7 @@
   <td>{formatAge(post.list_current_at)}</td>
   {#if report}
     <td>{report.release}</td>
-    <td>{t('fleet.percent', { n: report.disk_free_percent })}</td>
+    <td>{(report.disk_free_percent / 100).toLocaleString(lang(), { style: 'percent' })}</td>
     <td>{report.clock_ahead_s > 0 ? '+' : ''}{report.clock_ahead_s}&nbsp;s</td>
     <td>{report.unsent + report.provisional}</td>
   {:else}

@@ -81,14 +81,16 @@
           <button type="button" class="quiet" onclick={() => choosePost(p)}>{p.name} <span class="note">{p.phone}</span></button>
         </th>
         <td>
-          {#if p.health === 'trouble'}
+          {#if p.condition === 'trouble'}
             <span class="tag suspended"><span aria-hidden="true">▲</span> {fleet('fleet.trouble')}</span>
-          {:else if p.health === 'unknown' && p.state === 'joined'}
+          {:else if p.condition === 'unknown' && p.state === 'joined'}
             <span class="tag">{fleet('fleet.unknown')}</span>
           {:else}
             <span class="tag" class:active={p.state === 'joined'} class:draft={p.state === 'invited'}>{t(`post.${p.state}`)}</span>
           {/if}
-          {#each describeProblems(p) as { text, note } (text)}<span class="note">{text}. {p.health === 'trouble' ? '' : note}</span>{/each}
+          {#each describeProblems(p) as { text, note } (text)}
+            <span class="note">{text}. {p.condition === 'trouble' ? '' : note}</span>
+          {/each}
         </td>
         <PostFigures post={p} />
       {/snippet}

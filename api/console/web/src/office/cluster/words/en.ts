@@ -6,7 +6,6 @@ export default {
   'fleet.offset': 'Clock',
   'fleet.waiting': 'Unsent',
   'fleet.deciders': 'Can decide',
-  'fleet.percent': '{n}%',
   'fleet.unreported': 'not reported',
   'fleet.trouble': 'In trouble',
   'fleet.unknown': 'Not known',

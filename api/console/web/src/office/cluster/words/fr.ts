@@ -6,7 +6,6 @@ export default {
   'fleet.offset': 'Horloge',
   'fleet.waiting': 'À envoyer',
   'fleet.deciders': 'Peuvent décider',
-  'fleet.percent': '{n} %',
   'fleet.unreported': 'non communiqué',
   'fleet.trouble': 'À traiter',
   'fleet.unknown': 'État inconnu',

@@ -6,7 +6,6 @@ export default {
   'fleet.offset': 'Relógio',
   'fleet.waiting': 'Por enviar',
   'fleet.deciders': 'Podem decidir',
-  'fleet.percent': '{n}%',
   'fleet.unreported': 'não comunicado',
   'fleet.trouble': 'A resolver',
   'fleet.unknown': 'Estado desconhecido',
