@@ -104,15 +104,21 @@ func (l *Log) Drop(before int64, owed func(watchlist.AuditEvent) bool) (first ui
 	if next.First == now.First {
 		return now.First, nil
 	}
+	err = l.moveStart(next)
+	return l.First(), err
+}
+
+// moveStart deletes the segments before a new start, with their index.
+func (l *Log) moveStart(next start) error {
 	// First the file: a segment that is missing without it is damage.
 	if err := l.writeStart(next); err != nil {
-		return now.First, err
+		return err
 	}
 	l.mu.Lock()
 	l.start = next
 	l.firsts = kept(l.firsts, next)
 	l.mu.Unlock()
-	return next.First, dropBefore(l.dir, next.First)
+	return errors.Join(dropBefore(l.dir, next.First), l.dropIndex(next.First))
 }
 
 // beginsOf gives the first events of the segments behind the first one, as far as all before

@@ -59,44 +59,15 @@ func (l *Log) Extract(c *watchlist.AuditCheckpoint, pick, trim func(*watchlist.A
 	if err != nil {
 		return nil, err
 	}
-	other := &CorruptError{Seq: c.First, Reason: "the log is not the one that the other nodes remember"}
-	if len(events) == 0 || events[0].Seq != c.First || events[len(events)-1].Seq != c.Last {
-		return nil, other
+	if root, _, err := l.HashRange(c.First, c.Last); err != nil || !bytes.Equal(root, c.Root) {
+		return nil, errors.Join(newMismatch(c), err)
 	}
-	p, err := NewPage(events)
-	if err != nil {
-		return nil, err
+	var seqs []uint64
+	for i := range slices.Backward(events) {
+		if pick(&events[i]) {
+			seqs = append(seqs, events[i].Seq)
+		}
 	}
-	if root, err := p.Root(); err != nil || !bytes.Equal(root, c.Root) {
-		return nil, errors.Join(other, err)
-	}
-	var out []Proved
-	secret := uint64(0) // the number of the last excerpt
-	for i := len(events) - 1; i >= 0; i-- {
-		ev := &events[i]
-		if !pick(ev) {
-			continue
-		}
-		x := Proved{Seq: ev.Seq, Checkpoint: c.Number}
-		if x.Proof, err = p.Proof(ev.Seq); err != nil {
-			return nil, err
-		}
-		whole, err := Canonical(*ev)
-		if err != nil {
-			return nil, err
-		}
-		// The chain hash is what nobody can guess of an event: without it, the leaf does not
-		// tell whether a guess of what was left out is right. It follows from the event
-		// before, which is therefore not shown whole either.
-		if trim(ev) || secret == ev.Seq+1 {
-			secret, ev.Prev, x.Leaf = ev.Seq, nil, rfc6962.DefaultHasher.HashLeaf(whole)
-			if whole, err = Canonical(*ev); err != nil {
-				return nil, err
-			}
-		}
-		x.Event = whole
-		out = append(out, x)
-	}
-	slices.Reverse(out)
-	return out, nil
+	slices.Reverse(seqs)
+	return l.Prove(c, seqs, trim)
 }

@@ -91,6 +91,28 @@ func chain(prev, canonical []byte) []byte {
 	return h.Sum(nil)
 }
 
+// FindPrev returns the part of an event's canonical bytes that holds the hash before it, or nil if they are malformed.
+func FindPrev(canonical []byte) []byte {
+	// The map's head, the key 1, the event's number, the key 2 and the string's head come first.
+	at := 0
+	for range 5 {
+		if at >= len(canonical) {
+			return nil
+		}
+		if width := canonical[at] & 0x1f; width >= 24 {
+			at += 1 << (width - 24)
+		}
+		at++
+	}
+	if at+hashLen > len(canonical) {
+		return nil
+	}
+	return canonical[at : at+hashLen]
+}
+
+// HashEvent returns the chain hash of an event from its canonical bytes.
+func HashEvent(canonical []byte) []byte { return chain(FindPrev(canonical), canonical) }
+
 // genesis is the hash before event 1.
 func genesis() []byte { return make([]byte, hashLen) }
 

@@ -78,6 +78,7 @@ type Log struct {
 	dropping sync.Mutex
 	// reading is held for reading while a segment is open, so that Reseal can wait for the readers of replaced files.
 	reading sync.RWMutex
+	index   index
 
 	mu      sync.RWMutex
 	durable position // what Append has promised

@@ -39,23 +39,37 @@ func NewPage(events []watchlist.AuditEvent) (*Page, error) {
 	if len(events) == 0 {
 		return nil, errors.New("a page of the audit log has one event at least")
 	}
-	f := compact.RangeFactory{Hash: rfc6962.DefaultHasher.HashChildren}
-	p := &Page{First: events[0].Seq, Head: events[0].Prev, tree: f.NewEmptyRange(0), nodes: map[compact.NodeID][]byte{}}
+	head := events[0].Prev
+	var leaves [][]byte
 	for _, ev := range events {
 		b, err := Canonical(ev)
 		if err != nil {
 			return nil, err
 		}
-		if !bytes.Equal(ev.Prev, p.Head) {
+		if !bytes.Equal(ev.Prev, head) {
 			return nil, &CorruptError{Seq: ev.Seq, Reason: "the event is not chained to the one before"}
 		}
-		p.Head = chain(ev.Prev, b)
-		leaf := rfc6962.DefaultHasher.HashLeaf(b)
-		if err := p.tree.Append(leaf, func(id compact.NodeID, h []byte) { p.nodes[id] = h }); err != nil {
-			return nil, fmt.Errorf("hashing audit events: %w", err)
-		}
+		head = chain(ev.Prev, b)
+		leaves = append(leaves, rfc6962.DefaultHasher.HashLeaf(b))
 	}
+	p := newTree(events[0].Seq, leaves)
+	p.Head = head
 	return p, nil
+}
+
+// newTree makes the tree over hashes that are numbered from first on.
+func newTree(first uint64, hashes [][]byte) *Page {
+	f := compact.RangeFactory{Hash: rfc6962.DefaultHasher.HashChildren}
+	p := &Page{First: first, tree: f.NewEmptyRange(0), nodes: make(map[compact.NodeID][]byte, 2*len(hashes))}
+	for _, hash := range hashes {
+		_ = p.tree.Append(hash, func(id compact.NodeID, h []byte) { p.nodes[id] = h }) // Only a range that was read from elsewhere fails.
+	}
+	return p
+}
+
+func (p *Page) hasRoot(want []byte) bool {
+	root, err := p.Root()
+	return err == nil && bytes.Equal(root, want)
 }
 
 // Last is the number of the last event.

@@ -1,7 +1,12 @@
 package audit
 
 import (
+	"bufio"
+	"bytes"
+	"errors"
 	"fmt"
+	"io"
+	"math"
 	"os"
 	"sort"
 
@@ -15,32 +20,67 @@ const MaxRead = 10_000
 // means 1, and events that were dropped are passed over. limit is bounded by MaxRead. An
 // empty result means that there are no later events.
 func (l *Log) Read(from uint64, limit int) ([]watchlist.AuditEvent, error) {
-	limit = min(limit, MaxRead)
-	l.mu.RLock()
-	from = max(from, l.start.First)
-	last, tail := l.durable.seq, l.tailOff
-	firsts := append([]uint64(nil), l.firsts...)
-	l.mu.RUnlock()
-	var out []watchlist.AuditEvent
-	for from <= last && len(out) < limit {
-		i := sort.Search(len(firsts), func(i int) bool { return firsts[i] > from }) - 1
-		if i < 0 {
-			return nil, &CorruptError{Segment: segmentName(1), Seq: from, Reason: "the segment is missing"}
-		}
-		end := last
-		size := tail
-		if i+1 < len(firsts) {
-			end, size = firsts[i+1]-1, -1
-		}
-		n := min(uint64(limit-len(out)), end-from+1)
-		part, err := l.readPart(firsts[i], size, from, n)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, part...)
-		from += uint64(len(part))
+	from = max(from, l.First())
+	count := l.Count()
+	if from > count || limit <= 0 {
+		return nil, nil
+	}
+	last := min(count, from+uint64(min(limit, MaxRead))-1)
+	out := make([]watchlist.AuditEvent, 0, last-from+1)
+	err := l.scan(from, last, nil, func(at bookmark, plain []byte) error {
+		ev, err := decodeEvent(at.seq, plain)
+		out = append(out, ev)
+		return err
+	})
+	if err != nil {
+		return nil, err
 	}
 	return out, nil
+}
+
+// ReadCanonical returns the canonical bytes of the events from first to last. It stops after the event that reaches maxBytes.
+func (l *Log) ReadCanonical(first, last uint64, maxBytes int) (events [][]byte, err error) {
+	err = l.scan(first, last, nil, func(_ bookmark, plain []byte) error {
+		events = append(events, plain)
+		if maxBytes -= len(plain); maxBytes <= 0 {
+			return errEnough
+		}
+		return nil
+	})
+	if errors.Is(err, errEnough) {
+		err = nil
+	}
+	return events, err
+}
+
+// First is the number of the oldest event that was not dropped.
+func (l *Log) First() uint64 {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	return l.start.First
+}
+
+// ReadHash returns the chain hash of an event, which may be the one before First.
+func (l *Log) ReadHash(seq uint64) (hash []byte, err error) {
+	l.mu.RLock()
+	known := []position{l.start.before(), l.durable}
+	l.mu.RUnlock()
+	for _, p := range known {
+		if p.seq == seq {
+			return p.hash, nil
+		}
+	}
+	err = l.scan(seq, seq, nil, func(_ bookmark, plain []byte) error {
+		hash = HashEvent(plain)
+		return nil
+	})
+	return hash, err
+}
+
+// Holds reports whether the log's chain has this hash at an event.
+func (l *Log) Holds(seq uint64, hash []byte) bool {
+	own, err := l.ReadHash(seq)
+	return err == nil && bytes.Equal(own, hash)
 }
 
 // Part is a file of the log, by the numbers of its events.
@@ -60,53 +100,101 @@ func (l *Log) Parts() []Part {
 	return out
 }
 
-// readPart reads n events from number from on out of one segment; size -1 means
-// all of the file.
-func (l *Log) readPart(first uint64, size int64, from, n uint64) ([]watchlist.AuditEvent, error) {
+// bookmark is where an event's record begins in its segment. The offset 0 stands for the segment's first event.
+type bookmark struct {
+	seq    uint64
+	offset int64
+}
+
+// visitor gets an event's canonical bytes, which it may keep. Any error but errEnough is reported as damage at that event.
+type visitor func(at bookmark, plain []byte) error
+
+var (
+	errEnough    = errors.New("enough events")
+	errUnchained = errors.New("the event does not continue the chain")
+)
+
+func decodeEvent(seq uint64, plain []byte) (ev watchlist.AuditEvent, _ error) {
+	if err := decMode.Unmarshal(plain, &ev); err != nil {
+		return ev, errors.New("the event is unreadable")
+	}
+	if ev.Seq != seq {
+		return ev, errors.New("events were dropped, repeated or reordered")
+	}
+	return ev, nil
+}
+
+// findPart returns the segment of an event, and how many of its bytes may be read.
+func (l *Log) findPart(seq uint64) (p Part, size int64, err error) {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	i := sort.Search(len(l.firsts), func(i int) bool { return l.firsts[i] > seq }) - 1
+	switch {
+	case i < 0 || seq > l.durable.seq:
+		return p, 0, &CorruptError{Segment: segmentName(1), Seq: seq, Reason: "the segment is missing"}
+	case i+1 < len(l.firsts):
+		return Part{l.firsts[i], l.firsts[i+1] - 1}, math.MaxInt64, nil
+	}
+	return Part{l.firsts[i], l.durable.seq}, l.tailOff, nil
+}
+
+// scan visits the events from first to last for which isWanted holds, or all if it is nil.
+func (l *Log) scan(first, last uint64, isWanted func(seq uint64) bool, visit visitor) error {
+	isVisited := func(seq uint64) bool { return seq >= first && (isWanted == nil || isWanted(seq)) }
+	for next := first; next <= last; {
+		p, size, err := l.findPart(next)
+		if err != nil {
+			return err
+		}
+		from := bookmark{seq: p.First}
+		if runs := l.index.listRuns(p.First, next); len(runs) > 0 {
+			from = runs[len(runs)-1].findBookmark(next)
+		}
+		if err := l.scanPart(p.First, size, from, min(last, p.Last), isVisited, visit); err != nil {
+			return err
+		}
+		next = p.Last + 1
+	}
+	return nil
+}
+
+func (l *Log) scanPart(segment uint64, size int64, from bookmark, last uint64, isWanted func(uint64) bool, visit visitor) error {
 	l.reading.RLock()
 	defer l.reading.RUnlock()
-	f, err := os.Open(segmentPath(l.dir, first))
+	f, err := os.Open(segmentPath(l.dir, segment))
 	if err != nil {
-		return nil, fmt.Errorf("opening an audit segment: %w", err)
+		return fmt.Errorf("opening an audit segment: %w", err)
 	}
 	defer f.Close()
-	if size < 0 {
-		info, err := f.Stat()
-		if err != nil {
-			return nil, fmt.Errorf("reading an audit segment: %w", err)
-		}
-		size = info.Size()
+	rest := io.NewSectionReader(f, from.offset, size-from.offset)
+	s := &scanner{name: segmentName(segment), r: bufio.NewReaderSize(rest, 32<<10), off: from.offset, size: size}
+	if from.offset == 0 && (s.magic() != nil || s.skip() != nil) {
+		return &CorruptError{Segment: s.name, Seq: segment, Reason: "the segment has no header"}
 	}
-	s := newScanner(f, segmentName(first), size)
-	bad := func(seq uint64, why string) error {
-		return &CorruptError{Segment: s.name, Offset: s.off, Seq: seq, Reason: why}
-	}
-	if err := s.magic(); err != nil {
-		return nil, bad(first, "the segment has no header")
-	}
-	for range from - first + 1 { // the header, then the events before from
-		if err := s.skip(); err != nil {
-			return nil, bad(from, err.Error())
+	for seq := from.seq; seq <= last; seq++ {
+		at := bookmark{seq, s.off}
+		if isWanted(seq) {
+			err = l.visitNext(s, at, visit)
+		} else {
+			err = s.skip()
+		}
+		if errors.Is(err, errEnough) {
+			return err
+		} else if err != nil {
+			return &CorruptError{Segment: s.name, Offset: at.offset, Seq: seq, Reason: err.Error()}
 		}
 	}
-	out := make([]watchlist.AuditEvent, 0, n)
-	for seq := from; seq < from+n; seq++ {
-		sealed, err := s.next()
-		if err != nil {
-			return nil, bad(seq, err.Error())
-		}
-		plain, err := l.opt.Sealer.Open(sealed, []byte(adEvent))
-		if err != nil {
-			return nil, bad(seq, "the event's seal is broken")
-		}
-		var ev watchlist.AuditEvent
-		if err := decMode.Unmarshal(plain, &ev); err != nil {
-			return nil, bad(seq, "the event is unreadable")
-		}
-		if ev.Seq != seq {
-			return nil, bad(seq, "events were dropped, repeated or reordered")
-		}
-		out = append(out, ev)
+	return nil
+}
+
+func (l *Log) visitNext(s *scanner, at bookmark, visit visitor) error {
+	sealed, err := s.next()
+	if err != nil {
+		return err
 	}
-	return out, nil
+	plain, err := l.opt.Sealer.Open(sealed, []byte(adEvent))
+	if err != nil {
+		return errors.New("the event's seal is broken")
+	}
+	return visit(at, plain)
 }

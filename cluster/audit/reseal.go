@@ -26,6 +26,14 @@ func (l *Log) Reseal(ctx context.Context, why watchlist.AuditEvent, current func
 	if _, err := l.Append(ctx, why); err != nil {
 		return err
 	}
+	if err := l.resealFiles(ctx, current, told); err != nil {
+		return err
+	}
+	return l.resealHead(ctx, current)
+}
+
+// resealFiles seals all but the head anew. The last segment must be under the new key already.
+func (l *Log) resealFiles(ctx context.Context, current func(sealed []byte) bool, told func(n int)) error {
 	l.mu.RLock()
 	firsts := append([]uint64(nil), l.firsts...)
 	l.mu.RUnlock()
@@ -41,7 +49,7 @@ func (l *Log) Reseal(ctx context.Context, why watchlist.AuditEvent, current func
 	if err := l.resealStart(current); err != nil {
 		return err
 	}
-	err := l.resealHead(ctx, current)
+	err := l.resealIndex()
 	l.reading.Lock() // the caller destroys the old key next, and a reader of a replaced file still needs it
 	defer l.reading.Unlock()
 	return err

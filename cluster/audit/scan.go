@@ -194,7 +194,7 @@ func openEvent(sealed []byte, at position, o Opener) (watchlist.AuditEvent, posi
 		return ev, at, fmt.Errorf("found event %d: events were dropped, repeated or reordered", ev.Seq)
 	}
 	if !bytes.Equal(ev.Prev, at.hash) {
-		return ev, at, errors.New("the event does not continue the chain")
+		return ev, at, errUnchained
 	}
 	return ev, position{seq: ev.Seq, hash: chain(at.hash, plain), time: ev.Time}, nil
 }

@@ -55,11 +55,13 @@ func PackJournal(j *Journal, authority []byte, s Signer) ([]byte, error) {
 	for i := range v.Lines {
 		l := &v.Lines[i]
 		if err := enc.Encode(struct {
-			At   time.Time `json:"at"`
-			Node string    `json:"node"`
-			Who  string    `json:"who"`
+			At          time.Time `json:"at"`
+			Node        string    `json:"node"`
+			Who         string    `json:"who"`
+			Refreshes   int       `json:"refreshes,omitempty"`
+			RefreshedAt int64     `json:"refreshed_at,omitempty"`
 			*watchlist.AuditEvent
-		}{l.At, l.Node, l.Who, &l.AuditEvent}); err != nil {
+		}{l.At, l.Node, l.Who, l.Refreshes, l.RefreshedAt, &l.AuditEvent}); err != nil {
 			return nil, fmt.Errorf("write %s: %w", journalLines, err)
 		}
 	}

@@ -104,7 +104,13 @@ func (d *Disclosed) lines() (out []line, gaps []gap, err error) {
 			if err != nil {
 				return nil, nil, err
 			}
-			out = append(out, line{AuditEvent: ev, At: time.UnixMilli(ev.Time).UTC(), Node: node, Who: d.name(ev.Principal)})
+			shown := line{AuditEvent: ev, At: time.UnixMilli(ev.Time).UTC(), Node: node, Who: d.name(ev.Principal)}
+			for _, r := range l.Refreshes {
+				if r.Seq == ev.Seq {
+					shown.Refreshes, shown.RefreshedAt = r.Count, r.Until
+				}
+			}
+			out = append(out, shown)
 		}
 	}
 	slices.SortStableFunc(out, func(a, b line) int { return a.At.Compare(b.At) })

@@ -1,21 +1,11 @@
 package dossier
 
 import (
-	"slices"
 	"time"
 
+	"vigie/cluster/audit"
 	"vigie/watchlist"
 )
-
-// refreshWindow is the longest pause after which a repeated read is still a refresh. The console repeats its reads every minute at
-// the latest, and locks itself after five.
-const refreshWindow = 5 * time.Minute
-
-// refreshedOperations are the reads that an open screen repeats by itself. None of them opens an entry, a photo or a traveller.
-var refreshedOperations = []string{
-	"listAdjudications", "followAdjudications", "getAdjudication", "listMyReferrals", "listHitReports", "listStops", "listClearances",
-	"getToday",
-}
 
 // sighting says that one kind of read showed an account one entry or document. A queue names an entry once for each traveller, and
 // nth tells these apart. Every read also has a sighting without an id, for the screen itself.
@@ -50,19 +40,19 @@ func foldRefreshes(lines []line) (out []line) {
 	lastSeen := map[sighting]time.Time{}
 	shownOn := map[sighting]int{}
 	for _, l := range lines {
-		if l.Outcome != "ok" || !slices.Contains(refreshedOperations, l.Operation) {
+		if !audit.MayBeRefresh(&l.AuditEvent) {
 			out = append(out, l)
 			continue
 		}
 		sightings := listSightings(&l)
 		isNew, repeated := false, shownOn[sightings[len(sightings)-1]]
 		for _, s := range sightings {
-			isNew = isNew || l.At.Sub(lastSeen[s]) > refreshWindow
+			isNew = isNew || l.At.Sub(lastSeen[s]) > audit.RefreshWindow
 			lastSeen[s] = l.At
 		}
 		if !isNew {
-			out[repeated].Refreshes++
-			out[repeated].RefreshedAt = l.Time
+			out[repeated].Refreshes += 1 + l.Refreshes
+			out[repeated].RefreshedAt = max(out[repeated].RefreshedAt, l.Time, l.RefreshedAt)
 			continue
 		}
 		for _, s := range sightings {

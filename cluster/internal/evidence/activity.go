@@ -65,7 +65,7 @@ func (s *Service) askActivity(ctx context.Context, member watchlist.NodeID, sinc
 }
 
 func (s *Service) countOwnActivity(ctx context.Context, since int64) NodeActivity {
-	hours, err := s.hours.countSince(ctx, s.Audit, since)
+	hours, err := s.findState(s.Self).hours.countSince(ctx, s.Audit, since)
 	if err == nil {
 		err = s.checkLogCovers(since)
 	}

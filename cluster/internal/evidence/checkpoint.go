@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -55,9 +54,10 @@ type CheckpointReply struct {
 
 // Run checkpoints the audit log periodically until ctx ends.
 func (s *Service) Run(ctx context.Context) {
-	var announcing sync.WaitGroup
-	defer announcing.Wait()
-	announcing.Go(func() { s.announcePost(ctx) })
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	tasks.Go(func() { s.announcePost(ctx) })
+	tasks.Go(func() { s.keepIndexes(ctx) })
 	for wait := firstCheckpoint; rpc.Pause(ctx, wait); wait = checkpointEvery {
 		if _, err := s.Checkpoint(ctx, true); err != nil && ctx.Err() == nil {
 			s.Log.Warn("the other nodes could not be told how far the audit log is; it is tried again", "error", err)
@@ -67,81 +67,92 @@ func (s *Service) Run(ctx context.Context) {
 
 // Checkpoint replicates checkpoints of this node's audit log, with their search tallies. Unless all is true, it writes
 // only full checkpoints, and the reply tallies the remaining events.
-func (s *Service) Checkpoint(ctx context.Context, all bool) (out CheckpointReply, err error) {
-	s.checkpointing.Lock()
-	defer s.checkpointing.Unlock()
-	now := s.Audit.Count() // later events wait for the next call
-	for behind := false; ctx.Err() == nil; {
-		c, err := s.nextCheckpoint(now)
-		if err != nil {
-			return out, err
-		}
-		if c == nil || !all && c.Checkpoint.Last-c.Checkpoint.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies {
-			if c != nil {
-				out.Since = c.Tallies
-			}
-			last, err := s.Replica.Registry.LastCheckpoint(s.Self)
-			if errors.Is(err, watchlist.ErrNotFound) {
-				err = nil
-			}
-			out.Index, _ = s.Replica.FSM.Stamp()
-			out.After = last.Number
-			return out, err
-		}
-		r, err := s.Propose(ctx, command.New(string(s.Self), *c))
-		if err != nil {
-			return out, err
-		}
-		// One conflict is tolerated: this node may not yet have applied its own last checkpoint.
-		if r.Code != command.OK && (behind || r.Code != command.Conflict) {
-			return out, errors.New("the checkpoint was refused: " + string(r.Code))
-		}
-		behind = r.Code == command.Conflict
-		if err := s.Replica.FSM.WaitApplied(ctx, r.Index); err != nil {
-			return out, err
-		}
-	}
-	return out, ctx.Err()
+func (s *Service) Checkpoint(ctx context.Context, all bool) (CheckpointReply, error) {
+	return s.checkpointLog(ctx, s.ownLog(), all)
 }
 
-// nextCheckpoint builds a checkpoint of uncovered events up to number upTo. It returns nil if there are none.
-func (s *Service) nextCheckpoint(upTo uint64) (*command.Checkpoint, error) {
-	last, err := s.Replica.Registry.LastCheckpoint(s.Self)
+func (s *Service) checkpointLog(ctx context.Context, log heldLog, all bool) (CheckpointReply, error) {
+	upTo := log.Count() // Later events wait for the next call.
+	for conflicts := 0; ctx.Err() == nil; {
+		reply, err := s.advanceCheckpoints(ctx, log, upTo, all)
+		switch {
+		case errors.Is(err, errConflict) && conflicts < maxConflicts:
+			conflicts++
+		case err != nil:
+			return CheckpointReply{}, err
+		case reply != nil:
+			return *reply, nil
+		}
+	}
+	return CheckpointReply{}, ctx.Err()
+}
+
+// errConflict means that this node had not yet applied a log's last checkpoint. It is tolerated maxConflicts times.
+var errConflict = errors.New("the checkpoint was refused: " + string(command.Conflict))
+
+const maxConflicts = 3
+
+// advanceCheckpoints replicates one checkpoint. If none is due, it returns the log's position.
+func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint64, all bool) (*CheckpointReply, error) {
+	state := s.findState(log.id)
+	state.checkpointing.Lock()
+	defer state.checkpointing.Unlock()
+	last, err := s.Replica.Registry.LastCheckpoint(log.id)
 	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return nil, err
 	}
-	c := &command.Checkpoint{}
-	if s.canTellPost() {
-		c.Post = s.Post
-	}
-	from := func(first uint64) ([]watchlist.AuditEvent, error) {
-		return s.Audit.Read(first, int(min(checkpointPage, max(upTo+1, first)-first)))
-	}
-	events, err := from(last.Last + 1)
+	c, err := s.nextCheckpoint(log, last, upTo)
 	if err != nil {
 		return nil, err
 	}
-	if last.Last > s.Audit.Count() || len(events) > 0 && last.Last > 0 && !bytes.Equal(events[0].Prev, last.Head) {
+	p := &c.Checkpoint
+	if p.Last == 0 || !all && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies {
+		index, _ := s.Replica.FSM.Stamp()
+		return &CheckpointReply{Index: index, After: last.Number, Since: c.Tallies}, nil
+	}
+	if p.Root, p.Head, err = log.HashRange(p.First, p.Last); err != nil {
+		return nil, err
+	}
+	r, err := s.Propose(ctx, command.New(string(s.Self), c))
+	if err == nil {
+		err = s.Replica.FSM.WaitApplied(ctx, r.Index)
+	}
+	switch {
+	case err != nil || r.Code == command.OK:
+		return nil, err
+	case r.Code == command.Conflict:
+		return nil, errConflict
+	}
+	return nil, errors.New("the checkpoint was refused: " + string(r.Code))
+}
+
+// nextCheckpoint tallies the events after a checkpoint, up to number upTo. The result has no hashes yet, and is empty without events.
+func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, upTo uint64) (c command.Checkpoint, err error) {
+	if log.id == s.Self && s.canTellPost() {
+		c.Post = s.Post
+	}
+	from := func(first uint64) ([]watchlist.AuditEvent, error) {
+		return log.Read(first, int(min(checkpointPage, max(upTo+1, first)-first)))
+	}
+	events, err := from(last.Last + 1)
+	if err != nil {
+		return c, err
+	}
+	if last.Last > log.Count() || len(events) > 0 && last.Last > 0 && !bytes.Equal(events[0].Prev, last.Head) {
 		s.Log.Error("THE AUDIT LOG IS NOT THE ONE THAT THE OTHER NODES REMEMBER: it was begun anew, or changed",
 			"event", "audit_changed", "remembered", last.Last)
 		if events, err = from(1); err != nil {
-			return nil, err
+			return c, err
 		}
 		c.Anew = true
 	}
 	if len(events) == 0 {
-		return nil, nil
+		return c, nil
 	}
-	events = tallySearches(events, c)
-	p, err := audit.NewPage(events)
-	if err != nil {
-		return nil, err
-	}
-	root, err := p.Root()
-	c.Checkpoint = watchlist.AuditCheckpoint{
-		Node: s.Self, First: p.First, Last: p.Last(), Head: p.Head, Root: root, Until: events[len(events)-1].Time,
-	}
-	return c, err
+	events = tallySearches(events, &c)
+	end := &events[len(events)-1]
+	c.Checkpoint = watchlist.AuditCheckpoint{Node: log.id, First: events[0].Seq, Last: end.Seq, Until: end.Time}
+	return c, nil
 }
 
 // tallySearches adds the searches among events to c, per month and post. It returns the events that fit into c.

@@ -51,10 +51,9 @@ func (s *Service) FormerLogs() ([]FormerLog, error) {
 // endsBefore reports whether the log is known to have no event from the time from on.
 func (l *FormerLog) endsBefore(from int64) bool { return l.Until != 0 && max(l.Until, l.Backup) < from }
 
-// searchHeld calls find for this node's log and for its logs from before a restore, and signs each result. from and until bound
-// the period as for searchLog.
-func (s *Service) searchHeld(ctx context.Context, from, until int64, find func(*Service) (NodeEvidence, error)) (NodeEvidence, error) {
-	out, err := find(s)
+// searchHeld searches this node's log and its logs from before a restore, and signs each result.
+func (s *Service) searchHeld(ctx context.Context, q inquiry) (NodeEvidence, error) {
+	out, err := s.searchLog(ctx, s.ownLog(), q)
 	if err != nil {
 		return out, err
 	}
@@ -63,19 +62,19 @@ func (s *Service) searchHeld(ctx context.Context, from, until int64, find func(*
 		return out, err
 	}
 	for _, l := range former {
-		if l.Log == nil && !l.Damaged || l.endsBefore(from) {
+		if l.Log == nil && !l.Damaged || l.endsBefore(q.from) {
 			continue
 		}
 		found := NodeEvidence{Node: l.Node, Missing: true, Damaged: l.Damaged}
 		if l.Log != nil {
-			if got, err := s.searchEarlier(ctx, &l, find); err != nil {
+			if got, err := s.searchEarlier(ctx, &l, q); err != nil {
 				s.Log.Warn("the audit log from before a restore could not be searched", "event", "audit_unread", "error", err)
 			} else {
 				found = got
 			}
 		}
 		found.KeptBy, found.Name = s.Self, l.Name
-		if until == 0 || until > min(l.Backup, l.Until) {
+		if q.until == 0 || q.until > min(l.Backup, l.Until) {
 			found.LostFrom, found.LostUntil = l.Backup, l.Until
 		}
 		if found, err = s.signEvidence(found); err != nil {
@@ -86,18 +85,18 @@ func (s *Service) searchHeld(ctx context.Context, from, until int64, find func(*
 	return s.signEvidence(out)
 }
 
-// searchEarlier calls find for a log from before a restore. The log's last events get their checkpoint first, since their own
+// searchEarlier searches a log from before a restore. The log's last events get their checkpoint first, since their own
 // node did not live to make it.
-func (s *Service) searchEarlier(ctx context.Context, l *FormerLog, find func(*Service) (NodeEvidence, error)) (NodeEvidence, error) {
-	old := &Service{Self: l.Node, Log: s.Log, Replica: s.Replica, Audit: l.Log, Propose: s.Propose}
+func (s *Service) searchEarlier(ctx context.Context, l *FormerLog, q inquiry) (NodeEvidence, error) {
+	old := heldLog{Log: l.Log, id: l.Node}
 	if last, err := s.Replica.Registry.LastCheckpoint(l.Node); err != nil || last.Last < l.Log.Count() {
 		ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 		defer cancel()
-		if _, err := old.Checkpoint(ctx, true); err != nil {
+		if _, err := s.checkpointLog(ctx, old, true); err != nil {
 			return NodeEvidence{}, err
 		}
 	}
-	return find(old)
+	return s.searchLog(ctx, old, q)
 }
 
 // addMissing adds to found the logs, from the time since on, that no member has searched.

@@ -11,7 +11,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -25,6 +24,8 @@ import (
 const (
 	// MaxUses is the most uses of an entry that one node reports, besides the search and the handling of its candidate.
 	MaxUses = 500
+	// maxCore bounds the events of that handling, so that the asking node can decode the answer.
+	maxCore = 3500
 	// searchTimeout is how long the members have to search their logs.
 	searchTimeout   = 30 * time.Second
 	witnessContext  = "vigie/witness/1\n"
@@ -43,7 +44,7 @@ type EvidenceQuery struct {
 // isCore selects the search and the handling of its candidate. It excludes the search's other candidates, and other
 // travellers who matched the same entry.
 func (q *EvidenceQuery) isCore(e *watchlist.AuditEvent) bool {
-	if record, ok := recordOf(e); ok {
+	if record, ok := audit.FindRecord(e); ok {
 		return record == q.Record
 	}
 	return q.Query != "" && e.Query == q.Query && (e.Kind == watchlist.AuditSearch || q.isOnlyAbout(e))
@@ -51,22 +52,11 @@ func (q *EvidenceQuery) isCore(e *watchlist.AuditEvent) bool {
 
 // isUse selects events in which somebody read, changed or passed on this entry alone.
 func (q *EvidenceQuery) isUse(e *watchlist.AuditEvent) bool {
-	_, about := recordOf(e)
-	return !about && e.Kind != watchlist.AuditSearch && q.isOnlyAbout(e)
+	return audit.IsUse(e) && q.isOnlyAbout(e) && !q.isCore(e)
 }
 
 func (q *EvidenceQuery) isOnlyAbout(e *watchlist.AuditEvent) bool {
 	return len(e.Entries) == 1 && e.Entries[0] == q.Entry
-}
-
-// recordOf returns the candidate record that an event is about.
-func recordOf(e *watchlist.AuditEvent) (watchlist.AdjudicationID, bool) {
-	for _, kind := range []string{"adjudication:", "hit-report:"} {
-		if id, ok := strings.CutPrefix(e.Subject, kind); ok {
-			return watchlist.AdjudicationID(id), true
-		}
-	}
-	return "", false
 }
 
 // trim removes all other entries from a search event. Every search is marked as an excerpt, so the mark does not
@@ -102,7 +92,7 @@ type NodeEvidence struct {
 	Signature *Signature `json:"signature,omitempty" cbor:"10,keyasint,omitempty"`
 	Removed   bool       `json:"removed,omitempty" cbor:"11,keyasint,omitempty"`
 	Post      string     `json:"edge_post,omitempty" cbor:"12,keyasint,omitempty"`
-	// Read spans the checkpoints whose events were all examined, so an event missing from Events did not match. Read is
+	// Read spans the checkpoints whose events were all searched, so an event missing from Events did not match. Read is
 	// nil if only Events matter.
 	Read *CheckpointSpan `json:"read,omitempty" cbor:"13,keyasint,omitempty"`
 	// Name is the name of a former member. KeptBy is the member that has this log from a backup, and that signs for it.
@@ -113,6 +103,10 @@ type NodeEvidence struct {
 	LostUntil int64 `json:"lost_until,omitempty" cbor:"17,keyasint,omitempty"`
 	// Earlier carries a member's logs from before a restore to the asking node, which lists them beside the others.
 	Earlier []NodeEvidence `json:"-" cbor:"18,keyasint,omitempty"`
+	// Refreshes counts the repeated reads that Events leaves out.
+	Refreshes []Refreshes `json:"refreshes,omitempty" cbor:"19,keyasint,omitempty"`
+	// Ends takes the place of a long Read, and holds the numbers of its first and last checkpoint.
+	Ends []uint64 `json:"-" cbor:"20,keyasint,omitempty"`
 }
 
 // CheckpointSpan is a range of a node's checkpoint numbers, both ends included.
@@ -121,14 +115,27 @@ type CheckpointSpan struct {
 	Last  uint64 `json:"last" cbor:"2,keyasint"`
 }
 
-func (s *CheckpointSpan) has(number uint64) bool {
-	return s != nil && s.First <= number && number <= s.Last
+// listCheckpoints returns the rising numbers of the checkpoints that the excerpt refers to.
+func (e *NodeEvidence) listCheckpoints() []uint64 {
+	numbers := slices.Clone(e.Ends)
+	for i := range e.Events {
+		numbers = append(numbers, e.Events[i].Checkpoint)
+	}
+	if e.Read != nil {
+		for n := e.Read.First; n <= e.Read.Last; n++ {
+			numbers = append(numbers, n)
+		}
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
 }
 
-// Signed returns the bytes that the node signs: everything except Checkpoints and Until, which the asking node adds.
+// Signed returns the bytes that the node signs. They leave out what the asking node adds, and the fields that earlier releases do not
+// know, so that those still verify a file. The file's own signature covers both.
 func (e *NodeEvidence) Signed() ([]byte, error) {
 	own := *e
 	own.Checkpoints, own.Until, own.Signature, own.Earlier = nil, 0, nil, nil
+	own.Refreshes, own.Ends = nil, nil
 	b, err := command.Marshal(own)
 	return append([]byte(evidenceContext), b...), err
 }
@@ -144,33 +151,18 @@ type Signature struct {
 // Evidence asks every member for the events that concern a hit. The checkpoints in the result are this node's own
 // copies, not the answering member's.
 func (s *Service) Evidence(ctx context.Context, q EvidenceQuery) ([]NodeEvidence, error) {
-	return s.searchAll(ctx, pathEvidence, q, q.From, func() (NodeEvidence, error) { return s.answerEvidence(ctx, q) })
+	return s.searchAll(ctx, pathEvidence, q, q.makeInquiry())
 }
 
 func (s *Service) answerEvidence(ctx context.Context, q EvidenceQuery) (NodeEvidence, error) {
-	return s.searchHeld(ctx, q.From, 0, func(log *Service) (NodeEvidence, error) { return log.findEvidence(q) })
+	return s.searchHeld(ctx, q.makeInquiry())
 }
 
-// findEvidence searches this node's log for the events that concern a hit.
-func (s *Service) findEvidence(q EvidenceQuery) (NodeEvidence, error) {
-	uses, cut := 0, false
-	pick := func(e *watchlist.AuditEvent) bool {
-		if q.isCore(e) {
-			return true
-		}
-		if !q.isUse(e) {
-			return false
-		}
-		uses++
-		cut = uses > MaxUses
-		return !cut
-	}
-	out, err := s.searchLog(q.From, 0, pick, q.trim)
-	if err != nil {
-		return out, err
-	}
-	out.Cut, out.Read = cut, nil
-	return out, nil
+func (q *EvidenceQuery) makeInquiry() inquiry {
+	return inquiry{from: q.From, entry: q.Entry, trim: q.trim, lookups: []lookup{
+		{[]audit.Term{audit.ByRecord(q.Record), audit.ByQuery(q.Query)}, q.isCore, maxCore},
+		{[]audit.Term{audit.ByUse(q.Entry)}, q.isUse, MaxUses},
+	}}
 }
 
 // Sign signs b with this node's key, under a certificate of the authority in force.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"vigie/cluster/audit"
 	"vigie/watchlist"
 )
 
@@ -71,33 +72,27 @@ func (s *Service) isDiscreet(id watchlist.EntryID) bool {
 	return err == nil && e.Action == watchlist.ActionDiscreetCheck
 }
 
-// Journal asks every member for the events of a period. The result has all checkpoints of the period, so no member can
-// omit part of its log unnoticed. Ask for months, not years.
+// Journal asks every member for the events of a period. Ask for months, not years.
 func (s *Service) Journal(ctx context.Context, q JournalQuery) ([]NodeEvidence, error) {
-	return s.searchAll(ctx, pathJournal, q, q.From, func() (NodeEvidence, error) { return s.answerJournal(ctx, q) })
+	return s.searchAll(ctx, pathJournal, q, s.makeJournalInquiry(q))
 }
 
 func (s *Service) answerJournal(ctx context.Context, q JournalQuery) (NodeEvidence, error) {
-	return s.searchHeld(ctx, q.From, q.Until, func(log *Service) (NodeEvidence, error) { return log.findJournal(q) })
+	return s.searchHeld(ctx, s.makeJournalInquiry(q))
 }
 
-func (s *Service) findJournal(q JournalQuery) (NodeEvidence, error) {
-	given, room, cut := 0, maxJournalBytes, false
-	out, err := s.searchLog(q.From, q.Until, func(e *watchlist.AuditEvent) bool {
-		if cut || !q.matches(e) {
-			return false
-		}
-		given++
-		room -= 1500 // about the size of an event's texts and proof
-		if q.Entry == "" {
-			room -= 50 * (len(e.Entries) + len(e.Reports) + len(e.Named) + 10*len(e.Findings))
-		}
-		cut = given > maxJournal || room < 0
-		return !cut
-	}, func(e *watchlist.AuditEvent) bool { return q.trim(e, s.isDiscreet) })
-	if err != nil {
-		return out, err
+func (s *Service) makeJournalInquiry(q JournalQuery) inquiry {
+	var terms []audit.Term
+	switch {
+	case q.Entry != "":
+		terms = append(terms, audit.ByEntry(q.Entry))
+	case q.Account != "":
+		terms = append(terms, audit.ByAccount(q.Account))
+	case q.Post != "":
+		terms = append(terms, audit.ByPost(q.Post))
 	}
-	out.Cut = cut
-	return out, nil
+	return inquiry{
+		from: q.From, until: q.Until, entry: q.Entry, isJournal: true, lookups: []lookup{{terms, q.matches, maxJournal}},
+		trim: func(e *watchlist.AuditEvent) bool { return q.trim(e, s.isDiscreet) },
+	}
 }

@@ -3,10 +3,8 @@ package evidence
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync"
 
-	"vigie/cluster/audit"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
@@ -14,12 +12,9 @@ import (
 // maxLongReply limits an answer that holds audit events, in bytes.
 const maxLongReply = 64 << 20
 
-// searchAll sends q to every other member and calls own for this node. The result also names the logs, from the time
-// since on, that no member can search.
-func (s *Service) searchAll(
-	ctx context.Context, path string, q any, since int64, own func() (NodeEvidence, error),
-) ([]NodeEvidence, error) {
-	ctx, cancel := context.WithTimeout(ctx, searchTimeout)
+// searchAll sends q to every other member, and answers the same inquiry here. The result also names the logs that nobody can search.
+func (s *Service) searchAll(ctx context.Context, path string, q any, own inquiry) ([]NodeEvidence, error) {
+	asking, cancel := context.WithTimeout(ctx, searchTimeout)
 	defer cancel()
 	counted, err := s.CountSearches(ctx, true)
 	if err != nil {
@@ -29,10 +24,10 @@ func (s *Service) searchAll(
 	out := make([]NodeEvidence, len(others)+1)
 	var failed error
 	var wg sync.WaitGroup
-	wg.Go(func() { out[0], failed = own() })
+	wg.Go(func() { out[0], failed = s.searchHeld(ctx, own) })
 	for i, m := range others {
 		wg.Go(func() {
-			err := rpc.PostLimit(ctx, s.Net.Client(), m.ID, path, q, &out[i+1], maxLongReply)
+			err := rpc.PostLimit(asking, s.Net.Client(), m.ID, path, q, &out[i+1], maxLongReply)
 			if err != nil || out[i+1].Node != m.ID || out[i+1].Signature == nil {
 				s.Log.Warn("a member's audit log could not be searched for evidence", "member", string(m.ID), "error", err)
 				out[i+1] = NodeEvidence{Node: m.ID, Missing: true}
@@ -48,47 +43,38 @@ func (s *Service) searchAll(
 		out[i].Earlier = nil
 	}
 	for i := range out {
-		known, err := s.checkpointsFor(ctx, &out[i])
-		if err != nil {
+		if err := s.addCheckpoints(ctx, &out[i]); err != nil {
 			return nil, err
 		}
-		out[i].Checkpoints = slices.DeleteFunc(known, func(c watchlist.AuditCheckpoint) bool {
-			proves := func(e audit.Proved) bool { return e.Checkpoint == c.Number }
-			return !out[i].Read.has(c.Number) && !slices.ContainsFunc(out[i].Events, proves)
-		})
 		for _, c := range counted {
 			if c.Node == out[i].Node && !c.Now && !out[i].Missing {
 				out[i].Until, out[i].Missing = c.Until, c.Until == 0
 			}
 		}
 	}
-	return s.addMissing(out, since)
+	return s.addMissing(out, own.from)
 }
 
-// checkpointsFor returns this node's copies of a member's checkpoints. If the newest checkpoint that the answer e uses
-// does not arrive here in time, e cannot be verified and is marked as missing.
-func (s *Service) checkpointsFor(ctx context.Context, e *NodeEvidence) ([]watchlist.AuditCheckpoint, error) {
-	need := uint64(0)
-	if e.Read != nil {
-		need = e.Read.Last
-	}
-	for i := range e.Events {
-		need = max(need, e.Events[i].Checkpoint)
-	}
-	known, err := s.Replica.Registry.Checkpoints(e.Node)
-	here := func() bool { return need == 0 || len(known) > 0 && known[len(known)-1].Number >= need }
-	if err != nil || here() {
-		return known, err
-	}
+// addCheckpoints adds this node's copies of the checkpoints that an answer uses. If one does not arrive here in time, the answer
+// cannot be verified and is marked as missing.
+func (s *Service) addCheckpoints(ctx context.Context, e *NodeEvidence) error {
 	ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 	defer cancel()
-	if s.Linearizable(ctx) == nil {
-		known, err = s.Replica.Registry.Checkpoints(e.Node)
+	e.Checkpoints = nil
+	for _, number := range e.listCheckpoints() {
+		c, err := s.Replica.Registry.Checkpoint(e.Node, number)
+		if errors.Is(err, watchlist.ErrNotFound) && s.Linearizable(ctx) == nil {
+			c, err = s.Replica.Registry.Checkpoint(e.Node, number)
+		}
+		if errors.Is(err, watchlist.ErrNotFound) {
+			*e = NodeEvidence{Node: e.Node, Missing: true}
+			return nil
+		} else if err != nil {
+			return err
+		}
+		e.Checkpoints = append(e.Checkpoints, c)
 	}
-	if !here() {
-		*e = NodeEvidence{Node: e.Node, Missing: true}
-	}
-	return known, err
+	return nil
 }
 
 // absentLogs lists the logs, from the time since on, that no member holds: those of removed nodes and of edge posts.
@@ -119,52 +105,6 @@ func (s *Service) absentLogs(since int64) (out []NodeEvidence, err error) {
 		}
 	}
 	return out, err
-}
-
-// searchLog searches this node's log one checkpoint at a time, newest first, from the time from and, unless until is
-// 0, before until. pick and trim are passed to audit.Log.Extract.
-func (s *Service) searchLog(from, until int64, pick, trim func(*watchlist.AuditEvent) bool) (NodeEvidence, error) {
-	out := NodeEvidence{Node: s.Self}
-	all, err := s.Replica.Registry.Checkpoints(s.Self)
-	if err != nil {
-		return out, err
-	}
-	// Times can fall when a wrong clock is corrected, so a checkpoint is too old only if all earlier ones are too.
-	latest := make([]int64, len(all))
-	for i := range all {
-		latest[i] = max(all[i].Until, latest[max(i-1, 0)])
-	}
-	for i := len(all) - 1; i >= 0; i-- {
-		if i+1 < len(all) && all[i].Last >= all[i+1].First {
-			// The earlier checkpoints belong to a log that was restarted since.
-			first, err := s.Audit.Read(all[i+1].First, 1)
-			out.Anew = err != nil || len(first) == 0 || first[0].Time > from
-			break
-		}
-		if latest[i] < from {
-			break
-		}
-		if until > 0 && i > 0 && all[i-1].Until >= until && all[i-1].Until <= all[i].Until {
-			continue // the checkpoint begins after until
-		}
-		found, err := s.Audit.Extract(&all[i], pick, trim)
-		if parts := s.Audit.Parts(); len(parts) > 0 && parts[0].First > all[i].First {
-			out.Dropped = true
-			break
-		}
-		if err != nil {
-			s.Log.Error("a part of the audit log can't be given as evidence; 'vigie audit verify' tells more",
-				"event", "audit_unread", "from", all[i].First, "to", all[i].Last, "error", err)
-			out.Damaged = true
-			continue
-		}
-		out.Events = append(found, out.Events...)
-		if out.Read == nil {
-			out.Read = &CheckpointSpan{Last: all[i].Number}
-		}
-		out.Read.First = all[i].Number
-	}
-	return out, nil
 }
 
 // signEvidence adds this node's signature to out.

@@ -43,8 +43,7 @@ type Service struct {
 	Propose      func(context.Context, command.Envelope) (command.Result, error)
 	Linearizable func(context.Context) error
 
-	checkpointing sync.Mutex // held by Checkpoint
-	hours         hourCounter
+	states sync.Map // of *logState, by heldLog.id
 }
 
 // Register adds the routes on which other members ask about this node's log.
