@@ -13,6 +13,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -153,6 +154,10 @@ func (h *Handler) auditLead(c *request.Call, l *watchlist.Lead) {
 	c.Event.Suppressed, c.Event.LeadOutcome, c.Event.Decision = l.Suppressed, l.Outcome, l.Decision
 	for _, x := range l.Candidates {
 		c.Event.Entries = append(c.Event.Entries, x.Entry.ID)
+	}
+	// An earlier release would leave the scores of other entries in a court's excerpt.
+	if slices.Contains(c.Event.Evidence, watchlist.EvidenceFace) && h.Receipts.HasStops() {
+		lifecycle.NoteFaceScores(&c.Event, slices.Concat(l.Candidates, l.Withheld))
 	}
 	for _, x := range l.Documents {
 		c.Event.Reports = append(c.Event.Reports, x.Report.ID)

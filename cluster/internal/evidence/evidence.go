@@ -17,6 +17,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -69,6 +70,7 @@ func (q *EvidenceQuery) trim(e *watchlist.AuditEvent) bool {
 	e.Findings = slices.DeleteFunc(e.Findings, func(f watchlist.Finding) bool { return f.Encounter.Entry != q.Entry })
 	e.Limited = slices.DeleteFunc(e.Limited, func(l watchlist.Limited) bool { return l.Entry != q.Entry })
 	e.Suppressed, e.Reports = nil, nil
+	lifecycle.TrimFaceScores(e)
 	return true
 }
 

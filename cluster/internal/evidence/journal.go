@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"vigie/cluster/audit"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -59,6 +60,7 @@ func (q *JournalQuery) trim(e *watchlist.AuditEvent, discreet func(watchlist.Ent
 	e.Suppressed = slices.DeleteFunc(e.Suppressed, other)
 	e.Named = slices.DeleteFunc(e.Named, other)
 	e.Findings = slices.DeleteFunc(e.Findings, func(f watchlist.Finding) bool { return other(f.Encounter.Entry) })
+	lifecycle.TrimFaceScores(e)
 	e.Limited = slices.DeleteFunc(e.Limited, func(l watchlist.Limited) bool { return other(l.Entry) })
 	if q.Entry != "" {
 		e.Reports = nil
