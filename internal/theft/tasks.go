@@ -3,6 +3,7 @@ package theft
 import (
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
@@ -134,7 +135,9 @@ const maxReviewed = 5000
 // addReviewTasks adds what was made between the theft and the step that shut the thief out.
 func (r *Responder) addReviewTasks(tasks *taskList, t *watchlist.Theft) error {
 	reg := r.Node.Registry()
-	records, err := reg.Adjudications(watchlist.AdjudicationQuery{Newest: true, ChangedSince: t.Since, Limit: maxReviewed})
+	records, err := reg.Adjudications(watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: t.Since, Limit: maxReviewed,
+	})
 	tasks.add("records", pick(records, func(a watchlist.Adjudication) (string, bool) { return string(a.ID), t.Taints(&a) })...)
 	if err != nil || t.IsPost {
 		return err
