@@ -87,7 +87,9 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster, Warrants: warrants,
 	}
 	tasks, _ := d.Notes.(backend.OwnerTasks)
-	h.Overview = &hits.Overview{Env: env, Access: filter, Records: records, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks}
+	h.Overview = &hits.Overview{
+		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks,
+	}
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Slots: slots, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,

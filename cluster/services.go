@@ -81,7 +81,7 @@ func (n *Node) listAtPost() ([]watchlist.Adjudication, bool) {
 		return nil, true
 	}
 	isLoaded := n.records.Backlog.IsLoaded()
-	records, err := n.records.Adjudications(watchlist.AdjudicationQuery{Limit: math.MaxInt32})
+	records, err := n.records.Adjudications(watchlist.AdjudicationQuery{Unfinished: true, Limit: math.MaxInt32})
 	return slices.DeleteFunc(records, func(a watchlist.Adjudication) bool { return !lifecycle.IsAtPost(&a) }), isLoaded && err == nil
 }
 
@@ -124,6 +124,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		Records:     n.records,
 		Copies:      local.Copies,
 		IsLoaded:    n.records.Backlog.IsLoaded,
+		LastChange:  n.records.FindLastChange,
 		Registry:    localrecords.NewList(local),
 		Net:         n.net,
 		Others:      n.book.others,
@@ -133,7 +134,6 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		Propose:     n.Propose,
 		IsEdgePost:  func() bool { return n.Home() != nil },
 		Stamp:       n.Stamp,
-		WaitIndex:   n.WaitIndex,
 		Now:         n.Now,
 	}
 	n.referrals.Register(control)

@@ -82,7 +82,7 @@ func (t *recordsTail) findLastChange(reg *registry.Store, post string) (uint64, 
 		t.start, _, _ = reg.Position()
 		t.after, t.last = watchlist.AdjudicationPlace{Index: t.start, Place: math.MaxUint32}, map[string]uint64{}
 	}
-	err := scanRecords(reg, &t.after, func(a *watchlist.Adjudication) bool {
+	err := scanRecords(reg, "", &t.after, func(a *watchlist.Adjudication) bool {
 		of, _ := watchlist.SplitAccount(a.Encounter.By)
 		t.last[of] = a.Index
 		return true
@@ -90,10 +90,11 @@ func (t *recordsTail) findLastChange(reg *registry.Store, post string) (uint64, 
 	return max(t.last[post], t.start), err
 }
 
-// scanRecords visits the records that changed after a place until visit returns false, and moves the place along.
-func scanRecords(reg *registry.Store, after *watchlist.AdjudicationPlace, visit func(*watchlist.Adjudication) bool) error {
+// scanRecords visits the records that changed after a place until visit returns false, and moves the place along. It visits those of
+// one edge post, or all for "".
+func scanRecords(reg *registry.Store, post string, after *watchlist.AdjudicationPlace, visit func(*watchlist.Adjudication) bool) error {
 	for {
-		records, err := reg.Adjudications(watchlist.AdjudicationQuery{From: *after, Limit: recordsPerRead})
+		records, err := reg.Adjudications(watchlist.AdjudicationQuery{From: *after, Desk: watchlist.Desk{EdgePost: post}, Limit: recordsPerRead})
 		for i := range records {
 			*after = watchlist.AdjudicationPlace{Index: records[i].Index, Place: records[i].Place}
 			if !visit(&records[i]) {
@@ -159,8 +160,8 @@ func (s *Server) readRecords(g guest, q RecordsQuery) (RecordsPage, error) {
 		page.Next = q.After
 	}
 	now, _ := s.Clock()
-	err = scanRecords(s.cfg.Registry, &page.Next, func(a *watchlist.Adjudication) bool {
-		if of, _ := watchlist.SplitAccount(a.Encounter.By); of == g.post.Name && now.UnixMilli() < a.ChangedAt+watchlist.WatchHit {
+	err = scanRecords(s.cfg.Registry, g.post.Name, &page.Next, func(a *watchlist.Adjudication) bool {
+		if now.UnixMilli() < a.ChangedAt+watchlist.WatchHit {
 			page.Records = append(page.Records, *a)
 			s.nameAccounts(&page, a)
 		}

@@ -3,6 +3,9 @@ package registry
 import (
 	"encoding/binary"
 	"errors"
+	"iter"
+	"math"
+	"slices"
 
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -32,29 +35,79 @@ func (v *View) Adjudication(id watchlist.AdjudicationID) (watchlist.Adjudication
 
 // Adjudications lists records in the order of their last change, as the query says.
 func (s *Store) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
-	return read(s, func(v *View) ([]watchlist.Adjudication, error) { return v.Adjudications(q) })
+	conditions := listConditions(&q)
+	return readIndexed(s, slices.Concat(conditions...), func(v *View, lists postings) ([]watchlist.Adjudication, error) {
+		if lists == nil || len(conditions) == 0 {
+			return v.Adjudications(q)
+		}
+		return v.selectRecords(q, v.walkListed(q, chooseShortest(conditions, lists)))
+	})
 }
 
-// Adjudications lists records in the order of their last change, as the query says.
+// Adjudications lists records in the order of their last change, as the query says. It uses no index.
 func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudication, error) {
-	bb := v.tx.Bucket([]byte(bucketAdjudications.name))
-	if bb == nil || q.Limit <= 0 {
+	return v.selectRecords(q, v.walkAll(q))
+}
+
+// chooseShortest returns the lists of the condition that the fewest records meet.
+func chooseShortest(conditions [][]term, all postings) (shortest [][]posting) {
+	fewest := math.MaxInt
+	for _, terms := range conditions {
+		var lists [][]posting
+		count := 0
+		for _, t := range terms {
+			lists = append(lists, all[t])
+			count += len(all[t])
+		}
+		if count < fewest {
+			shortest, fewest = lists, count
+		}
+	}
+	return shortest
+}
+
+// walkAll iterates over the keys and sealed values of all records, from beyond a query's place and in its direction.
+func (v *View) walkAll(q watchlist.AdjudicationQuery) iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, sealed []byte) bool) {
+		c, at := v.tx.Bucket([]byte(bucketAdjudications.name)).Cursor(), adjudicationKey(q.From.Index, q.From.Place)
+		k, sealed := c.Seek(at)
+		step := c.Next
+		if q.Newest {
+			if step = c.Prev; k == nil {
+				k, sealed = c.Last()
+			}
+		}
+		for ; k != nil; k, sealed = step() {
+			if past := string(k) > string(at); past == q.Newest || string(k) == string(at) {
+				continue // the place itself was seen before
+			}
+			if !yield(k, sealed) {
+				return
+			}
+		}
+	}
+}
+
+// walkListed is walkAll for the records in some lists of the index.
+func (v *View) walkListed(q watchlist.AdjudicationQuery, lists [][]posting) iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, sealed []byte) bool) {
+		records := v.tx.Bucket([]byte(bucketAdjudications.name))
+		for p := range walkPostings(lists, makePosting(0, adjudicationKey(q.From.Index, q.From.Place)), q.Newest) {
+			key := p.key()
+			if sealed := records.Get(key); sealed != nil && !yield(key, sealed) {
+				return
+			}
+		}
+	}
+}
+
+// selectRecords returns those of the candidates that a query asks for.
+func (v *View) selectRecords(q watchlist.AdjudicationQuery, candidates iter.Seq2[[]byte, []byte]) (out []watchlist.Adjudication, _ error) {
+	if v.tx.Bucket([]byte(bucketAdjudications.name)) == nil || q.Limit <= 0 {
 		return nil, nil
 	}
-	c, at := bb.Cursor(), adjudicationKey(q.From.Index, q.From.Place)
-	k, sealed := c.Seek(at)
-	step := c.Next
-	if q.Newest {
-		if step = c.Prev; k == nil {
-			k, sealed = c.Last()
-		}
-	}
-	var out []watchlist.Adjudication
-	for ; k != nil && len(out) < q.Limit; k, sealed = step() {
-		if past := string(k) > string(at); past == q.Newest || string(k) == string(at) {
-			continue // the place itself was seen before
-		}
-		a, err := openAs[watchlist.Adjudication](v, bucketAdjudications, k, sealed)
+	for key, sealed := range candidates {
+		a, err := openAs[watchlist.Adjudication](v, bucketAdjudications, key, sealed)
 		if err != nil {
 			return nil, err
 		}
@@ -64,24 +117,17 @@ func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudic
 		if lifecycle.Admits(q, &a) {
 			out = append(out, a)
 		}
+		if len(out) == q.Limit {
+			break
+		}
 	}
 	return out, nil
 }
 
-// Undecided reports whether an entry has a record on which people still have to decide. It
-// is quick for one that has not come up, whose exhibits are none.
+// Undecided reports whether an entry has a record on which people still have to decide.
 func (s *Store) Undecided(id watchlist.EntryID) (bool, error) {
-	return read(s, func(v *View) (bool, error) {
-		if !v.has(bucketExhibits, []byte(string(id)+"/")) {
-			return false, nil
-		}
-		for a, err := range scanAs[watchlist.Adjudication](v, bucketAdjudications, nil, nil) {
-			if err != nil || a.Encounter.Entry == id && a.Status == watchlist.VerdictPossible {
-				return err == nil, err
-			}
-		}
-		return false, nil
-	})
+	open, err := s.Adjudications(watchlist.AdjudicationQuery{Entry: id, Status: watchlist.VerdictPossible, Limit: 1})
+	return len(open) > 0, err
 }
 
 // PutAdjudication stores a record at the place that it names, and forgets where it was.

@@ -1,6 +1,10 @@
 package registry
 
-import "vigie/watchlist"
+import (
+	"iter"
+
+	"vigie/watchlist"
+)
 
 // arrestKey names an arrest. Those of one entry lie together.
 func arrestKey(entry watchlist.EntryID, record watchlist.AdjudicationID) []byte {
@@ -25,4 +29,16 @@ func (t *Tx) PutArrest(a watchlist.Arrest) error {
 // DropArrest deletes the arrest of a hit or a hit report, if there is one.
 func (t *Tx) DropArrest(entry watchlist.EntryID, record watchlist.AdjudicationID) error {
 	return t.dropAny(bucketArrests, arrestKey(entry, record))
+}
+
+// StandingArrests iterates over the arrests, the newest first. It may leave out those whose entry is withdrawn or gone.
+func (s *Store) StandingArrests() iter.Seq2[watchlist.Arrest, error] {
+	return listNewest[watchlist.Arrest](s, bucketArrests, term{kind: standingArrests})
+}
+
+// isStanding reports whether an arrest's alert may still be in force. A merged one always may, since it depends on another entry.
+func (v *View) isStanding(arrest *watchlist.Arrest) (bool, error) {
+	alert, err := v.Alert(&watchlist.Adjudication{ID: arrest.Record, Encounter: watchlist.Encounter{Entry: arrest.Entry}}, arrest.At)
+	isMerged := alert.ID != arrest.Entry || alert.End.Kind == watchlist.EndMerged
+	return isMerged || alert.Ended == "" || (alert.Entry != nil && alert.Entry.Status != watchlist.StatusWithdrawn), err
 }

@@ -1,6 +1,10 @@
 package registry
 
-import "vigie/watchlist"
+import (
+	"iter"
+
+	"vigie/watchlist"
+)
 
 // ClearanceKey names a clearance: those of one entry lie together.
 func ClearanceKey(entry watchlist.EntryID, id watchlist.AdjudicationID) []byte {
@@ -39,4 +43,9 @@ func (t *Tx) PutClearance(c watchlist.Clearance) error {
 // DropClearance deletes a clearance, if there is one.
 func (t *Tx) DropClearance(c watchlist.Clearance) error {
 	return t.dropAny(bucketClearances, ClearanceKey(c.Entry, c.Adjudication))
+}
+
+// NewestClearances iterates over the clearances on all entries, the newest first.
+func (s *Store) NewestClearances() iter.Seq2[watchlist.Clearance, error] {
+	return listNewest[watchlist.Clearance](s, bucketClearances, term{kind: allClearances})
 }

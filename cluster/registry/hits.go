@@ -1,6 +1,10 @@
 package registry
 
-import "vigie/watchlist"
+import (
+	"iter"
+
+	"vigie/watchlist"
+)
 
 // HitReports lists the reports on encounters with a partner's entries, own ones and
 // those that partners sent, with the acknowledgments that were written here, by id.
@@ -31,4 +35,14 @@ func (t *Tx) PutHitReport(h watchlist.HitReport) error {
 // DropHitReport deletes a report; there may be none.
 func (t *Tx) DropHitReport(id watchlist.AdjudicationID) error {
 	return t.dropAny(bucketHitReports, []byte(id))
+}
+
+// ClearingReports iterates over the reports by their At, the newest first. It may leave out those without a clearance.
+func (s *Store) ClearingReports() iter.Seq2[watchlist.HitReport, error] {
+	return listNewest[watchlist.HitReport](s, bucketHitReports, term{kind: clearingReports})
+}
+
+// StoppingReports iterates over the reports by their CreatedAt, the newest first. It may leave out those on which nobody is kept.
+func (s *Store) StoppingReports() iter.Seq2[watchlist.HitReport, error] {
+	return listNewest[watchlist.HitReport](s, bucketHitReports, term{kind: stoppingReports})
 }

@@ -139,7 +139,10 @@ func (v *View) LoginOwner(login string) (watchlist.UserID, error) {
 }
 
 // Users lists the accounts by id.
-func (s *Store) Users() ([]watchlist.User, error) { return read(s, (*View).Users) }
+func (s *Store) Users() ([]watchlist.User, error) {
+	users, err := remembered(s, bucketUsers, "", (*View).Users)
+	return slices.Clone(users), err
+}
 
 // Users lists the accounts by id, which the order in the file hides.
 func (v *View) Users() ([]watchlist.User, error) {

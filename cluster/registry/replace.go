@@ -129,6 +129,7 @@ func (n *Successor) Finish(want State) error {
 	}
 	n.g.db.NoSync, n.g.db.NoGrowSync = false, false
 	n.g.state.Store(&want)
+	n.g.index.alertChange = want.Index
 	return nil
 }
 

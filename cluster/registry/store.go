@@ -143,6 +143,7 @@ type generation struct {
 	state    atomic.Pointer[State]
 	accounts accounts
 	notes    notesCache
+	index    *index
 	// torn: the lines of the touched bucket were found damaged.
 	torn atomic.Bool
 	// users counts the readers, and one for being current. At 0 the file is
@@ -200,7 +201,7 @@ func openFile(path string, sealer Sealer, opt *bolt.Options) (g *generation, err
 			err = errors.Join(err, db.Close())
 		}
 	}()
-	g = &generation{db: db, sealer: sealer}
+	g = &generation{db: db, sealer: sealer, index: newIndex()}
 	g.users.Store(1)
 	var fresh bool
 	if err := db.View(func(tx *bolt.Tx) error {

@@ -35,6 +35,7 @@ type Tx struct {
 	changesNotes bool
 	// putsEntries tells that an entry was written.
 	putsEntries bool
+	indexed     indexChange
 }
 
 // Update runs fn and makes its changes, the raft position and the state hash
@@ -79,12 +80,14 @@ func (s *Store) Update(index, term uint64, fn func(*Tx) error) (err error) {
 	if err := tx.endTouched(); err != nil {
 		return err
 	}
+	tx.extendIndex()
 	end := s.watch(true)
 	err = btx.Commit()
 	end(err)
 	if err != nil {
 		return fmt.Errorf("registry: commit: %w", err)
 	}
+	tx.pruneIndex()
 	if tx.accounts > 0 {
 		g.accounts.version.Add(1)
 	}
@@ -101,6 +104,7 @@ func (s *Store) Update(index, term uint64, fn func(*Tx) error) (err error) {
 
 // put stores a record and keeps the state hash and the counts.
 func (t *Tx) put(b bucket, key, value []byte) error {
+	t.noteWrite(b, key)
 	if b.account {
 		t.accounts++
 	}
@@ -153,6 +157,7 @@ func (g *generation) sealValue(b bucket, key, fileKey, value []byte) ([]byte, er
 
 // drop removes a record; there may be none.
 func (t *Tx) drop(b bucket, key []byte) error {
+	t.noteWrite(b, key)
 	if b.account {
 		t.accounts++
 	}

@@ -64,6 +64,9 @@ func isLastWordKept(a *watchlist.Adjudication) bool {
 
 // Admits reports whether a record is one that a query asks for.
 func Admits(q watchlist.AdjudicationQuery, a *watchlist.Adjudication) bool {
+	if q.Unfinished && IsFinished(a) {
+		return false
+	}
 	attentionAt := q.AttentionAt
 	q.AttentionAt = 0
 	return q.Admits(a) && (attentionAt == 0 || FindAttention(a, attentionAt) != "")

@@ -168,6 +168,12 @@ func keepsForArrest(a *watchlist.Adjudication) bool {
 // IsAtPost reports whether the record keeps its traveller, and no other authority has taken over yet.
 func IsAtPost(a *watchlist.Adjudication) bool { return KeepsTraveller(a) && StateOf(a) != HandedOver }
 
+// IsFinished reports whether the record was dismissed or its traveller has left. No change of its alert then keeps anybody.
+func IsFinished(a *watchlist.Adjudication) bool {
+	state := StateOf(a)
+	return state == Dismissed || state == Closed
+}
+
 // IsWatched reports whether the post must still be told when the record's entry changes or ends.
 func IsWatched(a *watchlist.Adjudication, now int64) bool {
 	switch StateOf(a) {

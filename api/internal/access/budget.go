@@ -74,10 +74,10 @@ func (b *Budget) isDeskWork(ec echo.Context, c *request.Call) (bool, error) {
 	return watchlist.ReadsQueue(c.Operation.ID), nil
 }
 
-// isInQueue reports whether an entry came up for a traveller who was referred, here or abroad. It reads all such records, and so is
+// isInQueue reports whether an entry came up for a traveller who was referred, here or abroad. It reads all hit reports, and so is
 // asked about stopped accounts alone.
 func (b *Budget) isInQueue(id watchlist.EntryID) (bool, error) {
-	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Limit: math.MaxInt})
+	records, err := b.Adjudications.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt})
 	if err != nil || slices.ContainsFunc(records, func(a watchlist.Adjudication) bool { return a.EntryID() == id }) {
 		return err == nil, err
 	}

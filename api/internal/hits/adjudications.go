@@ -75,7 +75,7 @@ func (h *Handler) ListAdjudications(
 	c, p := request.CallOf(ctx), req.Params
 	q := watchlist.AdjudicationQuery{
 		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Post: p.Post, Ticket: p.Ticket,
-		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage),
+		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage), Unfinished: p.AtPost,
 	}
 	if p.Attention {
 		q.AttentionAt = h.Now().UnixMilli()

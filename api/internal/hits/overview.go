@@ -3,7 +3,12 @@ package hits
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
 	"errors"
+	"iter"
+	"math"
 	"slices"
 
 	"vigie/api/gen"
@@ -20,86 +25,144 @@ type Overview struct {
 	*request.Env
 	Access        *access.Filter
 	Records       *access.Records
+	Audit         *request.Recorder
 	Adjudications backend.AdjudicationReader
 	Notes         backend.AlertNotes
 	Tasks         backend.OwnerTasks
 }
 
-// listReceivedReports returns what partners have reported on this country's entries.
-func (h *Overview) listReceivedReports() ([]watchlist.HitReport, error) {
-	own, err := h.Access.Cluster.Origin()
+// ListClearances lists the clearances on the entries that the caller may read, the newest first.
+func (h *Overview) ListClearances(ctx context.Context, req gen.ListClearancesRequestObject) (gen.ListClearancesResponseObject, error) {
+	c, p := request.CallOf(ctx), req.Params
+	v, err := h.Access.BeginRead(ctx, false, p.MinIndex)
 	if err != nil {
 		return nil, err
 	}
-	all, err := h.Adjudications.HitReports()
-	return slices.DeleteFunc(slices.Clone(all), func(r watchlist.HitReport) bool { return r.ID.Origin() == own.Country }), err
+	p.Limit = cmp.Or(p.Limit, math.MaxInt32)
+	out := gen.ListClearances200JSONResponse{Items: []gen.ListedClearance{}}
+	if h.Tasks == nil {
+		return out, nil
+	}
+	own, errOwn := h.selectClearances(v, &p, h.readOwnClearances(watchlist.EntryID(p.EntryId)))
+	reported, errReported := h.selectClearances(v, &p, h.readReportedClearances)
+	items := slices.Concat(own, reported)
+	slices.SortStableFunc(items, func(a, b gen.ListedClearance) int { return b.At.Compare(a.At) })
+	out.Items = append(out.Items, items[:min(len(items), p.Limit)]...)
+	out.More = len(items) > p.Limit
+	encoded, err := json.Marshal(out)
+	if err := errors.Join(errOwn, errReported, err); err != nil {
+		return nil, err
+	}
+	sum := sha256.Sum256(encoded)
+	out.Version = hex.EncodeToString(sum[:12])
+	if out.Version == p.Seen {
+		out.Items, c.Event.Kind = out.Items[:0], "" // Nothing is disclosed.
+		return out, nil
+	}
+	return out, h.auditClearances(ctx, out.Items)
 }
 
-// ListClearances lists the clearances on the entries that the caller may read.
-func (h *Overview) ListClearances(ctx context.Context, req gen.ListClearancesRequestObject) (gen.ListClearancesResponseObject, error) {
-	c, now := request.CallOf(ctx), h.Now().UnixMilli()
-	v, err := h.Access.BeginRead(ctx, false, req.Params.MinIndex)
-	if err != nil {
-		return nil, err
+// auditClearances names each listed entry once in the audit log, in as many events as that takes.
+func (h *Overview) auditClearances(ctx context.Context, items []gen.ListedClearance) error {
+	c := request.CallOf(ctx)
+	entries := wire.Map(items, func(x gen.ListedClearance) watchlist.EntryID { return watchlist.EntryID(x.EntryId) })
+	slices.Sort(entries)
+	entries = slices.Compact(entries)
+	for ; len(entries) > request.MaxAudited; entries = entries[request.MaxAudited:] {
+		part := c.Fork(c.Event)
+		part.Event.Entries = entries[:request.MaxAudited]
+		if err := h.Audit.Record(ctx, part, "ok"); err != nil {
+			return err
+		}
 	}
-	clearances, posts, err := h.collectClearances(watchlist.EntryID(req.Params.EntryId))
-	if err != nil {
-		return nil, err
+	c.Event.Entries = entries
+	return nil
+}
+
+// placedClearance is a clearance with the post that a partner has reported for it. A partner's clearance has no marks.
+type placedClearance struct {
+	watchlist.Clearance
+	post string
+}
+
+// readOwnClearances iterates over this country's clearances on an entry, or on all for "", the newest first.
+func (h *Overview) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
+	return func(yield func(placedClearance, error) bool) {
+		if entry == "" {
+			h.Tasks.NewestClearances()(func(x watchlist.Clearance, err error) bool { return yield(placedClearance{Clearance: x}, err) })
+			return
+		}
+		list, err := h.Notes.Clearances(entry)
+		if err != nil {
+			yield(placedClearance{}, err)
+			return
+		}
+		slices.SortStableFunc(list, func(a, b watchlist.Clearance) int { return cmp.Compare(b.At, a.At) })
+		for _, x := range list {
+			if !yield(placedClearance{Clearance: x}, nil) {
+				return
+			}
+		}
 	}
-	out := gen.ListClearances200JSONResponse{Items: []gen.ListedClearance{}}
-	for _, x := range clearances {
+}
+
+// readReportedClearances iterates over the clearances that partners have reported, the newest first.
+func (h *Overview) readReportedClearances(yield func(placedClearance, error) bool) {
+	own, errOrigin := h.Access.Cluster.Origin()
+	for r, err := range h.Tasks.ClearingReports() {
+		if err = errors.Join(err, errOrigin); err == nil && r.ID.Origin() == own.Country {
+			continue
+		}
+		x := watchlist.Clearance{Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil}
+		if !yield(placedClearance{x, r.Post}, err) {
+			return
+		}
+	}
+}
+
+// selectClearances converts the clearances that a request asks for and its caller may see, up to one more than its limit.
+func (h *Overview) selectClearances(
+	v access.Visibility, p *gen.ListClearancesParams, clearances iter.Seq2[placedClearance, error],
+) (items []gen.ListedClearance, _ error) {
+	now := h.Now().UnixMilli()
+	for x, err := range clearances {
+		if err != nil || len(items) > p.Limit {
+			return items, err
+		}
+		isAskedFor := (p.EntryId == "" || p.EntryId == string(x.Entry)) && (p.Origin == "" || p.Origin == string(x.Entry.Origin()))
+		if !isAskedFor || x.Until <= now {
+			continue
+		}
 		e, err := h.Access.FindEntry(x.Entry)
 		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return nil, err
 		}
-		if err != nil || x.Until <= now || !isAskedFor(e, req.Params.EntryId) || !v.GroupsOf(e).Has(access.GroupsToClear) {
+		if err != nil || !v.GroupsOf(e).Has(access.GroupsToClear) {
 			continue
 		}
-		item := gen.ListedClearance{
-			Id: string(x.Adjudication), EntryId: string(e.ID), EntryName: access.VisibleName(v, e), Post: posts[x.Adjudication],
-			At: wire.TimeAt(x.At), Until: wire.TimeAt(x.Until), By: cmp.Or(h.Records.FindLogin(x.By), x.By), Reason: x.Reason,
-			MisusedIdentity: x.Misused, Barred: lifecycle.IsBarred(&x, e, now),
+		item, err := h.describeClearance(v, &x, e)
+		if err != nil {
+			return nil, err
 		}
-		if len(x.Marks) == 0 {
-			item.Partner = string(x.Adjudication.Origin())
-		}
-		c.RecordSubject(e.ID, false)
-		out.Items = append(out.Items, item)
+		items = append(items, item)
 	}
-	slices.SortStableFunc(out.Items, func(a, b gen.ListedClearance) int { return b.At.Compare(a.At) })
-	return out, nil
+	return items, nil
 }
 
-// collectClearances returns this country's clearances on an entry, or on all for "", and the post of each. It adds those that
-// partners have reported, which have no marks.
-func (h *Overview) collectClearances(
-	entry watchlist.EntryID,
-) (clearances []watchlist.Clearance, posts map[watchlist.AdjudicationID]string, err error) {
-	if h.Notes == nil {
-		return nil, nil, nil
+func (h *Overview) describeClearance(v access.Visibility, x *placedClearance, e *watchlist.Entry) (gen.ListedClearance, error) {
+	item := gen.ListedClearance{
+		Id: string(x.Adjudication), EntryId: string(e.ID), EntryName: access.VisibleName(v, e), Post: x.post,
+		At: wire.TimeAt(x.At), Until: wire.TimeAt(x.Until), By: cmp.Or(h.Records.FindLogin(x.By), x.By), Reason: x.Reason,
+		MisusedIdentity: x.Misused, Barred: lifecycle.IsBarred(&x.Clearance, e, h.Now().UnixMilli()),
 	}
-	clearances, err = h.Notes.Clearances(entry)
-	if err != nil {
-		return nil, nil, err
+	if len(x.Marks) == 0 {
+		item.Partner = string(x.Adjudication.Origin())
+		return item, nil
 	}
-	posts = map[watchlist.AdjudicationID]string{}
-	for _, x := range clearances {
-		a, err := h.Adjudications.Adjudication(x.Adjudication)
-		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
-			return nil, nil, err
-		}
-		posts[x.Adjudication] = a.Encounter.Post
+	a, err := h.Adjudications.Adjudication(x.Adjudication)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return item, nil
 	}
-	reports, err := h.listReceivedReports()
-	for _, r := range reports {
-		if r.ClearedUntil != 0 {
-			clearances = append(clearances, watchlist.Clearance{
-				Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil,
-			})
-			posts[r.ID] = r.Post
-		}
-	}
-	return clearances, posts, err
+	item.Post = a.Encounter.Post
+	return item, err
 }
-
-func isAskedFor(e *watchlist.Entry, id string) bool { return id == "" || id == string(e.ID) }

@@ -46,7 +46,7 @@ func (h *Overview) ListStops(ctx context.Context, req gen.ListStopsRequestObject
 	if err != nil {
 		return nil, err
 	}
-	list, err := h.listOwnStops(c, func(stop *ownerStop) bool {
+	list, err := h.listOwnStops(c, watchlist.EntryID(req.Params.EntryId), func(stop *ownerStop) bool {
 		isAskedFor := req.Params.EntryId == stop.EntryId || (req.Params.EntryId == "" && !stop.isOver)
 		if isAskedFor {
 			stop.EntryName = access.VisibleName(v, stop.alert.Entry)
@@ -59,14 +59,14 @@ func (h *Overview) ListStops(ctx context.Context, req gen.ListStopsRequestObject
 
 // ListTasks returns the stops that wait for the caller's service, without names.
 func (h *Overview) ListTasks(c *request.Call) (gen.StopList, error) {
-	list, err := h.listOwnStops(c, func(*ownerStop) bool { return true })
+	list, err := h.listOwnStops(c, "", func(*ownerStop) bool { return true })
 	list.Items = slices.DeleteFunc(list.Items, func(s gen.Stop) bool { return !s.Task && !s.CallsOwner })
 	return list, err
 }
 
-// FindStoppedEntries returns the entries on which somebody waits, is held or was handed over.
+// FindStoppedEntries returns the entries on which somebody waits, is held or was handed over. It may lack withdrawn ones.
 func (h *Overview) FindStoppedEntries() (map[watchlist.EntryID]bool, error) {
-	stops, err := h.collectStops(h.Now().UnixMilli())
+	stops, err := h.collectStops("", h.Now().UnixMilli())
 	entries := map[watchlist.EntryID]bool{}
 	for _, stop := range stops {
 		entries[stop.alert.ID] = true
@@ -74,10 +74,11 @@ func (h *Overview) FindStoppedEntries() (map[watchlist.EntryID]bool, error) {
 	return entries, err
 }
 
-// listOwnStops returns those stops of the caller's service that admit accepts. admit may complete a stop.
-func (h *Overview) listOwnStops(c *request.Call, admit func(*ownerStop) bool) (list gen.StopList, _ error) {
+// listOwnStops returns those stops of the caller's service that admit accepts. admit may complete a stop. entry is that of
+// collectStops.
+func (h *Overview) listOwnStops(c *request.Call, entry watchlist.EntryID, admit func(*ownerStop) bool) (list gen.StopList, _ error) {
 	now := h.Now().UnixMilli()
-	stops, err := h.collectStops(now)
+	stops, err := h.collectStops(entry, now)
 	if err != nil {
 		return list, err
 	}
@@ -143,13 +144,61 @@ func (h *Overview) collectRelistings(now int64) ([]ownerStop, error) {
 	}), err
 }
 
-// collectStops returns the stops on all entries. A recent report or record takes the place of its bare arrest.
-func (h *Overview) collectStops(now int64) (_ []ownerStop, err error) {
-	var arrests []watchlist.Arrest
-	if h.Notes != nil {
-		if arrests, err = h.Notes.Arrests(""); err != nil {
+// listRecentReports returns the reports on which partners may still keep somebody.
+func (h *Overview) listRecentReports(now int64) (reports []watchlist.HitReport, _ error) {
+	own, err := h.Access.Cluster.Origin()
+	if err != nil || h.Tasks == nil {
+		return nil, err
+	}
+	for r, err := range h.Tasks.StoppingReports() {
+		if err != nil || now >= r.CreatedAt+watchlist.WatchHit {
+			return reports, err
+		}
+		if r.ID.Origin() != own.Country {
+			reports = append(reports, r)
+		}
+	}
+	return reports, nil
+}
+
+// collectArrests returns the arrests whose alert may be in force, and all on an entry and on the alerts of some reports.
+func (h *Overview) collectArrests(entry watchlist.EntryID, reports []watchlist.HitReport) ([]watchlist.Arrest, error) {
+	if h.Tasks == nil {
+		return nil, nil
+	}
+	found := map[watchlist.AdjudicationID]watchlist.Arrest{}
+	for arrest, err := range h.Tasks.StandingArrests() {
+		if err != nil {
 			return nil, err
 		}
+		found[arrest.Record] = arrest
+	}
+	entries := wire.Map(reports, func(r watchlist.HitReport) watchlist.EntryID { return h.findAlert(r.Entry).ID })
+	if entry != "" {
+		entries = append(entries, entry)
+	}
+	for _, id := range entries {
+		arrests, err := h.Notes.Arrests(id)
+		if err != nil {
+			return nil, err
+		}
+		for _, arrest := range arrests {
+			found[arrest.Record] = arrest
+		}
+	}
+	return slices.Collect(maps.Values(found)), nil
+}
+
+// collectStops returns the stops on all entries. A recent report or record takes the place of its bare arrest. Of the old arrests on
+// withdrawn entries it has those on entry, which may be "".
+func (h *Overview) collectStops(entry watchlist.EntryID, now int64) ([]ownerStop, error) {
+	reports, err := h.listRecentReports(now)
+	if err != nil {
+		return nil, err
+	}
+	arrests, err := h.collectArrests(entry, reports)
+	if err != nil {
+		return nil, err
 	}
 	stops, byEntry := map[watchlist.AdjudicationID]ownerStop{}, map[watchlist.EntryID][]watchlist.Arrest{}
 	for _, arrest := range arrests {
@@ -158,10 +207,6 @@ func (h *Overview) collectStops(now int64) (_ []ownerStop, err error) {
 		stops[arrest.Record] = stop
 		byEntry[stop.alert.ID] = append(byEntry[stop.alert.ID], arrest)
 	}
-	reports, err := h.listReceivedReports()
-	if err != nil {
-		return nil, err
-	}
 	for i := range reports {
 		if stop, ok := h.describeReport(&reports[i], byEntry, now); ok {
 			stops[reports[i].ID] = stop
@@ -169,6 +214,7 @@ func (h *Overview) collectStops(now int64) (_ []ownerStop, err error) {
 	}
 	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
+		Unfinished: true,
 	})
 	for _, a := range records {
 		if stop, ok := h.describeRecord(&a, now); ok {

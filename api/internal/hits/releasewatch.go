@@ -55,7 +55,7 @@ func mayNeedSearch(a *watchlist.Adjudication, now int64) bool {
 func (w *releaseWatcher) readChanges() error {
 	now := w.searcher.Now().UnixMilli()
 	records, err := w.searcher.Records.Adjudications.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Limit: math.MaxInt32,
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Limit: math.MaxInt32, Unfinished: true,
 		ChangedSince: max(min(w.readUntil, now)-changeSlack, now-watchlist.WatchHit),
 	})
 	if err != nil {

@@ -57,15 +57,12 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	}
 	h.catchUp(ctx)
 	now := h.Now().UnixMilli()
-	records, err := h.readVisibleRecords(v, watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
-	}, nil)
+	records, err := h.readVisibleRecords(v, h.makeStopQuery(name, now), nil)
 	if err != nil {
 		return "", err
 	}
-	digits := strings.NewReplacer("-", "", " ", "")
 	records = slices.DeleteFunc(records, func(a watchlist.Adjudication) bool {
-		isNamed := string(a.ID) == name || digits.Replace(a.Ticket()) == digits.Replace(name)
+		isNamed := string(a.ID) == name || a.Ticket() == formatTicket(name)
 		return !isNamed || a.Encounter.Discreet || !lifecycle.AreAtOnePost(&a.Encounter, e) || !h.Records.ReadStop(&a).IsAtPost(now)
 	})
 	switch {
@@ -76,6 +73,24 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 		return "", request.FailField("invalid", "/same_as", "conflict", "two travellers have that ticket: give the id of the record")
 	}
 	return records[0].ID, nil
+}
+
+// makeStopQuery asks for the recent records of the stop that a ticket or a record id names.
+func (h *Handler) makeStopQuery(name string, now int64) watchlist.AdjudicationQuery {
+	q := watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
+		Ticket: formatTicket(name),
+	}
+	if a, err := h.Adjudications.Adjudication(watchlist.AdjudicationID(name)); err == nil {
+		q.Ticket = a.Ticket()
+	}
+	return q
+}
+
+// formatTicket writes a typed ticket as the records have it.
+func formatTicket(typed string) string {
+	digits := strings.NewReplacer("-", "", " ", "").Replace(typed)
+	return digits[:len(digits)/2] + "-" + digits[len(digits)/2:]
 }
 
 // voidIfAnotherIdentity takes back the confirmations of a stop whose traveller is about to be corrected to another identity. It goes

@@ -22,7 +22,7 @@ func (f *expiryFinder) findExpired(store *registry.Store, index uint64, now int6
 	if index != f.index {
 		recent, err := store.Adjudications(watchlist.AdjudicationQuery{
 			From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true,
-			ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt,
+			ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt, Unfinished: true,
 		})
 		if err != nil {
 			return nil, err

@@ -90,6 +90,12 @@ func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudic
 	return list[:min(len(list), max(q.Limit, 0))], nil
 }
 
+// FindLastChange returns a number that changes whenever the records of a desk may have, on a member that is connected.
+func (v *View) FindLastChange(desk watchlist.Desk) uint64 {
+	_, backlogVersion := v.Backlog.list()
+	return v.Registry.FindLastChange(desk) + backlogVersion
+}
+
 func placeOf(a *watchlist.Adjudication) watchlist.AdjudicationPlace {
 	return watchlist.AdjudicationPlace{Index: a.Index, Place: a.Place}
 }
@@ -190,7 +196,11 @@ func (v *View) FindFullName(account string) string {
 }
 
 func (v *View) findPostAccount(post, id string) watchlist.PostAccount {
-	posts, _ := v.Registry.EdgePosts() // Without the post the account is unknown here.
+	present, _ := v.Registry.EdgePost(post) // Without the post the account is unknown here.
+	if account := watchlist.FindPostAccount(present.Accounts, id); account.ID != "" {
+		return account
+	}
+	posts, _ := v.Registry.EdgePosts() // A removed post may have had the same name.
 	for _, p := range posts {
 		if account := watchlist.FindPostAccount(p.Accounts, id); p.Name == post && account.ID != "" {
 			return account

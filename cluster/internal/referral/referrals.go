@@ -2,7 +2,6 @@ package referral
 
 import (
 	"context"
-	"errors"
 	"math"
 	"time"
 
@@ -33,26 +32,31 @@ func (s *Service) Referrals(ctx context.Context, q watchlist.ReferralQuery) (lis
 	defer cancel()
 	since := s.Now().Add(-min(q.Within, maxWithin)).UnixMilli()
 	for {
-		applied := s.Stamp().AppliedIndex
+		seen := s.LastChange(s.findDesk(&q))
 		list, err := s.listReferrals(&q, since)
-		if err != nil || watchlist.ReferralsVersion(list) != q.Seen || !s.awaitChange(ctx, applied) {
+		if err != nil || watchlist.ReferralsVersion(list) != q.Seen || !s.awaitChange(ctx, s.findDesk(&q), seen) {
 			return list, s.Stamp().Connected, err
 		}
 	}
 }
 
-// awaitChange waits until a record may have changed since a raft index, and reports false if ctx ends first. The outbox and an
-// edge post's copies change without a command.
-func (s *Service) awaitChange(ctx context.Context, applied uint64) bool {
-	for !s.IsEdgePost() && ctx.Err() == nil && s.Stamp().Connected {
-		waiting, cancel := context.WithTimeout(ctx, time.Second)
-		err := s.WaitIndex(waiting, applied+1)
-		cancel()
-		if !errors.Is(err, context.DeadlineExceeded) {
-			break
+// findDesk returns the searches that may concern the account of a query. At an edge post all do.
+func (s *Service) findDesk(q *watchlist.ReferralQuery) watchlist.Desk {
+	if s.IsEdgePost() {
+		return watchlist.Desk{}
+	}
+	return watchlist.Desk{Account: q.By, Post: q.Post, EdgePost: q.EdgePost}
+}
+
+// awaitChange waits until a desk's records may have changed since LastChange returned seen, and reports false if ctx ends first. On a
+// node that is cut off and on an edge post they change without a command.
+func (s *Service) awaitChange(ctx context.Context, desk watchlist.Desk, seen uint64) bool {
+	for rpc.Pause(ctx, rereadPause) {
+		if s.IsEdgePost() || !s.Stamp().Connected || s.LastChange(desk) != seen {
+			return true
 		}
 	}
-	return rpc.Pause(ctx, rereadPause)
+	return false
 }
 
 // listReferrals reads the referrals of an account that changed since a time. Discreet alerts are left out before the
@@ -64,7 +68,7 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 		oldest = since
 	}
 	records, err := s.Records.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt,
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt, Desk: s.findDesk(q),
 	})
 	if err != nil {
 		return nil, err

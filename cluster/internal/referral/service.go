@@ -55,6 +55,8 @@ type Service struct {
 	Registry Registry
 	// Records reads the records as this node knows them, with what is still in its outbox.
 	Records lifecycle.RecordReader
+	// LastChange returns a number that changes whenever the records of a desk or their alerts do.
+	LastChange func(watchlist.Desk) uint64
 	// IsLoaded reports whether Records has the outbox of earlier runs.
 	IsLoaded func() bool
 	Copies   *localrecords.Copies
@@ -67,11 +69,10 @@ type Service struct {
 	// Home is used only while IsEdgePost reports true.
 	Home       Home
 	IsEdgePost func() bool
-	// Propose, Stamp, WaitIndex and Now are those of cluster.Node.
-	Propose   func(context.Context, command.Envelope) (command.Result, error)
-	Stamp     func() watchlist.ListStamp
-	WaitIndex func(ctx context.Context, index uint64) error
-	Now       func() time.Time
+	// Propose, Stamp and Now are those of cluster.Node.
+	Propose func(context.Context, command.Envelope) (command.Result, error)
+	Stamp   func() watchlist.ListStamp
+	Now     func() time.Time
 }
 
 // Register adds the routes on which other members fetch and correct an attachment.

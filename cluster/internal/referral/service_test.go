@@ -2,7 +2,6 @@ package referral
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -58,7 +57,7 @@ func newPost(t *testing.T) *post {
 		Provisional: func() []watchlist.ProvisionalEntry { return nil },
 		IsEdgePost:  func() bool { return p.Home != nil },
 		Stamp:       func() watchlist.ListStamp { return watchlist.ListStamp{Connected: p.connected} },
-		WaitIndex:   func(ctx context.Context, _ uint64) error { return ctx.Err() }, // Something is applied all the time.
+		LastChange:  func(watchlist.Desk) uint64 { return 0 },
 		Now:         func() time.Time { return time.UnixMilli(p.now) },
 	}
 	p.restart()
@@ -286,7 +285,13 @@ func TestReferralsHideDiscreetAlerts(t *testing.T) {
 			t.Errorf("answered after %v: %v\n%s", time.Since(begin), err, diff)
 		}
 
-		p.WaitIndex = func(context.Context, uint64) error { own.Status = watchlist.VerdictNotSamePerson; return nil }
+		var looks uint64
+		p.LastChange = func(watchlist.Desk) uint64 {
+			if looks++; looks > 1 {
+				own.Status = watchlist.VerdictNotSamePerson
+			}
+			return looks
+		}
 		begin = time.Now()
 		if after, _, _ = p.Referrals(t.Context(), q); after[0].Status != watchlist.VerdictNotSamePerson || time.Since(begin) > time.Second {
 			t.Errorf("a decision is told after %v as %+v", time.Since(begin), after)

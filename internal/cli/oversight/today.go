@@ -51,9 +51,10 @@ func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 			}
 		}
 	}
-	cleared, err := cli.Answer[client.ClearanceList](c.ListClearances(ctx, &client.ListClearancesParams{}))
+	cleared, err := cli.Answer[client.ClearanceList](c.ListClearances(ctx, &client.ListClearancesParams{Limit: 10}))
 	if err == nil && len(cleared.Items) > 0 {
-		cli.Rowf(w, "Clearances in force: %d. List them: vigie hit clearances", len(cleared.Items))
+		count := formatCount(new(int64(len(cleared.Items))), !cleared.More)
+		cli.Rowf(w, "Clearances in force: %s. List the newest: vigie hit clearances --limit 50", count)
 	}
 }
 

@@ -21,6 +21,7 @@ func hitClearancesCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&params.EntryId, "entry", "", "only those on this entry")
+	cmd.Flags().IntVar(&params.Limit, "limit", 0, "only so many of the newest")
 	return cmd
 }
 

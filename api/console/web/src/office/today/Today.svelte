@@ -14,7 +14,7 @@
   import Posts from './Posts.svelte'
   import Present from './Present.svelte'
   import { listAttention } from './records'
-  import { makeSource, type Source } from './source'
+  import { makeClearanceSource, makeSource, type Source } from './source'
   import { listArrests, listClearances } from './tasks'
   import './today.css'
   import { t } from './words'
@@ -26,7 +26,8 @@
   const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }), closed.signal)
   const isOwner = session.may('entries.write')
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
-  const clearances = makeSource<Schemas['ClearanceList']>((signal) => api.GET('/v1/clearances', { signal }), closed.signal)
+  let clearancesShown = 10
+  const clearances = makeClearanceSource(() => clearancesShown, closed.signal)
   const sources: Source<unknown>[] = [cluster, ...(mayCount ? [day] : []), ...(isOwner ? [stops, clearances] : [])]
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
@@ -41,6 +42,10 @@
   function refresh() {
     readSources()
     if (!document.hidden) void queue.refresh()
+  }
+  function showOlderClearances() {
+    clearancesShown += 50
+    void clearances.look()
   }
   // A verdict changes the figures, and so may a link that comes back.
   const lastChange = $derived(queue.records?.[0]?.place)
@@ -107,6 +112,7 @@
       <section class="panel" aria-labelledby="today-cleared">
         <h2 id="today-cleared">{t('today.cleared')}</h2>
         <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
+        {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('today.cleared.older')}</button>{/if}
       </section>
     </div>
   {/if}

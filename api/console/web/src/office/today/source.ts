@@ -1,4 +1,5 @@
-import { answer, type Answer, withTimeout } from '../../api'
+import { answer, type Answer, api, type Schemas, withTimeout } from '../../api'
+import { session } from '../../session.svelte'
 import { Reading } from '../read.svelte'
 
 /** Milliseconds after which a request that hangs counts as failed. */
@@ -9,4 +10,16 @@ export type Source<T> = Reading<{ data: T; at: number }>
 
 export function makeSource<T>(ask: (signal: AbortSignal) => Promise<Answer<T>>, closed: AbortSignal): Source<T> {
   return new Reading(async () => ({ data: await answer(ask(withTimeout(closed, timeout))), at: Date.now() }))
+}
+
+/** Reads the newest clearances on this country's entries. While they stay the same, the node neither sends nor logs them again. */
+export function makeClearanceSource(readLimit: () => number, closed: AbortSignal): Source<Schemas['ClearanceList']> {
+  let last: Schemas['ClearanceList'] | undefined
+  return new Reading(async () => {
+    const known = last
+    const query = { origin: session.me?.country, limit: readLimit(), seen: known?.version }
+    const list = await answer(api.GET('/v1/clearances', { params: { query }, signal: withTimeout(closed, timeout) }))
+    last = known?.version && known.version === list.version ? known : list
+    return { data: last, at: Date.now() }
+  })
 }

@@ -1,7 +1,6 @@
 // What the owner of entries must know of what posts did with them.
 import type { Schemas } from '../../api'
 import { to } from '../../route.svelte'
-import { session } from '../../session.svelte'
 import { describeCall, describePlace } from '../lifecycle/stops'
 import type { Item } from './item'
 import { t } from './words'
@@ -28,9 +27,8 @@ export function listArrests({ items, list_again = [] }: Schemas['StopList']): It
 
 /** Lists the clearances on this country's entries, the newest first. */
 export function listClearances({ items }: Schemas['ClearanceList']): Item[] {
-  const own = items.filter((one) => one.entry_id.startsWith(`${session.me?.country}-`))
-  if (!own.length) return [{ level: 'good', text: t('today.cleared.none') }]
-  return own.sort((a, b) => Date.parse(b.at) - Date.parse(a.at)).map((one) => ({
+  if (!items.length) return [{ level: 'good', text: t('today.cleared.none') }]
+  return items.map((one) => ({
     level: 'warn', text: t('today.cleared.of', { name: one.entry_name ?? '–' }), note: describePlace(one),
     href: to('entries', one.entry_id),
   }))

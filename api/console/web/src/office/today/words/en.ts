@@ -88,6 +88,7 @@ export default {
   'today.arrests.none': 'No arrest to act on.',
   'today.cleared': 'Cleared travellers',
   'today.cleared.of': 'On the entry of {name}',
+  'today.cleared.older': 'Show older ones',
   'today.cleared.none': 'None at present.',
   'today.entries.drafts': '{n, plural, one {# draft} other {# drafts}} to activate: no alert until then',
 }

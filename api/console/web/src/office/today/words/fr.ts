@@ -90,6 +90,7 @@ export default {
   'today.arrests.none': 'Aucune arrestation à traiter.',
   'today.cleared': 'Voyageurs mis hors de cause',
   'today.cleared.of': 'Sur la fiche de {name}',
+  'today.cleared.older': 'Voir les plus anciens',
   'today.cleared.none': 'Aucun en ce moment.',
   'today.entries.drafts': '{n, plural, one {# brouillon} other {# brouillons}} à activer : aucune alerte d’ici là',
 }

@@ -88,6 +88,7 @@ export default {
   'today.arrests.none': 'Nenhuma detenção a tratar.',
   'today.cleared': 'Viajantes ilibados',
   'today.cleared.of': 'No registo de {name}',
+  'today.cleared.older': 'Ver os mais antigos',
   'today.cleared.none': 'Nenhum de momento.',
   'today.entries.drafts': '{n, plural, one {# rascunho} other {# rascunhos}} por ativar: sem alerta até lá',
 }
