@@ -34,6 +34,12 @@
     why?.form?.scrollIntoView({ block: 'nearest' })
     why?.querySelector('input')?.focus({ preventScroll: true })
   }
+  /** Leaves out that the traveller is not to be treated as a suspect, if one of his leads warns of arms or violence. */
+  function wordTaken(taken: NonNullable<VerdictForm['taken']>) {
+    const text = advice(taken.instruction?.advice ?? taken.advice)
+    const isDangerous = taken.stop?.leads.some((lead) => lead.warnings?.some((warning) => warning !== 'escape_risk'))
+    return isDangerous ? text.replace(/, [^,]* suspe(ct|ito)\./, '.') : text
+  }
   function again() {
     form.taken = null
     if (decided) void choose('possible')
@@ -86,7 +92,7 @@
       {#if !second && taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
       {#if !second && taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
       <!-- The second line's record has the order at its top. -->
-      {#if !second}<p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>{/if}
+      {#if !second}<p class="action">{wordTaken(taken)}</p>{/if}
       {#if !second && taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
