@@ -33,6 +33,7 @@ type Detector struct {
 	cluster proposer
 	log     *slog.Logger
 	tracker *tracker
+	cases   caseload
 	alerts  chan alert
 	count   *prometheus.CounterVec
 	wake    chan struct{} // wake is signalled when pending grows.
@@ -66,6 +67,7 @@ func NewDetector(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Lo
 	reg.MustRegister(d.count)
 	d.tracker = newTracker(limits{Entries: c.Entries, Searches: c.Searches, Again: c.Again, Guesses: c.Guesses, Stop: c.StopAt},
 		d.isCanary, d.isUndecided)
+	d.cases.isCurrent = func(id watchlist.EntryID, now int64) bool { return hasCurrentCase(n.Registry(), id, now) }
 	return d
 }
 
@@ -76,6 +78,7 @@ func (d *Detector) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64,
 		return seq, err
 	}
 	ev.Time = d.node.Now().UnixMilli()
+	d.cases.dropCurrent(&ev)
 	for _, a := range d.tracker.record(&ev) {
 		select {
 		case d.alerts <- a:
@@ -180,6 +183,7 @@ func (d *Detector) restoreCounts(ctx context.Context) error {
 				logged = append(logged, events[i])
 			}
 			if alert || within(&events[i]) {
+				d.cases.dropCurrent(&events[i])
 				noticed = append(noticed, d.tracker.record(&events[i])...)
 			}
 		}

@@ -7,5 +7,6 @@
 // a restart.
 //
 // Border checks and the second line's queue are counted apart from browsing. Both raise an alert at the same limits.
+// What travellers bring is not held against an account: the size of a crowd, its namesakes, and the current cases.
 // Far beyond a limit browsing is stopped, until an administrator lifts the stop.
 package abuse

@@ -195,7 +195,7 @@ func (w *tracker) record(e *watchlist.AuditEvent) []alert {
 	if id, ok := w.findCanary(e); ok {
 		raise(alert{Kind: kindCanary, Entry: id})
 	}
-	if exceeds(kindEntries, w.limits.Entries, func() int { return len(counts.shown) }) {
+	if exceeds(kindEntries, w.limits.Entries, func() int { return counts.countUnexplained(w.limits.Entries) }) {
 		raise(alert{Kind: kindEntries, Count: len(counts.shown)})
 	}
 	if e.Kind == watchlist.AuditSearch && exceeds(kindSearches, w.limits.Searches, func() int { return len(counts.searches) }) {

@@ -219,7 +219,8 @@ type Watch struct {
 	// Entries is how many different entries an account may be shown within 24 hours at
 	// this node, default 1000; 0 is no limit.
 	Entries int `yaml:"entries_per_day"`
-	// Searches is how often an account may search, default 5000; 0 is no limit. Raise it where gates share a key.
+	// Searches is how often an account may search, default 5000; 0 is no limit. Border checks by a key or a manifest
+	// count only if they find something.
 	Searches int `yaml:"searches_per_day"`
 	// Again is how many of an account's searches may show the same entry, default 100; 0 is no limit. Reconstructing a
 	// listed person's face takes more searches than that.

@@ -230,7 +230,8 @@ retention:
 watch:
   # An account that is shown more different entries within 24 hours, that searches more
   # often, or whose searches show one and the same entry more often, is noticed: 'vigie
-  # incident list' says who. 0 is no limit.
+  # incident list' says who. 0 is no limit. The travellers of a key or a manifest count as
+  # searches only if something is found, so an airport needs no higher limit.
   entries_per_day: 1000
   searches_per_day: 5000
   same_entry_per_day: 100
