@@ -35,7 +35,12 @@ func TestE2EPoorPhoto(t *testing.T) {
 	}
 	q.officer.has(q.officer.ok(byFace(dark, "--lang", "pt")...), "Escuro demais")
 	q.admin.has(string(call(t, q.c, 0, "GET", "/v1/audit?limit=500", nil).body), "cue=photo_too_dark")
-	q.wantOutcome(client.LeadOutcomeRefer, byFace(atDusk(listed)))
+	_, text = q.wantOutcome(client.LeadOutcomeRefer, byFace(atDusk(listed)))
+	// The court gets the score without a replay.
+	record := (&hitWorld{t: t, c: q.c}).report(q.officer, text, "not_same_person").Id
+	clerk, file := newAccount(t, q.c, "dusk.greffe", "administrator", 0), filepath.Join(t.TempDir(), "dossier.zip")
+	clerk.ok("hit", "export", record, "--unconfirmed", "--to", file, "--recipient", "Parquet", "--reason", "requisition 112/2026")
+	clerk.has(string(readZip(t, file)["dossier.html"]), "<th>Score du visage</th><td>0")
 
 	q.wantOutcome(client.LeadOutcomeNeedMore, q.showingNamesake("--photo", dark))
 	q.wantOutcome(client.LeadOutcomeRefer, q.showingNamesake("--photo", dark, "--cannot-answer", "photo"))
