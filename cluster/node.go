@@ -28,6 +28,7 @@ import (
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/upstream"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/provisional"
@@ -54,6 +55,7 @@ type Node struct {
 	disk  *disk.Monitor
 	veto  *veto
 
+	trails    *trail.Service
 	evidence  *evidence.Service
 	upstream  *upstream.Service
 	retention *retention.Service
@@ -202,6 +204,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "attachments", n.referrals.Run)
 	n.background(life, "record copies", n.records.Follower.Run)
 	n.background(life, "ended entries", n.newRecordWatcher().Run)
+	n.background(life, "audit copies", n.trails.Run)
 	n.background(life, "checkpoints", n.evidence.Run)
 	n.background(life, "node key", n.rotation.RunNodeKey)
 	n.background(life, "cluster key", n.rotation.RunClusterKey)
@@ -301,6 +304,7 @@ func (n *Node) openStores() error {
 	}
 	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{
 		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.Behind, Watch: n.disk.Begin, Ready: n.disk.Answers,
+		OnHit: func() { n.trails.NoteHit() },
 	})
 	return err
 }

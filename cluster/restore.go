@@ -128,6 +128,9 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 			if id.AuditBeforeKey, err = seal.Parse(key); err != nil {
 				return fmt.Errorf("the key of the audit log: %w", err)
 			}
+			if err := restoreCopies(ctx, tmp, id, cfg.Logger); err != nil {
+				return fmt.Errorf("the copies of audit logs: %w", err)
+			}
 		}
 		if err := auditRestore(ctx, tmp, &cfg, id, rc, st); err != nil || out.Clock == nil {
 			return err

@@ -33,6 +33,8 @@ func (n *Node) wireEvidence(control *http.ServeMux) {
 		Linearizable: n.Linearizable,
 	}
 	n.evidence.Earlier = OpenEarlierLogs(n.cfg.DataDir, n.cfg.NodeKeyFile)
+	n.trails = wireTrails(n, control, n.evidence.Earlier)
+	n.evidence.Trails = n.trails
 	n.evidence.Register(control)
 }
 
@@ -60,7 +62,7 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 		Store:      &photocopies.Store{Dir: n.dir.PhotoCopies(), Sealer: n.id.NodeKey},
 		Registry:   n.rep.Registry,
 		Country:    n.id.Setup.Origin.Country,
-		MayFetch:   func() bool { return n.hasSpareRoom() && n.upstream.MayFetchCopies() },
+		MayFetch:   func() bool { return n.countSpareBytes() >= 0 && n.upstream.MayFetchCopies() },
 		Connect:    n.upstream.ConnectForCopies,
 		ListAtPost: n.listAtPost,
 	}
@@ -68,10 +70,10 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 	n.upstream.Register(control)
 }
 
-// hasSpareRoom reports whether a gibibyte, or a quarter of a small disk, is free. Copies of photos leave that to the list and the logs.
-func (n *Node) hasSpareRoom() bool {
+// countSpareBytes returns the free space beyond a gibibyte, or a quarter of a small disk. Copies leave that to the list and the logs.
+func (n *Node) countSpareBytes() int64 {
 	st := n.disk.Status()
-	return st.Free >= min(1<<30, st.Size/4)
+	return int64(st.Free) - int64(min(1<<30, st.Size/4))
 }
 
 // listAtPost returns the records whose travellers are still at this edge post, or false while they are not known. A stolen post
@@ -94,6 +96,7 @@ func (n *Node) wireRetention() {
 		Replica:     n.rep,
 		Blobs:       n.blobs,
 		Audit:       n.audit,
+		AuditCopies: n.trails.Store,
 		Provisional: n.provisional,
 		Propose:     n.Propose,
 		Stamp:       n.Stamp,
@@ -153,6 +156,7 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Proposer:       n.proposals,
 		Blobs:          n.blobs,
 		Audit:          n.audit,
+		AuditCopies:    n.trails.Store,
 		Provisional:    n.provisional,
 		Attachments:    n.referrals.Store,
 		PhotoCopies:    n.upstream.PhotoCopies.Store,

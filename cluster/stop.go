@@ -69,6 +69,9 @@ func (n *Node) close() error {
 	if n.source != nil {
 		n.source.Close()
 	}
+	if n.trails != nil {
+		errs = append(errs, n.trails.Close())
+	}
 	if n.audit != nil {
 		errs = append(errs, n.audit.Close())
 	}

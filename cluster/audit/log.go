@@ -43,6 +43,8 @@ type Options struct {
 	// Behind tells that it may be later than Now says: then they never fall. nil means that
 	// it never is.
 	Behind func() bool
+	// OnHit, when not nil, is called once an event for which IsOfHit holds is on disk. It must not block.
+	OnHit func()
 }
 
 // Log is an open audit log. One process at a time may hold a folder open.
@@ -58,6 +60,8 @@ type Log struct {
 
 	gate   sync.RWMutex // held for reading while an event is queued
 	closed bool
+	// isCopy tells that the log needs no reserve on the disk.
+	isCopy bool
 
 	// Writer goroutine only.
 	f         *os.File
@@ -159,6 +163,9 @@ func (l *Log) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, erro
 	select {
 	case resp := <-r.done:
 		l.used.Put(r)
+		if resp.err == nil && l.opt.OnHit != nil && IsOfHit(&ev) {
+			l.opt.OnHit()
+		}
 		return resp.seq, resp.err
 	case <-ctx.Done():
 		return 0, fmt.Errorf("waiting for an audit event: %w", ctx.Err())

@@ -59,6 +59,9 @@ func (l *Log) make(path string) (*os.File, error) {
 
 // setAside gives the segment that is written its blocks, as far as there are.
 func (l *Log) setAside(f *os.File) {
+	if l.isCopy {
+		return
+	}
 	if err := disk.Preallocate(f, l.opt.SegmentSize+maxOver); err != nil {
 		l.opt.Logger.Warn("audit log: no room could be set aside", "error", err)
 	}

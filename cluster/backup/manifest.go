@@ -16,6 +16,9 @@ const Format = 1
 // only Format would mix their files.
 const formatEarlierLogs = 2
 
+// formatCopies is the version of an archive that also holds copies of other machines' audit logs.
+const formatCopies = 3
+
 const (
 	nameManifest = "manifest.json"
 	prefixState  = "state/"
@@ -69,8 +72,8 @@ func parseManifest(b []byte) (Manifest, error) {
 	if err := json.Unmarshal(b, &m); err != nil {
 		return m, fmt.Errorf("manifest: %w", ErrDamaged)
 	}
-	if m.Format > formatEarlierLogs {
-		return m, fmt.Errorf("format %d, this release reads up to %d: %w", m.Format, formatEarlierLogs, ErrVersion)
+	if m.Format > formatCopies {
+		return m, fmt.Errorf("format %d, this release reads up to %d: %w", m.Format, formatCopies, ErrVersion)
 	}
 	if m.Format < 1 {
 		return m, fmt.Errorf("format %d: %w", m.Format, ErrDamaged)

@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/blob"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/cluster/snapshot"
@@ -170,10 +171,18 @@ func (a *Archive) Rest(onBlob func(plain []byte) error, onAudit func(name string
 	return nil
 }
 
-// isAuditName reports whether name is that of a file in the audit log's folder, or in that of an earlier log.
+// isAuditName reports whether name is that of a file in the audit log's folder, or in that of an earlier log or a copy.
 func isAuditName(name string) bool {
 	if inner, ok := strings.CutPrefix(name, earlierLog+"/"); ok {
 		return isAuditName(inner)
 	}
+	if inner, ok := strings.CutPrefix(name, trail.BackupFolder+"/"); ok {
+		folder, file, _ := strings.Cut(inner, "/")
+		return isPlainName(folder) && isPlainName(file)
+	}
+	return isPlainName(name)
+}
+
+func isPlainName(name string) bool {
 	return name != "" && name != "." && name != ".." && !strings.Contains(name, "/")
 }

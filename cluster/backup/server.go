@@ -108,10 +108,15 @@ func (s *Server) sendArchive(ctx context.Context, req request, out *sender) erro
 		return err
 	}
 	defer release()
+	copies, releaseCopies, err := node.Trails().Snapshot()
+	defer releaseCopies()
+	if err != nil {
+		return err
+	}
 	defer node.Blobs().Pin()()
 	src := source{
 		node: node.ID(), name: node.Status().Name, current: now.Add(-time.Duration(stamp.AgeMillis) * time.Millisecond),
-		registry: node.Registry(), readBlob: node.Blobs().Get, audit: files, auditKey: s.cfg.NodeKey,
+		registry: node.Registry(), readBlob: node.Blobs().Get, audit: files, copies: copies, auditKey: s.cfg.NodeKey,
 	}
 	opt := Options{Dir: s.cfg.Dir, NodeKeyFile: s.cfg.NodeKeyFile, Version: s.cfg.Version, Now: now}
 	if req.Incomplete {

@@ -27,6 +27,7 @@ type source struct {
 	registry *registry.Store
 	readBlob func(context.Context, watchlist.BlobID) ([]byte, error)
 	audit    []audit.File
+	copies   []audit.File
 	auditKey *seal.Key
 }
 

@@ -9,6 +9,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/watchlist"
@@ -88,6 +89,15 @@ func verifyFiles(a *Archive, reg *registry.Store, dir string) (events uint64, er
 	k, err := seal.Parse(key)
 	if err != nil {
 		return 0, fmt.Errorf("the audit log's key: %w", ErrDamaged)
+	}
+	copies, err := trail.ListFolders(filepath.Join(dir, trail.BackupFolder))
+	if err != nil {
+		return 0, err
+	}
+	for _, name := range copies {
+		if _, err := audit.Verify(filepath.Join(dir, trail.BackupFolder, name), k); err != nil {
+			return 0, fmt.Errorf("audit-copies/%s: %w", name, err)
+		}
 	}
 	return verifyLogs(dir, k)
 }

@@ -17,6 +17,8 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
+	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/watchlist"
@@ -73,6 +75,9 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 	if src.audit, err = audit.ListFiles(paths.Audit); err != nil {
 		return m, err
 	}
+	if src.copies, err = trail.ListFiles(datadir.Layout(opt.Dir).AuditCopies()); err != nil {
+		return m, err
+	}
 	err = encrypt(w, recipients, func(plain io.Writer) (err error) {
 		m, err = writeArchive(ctx, opt, src, plain)
 		return err
@@ -109,6 +114,9 @@ func writeArchive(ctx context.Context, opt Options, src source, w io.Writer) (m 
 		return m, err
 	} else if added {
 		m.Format = formatEarlierLogs
+	}
+	if len(src.copies) > 0 {
+		m.Format, src.audit = formatCopies, append(src.audit, src.copies...)
 	}
 	b := &writer{opt: opt, src: src, tar: tar.NewWriter(w)}
 	blobs, err := b.writeState(ctx, &m)

@@ -18,6 +18,7 @@ import (
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/succession"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 )
@@ -49,6 +50,8 @@ type answer struct {
 	records string
 	// notes marks the notes that an edge post copies from its home.
 	notes string
+	// receipt answers the audit events that rode on an edge post's request.
+	receipt string
 	// wantsState tells that an edge post's home does not know the state that the post has named.
 	wantsState bool
 	// lost: the node's cluster lacks photos of its own entries.
@@ -189,6 +192,7 @@ func (c *client) once(ctx context.Context, path string, wait time.Duration, limi
 	if err != nil {
 		return nil, true, fmt.Errorf("ask a partner: %w", err)
 	}
+	addTrail(req)
 	if buf.Len() > 0 {
 		req.Header.Set("Range", "bytes="+strconv.Itoa(buf.Len())+"-")
 		req.Header.Set("If-Range", *etag)
@@ -259,6 +263,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.proof, errs[2] = base64.StdEncoding.DecodeString(h.Get("Vigie-Proof"))
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
 	a.records = h.Get("Vigie-Records")
+	a.receipt = h.Get(trail.Header)
 	a.notes = h.Get("Vigie-Notes")
 	a.wantsState = h.Get(feedserve.StateWantedHeader) != ""
 	a.lost = h.Get("Vigie-Lost") != ""

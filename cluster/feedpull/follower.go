@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -49,6 +50,8 @@ type follower struct {
 	// state is Options.State, and sentState the mark of the state that was last sent.
 	state     func() (watchlist.PostState, bool)
 	sentState uint32
+	// trail is Options.Trail, and nil for a partner.
+	trail *trail.Uplink
 	// records holds the mark that the home last gave to this edge post's records.
 	records *atomic.Pointer[feedserve.RecordsMark]
 	// news is where the rest of this edge post learns what the home has announced.
@@ -226,7 +229,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	if f.home {
 		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes) + f.describeState()
 	}
-	a, err := f.c.get(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second, maxSmall)
+	a, err := f.askNews(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second)
 	if err != nil || a.wantsState {
 		f.sentState = 0
 	}

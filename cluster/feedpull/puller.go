@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/wait"
 
 	"golang.org/x/time/rate"
@@ -58,6 +59,8 @@ type Options struct {
 	HomeTime func(time.Time)
 	// State, if set, returns what this edge post tells its home of its machine.
 	State func() (state watchlist.PostState, isKnown bool)
+	// Trail, if set, has the audit events that this edge post owes its home.
+	Trail *trail.Uplink
 	// Witness is how often partners are asked what they show to all (0: ten minutes).
 	Witness time.Duration
 }
@@ -251,6 +254,9 @@ func (p *Puller) follow(ctx context.Context, x watchlist.Partner) {
 			log.Warn("the partner's feed can't be followed now; its list stays as it was", "error", err, "next_try", pause.String())
 		}
 		f.c.next()
+		if f.trail != nil {
+			f.trail.Forget()
+		}
 		pause = min(pause, most)
 		if rest := max(jitter(pause), retryAfter(err)); f.spared {
 			f.later = time.Now().Add(rest)
@@ -270,7 +276,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	case err == nil && x.Card.SPKI == h.SPKI:
 		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
 		f.records, f.news = &p.records, &p.news
-		f.state = p.opt.State
+		f.state, f.trail = p.opt.State, p.opt.Trail
 		f.c, err = homeClient(&h, &p.opt)
 		return f, err
 	case err != nil && !errors.Is(err, watchlist.ErrNotFound):

@@ -96,6 +96,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/accounts", s.serveAccounts)
 	mux.HandleFunc("POST /feed/1/staff", s.serveStaff)
 	mux.HandleFunc("POST /feed/1/incidents", s.serveIncidents)
+	mux.HandleFunc("POST /feed/1/trail", s.admitted(true, s.serveTrail))
 	mux.HandleFunc("POST /feed/1/notes", s.serveNotes)
 	mux.HandleFunc("POST /feed/1/held", s.admitted(true, s.serveHandIn))
 	mux.HandleFunc("POST /feed/1/witness", s.admitted(false, s.serveWitness))

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/pki"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -98,6 +99,8 @@ type Config struct {
 	SmallPhoto func(ctx context.Context, e watchlist.EntryID, f watchlist.Face) ([]byte, error)
 	// Refused, if set, completes and writes the audit event for something that was not accepted from a recipient.
 	Refused func(ctx context.Context, to string, e watchlist.AuditEvent) error
+	// Trails, if set, keeps the audit logs of edge posts.
+	Trails *trail.Service
 	// CatchUp returns once this node has applied all that is committed. Without it, a rollback is not noticed.
 	CatchUp func(context.Context) error
 }
@@ -140,6 +143,9 @@ type held struct {
 	referralWaits chan struct{}
 	// attempts paces the records of refused requests.
 	attempts rate.Sometimes
+	// carrying is held while the audit events on a request for news are stored. trailWarnings paces the log of their refusals.
+	carrying      sync.Mutex
+	trailWarnings rate.Sometimes
 	// owesProof tells that the recipient was asked to hand in only to prove a rollback.
 	owesProof atomic.Bool
 	// photo is what has come of one that is handed in.
@@ -378,7 +384,7 @@ func (s *Server) held(to string) *held {
 	if h == nil {
 		h = &held{slots: make(chan struct{}, maxRequests), waits: make(chan struct{}, maxRequests), told: rate.NewLimiter(toldPace, maxTold)}
 		h.referralWaits = make(chan struct{}, maxReferralWaits)
-		h.attempts.Interval = attemptsEvery
+		h.attempts.Interval, h.trailWarnings.Interval = attemptsEvery, attemptsEvery
 		h.rest = time.AfterFunc(mirrorLife, func() { s.drop(h) })
 		s.feeds[to] = h
 	}

@@ -95,7 +95,7 @@ func Run(ctx context.Context, opt Options) (rep *Report, err error) {
 		}
 	}()
 	for _, step := range []func(context.Context) error{
-		c.folder, c.identity, c.registry, c.log, c.blobs, c.checkPhotoCopies, c.auditLog, c.provisional, c.extras,
+		c.folder, c.identity, c.registry, c.log, c.blobs, c.checkPhotoCopies, c.auditLog, c.checkAuditCopies, c.provisional, c.extras,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, fmt.Errorf("%w: %w", ErrCannot, err)

@@ -56,10 +56,11 @@ const (
 	BlobOrphan  Code = "blob-orphan"
 	CopyDamaged Code = "photo-copy-damaged"
 
-	AuditDamaged Code = "audit-damaged"
-	AuditMissing Code = "audit-missing"
-	AuditHead    Code = "audit-head"
-	AuditTorn    Code = "audit-torn"
+	AuditDamaged     Code = "audit-damaged"
+	AuditCopyDamaged Code = "audit-copy-damaged"
+	AuditMissing     Code = "audit-missing"
+	AuditHead        Code = "audit-head"
+	AuditTorn        Code = "audit-torn"
 
 	ProvisionalDamaged Code = "provisional-damaged"
 
@@ -128,6 +129,10 @@ var catalogue = map[Code]kind{
 	CopyDamaged: {Note, "Small copies of listed photos are damaged. The edge post fetches them again after its start.", "Check the disk."},
 	BlobOrphan:  {Note, "Files that nothing refers to any more. Photos are stored before their entry is, and are not deleted.", doNothing},
 
+	AuditCopyDamaged: {
+		Damage, "The copy of another machine's audit log is broken.",
+		"Move its folder out of the data folder. That machine or another voter sends the log again; if neither exists, keep the folder.",
+	},
 	AuditDamaged: {Damage, "The audit chain is broken: events were changed, dropped, repeated or moved, or the disk damaged them.", "Keep the folder as it is: it is evidence. Other members hold the last count and hash of this node's log ('vigie status')."},
 	AuditMissing: {Damage, "There is no audit log though the node has served.", "Keep the folder as it is, and find out who removed it."},
 	AuditHead:    {Note, "One of the two slots of the audit head is not sound. A power cut leaves this; the other one counts.", doNothing},

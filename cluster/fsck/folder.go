@@ -63,7 +63,7 @@ func (c *checker) folder(context.Context) error {
 	p := c.paths
 	known := []string{
 		p.Identity, p.Keys, p.Raft, p.Registry, p.Blobs, p.Audit, p.AuditBefore, p.Provisional, p.Referrals, p.Transfer, p.Damaged, p.Lock,
-		filepath.Join(p.Root, "lost+found"), datadir.Layout(p.Root).PhotoCopies(),
+		filepath.Join(p.Root, "lost+found"), datadir.Layout(p.Root).PhotoCopies(), datadir.Layout(p.Root).AuditCopies(),
 	}
 	for _, name := range disk.Files() {
 		known = append(known, filepath.Join(p.Root, name))

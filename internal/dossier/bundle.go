@@ -55,6 +55,8 @@ type Disclosed struct {
 type Hit struct {
 	Disclosed
 	Record watchlist.Adjudication `json:"record"`
+	// LacksSearch tells that no log has given the event of the search.
+	LacksSearch bool `json:"search_missing,omitempty"`
 	// Stop is zero in the files of earlier releases.
 	Stop Stop `json:"traveller,omitzero"`
 	// Entry is the entry at Record.Encounter.Revision, without templates. It is nil if the entry can't be shown, and

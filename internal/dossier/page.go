@@ -72,9 +72,9 @@ func PhotoFile(id watchlist.BlobID) string { return "photos/" + string(id) + ".j
 
 // hitPage renders the page of a hit. The photos are embedded, so that the page can be opened from within the archive.
 func hitPage(h *Hit, files map[string][]byte) ([]byte, error) {
-	v := hitView{Hit: h}
+	v := hitView{Hit: h, Gaps: h.listGaps()}
 	var err error
-	if v.Lines, v.Gaps, err = h.lines(); err != nil {
+	if v.Lines, _, err = h.lines(); err != nil {
 		return nil, err
 	}
 	v.Lines = foldRefreshes(v.Lines)
@@ -97,10 +97,9 @@ func (d *Disclosed) name(account string) string { return cmp.Or(d.Accounts[accou
 // lines returns all events in order of time, and what is missing from the logs.
 func (d *Disclosed) lines() (out []line, gaps []gap, err error) {
 	for _, l := range d.Logs {
-		node := cmp.Or(d.Nodes[l.Node], string(l.Node))
-		gaps = append(gaps, describeGaps(&l, node)...)
+		node := d.nameNode(l.Node)
 		for i := range l.Events {
-			ev, err := l.Events[i].Open()
+			ev, err := l.OpenEvent(i)
 			if err != nil {
 				return nil, nil, err
 			}
@@ -114,7 +113,7 @@ func (d *Disclosed) lines() (out []line, gaps []gap, err error) {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b line) int { return a.At.Compare(b.At) })
-	return out, gaps, nil
+	return out, d.listGaps(), nil
 }
 
 // describeGaps says what a node's log lacks.
@@ -130,7 +129,7 @@ func describeGaps(l *cluster.NodeEvidence, node string) (out []gap) {
 			", entre la sauvegarde et sa restauration, comme celui de toute machine ajoutée entre-temps"},
 		{l.Removed && l.LostUntil == 0, "removed", "n'est pas ici : la machine a été retirée du système ; " +
 			"il est sur son disque, s'il existe encore"},
-		{l.Post != "", "edge_post", "est tenu au poste même : demandez-le là-bas"},
+		{l.Post != "", "edge_post", "n'est pas parvenu à cette machine : demandez-le au poste même"},
 		{
 			l.Missing && !l.Removed && !l.Damaged && l.Post == "", "unreachable",
 			"n'a pu être consulté à temps (machine ou liaison coupée, ou journal très long) ; demandez un nouvel exemplaire plus tard",

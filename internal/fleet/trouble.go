@@ -47,7 +47,7 @@ var problemKinds = []problemKind{
 		"nobody_decides", api.PostTrouble, "Nobody may decide at POST, so its referrals wait while it is cut off.",
 		"Give it a supervisor, or appoint one of its own: 'vigie cluster post account POST LOGIN --decides'.",
 	},
-	{"unsent", api.PostTrouble, "POST holds verdicts or alerts that the home lacks.", "Ask it who is held there, and read its log."},
+	{"unsent", api.PostTrouble, "POST holds unsent verdicts, alerts or audit events.", "Ask it who is held there, and read its log."},
 	{
 		"provisional", api.PostTrouble, "POST has provisional entries that no other post finds.",
 		"Read 'vigie provisional list' there, and enter them at home.",

@@ -34,7 +34,9 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	}
 	h := &dossier.Hit{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
 	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
-	if h.Logs, err = a.node.Evidence(ctx, cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}); err != nil {
+	asked := cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}
+	asked.Post, _ = watchlist.SplitAccount(e.By)
+	if h.Logs, err = a.node.Evidence(ctx, asked); err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
@@ -60,9 +62,12 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	if err := a.addNames(&h.Disclosed, people); err != nil {
 		return nil, err
 	}
+	if err := h.NoteGaps(); err != nil {
+		return nil, err
+	}
 	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // An edge post, or a node that was removed since.
-		h.Nodes[at.Node] = cmp.Or(at.Post, string(at.Node))
-		if !slices.ContainsFunc(h.Logs, func(l cluster.NodeEvidence) bool { return l.Node == at.Node }) {
+		h.Nodes[at.Node] = cmp.Or(asked.Post, at.Post, string(at.Node))
+		if h.LacksSearch && !slices.ContainsFunc(h.Logs, func(l cluster.NodeEvidence) bool { return l.Node == at.Node }) {
 			h.Logs = append(h.Logs, cluster.NodeEvidence{Node: at.Node, Missing: true})
 		}
 	}
@@ -103,7 +108,9 @@ func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error
 	for _, l := range out.Logs {
 		if l.Post != "" {
 			out.Nodes[l.Node] = l.Post
-		} else if l.Name != "" {
+		} else if l.Copy != nil && l.Copy.Post != "" {
+			out.Nodes[l.Node] = l.Name
+		} else if l.Name != "" && out.Nodes[l.Node] == "" {
 			out.Nodes[l.Node] = fmt.Sprintf("%s (%.8s)", l.Name, l.Node) // A present member may have the same name.
 		}
 	}
@@ -136,7 +143,7 @@ func (a evidenceAdapter) gatherJournal(ctx context.Context, setup command.Cluste
 	people := []string{q.By, q.Account}
 	for _, l := range j.Logs {
 		for i := range l.Events {
-			ev, err := l.Events[i].Open()
+			ev, err := l.OpenEvent(i)
 			if err != nil {
 				return nil, err
 			}
@@ -176,6 +183,15 @@ func (a evidenceAdapter) ReadTrail(ctx context.Context, q api.JournalDisclosure)
 		out.Nodes = append(out.Nodes, p.Node)
 	}
 	return out, nil
+}
+
+// ReadGaps tells the API what a file of Dossier or Journal lacks.
+func (evidenceAdapter) ReadGaps(file []byte) (gaps []api.TrailGap, _ error) {
+	trail, err := dossier.ReadGaps(file)
+	for _, g := range trail.Gaps {
+		gaps = append(gaps, api.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+	}
+	return gaps, err
 }
 
 // addEntry adds the entry as it was at the time of the search, and its photos.
@@ -248,7 +264,7 @@ func findReferences(h *dossier.Hit) (people []string, calibration string, err er
 	}
 	for _, l := range h.Logs {
 		for i := range l.Events {
-			ev, err := l.Events[i].Open()
+			ev, err := l.OpenEvent(i)
 			if err != nil {
 				return nil, "", err
 			}

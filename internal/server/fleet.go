@@ -31,6 +31,7 @@ func (s *server) describePost() watchlist.PostState {
 		Disk:         disk.State.String(), DiskFreePercent: free - free%freeStep,
 		Unsent: uint32(s.node.LocalRecords().Backlog.Count()), Provisional: uint32(len(s.node.Provisional().All())),
 	}
+	state.Unsent += uint32(s.node.Trails().Uplink.CountOverdue())
 	if second := s.galleries.Second; second != nil {
 		state.SecondModel = second.Model()
 		state.ModelsBehind = state.ModelsBehind || lacksCalibration(second)
@@ -88,6 +89,6 @@ func samplePost(m sampler, p *api.EdgePostStatus, now time.Time) {
 		"release", state.Release, "model", state.Model, "second_model", state.SecondModel, "calibration", state.Calibration)
 	gauge("disk_free_ratio", "The free part of the post's disk.", float64(state.DiskFreePercent)/100)
 	gauge("clock_ahead_seconds", "How far the post's clock is ahead of the home's.", float64(c.ClockAhead))
-	gauge("unsent", "Verdicts, measures and alerts that waited at the post at its last contact.", float64(state.Unsent))
+	gauge("unsent", "Verdicts, measures, alerts and audit events that waited at the post at its last contact.", float64(state.Unsent))
 	gauge("provisional_entries", "Entries that only the post has.", float64(state.Provisional))
 }

@@ -39,6 +39,7 @@ func (s *server) openFeeds(context.Context) (err error) {
 		Disclosed:   audit.recordFetch,
 		TakenBack:   audit.recordBackfill,
 		Refused:     audit.recordRefusal,
+		Trails:      s.node.Trails(),
 		UpgradeWait: 10 * time.Minute,
 		Logger:      s.log,
 	})

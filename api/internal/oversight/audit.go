@@ -136,6 +136,9 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if err != nil {
 		return nil, err
 	}
+	if err := h.announceGaps(c, file); err != nil {
+		return nil, err
+	}
 	return gen.ExportDossier200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
 }
 
@@ -158,6 +161,9 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	}
 	file, err := h.Evidence.Journal(ctx, d)
 	if err != nil {
+		return nil, err
+	}
+	if err := h.announceGaps(c, file); err != nil {
 		return nil, err
 	}
 	return gen.ExportAudit200ApplicationoctetStreamResponse{Body: bytes.NewReader(file), ContentLength: int64(len(file))}, nil
@@ -199,6 +205,9 @@ func (h *Handler) resolveAccount(account string) (string, error) {
 	if account == "" {
 		return "", nil
 	}
+	if id := h.findPostAccount(account); id != "" {
+		return id, nil
+	}
 	login, err := auth.ParseLogin(account)
 	if err != nil || account != strings.ToLower(account) {
 		login = account // Only the forms of accents and apostrophes are forgiven.
@@ -214,6 +223,23 @@ func (h *Handler) resolveAccount(account string) (string, error) {
 	}
 	return "", request.FailField("invalid", "/account", "unknown_value",
 		"no account has this login; of one that is deleted, give the id that the audit log has")
+}
+
+// findPostAccount returns the id of an edge post's account that is given as POST/LOGIN or POST/ID, or "".
+func (h *Handler) findPostAccount(account string) string {
+	name, login := watchlist.SplitAccount(account)
+	if name == "" {
+		return ""
+	}
+	posts, _ := backend.SurveyPosts(h.EdgePosts) // Without the posts the account is refused as unknown.
+	for _, p := range posts {
+		for _, a := range p.Accounts {
+			if p.Name == name && (a.Login == login || a.ID == login) {
+				return name + "/" + a.ID
+			}
+		}
+	}
+	return ""
 }
 
 // checkPost refuses a post that differs only in spelling from one that accounts have, for the same reason as resolveAccount. A post

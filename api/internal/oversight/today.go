@@ -45,7 +45,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	if err != nil {
 		return nil, err
 	}
-	edges := listEdgeGaps(posts, day.since)
+	edges := listEdgeGaps(posts, day)
 	for _, edge := range edges {
 		post := day.ensurePost(edge.Name)
 		post.missing = append(post.missing, edge)
@@ -83,7 +83,9 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 		for _, c := range n.Hours {
 			day.addCounts(c.Post, c.Hour, activity{searches: c.Searches, leads: c.Leads})
 		}
-		if n.Missing != "" {
+		if n.Missing == "" {
+			day.counted = append(day.counted, string(n.Node))
+		} else if n.Missing != "edge_post" {
 			missing = append(missing, gen.MissingActivity{
 				Name: cmp.Or(members[n.Node], string(n.Node)), Reason: gen.MissingActivityReason(n.Missing),
 				Searches: true, Verdicts: n.Missing == "unreachable", // A node that is cut off holds its verdicts back.
@@ -93,14 +95,15 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 	return missing, err
 }
 
-// listEdgeGaps names the edge posts. Each keeps its searches to itself, and a silent one may hold verdicts back too.
-func listEdgeGaps(posts []backend.EdgePostStatus, since time.Time) (gaps []gen.MissingActivity) {
+// listEdgeGaps names the edge posts. One whose audit log lags lacks searches, and a silent one may hold verdicts back too.
+func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []gen.MissingActivity) {
 	for _, p := range posts {
-		if p.JoinedAt == 0 || p.RemovedAt > 0 && p.RemovedAt < since.UnixMilli() {
+		if p.JoinedAt == 0 || p.RemovedAt > 0 && p.RemovedAt < day.since.UnixMilli() {
 			continue
 		}
 		gap := gen.MissingActivity{
-			Name: p.Name, Reason: "edge_post", Searches: true, Verdicts: p.Unheard || p.Asked.IsZero(), HeardAt: p.Asked.UTC(),
+			Name: p.Name, Reason: "edge_post", Searches: !slices.Contains(day.counted, p.Feed),
+			Verdicts: p.Unheard || p.Asked.IsZero(), HeardAt: p.Asked.UTC(),
 		}
 		if p.RemovedAt > 0 {
 			gap.Reason = "removed"
@@ -159,6 +162,8 @@ type dayCounts struct {
 	posts map[string]*postCounts
 	names postNames
 	all   postCounts
+	// counted lists the members, and the feeds of the edge posts, whose searches are all in.
+	counted []string
 }
 
 func (d *dayCounts) ensurePost(name string) *postCounts {

@@ -48,6 +48,9 @@ func (l Layout) Provisional() string { return l.join("provisional") }
 // Referrals holds the attachments of referrals.
 func (l Layout) Referrals() string { return l.join("referrals") }
 
+// AuditCopies holds the copies of other machines' audit logs.
+func (l Layout) AuditCopies() string { return l.join("audit-copies") }
+
 // AuditBefore holds the audit log of the node whose backup was restored here.
 func (l Layout) AuditBefore() string { return l.join("audit-before") }
 

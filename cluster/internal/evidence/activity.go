@@ -27,7 +27,7 @@ type HourCount struct {
 type NodeActivity struct {
 	Node  watchlist.NodeID `cbor:"1,keyasint"`
 	Hours []HourCount      `cbor:"2,keyasint,omitempty"`
-	// Missing says why Hours may lack searches: "unreachable", "older_release", "log_incomplete" or "removed". It is "" otherwise.
+	// Missing says why Hours may lack searches: "unreachable", "older_release", "log_incomplete", "removed" or "edge_post".
 	Missing string `cbor:"3,keyasint,omitempty"`
 }
 
@@ -43,6 +43,7 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 		wg.Go(func() { out[i+1] = s.askActivity(ctx, m.ID, since) })
 	}
 	out[0] = s.countOwnActivity(ctx, since)
+	posts, errPosts := s.countPostActivity(ctx, since)
 	wg.Wait()
 	// A removed node may have answered searches for one interval after its last checkpoint.
 	absent, err := s.absentLogs(since - checkpointEvery.Milliseconds())
@@ -51,7 +52,7 @@ func (s *Service) CountActivity(ctx context.Context, since int64) ([]NodeActivit
 			out = append(out, NodeActivity{Node: log.Node, Missing: "removed"})
 		}
 	}
-	return out, err
+	return append(out, posts...), errors.Join(err, errPosts)
 }
 
 func (s *Service) askActivity(ctx context.Context, member watchlist.NodeID, since int64) (out NodeActivity) {

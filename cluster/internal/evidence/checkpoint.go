@@ -26,7 +26,7 @@ const (
 // Counted says how far the searches in a member's audit log are counted.
 type Counted struct {
 	Node watchlist.NodeID
-	// Post names an edge post. Its searches are counted only at the post itself.
+	// Post names an edge post. A linked one counts as up to date, although it may owe its last minute.
 	Post string
 	// Until is the time of the last counted event in Unix milliseconds, or 0. Now is true if the member had no later
 	// search when it was asked.
@@ -59,8 +59,13 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.announcePost(ctx) })
 	tasks.Go(func() { s.keepIndexes(ctx) })
 	for wait := firstCheckpoint; rpc.Pause(ctx, wait); wait = checkpointEvery {
-		if _, err := s.Checkpoint(ctx, true); err != nil && ctx.Err() == nil {
-			s.Log.Warn("the other nodes could not be told how far the audit log is; it is tried again", "error", err)
+		for _, log := range s.listHeldLogs() {
+			if log.copy == nil && log.id != s.Self || !s.isInCharge(log) {
+				continue
+			}
+			if _, err := s.checkpointLog(ctx, log, true); err != nil && ctx.Err() == nil {
+				s.Log.Warn("the other nodes could not be told how far the audit log is; it is tried again", "log", string(log.id), "error", err)
+			}
 		}
 	}
 }
@@ -106,12 +111,15 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 		return nil, err
 	}
 	p := &c.Checkpoint
-	if p.Last == 0 || !all && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies {
+	if p.Last == 0 || p.Root == nil && !all && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies {
 		index, _ := s.Replica.FSM.Stamp()
 		return &CheckpointReply{Index: index, After: last.Number, Since: c.Tallies}, nil
 	}
-	if p.Root, p.Head, err = log.HashRange(p.First, p.Last); err != nil {
-		return nil, err
+	s.Trails.Hurry() // A copy that ends within a checkpoint cannot use it.
+	if p.Root == nil {
+		if p.Root, p.Head, err = log.HashRange(p.First, p.Last); err != nil {
+			return nil, err
+		}
 	}
 	r, err := s.Propose(ctx, command.New(string(s.Self), c))
 	if err == nil {
@@ -128,6 +136,9 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 
 // nextCheckpoint tallies the events after a checkpoint, up to number upTo. The result has no hashes yet, and is empty without events.
 func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, upTo uint64) (c command.Checkpoint, err error) {
+	if log.copy != nil {
+		return s.nextCopyCheckpoint(log, last, upTo)
+	}
 	if log.id == s.Self && s.canTellPost() {
 		c.Post = s.Post
 	}
@@ -177,7 +188,13 @@ func tallySearches(events []watchlist.AuditEvent, c *command.Checkpoint) []watch
 	return events
 }
 
-// Searches counts the searches that all members have answered, per month and post, and says how far each member is
+// tail holds the searches of a machine's log after its last checkpoint.
+type tail struct {
+	machine, log watchlist.NodeID
+	CheckpointReply
+}
+
+// Searches counts the searches that all members and edge posts have answered, per month and post, and says how far each is
 // counted. Members are asked for the searches that are not in a checkpoint yet.
 func (s *Service) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, error) {
 	for last := false; ; last = true {
@@ -185,25 +202,35 @@ func (s *Service) Searches(ctx context.Context) ([]watchlist.Tally, []Counted, e
 		if err != nil {
 			return nil, nil, err
 		}
-		nodes := make([]watchlist.NodeID, len(counted))
-		for i, c := range counted {
-			nodes[i] = c.Node
+		var tails []tail
+		for _, c := range counted {
+			if c.Now {
+				tails = append(tails, tail{c.Node, c.Node, CheckpointReply{After: c.after, Since: c.since}})
+			}
 		}
-		sums, numbers, err := s.Replica.Registry.CountedUpTo(nodes)
+		counted, copied, err := s.countCopies(ctx, counted)
+		if err != nil {
+			return nil, nil, err
+		}
+		tails = append(tails, copied...)
+		logs := make([]watchlist.NodeID, len(tails))
+		for i, t := range tails {
+			logs[i] = t.log
+		}
+		sums, numbers, err := s.Replica.Registry.CountedUpTo(logs)
 		if err != nil {
 			return nil, nil, err
 		}
 		again := false
-		for i := range counted {
-			c := &counted[i]
-			if !c.Now {
+		for i, t := range tails {
+			if numbers[i] == t.After {
+				sums = append(sums, t.Since...)
 				continue
 			}
-			if numbers[i] != c.after { // a checkpoint came in between, and sums already has its tallies
-				again, c.Now = true, false
-				continue
+			again = true // A checkpoint came in between, and sums already has its tallies.
+			for j := range counted {
+				counted[j].Now = counted[j].Now && counted[j].Node != t.machine
 			}
-			sums = append(sums, c.since...)
 		}
 		if !again || last {
 			return sums, counted, nil

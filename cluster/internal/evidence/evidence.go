@@ -40,6 +40,8 @@ type EvidenceQuery struct {
 	Entry  watchlist.EntryID        `cbor:"3,keyasint"`
 	// From is the time of the search in Unix milliseconds. Earlier events are not read.
 	From int64 `cbor:"4,keyasint"`
+	// Post names the edge post that searched, or is "". No other post's log can supply the search.
+	Post string `cbor:"-"`
 }
 
 // isCore selects the search and the handling of its candidate. It excludes the search's other candidates, and other
@@ -75,7 +77,7 @@ func (q *EvidenceQuery) trim(e *watchlist.AuditEvent) bool {
 }
 
 // NodeEvidence is an excerpt of one node's audit log. Missing means that the log could not be searched. Then Removed
-// is set if the node is no longer a member, and Post names an edge post, whose log must be searched there.
+// is set if the node is no longer a member, and Post names an edge post, whose log has not arrived.
 type NodeEvidence struct {
 	Node        watchlist.NodeID            `json:"node" cbor:"1,keyasint"`
 	Missing     bool                        `json:"missing,omitempty" cbor:"2,keyasint,omitempty"`
@@ -97,7 +99,7 @@ type NodeEvidence struct {
 	// Read spans the checkpoints whose events were all searched, so an event missing from Events did not match. Read is
 	// nil if only Events matter.
 	Read *CheckpointSpan `json:"read,omitempty" cbor:"13,keyasint,omitempty"`
-	// Name is the name of a former member. KeptBy is the member that has this log from a backup, and that signs for it.
+	// Name is the name of the log's machine. KeptBy is the member that has the log as a copy or from a backup, and that signs for it.
 	Name   string           `json:"name,omitempty" cbor:"14,keyasint,omitempty"`
 	KeptBy watchlist.NodeID `json:"kept_by,omitempty" cbor:"15,keyasint,omitempty"`
 	// LostFrom and LostUntil span the time between a backup and its restore, in Unix milliseconds. No log of that time is left.
@@ -109,6 +111,17 @@ type NodeEvidence struct {
 	Refreshes []Refreshes `json:"refreshes,omitempty" cbor:"19,keyasint,omitempty"`
 	// Ends takes the place of a long Read, and holds the numbers of its first and last checkpoint.
 	Ends []uint64 `json:"-" cbor:"20,keyasint,omitempty"`
+	// Copy is set if the asking node has read its own copy of the log.
+	Copy *CopyNote `json:"copy,omitempty" cbor:"-"`
+}
+
+// OpenEvent reads one of Events. An edge post's accounts are named POST/ID, as in records, so that none passes for another machine's.
+func (e *NodeEvidence) OpenEvent(i int) (watchlist.AuditEvent, error) {
+	event, err := e.Events[i].Open()
+	if e.Copy != nil && e.Copy.Post != "" && event.Principal != "" {
+		event.Principal = e.Copy.Post + "/" + event.Principal
+	}
+	return event, err
 }
 
 // CheckpointSpan is a range of a node's checkpoint numbers, both ends included.
@@ -161,9 +174,14 @@ func (s *Service) answerEvidence(ctx context.Context, q EvidenceQuery) (NodeEvid
 }
 
 func (q *EvidenceQuery) makeInquiry() inquiry {
-	return inquiry{from: q.From, entry: q.Entry, trim: q.trim, lookups: []lookup{
-		{[]audit.Term{audit.ByRecord(q.Record), audit.ByQuery(q.Query)}, q.isCore, maxCore},
-		{[]audit.Term{audit.ByUse(q.Entry)}, q.isUse, MaxUses},
+	return inquiry{from: q.From, entry: q.Entry, trim: q.trim, lookups: func(post string) []lookup {
+		isCore := func(e *watchlist.AuditEvent) bool {
+			return q.isCore(e) && (post == "" || post == q.Post || e.Kind != watchlist.AuditSearch)
+		}
+		return []lookup{
+			{[]audit.Term{audit.ByRecord(q.Record), audit.ByQuery(q.Query)}, isCore, maxCore},
+			{[]audit.Term{audit.ByUse(q.Entry)}, q.isUse, MaxUses},
+		}
 	}}
 }
 

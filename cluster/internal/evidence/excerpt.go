@@ -18,8 +18,9 @@ type inquiry struct {
 	// from and until bound the period in Unix milliseconds. until is 0 for no end.
 	from, until int64
 	// entry is the only entry that the answer shows, or "".
-	entry   watchlist.EntryID
-	lookups []lookup
+	entry watchlist.EntryID
+	// lookups takes the name of the edge post whose log is searched, or "".
+	lookups func(post string) []lookup
 	// trim is passed to audit.Log.Prove.
 	trim      func(*watchlist.AuditEvent) bool
 	isJournal bool
@@ -76,7 +77,7 @@ func (s *Service) beginExcerpt(log heldLog, q inquiry) (*excerpt, error) {
 }
 
 func (x *excerpt) pickEvents(ctx context.Context) {
-	for _, l := range x.lookups {
+	for _, l := range x.lookups(x.log.post) {
 		chosen := newSelection(x.entry, l.limit)
 		for e, err := range x.log.Find(ctx, x.first, x.last, l.terms...) {
 			if err != nil {

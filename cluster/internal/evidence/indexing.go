@@ -42,6 +42,9 @@ func (s *Service) listHeldLogs() []heldLog {
 			logs = append(logs, heldLog{Log: e.Log, id: e.Node})
 		}
 	}
+	for _, m := range s.groupCopies() {
+		logs = append(logs, m.logs...)
+	}
 	return logs
 }
 
@@ -50,7 +53,7 @@ func (s *Service) ownLog() heldLog { return heldLog{Log: s.Audit, id: s.Self} }
 // checkpointFullPages leaves a search at most one checkpoint to make. It reports whether that is so.
 func (s *Service) checkpointFullPages(ctx context.Context, log heldLog) bool {
 	g, err := s.readLedger(log.id)
-	if err != nil || log.Count() < g.lastEnd().seq+checkpointPage {
+	if err != nil || log.Count() < g.lastEnd().seq+checkpointPage || !s.isInCharge(log) {
 		return err == nil
 	}
 	if s.Linearizable(ctx) != nil { // A node that is cut off must not read its log again and again.

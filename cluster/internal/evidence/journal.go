@@ -83,7 +83,14 @@ func (s *Service) answerJournal(ctx context.Context, q JournalQuery) (NodeEviden
 	return s.searchHeld(ctx, s.makeJournalInquiry(q))
 }
 
-func (s *Service) makeJournalInquiry(q JournalQuery) inquiry {
+// listLookups returns what to take from the log of an edge post, or of a member if post is "".
+func listLookups(q JournalQuery, post string) []lookup {
+	if owner, account := watchlist.SplitAccount(q.Account); post != "" && owner == post {
+		q.Account = account
+	}
+	if post != "" && watchlist.SameOffice(q.Post, post) {
+		q.Post = ""
+	}
 	var terms []audit.Term
 	switch {
 	case q.Entry != "":
@@ -93,8 +100,13 @@ func (s *Service) makeJournalInquiry(q JournalQuery) inquiry {
 	case q.Post != "":
 		terms = append(terms, audit.ByPost(q.Post))
 	}
+	return []lookup{{terms, q.matches, maxJournal}}
+}
+
+func (s *Service) makeJournalInquiry(q JournalQuery) inquiry {
 	return inquiry{
-		from: q.From, until: q.Until, entry: q.Entry, isJournal: true, lookups: []lookup{{terms, q.matches, maxJournal}},
-		trim: func(e *watchlist.AuditEvent) bool { return q.trim(e, s.isDiscreet) },
+		from: q.From, until: q.Until, entry: q.Entry, isJournal: true,
+		lookups: func(post string) []lookup { return listLookups(q, post) },
+		trim:    func(e *watchlist.AuditEvent) bool { return q.trim(e, s.isDiscreet) },
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/trail"
 	"vigie/watchlist"
 )
 
@@ -14,6 +15,9 @@ type heldLog struct {
 	*audit.Log
 	// id is the node under which the log's checkpoints are replicated.
 	id watchlist.NodeID
+	// copy is nil unless the log is another machine's, and post is "" unless that is an edge post.
+	copy *trail.Copy
+	post string
 }
 
 // logState is what the service remembers of one log.

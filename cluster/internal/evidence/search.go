@@ -3,9 +3,11 @@ package evidence
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/cluster/internal/trail"
 	"vigie/watchlist"
 )
 
@@ -52,7 +54,7 @@ func (s *Service) searchAll(ctx context.Context, path string, q any, own inquiry
 			}
 		}
 	}
-	return s.addMissing(out, own.from)
+	return s.searchCopies(ctx, out, own)
 }
 
 // addCheckpoints adds this node's copies of the checkpoints that an answer uses. If one does not arrive here in time, the answer
@@ -77,13 +79,13 @@ func (s *Service) addCheckpoints(ctx context.Context, e *NodeEvidence) error {
 	return nil
 }
 
-// absentLogs lists the logs, from the time since on, that no member holds: those of removed nodes and of edge posts.
+// absentLogs lists the logs, from the time since on, that no member writes: those of removed nodes and of edge posts.
 func (s *Service) absentLogs(since int64) (out []NodeEvidence, err error) {
 	nodes, err := s.Replica.Registry.CheckpointedNodes()
 	if err != nil {
 		return nil, err
 	}
-	for _, id := range nodes {
+	for _, id := range slices.DeleteFunc(nodes, trail.IsCopyID) {
 		if _, err := s.Replica.Registry.Member(id); !errors.Is(err, watchlist.ErrNotFound) {
 			if err != nil {
 				return nil, err

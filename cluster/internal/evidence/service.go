@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/trail"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -35,6 +36,8 @@ type Service struct {
 	Post string
 	// Earlier holds the logs that restores have left on this node, the newest first.
 	Earlier []audit.Earlier
+	// Trails holds the copies of other machines' logs.
+	Trails *trail.Service
 	// Others lists the members except this node.
 	Others func() []watchlist.Member
 	// Certificate returns the node's key with a certificate of the authority in force.

@@ -47,3 +47,12 @@ func (s *Service) dropAudit(ctx context.Context) error {
 	})
 	return err
 }
+
+// dropAuditCopies deletes the other machines' events that are older than AuditKept.
+func (s *Service) dropAuditCopies() error {
+	now, err := s.Replica.Registry.Clock()
+	if err != nil || s.AuditKept <= 0 {
+		return err
+	}
+	return s.AuditCopies.Expire(now-s.AuditKept.Milliseconds(), now)
+}

@@ -63,7 +63,7 @@ func (s *Service) Run(ctx context.Context) {
 		if !isSure {
 			continue
 		}
-		if err := s.dropAudit(ctx); err != nil && ctx.Err() == nil {
+		if err := errors.Join(s.dropAudit(ctx), s.dropAuditCopies()); err != nil && ctx.Err() == nil {
 			s.Log.Warn("old events of the audit log could not be dropped; it is tried again", "error", err)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/provisional"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -25,6 +26,7 @@ type Service struct {
 	Replica     *replica.Replica
 	Blobs       *blob.Store
 	Audit       *audit.Log
+	AuditCopies *trail.Store
 	Provisional *provisional.Journal
 	// Propose, Stamp and Now are those of cluster.Node.
 	Propose func(context.Context, command.Envelope) (command.Result, error)

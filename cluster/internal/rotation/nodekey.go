@@ -82,6 +82,9 @@ func (s *Service) reseal(ctx context.Context) error {
 			return fmt.Errorf("writing the indexes' files anew: %w", err)
 		}
 	}
+	if err := s.AuditCopies.Reseal(ctx, key.Current); err != nil {
+		return err
+	}
 	why := watchlist.AuditEvent{
 		Kind: watchlist.AuditCluster, Operation: "sealAnew", Principal: replica.NodeActor, Outcome: "ok", Subject: string(s.ID.Node),
 		Reason: "the node key was replaced",

@@ -17,6 +17,7 @@ import (
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/provisional"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -72,6 +73,7 @@ type Service struct {
 	Proposer     *replica.Proposer
 	Blobs        *blob.Store
 	Audit        *audit.Log
+	AuditCopies  *trail.Store
 	Provisional  *provisional.Journal
 	Attachments  *referral.Store
 	PhotoCopies  *photocopies.Store

@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 )
@@ -44,6 +45,8 @@ type Service struct {
 	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
 	PhotoCopies *photocopies.Keeper
 	KeepsCopies bool
+	// Trail sends an edge post's audit log home. It must be initialised before Run.
+	Trail trail.Uplink
 
 	puller  *feedpull.Puller
 	ages    listAges
@@ -56,7 +59,7 @@ type Service struct {
 // Init completes s. It must be called once, before any other method.
 func (s *Service) Init() {
 	s.puller = feedpull.New(s.Cluster, feedpull.Options{
-		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost,
+		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost, Trail: &s.Trail,
 	})
 }
 
@@ -69,6 +72,7 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy staff", (&staffCopier{s: s}).update) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "report incidents", (&incidentReporter{s: s}).report) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
+	tasks.Go(func() { s.repeatAtPost(ctx, "send audit events", s.puller.SendTrail) })
 	tasks.Go(func() { s.keepPhotoCopies(ctx) })
 	s.puller.Run(ctx, s.Leads)
 }

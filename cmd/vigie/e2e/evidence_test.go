@@ -85,7 +85,7 @@ func testE2EEvidence(t *testing.T, c *clustertest.Cluster) {
 		t.Fatal(err)
 	}
 	admin.ok(export...)
-	admin.has(admin.ok("audit", "verify", file), "MISSING", "TAKEN FROM THE FILE")
+	admin.has(admin.ok("audit", "verify", file), "log of "+c.Name(2), "TAKEN FROM THE FILE")
 	admin.ok(journal...)
 	admin.has(admin.ok("audit", "verify", journal[3]), "MISSING", c.Name(2))
 	if err := c.Restart(t.Context(), 2); err != nil {

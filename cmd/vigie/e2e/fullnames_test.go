@@ -59,7 +59,7 @@ func TestE2EFullNames(t *testing.T) {
 
 	trail := admin.ok("audit", "search", "--since", time.Now().AddDate(0, 0, -1).Format(time.DateOnly))
 	summary, _, _ := strings.Cut(trail, "OPERATION")
-	admin.has(summary, "INCOMPLETE", "Chef SPECIMEN (centre.chief), from", "1 × decideAdjudication", "1 × updateUser (refused)")
+	admin.has(summary, "kidira/first.line", "Chef SPECIMEN (centre.chief), from", "1 × decideAdjudication", "1 × updateUser (refused)")
 	admin.ok("user", "edit", "centre.chief", "--name", "")
 	if out := admin.ok("user", "list") + admin.ok("audit", "list", "--lines"); strings.Contains(out, "Chef SPECIMEN") {
 		t.Error("a removed name is still in the accounts or the log")

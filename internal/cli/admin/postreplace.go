@@ -57,6 +57,6 @@ func writeFormerMachine(w io.Writer, p *client.EdgePost) {
 	if r := p.Report; r.Unsent > 0 || r.Provisional > 0 {
 		cli.Fieldf(w, "", "it then had %d of these unsent, and %d provisional entries", r.Unsent, r.Provisional)
 	}
-	cli.Row(w, "not carried over", "provisional entries, local accounts and keys, and the audit log: keep the former disk")
+	cli.Row(w, "not carried over", "provisional entries, local accounts and keys, and unsent audit events: keep the former disk")
 	cli.OptionalField(w, "phone", p.Phone)
 }

@@ -20,7 +20,7 @@ import (
 )
 
 const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry of one
-moment, the photos and calibration files that it refers to, and this node's audit logs.
+moment, the photos and calibration files that it refers to, and all audit logs that this node holds.
 Run it on the node's machine, as the node's user or root. The node may run and goes on
 answering, or be stopped. The file is encrypted for the recipients (age, X25519): this
 machine can't read it again, and the private key belongs elsewhere.

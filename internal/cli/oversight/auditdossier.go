@@ -91,7 +91,13 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 			cli.Dash(h.Accounts[h.MadeBy]), h.Origin.Authority, h.Origin.Country, h.Recipient, h.Reason)
 		cli.Fieldf(w, "audit events", "%d, each proved to have been in its node's log, %d of them shown in part; "+
 			"%d other nodes remember the same", v.Events, v.Excerpts, v.Witnesses)
+		if v.Hit != nil && v.Hit.LacksSearch {
+			cli.Row(w, "MISSING", "the event of the search")
+		}
 		for i := range h.Logs {
+			if c := h.Logs[i].Copy; c != nil && c.Until > 0 {
+				cli.Row(w, "log of "+h.Nodes[h.Logs[i].Node], "read from a copy, which has nothing after "+cli.FormatTime(time.UnixMilli(c.Until)))
+			}
 			for _, gap := range listGaps(&h.Logs[i]) {
 				cli.Row(w, "MISSING", "of the log of "+cmp.Or(h.Nodes[h.Logs[i].Node], string(h.Logs[i].Node))+": "+gap)
 			}
@@ -133,7 +139,7 @@ func listGaps(l *cluster.NodeEvidence) (out []string) {
 		{l.Removed && l.LostUntil != 0, "all, since the node was lost before a restore, and no node that answered has a copy"},
 		{l.LostFrom != 0, describeLostTime(time.UnixMilli(l.LostFrom), time.UnixMilli(l.LostUntil))},
 		{l.Removed && l.LostUntil == 0, "all, since the node was removed from the cluster: look on its disk"},
-		{l.Post != "", "all, since the edge post keeps it: ask there"},
+		{l.Post != "", "all, since it has not arrived from the edge post: ask there"},
 		{l.Missing && !l.Removed && !l.Damaged && l.Post == "", "all, since the node could not be asked in time"},
 		{l.Damaged, "a part that is damaged, or not what the other nodes remember: ask why"},
 		{l.Anew, "what was before it was begun anew, after the search: ask why"},

@@ -9,6 +9,7 @@ import (
 
 func auditExportCmd(env *cli.Env) *cobra.Command {
 	in, file, period := client.AuditExport{}, "", periodFlags{}
+	requiresComplete := false
 	cmd := &cobra.Command{
 		Use: "export", Short: "Write who saw and did what, on all nodes, as a signed file for a court", Args: cli.NoArgs,
 		Long: `One ZIP archive of what the audit logs of all nodes say of a time: who searched, read or
@@ -30,11 +31,15 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 			if in.Since, in.Until, err = period.read(); err != nil {
 				return err
 			}
-			body, err := cli.Download(env.Client().ExportAudit(cmd.Context(), in))
+			res, err := env.Client().ExportAudit(cmd.Context(), in)
+			body, err := cli.Download(res, err)
 			if err != nil {
 				return err
 			}
 			n, err := cli.SaveBody(file, body)
+			if err == nil {
+				err = env.WarnOfGaps(res, requiresComplete)
+			}
 			return env.Confirm(err, "%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it and says what is missing.",
 				file, n, in.Recipient, file)
 		},
@@ -47,6 +52,7 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 	f.StringVar(&file, "to", "", "file to write (required)")
 	f.StringVar(&in.Recipient, "recipient", "", "who gets it: the office, not a person (required)")
 	f.StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
+	f.BoolVar(&requiresComplete, "require-complete", false, cli.RequireCompleteHelp)
 	_ = cmd.MarkFlagFilename("to", "zip")
 	cli.RequireFlags(cmd, "say since when, where to write it, who gets it and why: --since DAY --to FILE --recipient OFFICE --reason TEXT",
 		"to", "since", "recipient", "reason")

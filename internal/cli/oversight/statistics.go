@@ -58,6 +58,8 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 	for _, n := range st.Nodes {
 		switch {
 		case n.Complete:
+		case n.EdgePost && !n.CountedUntil.IsZero():
+			cli.Rowf(w, "MISSING: the searches at edge post %s after %s.", n.Name, cli.FormatTime(n.CountedUntil))
 		case n.EdgePost:
 			cli.Rowf(w, "MISSING: the searches at edge post %s, which 'vigie statistics' there counts; its verdicts are in.", n.Name)
 		case n.CountedUntil.IsZero():

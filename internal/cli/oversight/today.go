@@ -63,7 +63,7 @@ var missingReasons = map[client.MissingActivityReason]string{
 	"older_release":  "runs an older release; upgrade it to count its searches",
 	"log_incomplete": "could not count its whole audit log; ask again, then run 'vigie audit verify' there",
 	"removed":        "was removed, with the count of its searches",
-	"edge_post":      "is an edge post; 'vigie today' there counts its searches",
+	"edge_post":      "has not sent all its audit log; 'vigie today' there counts its searches",
 	"cut_off":        "is cut off, and may lack referrals and hits",
 	"kept_at_home":   "is an edge post; its home counts referrals, hits and the other posts",
 }
@@ -88,6 +88,9 @@ func writeToday(w io.Writer, day *client.Today, byHour bool) {
 	writePost("all posts", day.All)
 	cli.Rowf(w, "Since %s. Not rounded: not for publication.", cli.FormatTime(day.Since))
 	for _, m := range day.Missing {
+		if !m.Searches && !m.Verdicts {
+			continue
+		}
 		cli.Rowf(w, "MISSING: %s %s.", m.Name, cmp.Or(missingReasons[m.Reason], string(m.Reason)))
 		if m.Reason == "edge_post" && m.Verdicts {
 			cli.Rowf(w, "MISSING: %s has not been heard lately, and may hold referrals back.", m.Name)

@@ -20,6 +20,7 @@ type encryptedBody struct {
 
 func hitExportCmd(env *cli.Env) *cobra.Command {
 	in, file, encrypt := client.Disclosure{}, "", []string(nil)
+	requiresComplete := false
 	cmd := &cobra.Command{
 		Use: "export RECORD", Short: "Write the signed file on a hit for a court",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
@@ -39,7 +40,8 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 			if err != nil {
 				return err
 			}
-			body, err := cli.Download(env.Client().ExportDossier(cmd.Context(), args[0], in))
+			res, err := env.Client().ExportDossier(cmd.Context(), args[0], in)
+			body, err := cli.Download(res, err)
 			if err != nil {
 				return err
 			}
@@ -51,6 +53,9 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 				body = encryptedBody{sealed, body}
 			}
 			n, err := cli.SaveBody(file, body)
+			if err == nil {
+				err = env.WarnOfGaps(res, requiresComplete)
+			}
 			return env.Confirm(err, "%s", env.Language().Text("%s: %d bytes for %s. Hand it over whole; 'vigie audit verify %s' checks it.",
 				file, n, in.Recipient, file))
 		},
@@ -60,6 +65,7 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 	cmd.Flags().StringArrayVar(&encrypt, "encrypt", nil, "public key of whoever may read it, age1…; may be repeated")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
 	cmd.Flags().BoolVar(&in.Unconfirmed, "unconfirmed", false, "also for a record that nobody has confirmed: a court looks into a mistake")
+	cmd.Flags().BoolVar(&requiresComplete, "require-complete", false, cli.RequireCompleteHelp)
 	_ = cmd.MarkFlagFilename("to", "zip")
 	cli.RequireFlags(cmd, "say where to write it, who gets it and why: --to FILE --recipient OFFICE --reason TEXT",
 		"to", "recipient", "reason")

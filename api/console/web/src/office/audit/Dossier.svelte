@@ -1,10 +1,12 @@
 <script lang="ts">
-  import { answer, api } from '../../api'
+  import { api, type Schemas } from '../../api'
   import { to } from '../../route.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { receiveCourtFile } from './courtfile'
+  import Gaps from './Gaps.svelte'
   import { save } from './save'
 
   /** Writes the signed file on a hit for a court. */
@@ -14,11 +16,16 @@
   let reason = $state('')
   let unconfirmed = $state(false)
   let written = $state('')
+  let gaps = $state<Schemas['AuditGap'][]>([])
 
   async function write() {
     const body = { recipient: recipient.trim(), reason: reason.trim(), unconfirmed }
-    const got = await sending.run([id, body], (_, signal) => answer(api.POST('/v1/adjudications/{adjudication}/dossier', { params: { path: { adjudication: id } }, body, parseAs: 'blob', signal })))
-    if (got) save(got as unknown as Blob, (written = `${id}.zip`))
+    const params = { path: { adjudication: id } }
+    const got = await sending.run([id, body], (_, signal) =>
+      receiveCourtFile(api.POST('/v1/adjudications/{adjudication}/dossier', { params, body, parseAs: 'blob', signal })))
+    if (!got) return
+    gaps = got.gaps
+    save(got.file, (written = `${id}.zip`))
   }
 </script>
 
@@ -31,5 +38,6 @@
     <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={300} hint={t('dossier.reason.hint')} />
     <label class="check"><input type="checkbox" bind:checked={unconfirmed} /> {t('dossier.unconfirmed')}</label>
   </Form>
+  <Gaps {gaps} isFile />
   {#if written}<p class="fine" role="status">✓ {t('dossier.written', { name: written })}</p>{/if}
 </section>

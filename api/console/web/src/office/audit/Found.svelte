@@ -1,9 +1,10 @@
 <!-- What the logs of all nodes say, beginning with what they lack. -->
 <script lang="ts">
   import type { Schemas } from '../../api'
-  import { moment, word } from '../../words.svelte'
+  import { moment } from '../../words.svelte'
   import { t } from '../words'
   import Events from './Events.svelte'
+  import Gaps from './Gaps.svelte'
   import People from './People.svelte'
   import type { Trail } from './trail.svelte'
   import { t as own } from './words'
@@ -17,16 +18,7 @@
   }
 </script>
 
-{#if found.gaps.length}
-  <div class="problem" role="alert">
-    <strong>▲ {own('trail.incomplete')}</strong>
-    {#each found.gaps as gap (gap)}
-      <span class="line">
-        <strong>{gap.node}</strong> {word('gap', gap.reason)} {gap.since ? own('trail.gap.since', { at: moment(gap.since) }) : ''}
-      </span>
-    {/each}
-  </div>
-{/if}
+<Gaps gaps={found.gaps} />
 <p class="hint">
   {#if trail.asked}{describeScope(trail.asked)}.{/if}
   {own('trail.nodes', { names: found.nodes.join(', ') || '–' })}

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answer, api } from '../../api'
+  import { api, type Schemas } from '../../api'
   import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
   import Post from '../accounts/Post.svelte'
@@ -7,6 +7,8 @@
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { receiveCourtFile } from './courtfile'
+  import Gaps from './Gaps.svelte'
   import { trail } from './inquiry.svelte'
   import { save } from './save'
   import { findDay, spanDays } from './days'
@@ -24,14 +26,18 @@
   let recipient = $state('')
   let reason = $state('')
   let written = $state('')
+  let gaps = $state<Schemas['AuditGap'][]>([])
 
   async function write() {
     const body = {
       ...spanDays(since, until), recipient: recipient.trim(), reason: reason.trim(),
       ...(entry.trim() && { entry_id: entry.trim() }), ...(account.trim() && { account: account.trim() }), ...(post.trim() && { post: post.trim() }),
     }
-    const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/audit/exports', { body, parseAs: 'blob', signal })))
-    if (got) save(got as unknown as Blob, (written = `journal-${since}.zip`))
+    const got = await sending.run(body, (_, signal) =>
+      receiveCourtFile(api.POST('/v1/audit/exports', { body, parseAs: 'blob', signal })))
+    if (!got) return
+    gaps = got.gaps
+    save(got.file, (written = `journal-${since}.zip`))
   }
 </script>
 
@@ -48,5 +54,6 @@
     <Input label={t('dossier.recipient')} at="/recipient" bind:value={recipient} maxlength={200} hint={t('dossier.recipient.hint')} />
     <Input label={t('reason')} at="/reason" bind:value={reason} maxlength={300} hint={t('dossier.reason.hint')} />
   </Form>
+  <Gaps {gaps} isFile />
   {#if written}<p class="fine" role="status">✓ {t('dossier.written', { name: written })}</p>{/if}
 </section>

@@ -6,7 +6,8 @@
 
   let { day, post = $bindable() }: { day: Schemas['Today']; post: string | null } = $props()
   const shown = $derived(findPost(day, post))
-  const reasons = $derived([...new Set(day.missing.map((gap) => gap.reason))])
+  const gaps = $derived(day.missing.filter((gap) => gap.searches || gap.verdicts))
+  const reasons = $derived([...new Set(gaps.map((gap) => gap.reason))])
 </script>
 
 <header>
@@ -40,7 +41,7 @@
   <p class="problem">
     ▲ {t('today.incomplete')}
     {#each reasons as reason (reason)}
-      {@const names = day.missing.filter((gap) => gap.reason === reason).map((gap) => gap.name).join(', ')}
+      {@const names = gaps.filter((gap) => gap.reason === reason).map((gap) => gap.name).join(', ')}
       <span class="line">{t(`today.missing.${reason}`, { names })}</span>
     {/each}
   </p>

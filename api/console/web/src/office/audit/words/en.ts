@@ -183,7 +183,9 @@ const en: Words = {
   'trail.incomplete': 'Incomplete answer',
   'trail.gap.since': 'Events after {at} are missing.',
   'gap.unreachable': 'did not answer. Try again later.',
-  'gap.edge_post': 'keeps its own log: read it at that post.',
+  'gap.edge_post': 'has not sent its log: read it at that post.',
+  'gap.no_search': 'has not supplied the search itself.',
+  'trail.incomplete.file': 'The file is incomplete',
   'gap.removed': 'was removed: its log stayed on its disk.',
   'gap.lost': 'was lost, and its log with it.',
   'gap.restored': 'was restored from a backup.',
@@ -191,7 +193,7 @@ const en: Words = {
   'gap.begun_anew': 'began its log anew: ask why.',
   'gap.dropped': 'has erased the events whose retention ended.',
   'gap.cut': 'has too many events: narrow the search.',
-  'gap.behind': 'is cut off from the others: read its own log there.',
+  'gap.behind': 'has not sent its latest events: read its own log there.',
 }
 
 export default en

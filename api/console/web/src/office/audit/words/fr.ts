@@ -184,7 +184,9 @@ const fr = {
   'trail.incomplete': 'Réponse incomplète',
   'trail.gap.since': 'Il manque des événements après le {at}.',
   'gap.unreachable': 'n’a pas répondu. Réessayez plus tard.',
-  'gap.edge_post': 'tient son journal sur place : consultez-le à ce poste.',
+  'gap.edge_post': 'n’a pas transmis son journal : consultez-le à ce poste.',
+  'gap.no_search': 'n’a pas fourni la recherche elle-même.',
+  'trail.incomplete.file': 'Le fichier est incomplet',
   'gap.removed': 'a été retiré : son journal est resté sur son disque.',
   'gap.lost': 'a été perdu, et son journal avec lui.',
   'gap.restored': 'a été restauré à partir d’une sauvegarde.',
@@ -192,7 +194,7 @@ const fr = {
   'gap.begun_anew': 'a recommencé son journal : demandez pourquoi.',
   'gap.dropped': 'a effacé les événements arrivés en fin de conservation.',
   'gap.cut': 'a trop d’événements : précisez la recherche.',
-  'gap.behind': 'est coupé des autres : consultez son journal sur place.',
+  'gap.behind': 'n’a pas transmis ses derniers événements : consultez son journal sur place.',
 }
 
 export default fr

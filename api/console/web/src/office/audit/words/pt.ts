@@ -184,7 +184,9 @@ const pt: Words = {
   'trail.incomplete': 'Resposta incompleta',
   'trail.gap.since': 'Faltam eventos depois de {at}.',
   'gap.unreachable': 'não respondeu. Tente mais tarde.',
-  'gap.edge_post': 'guarda o seu registo: consulte-o nesse posto.',
+  'gap.edge_post': 'não enviou o seu registo: consulte-o nesse posto.',
+  'gap.no_search': 'não forneceu a própria pesquisa.',
+  'trail.incomplete.file': 'O ficheiro está incompleto',
   'gap.removed': 'foi retirado: o registo ficou no seu disco.',
   'gap.lost': 'perdeu-se, com o seu registo.',
   'gap.restored': 'foi restaurado de uma cópia de segurança.',
@@ -192,7 +194,7 @@ const pt: Words = {
   'gap.begun_anew': 'recomeçou o seu registo: pergunte porquê.',
   'gap.dropped': 'apagou os eventos cujo prazo de conservação terminou.',
   'gap.cut': 'tem demasiados eventos: restrinja a pesquisa.',
-  'gap.behind': 'está isolado dos outros: consulte lá o seu registo.',
+  'gap.behind': 'não enviou os últimos eventos: consulte lá o seu registo.',
 }
 
 export default pt

@@ -39,7 +39,7 @@ export default {
   'today.missing.older_release': '{names}: an older release, which the operator must upgrade.',
   'today.missing.log_incomplete': '{names}: the log was read only in part. If this lasts, tell the operator.',
   'today.missing.removed': '{names}: removed, so the searches are unknown.',
-  'today.missing.edge_post': '{names}: searches are counted only at the post itself.',
+  'today.missing.edge_post': '{names}: not all searches have arrived.',
   'today.missing.cut_off': '{names}: this node is cut off, and may lack verdicts.',
   'today.missing.kept_at_home': '{names}: verdicts and other posts are counted at headquarters.',
   'today.links': 'Posts and partners',

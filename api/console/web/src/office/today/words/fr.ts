@@ -40,7 +40,7 @@ export default {
   'today.missing.older_release': '{names} : version antérieure, que l’exploitant doit mettre à jour.',
   'today.missing.log_incomplete': '{names} : journal lu en partie. Si cela dure, prévenez l’exploitant.',
   'today.missing.removed': '{names} : recherches inconnues depuis le retrait.',
-  'today.missing.edge_post': '{names} : les recherches ne sont comptées que sur place.',
+  'today.missing.edge_post': '{names} : les recherches ne sont pas toutes parvenues.',
   'today.missing.cut_off': '{names} : ce serveur est isolé, des verdicts peuvent lui manquer.',
   'today.missing.kept_at_home': '{names} : les verdicts et les autres postes sont comptés au siège.',
   'today.links': 'Postes et partenaires',

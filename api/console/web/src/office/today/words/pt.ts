@@ -39,7 +39,7 @@ export default {
   'today.missing.older_release': '{names}: versão anterior, que o operador deve atualizar.',
   'today.missing.log_incomplete': '{names}: registo lido só em parte. Se persistir, avise o operador.',
   'today.missing.removed': '{names}: pesquisas desconhecidas desde a remoção.',
-  'today.missing.edge_post': '{names}: as pesquisas só são contadas no próprio posto.',
+  'today.missing.edge_post': '{names}: nem todas as pesquisas chegaram.',
   'today.missing.cut_off': '{names}: este nó está isolado e podem faltar-lhe veredictos.',
   'today.missing.kept_at_home': '{names}: os veredictos e os outros postos são contados na sede.',
   'today.links': 'Postos e parceiros',

@@ -1,0 +1,33 @@
+package oversight
+
+import (
+	"net/url"
+	"strings"
+
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+)
+
+// gapReader is what Evidence may also implement.
+type gapReader interface {
+	ReadGaps(file []byte) ([]backend.TrailGap, error)
+}
+
+// announceGaps tells the caller and the audit log what a file for a court lacks.
+func (h *Handler) announceGaps(c *request.Call, file []byte) error {
+	reader, ok := h.Evidence.(gapReader)
+	if !ok {
+		return nil
+	}
+	gaps, err := reader.ReadGaps(file)
+	if err != nil || len(gaps) == 0 {
+		return err
+	}
+	pairs := make([]string, len(gaps))
+	for i, g := range gaps {
+		pairs[i] = g.Reason + "=" + url.QueryEscape(g.Node)
+	}
+	c.Headers["X-Vigie-Incomplete"] = strings.Join(pairs, "&")
+	c.Event.Changes = append(c.Event.Changes, "incomplete")
+	return nil
+}

@@ -1,0 +1,70 @@
+package cluster
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"os"
+	"path/filepath"
+
+	"vigie/cluster/audit"
+	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/trail"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Trails copies audit logs between this node and the other machines.
+func (n *Node) Trails() *trail.Service { return n.trails }
+
+func wireTrails(n *Node, control *http.ServeMux, earlier []audit.Earlier) *trail.Service {
+	s := &trail.Service{
+		Store:     &trail.Store{Dir: n.dir.AuditCopies(), Key: n.id.NodeKey, Log: n.log},
+		Self:      n.id.Node,
+		Own:       []trail.OwnLog{{Node: n.id.Node, Log: n.audit}},
+		Uplink:    &n.upstream.Trail,
+		Net:       n.net,
+		Others:    n.book.others,
+		Now:       n.Now,
+		Reachable: func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
+		NameMember: func(id watchlist.NodeID) string {
+			m, _ := n.rep.Registry.Member(id) // A former member goes by its id.
+			return cmp.Or(m.Name, string(id))
+		},
+		SpareBytes: n.countSpareBytes,
+		OpenCase: func(ctx context.Context, c watchlist.Case) error {
+			r, err := n.Propose(ctx, command.New(string(n.id.Node), command.CaseOpen{Case: c}))
+			if err == nil && r.Code != command.OK {
+				return fmt.Errorf("the incident was refused: %s", r.Code)
+			}
+			return err
+		},
+	}
+	for _, e := range earlier {
+		if e.Log != nil {
+			s.Own = append(s.Own, trail.OwnLog{Node: e.Node, Log: e.Log})
+		}
+	}
+	s.Uplink.Init(s.Own)
+	s.Register(control)
+	return s
+}
+
+// restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.
+func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity, log *slog.Logger) error {
+	err := os.Rename(filepath.Join(dir.AuditBefore(), trail.BackupFolder), dir.AuditCopies())
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	key, err := id.NodeKey.Merge(id.AuditBeforeKey)
+	if err != nil {
+		return err
+	}
+	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log}
+	return errors.Join(store.Reseal(ctx, key.Current), store.Close())
+}
