@@ -5795,7 +5795,10 @@ paths:
         proof that it was in its node's log, and the other nodes sign that they remember the
         same logs. `vigie audit verify FILE` checks it all without a network.
 
-        All nodes are asked for their logs; the file names those that are cut off. An entry
+        The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+        string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+
+        All members are asked for their logs; a voter reads the others from its copies. An entry
         of a partner country is left out: its owner discloses it. Templates never leave.
         The file has the referred traveller too, if the hit is confirmed.
         The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -6688,13 +6691,14 @@ paths:
         of a time, of one entry (who searched, read or changed it), one account or one post,
         in `journal.html` to be read, in `events.jsonl` for other programs, and in
         `journal.json` with the proofs. Each event is proved to have been in its node's log,
-        and so is that no part of the logs of that time was left out; the other nodes sign
-        that they remember them so. `vigie audit verify FILE` checks it without a network.
+        and the node that searched a log signs that it left nothing out; the other nodes sign
+        that they remember the logs. `vigie audit verify FILE` checks it without a network.
 
         Without `entry_id` it says nothing of entries that ask for a discreet check.
 
-        The file names the logs that it lacks: of nodes that are cut off or were removed, and
-        of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+        The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+        `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+        logs 4,000 together; refreshes take no room. The disclosure is
         audited with its recipient, and is a person's: an API key gets 403 `people_only`.
       x-permission: audit.read
       x-audit: export
@@ -8911,7 +8915,7 @@ components:
           type: string
           enum: [unreachable, older_release, log_incomplete, removed, edge_post, cut_off, kept_at_home]
           description: |
-            `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+            `edge_post`: every edge post is listed, and lacks nothing if `searches` and `verdicts` are false. `cut_off`: the answering node has no leader.
             `kept_at_home`: the answering node is an edge post, which counts only its own searches.
         searches: {type: boolean, description: 'Searches and leads may be missing.'}
         verdicts: {type: boolean, description: 'Referrals and hits may be missing; for an edge post, because it has not called this node for five minutes.'}
@@ -8950,7 +8954,7 @@ components:
         id: {type: string}
         name: {type: string}
         complete: {type: boolean, description: 'All that it has answered is counted.'}
-        edge_post: {type: boolean, description: 'It follows the feed: its searches are counted there alone, its verdicts here.'}
+        edge_post: {type: boolean, description: 'It follows the feed: its searches are counted as its audit log arrives, about a minute later.'}
         counted_until: {type: string, format: date-time, description: 'If not; absent when nothing of it is.'}
     AdjudicationList:
       type: object
@@ -11159,7 +11163,7 @@ components:
         disk: {type: string, description: 'As `DiskState`.'}
         disk_free_percent: {type: integer}
         clock_ahead_s: {type: integer, format: int64, description: 'Negative if its clock is behind the home''s.'}
-        unsent: {type: integer, format: int64, description: 'Verdicts, measures and alerts that wait for the home.'}
+        unsent: {type: integer, format: int64, description: 'Verdicts, measures, alerts and overdue audit events that wait for the home.'}
         provisional: {type: integer, format: int64, description: 'Entries that only this post has.'}
     PostSummary:
       type: object

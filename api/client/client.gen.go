@@ -3767,7 +3767,7 @@ type CountedNode struct {
 	// CountedUntil If not; absent when nothing of it is.
 	CountedUntil time.Time `json:"counted_until,omitempty,omitzero"`
 
-	// EdgePost It follows the feed: its searches are counted there alone, its verdicts here.
+	// EdgePost It follows the feed: its searches are counted as its audit log arrives, about a minute later.
 	EdgePost bool   `json:"edge_post,omitempty,omitzero"`
 	Id       string `json:"id"`
 	Name     string `json:"name"`
@@ -6343,7 +6343,7 @@ type MissingActivity struct {
 	// Name A node or an edge post; the id of a node that was removed.
 	Name string `json:"name"`
 
-	// Reason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+	// Reason `edge_post`: every edge post is listed, and lacks nothing if `searches` and `verdicts` are false. `cut_off`: the answering node has no leader.
 	// `kept_at_home`: the answering node is an edge post, which counts only its own searches.
 	Reason MissingActivityReason `json:"reason"`
 
@@ -6354,7 +6354,7 @@ type MissingActivity struct {
 	Verdicts bool `json:"verdicts"`
 }
 
-// MissingActivityReason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+// MissingActivityReason `edge_post`: every edge post is listed, and lacks nothing if `searches` and `verdicts` are false. `cut_off`: the answering node has no leader.
 // `kept_at_home`: the answering node is an edge post, which counts only its own searches.
 type MissingActivityReason string
 
@@ -7330,7 +7330,7 @@ type PostReport struct {
 	Release     string `json:"release"`
 	SecondModel string `json:"second_model,omitempty,omitzero"`
 
-	// Unsent Verdicts, measures and alerts that wait for the home.
+	// Unsent Verdicts, measures, alerts and overdue audit events that wait for the home.
 	Unsent int64 `json:"unsent"`
 }
 
@@ -10915,7 +10915,10 @@ type ClientInterface interface {
 	// proof that it was in its node's log, and the other nodes sign that they remember the
 	// same logs. `vigie audit verify FILE` checks it all without a network.
 	//
-	// All nodes are asked for their logs; the file names those that are cut off. An entry
+	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+	//
+	// All members are asked for their logs; a voter reads the others from its copies. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
 	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -10934,7 +10937,10 @@ type ClientInterface interface {
 	// proof that it was in its node's log, and the other nodes sign that they remember the
 	// same logs. `vigie audit verify FILE` checks it all without a network.
 	//
-	// All nodes are asked for their logs; the file names those that are cut off. An entry
+	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+	//
+	// All members are asked for their logs; a voter reads the others from its copies. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
 	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -11029,13 +11035,14 @@ type ClientInterface interface {
 	// of a time, of one entry (who searched, read or changed it), one account or one post,
 	// in `journal.html` to be read, in `events.jsonl` for other programs, and in
 	// `journal.json` with the proofs. Each event is proved to have been in its node's log,
-	// and so is that no part of the logs of that time was left out; the other nodes sign
-	// that they remember them so. `vigie audit verify FILE` checks it without a network.
+	// and the node that searched a log signs that it left nothing out; the other nodes sign
+	// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 	//
 	// Without `entry_id` it says nothing of entries that ask for a discreet check.
 	//
-	// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-	// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+	// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+	// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+	// logs 4,000 together; refreshes take no room. The disclosure is
 	// audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 	//
 	// Takes any type of body and a specified content type.
@@ -11049,13 +11056,14 @@ type ClientInterface interface {
 	// of a time, of one entry (who searched, read or changed it), one account or one post,
 	// in `journal.html` to be read, in `events.jsonl` for other programs, and in
 	// `journal.json` with the proofs. Each event is proved to have been in its node's log,
-	// and so is that no part of the logs of that time was left out; the other nodes sign
-	// that they remember them so. `vigie audit verify FILE` checks it without a network.
+	// and the node that searched a log signs that it left nothing out; the other nodes sign
+	// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 	//
 	// Without `entry_id` it says nothing of entries that ask for a discreet check.
 	//
-	// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-	// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+	// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+	// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+	// logs 4,000 together; refreshes take no room. The disclosure is
 	// audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 	//
 	// Takes a body of the `application/json` content type.
@@ -14319,7 +14327,10 @@ func (c *Raw) WithdrawClearance(ctx context.Context, adjudication AdjudicationId
 // proof that it was in its node's log, and the other nodes sign that they remember the
 // same logs. `vigie audit verify FILE` checks it all without a network.
 //
-// All nodes are asked for their logs; the file names those that are cut off. An entry
+// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+//
+// All members are asked for their logs; a voter reads the others from its copies. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
 // The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -14348,7 +14359,10 @@ func (c *Raw) ExportDossierWithBody(ctx context.Context, adjudication Adjudicati
 // proof that it was in its node's log, and the other nodes sign that they remember the
 // same logs. `vigie audit verify FILE` checks it all without a network.
 //
-// All nodes are asked for their logs; the file names those that are cut off. An entry
+// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+//
+// All members are asked for their logs; a voter reads the others from its copies. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
 // The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -14523,13 +14537,14 @@ func (c *Raw) ListAudit(ctx context.Context, params *ListAuditParams, reqEditors
 // of a time, of one entry (who searched, read or changed it), one account or one post,
 // in `journal.html` to be read, in `events.jsonl` for other programs, and in
 // `journal.json` with the proofs. Each event is proved to have been in its node's log,
-// and so is that no part of the logs of that time was left out; the other nodes sign
-// that they remember them so. `vigie audit verify FILE` checks it without a network.
+// and the node that searched a log signs that it left nothing out; the other nodes sign
+// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 //
 // Without `entry_id` it says nothing of entries that ask for a discreet check.
 //
-// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+// logs 4,000 together; refreshes take no room. The disclosure is
 // audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 //
 // Takes any type of body and a specified content type.
@@ -14553,13 +14568,14 @@ func (c *Raw) ExportAuditWithBody(ctx context.Context, contentType string, body 
 // of a time, of one entry (who searched, read or changed it), one account or one post,
 // in `journal.html` to be read, in `events.jsonl` for other programs, and in
 // `journal.json` with the proofs. Each event is proved to have been in its node's log,
-// and so is that no part of the logs of that time was left out; the other nodes sign
-// that they remember them so. `vigie audit verify FILE` checks it without a network.
+// and the node that searched a log signs that it left nothing out; the other nodes sign
+// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 //
 // Without `entry_id` it says nothing of entries that ask for a discreet check.
 //
-// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+// logs 4,000 together; refreshes take no room. The disclosure is
 // audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 //
 // Takes a body of the `application/json` content type.
@@ -29106,7 +29122,10 @@ type ClientWithResponsesInterface interface {
 	// proof that it was in its node's log, and the other nodes sign that they remember the
 	// same logs. `vigie audit verify FILE` checks it all without a network.
 	//
-	// All nodes are asked for their logs; the file names those that are cut off. An entry
+	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+	//
+	// All members are asked for their logs; a voter reads the others from its copies. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
 	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -29125,7 +29144,10 @@ type ClientWithResponsesInterface interface {
 	// proof that it was in its node's log, and the other nodes sign that they remember the
 	// same logs. `vigie audit verify FILE` checks it all without a network.
 	//
-	// All nodes are asked for their logs; the file names those that are cut off. An entry
+	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+	//
+	// All members are asked for their logs; a voter reads the others from its copies. An entry
 	// of a partner country is left out: its owner discloses it. Templates never leave.
 	// The file has the referred traveller too, if the hit is confirmed.
 	// The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -29226,13 +29248,14 @@ type ClientWithResponsesInterface interface {
 	// of a time, of one entry (who searched, read or changed it), one account or one post,
 	// in `journal.html` to be read, in `events.jsonl` for other programs, and in
 	// `journal.json` with the proofs. Each event is proved to have been in its node's log,
-	// and so is that no part of the logs of that time was left out; the other nodes sign
-	// that they remember them so. `vigie audit verify FILE` checks it without a network.
+	// and the node that searched a log signs that it left nothing out; the other nodes sign
+	// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 	//
 	// Without `entry_id` it says nothing of entries that ask for a discreet check.
 	//
-	// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-	// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+	// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+	// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+	// logs 4,000 together; refreshes take no room. The disclosure is
 	// audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -29246,13 +29269,14 @@ type ClientWithResponsesInterface interface {
 	// of a time, of one entry (who searched, read or changed it), one account or one post,
 	// in `journal.html` to be read, in `events.jsonl` for other programs, and in
 	// `journal.json` with the proofs. Each event is proved to have been in its node's log,
-	// and so is that no part of the logs of that time was left out; the other nodes sign
-	// that they remember them so. `vigie audit verify FILE` checks it without a network.
+	// and the node that searched a log signs that it left nothing out; the other nodes sign
+	// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 	//
 	// Without `entry_id` it says nothing of entries that ask for a discreet check.
 	//
-	// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-	// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+	// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+	// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+	// logs 4,000 together; refreshes take no room. The disclosure is
 	// audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -39560,7 +39584,10 @@ func (c *ClientWithResponses) WithdrawClearanceWithResponse(ctx context.Context,
 // proof that it was in its node's log, and the other nodes sign that they remember the
 // same logs. `vigie audit verify FILE` checks it all without a network.
 //
-// All nodes are asked for their logs; the file names those that are cut off. An entry
+// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+//
+// All members are asked for their logs; a voter reads the others from its copies. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
 // The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -39585,7 +39612,10 @@ func (c *ClientWithResponses) ExportDossierWithBodyWithResponse(ctx context.Cont
 // proof that it was in its node's log, and the other nodes sign that they remember the
 // same logs. `vigie audit verify FILE` checks it all without a network.
 //
-// All nodes are asked for their logs; the file names those that are cut off. An entry
+// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
+// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
+//
+// All members are asked for their logs; a voter reads the others from its copies. An entry
 // of a partner country is left out: its owner discloses it. Templates never leave.
 // The file has the referred traveller too, if the hit is confirmed.
 // The disclosure is audited with its recipient, and is a person's: an API key gets 403
@@ -39734,13 +39764,14 @@ func (c *ClientWithResponses) ListAuditWithResponse(ctx context.Context, params 
 // of a time, of one entry (who searched, read or changed it), one account or one post,
 // in `journal.html` to be read, in `events.jsonl` for other programs, and in
 // `journal.json` with the proofs. Each event is proved to have been in its node's log,
-// and so is that no part of the logs of that time was left out; the other nodes sign
-// that they remember them so. `vigie audit verify FILE` checks it without a network.
+// and the node that searched a log signs that it left nothing out; the other nodes sign
+// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 //
 // Without `entry_id` it says nothing of entries that ask for a discreet check.
 //
-// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+// logs 4,000 together; refreshes take no room. The disclosure is
 // audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -39760,13 +39791,14 @@ func (c *ClientWithResponses) ExportAuditWithBodyWithResponse(ctx context.Contex
 // of a time, of one entry (who searched, read or changed it), one account or one post,
 // in `journal.html` to be read, in `events.jsonl` for other programs, and in
 // `journal.json` with the proofs. Each event is proved to have been in its node's log,
-// and so is that no part of the logs of that time was left out; the other nodes sign
-// that they remember them so. `vigie audit verify FILE` checks it without a network.
+// and the node that searched a log signs that it left nothing out; the other nodes sign
+// that they remember the logs. `vigie audit verify FILE` checks it without a network.
 //
 // Without `entry_id` it says nothing of entries that ask for a discreet check.
 //
-// The file names the logs that it lacks: of nodes that are cut off or were removed, and
-// of edge posts. Each node gives 2,000 events at most, the newest. The disclosure is
+// The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
+// `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
+// logs 4,000 together; refreshes take no room. The disclosure is
 // audited with its recipient, and is a person's: an API key gets 403 `people_only`.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).

@@ -3768,7 +3768,7 @@ type CountedNode struct {
 	// CountedUntil If not; absent when nothing of it is.
 	CountedUntil time.Time `json:"counted_until,omitempty,omitzero"`
 
-	// EdgePost It follows the feed: its searches are counted there alone, its verdicts here.
+	// EdgePost It follows the feed: its searches are counted as its audit log arrives, about a minute later.
 	EdgePost bool   `json:"edge_post,omitempty,omitzero"`
 	Id       string `json:"id"`
 	Name     string `json:"name"`
@@ -6344,7 +6344,7 @@ type MissingActivity struct {
 	// Name A node or an edge post; the id of a node that was removed.
 	Name string `json:"name"`
 
-	// Reason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+	// Reason `edge_post`: every edge post is listed, and lacks nothing if `searches` and `verdicts` are false. `cut_off`: the answering node has no leader.
 	// `kept_at_home`: the answering node is an edge post, which counts only its own searches.
 	Reason MissingActivityReason `json:"reason"`
 
@@ -6355,7 +6355,7 @@ type MissingActivity struct {
 	Verdicts bool `json:"verdicts"`
 }
 
-// MissingActivityReason `edge_post`: its searches are counted there alone. `cut_off`: the answering node has no leader.
+// MissingActivityReason `edge_post`: every edge post is listed, and lacks nothing if `searches` and `verdicts` are false. `cut_off`: the answering node has no leader.
 // `kept_at_home`: the answering node is an edge post, which counts only its own searches.
 type MissingActivityReason string
 
@@ -7331,7 +7331,7 @@ type PostReport struct {
 	Release     string `json:"release"`
 	SecondModel string `json:"second_model,omitempty,omitzero"`
 
-	// Unsent Verdicts, measures and alerts that wait for the home.
+	// Unsent Verdicts, measures, alerts and overdue audit events that wait for the home.
 	Unsent int64 `json:"unsent"`
 }
 

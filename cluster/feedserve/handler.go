@@ -279,7 +279,9 @@ func (s *Server) serveCheckpoint(w http.ResponseWriter, req *http.Request) {
 		r := &request{guest: g, q: req.URL.Query()}
 		err := s.recordBodyVersion(req.Context(), r)
 		if err == nil {
+			addReceipt := s.takeCarriedTrail(req, g)
 			err = s.wait(req.Context(), r)
+			addReceipt(w.Header())
 		}
 		if r.wantsState {
 			w.Header().Set(StateWantedHeader, "1")

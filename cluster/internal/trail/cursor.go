@@ -24,7 +24,7 @@ type cursor struct {
 func (c *cursor) forget() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.isKnown = false
+	c.isKnown = c.log.Count() == 0 // Nobody holds anything of an empty log.
 }
 
 func (c *cursor) skipRest() {

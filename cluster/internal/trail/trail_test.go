@@ -135,7 +135,7 @@ func TestHitOvertakesABacklog(t *testing.T) {
 	query := w.search(longBacklog + 50)
 	w.search(5)
 	_, err := w.log.Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite, Query: query, Subject: "adjudication:r"})
-	w.check(errors.Join(err, w.uplink.sendNext(t.Context(), w.send), w.uplink.sendNext(t.Context(), w.send)))
+	w.check(errors.Join(err, w.uplink.sendNext(t.Context(), w.send)))
 	w.check(w.home.settleAdvances(t.Context()))
 	if ahead := w.home.listOf(watchlist.NodeID(w.post.Feed), true); len(ahead) != 1 || ahead[0].Count() != 2 || w.uplink.CountOverdue() == 0 {
 		t.Fatalf("the search and the verdict are not ahead: %v", ahead)

@@ -66,6 +66,7 @@ func (u *Uplink) Init(logs []OwnLog) {
 		u.log, u.own = l.Log, &cursor{log: l.Log}
 		u.cursors = append(u.cursors, u.own)
 	}
+	u.Forget()
 }
 
 func (u *Uplink) hurry() { u.isUrgent.Store(true) }
@@ -126,8 +127,8 @@ func (u *Uplink) Carry() (header string, settle func(answer string)) {
 
 // IsDue reports whether events should not wait for the next request for news.
 func (u *Uplink) IsDue() bool {
-	next, isKnown := u.own.findNext()
-	areMany := isKnown && u.log.Count()+1 >= max(next, u.carried.Load())+manyEvents
+	next, _ := u.own.findNext()
+	areMany := u.log.Count()+1 >= max(next, u.carried.Load())+manyEvents
 	return areMany || u.isUrgent.Load() || u.misses.Load() >= maxMisses || u.findEarlier() != nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -97,5 +98,44 @@ func TestE2ETrailOutlivesItsVoter(t *testing.T) {
 	admin.has(admin.exportHit(hit.Id), want...)
 	if got := admin.countSearches(); got != searches || got == 0 {
 		t.Errorf("%d searches, want %d", got, searches)
+	}
+}
+
+type byteCounter struct{ atomic.Int64 }
+
+func (c *byteCounter) Write(b []byte) (int, error) {
+	c.Add(int64(len(b)))
+	return len(b), nil
+}
+
+// TestE2ETrailIsCheapAndInTheBackup: searches reach the home for few bytes, and outlive both the post and the home.
+func TestE2ETrailIsCheapAndInTheBackup(t *testing.T) {
+	t.Parallel()
+	const burst = 40
+	o := newOutpost(t)
+	o.join()
+	o.awaitOneView(0)
+	o.finds("Personne Wxonone")
+	o.until("a lone search rides on a request for news", func() bool {
+		o.enrols("Zerbinetta "+strings.Repeat("Wxo", len(o.entries)+1), watchlist.ActionRefuse)
+		o.awaitOneView(0)
+		return o.homeV.countSearches() == 1
+	})
+	countBytes := func() int64 { return int64(o.link.sent()) + o.link.upward.Load() }
+	before := countBytes()
+	for range burst {
+		o.finds("Personne Wxonone")
+	}
+	o.until("the searches are at home", func() bool { return o.homeV.countSearches() == 1+burst })
+	cost := (countBytes() - before) / burst
+	if t.Logf("a search costs %d bytes", cost); cost > 400 {
+		t.Error("that is more than 400")
+	}
+	o.homeV.has(strings.Join(strings.Fields(o.homeV.ok("today")), " "), "kidira all 41")
+	destroyNode(t, o.post, 0)
+	restore := (&disaster{outpost: o}).backUp(o.home.Dir(0))
+	destroyNode(t, o.home, 0)
+	if got := restore().countSearches(); got != 1+burst {
+		t.Errorf("the restored home counts %d searches", got)
 	}
 }

@@ -93,6 +93,9 @@ func importList(t *testing.T, c *clustertest.Cluster, n int) {
 
 // link passes connections on to a node, slowly if need be, and breaks them.
 type link struct {
+	// upward counts the bytes towards the target.
+	upward byteCounter
+
 	ln net.Listener
 	wg sync.WaitGroup
 
@@ -191,7 +194,7 @@ func (l *link) pass(near net.Conn) {
 	l.mu.Unlock()
 	var wg sync.WaitGroup
 	wg.Go(func() {
-		_, _ = io.Copy(far, near)
+		_, _ = io.Copy(far, io.TeeReader(near, &l.upward))
 		far.Close()
 	})
 	b := make([]byte, 4096)

@@ -54,8 +54,8 @@ gone for good.`,
 	remove := &cobra.Command{
 		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: cli.ExactArgs(1, "the name or id of a node"),
 		Long: `The node loses its vote and its certificate is refused from then on. What was searched and
-decided there stands in its own audit log, on its disk alone: keep that, with the node's
-key, for as long as the log is to be kept. To come back it joins anew, in an empty data
+decided there stays in the voters' copies of its audit log. If it was cut off, or ran an
+older release, keep its disk and key too. To come back it joins anew, in an empty data
 folder, as another node.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])

@@ -28,7 +28,7 @@ export default {
   'fleet.clock.fix': 'Set it, and check its battery.',
   'fleet.nobody_decides': 'Nobody can decide at {name}',
   'fleet.nobody_decides.fix': 'Give it a supervisor, or appoint one among its accounts.',
-  'fleet.unsent': '{name} holds verdicts or alerts that the centre lacks',
+  'fleet.unsent': '{name} holds verdicts, alerts or log events that the centre lacks',
   'fleet.unsent.fix': 'Ask who is held there, and read its log.',
   'fleet.provisional': '{name} has provisional entries that no other post finds',
   'fleet.provisional.fix': 'Enter them at the centre.',

@@ -28,7 +28,7 @@ export default {
   'fleet.clock.fix': 'Réglez-la et vérifiez sa pile.',
   'fleet.nobody_decides': 'Personne ne peut décider à {name}',
   'fleet.nobody_decides.fix': 'Affectez-y un superviseur, ou désignez-en un parmi ses comptes.',
-  'fleet.unsent': '{name} a des avis ou des alertes que le centre n’a pas reçus',
+  'fleet.unsent': '{name} a des avis, des alertes ou des événements du journal que le centre n’a pas reçus',
   'fleet.unsent.fix': 'Demandez qui y est retenu et lisez son journal.',
   'fleet.provisional': '{name} a des fiches provisoires qu’aucun autre poste ne trouve',
   'fleet.provisional.fix': 'Saisissez-les au centre.',

@@ -28,7 +28,7 @@ export default {
   'fleet.clock.fix': 'Acerte-o e verifique a pilha.',
   'fleet.nobody_decides': 'Ninguém pode decidir em {name}',
   'fleet.nobody_decides.fix': 'Coloque lá um supervisor, ou designe um entre as suas contas.',
-  'fleet.unsent': '{name} tem pareceres ou alertas que o centro não recebeu',
+  'fleet.unsent': '{name} tem pareceres, alertas ou eventos do registo que o centro não recebeu',
   'fleet.unsent.fix': 'Pergunte quem lá está retido e leia o registo.',
   'fleet.provisional': '{name} tem fichas provisórias que nenhum outro posto encontra',
   'fleet.provisional.fix': 'Registe-as no centro.',
