@@ -1,6 +1,7 @@
 package countrybench
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"net"
@@ -48,17 +49,16 @@ func BenchmarkPosts(b *testing.B) {
 	go f.link.Relay(counted, f.home.PartnerAddr(0))
 
 	f.addPost(counted.Addr().String())
-	f.awaitList(f.posts[0], *documentCount)
+	f.awaitList(*documentCount, f.posts[0])
 	one := measureMachine(b, f.home, "a voter with one post")
 	measureMachine(b, f.posts[0], "a post")
 	b.Logf("the first list has cost the link %.1f MiB", float64(f.link.Load())/mebibyte)
+	f.measureSearches()
 	for len(f.posts) < *postCount {
 		f.addPost(f.home.PartnerAddr(0))
-		f.awaitList(f.posts[max(len(f.posts)-3, 0)], *documentCount) // Three fetch their lists at a time.
+		f.awaitList(*documentCount, f.posts[max(len(f.posts)-4, 0)]) // Four fetch their lists at a time.
 	}
-	for _, post := range f.posts {
-		f.awaitList(post, *documentCount)
-	}
+	f.awaitList(*documentCount, f.posts...)
 	all := measureMachine(b, f.home, fmt.Sprintf("a voter with %d posts", len(f.posts)))
 	reportAtMost(b, all.resident/one.resident, 2, "memory-ratio")
 	reportAtMost(b, all.registry/one.registry, 2, "registry-ratio")
@@ -72,21 +72,23 @@ func (f *fleet) addPost(address string) {
 }
 
 // countRecords returns how many entries and documents a post holds.
-func (f *fleet) countRecords(post *clustertest.Cluster) (entries, documents int) {
+func (f *fleet) countRecords(post *clustertest.Cluster) (entries, documents int, err error) {
 	var status client.ClusterStatus
-	f.call(post, "GET", "/v1/cluster", nil, &status)
+	err = harness.CallPatiently(f.b.Context(), post, 0, "GET", "/v1/cluster", nil, &status)
 	for _, list := range status.Partners {
 		documents += int(list.Reports)
 	}
-	return status.Stamp.Entries, documents
+	return status.Stamp.Entries, documents, err
 }
 
-// awaitList waits until a post has exactly the entries in force, and at least so many documents.
-func (f *fleet) awaitList(post *clustertest.Cluster, wantDocuments int) {
-	must(f.b, harness.Poll(f.b.Context(), 200*time.Millisecond, func() (bool, error) {
-		entries, documents := f.countRecords(post)
-		return entries == f.listed && documents >= wantDocuments, nil
-	}))
+// awaitList waits until each post has exactly the entries in force, and at least so many documents.
+func (f *fleet) awaitList(wantDocuments int, posts ...*clustertest.Cluster) {
+	must(f.b, errors.Join(harness.RunEach(len(posts), func(i int) error {
+		return harness.Poll(f.b.Context(), 500*time.Millisecond, func() (bool, error) {
+			entries, documents, err := f.countRecords(posts[i])
+			return entries == f.listed && documents >= wantDocuments, err
+		})
+	})...))
 }
 
 // machine has the sizes of a node, in MiB.
@@ -115,9 +117,7 @@ func (f *fleet) measureWithdrawals() {
 	go func() { imported <- f.importDocuments(half, end) }()
 	reportAtMost(f.b, f.timeWithdrawals(page.Items[withdrawals:]), 10, "withdrawal-in-import-s")
 	must(f.b, <-imported)
-	for _, post := range f.posts {
-		f.awaitList(post, end)
-	}
+	f.awaitList(end, f.posts...)
 }
 
 // timeWithdrawals returns the longest time from the request to withdraw an entry until the last post has dropped it, in seconds.
@@ -126,11 +126,10 @@ func (f *fleet) timeWithdrawals(entries []harness.ListedEntry) (longest float64)
 		began := time.Now()
 		f.call(f.home, "POST", "/v1/entries/"+e.ID+"/withdraw", map[string]any{"kind": "mistaken", "reason": "benchmark"}, nil)
 		f.listed--
-		for _, post := range f.posts {
-			f.awaitList(post, 0)
-		}
+		f.awaitList(0, f.posts...)
 		took := time.Since(began).Seconds()
-		_, documents := f.countRecords(f.posts[0])
+		_, documents, err := f.countRecords(f.posts[0])
+		must(f.b, err)
 		f.b.Logf("a withdrawal took %.1f s; the first post then had %d documents", took, documents)
 		longest = max(longest, took)
 	}
