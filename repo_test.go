@@ -40,10 +40,12 @@ var apiArrows = map[string][]string{
 	"backend":  {},
 	"wire":     {},
 	"edition":  {},
+	"staff":    {},
 	"request":  {"backend", "wire"},
 	"access":   {"backend", "wire", "request"},
 	"offices":  {"backend", "wire", "request"},
-	"accounts": apiShared, "search": apiShared, "list": append([]string{"edition"}, apiShared...), "hits": apiShared,
+	"accounts": append([]string{"staff"}, apiShared...),
+	"search":   apiShared, "list": append([]string{"edition"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
 }
 
