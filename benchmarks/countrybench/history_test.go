@@ -37,7 +37,7 @@ type history struct {
 	began          time.Time
 	// spare are the entries that the benchmark may end, and listed those on which the history is.
 	spare, listed []harness.ListedEntry
-	// ended is a withdrawn entry, on which the old arrests were made.
+	// ended is a withdrawn entry, of which each old arrest gets a copy.
 	ended string
 	// events and records count what has been filled in.
 	events, records int

@@ -162,16 +162,26 @@ func (h *history) putReferral(tx *registry.Tx, n int, node watchlist.NodeID) (er
 			Reason: "stopped for the name alone", By: h.account, At: a.ChangedAt, Until: a.ChangedAt + watchlist.MaxClearance,
 		})
 	case n%arrestedEvery == 1:
-		a.Encounter.Entry, a.Status, a.Steps[1].Verdict = watchlist.EntryID(h.ended), watchlist.VerdictConfirmed, watchlist.VerdictConfirmed
-		a.FollowUps = []watchlist.FollowUp{{Measure: watchlist.MeasureHandedOver, By: h.account, At: a.ChangedAt}}
-		a.Stop.Measure, a.ActionNow = watchlist.MeasureHandedOver, watchlist.ActionLocate
-		a.Ended, a.EndKind, a.EndedAt = watchlist.EndingWithdrawn, watchlist.EndExecuted, a.ChangedAt
-		arrest, _ := lifecycle.FindArrest(&a)
-		err = tx.PutArrest(arrest)
+		err = h.putHandover(tx, &a)
 	}
 	for step := range a.Steps {
 		due := registry.Due{At: a.KeepUntil() + int64(step), Index: a.Index, Bucket: registry.DueAdjudication, Key: []byte(a.ID)}
 		err = errors.Join(err, tx.Enqueue(due))
 	}
 	return errors.Join(err, tx.PutAdjudication(a))
+}
+
+// putHandover turns a referral into a hit whose person was handed over. It stores the arrest, and an entry that has ended with it.
+func (h *history) putHandover(tx *registry.Tx, a *watchlist.Adjudication) error {
+	entry, err := tx.Entry(watchlist.EntryID(h.ended))
+	if err != nil {
+		return err
+	}
+	entry.ID = watchlist.EntryID(a.ID)
+	a.Encounter.Entry, a.Status, a.Steps[1].Verdict = entry.ID, watchlist.VerdictConfirmed, watchlist.VerdictConfirmed
+	a.FollowUps = []watchlist.FollowUp{{Measure: watchlist.MeasureHandedOver, By: h.account, At: a.ChangedAt}}
+	a.Stop.Measure, a.ActionNow = watchlist.MeasureHandedOver, entry.Action
+	a.Ended, a.EndKind, a.EndedAt = watchlist.EndingWithdrawn, watchlist.EndExecuted, a.ChangedAt
+	arrest, _ := lifecycle.FindArrest(a)
+	return errors.Join(tx.PutEntry(entry), tx.PutArrest(arrest))
 }
