@@ -92,7 +92,7 @@ Who leaves an edge post gets a new one-time password, because that post holds th
 	cmd.Flags().StringVar(&post, "post", "", "the border post; '' for none")
 	cmd.Flags().StringVar(&role, "role", "", "officer, supervisor, administrator, partner or auditor")
 	cmd.Flags().String("service", "", "the service; '' for the one that runs the cluster, with its rights")
-	cli.RestrictFlag(cmd, "role", cli.Choose(roles...))
+	cli.ChoiceFlag(cmd, "role", cli.Choose(roles...))
 	return cmd
 }
 
