@@ -108,6 +108,9 @@ func (f *finder) lookUpRuns(p Part, isClosed bool) (found []posting, _ error) {
 }
 
 func (f *finder) lookUpRun(r *run) (found []posting, err error) {
+	if !slices.ContainsFunc(f.terms, r.mayHave) {
+		return nil, nil
+	}
 	var file *os.File
 	if r.postings == nil {
 		if file, err = os.Open(f.log.makeIndexPath(r.First, r.Last, runSuffix)); err != nil {

@@ -12,6 +12,7 @@ const (
 	// offsetStride is how many events lie between two whose places a run remembers.
 	offsetStride = 64
 	runBuckets   = 128
+	filterLen    = 1024
 	// longList is the number of entries from which an event that repeats another is not indexed again.
 	longList = 16
 	// termRepeats lists such events by three values each: the event, the one that it repeats, and its time.
@@ -31,10 +32,16 @@ type run struct {
 	Buckets []uint32 `cbor:"6,keyasint"`
 	// SealedPage is the length of a page of postings in the file.
 	SealedPage int `cbor:"7,keyasint"`
+	// Filter has a bit set for each term but those of queries. It spares most lookups the file.
+	Filter [filterLen]byte `cbor:"8,keyasint"`
 
 	// postings is nil once they are in a file, from the byte pagesAt on.
 	postings []byte
 	pagesAt  int64
+}
+
+func (r *run) mayHave(term Term) bool {
+	return term&queryBit != 0 || r.Filter[term/8%filterLen]&(1<<(term%8)) != 0
 }
 
 // findBookmark returns the nearest known place at or before an event of the run's segment.
@@ -62,6 +69,9 @@ func (l *Log) buildRun(first, last uint64) (*run, error) {
 	}
 	var buckets [runBuckets][]byte
 	for term, list := range b.lists {
+		if term&queryBit == 0 {
+			b.Filter[term/8%filterLen] |= 1 << (term % 8)
+		}
 		bucket := binary.LittleEndian.AppendUint64(buckets[term%runBuckets], uint64(term))
 		bucket = binary.AppendUvarint(bucket, uint64(len(list)))
 		buckets[term%runBuckets] = append(bucket, list...)

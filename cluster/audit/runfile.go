@@ -12,7 +12,7 @@ import (
 const (
 	indexFolder = "index"
 	runSuffix   = ".run"
-	adRun       = "vigie/audit/run/1"
+	adRun       = "vigie/audit/run/2"
 	// pageLen is how many bytes of postings are sealed together. All pages are alike, so a file does not show how often a term occurs.
 	pageLen = 2048
 )
@@ -91,7 +91,7 @@ func (l *Log) loadRun(path string) (*run, error) {
 // readValues returns a term's list. It reads file only if the run was saved.
 func (r *run) readValues(file io.ReaderAt, key Opener, term Term) ([]uint64, error) {
 	from, to := r.Buckets[term%runBuckets], r.Buckets[term%runBuckets+1]
-	if from == to {
+	if from == to || !r.mayHave(term) {
 		return nil, nil
 	}
 	if r.postings != nil {

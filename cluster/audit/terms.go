@@ -16,8 +16,11 @@ func makeTerm(kind byte, value string) Term {
 	h := fnv.New64a()
 	h.Write([]byte{kind})
 	h.Write([]byte(value))
-	return Term(h.Sum64())
+	return Term(h.Sum64()) &^ queryBit
 }
+
+// queryBit marks the terms of queries. Each search has its own, so they are too many for a run's filter.
+const queryBit Term = 1 << 63
 
 // ByEntry finds the events that found, showed, read, changed or named an entry.
 func ByEntry(id watchlist.EntryID) Term { return makeTerm('e', string(id)) }
@@ -29,7 +32,7 @@ func ByUse(id watchlist.EntryID) Term { return makeTerm('u', string(id)) }
 func ByRecord(id watchlist.AdjudicationID) Term { return makeTerm('r', string(id)) }
 
 // ByQuery finds a search and the events that refer to it.
-func ByQuery(id watchlist.QueryID) Term { return makeTerm('q', string(id)) }
+func ByQuery(id watchlist.QueryID) Term { return makeTerm('q', string(id)) | queryBit }
 
 // ByAccount finds what an account or key did.
 func ByAccount(id string) Term { return makeTerm('a', id) }

@@ -45,7 +45,7 @@ func destroyNode(t *testing.T, c *clustertest.Cluster, i int) {
 }
 
 // TestE2ETrailOutlivesItsPost: a voter that the post never asked makes the whole file, also once the post is removed. A post of the
-// last release sends no events, which the export announces.
+// last release sends no events until it is upgraded, which the export announces.
 func TestE2ETrailOutlivesItsPost(t *testing.T) {
 	t.Parallel()
 	o := &outpost{t: t, entries: map[string]string{}, link: newLink(t)}
@@ -65,9 +65,15 @@ func TestE2ETrailOutlivesItsPost(t *testing.T) {
 		t.Errorf("the voters count %d and %d searches, the post had %d", here, there, searches)
 	}
 
-	startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Feed: o.homeV.invitePostAt("diama", partnerAddr(t, o.home, 1))})
+	invitation := o.homeV.invitePostAt("diama", partnerAddr(t, o.home, 1))
+	o.post = startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Feed: invitation})
 	admin.fails(exitFailure, "lacks audit events of diama", "hit", "export", hit, "--require-complete",
 		"--to", filepath.Join(t.TempDir(), "dossier.zip"), "--recipient", "Parquet", "--reason", "requisition 2/2026")
+	o.finds("Personne Wxonone")
+	must(t, o.post.Stop(0))
+	o.post.Install(0, os.Getenv("VIGIE_BINARY"))
+	must(t, o.post.Restart(t.Context(), 0))
+	o.until("the upgraded post's old search", func() bool { return admin.countSearches() == searches+1 })
 }
 
 // TestE2ETrailOutlivesItsVoter: the file is whole at another voter, and at one that joins after the loss.
@@ -90,6 +96,7 @@ func TestE2ETrailOutlivesItsVoter(t *testing.T) {
 	admin.ok("cluster", "remove", c.Name(2))
 	joined, err := c.Admit(t.Context(), "voter")
 	must(t, err)
+	must(t, c.Restart(t.Context(), joined))
 	until(t, patience, "the new voter has the copy", func() bool {
 		copies, _ := filepath.Glob(filepath.Join(c.Dir(joined), "data", "audit-copies", "[^.]*"))
 		return len(copies) >= 2
