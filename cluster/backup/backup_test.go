@@ -225,7 +225,7 @@ func TestForgedArchive(t *testing.T) {
 		"other hash":           {manifest(func(m *backup.Manifest) { m.StateHash = strings.Repeat("0", 64) }), backup.ErrDamaged},
 		"other index":          {manifest(func(m *backup.Manifest) { m.Index++ }), backup.ErrDamaged},
 		"no key":               {manifest(func(m *backup.Manifest) { m.StateKey = nil }), backup.ErrDamaged},
-		"a newer format":       {manifest(func(m *backup.Manifest) { m.Format += 2 }), backup.ErrVersion},
+		"a newer format":       {manifest(func(m *backup.Manifest) { m.Format += 3 }), backup.ErrVersion},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := verify(forge(t, sound.Bytes(), key, c.edit), key)

@@ -71,7 +71,7 @@ func TestE2ETrailOutlivesItsPost(t *testing.T) {
 		"--to", filepath.Join(t.TempDir(), "dossier.zip"), "--recipient", "Parquet", "--reason", "requisition 2/2026")
 	o.finds("Personne Wxonone")
 	must(t, o.post.Stop(0))
-	o.post.Install(0, os.Getenv("VIGIE_BINARY"))
+	o.post.Install(0, vigieBinary(t))
 	must(t, o.post.Restart(t.Context(), 0))
 	o.until("the upgraded post's old search", func() bool { return admin.countSearches() == searches+1 })
 }
