@@ -11181,7 +11181,7 @@ components:
       properties:
         name: {type: string}
         invitation: {type: string, description: 'A credential: whoever has it first becomes the post.'}
-        addresses: {type: array, description: 'Where the post will call.', items: {type: string}}
+        addresses: {type: array, x-go-type-skip-optional-pointer: false, description: 'Where the post will call.', items: {type: string}}
         replaces: {$ref: '#/components/schemas/EdgePost'}
         ends_at: {type: string, format: date-time}
         index: {type: integer, format: int64}
@@ -11238,7 +11238,7 @@ components:
         phone: {type: string}
         list_current_at: {type: string, format: date-time, description: 'When it last had the whole list.'}
         condition: {type: string, description: '`trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.'}
-        problems: {type: array, items: {$ref: '#/components/schemas/PostProblem'}}
+        problems: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/PostProblem'}}
         report: {$ref: '#/components/schemas/PostReport'}
         deciders: {type: integer, x-go-type-skip-optional-pointer: false, description: 'The accounts that can decide there. Absent if it has reported no accounts.'}
         accounts:

@@ -4140,10 +4140,10 @@ type EdgePost struct {
 	LateFindings int `json:"late_findings,omitempty,omitzero"`
 
 	// ListCurrentAt When it last had the whole list.
-	ListCurrentAt time.Time     `json:"list_current_at,omitempty,omitzero"`
-	Name          string        `json:"name"`
-	Phone         string        `json:"phone,omitempty,omitzero"`
-	Problems      []PostProblem `json:"problems,omitempty,omitzero"`
+	ListCurrentAt time.Time      `json:"list_current_at,omitempty,omitzero"`
+	Name          string         `json:"name"`
+	Phone         string         `json:"phone,omitempty,omitzero"`
+	Problems      *[]PostProblem `json:"problems,omitempty"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`
@@ -4182,7 +4182,7 @@ type EdgePostInput struct {
 // EdgePostInvitation defines model for EdgePostInvitation.
 type EdgePostInvitation struct {
 	// Addresses Where the post will call.
-	Addresses []string  `json:"addresses,omitempty,omitzero"`
+	Addresses *[]string `json:"addresses,omitempty"`
 	EndsAt    time.Time `json:"ends_at"`
 	Index     int64     `json:"index"`
 

@@ -144,7 +144,7 @@ func (s *Server) ListContacts() (contacts []watchlist.PostContact, _ error) {
 	if err != nil || level < command.StopsReader {
 		return nil, err
 	}
-	posts, err := s.cfg.Registry.EdgePosts()
+	posts, err := s.listPosts()
 	for i := range posts {
 		if c, ok := s.findUnrecorded(&posts[i]); ok {
 			contacts = append(contacts, c)
@@ -163,7 +163,7 @@ func (s *Server) RecordContacts(ctx context.Context) {
 		s.hasNews.Store(false)
 		contacts, err := s.ListContacts()
 		if len(contacts) > 0 {
-			_, err = s.apply(ctx, Actor, command.FeedTick{Contacts: contacts})
+			_, err = s.apply(ctx, Actor, command.FeedTick{Contacts: &contacts})
 		}
 		if err != nil {
 			s.hasNews.Store(true)

@@ -76,8 +76,10 @@ func (k *Keeper) work(ctx context.Context) error {
 		}
 		due = due || f.Ended || f.Walk != "" || len(f.FormerLayers) > 0 || now.Sub(time.UnixMilli(f.Issued)) >= heartbeat
 	}
-	tick := command.FeedTick{Contacts: k.collectContacts(ctx, feeds, due)}
-	due = due || len(tick.Contacts) > 0
+	var tick command.FeedTick
+	if contacts := k.collectContacts(ctx, feeds, due); len(contacts) > 0 {
+		tick.Contacts, due = &contacts, true
+	}
 	for due && ctx.Err() == nil {
 		r, err := k.Propose(ctx, command.New(Actor, tick))
 		if err != nil {

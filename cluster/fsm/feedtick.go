@@ -22,8 +22,10 @@ const (
 // feedTick renews the feeds' time and goes on with what is unfinished, one feed after
 // the other.
 func (s *step) feedTick(c *command.FeedTick) (command.Result, error) {
-	if err := s.recordContacts(c.Contacts); err != nil {
-		return command.Result{}, err
+	if c.Contacts != nil {
+		if err := s.recordContacts(*c.Contacts); err != nil {
+			return command.Result{}, err
+		}
 	}
 	looked, leaves, trimmed, forgetting := maxLooked, maxLeaves, maxTrimmed, false
 	kept := s.feeds[:0:0]

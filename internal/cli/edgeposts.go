@@ -22,11 +22,11 @@ func DescribePosts(posts client.PostSummary) []string {
 
 // DescribePostProblems returns how to reach a post, and a line for each of its problems. Without problems it returns nothing.
 func DescribePostProblems(p client.EdgePost) []string {
-	if len(p.Problems) == 0 {
+	if p.Problems == nil {
 		return nil
 	}
 	lines := []string{English.describeReach(client.PostToCall{Name: p.Name, Phone: p.Phone, AskedAt: p.AskedAt}) + ":"}
-	for _, problem := range p.Problems {
+	for _, problem := range *p.Problems {
 		lines = append(lines, "  "+problem.Detail+" "+problem.Remedy)
 	}
 	return lines

@@ -94,7 +94,7 @@ func samples() map[string]command.Envelope {
 	bodies["home_rekey"] = command.HomeRekey{IfSPKI: "a", SPKI: "b", Key: "c"}
 	maps.Copy(bodies, postSamples())
 	bodies["edge_post_phone"] = command.EdgePostPhone{Name: "kidira", Phone: "+221 33 000 00 00"}
-	bodies["feed_tick_contacts"] = command.FeedTick{Contacts: []watchlist.PostContact{{
+	bodies["feed_tick_contacts"] = command.FeedTick{Contacts: &[]watchlist.PostContact{{
 		Feed: "SEN/post/kidira/0123456789abcdef", At: 9, Epoch: 1, Size: 4, Held: 3, CurrentAt: 8, StateMark: 7, ClockAhead: -2,
 		State: watchlist.PostState{Release: "1.2.0", Model: "m", Calibration: "c", Disk: "ok", DiskFreePercent: 40, Unsent: 1},
 	}}}

@@ -77,5 +77,6 @@ type FeedRekey struct {
 // records to be looked at again after a change of policy, and feeds to be deleted.
 type FeedTick struct {
 	// Contacts are the edge posts' latest requests. They travel with the tick, so that an idle home writes nothing more for them.
-	Contacts []watchlist.PostContact `cbor:"1,keyasint,omitempty"`
+	// The pointer keeps the type comparable.
+	Contacts *[]watchlist.PostContact `cbor:"1,keyasint,omitempty"`
 }

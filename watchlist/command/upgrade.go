@@ -56,7 +56,7 @@ func fieldsReader(b Body) uint16 {
 			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader), since(f.NeedsStops(), StopsReader))
 		}
 	case FeedTick:
-		return since(len(v.Contacts) > 0, StopsReader)
+		return since(v.Contacts != nil, StopsReader)
 	case EdgePostPut:
 		return since(v.Replace || v.Post.Successor != nil || v.Post.Phone != "", StopsReader)
 	case Checkpoint:

@@ -15,8 +15,8 @@ func EdgePostOut(p backend.EdgePostStatus) gen.EdgePost {
 		Unconfirmed: p.Unconfirmed, InQuarantine: p.InQuarantine, ListCurrentAt: wire.OptionalTime(p.Contact.CurrentAt),
 		Condition: string(p.Health),
 	}
-	for _, problem := range p.Problems {
-		out.Problems = append(out.Problems, gen.PostProblem(problem))
+	if len(p.Problems) > 0 {
+		out.Problems = new(wire.Map(p.Problems, func(problem backend.PostProblem) gen.PostProblem { return gen.PostProblem(problem) }))
 	}
 	if len(p.Accounts) > 0 {
 		out.Deciders = &p.Deciders

@@ -51,7 +51,7 @@ func (h *Handler) InviteEdgePost(ctx context.Context, req gen.InviteEdgePostRequ
 	r, err := h.Propose(ctx, request.Idempotency{}, put)
 	return gen.InviteEdgePost201JSONResponse{
 		Name: in.Name, Invitation: invitation, EndsAt: wire.TimeAt(put.Post.EndsAt), Index: int64(r.Index),
-		Addresses: in.Addresses, Replaces: former,
+		Addresses: &in.Addresses, Replaces: former,
 	}, err
 }
 

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -63,7 +64,7 @@ func TestE2EFleet(t *testing.T) {
 	if r := before["kidira"].Report; r.Release == "" || r.Model == "" || r.Disk == "" || before["diama"].Report != (client.PostReport{}) {
 		t.Errorf("only kidira should report its state: %+v", before)
 	}
-	for _, problem := range before["kidira"].Problems {
+	for _, problem := range *cmp.Or(before["kidira"].Problems, &[]client.PostProblem{}) {
 		r := before["kidira"].Report
 		isOfThisMachine := problem.Code == "disk" && (r.Disk == "slow" || r.DiskFreePercent < 10)
 		if problem.Code != "nobody_decides" && !isOfThisMachine {

@@ -37,7 +37,9 @@ If the former machine was stolen, run 'vigie cluster stolen NAME' first.`,
 
 func writeInvitation(w io.Writer, out *client.EdgePostInvitation) {
 	cli.Row(w, "invited", out.Name, "until "+cli.FormatTime(out.EndsAt))
-	cli.OptionalField(w, "it will call", strings.Join(out.Addresses, ", "))
+	if out.Addresses != nil {
+		cli.OptionalField(w, "it will call", strings.Join(*out.Addresses, ", "))
+	}
 	if out.Replaces.Name != "" {
 		writeFormerMachine(w, &out.Replaces)
 	}

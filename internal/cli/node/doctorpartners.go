@@ -39,7 +39,10 @@ func (d *doctor) checkRecovery(st *client.ClusterStatus) {
 // checkEdgePosts names the problems of the posts that are in trouble.
 func (d *doctor) checkEdgePosts(posts client.PostSummary) {
 	for _, p := range posts.Troubled {
-		for _, problem := range p.Problems {
+		if p.Problems == nil {
+			continue
+		}
+		for _, problem := range *p.Problems {
 			d.warn("edge posts", problem.Remedy, "%s Phone: %s", problem.Detail, cli.Dash(p.Phone))
 		}
 	}
