@@ -33,7 +33,7 @@ type withdrawalScanner struct {
 	clean map[feed.ID]leafRun
 }
 
-type leafRun struct{ epoch, from, to uint64 }
+type leafRun struct{ log, epoch, from, to uint64 }
 
 // findFirst returns the time of the first withdrawal that a post has not confirmed, or 0.
 func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, c watchlist.PostContact) (int64, error) {
@@ -43,8 +43,8 @@ func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, c watchlis
 		s.clean = map[feed.ID]leafRun{}
 	}
 	run, confirmed := s.clean[f.ID], countConfirmed(f, c)
-	if run.epoch != f.Epoch || confirmed < run.from || confirmed > run.to {
-		run = leafRun{epoch: f.Epoch, from: confirmed, to: confirmed}
+	if run.log != f.LogID() || run.epoch != f.Epoch || confirmed < run.from || confirmed > run.to {
+		run = leafRun{log: f.LogID(), epoch: f.Epoch, from: confirmed, to: confirmed}
 	}
 	defer func() { s.clean[f.ID] = run }()
 	for kept, err := range v.FeedLeaves(f, run.to) {

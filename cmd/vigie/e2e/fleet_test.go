@@ -60,6 +60,7 @@ func TestE2EFleet(t *testing.T) {
 	v.fails(exitFailure, "digits", "cluster", "post", "phone", "diama", "ask Awa")
 	v.ok("cluster", "post", "phone", "diama", "33 000 00 02")
 
+	o.untilSays(v, "Face model", "cluster", "post", "list") // A post may have its list before it has reported its state.
 	before := o.awaitOneView(0, 1, 2)
 	if r := before["kidira"].Report; r.Release == "" || r.Model == "" || r.Disk == "" || before["diama"].Report != (client.PostReport{}) {
 		t.Errorf("only kidira should report its state: %+v", before)

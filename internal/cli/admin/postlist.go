@@ -55,7 +55,9 @@ func writePosts(w io.Writer, posts []client.EdgePost) {
 		cli.Lines(w, cli.DescribePostProblems(p)...)
 	}
 	writePostModels(w, posts)
-	if len(posts) <= maxPostsInFull {
+	isRemoved := func(p client.EdgePost) bool { return p.State == "removed" }
+	present := slices.DeleteFunc(slices.Clone(posts), isRemoved)
+	if len(present) <= maxPostsInFull {
 		writePostAccounts(w, posts)
 	}
 }
