@@ -121,7 +121,8 @@ func (in *intake) take(ctx context.Context, id feed.ID, parts []command.Received
 	if id.Post() != "" && isShortFrame {
 		// The state machine verifies the frame too, and a post need not guard its log against its home. Only a refusal is tried
 		// here, to learn its reason.
-		if _, err := in.propose(ctx, command.ReceivedParts{Origin: in.origin, Feed: string(id), Parts: parts}); !errors.Is(err, errRaced) {
+		_, err := in.propose(ctx, command.ReceivedParts{Origin: in.origin, Feed: string(id), Parts: parts})
+		if !errors.Is(err, errRaced) {
 			return err
 		}
 	}

@@ -264,6 +264,36 @@ func TestAMovedPostGivesBack(t *testing.T) {
 	}
 }
 
+// TestAMovedPostRaisesADoubt: one backup is restored twice, and a post that moved in between is the first to answer.
+func TestAMovedPostRaisesADoubt(t *testing.T) {
+	c := newCrossings(t, command.StopsReader, 1, 2)
+	moved, stayed := c.join(command.StopsReader), c.join(command.StopsReader)
+	c.awaitList([]int{1, 2}, moved, stayed)
+	backup := c.records()
+	c.restoreBackup(backup, moved, stayed)
+	moved.reconnect()
+	stayed.reconnect()
+	c.awaitList([]int{1, 2}, moved, stayed)
+	c.do(command.RestoreConfirm{Post: "post1"})
+	c.do(command.RestoreConfirm{Post: "post2"})
+	c.pass(2 * time.Hour)
+	c.awaitOneLog(moved, stayed)
+	c.put(1, watchlist.StatusSuspended)
+	c.awaitList([]int{2}, moved, stayed)
+	if slices.ContainsFunc(c.listFeeds(), func(f registry.Feed) bool { return f.ID.Post() == "post2" && registry.HasMoved(f.ID, f.Fork) }) {
+		moved, stayed = stayed, moved
+	}
+
+	c.restoreBackup(backup, moved, stayed)
+	moved.reconnect()
+	c.awaitList([]int{1, 2}, moved)
+	if marks, err := c.reg.AllReturned(); err != nil || len(marks) != 1 {
+		t.Errorf("the entry that came back is not marked: %+v, %v", marks, err)
+	}
+	stayed.reconnect()
+	c.awaitList([]int{2}, stayed, moved)
+}
+
 func TestASharedLogKeepsWhatOnePostLacks(t *testing.T) {
 	c := newCrossings(t, command.StopsReader, 1, 2)
 	linked, away := c.join(command.StopsReader), c.join(command.StopsReader)
@@ -300,4 +330,22 @@ func TestASharedLogKeepsWhatOnePostLacks(t *testing.T) {
 	}
 	_, c.addr = c.serve()
 	c.awaitList([]int{1, 2}, c.join(command.StopsReader))
+}
+
+func TestSeedsAreForgottenInHalfMergedLayers(t *testing.T) {
+	reg := newLone(t).reg
+	makeFeed := func(layers ...uint64) *registry.Feed { return &registry.Feed{Log: registry.FeedLog{Layers: layers}} }
+	index, _, _ := reg.Position()
+	must(t, reg.Update(index+1, 1, func(tx *registry.Tx) error {
+		must(t, tx.PutFeedLeaf(makeFeed(2), 0, feed.Kept{Hash: []byte{1}, Seed: []byte{1}}))
+		must(t, tx.PutFeedRecord(makeFeed(2), "record", 0))
+		_, err := tx.MergeLayer(2, 1, 1)
+		must(t, err)
+		must(t, tx.ForgetSeeds(makeFeed(3, 2, 1), "record"))
+		leaf, err := tx.FeedLeaf(makeFeed(1), 0)
+		if len(leaf.Seed) > 0 {
+			t.Error("the seed is kept")
+		}
+		return err
+	}))
 }

@@ -237,6 +237,11 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 		}
 	}
 	common := n.common(c)
+	// A post that was moved after an earlier restore no longer shows which of these leaves it once had.
+	isForkUnknown := common == 0 && registry.HasMoved(c.Feed, c.Fork)
+	if isForkUnknown {
+		common = n.f.Fork.Size
+	}
 	for _, id := range n.m.live.Records(bucket) {
 		at, known, err := n.v.FeedRecord(&n.f, id)
 		if err != nil || !known {
@@ -246,7 +251,7 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 			continue
 		}
 		if at >= common {
-			if common == n.f.Fork.Size { // Otherwise the record may never have reached the recipient.
+			if common == n.f.Fork.Size && !isForkUnknown { // Otherwise the record may never have reached the recipient.
 				out.name(&out.now.Absent, id)
 			}
 			continue
@@ -257,7 +262,8 @@ func (n *moment) bucketBack(out *taking, c *feed.Checkpoint, bucket int, list []
 		}
 		// The record still holds here. If it had ended by the checkpoint's time, that time may have leapt, and proves no withdrawal.
 		endedByDate := last.Live() && last.Leaf.Expires <= c.Issued
-		if endedByDate || n.f.ID.Post() == "" && c.Policy != n.f.Lost.Policy {
+		hasOtherPolicy := n.f.ID.Post() == "" && c.Policy != n.f.Lost.Policy
+		if endedByDate || hasOtherPolicy || isForkUnknown {
 			out.name(&out.now.Doubted, id)
 			out.now.Unclear++
 			out.unclear = append(out.unclear, id)

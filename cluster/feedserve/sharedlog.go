@@ -19,7 +19,9 @@ func findMove(f *registry.Feed, feeds []registry.Feed) *registry.Feed {
 	if common == nil || common.LogID() == f.LogID() || common.Walk != "" || f.Walk != "" || f.UnconfirmedAt != 0 {
 		return nil
 	}
-	if f.Lost != nil && (f.Unsettled() != "" || f.Issued-f.Lost.At < lossHold.Milliseconds()) {
+	// A reset of the clock may have left the answer in the future.
+	hasJustAnswered := f.Lost != nil && max(f.Issued-f.Lost.At, f.Lost.At-f.Issued) < lossHold.Milliseconds()
+	if hasJustAnswered || f.Unsettled() != "" {
 		return nil
 	}
 	// A receiver refuses a checkpoint that lies far ahead, and the log goes on growing.
@@ -28,7 +30,8 @@ func findMove(f *registry.Feed, feeds []registry.Feed) *registry.Feed {
 	}
 	// A post of release 1.1.0 takes no withdrawals while it fetches a whole list, and misreads them in a shorter log.
 	isRelated := slices.ContainsFunc(f.ListLayers(), func(layer uint64) bool { return slices.Contains(common.ListLayers(), layer) })
-	if f.BodyVersion() < feed.BodiesV5 && (!isRelated || common.Size < f.Size) {
+	suitsOlderPost := isRelated && common.Size >= f.Size
+	if f.BodyVersion() < feed.BodiesV5 && !suitsOlderPost {
 		return nil
 	}
 	return common

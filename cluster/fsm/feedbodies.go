@@ -26,7 +26,7 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 		return command.Result{Code: command.OK}, nil
 	}
 	f.BodiesFell = s.hasWarrants() && f.BodiesAt != 0 && c.Version < f.BodyVersion()
-	if c.IsNew && f.ID.Post() != "" && f.Epoch == 1 {
+	if c.IsNew && f.ID.Post() != "" && f.Epoch == 1 && f.UnconfirmedAt == 0 {
 		return command.Result{Code: command.OK, More: true}, s.restartFeed(f, c.Version)
 	}
 	s.splitLog(f)

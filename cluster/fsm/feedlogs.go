@@ -16,7 +16,8 @@ import (
 func (p publishing) listSharers(f *outFeed) (sharers []*outFeed) {
 	log := f.LogID()
 	for _, other := range p.feeds {
-		if other == f || (!other.Ended && other.LogID() == log) {
+		isSharer := !other.Ended && other.LogID() == log
+		if other == f || isSharer {
 			sharers = append(sharers, other)
 		}
 	}
@@ -140,7 +141,8 @@ func (s *step) moveFeed(c *command.FeedRekey) (command.Result, error) {
 	}
 	common := registry.FindCommonLog(s.listRecords(), f.BodyVersion())
 	isAsAsked := f.Size == c.MoveAt && c.Keys.Epoch == f.Epoch+1 && c.Keys.Generation == f.Keys.Generation+1
-	if !isAsAsked || !soundKeys(&c.Keys) || f.UnconfirmedAt != 0 || common == nil || common.LogID() == f.LogID() || common.Walk != "" {
+	hasTarget := common != nil && common.LogID() != f.LogID() && common.Walk == ""
+	if !isAsAsked || !hasTarget || !soundKeys(&c.Keys) || f.UnconfirmedAt != 0 {
 		return refused(command.Conflict)
 	}
 	f.Fork, f.Lost = &feed.Fork{Epoch: f.Epoch, Root: feed.EmptyRoot()}, nil
@@ -188,12 +190,26 @@ func (s *step) compactLog(f *outFeed, room *int) (more bool, err error) {
 	return true, err
 }
 
-// forgetSeeds deletes the seeds of a record that has left the list from the layers that f has in common with other logs. It leaves them
-// while a feed waits for the keys of a new epoch, because that feed does not publish the tombstone.
-func (s *step) forgetSeeds(f *outFeed, record string) error {
-	isWaiting := func(other *outFeed) bool { return other.ID.Post() != "" && !other.Ended && other.publisher == nil }
-	if len(f.Log.Layers) < 2 || slices.ContainsFunc(s.feeds, isWaiting) {
+// forgetSeeds deletes the seeds of a record from the hidden layers of all logs, once no post's log shows it any more. Until then a log
+// needs them to serve the record: it may wait for the keys of a new epoch, or not have looked at the record yet.
+func (s *step) forgetSeeds(record string) error {
+	hasHiddenLayers := func(f *outFeed) bool { return !f.Ended && len(f.Log.Layers) > 1 }
+	if !slices.ContainsFunc(s.feeds, hasHiddenLayers) {
 		return nil
 	}
-	return s.tx.ForgetSeeds(&f.Feed, record)
+	// Records are published from the first feed on, so the last is the likeliest to show this one still.
+	for _, f := range slices.Backward(s.feeds) {
+		if f.Ended || f.ID.Post() == "" {
+			continue
+		}
+		if last, _, _, err := s.lastLeaf(f, record); err != nil || last.Live() {
+			return err
+		}
+	}
+	for f := range s.eachLog() {
+		if err := s.tx.ForgetSeeds(&f.Feed, record); err != nil {
+			return err
+		}
+	}
+	return nil
 }

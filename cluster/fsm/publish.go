@@ -213,7 +213,7 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 		f.Live++
 	case next.Leaf.Type == feed.Tombstone && last != nil:
 		f.Live--
-		if err := s.forgetSeeds(f, r.id()); err != nil {
+		if err := s.forgetSeeds(r.id()); err != nil {
 			return false, err
 		}
 	}

@@ -57,7 +57,8 @@ func FindCommonLog(feeds []Feed, bodies uint8) (best *Feed) {
 	for i := range feeds {
 		f := &feeds[i]
 		hasWholeList := f.ID.Post() != "" && !f.Ended && f.UnconfirmedAt == 0 && f.Keys.Epoch == f.Epoch
-		if !hasWholeList || (bodies != 0 && f.BodyVersion() != bodies) {
+		isReadable := bodies == 0 || f.BodyVersion() == bodies
+		if !hasWholeList || !isReadable {
 			continue
 		}
 		posts[f.LogID()]++
@@ -65,7 +66,8 @@ func FindCommonLog(feeds []Feed, bodies uint8) (best *Feed) {
 			best = f
 		}
 		lead := posts[f.LogID()] - posts[best.LogID()]
-		if lead > 0 || (lead == 0 && f.Size > best.Size) {
+		winsTie := lead == 0 && f.Size > best.Size
+		if lead > 0 || winsTie {
 			best = f
 		}
 	}
@@ -80,7 +82,8 @@ func (v *View) LogTrim(f *Feed, feeds []Feed) (FeedTrim, error) {
 			continue
 		}
 		var other FeedTrim
-		if other, err = v.FeedTrim(&feeds[i]); other.Size < least.Size {
+		other, err = v.FeedTrim(&feeds[i])
+		if other.Size < least.Size {
 			least = other
 		}
 	}
@@ -128,26 +131,37 @@ func (v *View) lookUpLeaves(f *Feed, from, to uint64) iter.Seq2[uint64, storedLe
 
 // ForgetSeeds deletes a record's seeds from the hidden layers of a feed, so that nobody can test a guess against its former leaves.
 func (t *Tx) ForgetSeeds(f *Feed, record string) error {
-	for _, layer := range f.ListLayers()[1:] {
-		hidden := &Feed{Log: FeedLog{Layers: []uint64{layer}}}
-		at, known, err := t.FeedRecord(hidden, record)
+	hidden := f.ListLayers()[1:]
+	for _, layer := range hidden {
+		at, known, err := t.FeedRecord(makeLayerFeed(layer), record)
+		if err == nil && known {
+			err = t.forgetSeedsAt(hidden, at)
+		}
 		if err != nil {
-			return err
-		}
-		if !known {
-			continue
-		}
-		k, err := t.FeedLeaf(hidden, at)
-		if err != nil {
-			return err
-		}
-		k.Seed, k.Salts = nil, nil
-		if err := t.PutFeedLeaf(hidden, at, k); err != nil {
 			return err
 		}
 	}
 	return nil
 }
+
+// forgetSeedsAt looks for a leaf in each of the layers, because an unfinished merge has moved it ahead of its record's note.
+func (t *Tx) forgetSeedsAt(layers []uint64, seq uint64) error {
+	for _, layer := range layers {
+		f := makeLayerFeed(layer)
+		k, err := t.FeedLeaf(f, seq)
+		if err == nil && len(k.Seed)+len(k.Salts) > 0 {
+			k.Seed, k.Salts = nil, nil
+			err = t.PutFeedLeaf(f, seq, k)
+		}
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
+}
+
+// makeLayerFeed returns a feed through which one layer is read and written.
+func makeLayerFeed(layer uint64) *Feed { return &Feed{Log: FeedLog{Layers: []uint64{layer}}} }
 
 // MergeLayer moves up to limit records of a layer into the one below it, and returns how many it moved.
 func (t *Tx) MergeLayer(top, below uint64, limit int) (moved int, _ error) {
