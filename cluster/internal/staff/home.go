@@ -21,6 +21,9 @@ func MakeCopy(u *watchlist.User, post string) watchlist.User {
 // Track notes in a post's record that an account has changed from old to u, and reports whether that concerns the post. Who has left the
 // post stays in its record, so that verdicts which are still on their way count, and court files name their authors.
 func Track(p *watchlist.EdgePost, old, u *watchlist.User, now int64) bool {
+	if u.Provider != "" {
+		return false // A post that uses the same identity provider has a local account with the same id.
+	}
 	before := watchlist.FindPostAccount(p.Accounts, string(u.ID))
 	sent := MakeCopy(u, p.Name)
 	if before.ID == "" && sent.Disabled {
@@ -83,6 +86,15 @@ func Acknowledge(p *watchlist.EdgePost, heard int64) {
 // A right that the post has heard of and no longer holds was taken away, at the post or before a restore of the home, and ends here too.
 func TakeReport(p *watchlist.EdgePost, u *watchlist.User, held watchlist.HeldAccount, now int64) {
 	account := watchlist.FindPostAccount(p.Accounts, held.Account.ID)
+	isDismissed := u.Disabled && u.Provider == ""
+	if isDismissed && !account.Staff {
+		// A restore has lost the transfer to this post, where the account would otherwise live on as a local one.
+		Order(p, watchlist.PostAccount{
+			ID: string(u.ID), Login: u.Login, FullName: u.FullName, Role: u.Role, Service: u.Authority,
+			Staff: true, Left: true, Disabled: true,
+		}, now)
+		return
+	}
 	knowsRights := p.AccountsHeard > 0 && account.GrantedAt <= p.AccountsHeard
 	if !account.Staff && !held.Account.Staff && knowsRights {
 		narrowLocalAccount(p, account, held.Account, now)

@@ -168,3 +168,30 @@ func TestVerdictsOutliveAMoveButNotADismissal(t *testing.T) {
 		t.Errorf("after the dismissal: %+v", a)
 	}
 }
+
+func TestADismissalReachesThePostOfALostTransfer(t *testing.T) {
+	c := newCountry()
+	restore := c.backUp()
+	c.change(func(u *watchlist.User) { u.Post = "Rosso" })
+	c.link()
+	restore()
+	c.change(func(u *watchlist.User) { u.Disabled = true })
+	c.link()
+	if held := c.copies[rosso]; !held.Disabled || held.PasswordHash != "" {
+		t.Fatalf("Rosso holds %+v", held)
+	}
+	c.change(func(u *watchlist.User) { u.Disabled, u.Post = false, "Rosso" })
+	c.link()
+	if held := c.copies[rosso]; held.Disabled || held.PasswordHash == "" {
+		t.Errorf("after another transfer, Rosso holds %+v", held)
+	}
+}
+
+func TestAProvidersAccountAtAPostStaysLocal(t *testing.T) {
+	u := watchlist.User{ID: "u1", Login: "chief", Role: watchlist.RoleSupervisor, Post: "kidira", Provider: "https://id.example"}
+	local := watchlist.PostAccount{ID: "u1", Login: "chief", Role: u.Role, Decides: true}
+	p := watchlist.EdgePost{Name: "kidira", Accounts: []watchlist.PostAccount{local}}
+	if staff.Track(&p, &u, &u, 5) || p.Accounts[0] != local {
+		t.Errorf("the home's account has changed the post's: %+v", p.Accounts)
+	}
+}
