@@ -4,7 +4,9 @@ import (
 	"context"
 
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/watchlist"
 )
 
 // addressLister is a backend.EdgePosts that knows where posts can call.
@@ -17,16 +19,33 @@ func (h *Handler) prepareInvitation(ctx context.Context, in *gen.EdgePostInput) 
 	if lister, ok := h.EdgePosts.(addressLister); ok && len(in.Addresses) == 0 {
 		in.Addresses, err = lister.ListPostAddresses()
 	}
-	if err != nil || !in.Replace {
+	if err != nil {
 		return former, err
 	}
-	request.CallOf(ctx).Event.Changes = []string{"replace"}
 	posts, err := h.EdgePosts.EdgePosts()
+	if err != nil {
+		return former, err
+	}
+	if !in.Replace {
+		return former, refuseLookAlike(posts, in.Name)
+	}
+	request.CallOf(ctx).Event.Changes = []string{"replace"}
 	var joinedAt int64
 	for _, p := range posts {
 		if p.Name == in.Name && p.JoinedAt > joinedAt {
 			former, joinedAt = edgePostOut(p), p.JoinedAt
 		}
 	}
-	return former, err
+	return former, nil
+}
+
+// refuseLookAlike refuses another spelling of a post's name, because both machines would get the passwords of the same staff.
+func refuseLookAlike(posts []backend.EdgePostStatus, name string) error {
+	for _, p := range posts {
+		if p.RemovedAt == 0 && p.Name != name && watchlist.SameOffice(p.Name, name) {
+			return request.FailField("exists", "/name", "look_alike",
+				"the post "+p.Name+" has this name but for case or punctuation: choose another name, or replace that post")
+		}
+	}
+	return nil
 }
