@@ -150,7 +150,8 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 	case len(found) == 0:
 		return refuse("not_found", "no node or edge post has this name; for a node that is no member any more, say that it is removed")
 	case len(found) > 1:
-		return refuse("ambiguous", "several machines have or had this name: give the id of the node, or of the earlier report's incident")
+		return refuse("ambiguous", "several machines have or had this name: give the id of the node, or of the earlier report's incident; "+
+			"if a post's new machine is stolen too, remove the post, close that incident and report again")
 	case found[0].Node == status.Node.ID:
 		return refuse("not_allowed", "this is the node that you are asking: ask another one")
 	}

@@ -79,7 +79,8 @@ func (k *Known) FindEdgePost(u *watchlist.User) string {
 
 // WarnOfPosts says where an account does not work as its record at home suggests.
 func (k *Known) WarnOfPosts(u *watchlist.User) (out []gen.OfficeWarning) {
-	if u.NeedsPassword() && !u.Disabled {
+	lacksPassword := u.NeedsPassword() || k.hasPasswordOfRemovedPost(u)
+	if lacksPassword && !u.Disabled {
 		out = append(out, wordPostWarning(needsPassword, u.Post, u.Login))
 	}
 	for i := range k.edges {
@@ -100,6 +101,12 @@ func (k *Known) WarnOfPosts(u *watchlist.User) (out []gen.OfficeWarning) {
 		}
 	}
 	return out
+}
+
+// hasPasswordOfRemovedPost reports whether an account's password was chosen at a post that is gone, and so opens nothing.
+func (k *Known) hasPasswordOfRemovedPost(u *watchlist.User) bool {
+	post := u.Posting.ChosenAt
+	return post != "" && !slices.ContainsFunc(k.edges, func(p backend.EdgePostStatus) bool { return p.Name == post })
 }
 
 // localAccount is a person's account that an edge post has made itself.

@@ -60,7 +60,8 @@ func userImportCmd(env *cli.Env) *cobra.Command {
 }
 
 func (s *staffImport) run(ctx context.Context) error {
-	c, question := s.env.Client(), s.sheet
+	c := s.env.Client()
+	question := s.sheet
 	question.DryRun = true
 	plan, err := cli.Answer[client.StaffImport](c.ImportStaff(ctx, question))
 	if err != nil {
@@ -132,11 +133,18 @@ func (s *staffImport) apply(ctx context.Context, c *client.Client, plan *client.
 	return done, nil
 }
 
-// findWarnedUsers returns the changed accounts, other than new ones, with what their edge posts have yet to hear.
+// findWarnedUsers returns the changed accounts with their warnings. It leaves out the new ones that are merely on their way to a post.
 func findWarnedUsers(ctx context.Context, c *client.Client, changes []client.StaffChange) (users []client.User) {
 	isChanged := map[string]bool{}
+	isNew := map[string]bool{}
 	for _, change := range changes {
-		isChanged[change.Login] = change.FormerRole != ""
+		isChanged[change.Login] = true
+		isNew[change.Login] = change.FormerRole == ""
+	}
+	isFault := func(w client.OfficeWarning) bool { return w.Code != "not_heard" }
+	isLeftOut := func(u client.User) bool {
+		isOnItsWay := isNew[u.Login] && !slices.ContainsFunc(listPostWarnings(&u), isFault)
+		return !isChanged[u.Login] || isOnItsWay
 	}
 	ctx, cancel := context.WithTimeout(ctx, postTimeout)
 	defer cancel()
@@ -145,7 +153,7 @@ func findWarnedUsers(ctx context.Context, c *client.Client, changes []client.Sta
 		if err != nil {
 			return users // The changes are stored, and 'vigie user list' has the warnings too.
 		}
-		users = slices.DeleteFunc(list.Items, func(u client.User) bool { return !isChanged[u.Login] })
+		users = slices.DeleteFunc(list.Items, isLeftOut)
 		if !slices.ContainsFunc(users, isStillOpen) {
 			return users
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"time"
 
 	"vigie/api/client"
@@ -27,8 +26,7 @@ func listPostWarnings(u *client.User) []client.OfficeWarning {
 func awaitPosts(ctx context.Context, c *client.Client, u *client.User) {
 	ctx, cancel := context.WithTimeout(ctx, postTimeout)
 	defer cancel()
-	isOpen := func(w client.OfficeWarning) bool { return w.Code == "still_open" }
-	for slices.ContainsFunc(listPostWarnings(u), isOpen) {
+	for isStillOpen(*u) {
 		time.Sleep(postPollInterval)
 		list, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
 		if err != nil {
