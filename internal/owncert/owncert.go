@@ -140,7 +140,9 @@ func (c *Certificate) CheckRenewal(old *Certificate, now time.Time) error {
 	top := c.path[len(c.path)-1]
 	issuer := slices.IndexFunc(old.path, func(x *x509.Certificate) bool { return top.CheckSignatureFrom(x) == nil })
 	hasSameRoot := bytes.Equal(top.RawIssuer, old.path[len(old.path)-1].RawIssuer)
-	if err := c.Check(now); err != nil && (!errors.Is(err, ErrNoIssuer) || !hasSameRoot) {
+	err := c.Check(now)
+	lacksOnlyKnownRoot := errors.Is(err, ErrNoIssuer) && hasSameRoot
+	if err != nil && !lacksOnlyKnownRoot {
 		return err
 	}
 	if issuer >= 0 && !hasSameRoot && !isSelfIssued(top) && !isTrustedHere(top, now) {
@@ -148,7 +150,8 @@ func (c *Certificate) CheckRenewal(old *Certificate, now time.Time) error {
 	}
 	host := c.findHostName()
 	keepsAName := slices.ContainsFunc(old.TLS.Leaf.DNSNames, c.Covers) || slices.ContainsFunc(c.TLS.Leaf.DNSNames, old.Covers)
-	if !c.Covers(host) && (old.Covers(host) || !keepsAName) {
+	needsHost := old.Covers(host) || !keepsAName
+	if needsHost && !c.Covers(host) {
 		return errRenamed
 	}
 	return nil

@@ -43,7 +43,9 @@ func (h *Handler) needsTwoFactors(role watchlist.Role) bool {
 // hasTwoFactors reports whether the sign-in does for every role. A provider's account has no password, so there the PIN or the
 // fingerprint that unlocks a passkey is the second factor.
 func (u *signedInUser) hasTwoFactors() bool {
-	return u.hasTwoAtProvider || u.passkey != nil && (u.password || u.Provider != "")
+	hasOtherFactor := u.password || u.Provider != ""
+	hasTwoHere := u.passkey != nil && hasOtherFactor
+	return u.hasTwoAtProvider || hasTwoHere
 }
 
 // checkSecondFactor demands a passkey beside the password if the account's role needs both. An account without a passkey gets in,

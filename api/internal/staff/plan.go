@@ -63,7 +63,8 @@ func (s *Sheet) Plan(c Cluster) Plan {
 		rows[foldLogin(row.login)]++
 	}
 	for _, u := range c.Users {
-		p.byLogin[u.Login], p.isTaken[foldLogin(u.Login)] = u, true
+		p.byLogin[u.Login] = u
+		p.isTaken[foldLogin(u.Login)] = true
 		if !u.Disabled && u.FullName != "" && rows[foldLogin(u.Login)] == 0 {
 			p.isUnlisted[foldName(u.FullName)] = true
 		}
@@ -134,7 +135,8 @@ func (p *planner) applyRow(row *person, u watchlist.User) watchlist.User {
 	if row.renews {
 		u.RenewedBySheet = p.digest
 	}
-	if row.post != "" && (!watchlist.SameOffice(row.post, u.Post) || u.Post == "" || p.areTwoEdgePosts(row.post, u.Post)) {
+	isAnotherPost := !watchlist.SameOffice(row.post, u.Post) || u.Post == "" || p.areTwoEdgePosts(row.post, u.Post)
+	if row.post != "" && isAnotherPost {
 		u.Post = p.findPost(row)
 	}
 	if row.post != "" && watchlist.HasOffice(p.EdgePosts, u.Post) && u.CanBeStaff() && !u.Disabled && !u.IsStaffOf(u.Post) {
@@ -188,7 +190,8 @@ func (p *planner) addChange(c Change) {
 	old, next := &c.Before, &c.After
 	c.Actions = listActions(old, next)
 	// A password that was chosen at an edge post holds only there.
-	changesMachine := old.Post != next.Post || watchlist.HasOffice(p.EdgePosts, next.Post) && old.CanBeStaff() != next.CanBeStaff()
+	isMovedByRole := watchlist.HasOffice(p.EdgePosts, next.Post) && old.CanBeStaff() != next.CanBeStaff()
+	changesMachine := old.Post != next.Post || isMovedByRole
 	c.NeedsPassword = old.ID == "" || changesMachine || old.RenewedBySheet != next.RenewedBySheet
 	changesAccess := c.NeedsPassword || old.Role != next.Role || old.Authority != next.Authority
 	switch {

@@ -205,13 +205,16 @@ func (s *Sheet) readRole(row *sheet.Row) watchlist.Role {
 func (s *Sheet) readStatus(row *sheet.Row) (isActive, isGone bool) {
 	text := s.readCell(row.Cells, fieldStatus)
 	isActive, isGone = activeWords.has(text), goneWords.has(text)
-	isUnknown := text != "" && !isActive && !isGone || strings.Contains(text, "?")
+	isUnknown := text != "" && !isActive && !isGone
+	isDoubted := strings.Contains(text, "?")
 	active, inactive := s.readFlag(row, fieldActive)
 	disabled, enabled := s.readFlag(row, fieldDisabled)
-	isActive, isGone = isActive || active || enabled, isGone || inactive || disabled
+	isActive = isActive || active || enabled
+	isGone = isGone || inactive || disabled
+	isContradictory := isActive && isGone
 	at, hasColumn := s.columns[fieldStatus]
 	isTakenBack := isGone && hasColumn && slices.Equal(row.Struck, []int{at})
-	if isUnknown || isTakenBack || isActive && isGone {
+	if isUnknown || isDoubted || isTakenBack || isContradictory {
 		s.reportCell(row.Line, fieldStatus, "status")
 	}
 	return isActive, isGone

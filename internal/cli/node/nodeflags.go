@@ -95,7 +95,8 @@ func (n *nodeFlags) addHost(given map[string]string) error {
 	}
 	for service, port := range map[string]string{"api": "8443", "cluster": "8444", "partners": "8445"} {
 		listen, advertise := "listen."+service, "advertise."+service
-		if _, isGiven := given[listen]; isGiven || n.isPost && service == "partners" {
+		isUnused := n.isPost && service == "partners"
+		if _, isGiven := given[listen]; isGiven || isUnused {
 			continue
 		}
 		switch {

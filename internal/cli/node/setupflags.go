@@ -23,7 +23,8 @@ type setupFlags struct {
 func addSetupFlags(cmd *cobra.Command, adminHelp string) *setupFlags {
 	s := &setupFlags{}
 	cmd.Flags().StringVar(&s.login, "admin", "admin", adminHelp)
-	cmd.Flags().BoolVar(&s.noKey, "no-key", false, "leave no administrator's API key on this machine; at an edge post, show no password either")
+	cmd.Flags().BoolVar(&s.noKey, "no-key", false,
+		"leave no administrator's API key on this machine; at an edge post, show no password either")
 	cmd.Flags().StringArrayVar(&s.recipients, "backup-recipient", nil,
 		"public key of 'vigie backup key', which turns the package's daily backups on; may be repeated")
 	return s
