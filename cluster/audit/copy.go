@@ -36,7 +36,8 @@ func newCopy(dir string, opt Options) *Copy {
 
 // CreateCopy makes an empty copy that begins with the event first, after the hash prev.
 func CreateCopy(dir string, opt Options, first uint64, prev []byte) (err error) {
-	if first == 0 || len(prev) != hashLen || first == 1 && !bytes.Equal(prev, genesis()) {
+	hasFalseGenesis := first == 1 && !bytes.Equal(prev, genesis())
+	if first == 0 || len(prev) != hashLen || hasFalseGenesis {
 		return errUnchained
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {

@@ -47,6 +47,27 @@ func (l *Log) Find(ctx context.Context, first, last uint64, terms ...Term) iter.
 	}
 }
 
+// ListEntryEvents returns at most limit events that have an entry among their Entries, from the event last backwards.
+func (l *Log) ListEntryEvents(ctx context.Context, id watchlist.EntryID, last uint64, limit int) (out []watchlist.AuditEvent, _ error) {
+	for e, err := range l.Find(ctx, 1, last, ByEntry(id)) {
+		if len(out) >= limit {
+			break
+		}
+		if err != nil {
+			return out, err
+		}
+		if !slices.Contains(e.Entries, id) {
+			continue
+		}
+		exact, err := l.Read(e.Seq, 1)
+		if err != nil || e.Seq < l.First() { // The event may have expired meanwhile.
+			return out, err
+		}
+		out = append(out, exact...)
+	}
+	return out, nil
+}
+
 // finder is one call of Find.
 type finder struct {
 	log   *Log

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -126,5 +127,31 @@ func TestFindStopsWhenItsCallerLeaves(t *testing.T) {
 	}
 	if len(errs) > 30 || !errors.Is(errs[len(errs)-1], context.Canceled) {
 		t.Errorf("%v", errs)
+	}
+}
+
+func TestEntryEventsAreThoseOfAScan(t *testing.T) {
+	l := open(t, t.TempDir(), newKey(t), 16<<10)
+	appendRare(t, l, 400)
+	want, err := l.Read(1, 320)
+	checkOK(t, err)
+	want = slices.DeleteFunc(want, func(e watchlist.AuditEvent) bool { return !slices.Contains(e.Entries, "SEN-rare") })
+	slices.Reverse(want)
+	for _, limit := range []int{3, 100} {
+		got, err := l.ListEntryEvents(t.Context(), "SEN-rare", 320, limit)
+		checkOK(t, err)
+		if !reflect.DeepEqual(got, want[:min(limit, len(want))]) {
+			t.Errorf("with the limit %d: %+v", limit, got)
+		}
+	}
+}
+
+func TestFilterRulesOutOtherQueries(t *testing.T) {
+	l := open(t, t.TempDir(), newKey(t), 1<<20)
+	appendRare(t, l, 100)
+	r, err := l.buildRun(1, 100)
+	checkOK(t, err)
+	if !r.mayHave(ByQuery("q1")) || r.mayHave(ByQuery("another")) {
+		t.Error("the filter does not tell the queries apart")
 	}
 }

@@ -73,7 +73,9 @@ func (l *Log) updateRuns(p Part, isClosed bool) (runs []*run, isBuilt bool, err 
 			next = r.Last + 1
 		}
 	}
-	if isClosed && next > p.Last && len(runs) <= 1 || !isClosed && next+minRun > p.Last+1 {
+	isComplete := isClosed && next > p.Last && len(runs) <= 1
+	hasFewNew := !isClosed && next+minRun > p.Last+1
+	if isComplete || hasFewNew {
 		return runs, false, nil
 	}
 	for len(runs) > 0 {

@@ -157,8 +157,11 @@ func (l *Log) Prove(c *watchlist.AuditCheckpoint, seqs []uint64, trim func(*watc
 // shown whole either.
 func (p *Proved) trimEvent(trim func(*watchlist.AuditEvent) bool, precedesExcerpt bool) error {
 	e, err := p.Open()
-	if err != nil || !trim(&e) && !precedesExcerpt {
+	if err != nil {
 		return err
+	}
+	if !trim(&e) && !precedesExcerpt {
+		return nil
 	}
 	e.Prev = nil
 	p.Leaf = rfc6962.DefaultHasher.HashLeaf(p.Event)

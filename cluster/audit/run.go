@@ -12,7 +12,9 @@ const (
 	// offsetStride is how many events lie between two whose places a run remembers.
 	offsetStride = 64
 	runBuckets   = 128
-	filterLen    = 1024
+	// A filter has minFilterLen bytes and one more for each event. It admits about one absent term in thirty.
+	minFilterLen = 1024
+	bitsPerTerm  = 4
 	// longList is the number of entries from which an event that repeats another is not indexed again.
 	longList = 16
 	// termRepeats lists such events by three values each: the event, the one that it repeats, and its time.
@@ -32,8 +34,8 @@ type run struct {
 	Buckets []uint32 `cbor:"6,keyasint"`
 	// SealedPage is the length of a page of postings in the file.
 	SealedPage int `cbor:"7,keyasint"`
-	// Filter has a bit set for each term but those of queries. It spares most lookups the file.
-	Filter [filterLen]byte `cbor:"8,keyasint"`
+	// Filter is a Bloom filter of the terms. It spares most lookups the file.
+	Filter []byte `cbor:"8,keyasint"`
 
 	// postings is nil once they are in a file, from the byte pagesAt on.
 	postings []byte
@@ -41,7 +43,20 @@ type run struct {
 }
 
 func (r *run) mayHave(term Term) bool {
-	return term&queryBit != 0 || r.Filter[term/8%filterLen]&(1<<(term%8)) != 0
+	for _, bit := range r.listFilterBits(term) {
+		if r.Filter[bit/8]&(1<<(bit%8)) == 0 {
+			return false
+		}
+	}
+	return true
+}
+
+func (r *run) listFilterBits(term Term) (bits [bitsPerTerm]uint64) {
+	step := uint64(term >> 32)
+	for i := range bits {
+		bits[i] = (uint64(term) + uint64(i)*step) % uint64(8*len(r.Filter))
+	}
+	return bits
 }
 
 // findBookmark returns the nearest known place at or before an event of the run's segment.
@@ -67,10 +82,11 @@ func (l *Log) buildRun(first, last uint64) (*run, error) {
 	if err := l.scan(first, last, nil, b.addEvent); err != nil {
 		return nil, err
 	}
+	b.Filter = make([]byte, minFilterLen+last+1-first)
 	var buckets [runBuckets][]byte
 	for term, list := range b.lists {
-		if term&queryBit == 0 {
-			b.Filter[term/8%filterLen] |= 1 << (term % 8)
+		for _, bit := range b.listFilterBits(term) {
+			b.Filter[bit/8] |= 1 << (bit % 8)
 		}
 		bucket := binary.LittleEndian.AppendUint64(buckets[term%runBuckets], uint64(term))
 		bucket = binary.AppendUvarint(bucket, uint64(len(list)))

@@ -12,7 +12,7 @@ import (
 const (
 	indexFolder = "index"
 	runSuffix   = ".run"
-	adRun       = "vigie/audit/run/2"
+	adRun       = "vigie/audit/run/3"
 	// pageLen is how many bytes of postings are sealed together. All pages are alike, so a file does not show how often a term occurs.
 	pageLen = 2048
 )

@@ -16,11 +16,8 @@ func makeTerm(kind byte, value string) Term {
 	h := fnv.New64a()
 	h.Write([]byte{kind})
 	h.Write([]byte(value))
-	return Term(h.Sum64()) &^ queryBit
+	return Term(h.Sum64())
 }
-
-// queryBit marks the terms of queries. Each search has its own, so they are too many for a run's filter.
-const queryBit Term = 1 << 63
 
 // ByEntry finds the events that found, showed, read, changed or named an entry.
 func ByEntry(id watchlist.EntryID) Term { return makeTerm('e', string(id)) }
@@ -32,7 +29,7 @@ func ByUse(id watchlist.EntryID) Term { return makeTerm('u', string(id)) }
 func ByRecord(id watchlist.AdjudicationID) Term { return makeTerm('r', string(id)) }
 
 // ByQuery finds a search and the events that refer to it.
-func ByQuery(id watchlist.QueryID) Term { return makeTerm('q', string(id)) | queryBit }
+func ByQuery(id watchlist.QueryID) Term { return makeTerm('q', string(id)) }
 
 // ByAccount finds what an account or key did.
 func ByAccount(id string) Term { return makeTerm('a', id) }
@@ -86,7 +83,8 @@ func IsUse(e *watchlist.AuditEvent) bool {
 // IsOfHit reports whether an event opens or handles a candidate's record.
 func IsOfHit(e *watchlist.AuditEvent) bool {
 	_, hasRecord := FindRecord(e)
-	return len(e.Findings) > 0 || hasRecord && !MayBeRefresh(e)
+	handlesRecord := hasRecord && !MayBeRefresh(e)
+	return len(e.Findings) > 0 || handlesRecord
 }
 
 // RefreshWindow is the longest pause after which a repeated read is still a refresh. The console repeats its reads every minute at

@@ -234,7 +234,8 @@ func (h *Handler) findPostAccount(account string) string {
 	posts, _ := backend.SurveyPosts(h.EdgePosts) // Without the posts the account is refused as unknown.
 	for _, p := range posts {
 		for _, a := range p.Accounts {
-			if p.Name == name && (a.Login == login || a.ID == login) {
+			isNamed := a.Login == login || a.ID == login
+			if p.Name == name && isNamed {
 				return name + "/" + a.ID
 			}
 		}

@@ -30,7 +30,7 @@ func (h *Handler) listFormerLogs() ([]backend.FormerLog, error) {
 
 // ListAudit reads this node's audit log and those that it keeps from before a restore, oldest first unless the newest are asked for.
 // A cursor holds the number of the last event read and, after an @, the former node whose log has it.
-func (h *Handler) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
+func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
 	former, err := h.listFormerLogs()
 	if err != nil {
 		return nil, err
@@ -64,7 +64,7 @@ func (h *Handler) ListAudit(_ context.Context, req gen.ListAuditRequestObject) (
 	for _, l := range logs {
 		var events []watchlist.AuditEvent
 		if room := cmp.Or(req.Params.Limit, request.DefaultPage) - len(out.Items); newest {
-			events, last, err = readBackward(l.Reader, last, room, watchlist.EntryID(req.Params.Entry))
+			events, last, err = readBackward(ctx, l.Reader, last, room, watchlist.EntryID(req.Params.Entry))
 		} else {
 			events, last, err = readForward(l.Reader, last, room)
 		}
@@ -101,13 +101,25 @@ func readForward(log backend.AuditReader, after uint64, limit int) ([]watchlist.
 	return events, events[len(events)-1].Seq, nil
 }
 
+// indexedLog is a backend.AuditReader that finds an entry's events without reading the others, as audit.Log does.
+type indexedLog interface {
+	ListEntryEvents(ctx context.Context, id watchlist.EntryID, last uint64, limit int) ([]watchlist.AuditEvent, error)
+}
+
 // readBackward returns at most limit events before the number before, or from the end if that is 0. With an entry it returns only
 // events about that entry. next is the number to go on before, or 0 at the beginning of the log.
 func readBackward(
-	log backend.AuditReader, before uint64, limit int, about watchlist.EntryID,
+	ctx context.Context, log backend.AuditReader, before uint64, limit int, about watchlist.EntryID,
 ) (out []watchlist.AuditEvent, next uint64, err error) {
 	if next = log.Count() + 1; before > 0 {
 		next = min(next, before)
+	}
+	if indexed, ok := log.(indexedLog); ok && about != "" {
+		out, err = indexed.ListEntryEvents(ctx, about, next-1, limit+1)
+		if err != nil || len(out) <= limit {
+			return out, 0, err
+		}
+		return out[:limit], out[limit].Seq + 1, nil
 	}
 	stop := next - min(next, auditReach)
 	for next > 1 && next > stop && len(out) < limit {

@@ -98,7 +98,8 @@ func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[w
 // listEdgeGaps names the edge posts. One whose audit log lags lacks searches, and a silent one may hold verdicts back too.
 func listEdgeGaps(posts []backend.EdgePostStatus, day *dayCounts) (gaps []gen.MissingActivity) {
 	for _, p := range posts {
-		if p.JoinedAt == 0 || p.RemovedAt > 0 && p.RemovedAt < day.since.UnixMilli() {
+		wasGone := p.RemovedAt > 0 && p.RemovedAt < day.since.UnixMilli()
+		if p.JoinedAt == 0 || wasGone {
 			continue
 		}
 		gap := gen.MissingActivity{
