@@ -63,7 +63,8 @@ func (a *advance) addHits(ctx context.Context, log *audit.Log, unsent uint64) er
 		}
 		seqs, queries = append(seqs, e.Seq), append(queries, audit.ByQuery(e.Query))
 	}
-	if a.seen = count; len(seqs) == 0 {
+	a.seen = count
+	if len(seqs) == 0 {
 		return nil
 	}
 	for e, err := range log.Find(ctx, unsent, count, slices.Compact(queries)...) {
@@ -110,7 +111,9 @@ func (s *Service) findOriginal(source watchlist.NodeID, e *watchlist.AuditEvent)
 			return true, false
 		}
 		isOfSameLog := c.First() <= original && (c.began <= e.Time || !c.BeginsWithRestore())
-		isPassed = isPassed || isOfSameLog && original <= c.Count() && c.ReadTime(c.Count()) >= e.Time
+		if isOfSameLog && original <= c.Count() && c.ReadTime(c.Count()) >= e.Time {
+			isPassed = true
+		}
 	}
 	return false, isPassed
 }

@@ -47,7 +47,8 @@ func (c *cursor) countUnsent() uint64 {
 
 func (c *cursor) isDone() bool {
 	next, isKnown := c.findNext()
-	return c.log.First() > c.log.Count() || isKnown && next > c.log.Count()
+	isAllHeld := isKnown && next > c.log.Count()
+	return c.log.First() > c.log.Count() || isAllHeld
 }
 
 // makeBatch returns the next events, of about maxBytes before they are packed.

@@ -138,7 +138,9 @@ func (s *Service) placeBatch(ctx context.Context, d *delivery) (Receipt, error) 
 	b, held := &d.Batch, s.listHoldings(d)
 	anchor := held.find(b.First-1, b.Prev)
 	mayBegin := b.IsOldest && b.Context == 0 && len(b.Events) > 0
-	if anchor == nil && !mayBegin || anchor != nil && b.First-b.Context < anchor.First() {
+	lacksPlace := anchor == nil && !mayBegin
+	lacksContext := anchor != nil && b.First-b.Context < anchor.First()
+	if lacksPlace || lacksContext {
 		return Receipt{Marks: held.listMarks()}, nil
 	}
 	if len(b.Events) == 0 {
@@ -176,7 +178,8 @@ func (s *Service) storeEvents(ctx context.Context, d *delivery, seq uint64, even
 	}
 	c := &Copy{Source: d.Source, Branch: d.Branch}
 	isWhole := d.Batch.IsOldest && d.Batch.First == seq
-	if c.Branch == "" || !isWhole {
+	isNewBranch := d.Branch == "" || !isWhole
+	if isNewBranch {
 		c.Branch = hex.EncodeToString(audit.HashEvent(events[0])[:shortHash])
 		if d.Batch.IsAdvance {
 			c.Branch = advancePrefix + c.Branch
@@ -192,7 +195,7 @@ func (s *Service) storeEvents(ctx context.Context, d *delivery, seq uint64, even
 		err = errNoRoom
 	case c.IsAdvance() && d.Branch != "" && d.Batch.Rest == 0 && s.holdsOriginals(d.Source, seq, events):
 		return Receipt{IsExpired: true}, nil
-	case len(copies) > 0 && !c.IsAdvance() && (d.Branch == "" || !isWhole):
+	case len(copies) > 0 && !c.IsAdvance() && isNewBranch:
 		err = s.reportBreak(ctx, c, &first, isWhole)
 	}
 	if err == nil {

@@ -218,7 +218,9 @@ func (s *Service) sendRound(ctx context.Context, id watchlist.NodeID, r *relay, 
 			isLast = receipt.IsTaken && b.Rest == 0
 			return receipt, err
 		})
-		hasMore = hasMore || err == nil && !isLast
+		if err == nil && !isLast {
+			hasMore = true
+		}
 		failed = errors.Join(failed, err)
 	}
 	for _, own := range s.Own {

@@ -3,6 +3,7 @@ package trail
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -112,7 +113,8 @@ func (s *Store) load() {
 		}
 		s.Log.Error("a copy of an audit log does not open; 'vigie fsck' tells more", "event", "audit_unread", "log", id, "error", err)
 		if errors.As(err, new(*audit.CorruptError)) {
-			err = os.Rename(dir, filepath.Join(s.Dir, DamagedPrefix+name))
+			aside := DamagedPrefix + name + "-" + rand.Text() // The same copy may have been damaged before.
+			err = os.Rename(dir, filepath.Join(s.Dir, aside))
 		}
 		s.unread = errors.Join(s.unread, err)
 	}
@@ -170,6 +172,23 @@ func (s *Store) Expire(before, now int64) (failed error) {
 		if c.First() > first {
 			s.Log.Info("old events of a copied audit log were dropped", "event", "audit_dropped", "log", string(c.ID()), "to", c.First()-1)
 		}
+	}
+	return errors.Join(failed, s.expireDamaged(before))
+}
+
+// expireDamaged deletes the copies that were set aside, if they were last written before a time. Their events can't be read.
+func (s *Store) expireDamaged(before int64) error {
+	isRecent := func(file os.DirEntry) bool {
+		info, err := file.Info()
+		return err != nil || info.ModTime().UnixMilli() >= before
+	}
+	dirs, failed := filepath.Glob(filepath.Join(s.Dir, DamagedPrefix+"*"))
+	for _, dir := range dirs {
+		files, err := os.ReadDir(dir)
+		if err == nil && !slices.ContainsFunc(files, isRecent) {
+			err = os.RemoveAll(dir)
+		}
+		failed = errors.Join(failed, err)
 	}
 	return failed
 }

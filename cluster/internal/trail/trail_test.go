@@ -191,3 +191,30 @@ func TestCopiesExpireAndFollowTheKey(t *testing.T) {
 	w.search(1)
 	w.expect(1, 1, 0)
 }
+
+func TestDamagedCopiesAreSentAgainAndExpire(t *testing.T) {
+	w := newWorld(t)
+	w.search(3)
+	w.expect(1, 3, 0)
+	for range 2 {
+		dir := filepath.Join(w.home.Dir, w.home.List()[0].nameFolder())
+		w.check(w.home.Close())
+		files, err := audit.ListFiles(dir)
+		w.check(err)
+		for _, f := range files {
+			w.check(os.WriteFile(filepath.Join(dir, f.Name), make([]byte, 4096), 0o600))
+		}
+		w.home.Store = &Store{Dir: w.home.Dir, Key: w.key, Log: w.home.Log}
+		w.uplink.Forget()
+		w.expect(1, 3, 0)
+	}
+	expectAside := func(before time.Time, want int) {
+		w.check(w.home.Expire(before.UnixMilli(), w.now.UnixMilli()))
+		aside, err := filepath.Glob(filepath.Join(w.home.Dir, DamagedPrefix+"*"))
+		if err != nil || len(aside) != want {
+			t.Fatalf("set aside: %v, %v; want %d", aside, err, want)
+		}
+	}
+	expectAside(w.now.AddDate(0, 0, -1), 2)
+	expectAside(w.now.AddDate(0, 0, 1), 0)
+}

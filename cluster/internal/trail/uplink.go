@@ -103,7 +103,9 @@ func (u *Uplink) Forget() {
 
 // Carry returns the value of Header for a request for news, or "" if nothing waits. settle takes the value on the answer.
 func (u *Uplink) Carry() (header string, settle func(answer string)) {
-	if _, isKnown := u.own.findNext(); u.own.isDone() || isKnown && u.IsDue() {
+	_, isKnown := u.own.findNext()
+	needsConnection := isKnown && u.IsDue()
+	if u.own.isDone() || needsConnection {
 		return "", func(string) {}
 	}
 	b, err := u.own.makeBatch(maxPlain)
@@ -138,7 +140,8 @@ func (u *Uplink) Send(ctx context.Context, send func(Batch) (Receipt, error)) er
 	var sentAt time.Time
 	for dueAt := time.Now(); time.Since(dueAt) < lingerFor; {
 		began, pause := time.Now(), look
-		if isDue := u.IsDue(); isDue || !u.own.isDone() && began.Sub(sentAt) > gatherFor {
+		hasGathered := !u.own.isDone() && began.Sub(sentAt) > gatherFor
+		if isDue := u.IsDue(); isDue || hasGathered {
 			if err := u.sendNext(ctx, send); err != nil {
 				u.misses.Store(maxMisses)
 				return err
@@ -177,7 +180,8 @@ func (u *Uplink) sendNext(ctx context.Context, send func(Batch) (Receipt, error)
 	}
 	return u.size.sendBatch(u.own, func(b Batch) (Receipt, error) {
 		r, err := send(b)
-		if b.Rest > 0 || wasUrgent && !r.IsTaken {
+		staysUrgent := wasUrgent && !r.IsTaken
+		if b.Rest > 0 || staysUrgent {
 			u.hurry()
 		} else if r.IsTaken {
 			u.advance = nil
