@@ -83,9 +83,10 @@ func (s *Service) checkLogCovers(since int64) error {
 	if err != nil || len(first) > 0 && first[0].Time <= since {
 		return err
 	}
-	all, err := s.Replica.Registry.Checkpoints(s.Self)
-	for _, c := range all {
-		if c.Until >= since-checkpointEvery.Milliseconds() && (len(first) == 0 || c.Until < first[0].Time) {
+	g, err := s.readLedger(s.Self)
+	for _, end := range slices.Concat(g.replaced, g.ends) {
+		precedesLog := len(first) == 0 || end.time < first[0].Time
+		if precedesLog && end.time >= since-checkpointEvery.Milliseconds() {
 			return errors.New("the log has lost its earlier events")
 		}
 	}

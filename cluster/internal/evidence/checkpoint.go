@@ -60,7 +60,8 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.keepIndexes(ctx) })
 	for wait := firstCheckpoint; rpc.Pause(ctx, wait); wait = checkpointEvery {
 		for _, log := range s.listHeldLogs() {
-			if log.copy == nil && log.id != s.Self || !s.isInCharge(log) {
+			isRestored := log.copy == nil && log.id != s.Self
+			if isRestored || !s.isInCharge(log) {
 				continue
 			}
 			if _, err := s.checkpointLog(ctx, log, true); err != nil && ctx.Err() == nil {
@@ -111,7 +112,8 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 		return nil, err
 	}
 	p := &c.Checkpoint
-	if p.Last == 0 || p.Root == nil && !all && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies {
+	canWait := p.Root == nil && !all && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies
+	if p.Last == 0 || canWait {
 		index, _ := s.Replica.FSM.Stamp()
 		return &CheckpointReply{Index: index, After: last.Number, Since: c.Tallies}, nil
 	}
@@ -149,7 +151,8 @@ func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, up
 	if err != nil {
 		return c, err
 	}
-	if last.Last > log.Count() || len(events) > 0 && last.Last > 0 && !bytes.Equal(events[0].Prev, last.Head) {
+	breaksChain := len(events) > 0 && last.Last > 0 && !bytes.Equal(events[0].Prev, last.Head)
+	if last.Last > log.Count() || breaksChain {
 		s.Log.Error("THE AUDIT LOG IS NOT THE ONE THAT THE OTHER NODES REMEMBER: it was begun anew, or changed",
 			"event", "audit_changed", "remembered", last.Last)
 		if events, err = from(1); err != nil {

@@ -42,7 +42,7 @@ func (s *Service) searchCopies(ctx context.Context, found []NodeEvidence, q inqu
 			answer = &found[at]
 		}
 		isAnswered := answer != nil && !lacksEvents(*answer) && len(m.logs) == 1 && m.id != s.Self
-		if isAnswered || m.goneAt > 0 && m.goneAt < q.from {
+		if isAnswered || m.isGoneBefore(q.from) {
 			continue
 		}
 		more, err := s.pickFromMachine(ctx, m, answer, q)
@@ -64,6 +64,8 @@ func (s *Service) searchCopies(ctx context.Context, found []NodeEvidence, q inqu
 }
 
 func (m *machine) isPost() bool { return m.post != nil }
+
+func (m *machine) isGoneBefore(at int64) bool { return m.goneAt > 0 && m.goneAt < at }
 
 func lacksEvents(e NodeEvidence) bool { return e.Missing || e.Damaged || e.Anew }
 
@@ -102,7 +104,8 @@ func (s *Service) pickFromMachine(ctx context.Context, m *machine, answer *NodeE
 		for _, p := range x.picks {
 			isGiven[p.act] = true
 		}
-		if answer == nil && i < len(m.logs) || len(x.picks) > 0 {
+		replacesAnswer := answer == nil && i < len(m.logs)
+		if replacesAnswer || len(x.picks) > 0 {
 			out = append(out, x)
 		}
 	}
@@ -114,7 +117,8 @@ func (x *excerpt) noteBreak(before heldLog) {
 	x.Dropped = false
 	from, until := before.copy.ReadTime(before.Count()), x.log.copy.ReadTime(0)
 	switch {
-	case until < x.from || x.until > 0 && x.until < min(from, until):
+	case until < x.from:
+	case x.until > 0 && x.until < min(from, until):
 	case x.log.copy.BeginsWithRestore():
 		x.LostFrom, x.LostUntil = from, until
 	default:

@@ -44,6 +44,9 @@ func (s *Service) nextCopyCheckpoint(log heldLog, last watchlist.AuditCheckpoint
 	}
 	end := events[len(events)-1].Seq
 	*p = watchlist.AuditCheckpoint{Node: log.id, First: last.Last + 1, Last: end, Until: log.copy.ReadTime(end)}
+	for i := range events {
+		p.Until = max(p.Until, events[i].Time) // One early date at the end must not hide the other events from a search.
+	}
 	known, err := s.Replica.Registry.NodePosts(log.id)
 	c.Post = known.Post
 	return c, err
@@ -87,7 +90,7 @@ func (s *Service) countPostActivity(ctx context.Context, since int64) (out []Nod
 	ctx, cancel := context.WithTimeout(ctx, checkpointTimeout)
 	defer cancel()
 	machines, err := s.listMachines()
-	machines = slices.DeleteFunc(machines, func(m *machine) bool { return !m.isPost() || m.goneAt > 0 && m.goneAt < since })
+	machines = slices.DeleteFunc(machines, func(m *machine) bool { return !m.isPost() || m.isGoneBefore(since) })
 	hasAll := len(machines) == 0 || s.Trails.CatchUp(ctx)
 	for _, m := range machines {
 		a := NodeActivity{Node: m.id}

@@ -62,7 +62,8 @@ func (s *Service) searchHeld(ctx context.Context, q inquiry) (NodeEvidence, erro
 		return out, err
 	}
 	for _, l := range former {
-		if l.Log == nil && !l.Damaged || l.endsBefore(q.from) {
+		isAbsent := l.Log == nil && !l.Damaged
+		if isAbsent || l.endsBefore(q.from) {
 			continue
 		}
 		found := NodeEvidence{Node: l.Node, Missing: true, Damaged: l.Damaged}

@@ -176,7 +176,8 @@ func (s *Service) answerEvidence(ctx context.Context, q EvidenceQuery) (NodeEvid
 func (q *EvidenceQuery) makeInquiry() inquiry {
 	return inquiry{from: q.From, entry: q.Entry, trim: q.trim, lookups: func(post string) []lookup {
 		isCore := func(e *watchlist.AuditEvent) bool {
-			return q.isCore(e) && (post == "" || post == q.Post || e.Kind != watchlist.AuditSearch)
+			maySupply := post == "" || post == q.Post || e.Kind != watchlist.AuditSearch
+			return q.isCore(e) && maySupply
 		}
 		return []lookup{
 			{[]audit.Term{audit.ByRecord(q.Record), audit.ByQuery(q.Query)}, isCore, maxCore},

@@ -65,7 +65,7 @@ func (s *Service) beginExcerpt(log heldLog, q inquiry) (*excerpt, error) {
 	}
 	x := &excerpt{NodeEvidence: NodeEvidence{Node: log.id}, inquiry: q, log: log, ledger: g}
 	x.first, x.last = g.findRange(q.from, q.until)
-	if g.isAnew && x.first == g.first {
+	if len(g.replaced) > 0 && x.first == g.first {
 		oldest, err := log.Read(g.first, 1)
 		x.Anew = err != nil || len(oldest) == 0 || oldest[0].Time > q.from
 	}

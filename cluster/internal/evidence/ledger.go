@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"errors"
+	"slices"
 	"sort"
 	"sync"
 
@@ -41,8 +42,8 @@ type ledger struct {
 	// number is that of the first checkpoint, and first is its first event.
 	number, first uint64
 	ends          []checkpointEnd
-	// isAnew tells that there are earlier checkpoints, of another log.
-	isAnew bool
+	// replaced holds the ends of the earlier checkpoints, which are of another log.
+	replaced []checkpointEnd
 }
 
 // checkpointEnd is the number and the time of a checkpoint's last event.
@@ -53,7 +54,7 @@ type checkpointEnd struct {
 
 func (g *ledger) add(c watchlist.AuditCheckpoint) {
 	if len(g.ends) == 0 || g.lastEnd().seq >= c.First {
-		*g = ledger{number: c.Number, first: c.First, isAnew: len(g.ends) > 0}
+		*g = ledger{number: c.Number, first: c.First, replaced: slices.Concat(g.replaced, g.ends)}
 	}
 	g.ends = append(g.ends, checkpointEnd{c.Last, c.Until})
 }

@@ -58,7 +58,10 @@ func (s *Service) groupCopies() (all []*machine) {
 // continuesCheckpoints reports whether a member's own checkpoints prove a copy. Any other copy gets checkpoints under its own id.
 func (s *Service) continuesCheckpoints(c *trail.Copy) bool {
 	last, err := s.Replica.Registry.LastCheckpoint(c.Source)
-	return errors.Is(err, watchlist.ErrNotFound) && c.First() == 1 || err == nil && c.Holds(last.Last, last.Head)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return c.First() == 1
+	}
+	return err == nil && c.Holds(last.Last, last.Head)
 }
 
 // listMachines also returns the edge posts that have sent nothing.
@@ -110,7 +113,8 @@ func (s *Service) findEnd(m *machine, hasAll bool) (until int64, isCurrent bool)
 
 // isCounted reports whether the log's checkpoints tally its searches. Each search has one such log.
 func (l heldLog) isCounted() bool {
-	return !trail.IsCopyID(l.id) || l.post != "" && !l.copy.IsAdvance()
+	isPostsLog := l.post != "" && !l.copy.IsAdvance()
+	return !trail.IsCopyID(l.id) || isPostsLog
 }
 
 // isInCharge reports whether this node makes a log's regular checkpoints. The leader does so for machines that are no members.

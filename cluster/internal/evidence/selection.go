@@ -70,7 +70,8 @@ func (s *selection) add(e *watchlist.AuditEvent) bool {
 	if audit.MayBeRefresh(e) {
 		s.foldRefreshes(p, e)
 	}
-	if p.Count == 0 && (len(s.picks) >= s.limit || s.size+p.size > maxJournalBytes) {
+	isFull := len(s.picks) >= s.limit || s.size+p.size > maxJournalBytes
+	if p.Count == 0 && isFull {
 		return false
 	}
 	s.picks[p.Seq] = p
