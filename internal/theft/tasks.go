@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"vigie/cluster"
+	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -132,13 +133,19 @@ func (r *Responder) addSecretTasks(tasks *taskList, c *watchlist.Case) error {
 // maxReviewed is how many of the newest records are searched for the task that names the marked ones.
 const maxReviewed = 5000
 
-// addReviewTasks adds what was made between the theft and the step that shut the thief out.
-func (r *Responder) addReviewTasks(tasks *taskList, t *watchlist.Theft) error {
-	reg := r.Node.Registry()
+// addRecordsTask names the records that the thief may have made.
+func addRecordsTask(tasks *taskList, reg *registry.Store, t *watchlist.Theft) error {
 	records, err := reg.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: t.Since, Limit: maxReviewed,
 	})
 	tasks.add("records", pick(records, func(a watchlist.Adjudication) (string, bool) { return string(a.ID), t.Taints(&a) })...)
+	return err
+}
+
+// addReviewTasks adds what was made between the theft and the step that shut the thief out.
+func (r *Responder) addReviewTasks(tasks *taskList, t *watchlist.Theft) error {
+	reg := r.Node.Registry()
+	err := addRecordsTask(tasks, reg, t)
 	if err != nil || t.IsPost {
 		return err
 	}
