@@ -43,6 +43,7 @@ func startCluster(b *testing.B, opt clustertest.Options) *clustertest.Cluster {
 	if opt.Binary == "" {
 		b.Fatal("VIGIE_BINARY names no program: run make bench-country")
 	}
+	opt.ReadyTimeout = 15 * time.Minute // A start reads all events that were filled in, and a backup copies them.
 	c, err := harness.StartCluster(b.Context(), opt)
 	must(b, err)
 	b.Cleanup(func() { must(b, harness.RemoveCluster(c)) })

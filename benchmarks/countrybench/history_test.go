@@ -99,6 +99,7 @@ func (h *history) expect(what string, got, want int) {
 
 func (h *history) signIn() {
 	admin := &h.home.Admin
+	h.token = ""
 	var session client.Session
 	h.ask(searchingVoter, "POST", "/v1/sessions", client.SessionCreate{Login: admin.Login, Password: admin.Password}, &session)
 	h.token, h.account = session.Token, session.User.Id
@@ -156,6 +157,9 @@ func (h *history) grow(events, records int, warm hit) {
 		return true, err
 	}))
 	h.awaitRest()
+	h.signIn() // Copying the log may take longer than an idle session lasts.
+	_, err = h.home.Converge(ctx, 0)
+	must(h.b, err)
 	h.b.Logf("%d events and %d referrals: filled in %.0f s, the nodes were at rest %.0f s later",
 		events, records, filled.Sub(began).Seconds(), time.Since(filled).Seconds())
 }
