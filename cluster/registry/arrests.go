@@ -40,5 +40,6 @@ func (s *Store) StandingArrests() iter.Seq2[watchlist.Arrest, error] {
 func (v *View) isStanding(arrest *watchlist.Arrest) (bool, error) {
 	alert, err := v.Alert(&watchlist.Adjudication{ID: arrest.Record, Encounter: watchlist.Encounter{Entry: arrest.Entry}}, arrest.At)
 	isMerged := alert.ID != arrest.Entry || alert.End.Kind == watchlist.EndMerged
-	return isMerged || alert.Ended == "" || (alert.Entry != nil && alert.Entry.Status != watchlist.StatusWithdrawn), err
+	mayReturn := alert.Entry != nil && alert.Entry.Status != watchlist.StatusWithdrawn
+	return isMerged || alert.Ended == "" || mayReturn, err
 }

@@ -179,7 +179,10 @@ func walkPostings(lists [][]posting, from posting, backwards bool) iter.Seq[post
 				} else if found {
 					at++
 				}
-				if at >= 0 && at < len(list) && (next == "" || (list[at] > next) == backwards) {
+				if at < 0 || at >= len(list) {
+					continue
+				}
+				if next == "" || (list[at] > next) == backwards {
 					next = list[at]
 				}
 			}

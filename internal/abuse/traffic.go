@@ -37,7 +37,8 @@ func showsNamesakes(e *watchlist.AuditEvent) bool {
 // checks are never traffic, since nobody makes thousands by hand.
 func isTraffic(e *watchlist.AuditEvent) bool {
 	isInBulk := keyID.MatchString(e.Principal) || strings.HasPrefix(e.Subject, "manifest-")
-	return isInBulk && (hasPassed(e) || showsNamesakes(e))
+	hasFoundNobody := hasPassed(e) || showsNamesakes(e)
+	return isInBulk && hasFoundNobody
 }
 
 // countUnexplained returns how many different entries were shown, without the namesakes that so many travellers bring by chance.

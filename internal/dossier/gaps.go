@@ -50,7 +50,8 @@ func (h *Hit) listUnlogged(lines []line) map[string]int64 {
 		add(h.Record.Encounter.By, h.Record.Encounter.At)
 	}
 	for i, s := range h.Record.Steps {
-		if s.GivenOn == "" && (i > 0 || !h.Record.OtherLead) {
+		isByHand := i > 0 || !h.Record.OtherLead
+		if s.GivenOn == "" && isByHand {
 			add(s.By, s.At)
 		}
 	}

@@ -38,7 +38,8 @@ func (r *correctionRelay) fetchTraveller(ctx context.Context, id watchlist.Adjud
 		return err
 	}
 	held, state, err := r.Attachment(ctx, &record)
-	if err != nil || held != nil && !held.Traveller.IsZero() {
+	hasTraveller := held != nil && !held.Traveller.IsZero()
+	if err != nil || hasTraveller {
 		return err
 	}
 	if state == watchlist.AttachmentErased && r.Now().UnixMilli() >= record.AttachmentUntil() {
