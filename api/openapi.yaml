@@ -6584,7 +6584,7 @@ paths:
           schema: {type: boolean, default: false}
         - name: entry
           in: query
-          description: Only events about this entry, the newest first. A page covers at most 50,000 events, and may be empty though there is a next one.
+          description: Only events about this entry, the newest first. A page may be empty though there is a next one.
           schema: {$ref: '#/components/schemas/EntryId'}
       responses:
         '200':

@@ -9434,7 +9434,7 @@ type ListAuditParams struct {
 	// Newest The newest events first.
 	Newest bool `form:"newest,omitempty" json:"newest,omitempty,omitzero"`
 
-	// Entry Only events about this entry, the newest first. A page covers at most 50,000 events, and may be empty though there is a next one.
+	// Entry Only events about this entry, the newest first. A page may be empty though there is a next one.
 	Entry EntryId `form:"entry,omitempty" json:"entry,omitempty,omitzero"`
 }
 

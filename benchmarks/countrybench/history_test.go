@@ -262,7 +262,8 @@ func (h *history) endEntry(voter int) {
 }
 
 func (h *history) exportCourtFile(old hit) error {
-	return h.export("/v1/adjudications/"+old.record+"/dossier", client.Disclosure{Recipient: "Tribunal de Dakar", Reason: "requisition 112"})
+	return h.export("/v1/adjudications/"+old.record+"/dossier",
+		client.Disclosure{Recipient: "Tribunal de Dakar", Reason: "requisition 112"})
 }
 
 func (h *history) exportJournal(old hit) error {

@@ -146,7 +146,8 @@ func (h *history) makeReferral(n int, node watchlist.NodeID) watchlist.Adjudicat
 	decision.Grounds = []watchlist.Ground{watchlist.GroundInterview}
 	return watchlist.Adjudication{
 		ID: watchlist.NewAdjudicationID(e.Entry.Origin(), e.Query, e.Entry), Encounter: e, Action: watchlist.ActionArrest,
-		Status: decision.Verdict, Steps: []watchlist.VerdictStep{referral, decision}, Stop: watchlist.StopFacts{ID: e.Query, Searched: true},
+		Status: decision.Verdict, Steps: []watchlist.VerdictStep{referral, decision},
+		Stop:     watchlist.StopFacts{ID: e.Query, Searched: true},
 		OpenedAt: at, ChangedAt: at, DecidedAt: at, Index: 1, Place: math.MaxInt32 - uint32(n),
 	}
 }
@@ -158,7 +159,8 @@ func (h *history) putReferral(tx *registry.Tx, n int, node watchlist.NodeID) (er
 	case n%clearedEvery == 0:
 		salt := bytes.Repeat([]byte{1}, watchlist.ClearanceSalt)
 		err = tx.PutClearance(watchlist.Clearance{
-			Adjudication: a.ID, Entry: a.EntryID(), Salt: salt, Marks: [][]byte{watchlist.MarkDocument(salt, a.EntryID(), fmt.Sprint("B", n))},
+			Adjudication: a.ID, Entry: a.EntryID(), Salt: salt,
+			Marks:  [][]byte{watchlist.MarkDocument(salt, a.EntryID(), fmt.Sprint("B", n))},
 			Reason: "stopped for the name alone", By: h.account, At: a.ChangedAt, Until: a.ChangedAt + watchlist.MaxClearance,
 		})
 	case n%arrestedEvery == 1:

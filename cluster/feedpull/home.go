@@ -112,7 +112,8 @@ func (f *follower) obey(ctx context.Context, mark string) error {
 		}
 	}
 	hasSameAccess := bytes.Equal(own.Between, want.Between) && slices.Equal(own.Accounts, want.Accounts) &&
-		own.AccountsVersion == want.AccountsVersion && own.UnconfirmedAt == want.UnconfirmedAt && slices.Equal(own.TwoFactors, want.TwoFactors)
+		own.AccountsVersion == want.AccountsVersion && own.UnconfirmedAt == want.UnconfirmedAt &&
+		slices.Equal(own.TwoFactors, want.TwoFactors)
 	if own.Rules != want.Rules || own.FacesOff != want.FacesOff || !hasSameAccess {
 		err := f.change(ctx, func(h *watchlist.Home) {
 			h.Accounts, h.UnconfirmedAt = want.Accounts, want.UnconfirmedAt

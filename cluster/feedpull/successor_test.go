@@ -28,7 +28,8 @@ func TestASuccessorsInvitationOnlyJoins(t *testing.T) {
 	shown, err := feedserve.SelfSigned("SEN", secret, now)
 	must(t, err)
 	client := http.Client{Transport: &http.Transport{DisableKeepAlives: true, TLSClientConfig: &tls.Config{
-		ServerName: feed.EdgeName, InsecureSkipVerify: true, Certificates: []tls.Certificate{{Certificate: [][]byte{shown}, PrivateKey: secret}},
+		ServerName: feed.EdgeName, InsecureSkipVerify: true,
+		Certificates: []tls.Certificate{{Certificate: [][]byte{shown}, PrivateKey: secret}},
 	}}}
 	res, err := client.Get("https://" + former.Addresses[0] + "/feed/1/checkpoint")
 	must(t, err)

@@ -94,7 +94,10 @@ func (t *recordsTail) findLastChange(reg *registry.Store, post string) (uint64, 
 // one edge post, or all for "".
 func scanRecords(reg *registry.Store, post string, after *watchlist.AdjudicationPlace, visit func(*watchlist.Adjudication) bool) error {
 	for {
-		records, err := reg.Adjudications(watchlist.AdjudicationQuery{From: *after, Desk: watchlist.Desk{EdgePost: post}, Limit: recordsPerRead})
+		records, err := reg.Adjudications(watchlist.AdjudicationQuery{
+			From: *after, Desk: watchlist.Desk{EdgePost: post},
+			Limit: recordsPerRead,
+		})
 		for i := range records {
 			*after = watchlist.AdjudicationPlace{Index: records[i].Index, Place: records[i].Place}
 			if !visit(&records[i]) {

@@ -81,7 +81,9 @@ func (s *Server) takeTrail(ctx context.Context, g guest, batch trail.Batch) (tra
 	case errors.Is(err, trail.ErrMalformed):
 		return receipt, errBadRequest
 	case err != nil:
-		s.held(g.to).trailWarnings.Do(func() { s.cfg.Logger.Warn("an edge post's audit events were not taken", "post", g.to, "error", err) })
+		s.held(g.to).trailWarnings.Do(func() {
+			s.cfg.Logger.Warn("an edge post's audit events were not taken", "post", g.to, "error", err)
+		})
 		return receipt, errUnfinished
 	}
 	return receipt, nil

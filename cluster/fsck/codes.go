@@ -76,7 +76,9 @@ type kind struct {
 }
 
 const (
-	doReplace  = "Keep a copy of the folder: its last audit events may be nowhere else. If other voters are healthy: remove this node ('vigie cluster remove'), empty the folder and join again. Else save what a sound registry holds ('vigie backup') and restore that, or an earlier backup. Check the disk (smartctl, kernel log)."
+	doReplace = "Keep a copy of the folder: its last audit events may be nowhere else. If other voters are healthy: remove this node " +
+		"('vigie cluster remove'), empty the folder and join again. Else save what a sound registry holds ('vigie backup') and restore " +
+		"that, or an earlier backup. Check the disk (smartctl, kernel log)."
 	doAnew     = "Start the node: it makes the registry anew from snapshot and log when it comes across the damage, five minutes later at most. If it refuses to start: " + doReplace
 	doRepair   = "Start the node: where there are other voters it sets a log aside that it can't trust, and gets their state. If it refuses to start, or this finding stays: " + doReplace
 	doNothing  = ""

@@ -7,7 +7,10 @@ import (
 
 // inviteSuccessor invites the next machine of a post. The present one is left as it is, so a mistaken invitation does no harm.
 func (s *step) inviteSuccessor(present, next watchlist.EdgePost) (command.Result, error) {
-	present.Successor = &watchlist.PostSuccessor{Feed: next.Feed, SPKI: next.SPKI, AddedBy: s.env.Actor, AddedAt: s.now, EndsAt: next.EndsAt}
+	present.Successor = &watchlist.PostSuccessor{
+		Feed: next.Feed, SPKI: next.SPKI, AddedBy: s.env.Actor, AddedAt: s.now,
+		EndsAt: next.EndsAt,
+	}
 	present.Phone = next.Phone
 	return command.Result{Code: command.OK}, s.tx.PutEdgePost(present)
 }

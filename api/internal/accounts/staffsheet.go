@@ -105,7 +105,8 @@ func (h staffImporter) writeStaff(ctx context.Context, changes []staff.Change, o
 	for i, change := range changes[:min(len(changes), maxStaffChanges)] {
 		password, err := h.writeStaffChange(ctx, &change)
 		if request.HasCode(err, "outcome_unknown") {
-			const detail = "the cluster did not confirm this row: import the sheet again, and renew this password if it does not come out then"
+			const detail = "the cluster did not confirm this row: import the sheet again, and renew this password if " +
+				"it does not come out then"
 			out.Problems = append(out.Problems, gen.StaffProblem{Line: change.Line, Code: "unconfirmed", Detail: detail})
 			h.auditStaffChange(ctx, &change, "outcome_unknown")
 			break

@@ -11,7 +11,8 @@ import (
 
 var (
 	nodeLacksPasskeys = gen.Advice{
-		Fr: "Un autre nœud exige deux facteurs pour %v. Ces rôles ne peuvent pas se connecter ici par mot de passe : réglez sign_in.domain.",
+		Fr: "Un autre nœud exige deux facteurs pour %v. " +
+			"Ces rôles ne peuvent pas se connecter ici par mot de passe : réglez sign_in.domain.",
 		En: "Another node demands two factors of %v. These roles can't sign in here with a password: set sign_in.domain.",
 		Pt: "Outro nó exige dois fatores para %v. Estas funções não podem entrar aqui com palavra-passe: defina sign_in.domain.",
 	}

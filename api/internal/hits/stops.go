@@ -78,7 +78,8 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 // makeStopQuery asks for the recent records of the stop that a ticket or a record id names.
 func (h *Handler) makeStopQuery(name string, now int64) watchlist.AdjudicationQuery {
 	q := watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit,
+		Limit:  math.MaxInt32,
 		Ticket: formatTicket(name),
 	}
 	if a, err := h.Adjudications.Adjudication(watchlist.AdjudicationID(name)); err == nil {

@@ -84,7 +84,8 @@ var headers = [...][]phrases{
 var roleWords = map[watchlist.Role]phrases{
 	watchlist.RoleOfficer: newPhrases(`officer, border officer, immigration officer, agent, agent de contrôle, officier, agente, oficial,
 		agente de fronteira`),
-	watchlist.RoleSupervisor:    newPhrases("supervisor, superviseur, superviseure, superviseuse, chef de poste, supervisora, chefe de posto"),
+	watchlist.RoleSupervisor: newPhrases("supervisor, superviseur, superviseure, superviseuse, chef de poste, " +
+		"supervisora, chefe de posto"),
 	watchlist.RoleAdministrator: newPhrases("administrator, admin, administrateur, administratrice, administrador, administradora"),
 	watchlist.RoleAuditor:       newPhrases("auditor, auditeur, auditrice, auditora"),
 	watchlist.RolePartner:       newPhrases("partner, partenaire, parceiro, parceira"),
@@ -92,8 +93,8 @@ var roleWords = map[watchlist.Role]phrases{
 
 // The words of a status. "Muté" and "en congé" are in neither list, since offices mean different things by them.
 var (
-	activeWords = newPhrases(`active, enabled, serving, in service, reinstated, actif, activée, en service, en activité, en poste, réintégré,
-		réintégrée, ativo, ativa, activo, activa, ativado, em serviço, ao serviço, reintegrado, reintegrada`)
+	activeWords = newPhrases(`active, enabled, serving, in service, reinstated, actif, activée, en service, en activité, en poste,
+		réintégré, réintégrée, ativo, ativa, activo, activa, ativado, em serviço, ao serviço, reintegrado, reintegrada`)
 	goneWords = newPhrases(`disabled, inactive, dismissed, suspended, retired, resigned, terminated, deceased, left, désactivé, désactivée,
 		inactif, révoqué, révoquée, radié, radiée, licencié, licenciée, suspendu, suspendue, retraité, retraitée, démissionnaire, décédé,
 		décédée, parti, desativado, desativada, desactivado, inativo, inativa, inactivo, demitido, demitida, exonerado, exonerada, suspenso,

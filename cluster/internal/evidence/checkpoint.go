@@ -65,7 +65,8 @@ func (s *Service) Run(ctx context.Context) {
 				continue
 			}
 			if _, err := s.checkpointLog(ctx, log, true); err != nil && ctx.Err() == nil {
-				s.Log.Warn("the other nodes could not be told how far the audit log is; it is tried again", "log", string(log.id), "error", err)
+				s.Log.Warn("the other nodes could not be told how far the audit log is; it is tried again", "log", string(log.id),
+					"error", err)
 			}
 		}
 	}

@@ -24,7 +24,8 @@ func (s *Service) keepIndexes(ctx context.Context) {
 		for _, log := range s.listHeldLogs() {
 			isReady = s.checkpointFullPages(ctx, log) && isReady
 			if err := errors.Join(log.UpdateIndex(ctx), s.prepareProofs(ctx, log)); err != nil && ctx.Err() == nil {
-				s.Log.Warn("an audit log could not be indexed, so reading it is slow; 'vigie fsck' tells more", "log", string(log.id), "error", err)
+				s.Log.Warn("an audit log could not be indexed, so reading it is slow; 'vigie fsck' tells more", "log", string(log.id),
+					"error", err)
 				pause, isReady = indexRetry, false
 			}
 		}

@@ -68,7 +68,8 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 		oldest = since
 	}
 	records, err := s.Records.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt, Desk: s.findDesk(q),
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt,
+		Desk: s.findDesk(q),
 	})
 	if err != nil {
 		return nil, err

@@ -22,7 +22,10 @@ const kidira, rosso = 0, 1
 func newCountry() *country {
 	c := &country{now: 1000, posts: []watchlist.EdgePost{{Name: "kidira", JoinedAt: 1}, {Name: "rosso", JoinedAt: 1}}}
 	c.change(func(u *watchlist.User) {
-		*u = watchlist.User{ID: "u1", Login: "chief", Role: watchlist.RoleSupervisor, Post: "Kidira", PasswordHash: "once", MustChange: true}
+		*u = watchlist.User{
+			ID: "u1", Login: "chief", Role: watchlist.RoleSupervisor, Post: "Kidira", PasswordHash: "once",
+			MustChange: true,
+		}
 	})
 	c.link()
 	return c

@@ -112,7 +112,8 @@ func (s *Service) isOtherVoter(id watchlist.NodeID) bool {
 func (s *Service) findRelay(id watchlist.NodeID) *relay {
 	r, ok := s.relays.Load(id)
 	if !ok {
-		r, _ = s.relays.LoadOrStore(id, &relay{turn: make(chan struct{}, 1), wake: make(chan struct{}, 1), cursors: map[*audit.Log]*cursor{}})
+		r, _ = s.relays.LoadOrStore(id,
+			&relay{turn: make(chan struct{}, 1), wake: make(chan struct{}, 1), cursors: map[*audit.Log]*cursor{}})
 	}
 	return r.(*relay)
 }

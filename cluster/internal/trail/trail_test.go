@@ -52,7 +52,10 @@ func newWorld(t *testing.T) *world {
 }
 
 func (w *world) startPost(dir string) {
-	log, err := audit.Open(dir, audit.Options{Sealer: w.key, Logger: w.home.Log, SegmentSize: 8 << 10, Now: func() time.Time { return w.now }})
+	log, err := audit.Open(dir, audit.Options{
+		Sealer: w.key, Logger: w.home.Log, SegmentSize: 8 << 10,
+		Now: func() time.Time { return w.now },
+	})
 	w.check(err)
 	w.Cleanup(func() { log.Close() })
 	w.dir, w.log, w.uplink = dir, log, &Uplink{}
@@ -137,7 +140,8 @@ func TestHitOvertakesABacklog(t *testing.T) {
 	_, err := w.log.Append(t.Context(), watchlist.AuditEvent{Kind: watchlist.AuditWrite, Query: query, Subject: "adjudication:r"})
 	w.check(errors.Join(err, w.uplink.sendNext(t.Context(), w.send)))
 	w.check(w.home.settleAdvances(t.Context()))
-	if ahead := w.home.listOf(watchlist.NodeID(w.post.Feed), true); len(ahead) != 1 || ahead[0].Count() != 2 || w.uplink.CountOverdue() == 0 {
+	ahead := w.home.listOf(watchlist.NodeID(w.post.Feed), true)
+	if len(ahead) != 1 || ahead[0].Count() != 2 || w.uplink.CountOverdue() == 0 {
 		t.Fatalf("the search and the verdict are not ahead: %v", ahead)
 	}
 	w.expect(1, w.log.Count(), 0)

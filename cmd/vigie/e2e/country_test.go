@@ -236,9 +236,13 @@ func TestE2ECountryGuide(t *testing.T) {
 	_, refusal, _ := office.run(t.Context(), "", "user", "import", bad, "--yes")
 	office.has(refusal, "line 3, Post", "Nothing was written")
 	office.has(te.runVigie("office", "user import staff.csv"), "0 to change, 42 unchanged")
-	te.runVigie("office", "entry add --name 'KONATE, Zoumana' --birth 1984-05-17 --category smuggler --action arrest --legal-basis warrant "+
+	te.runVigie("office", "entry add --name 'KONATE, Zoumana' --birth 1984-05-17 --category smuggler "+
+		"--action arrest --legal-basis warrant "+
 		"--offence smuggling --case DKR-12 --releasable-to MLI --until "+time.Now().AddDate(0, 6, 0).Format(time.DateOnly))
-	search := []string{"match", "name", "Zoumana Konaté", "--birth", "1984-05-17", "--purpose", "border_check", "--reason", "lane 1", "--json"}
+	search := []string{
+		"match", "name", "Zoumana Konaté", "--birth", "1984-05-17", "--purpose", "border_check", "--reason", "lane 1",
+		"--json",
+	}
 	te.awaitWord(te.shell("bamako"), "KONATE", search...)
 	supervisor := te.signIn("kidira", "a.diop", passwords["a.diop"])
 
@@ -279,7 +283,8 @@ func TestE2ECountryGuide(t *testing.T) {
 
 	// Without a key, root at the post can still back it up and make an emergency account.
 	te.runVigie("spare", "backup --to post.backup --recipient RECIPIENT")
-	te.words["PASSWORD"] = regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(te.runVigie("spare", "user reset-password admin --reason outage"))
+	reset := te.runVigie("spare", "user reset-password admin --reason outage")
+	te.words["PASSWORD"] = regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(reset)
 	te.runVigie("spare", "login admin")
 	te.runVigie("spare", "user add stand.in")
 }

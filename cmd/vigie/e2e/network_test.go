@@ -118,7 +118,8 @@ func TestE2EOwnCertificate(t *testing.T) {
 	hangUp(t, c, "the certificate was reloaded")
 	check(false)
 	// The command line trusts only the cluster's authority, also at a name that the own certificate covers.
-	if out := admin.ok("status", "--server", strings.Replace(c.URL(0), "127.0.0.1", "localhost", 1)); strings.Contains(out, "CERTIFICATE:") {
+	byHostName := strings.Replace(c.URL(0), "127.0.0.1", "localhost", 1)
+	if out := admin.ok("status", "--server", byHostName); strings.Contains(out, "CERTIFICATE:") {
 		t.Errorf("the problem stays:\n%s", out)
 	}
 }

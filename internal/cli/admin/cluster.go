@@ -63,7 +63,8 @@ folder, as another node.`,
 				return err
 			}
 			err = cli.Check(c.RemoveMember(cmd.Context(), id))
-			return env.Confirm(err, "%s is out of the cluster. Stop it, and keep its disk: the voters may lack its last audit events.", args[0])
+			return env.Confirm(err, "%s is out of the cluster. Stop it, and keep its disk: the voters may lack its "+
+				"last audit events.", args[0])
 		},
 	}
 	promote := &cobra.Command{

@@ -75,7 +75,8 @@ func listPostFigures(p client.EdgePost) []any {
 	if r := p.Report; r == (client.PostReport{}) {
 		cells = append(cells, notReported, "?", "?", "?")
 	} else {
-		cells = append(cells, r.Release, fmt.Sprintf("%d%%", r.DiskFreePercent), fmt.Sprintf("%+d s", r.ClockAheadS), r.Unsent+r.Provisional)
+		cells = append(cells, r.Release, fmt.Sprintf("%d%%", r.DiskFreePercent), fmt.Sprintf("%+d s", r.ClockAheadS),
+			r.Unsent+r.Provisional)
 	}
 	if p.Deciders == nil {
 		return append(cells, "?")

@@ -96,7 +96,8 @@ func verifyDossier(env *cli.Env, file, ca, identity, open string) error {
 		}
 		for i := range h.Logs {
 			if c := h.Logs[i].Copy; c != nil && c.Until > 0 {
-				cli.Row(w, "log of "+h.Nodes[h.Logs[i].Node], "read from a copy, which has nothing after "+cli.FormatTime(time.UnixMilli(c.Until)))
+				cli.Row(w, "log of "+h.Nodes[h.Logs[i].Node],
+					"read from a copy, which has nothing after "+cli.FormatTime(time.UnixMilli(c.Until)))
 			}
 			for _, gap := range listGaps(&h.Logs[i]) {
 				cli.Row(w, "MISSING", "of the log of "+cmp.Or(h.Nodes[h.Logs[i].Node], string(h.Logs[i].Node))+": "+gap)

@@ -29,8 +29,9 @@
 
 {#snippet box(account: Schemas['PostAccount'], setting: Setting)}
   <label class="check">
-    <input type="checkbox" checked={account[setting]} disabled={account.staff || !session.may('accounts.manage')} aria-disabled={sending.busy}
-      aria-label="{t(`edge.${setting}`)}, {account.login}" onclick={(e) => toggleSetting(e, account, setting)} />
+    <input type="checkbox" checked={account[setting]} disabled={account.staff || !session.may('accounts.manage')}
+      aria-disabled={sending.busy} aria-label="{t(`edge.${setting}`)}, {account.login}"
+      onclick={(e) => toggleSetting(e, account, setting)} />
   </label>
 {/snippet}
 

@@ -82,7 +82,8 @@
 </script>
 
 {#if withdrawing}
-  <Ask title={t('report.withdraw.title')} go={t('entry.withdraw')} {sending} submit={withdraw} {close} reason={t('reason')} hint={t('reason.hint')}>
+  <Ask title={t('report.withdraw.title')}
+    go={t('entry.withdraw')} {sending} submit={withdraw} {close} reason={t('reason')} hint={t('reason.hint')}>
     <p>{t('report.withdraw.help')}</p>
     <PostsToCall ahead />
   </Ask>
