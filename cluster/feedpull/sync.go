@@ -125,13 +125,15 @@ func (s *sync) leaves(ctx context.Context, first []command.ReceivedPart) error {
 		// On a slow link all of this takes minutes, and there may be withdrawals by now.
 		isLong := n+1 >= framesInRow || (s.home && time.Since(began) > newsEvery)
 		enough := isLong && s.newest > s.h.Size
-		if end < s.h.Size && !enough {
+		// A post learns of withdrawals from the answer that brings a frame, so it fetches none in advance.
+		fetchesAhead := end < s.h.Size && !enough && !s.home
+		if fetchesAhead {
 			// The next one is on its way while this one is taken over.
 			ahead = make(chan frame, 1)
 			go func() { ahead <- s.frame(ctx, end) }()
 		}
 		if err := s.take(ctx, s.id, append(first, part(feed.PartFrame, f.body, f.proof))); err != nil {
-			if end < s.h.Size && !enough {
+			if fetchesAhead {
 				<-ahead
 			}
 			return s.spare(ctx, first, err)
