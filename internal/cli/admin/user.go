@@ -136,7 +136,7 @@ func runForUser(env *cli.Env, run func(context.Context, *client.Client, *client.
 			return cli.Usagef("this post has a local account %s and one from its home: give the id from 'vigie user list'", login)
 		}
 		missing := fmt.Errorf("there is no account %q", login)
-		return hint.Wrap(missing, "'vigie user list' shows them."+nameLocalAccounts(cmd.Context(), c, login))
+		return hint.Wrap(missing, "'vigie user list' shows them.%s", nameLocalAccounts(cmd.Context(), c, login))
 	}
 }
 
