@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
+	"vigie/cluster/received"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -85,6 +86,8 @@ func postOf(t *testing.T, home *testNode) watchlist.Home {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// No keeper runs here, so the list is published in the version that the post will ask for.
+	propose(t, home, command.FeedBodies{Feed: place.Feed, Version: received.BodyVersion(command.Reader)})
 	for more := true; more; { // the feed to the post begins
 		r, err := home.do("t", command.FeedTick{})
 		if err != nil {

@@ -95,18 +95,19 @@ test('a mistake is never answered as if nobody had looked', async () => {
   await inspect(page, 'audit-choice', heading)
 })
 
-test('a stopped node is named, and the others answer', async () => {
+test('a stopped node is named, and its log is read from a copy', async () => {
   await cluster.stop(2)
   await search('Fodé N’Xambou')
-  await page.getByRole('alert').getByText('diama-1 n’a pas répondu').waitFor()
+  await page.getByRole('alert').getByText('diama-1 n’a pas transmis ses derniers événements').waitFor()
   await openRows()
-  assert.deepEqual([await findRows(/dakar-1/).count(), await findRows(/diama-1/).count()], [2, 0])
+  assert.equal(await findRows(/dakar-1/).count(), 2)
+  await findRows(/diama-1 moussa\.fall.*Consultation d’une fiche/).waitFor()
   await inspect(page, 'audit-stopped', heading)
 })
 
 test('a node without a majority says that its own log is read in part', async () => {
   await cluster.stop(1)
   await search('Fodé N’Xambou')
-  await page.getByRole('alert').getByText(/rosso-1 est coupé.*après le \d/).waitFor()
+  await page.getByRole('alert').getByText(/rosso-1 n’a pas transmis.*après le \d/).waitFor()
   assert.deepEqual(wrong, [])
 })
