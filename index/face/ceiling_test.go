@@ -113,3 +113,29 @@ func TestCodesGiveWay(t *testing.T) {
 		}
 	}
 }
+
+// TestFullCodesSpareTheTemplates searches long templates without leading dimensions, which came in one at a time.
+func TestFullCodesSpareTheTemplates(t *testing.T) {
+	racetest.SkipIfShort(t)
+	const rows, dim = 900, 256
+	rng := rand.New(rand.NewPCG(14, 14))
+	space := unitSpace{model: indextest.Model}
+	truth := newModel(space)
+	g := New(space, Options{})
+	defer g.Close()
+	var last []float32
+	for n := range rows {
+		last = indextest.Template(rng, dim)
+		e := entryOf(n, last)
+		truth.apply(e.ID, e, 1)
+		mustApply(t, g, e)
+	}
+	q := query(last, 10, 0.3)
+	got, _, err := g.Search(t.Context(), q, nil)
+	if want, _ := truth.search(q, nil); err != nil || !slices.Equal(got, want) {
+		t.Errorf("found %v, error %v; want %v", got, err, want)
+	}
+	if measured := g.Stats().Measured; measured > rows/10 {
+		t.Errorf("%d of %d templates were read", measured, rows)
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"vigie/index/face/codes"
+	"vigie/index/face/internal/fullcodes"
 	"vigie/watchlist"
 )
 
@@ -46,6 +47,9 @@ func (g *Gallery) Search(ctx context.Context, q watchlist.FaceQuery, filter func
 	}
 	if j.low <= -1 {
 		j.low = math.Inf(-1)
+	}
+	if len(j.probe) > shortRow {
+		j.fullProbe = fullcodes.NewProbe(j.probe, g.kernel)
 	}
 	g.counts.searches.Add(1)
 	if err := g.answer(j, ctx.Done()); err != nil {
@@ -96,6 +100,8 @@ type job struct {
 	lowMin float64 // for references of low quality; -Inf for no bound of their own
 	asOf   uint64
 	filter func(watchlist.EntryID) bool
+	// fullProbe is nil where the search cannot go by full codes.
+	fullProbe *fullcodes.Probe
 
 	// The pass sets these.
 	stamp  uint64 // rows to see

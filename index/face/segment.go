@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"vigie/index/face/codes"
+	"vigie/index/face/internal/fullcodes"
 	"vigie/index/face/kernel"
 	"vigie/index/face/mem"
 	"vigie/watchlist"
@@ -18,6 +19,8 @@ const (
 	maxRows = 1 << 20
 	// maxNames is how many bytes the ids of a segment may take.
 	maxNames = 1 << 31
+	// shortRow is the longest stride that gets no full codes: the leading dimensions hold most of such a row.
+	shortRow = 128
 )
 
 // segment holds up to a fixed number of rows. A row is written once, before a
@@ -28,10 +31,11 @@ type segment struct {
 	id     uint32 // unique in a store, from 1
 	stride int
 	// codes is nil while Rebuild gathers rows.
-	codes   *codes.Codes
-	basis   *codes.Basis
-	region  *mem.Region
-	vectors []float32
+	codes     *codes.Codes
+	fullCodes *fullcodes.Codes // nil for short rows too
+	basis     *codes.Basis
+	region    *mem.Region
+	vectors   []float32
 
 	info    []rowInfo // per row
 	infoMem *mem.Region
@@ -73,10 +77,30 @@ func newSegment(id uint32, stride, capacity int) *segment {
 // come.
 func (s *segment) encode(b *codes.Basis, k *kernel.Set) {
 	s.basis = b
-	s.codes = codes.New(b, (len(s.info)+codes.Lanes-1)/codes.Lanes*codes.Lanes, k)
-	for i := range s.n {
-		s.codes.Append(s.vector(i))
+	capacity := upToBlock(len(s.info))
+	s.codes = codes.New(b, capacity, k)
+	if s.stride > shortRow {
+		s.fullCodes = fullcodes.New(s.stride, capacity)
 	}
+	for i := range s.n {
+		s.appendCodes(s.vector(i))
+	}
+}
+
+// appendCodes codes the next row.
+func (s *segment) appendCodes(x []float32) {
+	s.codes.Append(x)
+	if s.fullCodes != nil {
+		s.fullCodes.Append(x)
+	}
+}
+
+// countCodeBytes returns the size of all codes of a row.
+func (s *segment) countCodeBytes() int {
+	if s.fullCodes == nil {
+		return s.basis.RowBytes()
+	}
+	return s.basis.RowBytes() + fullcodes.RowBytes(s.stride)
 }
 
 // populate asks for the memory of vectors and codes ahead of the rows.
@@ -84,6 +108,9 @@ func (s *segment) populate(stop func() bool) {
 	s.region.Populate(false, stop)
 	s.infoMem.Populate(false, stop)
 	s.codes.Populate(stop)
+	if s.fullCodes != nil {
+		s.fullCodes.Populate(stop)
+	}
 }
 
 // full reports whether no row with names of that many bytes has room.
@@ -124,7 +151,7 @@ func (s *segment) put(x []float32, born uint64, who uint32) {
 	copy(s.vector(s.n), x)
 	s.info[s.n].born, s.info[s.n].who = born, who
 	if s.codes != nil {
-		s.codes.Append(s.vector(s.n))
+		s.appendCodes(s.vector(s.n))
 	}
 	s.n++
 }

@@ -54,7 +54,7 @@ func (g *Gallery) Stats() Stats {
 	bases := map[[16]byte]bool{}
 	for _, p := range v.parts() {
 		s.Segments++
-		s.HotBytes = max(s.HotBytes, p.seg.basis.RowBytes())
+		s.HotBytes = max(s.HotBytes, p.seg.countCodeBytes())
 		s.Outliers += len(p.seg.codes.Outliers(p.mark))
 		bases[p.seg.basis.ID()] = true
 	}

@@ -21,6 +21,8 @@ const (
 	// distance of a row here and there, by that of a row in a run.
 	refineCost  = 0.65
 	scatterCost = 2
+	// fullCodeCost is what a row's full code costs beyond level 1, in the same unit.
+	fullCodeCost = 0.1
 	// sample is how many rows of a chunk are tried with codes after such a share.
 	sample = 8 * codes.Lanes
 	// idBytes is how far behind an entry id, a UUID with its length, the label begins.
@@ -62,8 +64,8 @@ func (w *worker) look(c *chunk) (err error) {
 	return nil
 }
 
-// chunk looks at the rows that the codes leave, or at all of them while codes
-// leave most.
+// chunk looks at the rows that the codes of the leading dimensions leave. While those leave too many,
+// it goes by the full codes. Without full codes, or without a bound, it looks at every row.
 func (w *worker) chunk(c *chunk) {
 	if c.outliers {
 		for ids := c.part.seg.codes.Outliers(c.part.mark); len(ids) > 0; {
@@ -80,6 +82,11 @@ func (w *worker) chunk(c *chunk) {
 		from = w.coded(c, from, c.to)
 	}
 	for ; from < c.to; from += batch {
+		if limit := reach(w.bound()); w.job.fullProbe != nil && !math.IsInf(limit, 1) {
+			w.out = c.part.seg.fullCodes.Scan(w.job.fullProbe, from, c.to, limit, w.out[:0])
+			w.bestFirst(c.part, scatterCost*len(w.out) <= c.to-from)
+			return
+		}
 		ids := w.ids[:min(batch, c.to-from)]
 		for i := range ids {
 			ids[i] = uint32(from + i)
@@ -102,19 +109,26 @@ func (w *worker) coded(c *chunk, from, to int) int {
 	}
 	w.scanned = false
 	passed := w.scratch.Stats().Level1 - w.before
-	w.loose = refineCost*float64(passed)+scatterCost*float64(len(w.out)) > float64(to-from)
-	w.bestFirst(c.part)
+	otherwise := float64(to - from)
+	if w.job.fullProbe != nil {
+		otherwise *= fullCodeCost
+	}
+	w.loose = refineCost*float64(passed)+scatterCost*float64(len(w.out)) > otherwise
+	if w.job.fullProbe != nil && scatterCost*float64(len(w.out)) > otherwise {
+		return from // scanning these rows again by their full codes costs less than measuring the survivors
+	}
+	w.bestFirst(c.part, !w.loose)
 	return to
 }
 
 // bound is a score below which nothing matters any more.
 func (w *worker) bound() float64 { return max(w.top.floor(w.job.low), w.job.limit()) }
 
-// bestFirst measures the survivors in w.out, the nearest to all appearance first,
-// until the rest can't matter.
-func (w *worker) bestFirst(p *part) {
+// bestFirst measures the survivors in w.out, until the rest can't matter.
+// If they are a small share of their rows, it takes the nearest to all appearance first.
+func (w *worker) bestFirst(p *part, areFew bool) {
 	s := w.out
-	if len(s) > bunch && !w.loose {
+	if len(s) > bunch && areFew {
 		s = w.inOrder(p, s)
 	}
 	limit := reach(w.bound())

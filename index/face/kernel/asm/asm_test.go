@@ -15,7 +15,7 @@ func TestFilesAreCurrent(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, f := range files {
-		dir := map[string]string{"kernel": "..", "flat": "../../../../benchmarks/search/flat"}[f.pkg]
+		dir := listFolders("..", "../../../../benchmarks/search/flat")[f.pkg]
 		have, err := os.ReadFile(filepath.Join(dir, f.name))
 		if err != nil {
 			t.Error(err)

@@ -28,12 +28,17 @@ func run(kernel, flat string) error {
 		return err
 	}
 	for _, f := range files {
-		dir := map[string]string{"kernel": kernel, "flat": flat}[f.pkg]
+		dir := listFolders(kernel, flat)[f.pkg]
 		if err := os.WriteFile(filepath.Join(dir, f.name), f.text, 0o644); err != nil {
 			return fmt.Errorf("write assembly: %w", err)
 		}
 	}
 	return nil
+}
+
+// listFolders gives the folder of each package that has generated assembly.
+func listFolders(kernel, flat string) map[string]string {
+	return map[string]string{"kernel": kernel, "flat": flat, "fullcodes": filepath.Join(kernel, "../internal/fullcodes")}
 }
 
 // A file is one generated file of a package.
@@ -52,6 +57,7 @@ func generate() ([]file, error) {
 		{"kernel", "rotate_amd64.s", rotates},
 		{"kernel", "code_amd64.s", codes},
 		{"kernel", "distances_amd64.s", distances},
+		{"fullcodes", "multiply_amd64.s", writeFullCodes},
 		{"flat", "scan_amd64.s", flats},
 		{"flat", "gemm_amd64.s", gemms},
 	}
