@@ -173,6 +173,7 @@ func (f fakeGallery) Search(ctx context.Context, q watchlist.FaceQuery, filter f
 			out = append(out, watchlist.FaceMatch{Entry: id, Face: "photo", Score: s})
 		}
 	}
+	slices.SortFunc(out, func(a, b watchlist.FaceMatch) int { return cmp.Compare(b.Score, a.Score) })
 	return out, f.w.faceMore, f.w.faceErr
 }
 

@@ -40,13 +40,15 @@ type countedThresholds interface {
 func (q *query) normalisePoints(ctx context.Context, asOf uint64, filter func(watchlist.EntryID) bool) error {
 	q.shifts = map[int]float64{}
 	q.points = q.operatingPoints()
-	for _, p := range q.probes {
+	for i, p := range q.probes {
+		q.probes[i].nearest = map[int]*nearestEntries{}
 		if q.hasGoodPhoto() && q.isPoor(p.first) {
 			continue
 		}
 		err := q.eachSpace(p, func(at int, _ Gallery, fq watchlist.FaceQuery) error {
 			fq.AsOf = asOf
-			shift, err := q.spaces[at].measureShift(ctx, fq, filter)
+			shift, nearest, err := q.spaces[at].measureShift(ctx, fq, filter)
+			q.probes[i].nearest[at] = nearest
 			if earlier, ok := q.shifts[at]; !ok || shift > earlier {
 				q.shifts[at] = shift
 			}
@@ -69,12 +71,14 @@ func (q *query) shiftPoints(points []watchlist.OperatingPoint, least float64) {
 	}
 }
 
-// measureShift gives the distance by which the threshold of a face query must move.
-func (s space) measureShift(ctx context.Context, fq watchlist.FaceQuery, filter func(watchlist.EntryID) bool) (float64, error) {
+// measureShift gives the distance by which the threshold of a face query must move, and the entries that it went by, if any.
+func (s space) measureShift(
+	ctx context.Context, fq watchlist.FaceQuery, filter func(watchlist.EntryID) bool,
+) (shift float64, nearest *nearestEntries, err error) {
 	counted, ok := s.calibration.(countedThresholds)
 	size := s.gallery.Size()
 	if !ok || size < leastNormalisedSize {
-		return 0, nil
+		return 0, nil, nil
 	}
 	threshold := fq.MinScore
 	expected := counted.CountedThreshold(neighbourRank / float64(size))
@@ -83,18 +87,19 @@ func (s space) measureShift(ctx context.Context, fq watchlist.FaceQuery, filter 
 	for fq.K = neighbourRank + 2; fq.K <= deepestNeighbour; fq.K *= 7 {
 		matches, more, err := s.gallery.Search(ctx, fq, filter)
 		if err != nil {
-			return 0, err
+			return 0, nil, err
 		}
+		nearest = &nearestEntries{matches: slices.Clone(matches), minScore: fq.MinScore, more: more}
 		// An entry above the threshold may be the traveller, who must not hide behind his own entries.
 		neighbours := slices.DeleteFunc(matches, func(m watchlist.FaceMatch) bool { return m.Score >= threshold })
 		if len(neighbours) >= neighbourRank {
-			return computeShift(neighbours[neighbourRank-1].Score - expected), nil
+			return computeShift(neighbours[neighbourRank-1].Score - expected), nearest, nil
 		}
 		if !more {
-			return lowestShift, nil
+			return lowestShift, nearest, nil
 		}
 	}
-	return highestShift, nil
+	return highestShift, nearest, nil
 }
 
 // computeShift turns the excess of a neighbour's score into a shift. It rounds to hundredths, so that a lead does not tell

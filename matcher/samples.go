@@ -22,6 +22,8 @@ const LowQualityFMR = 0.25
 type faceProbe struct {
 	query watchlist.FaceQuery // without K and bounds
 	first int                 // number of its first sample
+	// nearest holds, by the number of the space, what normalisePoints found.
+	nearest map[int]*nearestEntries
 }
 
 // alone is the probe of one sample by itself.
@@ -141,12 +143,16 @@ func (q *query) pointsAt(target, leastShift float64) []watchlist.OperatingPoint 
 // entry's best match. They are searched one after the other: a match has at most
 // one search in a gallery's queue and holds nothing there between two, so a probe
 // of several photos takes no more of the node at a time than one of a single photo.
+// asOf and filter must be those that normalisePoints was given.
 func (q *query) searchFaces(ctx context.Context, k int, asOf uint64, filter func(watchlist.EntryID) bool) (best map[watchlist.EntryID]faceHit, more bool, err error) {
 	best = map[watchlist.EntryID]faceHit{}
 	for i, p := range q.probes {
-		err := q.eachSpace(p, func(at int, g Gallery, fq watchlist.FaceQuery) error {
+		err := q.eachSpace(p, func(at int, g Gallery, fq watchlist.FaceQuery) (err error) {
 			fq.K, fq.AsOf = k, asOf
-			matches, cut, err := g.Search(ctx, fq, filter)
+			matches, cut, isKnown := p.nearest[at].answerQuery(fq)
+			if !isKnown {
+				matches, cut, err = g.Search(ctx, fq, filter)
+			}
 			more = more || cut
 			for _, match := range matches {
 				h := faceHit{match, i, at}
