@@ -33,12 +33,10 @@ bench-faces: bench-encoder var/faces ## error rates on VIGIE_TESTDATA's photos: 
 calibrate-faces: bench-encoder var/faces ## the shipped calibrations, fitted to VIGIE_TESTDATA's photos
 	$(GO) run ./benchmarks/cmd/bench -area calibrations $(BORDER) $(BENCH)
 
-var/bench/peers: benchmarks/peers/peers.cc | deps
-	@mkdir -p var/bench
-	$(CXX) -std=c++20 -O3 -march=native -fno-signed-zeros -ffinite-math-only -fopenmp -o $@ $< -lfaiss -lopenblas
+var/bench/peers: benchmarks/peers/peers.cc benchmarks/peers/build.sh | deps
+	benchmarks/peers/build.sh $@
 
-bench-search: APT += libfaiss-dev libhnswlib-dev
-bench-search: models var/faces var/bench/peers ## the exact face search against FAISS, hnswlib and flat scans; 35 minutes
+bench-search: bench-encoder var/faces var/bench/peers ## the exact face search, as the matcher asks it, against a flat scan and FAISS
 	$(GO) run ./benchmarks/cmd/bench -area search -faces var/faces -peers var/bench/peers -cache var/bench $(BENCH)
 
 bench-morphs: models ## morphs of the consented portraits: what is noticed (APCER, BPCER)

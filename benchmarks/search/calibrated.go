@@ -2,7 +2,6 @@ package search
 
 import (
 	"context"
-	"fmt"
 )
 
 // targetFPIR is the product's share of non-mated searches that may return
@@ -10,46 +9,28 @@ import (
 const targetFPIR = 0.01
 
 func (b *bench) calibratedMedium(ctx context.Context) error {
-	return b.calibratedAt(ctx, b.Medium, kernels()[:1], nil)
+	return b.calibratedAt(ctx, b.Medium)
 }
 
-// calibratedLarge adds every kernel, and the search while entries come in.
 func (b *bench) calibratedLarge(ctx context.Context) error {
-	return b.calibratedAt(ctx, b.Large, kernels(), func(d *data, t *truth, all *galleries, tau float64) error {
-		if err := b.prefixes(d, t, tau, 2); err != nil {
-			return err
-		}
-		b.memory(d, all)
-		if err := b.writing(ctx, d, all.on(2)); err != nil {
-			return err
-		}
-		all.close()
-		return b.reload(ctx, d, t, tau)
-	})
+	return b.calibratedAt(ctx, b.Large)
 }
 
-// calibratedAt compares on drawn templates at the product's own threshold and
-// for the plain ten nearest.
-func (b *bench) calibratedAt(ctx context.Context, n int, kernels []string, then func(*data, *truth, *galleries, float64) error) error {
-	d, all, err := drawGalleries(b.cal, "calibrated", b.fitted, 13, n, b.Queries, true, kernels...)
+// calibratedAt compares on drawn templates of dlib alone. The large gallery is also searched while entries come in.
+func (b *bench) calibratedAt(ctx context.Context, n int) error {
+	d, all, err := drawGalleries(b.cal, "dlib", b.fitted, 13, n, b.Queries, n == b.Large, bestKernel())
 	if err != nil {
 		return err
 	}
 	defer all.close()
-	t := bruteForce(d)
-	_, score := b.cal.OperatingPoint(targetFPIR, n)
-	tau := distanceAt(score)
-	for _, c := range []comparison{
-		{name: fmt.Sprintf("calibrated %s at FPIR 1 %%", count(n)), tau: &tau},
-		{name: fmt.Sprintf("calibrated %s top 10", count(n))},
-	} {
-		c.data, c.truth, c.k = d, t, 10
-		if err := b.each(ctx, c, []int{1, 2}, all.sides); err != nil {
-			return err
-		}
+	c := comparison{name: "dlib " + count(n), data: d, truth: bruteForce(d), k: 10}
+	c.asked, err = recordSearches(ctx, all.on(1), b.cal, d)
+	if err != nil {
+		return err
 	}
-	if then == nil {
-		return nil
+	if err := b.each(ctx, c, all.sides); err != nil || n != b.Large {
+		return err
 	}
-	return then(d, t, all, tau)
+	b.memory(d, all)
+	return b.writing(ctx, d, all.on(2))
 }

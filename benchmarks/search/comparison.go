@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"vigie/benchmarks/internal/harness"
 	"vigie/index/face"
 	"vigie/watchlist"
 )
@@ -21,8 +20,9 @@ type comparison struct {
 	kind    string
 	k       int
 	tau     *float64 // nil for none
-	threads int
-	queries int // of a pass; 0 for Options.Queries
+	queries int      // of a pass; 0 for Options.Queries
+	// asked holds the matcher's searches, by kind and probe. Without it, the gallery is asked once, for k and tau.
+	asked map[string][][]watchlist.FaceQuery
 }
 
 func (c *comparison) row(contender string) Row {
@@ -46,27 +46,35 @@ func (c *comparison) low() float64 {
 	return scoreAt(*c.tau)
 }
 
-// ours is the gallery as a contender, through its public Search. Every answer
-// of every counted pass is compared with the brute force. Each client has one query under way at a time.
-func (c *comparison) ours(g *face.Gallery, label, kernel string, clients int) side {
+// listSearches gives what the gallery is asked for one probe.
+func (c *comparison) listSearches(probe int) []watchlist.FaceQuery {
+	if c.asked != nil {
+		return c.asked[c.kind][probe]
+	}
+	template := c.data.queries[c.kind].templates[probe]
+	return []watchlist.FaceQuery{{Template: template, Model: c.data.space.Model(), K: c.k, MinScore: c.low()}}
+}
+
+// ours is the gallery as a contender, through its public Search. Every answer is compared with the brute force.
+func (c *comparison) ours(g *face.Gallery, label, kernel string) side {
 	s := side{row: c.row(label)}
 	s.row.Kernel = kernel
 	bad := new(int)
 	s.row.Differences = bad
 	s.pass = func(ctx context.Context, from, to int) (time.Duration, error) {
-		qs := c.data.queries[c.kind].templates[from:to]
-		got := make([]answer, len(qs))
-		model, low := c.data.space.Model(), c.low()
+		var got []answer
 		start := time.Now()
-		err := harness.RunQueue(clients, len(qs), func(i int) (err error) {
-			got[i].matches, got[i].more, err = g.Search(ctx, watchlist.FaceQuery{Template: qs[i], Model: model, K: c.k, MinScore: low}, nil)
-			return err
-		})
-		took := time.Since(start)
-		if err != nil {
-			return 0, fmt.Errorf("search: %w", err)
+		for probe := from; probe < to; probe++ {
+			for _, q := range c.listSearches(probe) {
+				matches, more, err := g.Search(ctx, q, nil)
+				if err != nil {
+					return 0, fmt.Errorf("search: %w", err)
+				}
+				got = append(got, answer{probe: probe, k: q.K, low: q.MinScore, matches: matches, more: more})
+			}
 		}
-		n, err := c.truth.differences(c.kind, c.k, c.low(), got)
+		took := time.Since(start)
+		n, err := c.truth.differences(c.kind, got)
 		*bad += n
 		return took, err
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"iter"
 	"math"
+	"slices"
 	"strconv"
 
 	"vigie/benchmarks/internal/harness"
@@ -16,6 +17,9 @@ import (
 
 // photosPerPerson is how many photos the drawn galleries hold of everybody.
 const photosPerPerson = 2
+
+// rawModel is the model of the templates in the raw space.
+const rawModel = "bench/raw-128"
 
 // rawSpace compares the templates themselves.
 type rawSpace struct{ model string }
@@ -34,6 +38,30 @@ type apart struct{ face.Space }
 
 func (apart) Agreement() float64 { return math.Inf(1) }
 
+// paddedSpace compares the first dim values of the templates.
+type paddedSpace struct {
+	rawSpace
+	dim int
+}
+
+func (s paddedSpace) Project(t []float32) ([]float32, error) {
+	if len(t) < s.dim {
+		return nil, fmt.Errorf("a template of %d values is shorter than %d", len(t), s.dim)
+	}
+	return s.rawSpace.Project(t[:s.dim])
+}
+
+// padTemplates gives templates that are projected already the length of an encoder's, since a gallery takes no other.
+func (d *data) padTemplates(length int) {
+	d.space = paddedSpace{rawSpace{d.space.Model()}, d.dim}
+	d.padding = make([]float32, length-d.dim)
+	for _, q := range d.queries {
+		for i, template := range q.templates {
+			q.templates[i] = slices.Concat(template, d.padding)
+		}
+	}
+}
+
 // data is one gallery: templates as they are enrolled and as they are compared,
 // and the queries. Rows of one person stand together. Whoever keeps slices of
 // them must keep the data reachable too.
@@ -47,6 +75,8 @@ type data struct {
 	templates, rows []float32
 	hold            [2]*mem.Region // keeps the two mapped while data is reachable
 	queries         map[string]queries
+	// padding follows every template that is given to a gallery.
+	padding []float32
 }
 
 // queries are probes of one kind: "hit", another photo of somebody enrolled, or
@@ -129,7 +159,7 @@ func (d *data) entries(first int) iter.Seq2[*watchlist.Entry, error] {
 			e := &watchlist.Entry{ID: entryID(int(d.owner[i])), Status: watchlist.StatusActive}
 			for who := d.owner[i]; i < d.n && d.owner[i] == who; i++ {
 				e.Faces = append(e.Faces, watchlist.Face{
-					ID: faceID(len(e.Faces)), Model: d.space.Model(), Template: watchlist.EncodeTemplate(d.template(i)),
+					ID: faceID(len(e.Faces)), Model: d.space.Model(), Template: watchlist.EncodeTemplate(append(slices.Clip(d.template(i)), d.padding...)),
 				})
 			}
 			if !yield(e, nil) {

@@ -1,5 +1,5 @@
-// Package search measures the exact face search against flat scans, FAISS and
-// hnswlib, on real templates and on galleries drawn from their fitted model,
+// Package search measures the exact face search against a flat scan and FAISS or
+// OpenBLAS, on real templates and on galleries drawn from their fitted model,
 // and checks every answer against a float64 brute force.
 //
 // Contenders of one comparison take turns, pass by pass, so that a noisy moment

@@ -5,7 +5,6 @@ import (
 	"context"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
 	"vigie/benchmarks/search/flat"
@@ -44,8 +43,8 @@ func (n *nearest) offer(h near) {
 }
 
 // flatSearch finds the k nearest of rows below a squared distance by looking at
-// each: the row numbers count from first.
-func flatSearch(q, rows []float32, first, k int, limit float32) []near {
+// each.
+func flatSearch(q, rows []float32, k int, limit float32) []near {
 	n := nearest{k: k, list: make([]near, 0, k)}
 	scan := flat.Best()
 	var out [flatChunk]float32
@@ -56,35 +55,12 @@ func flatSearch(q, rows []float32, first, k int, limit float32) []near {
 		bound := n.limit(limit)
 		for i, v := range out[:m] {
 			if v < bound {
-				n.offer(near{int64(first + at + i), v})
+				n.offer(near{int64(at + i), v})
 				bound = n.limit(limit)
 			}
 		}
 	}
 	return n.list
-}
-
-// flatThreads is flatSearch on as many goroutines, each on its part of the rows.
-func flatThreads(q, rows []float32, k int, limit float32, threads int) []near {
-	if threads == 1 {
-		return flatSearch(q, rows, 0, k, limit)
-	}
-	n := len(rows) / len(q)
-	parts := make([][]near, threads)
-	var wg sync.WaitGroup
-	for t := range threads {
-		from, to := n*t/threads, n*(t+1)/threads
-		run := func() { parts[t] = flatSearch(q, rows[from*len(q):to*len(q)], from, k, limit) }
-		if t == threads-1 {
-			run()
-		} else {
-			wg.Go(run)
-		}
-	}
-	wg.Wait()
-	all := slices.Concat(parts...)
-	slices.SortFunc(all, func(a, b near) int { return cmp.Compare(a.d2, b.d2) })
-	return all[:min(k, len(all))]
 }
 
 // flatKernel names what the scans run on.
@@ -106,7 +82,7 @@ func (c *comparison) flatSide() side {
 		qs := c.data.queries[c.kind].rows
 		start := time.Now()
 		for _, q := range qs[from:to] {
-			flatThreads(q, c.data.rows, c.k, c.limit(), c.threads)
+			flatSearch(q, c.data.rows, c.k, c.limit())
 		}
 		return time.Since(start), nil
 	}

@@ -114,21 +114,11 @@ func (a *galleries) on(threads int) *face.Gallery {
 	return a.one[0]
 }
 
-// sides gives the best gallery and the flat scan, and on one thread the
-// galleries of the other kernels.
+// sides gives the best gallery, the flat scan, and the galleries of the other kernels.
 func (a *galleries) sides(c *comparison) []side {
-	sides := []side{c.ours(a.on(c.threads), oursName, a.kernels[0], 1), c.flatSide()}
-	if c.threads == 2 {
-		one := *c
-		one.threads = 1
-		s := one.flatSide()
-		s.row.Contender = flatOneName
-		sides = append(sides, s)
-	}
-	if c.threads == 1 {
-		for i, k := range a.kernels[1:] {
-			sides = append(sides, c.ours(a.one[i+1], oursName+" "+k, k, 1))
-		}
+	sides := []side{c.ours(a.on(1), oursName, a.kernels[0]), c.flatSide()}
+	for i, k := range a.kernels[1:] {
+		sides = append(sides, c.ours(a.one[i+1], oursName+" "+k, k))
 	}
 	return sides
 }

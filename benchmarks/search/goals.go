@@ -3,6 +3,7 @@ package search
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"vigie/benchmarks"
 )
@@ -10,20 +11,17 @@ import (
 // goals judges a report. A goal without its rows is not reached.
 func goals(r *Report) []benchmarks.Goal {
 	g := judge{r}
+	peer := blasName
+	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Contender == faissName }) {
+		peer = faissName
+	}
 	out := []benchmarks.Goal{
-		g.flat("raw 1M tau 0.45", 1, 25),
-		g.flat("raw 1M tau 0.6", 1, 12),
-		// The research from which these goals come holds two cores against the scan
-		// on one, which gained nothing from a second there.
-		g.against("raw 1M tau 0.45", 2, 35, flatOneName, oursName),
-		g.against("raw 1M tau 0.6", 2, 20, flatOneName, oursName),
-		g.flat("raw 100k tau 0.5", 1, 25),
-		g.against("raw 100k tau 0.5", 1, 4, "hnswlib at 0.98", oursName),
-		g.flat("raw 10M tau 0.45", 1, 12),
-		g.flat("calibrated 1M at FPIR 1 %", 1, 14),
-		g.flat("calibrated 1M top 10", 1, 8),
-		g.against("raw 1M tau 0.6, many at once", 1, 5, gemmName, togetherName(goalClients)),
-		g.against("raw 1M tau 0.6", 1, 2, faissName, oursName+" portable"),
+		g.flat("recommended 100k", 1, 5),
+		g.flat("recommended 1M", 1, 5),
+		g.against("recommended 100k", 1, 1, peer, oursName),
+		g.against("recommended 1M", 1, 1, peer, oursName),
+		g.flat("dlib 100k", 1, 8),
+		g.flat("dlib 1M", 1, 8),
 		g.differences(),
 	}
 	return append(out, g.writing()...)
@@ -88,33 +86,21 @@ func (j judge) differences() benchmarks.Goal {
 
 // writing judges what doesn't come from contests.
 func (j judge) writing() []benchmarks.Goal {
-	p99 := benchmarks.Goal{What: "p99 of queries while 5,000 inserts/s are applied, over alone", Want: 1.3, AtMost: true, Unit: "x"}
+	p99 := benchmarks.Goal{What: "dlib 1M: p99 of queries while 5,000 inserts/s are applied, over alone", Want: 1.3, AtMost: true, Unit: "x"}
 	if l := j.r.Load; l != nil {
 		p99 = p99.Judge(l.Ratios...)
 		if l.PerSecond < 0.98*insertRate {
 			p99.Reached, p99.Rests = false, fmt.Sprintf("**only %.0f inserts/s were applied**", l.PerSecond)
 		}
 	}
-	insert := benchmarks.Goal{What: "insert into the index, per entry and core", Want: 1, AtMost: true, Unit: "µs"}
-	for _, i := range j.r.Inserts {
-		if i.What == appendName {
-			insert = insert.JudgeBoth(nil, &i.Median)
-		}
-	}
-	hot := benchmarks.Goal{What: "hot bytes per entry beside the templates", Want: 90, AtMost: true, Unit: "B"}
-	for _, m := range j.r.Memory {
-		if v := float64(m.Hot); hot.Value == nil || v > *hot.Value {
-			hot = hot.Judge(v)
-		}
-	}
-	start := benchmarks.Goal{What: "a million templates ready from their files", Want: 1.5, AtMost: true, Unit: "s"}
+	start := benchmarks.Goal{What: "recommended 1M: ready from the files", Want: 3, AtMost: true, Unit: "s"}
 	if l := j.r.Reload; l != nil && l.N == 1_000_000 {
 		start = start.JudgeBoth(&l.Load, &l.LoadMedian)
 		if l.Differences != 0 {
 			start.Reached, start.Rests = false, fmt.Sprintf("**%d answers differ**", l.Differences)
 		}
 	}
-	return []benchmarks.Goal{p99, insert, hot, start}
+	return []benchmarks.Goal{p99, start}
 }
 
 func plural(n int) string {

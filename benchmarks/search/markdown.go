@@ -29,13 +29,7 @@ func (r *Report) Markdown() string {
 	var b strings.Builder
 	b.WriteString(r.Machine.Heading("Results", "make bench-search"))
 	b.WriteString(benchmarks.GoalTable(r.Goals))
-	b.WriteString("\nMedian microseconds per mated query on one core:\n\n| comparison | gallery | flat |\n|---|---|---|\n")
-	for _, row := range r.Rows {
-		flat := judge{r}.row(row.Name, 1, "hit", flatName)
-		if flat != nil && row.Kind == "hit" && row.Threads == 1 && row.Contender == oursName {
-			fmt.Fprintf(&b, "| %s | %.1f | %.1f |\n", row.Name, row.MedianUS, flat.MedianUS)
-		}
-	}
+	r.writeSummary(&b)
 	b.WriteString(benchmarks.Details)
 	r.populationTable(&b)
 	r.rowTables(&b)
@@ -44,6 +38,40 @@ func (r *Report) Markdown() string {
 		fmt.Fprintf(&b, "- %s\n", n)
 	}
 	return b.String()
+}
+
+// writeSummary writes the times of non-mated queries, which most travellers make, and what the memory allows.
+func (r *Report) writeSummary(b *strings.Builder) {
+	var rows []Row
+	for _, row := range r.Rows {
+		if row.Kind == "miss" {
+			rows = append(rows, row)
+		}
+	}
+	columns := harness.GroupBy(rows, func(row Row) string { return row.Contender })
+	b.WriteString("\nMedian milliseconds per non-mated face on one core:\n\n| templates |")
+	for _, column := range columns {
+		fmt.Fprintf(b, " %s |", column[0].Contender)
+	}
+	b.WriteString("\n|---|" + strings.Repeat("---|", len(columns)))
+	for _, line := range harness.GroupBy(rows, func(row Row) string { return row.Name }) {
+		fmt.Fprintf(b, "\n| %s |", line[0].Name)
+		for _, column := range columns {
+			if cell := (judge{r}).row(line[0].Name, 1, "miss", column[0].Contender); cell != nil {
+				fmt.Fprintf(b, " %.2f", cell.MedianUS/1000)
+			}
+			b.WriteString(" |")
+		}
+	}
+	b.WriteString("\n\n")
+	for _, s := range r.Stream {
+		if s.Threads == 1 {
+			fmt.Fprintf(b, "- One core reads %.1f GB/s from the %s.\n", s.Median, s.Where)
+		}
+	}
+	for _, m := range r.Memory {
+		fmt.Fprintf(b, "- A %s template takes %.0f bytes of memory, of which %d are codes.\n", m.Space, m.Resident, m.Hot)
+	}
 }
 
 func (r *Report) populationTable(b *strings.Builder) {
@@ -130,12 +158,6 @@ func found(r Row) string {
 }
 
 func (r *Report) writeTables(b *strings.Builder) {
-	if len(r.Prefixes) > 0 {
-		b.WriteString("\nCodes of one plane (40 leading dimensions) and of two (64), one core, codes alone:\n\n| space | templates | limit | planes | bytes streamed | level 1 passes | level 2 passes | microseconds |\n|---|---|---|---|---|---|---|---|\n")
-		for _, p := range r.Prefixes {
-			fmt.Fprintf(b, "| %s | %d | %.3f | %d%s | %.1f | %.3f %% | %.4f %% | %.0f |\n", p.Space, p.N, p.Limit, p.Planes, p.mark(), p.Scanned, 100*p.Level1, 100*p.Level2, p.MedianUS)
-		}
-	}
 	if len(r.Inserts) > 0 {
 		b.WriteString("\nInserting, one entry with one photo at a time, on the writer's goroutine:\n\n| what | into | entries | microseconds, best round | median round | longest | not found at once |\n|---|---|---|---|---|---|---|\n")
 		for _, i := range r.Inserts {
@@ -164,4 +186,15 @@ func ratios(values []float64) string {
 		list[i] = fmt.Sprintf("x%.2f", r)
 	}
 	return strings.Join(list, " ")
+}
+
+// count writes a number of templates shortly.
+func count(n int) string {
+	switch {
+	case n >= 1_000_000 && n%1_000_000 == 0:
+		return fmt.Sprintf("%dM", n/1_000_000)
+	case n >= 1000 && n%1000 == 0:
+		return fmt.Sprintf("%dk", n/1000)
+	}
+	return fmt.Sprint(n)
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,17 +19,17 @@ import (
 // peers is the running program of benchmarks/peers with the vectors that it
 // shares with this one.
 type peers struct {
-	cmd   *exec.Cmd
-	in    io.WriteCloser
-	out   *bufio.Reader
-	dir   string
-	cache string
-	data  *data
+	cmd  *exec.Cmd
+	in   io.WriteCloser
+	out  *bufio.Reader
+	dir  string
+	name string // of the contender, known once data is loaded
+	data *data
 }
 
-// startPeers starts the program; cache is where built graphs are kept. The
+// startPeers starts the program. The
 // vectors go through files in memory, where the system has such a folder.
-func startPeers(program, cache string) (*peers, error) {
+func startPeers(program string) (*peers, error) {
 	shm := "/dev/shm"
 	if st, err := os.Stat(shm); err != nil || !st.IsDir() {
 		shm = ""
@@ -37,7 +38,7 @@ func startPeers(program, cache string) (*peers, error) {
 	if err != nil {
 		return nil, fmt.Errorf("make the shared folder: %w", err)
 	}
-	p := &peers{cmd: exec.Command(program), dir: dir, cache: cache}
+	p := &peers{cmd: exec.Command(program), dir: dir}
 	p.cmd.Stderr = os.Stderr
 	// Huge pages for what the peers copy, as our own arrays have them.
 	p.cmd.Env = append(os.Environ(), "OMP_NUM_THREADS=1", "OPENBLAS_NUM_THREADS=1", "GLIBC_TUNABLES=glibc.malloc.hugetlb=1",
@@ -90,8 +91,13 @@ func (p *peers) load(d *data) error {
 	if p.data == d {
 		return nil
 	}
-	if err := p.share("data", d.rows, d.dim); err != nil {
+	library, err := p.share("data", d.rows, d.dim)
+	if err != nil {
 		return err
+	}
+	p.name = blasName
+	if slices.Contains(library, "faiss") {
+		p.name = faissName
 	}
 	var all []float32
 	for _, kind := range kinds {
@@ -99,7 +105,7 @@ func (p *peers) load(d *data) error {
 			all = append(all, q...)
 		}
 	}
-	if err := p.share("queries", all, d.dim); err != nil {
+	if _, err := p.share("queries", all, d.dim); err != nil {
 		return err
 	}
 	p.data = d
@@ -107,26 +113,25 @@ func (p *peers) load(d *data) error {
 }
 
 // share hands vectors over in the machine's byte order. The file is unlinked as
-// soon as the program has mapped it, so that nothing stays behind.
-func (p *peers) share(command string, v []float32, dim int) error {
+// soon as the program has read it, so that nothing stays behind.
+func (p *peers) share(command string, v []float32, dim int) ([]string, error) {
 	file := filepath.Join(p.dir, command)
 	defer os.Remove(file)
 	b := unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(v))), len(v)*4)
 	if err := os.WriteFile(file, b, 0o600); err != nil {
-		return fmt.Errorf("share vectors: %w", err)
+		return nil, fmt.Errorf("share vectors: %w", err)
 	}
-	_, err := p.do("%s %s %d %d", command, file, len(v)/dim, dim)
-	return err
+	return p.do("%s %s %d %d", command, file, len(v)/dim, dim)
 }
 
 // search runs queries of a kind and gives the time of the peer's own loop and
 // the rows that it found for each.
-func (p *peers) search(who string, param, k int, kind string, from, to, batch int) (time.Duration, [][]int64, error) {
+func (p *peers) search(k int, kind string, from, to int) (time.Duration, [][]int64, error) {
 	offset := 0
 	if kind == kinds[1] {
 		offset = len(p.data.queries[kinds[0]].rows)
 	}
-	words, err := p.do("search %s %d %d %d %d %d", who, param, k, offset+from, to-from, batch)
+	words, err := p.do("search %d %d %d", k, offset+from, to-from)
 	if err != nil {
 		return 0, nil, err
 	}
@@ -146,16 +151,12 @@ func (p *peers) search(who string, param, k int, kind string, from, to, batch in
 	return time.Duration(numbers[0]), rows, nil
 }
 
-// peerSide is one of the peers as a contender: "faiss", "hnsw" with ef, or
-// "sgemm".
-func (c *comparison) peerSide(p *peers, who, label string, param, batch int) side {
-	s := side{row: c.row(label)}
+// peerSide is the peers' program as a contender.
+func (c *comparison) peerSide(p *peers) side {
+	s := side{row: c.row(p.name)}
 	var found [][]int64
 	s.pass = func(_ context.Context, from, to int) (time.Duration, error) {
-		if _, err := p.do("threads %d", c.threads); err != nil {
-			return 0, err
-		}
-		d, rows, err := p.search(who, param, c.k, c.kind, from, to, batch)
+		d, rows, err := p.search(c.k, c.kind, from, to)
 		found = rows
 		return d, err
 	}

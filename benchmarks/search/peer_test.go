@@ -17,7 +17,7 @@ func fakePeers(t *testing.T, script string) *peers {
 	if err := os.WriteFile(file, []byte("#!/bin/sh\nwhile read -r what rest; do\n"+script+"\ndone\n"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	p, err := startPeers(file, t.TempDir())
+	p, err := startPeers(file)
 	if err != nil {
 		t.Skipf("no shell to play the peers: %v", err)
 	}
@@ -36,14 +36,14 @@ func TestPeersShareVectorsAndAnswer(t *testing.T) {
 	p := fakePeers(t, `case $what in
 data) set -- $rest; [ $(stat -c %s $1) = 256000 ] && echo ok || echo error size;;
 queries) set -- $rest; [ $(stat -c %s $1) = 3072 ] && echo ok || echo error size;;
-search) set -- $rest; echo ok 1500 $4 7 -1 $4 8 9;;
+search) set -- $rest; echo ok 1500 $2 7 -1 $2 8 9;;
 *) echo error no such thing;;
 esac`)
 	d := tiny(t, 500, 3)
 	if err := p.load(d); err != nil {
 		t.Fatal(err)
 	}
-	took, rows, err := p.search("faiss", 0, 3, "miss", 1, 3, 1)
+	took, rows, err := p.search(3, "miss", 1, 3)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,19 +51,10 @@ esac`)
 	if diff := cmp.Diff([][]int64{{4, 7, -1}, {4, 8, 9}}, rows); diff != "" || took != 1500*time.Nanosecond {
 		t.Errorf("took %v\n%s", took, diff)
 	}
-	if _, _, err := p.search("faiss", 0, 10, "miss", 1, 3, 1); err == nil {
+	if _, _, err := p.search(10, "miss", 1, 3); err == nil {
 		t.Error("too few rows in the answer must be an error")
 	}
 	if _, err := p.do("dance"); err == nil || !strings.Contains(err.Error(), "no such thing") {
 		t.Errorf("an error answer gave %v", err)
-	}
-}
-
-func TestGraphFileDependsOnTheRows(t *testing.T) {
-	d := tiny(t, 100, 1)
-	before := graphFile(d)
-	d.rows[17]++
-	if graphFile(d) == before {
-		t.Error("other rows, same graph")
 	}
 }

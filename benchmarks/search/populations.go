@@ -8,11 +8,7 @@ import (
 	"vigie/benchmarks/gen"
 )
 
-// The diverse population is scaled to what the research derived for LFW: a false
-// match rate of 0.57 % at distance 0.6 (vectors.md §1).
 const (
-	diverseDistance = 0.6
-	diverseFMR      = 0.0057
 	// cohortWithin is the share of the cohort's variance taken for differences
 	// between photos of one person when there are no photos to measure it on.
 	cohortWithin = 0.3
@@ -23,38 +19,39 @@ const (
 func (b *bench) populations(context.Context) error {
 	var from string
 	var err error
+	if b.composite, err = fitComposite(b.Groups); err != nil {
+		return err
+	}
+	if b.composite == nil {
+		b.note("the recommended models were left out: no real templates of theirs")
+	}
+	ofDlib, err := convertTemplates(b.Groups, func(t []float32) ([]float32, error) { return t[:b.cal.Dim()], nil })
+	if err != nil {
+		return err
+	}
 	if len(b.Groups) > 0 {
 		people := 0
 		for _, g := range b.Groups {
 			people += len(g.Samples)
 		}
 		from = fmt.Sprintf("fitted to %d real templates of VIGIE_TESTDATA", people)
-		b.fitted, err = gen.FitPopulation(b.Groups)
+		b.fitted, err = gen.FitPopulation(ofDlib)
 	} else {
 		from = fmt.Sprintf("the calibration's cohort, %.0f %% of its variance within persons (an assumption)", 100*cohortWithin)
 		b.note("no real templates: the galleries are drawn from the calibration's cohort")
 		b.fitted, err = gen.CohortPopulation(b.cal, cohortWithin)
 	}
-	if err == nil {
-		b.diverse, err = b.fitted.Diverse(7, diverseDistance, diverseFMR)
-	}
 	if err != nil {
 		return err
 	}
-	for _, p := range []struct {
-		name string
-		p    *gen.Population
-	}{{"fitted", b.fitted}, {"diverse", b.diverse}} {
-		d := Population{Name: p.name, From: from}
-		if d.Raw, err = p.p.Measure(1, spreadPairs, 0.45, 0.5, 0.6); err != nil {
-			return err
-		}
-		if d.Calib, err = b.points(p.p); err != nil {
-			return err
-		}
-		b.report.Populations = append(b.report.Populations, d)
+	d := Population{Name: "dlib", From: from}
+	if d.Raw, err = b.fitted.Measure(1, spreadPairs, 0.45, 0.5, 0.6); err != nil {
+		return err
 	}
-	b.report.Populations[1].From = "the fitted one with 48 clusters, all deviations scaled until its false match rate at 0.6 is that of LFW"
+	if d.Calib, err = b.points(b.fitted); err != nil {
+		return err
+	}
+	b.report.Populations = append(b.report.Populations, d)
 	return nil
 }
 

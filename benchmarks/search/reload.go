@@ -97,7 +97,7 @@ func (b *bench) reload(ctx context.Context, d *data, t *truth, tau float64) erro
 func (r *Reload) check(ctx context.Context, k *face.Keeper, t *truth, tau float64) error {
 	for _, kind := range kinds {
 		c := comparison{data: t.d, truth: t, kind: kind, k: 10, tau: &tau}
-		s := c.ours(k.Gallery, oursName, bestKernel(), 1)
+		s := c.ours(k.Gallery, oursName, bestKernel())
 		if _, err := s.pass(ctx, 0, len(t.d.queries[kind].templates)); err != nil {
 			return err
 		}

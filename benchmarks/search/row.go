@@ -48,9 +48,6 @@ type Row struct {
 // flatName is the contender that ratios refer to.
 const flatName = "flat"
 
-// flatOneName is the same scan on one core, beside galleries that have two.
-const flatOneName = "flat on one core"
-
 // side is one contender of a comparison.
 type side struct {
 	row Row

@@ -18,21 +18,17 @@ import (
 
 // Options say what to measure and with what.
 type Options struct {
-	// Groups are the labelled templates of real photos; without them the
-	// galleries are drawn from the calibration's cohort.
+	// Groups are the labelled templates of real photos, made by the recommended models. Without them only dlib's
+	// space is measured, on galleries that are drawn from the calibration's cohort.
 	Groups []calibrate.Group
-	// Peers is the program of benchmarks/peers; "" leaves FAISS, hnswlib and
-	// OpenBLAS out. Cache is where hnswlib's graphs are kept between runs.
+	// Peers is the program of benchmarks/peers; "" leaves it out. Cache is where the gallery's files are written.
 	Peers, Cache string
-	// Passes and Queries are of each row; Batch is the number of queries where
-	// several are answered together, and of small and medium raw galleries.
-	Passes, Queries, Batch int
-	// Small, Medium and Large are the sizes of the drawn galleries; 10,000,
-	// 100,000 and 1,000,000 make the rows that the goals speak of.
-	Small, Medium, Large int
-	// Big is the size of one more gallery that is searched on one core, 10
-	// million; 0 leaves it out.
-	Big int
+	// Passes and Queries are of each row.
+	Passes, Queries int
+	// Medium and Large are the sizes of the drawn galleries; 100,000 and 1,000,000 make the rows that the goals speak of.
+	Medium, Large int
+	// Deprecated: Batch, Small and Big are ignored.
+	Batch, Small, Big int
 	// Only runs just the steps whose name contains it; "" runs all.
 	Only string
 	// LoadSeconds is how long each slice of the run with inserts takes; there
@@ -84,12 +80,12 @@ type bench struct {
 	cal    *models.Calibration
 	peers  *peers
 	report *Report
-	// fitted is drawn from for the calibrated space, diverse for the raw one.
-	fitted, diverse *gen.Population
+	// fitted is drawn from for dlib's space. composite is nil without templates of the recommended models.
+	fitted    *gen.Population
+	composite *composite
 }
 
-// Run measures everything. It needs some gigabytes of memory: about 5 kB per
-// template of the large gallery and 1.3 kB per template of the big one.
+// Run measures everything. It needs about 8 kB of memory per template of the large gallery.
 func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	start := time.Now()
 	if err := os.MkdirAll(opt.Cache, 0o755); err != nil {
@@ -100,9 +96,9 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 		return nil, fmt.Errorf("read the calibration: %w", err)
 	}
 	if opt.Peers == "" {
-		b.note("FAISS, hnswlib and OpenBLAS were left out: no peers program was given")
+		b.note("FAISS and OpenBLAS were left out: no peers program was given")
 	} else {
-		if b.peers, err = startPeers(opt.Peers, opt.Cache); err != nil {
+		if b.peers, err = startPeers(opt.Peers); err != nil {
 			return nil, err
 		}
 		defer func() { err = errors.Join(err, b.peers.close()) }()
@@ -113,14 +109,11 @@ func Run(ctx context.Context, opt Options) (r *Report, err error) {
 	}{
 		{"memory bandwidth", b.bandwidth},
 		{"populations", b.populations},
-		{"real templates", b.real},
-		{"small raw gallery", b.rawSmall},
-		{"medium raw gallery", b.rawMedium},
-		{"large raw gallery", b.rawLarge},
-		{"medium calibrated gallery", b.calibratedMedium},
-		{"large calibrated gallery", b.calibratedLarge},
-		{"512 dimensions", b.wide},
-		{"big raw gallery", b.big},
+		{"recommended, real", b.searchReal},
+		{"recommended, medium", b.searchDrawn(opt.Medium)},
+		{"recommended, large", b.searchDrawn(opt.Large)},
+		{"dlib, medium", b.calibratedMedium},
+		{"dlib, large", b.calibratedLarge},
 	} {
 		if !strings.Contains(step.name, opt.Only) && step.name != "populations" {
 			continue
@@ -144,24 +137,39 @@ func (b *bench) note(text string) {
 	b.Progress("*** " + text)
 }
 
-// each runs a comparison for both kinds of queries and for each number of
-// threads that the machine has.
-func (b *bench) each(ctx context.Context, c comparison, threads []int, sides func(*comparison) []side) error {
-	for _, c.threads = range threads {
-		if c.threads > runtime.NumCPU() {
-			continue
+// each runs a comparison on one core, for both kinds of queries.
+func (b *bench) each(ctx context.Context, c comparison, sides func(*comparison) []side) error {
+	for _, c.kind = range kinds {
+		one := c
+		rows, err := contest(ctx, b.Passes, cmp.Or(c.queries, b.Queries), 1, sides(&one))
+		if err != nil {
+			return err
 		}
-		for _, c.kind = range kinds {
-			one := c
-			rows, err := contest(ctx, b.Passes, cmp.Or(c.queries, b.Queries), c.threads, sides(&one))
-			if err != nil {
-				return err
-			}
-			b.report.Rows = append(b.report.Rows, rows...)
-			for _, r := range rows {
-				b.Progress("        " + r.line())
-			}
+		b.report.Rows = append(b.report.Rows, rows...)
+		for _, r := range rows {
+			b.Progress("        " + r.line())
 		}
 	}
 	return nil
+}
+
+// Prefix is what the codes do with one plane or two.
+//
+// Deprecated: no run measures it.
+type Prefix struct {
+	Space  string  `json:"space"`
+	N      int     `json:"n"`
+	Limit  float64 `json:"limit"`
+	Planes int     `json:"planes"`
+	// Chosen says that Fit takes this number for these templates.
+	Chosen bool `json:"chosen"`
+	// Scanned is the number of bytes that level 1 streams per row; Level1 and
+	// Level2 are the shares of the rows that pass.
+	Scanned float64 `json:"scanned_bytes"`
+	Level1  float64 `json:"level_1"`
+	Level2  float64 `json:"level_2"`
+	// MinUS and MedianUS are a scan's time in microseconds, of all passes over
+	// the queries.
+	MinUS    float64 `json:"min_us"`
+	MedianUS float64 `json:"median_us"`
 }

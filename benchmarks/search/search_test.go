@@ -124,16 +124,16 @@ func TestDifferencesCountsEveryWrongAnswer(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got = append(got, answer{slices.Clone(m), more})
+		got = append(got, answer{i, 10, -1, slices.Clone(m), more})
 	}
-	if n, err := tr.differences("hit", 10, -1, got); n != 0 || err != nil {
+	if n, err := tr.differences("hit", got); n != 0 || err != nil {
 		t.Fatalf("%d differences, %v", n, err)
 	}
 	got[0].matches[3].Score = math.Nextafter(got[0].matches[3].Score, 2)
 	got[1].more = !got[1].more
 	got[2].matches = got[2].matches[:9]
 	got[3].matches[0], got[3].matches[1] = got[3].matches[1], got[3].matches[0]
-	if n, _ := tr.differences("hit", 10, -1, got); n != 4 {
+	if n, _ := tr.differences("hit", got); n != 4 {
 		t.Errorf("%d differences found, 4 planted", n)
 	}
 }
@@ -160,16 +160,14 @@ func TestFlatSearchFindsTheNearestRows(t *testing.T) {
 	d := tiny(t, 3002, 4)
 	tr := bruteForce(d)
 	for i, q := range d.queries["miss"].rows {
-		for _, threads := range []int{1, 2} {
-			got := flatThreads(q, d.rows, 10, math.MaxFloat32, threads)
-			for j, h := range got {
-				if want := tr.best["miss"][i][j]; h.row != int64(want.row) {
-					t.Fatalf("query %d, %d threads: rank %d is row %d, want %d", i, threads, j, h.row, want.row)
-				}
+		got := flatSearch(q, d.rows, 10, math.MaxFloat32)
+		for j, h := range got {
+			if want := tr.best["miss"][i][j]; h.row != int64(want.row) {
+				t.Fatalf("query %d: rank %d is row %d, want %d", i, j, h.row, want.row)
 			}
-			if cut := flatThreads(q, d.rows, 10, got[4].d2*1.0001, threads); len(cut) != 5 {
-				t.Errorf("query %d, %d threads: %d rows within the distance of the fifth", i, threads, len(cut))
-			}
+		}
+		if cut := flatSearch(q, d.rows, 10, got[4].d2*1.0001); len(cut) != 5 {
+			t.Errorf("query %d: %d rows within the distance of the fifth", i, len(cut))
 		}
 	}
 }
@@ -180,19 +178,19 @@ func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
 	}
 	zero, one := 0, 1
 	r := &Report{Rows: []Row{
-		row("raw 1M tau 0.45", oursName, "hit", 1, 10, &zero), row("raw 1M tau 0.45", flatName, "hit", 1, 300, nil),
-		row("raw 1M tau 0.45", oursName, "miss", 1, 10, &zero), row("raw 1M tau 0.45", flatName, "miss", 1, 200, nil),
-		row("raw 1M tau 0.45", oursName+" avx2", "hit", 1, 11, &zero), row("raw 1M tau 0.45", oursName+" avx2", "miss", 1, 12, &zero),
-		row("raw 1M tau 0.6", oursName, "hit", 1, 10, &zero), row("raw 1M tau 0.6", flatName, "hit", 1, 300, nil),
+		row("recommended 1M", oursName, "hit", 1, 10, &zero), row("recommended 1M", flatName, "hit", 1, 300, nil),
+		row("recommended 1M", oursName, "miss", 1, 10, &zero), row("recommended 1M", flatName, "miss", 1, 40, nil),
+		row("recommended 1M", oursName+" avx2", "hit", 1, 11, &zero), row("recommended 1M", oursName+" avx2", "miss", 1, 12, &zero),
+		row("dlib 1M", oursName, "hit", 1, 10, &zero), row("dlib 1M", flatName, "hit", 1, 300, nil),
 	}}
 	by := map[string]benchmarks.Goal{}
 	for _, g := range goals(r) {
 		by[g.What] = g
 	}
-	if g := by["raw 1M tau 0.45, 1 thread: flat over gallery"]; g.Reached || *g.Value != 20 || *g.Best != 20 {
-		t.Errorf("the worse kind is x20 and misses x25: %+v", g)
+	if g := by["recommended 1M, 1 thread: flat over gallery"]; g.Reached || *g.Value != 4 || *g.Best != 4 {
+		t.Errorf("the worse kind is x4 and misses x5: %+v", g)
 	}
-	if g := by["raw 1M tau 0.6, 1 thread: flat over gallery"]; g.Reached || g.Value != nil {
+	if g := by["dlib 1M, 1 thread: flat over gallery"]; g.Reached || g.Value != nil {
 		t.Errorf("half a measurement is none: %+v", g)
 	}
 	if g := (judge{r}).differences(); !g.Reached {
@@ -211,15 +209,22 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := gen.RandomPopulation(128, 5)
+	p, err := gen.CohortPopulation(cal, cohortWithin)
+	if err != nil {
+		t.Fatal(err)
+	}
+	both, err := fitComposite(twoPhotosEach(t, 160))
+	if err != nil {
+		t.Fatal(err)
+	}
 	b := &bench{
 		Options: Options{
-			Passes: 2, Queries: 4, Batch: 8, Small: 600, Medium: 800, Large: 1000, Big: 1200, LoadSeconds: 0.02,
-			Groups: twoPhotosEach(t, p, 60), Cache: t.TempDir(), Progress: func(string) {},
+			Passes: 2, Queries: 4, Medium: 800, Large: 1000, LoadSeconds: 0.02,
+			Cache: t.TempDir(), Progress: func(string) {},
 		},
-		cal: cal, fitted: p, diverse: p, report: &Report{},
+		cal: cal, fitted: p, composite: both, report: &Report{},
 	}
-	for _, step := range []func(context.Context) error{b.bandwidth, b.real, b.rawSmall, b.rawLarge, b.calibratedLarge, b.big} {
+	for _, step := range []func(context.Context) error{b.bandwidth, b.searchReal, b.searchDrawn(b.Large), b.calibratedLarge} {
 		if err := step(t.Context()); err != nil {
 			t.Fatal(err)
 		}
@@ -243,23 +248,33 @@ func TestStepsOnSmallGalleries(t *testing.T) {
 		t.Errorf("the report can't be written: %v", err)
 	}
 	text := b.report.Markdown()
-	for _, want := range []string{"| figure | measured |", "calibrated 1k top 10", "| exact |", "Inserting"} {
+	for _, want := range []string{"| figure | measured |", "| recommended 1k |", "| dlib 1k |", "| exact |", "Inserting"} {
 		if !bytes.Contains([]byte(text), []byte(want)) {
 			t.Errorf("the section lacks %q", want)
 		}
 	}
 }
 
-// twoPhotosEach makes labelled templates of people.
-func twoPhotosEach(t *testing.T, p *gen.Population, people int) []calibrate.Group {
+// twoPhotosEach makes labelled templates of the recommended models.
+func twoPhotosEach(t *testing.T, people int) []calibrate.Group {
 	t.Helper()
-	all := make([]float32, people*2*128)
-	if err := p.Crowd(8).Enrol(0, 2, all); err != nil {
+	cal, err := openRecommendedCalibration()
+	if err != nil {
 		t.Fatal(err)
 	}
-	g := calibrate.Group{Name: "a"}
-	for i := range people * 2 {
-		g.Samples = append(g.Samples, calibrate.Sample{Person: fmt.Sprint(i / 2), Template: all[i*128 : (i+1)*128]})
+	samples := make([]calibrate.Sample, 2*people)
+	for seed, part := range cal.Data().Parts {
+		draw, err := gen.NewPartTemplates(part, uint64(seed))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for person := range people {
+			face := draw.Draw()
+			for i := 2 * person; i < 2*person+2; i++ {
+				samples[i].Person = fmt.Sprint(person)
+				samples[i].Template = append(samples[i].Template, draw.Another(face, 0.4)...)
+			}
+		}
 	}
-	return []calibrate.Group{g}
+	return []calibrate.Group{{Name: "a", Samples: samples}}
 }

@@ -6,9 +6,6 @@ import (
 	"vigie/benchmarks/internal/harness"
 )
 
-// availableMiB is the memory that can be had without swapping, 0 when unknown.
-func availableMiB() int { return harness.ReadKilobytes("/proc/meminfo", "MemAvailable") / 1024 }
-
 // resident is the memory of this process after a collection, in bytes, 0 when
 // unknown.
 func resident() int {

@@ -121,17 +121,19 @@ func (t *truth) want(kind string, query, k int, low float64) ([]watchlist.FaceMa
 	return all, false, nil
 }
 
-// answer is what a gallery returned.
+// answer is what a gallery returned for a probe, K and least score.
 type answer struct {
-	matches []watchlist.FaceMatch
-	more    bool
+	probe, k int
+	low      float64
+	matches  []watchlist.FaceMatch
+	more     bool
 }
 
 // differences counts the answers that are not, bit for bit, the brute force's.
-func (t *truth) differences(kind string, k int, low float64, got []answer) (int, error) {
+func (t *truth) differences(kind string, got []answer) (int, error) {
 	bad := 0
-	for i, a := range got {
-		want, more, err := t.want(kind, i, k, low)
+	for _, a := range got {
+		want, more, err := t.want(kind, a.probe, a.k, a.low)
 		if err != nil {
 			return 0, err
 		}

@@ -31,7 +31,7 @@ type flags struct {
 	binary, release, peers, cache  string
 	faces, portraits, portrait     string
 	names, list, templates, models string
-	big, loopback, quick           bool
+	loopback, quick                bool
 	parts, press                   string
 	clients, entries, rounds       int
 	within                         time.Duration
@@ -72,11 +72,11 @@ func run(ctx context.Context) (err error) {
 	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs and recaptures: the folder of consented portraits")
 	flag.StringVar(&f.names, "names", "", "for -area names, desk and manifest: the folder of labelled names")
-	flag.StringVar(&f.templates, "templates", "", "for -area faces and desk: a private folder that keeps templates between runs")
+	flag.StringVar(&f.templates, "templates", "", "for -area faces, search and desk: a private folder that keeps templates between runs")
 	flag.StringVar(&f.list, "list", "", "for -area names-large and names-start: the list, a name a line")
-	flag.StringVar(&f.peers, "peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and hnswlib out")
-	flag.StringVar(&f.cache, "cache", "var/bench", "for -area search: where hnswlib's graphs are kept")
-	flag.BoolVar(&f.big, "big", true, "for -area search: 10 million templates too, where memory allows")
+	flag.StringVar(&f.peers, "peers", "", "for -area search: the program of benchmarks/peers; \"\" leaves FAISS and OpenBLAS out")
+	flag.StringVar(&f.cache, "cache", "var/bench", "for -area search: where the gallery's files are written")
+	flag.Bool("big", true, "ignored")
 	flag.StringVar(&f.only, "only", "", "for -area search: only the steps whose name contains this, nothing is written; "+
 		"for -area faces and desk: dlib or second; for -area names: accuracy or speed; for -area core: recommended; "+
 		"for -area cluster: of writes, faults, list, idle, edge and profile those, with commas, nothing is written")

@@ -14,16 +14,13 @@ import (
 // measureSearch measures the exact face search.
 func measureSearch(ctx context.Context, f flags) error {
 	opt := search.Options{
-		Peers: f.peers, Cache: f.cache, Passes: 9, Queries: 50, Batch: 256,
-		Small: 10_000, Medium: 100_000, Large: 1_000_000, LoadSeconds: 3, Only: f.only,
+		Peers: f.peers, Cache: f.cache, Passes: 5, Queries: 20,
+		Medium: 100_000, Large: 1_000_000, LoadSeconds: 1, Only: f.only,
 		Progress: printProgress,
 	}
-	if f.big {
-		opt.Big = 10_000_000
-	}
 	if f.quick {
-		opt.Passes, opt.Queries, opt.Batch, opt.LoadSeconds = 2, 8, 32, 0.25
-		opt.Small, opt.Medium, opt.Large, opt.Big = 2000, 4000, 10_000, min(opt.Big, 20_000)
+		opt.Passes, opt.Queries, opt.LoadSeconds = 2, 8, 0.25
+		opt.Medium, opt.Large = 4000, 10_000
 	}
 	var err error
 	if opt.Groups, err = realTemplates(ctx, f, opt.Progress); err != nil {
@@ -37,7 +34,7 @@ func measureSearch(ctx context.Context, f flags) error {
 }
 
 // realTemplates extracts the photos of VIGIE_TESTDATA with the product's engine;
-// nothing of it is written to disk. Without photos it says so and gives none.
+// only -templates keeps them on disk. Without photos it says so and gives none.
 func realTemplates(ctx context.Context, f flags, progress func(string)) ([]calibrate.Group, error) {
 	if f.faces == "" {
 		progress("*** no photos given: no real templates")
@@ -48,7 +45,7 @@ func realTemplates(ctx context.Context, f flags, progress func(string)) ([]calib
 		return nil, nil
 	}
 	progress("       extracting the templates of the real photos")
-	set, err := encodeWithInstalled(ctx, flags{faces: f.faces, models: f.models, only: "dlib"})
+	set, err := encodeWithInstalled(ctx, flags{faces: f.faces, models: f.models, templates: f.templates})
 	if err != nil {
 		return nil, fmt.Errorf("extract the real templates: %w", err)
 	}

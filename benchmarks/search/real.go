@@ -1,0 +1,64 @@
+package search
+
+import (
+	"fmt"
+
+	"vigie/benchmarks/internal/harness"
+	"vigie/index/face"
+	"vigie/models/calibrate"
+)
+
+// convertTemplates returns a copy of the groups in which every template and probe is converted.
+func convertTemplates(groups []calibrate.Group, convert func([]float32) ([]float32, error)) ([]calibrate.Group, error) {
+	converted := make([]calibrate.Group, len(groups))
+	for i, g := range groups {
+		converted[i].Name = g.Name
+		for _, s := range g.Samples {
+			template, err := convert(s.Template)
+			if err != nil {
+				return nil, err
+			}
+			probe, err := convert(harness.ChooseProbe(s.Template, s.Probe))
+			if err != nil {
+				return nil, err
+			}
+			converted[i].Samples = append(converted[i].Samples, calibrate.Sample{Person: s.Person, Template: template, Probe: probe})
+		}
+	}
+	return converted, nil
+}
+
+// realData makes a gallery of labelled templates and asks it with probes, as a
+// search makes them of a photo; the second result is the number of queries of each
+// kind.
+func realData(space face.Space, label string, groups []calibrate.Group) (*data, int, error) {
+	d := &data{space: space, label: label}
+	var hit, miss [][]float32
+	person := 0
+	for _, g := range groups {
+		for i, list := range harness.GroupBy(g.Samples, func(s calibrate.Sample) string { return s.Person }) {
+			if i%10 == 0 {
+				miss = append(miss, harness.ChooseProbe(list[0].Template, list[0].Probe))
+				continue
+			}
+			if len(list) > 1 {
+				hit, list = append(hit, harness.ChooseProbe(list[0].Template, list[0].Probe)), list[1:]
+			}
+			for _, s := range list {
+				d.owner = append(d.owner, int32(person))
+				d.templates = append(d.templates, s.Template...)
+				d.dim = len(s.Template)
+			}
+			person++
+		}
+	}
+	d.n = len(d.owner)
+	queries := min(len(hit), len(miss))
+	if queries == 0 {
+		return nil, 0, fmt.Errorf("the real templates give %d hit and %d miss queries", len(hit), len(miss))
+	}
+	if err := d.ask(hit[:queries], miss[:queries]); err != nil {
+		return nil, 0, err
+	}
+	return d, queries, d.projectAll()
+}
