@@ -46,7 +46,7 @@ func New() *Index {
 // newIndex makes an index of entries alone.
 func newIndex() *Index {
 	x := &Index{seed: maphash.MakeSeed()}
-	x.w = newStore(x.seed)
+	x.w = store{seed: x.seed}
 	x.view.Store(&view{})
 	return x
 }
@@ -125,12 +125,16 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 		return fmt.Errorf("document index: change at index %d, but %d is applied", index, now)
 	}
 	x.w.seq++
-	var fresh run
-	for _, c := range changes {
-		fresh = x.w.put(c.ID, c.Entry, fresh)
+	first := x.w.table.n
+	// Searches see none of the states in between, so only an entry's last change counts.
+	done := make(map[watchlist.EntryID]bool, len(changes))
+	for _, c := range slices.Backward(changes) {
+		if !done[c.ID] {
+			done[c.ID] = true
+			x.w.replace(c.ID, listItems(c.Entry))
+		}
 	}
-	slices.Sort(fresh)
-	x.w.push(fresh)
+	x.w.push(x.w.listKeys(first))
 	x.w.compact()
 	x.view.Store(x.w.view(index))
 	return nil
@@ -144,17 +148,14 @@ func (x *Index) Outlined() bool { return true }
 // Searches go on with the old state until the new one is whole. When entries
 // yields an error, nothing changes and the error is returned, wrapped.
 func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
-	w := newStore(x.seed)
-	w.seq = x.w.seq + 1
-	var all run
+	w := store{seed: x.seed, seq: x.w.seq + 1}
 	for e, err := range entries {
 		if err != nil {
 			return fmt.Errorf("rebuild the document index: %w", err)
 		}
-		all = w.put(e.ID, e, all)
+		w.add(e.ID, listItems(e))
 	}
-	slices.Sort(all)
-	w.push(all)
+	w.push(w.listKeys(0))
 	x.w = w
 	x.view.Store(w.view(index))
 	return nil

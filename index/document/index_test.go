@@ -176,7 +176,9 @@ func TestNothingIsMissed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		x := New()
 		truth := map[watchlist.EntryID]*watchlist.Entry{}
-		for i := range rapid.IntRange(0, 60).Draw(t, "steps") {
+		var batch []watchlist.Change
+		steps := rapid.IntRange(0, 60).Draw(t, "steps")
+		for i := range steps {
 			e := indextest.Entry(rapid.IntRange(0, 20).Draw(t, "entry"), 1)
 			c := watchlist.Change{ID: e.ID}
 			delete(truth, e.ID)
@@ -187,9 +189,14 @@ func TestNothingIsMissed(t *testing.T) {
 				}
 				c.Entry, truth[e.ID] = e, e
 			}
-			if err := x.Apply([]watchlist.Change{c}, uint64(i+1)); err != nil {
+			batch = append(batch, c)
+			if i < steps-1 && rapid.Bool().Draw(t, "the batch goes on") {
+				continue
+			}
+			if err := x.Apply(batch, uint64(i+1)); err != nil {
 				t.Fatal(err)
 			}
+			batch = nil
 		}
 		probe := watchlist.Document{Number: number.Draw(t, "probe"), Issuer: issuer.Draw(t, "probe issuer")}
 		var want []watchlist.DocumentMatch
@@ -216,6 +223,21 @@ func TestNothingIsMissed(t *testing.T) {
 			t.Fatalf("probe %+v (-want +got):\n%s", probe, d)
 		}
 	})
+}
+
+func TestSortKeys(t *testing.T) {
+	rng := rand.New(rand.NewPCG(2, 2))
+	for _, n := range []uint64{0, 2047, 2048, 50_000} {
+		var keys run
+		for record := range n {
+			hash := rng.Uint32() >> (record % 32) // Small hashes repeat.
+			keys = append(keys, uint64(hash)<<32|record)
+		}
+		want := slices.Sorted(slices.Values(keys))
+		if !slices.Equal(sortKeys(keys), want) {
+			t.Errorf("%d keys are out of order", n)
+		}
+	}
 }
 
 func TestOneEditIsDistanceOne(t *testing.T) {

@@ -13,13 +13,16 @@ const objectPos = -1
 
 // item is what one record says.
 type item struct {
-	pos    int
+	pos    int // in Entry.Documents, or objectPos
 	number docnum.Number
 	issuer watchlist.Country
 }
 
-// listItems returns what is indexed of an entry.
+// listItems returns what is indexed of an entry, which is nothing unless it is active.
 func listItems(e *watchlist.Entry) (items []item) {
+	if e == nil || e.Status != watchlist.StatusActive {
+		return nil
+	}
 	for pos, d := range e.Documents {
 		if number := docnum.Read(d.Number); number.Bare != "" {
 			items = append(items, item{pos, number, d.Issuer})

@@ -77,21 +77,16 @@ func (x *Index) ApplyReports(changes []watchlist.ReportChange, index uint64) err
 // Apply. When reports yields an error, nothing changes and it is returned, wrapped.
 func (x *Index) RebuildReports(reports iter.Seq2[*watchlist.ReportedDocument, error], index uint64) error {
 	fresh := newReported()
-	entries := func(yield func(*watchlist.Entry, error) bool) {
-		for r, err := range reports {
-			if err != nil {
-				yield(nil, err)
-				return
-			}
-			fresh.runs.put(r)
-			if e := asEntry(r); e != nil && !yield(e, nil) {
-				return
-			}
+	w := &fresh.single.w
+	for r, err := range reports {
+		if err != nil {
+			return fmt.Errorf("rebuild the index of reported documents: %w", err)
 		}
+		fresh.runs.put(r)
+		w.add(watchlist.EntryID(r.ID), listItems(asEntry(r)))
 	}
-	if err := fresh.single.Rebuild(entries, index); err != nil {
-		return fmt.Errorf("rebuild the index of reported documents: %w", err)
-	}
+	w.push(w.listKeys(0))
+	fresh.single.view.Store(w.view(index))
 	x.reports.Store(fresh)
 	return nil
 }

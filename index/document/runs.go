@@ -7,15 +7,12 @@ import (
 	"sync/atomic"
 
 	"vigie/watchlist"
-	"vigie/watchlist/docnum"
 )
 
 // record is one indexed document. A record is written once; only died changes.
 type record struct {
-	entry  watchlist.EntryID
-	pos    int // in Entry.Documents, or objectPos
-	number docnum.Number
-	issuer watchlist.Country
+	entry watchlist.EntryID
+	item
 	// died is the first view sequence that no longer shows the record, or 0.
 	died atomic.Uint64
 }
@@ -37,14 +34,14 @@ type records struct {
 
 func (t *records) at(i uint32) *record { return &t.chunks[i/chunkSize][i%chunkSize] }
 
-// next is the next free record and its number.
-func (t *records) next() (*record, uint32) {
+// next is the next free record.
+func (t *records) next() *record {
 	if t.n == len(t.chunks)*chunkSize {
 		t.chunks = append(t.chunks, new([chunkSize]record))
 	}
 	i := uint32(t.n)
 	t.n++
-	return t.at(i), i
+	return t.at(i)
 }
 
 // run is a sorted list of keys: the hash of a string in the upper half, the
@@ -80,12 +77,37 @@ func merge(a, b run, keep func(uint32) bool) run {
 	return out
 }
 
-// keys lists the keys of a record, unsorted.
-func keys(seed maphash.Seed, number docnum.Number, rec uint32, out run) run {
-	lookupStrings(number, func(s []byte) {
-		out = append(out, uint64(hashOf(seed, s))<<32|uint64(rec))
-	})
-	return out
+// sortKeys sorts keys that were listed in the order of their records, and may overwrite its argument. A long run gets a radix
+// sort, which is stable and so needs to look at the hashes only.
+func sortKeys(keys run) run {
+	const digitBits, digits = 11, 1 << 11
+	if len(keys) < digits {
+		slices.Sort(keys)
+		return keys
+	}
+	spare := make(run, len(keys))
+	for shift := 32; shift < 64; shift += digitBits {
+		var places [digits]int
+		for _, key := range keys {
+			places[key>>shift%digits]++
+		}
+		before := 0
+		for digit, count := range places {
+			places[digit] = before
+			before += count
+		}
+		for _, key := range keys {
+			digit := key >> shift % digits
+			spare[places[digit]] = key
+			places[digit]++
+		}
+		keys, spare = spare, keys
+	}
+	return keys
+}
+
+func hashEntry(seed maphash.Seed, id watchlist.EntryID) uint32 {
+	return uint32(maphash.String(seed, string(id)) >> 32)
 }
 
 func hashOf(seed maphash.Seed, s []byte) uint32 { return uint32(maphash.Bytes(seed, s) >> 32) }

@@ -7,57 +7,73 @@ import (
 	"vigie/watchlist"
 )
 
+// keysBesideDeletions is how many keys a record has at most, besides one for each character of its number.
+const keysBesideDeletions = 4
+
 // store is the writer's side: what the next view is made of.
 type store struct {
 	seed  maphash.Seed
 	table records
 	runs  []run
-	// held lists the records of each entry.
-	held map[watchlist.EntryID][]uint32
-	seq  uint64
-	live int
+	seq   uint64
+	live  int
 }
 
-func newStore(seed maphash.Seed) store {
-	return store{seed: seed, held: map[watchlist.EntryID][]uint32{}}
+// add appends a record for each item of an entry. Nothing finds them before their keys are pushed.
+func (w *store) add(id watchlist.EntryID, items []item) {
+	for _, it := range items {
+		r := w.table.next()
+		r.entry, r.item = id, it
+		w.live++
+	}
 }
 
-// put makes the index hold exactly e's documents and objects under id, or none when e is nil
-// or not active, and returns fresh with the keys of new records added.
-func (w *store) put(id watchlist.EntryID, e *watchlist.Entry, fresh run) run {
-	gone := w.held[id]
-	var now []uint32
-	if e != nil && e.Status == watchlist.StatusActive {
-		for _, it := range listItems(e) {
-			if k := slices.IndexFunc(gone, func(i uint32) bool {
-				r := w.table.at(i)
-				return it == item{r.pos, r.number, r.issuer}
-			}); k >= 0 {
-				now = append(now, gone[k])
-				gone = slices.Delete(slices.Clone(gone), k, k+1)
-				continue
-			}
-			r, i := w.table.next()
-			r.entry, r.pos, r.number, r.issuer = id, it.pos, it.number, it.issuer
-			w.live++
-			now = append(now, i)
-			if it.pos == objectPos {
-				fresh = append(fresh, uint64(hashOf(w.seed, []byte(it.number.Bare)))<<32|uint64(i))
-			} else {
-				fresh = keys(w.seed, it.number, i, fresh)
+// replace makes the store hold exactly the given items of an entry. A record that says the same as before is kept.
+func (w *store) replace(id watchlist.EntryID, items []item) {
+	for _, r := range w.findRecords(id) {
+		if k := slices.Index(items, r.item); k >= 0 {
+			items = slices.Delete(items, k, k+1)
+			continue
+		}
+		r.died.Store(w.seq)
+		w.live--
+	}
+	w.add(id, items)
+}
+
+// findRecords returns the living records of an entry whose keys were pushed, each once.
+func (w *store) findRecords(id watchlist.EntryID) (found []*record) {
+	hash := hashEntry(w.seed, id)
+	for _, keys := range w.runs {
+		for i := range keys.with(hash) {
+			r := w.table.at(i)
+			if r.entry == id && r.died.Load() == 0 && !slices.Contains(found, r) {
+				found = append(found, r)
 			}
 		}
 	}
-	for _, i := range gone {
-		w.table.at(i).died.Store(w.seq)
-		w.live--
+	return found
+}
+
+// listKeys returns the sorted keys of the records from the given one to the last. A record is filed under its entry's id too,
+// which takes far less memory than a map from ids to records.
+func (w *store) listKeys(first int) run {
+	size := 0
+	for i := first; i < w.table.n; i++ {
+		size += len(w.table.at(uint32(i)).number.Bare) + keysBesideDeletions
 	}
-	if len(now) == 0 {
-		delete(w.held, id)
-	} else {
-		w.held[id] = now
+	keys := make(run, 0, size)
+	for i := first; i < w.table.n; i++ {
+		file := func(hash uint32) { keys = append(keys, uint64(hash)<<32|uint64(i)) }
+		r := w.table.at(uint32(i))
+		file(hashEntry(w.seed, r.entry))
+		if r.pos == objectPos {
+			file(hashOf(w.seed, []byte(r.number.Bare)))
+			continue
+		}
+		lookupStrings(r.number, func(s []byte) { file(hashOf(w.seed, s)) })
 	}
-	return fresh
+	return sortKeys(keys)
 }
 
 // push adds a sorted run and merges runs until each is at least twice as long as
@@ -80,28 +96,14 @@ func (w *store) compact() {
 	if dead := w.table.n - w.live; dead < chunkSize || dead*3 < w.table.n {
 		return
 	}
-	var table records
-	moved := make([]uint32, w.table.n) // new number plus one, 0 for the dead
-	for id, list := range w.held {
-		fresh := make([]uint32, len(list))
-		for k, i := range list {
-			old := w.table.at(i)
-			r, j := table.next()
-			r.entry, r.pos, r.number, r.issuer = old.entry, old.pos, old.number, old.issuer
-			fresh[k], moved[i] = j, j+1
-		}
-		w.held[id] = fresh
-	}
-	var all run
-	for _, r := range w.runs {
-		for _, key := range r {
-			if j := moved[uint32(key)]; j > 0 {
-				all = append(all, key>>32<<32|uint64(j-1))
-			}
+	old := w.table
+	w.table, w.runs, w.live = records{}, nil, 0
+	for i := range uint32(old.n) {
+		if r := old.at(i); r.died.Load() == 0 {
+			w.add(r.entry, []item{r.item})
 		}
 	}
-	slices.Sort(all)
-	w.table, w.runs = table, []run{all}
+	w.push(w.listKeys(0))
 }
 
 // view is what readers may see of the store now.
