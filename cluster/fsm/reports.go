@@ -27,7 +27,7 @@ const reportBatches = "reports/"
 func (f *FSM) fillReports(index uint64) error {
 	for _, ix := range f.indexes {
 		if r, ok := ix.(Reported); ok {
-			if err := r.RebuildReports(f.reg.EachReport(), index); err != nil {
+			if err := r.RebuildReports(f.reg.EachReportAhead(), index); err != nil {
 				return err
 			}
 		}

@@ -13,18 +13,24 @@ const aheadRun = 256
 // EachAhead is Each for whom somebody waits, as at a start: while entries are taken, the
 // next ones are opened on all cores.
 func (s *Store) EachAhead() iter.Seq2[*watchlist.Entry, error] {
-	return s.ahead(func(v *View, key, sealed []byte) (*watchlist.Entry, error) {
-		e, err := openAs[watchlist.Entry](v, bucketEntries, key, sealed)
-		return &e, err
+	return ahead(s, bucketEntries, func(v *View, key, sealed []byte) (*watchlist.Entry, error) {
+		return openAs[*watchlist.Entry](v, bucketEntries, key, sealed)
 	})
 }
 
-// ahead iterates over all entries of one moment, in the order of ids, as open makes them.
+// EachReportAhead is EachReport with the reports opened on all cores, for a node that starts.
+func (s *Store) EachReportAhead() iter.Seq2[*watchlist.ReportedDocument, error] {
+	return ahead(s, bucketReports, func(v *View, key, sealed []byte) (*watchlist.ReportedDocument, error) {
+		return openAs[*watchlist.ReportedDocument](v, bucketReports, key, sealed)
+	})
+}
+
+// ahead iterates over a bucket's records of one moment, in the order of ids, as open makes them.
 // It stops after an error.
-func (s *Store) ahead(open func(v *View, key, sealed []byte) (*watchlist.Entry, error)) iter.Seq2[*watchlist.Entry, error] {
-	return iterate(s, func(v *View) iter.Seq2[*watchlist.Entry, error] {
+func ahead[T any](s *Store, b bucket, open func(v *View, key, sealed []byte) (*T, error)) iter.Seq2[*T, error] {
+	return iterate(s, func(v *View) iter.Seq2[*T, error] {
 		go readAhead(v.path)
-		return each(v, bucketEntries, open)
+		return each(v, b, open)
 	})
 }
 

@@ -10,7 +10,9 @@ import (
 // EachOutline is EachAhead for those who read nothing of an entry but its outline: id,
 // category, status, names, births, sex, nationalities, parents, documents, objects, source, link, the dates of review
 // and end, extensions, and of its faces the photos' hashes. All other fields are left empty.
-func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] { return s.ahead((*View).outlineOf) }
+func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] {
+	return ahead(s, bucketEntries, (*View).outlineOf)
+}
 
 func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 	r, err := v.open(bucketEntries, key, sealed)
