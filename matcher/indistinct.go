@@ -64,20 +64,21 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 	if f.budgets.floor > f.m.target() {
 		out.FloorOverBudget = min(1, f.budgets.floor)
 	}
+	t := f.newTrial(e)
 	plain := *e
 	plain.AlertOverride = nil
-	out.When = f.condition(&plain, f.budgets)
+	out.When = t.condition(&plain, f.budgets)
 	if out.When.Indistinct() {
-		out.ToAdd = f.toAdd(&plain)
+		out.ToAdd = t.toAdd(&plain, f.budgets)
 	}
 	switch {
 	case e.AlertsAnyway():
 		out.When = watchlist.AlertsAlways
 	case out.When != watchlist.AlertsAlways && f.alone != f.budgets:
-		out.Displaced = isWorse(out.When, f.condition(&plain, f.alone))
+		out.Displaced = isWorse(out.When, t.condition(&plain, f.alone))
 	}
 	if out.When == watchlist.AlertsAfterQuestion {
-		out.ReliesOnWord = f.condition(withoutDescent(plain), f.budgets).Indistinct()
+		out.ReliesOnWord = t.condition(withoutDescent(plain), f.budgets).Indistinct()
 	}
 	return out
 }
@@ -92,16 +93,37 @@ func withoutDescent(e watchlist.Entry) *watchlist.Entry {
 	return &e
 }
 
+// trial tries variants of one entry. They bear the same names, so the names are prepared and counted once.
+type trial struct {
+	m      *Matcher
+	table  *names.Table
+	names  compareWithEntry
+	counts listCounts
+}
+
+func (f *forecaster) newTrial(e *watchlist.Entry) trial {
+	table := f.m.c.NameTable()
+	return trial{m: f.m, table: table, names: f.m.compare.names(table, findOwnName(e)), counts: newListCounts(f.m.c.Biographics)}
+}
+
+// findOwnName returns an entry's first name that is no weak alias, or nothing.
+func findOwnName(e *watchlist.Entry) []watchlist.Name {
+	i := slices.IndexFunc(e.Names, func(n watchlist.Name) bool { return n.Kind != watchlist.NameWeak })
+	if i < 0 {
+		return nil
+	}
+	return e.Names[i : i+1]
+}
+
 // condition is the worst that becomes of the papers that an entry's person may hold.
-func (f *forecaster) condition(e *watchlist.Entry, b budgets) watchlist.AlertCondition {
+func (t trial) condition(e *watchlist.Entry, b budgets) watchlist.AlertCondition {
 	worst := watchlist.AlertsAlways
 	for _, p := range ownPapers(e) {
 		q := &query{
-			m: f.m, probe: &p, spaces: f.m.spaces, table: f.m.c.NameTable(), thresholds: thresholds{dated: b, shown: b},
-			lead: &watchlist.Lead{Stamp: watchlist.ListStamp{Connected: true}}, load: &loader{now: f.m.c.Clock()},
-			counts: newListCounts(f.m.c.Biographics),
+			m: t.m, probe: &p, spaces: t.m.spaces, table: t.table, thresholds: thresholds{dated: b, shown: b},
+			lead: &watchlist.Lead{Stamp: watchlist.ListStamp{Connected: true}}, load: &loader{now: t.m.c.Clock()},
+			names: t.names, counts: t.counts,
 		}
-		q.names = f.m.compare.names(q.table, p.Names)
 		switch c, ok := q.weigh(&suspect{entry: e}); {
 		case ok && c.AboveThreshold:
 		case ok && len(c.questions) > 0 && !q.hidden(e):
@@ -119,9 +141,7 @@ func (f *forecaster) condition(e *watchlist.Entry, b budgets) watchlist.AlertCon
 // nationalities, and with each kind of date that its best date of birth allows.
 func ownPapers(e *watchlist.Entry) (out []watchlist.Probe) {
 	p := watchlist.Probe{FirstLine: true, Documents: []watchlist.Document{{Type: "passport", Number: newNumber}}}
-	if i := slices.IndexFunc(e.Names, func(n watchlist.Name) bool { return n.Kind != watchlist.NameWeak }); i >= 0 {
-		p.Names = e.Names[i : i+1]
-	}
+	p.Names = findOwnName(e)
 	p.Checked = []int{0}
 	for _, d := range e.Documents {
 		d.Number = newNumber
@@ -159,14 +179,14 @@ func ownDates(e *watchlist.Entry) []watchlist.PartialDate {
 
 // toAdd names what an indistinct entry lacks and would be helped by. A photo or parents help only where the name is
 // rare enough for a question, and the first line may be asked about the entry.
-func (f *forecaster) toAdd(e *watchlist.Entry) (out []watchlist.Settle) {
+func (t trial) toAdd(e *watchlist.Entry, b budgets) (out []watchlist.Settle) {
 	if !slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return b.Precision() == watchlist.BirthByDay }) {
 		out = appendSettle(out, watchlist.SettleBirthOfListed)
 	}
 	with := *e
-	with.Faces = []watchlist.Face{{Model: f.m.c.Gallery.Model(), Template: []byte{0}}}
-	asked := !f.condition(&with, f.budgets).Indistinct()
-	if len(out) == 0 || asked && !slices.ContainsFunc(e.Faces, f.m.comparable) {
+	with.Faces = []watchlist.Face{{Model: t.m.c.Gallery.Model(), Template: []byte{0}}}
+	asked := !t.condition(&with, b).Indistinct()
+	if len(out) == 0 || asked && !slices.ContainsFunc(e.Faces, t.m.comparable) {
 		out = appendSettle(out, watchlist.SettlePhotoOfListed)
 	}
 	if asked && (names.IsPlaceholder(e.Parents.Father) || names.IsPlaceholder(e.Parents.Mother)) {
@@ -199,10 +219,10 @@ func (m *Matcher) namesakeShare(e *watchlist.Entry) float64 {
 }
 
 // recentMakeup gives the make-up that the last threshold was derived from, unless the list's length
-// has changed by more than a hundredth since. A flag is advice, and deriving a threshold anew for
+// has changed by more than a twentieth since. A flag is advice, and deriving a threshold anew for
 // each entry that is written would slow the writes down.
 func (m *Matcher) recentMakeup(entries int) *watchlist.ListMakeup {
-	if last := m.thresholds.lastMakeup(); last != nil && 100*max(entries-last.Entries, last.Entries-entries) < entries {
+	if last := m.thresholds.lastMakeup(); last != nil && 20*max(entries-last.Entries, last.Entries-entries) < entries {
 		return last
 	}
 	return m.c.Biographics.Makeup()
