@@ -81,13 +81,13 @@ func ReadOffence(text string) Meaning {
 // MentionsNotAccused reports whether a reason has words for somebody who is missing, at risk, a victim or a witness.
 func MentionsNotAccused(text string) bool {
 	words := splitWords(text)
-	return findTopic(words, notAccusedTopic) < len(words) || findTopic(words, circumstanceTopic) < findOffence(words)
+	return findTopic(words, notAccusedTopic()) < len(words) || findTopic(words, circumstanceTopic()) < findOffence(words)
 }
 
 // findOffence returns the index of the first word that names an offence or a role in one, or len(words).
 func findOffence(words []string) int {
-	first := findTopic(words, offenceTopic)
-	if at := findTopic(words, helpingTopic); at+findTopic(words[at:], crossingTopic) < len(words) {
+	first := findTopic(words, offenceTopic())
+	if at := findTopic(words, helpingTopic()); at+findTopic(words[at:], crossingTopic()) < len(words) {
 		first = min(first, at)
 	}
 	// A role counts only as the subject: "abandonné par un passeur" is said of a passenger.

@@ -62,7 +62,7 @@ func tellsUnknownEvent(clause string) bool {
 	if m == nil || notParticiple.MatchString(m[2]) {
 		return false
 	}
-	return loadPhrases().classify(m[1])[0] == unknownWord && !harmlessTopic.MatchString(strings.Join(splitWords(m[1]), " "))
+	return loadPhrases().classify(m[1])[0] == unknownWord && !harmlessTopic().MatchString(strings.Join(splitWords(m[1]), " "))
 }
 
 // maxTopicDistance is how many unknown words may stand before the one that gives a sentence its topic.
@@ -77,7 +77,7 @@ func hasKnownTopic(sentence string) bool {
 	for i, unknown := 0, 0; i < len(words) && unknown <= maxTopicDistance; i++ {
 		rest := strings.Join(words[i:min(len(words), i+maxPhraseWords)], " ")
 		switch first := loadPhrases().classify(rest)[0]; {
-		case first == offender || first == sought || harmlessTopic.MatchString(rest):
+		case first == offender || first == sought || harmlessTopic().MatchString(rest):
 			return true
 		case first == relative && unknown == 0:
 			return true

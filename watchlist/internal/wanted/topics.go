@@ -3,15 +3,19 @@ package wanted
 import (
 	"regexp"
 	"strings"
+	"sync"
 )
 
 // harmlessTopic matches folded words that begin with one of the topics below.
 var harmlessTopic = compileTopics(whereaboutsTopics, conductTopics, personTopics, fileTopics)
 
-// compileTopics makes one pattern of lists of patterns, in which * stands for any ending of a word.
-func compileTopics(lists ...string) *regexp.Regexp {
-	topics := strings.Join(strings.Fields(strings.Join(lists, ", ")), " ")
-	return regexp.MustCompile(`^(?:` + strings.NewReplacer("*", `\pL*`, ", ", "|").Replace(topics) + `)(?: |$)`)
+// compileTopics makes one pattern of lists of patterns, in which * stands for any ending of a word. These patterns are long, and
+// only imports need them, so each is compiled at its first use and not when the program starts.
+func compileTopics(lists ...string) func() *regexp.Regexp {
+	return sync.OnceValue(func() *regexp.Regexp {
+		topics := strings.Join(strings.Fields(strings.Join(lists, ", ")), " ")
+		return regexp.MustCompile(`^(?:` + strings.NewReplacer("*", `\pL*`, ", ", "|").Replace(topics) + `)(?: |$)`)
+	})
 }
 
 // These are the topics of remarks on a person who is still wanted.
