@@ -61,10 +61,10 @@ bench-thin-link: build models demo-faces ## a 4 MB photo through the console at 
 
 VIGIE_LAST_RELEASE ?= var/bench/vigie-$(lastword $(RELEASES))
 PLAN_ROWS ?= 100000
-bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; an import's plan beside the last release
+bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; a plan and a restart beside the last release
 	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/listbench
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) \
-	  $(GO) test -v -run '^$$' -bench Plan -benchtime 1x -timeout 90m ./benchmarks/listbench -plan-rows $(PLAN_ROWS)
+	  $(GO) test -v -run '^$$' -bench 'Plan|Restart' -benchtime 1x -timeout 90m ./benchmarks/listbench -plan-rows $(PLAN_ROWS)
 
 bench-post: build models $(VIGIE_LAST_RELEASE) ## bytes on an edge post's link: for a listed photo, and idle beside the last release
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models) \

@@ -20,9 +20,6 @@ var (
 	accountCount  = flag.Int("accounts", 1500, "the accounts")
 )
 
-// documentsPerRequest is the most that the API takes.
-const documentsPerRequest = 500
-
 func must(b *testing.B, err error) {
 	b.Helper()
 	if err != nil {
@@ -83,17 +80,8 @@ func (c *country) importLines(path string, body any) error {
 
 // importDocuments reports the passports with the numbers from first up to end as stolen.
 func (c *country) importDocuments(first, end int) error {
-	now := time.Now().UTC()
-	for at := first; at < end; at += documentsPerRequest {
-		var lines []map[string]any
-		for n := at; n < min(at+documentsPerRequest, end); n++ {
-			lines = append(lines, map[string]any{"line": n + 1, "report": map[string]any{
-				"type": "passport", "number": fmt.Sprintf("A%08d", 10_000_019+7*n), "issuer": "SEN", "status": "stolen", "specimen": true,
-				"reported": now.AddDate(0, -1, 0).Format(time.DateOnly), "reference": fmt.Sprint("PV ", n),
-				"keep_until": now.AddDate(3, 0, 0).Format(time.RFC3339),
-			}})
-		}
-		if err := c.importLines("/v1/documents/imports/lost", map[string]any{"lines": lines}); err != nil {
+	for at := first; at < end; at += harness.DocumentLines {
+		if err := c.importLines("/v1/documents/imports/lost", harness.EncodeStolenPassports(at, end)); err != nil {
 			return err
 		}
 	}

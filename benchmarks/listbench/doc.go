@@ -1,3 +1,3 @@
-// Package listbench measures how the time to export and to read a list grows with its length. It holds only a Go
-// benchmark, which 'make bench-lists' runs.
+// Package listbench measures long lists: the time to export, read and plan one, and to start a node that holds one. It has only Go
+// benchmarks, which 'make bench-lists' runs.
 package listbench

@@ -22,32 +22,42 @@ import (
 
 var planRows = flag.Int("plan-rows", longList, "the rows of the list in BenchmarkPlan")
 
-// planCosts has the measures of a binary's plans, by their units.
-type planCosts map[string]float64
+// runCosts has the sums of the measures of a binary's two runs, by their units.
+type runCosts map[string]float64
 
 // BenchmarkPlan compares the dry runs of a first and of a next edition with those of the last release. A ratio above 1 means that
 // this binary takes more. The binaries run in the order ABBA, so that a changing load weighs on both.
 func BenchmarkPlan(b *testing.B) {
-	this, last := os.Getenv("VIGIE_BINARY"), os.Getenv("VIGIE_LAST_RELEASE")
-	if this == "" || last == "" {
-		b.Fatal("VIGIE_BINARY and VIGIE_LAST_RELEASE must name two binaries: use 'make bench-lists'")
-	}
-	this, last = copyBinary(b, this), copyBinary(b, last)
+	this, last := findBinaries(b)
 	var file bytes.Buffer
 	writeOfficeList(&file, *planRows)
 	path := filepath.Join(b.TempDir(), "list.csv")
 	if err := os.WriteFile(path, file.Bytes(), 0o600); err != nil {
 		b.Fatal(err)
 	}
-	sums := map[string]planCosts{this: {}, last: {}}
+	sums := map[string]runCosts{this: {}, last: {}}
 	for _, binary := range []string{last, this, this, last} {
 		measurePlans(b, binary, path, sums[binary])
 	}
+	compareCosts(b, sums[this], sums[last])
+}
+
+// compareCosts logs the mean costs of this binary and of the last release, and reports their ratios.
+func compareCosts(b *testing.B, this, last runCosts) {
 	b.ReportMetric(0, "ns/op")
-	for _, unit := range slices.Sorted(maps.Keys(sums[this])) {
-		b.Logf("%s: %.1f, last release %.1f", unit, sums[this][unit]/2, sums[last][unit]/2)
-		b.ReportMetric(sums[this][unit]/sums[last][unit], unit+"-ratio")
+	for _, unit := range slices.Sorted(maps.Keys(this)) {
+		b.Logf("%s: %.1f, last release %.1f", unit, this[unit]/2, last[unit]/2)
+		b.ReportMetric(this[unit]/last[unit], unit+"-ratio")
 	}
+}
+
+// findBinaries returns copies of this tree's binary and of the last release.
+func findBinaries(b *testing.B) (this, last string) {
+	this, last = os.Getenv("VIGIE_BINARY"), os.Getenv("VIGIE_LAST_RELEASE")
+	if this == "" || last == "" {
+		b.Fatal("VIGIE_BINARY and VIGIE_LAST_RELEASE must name two binaries: use 'make bench-lists'")
+	}
+	return copyBinary(b, this), copyBinary(b, last)
 }
 
 // copyBinary returns a fresh copy of a binary, because how a file came into the page cache changes how much of it counts as resident.
@@ -60,7 +70,7 @@ func copyBinary(b *testing.B, path string) string {
 }
 
 // measurePlans starts a node, and adds the costs of a plan before and after the list is written.
-func measurePlans(b *testing.B, binary, path string, costs planCosts) {
+func measurePlans(b *testing.B, binary, path string, costs runCosts) {
 	dir := b.TempDir()
 	c, err := clustertest.Start(b.Context(), clustertest.Options{Binary: binary, Dir: dir, Nodes: 1})
 	if err != nil {
