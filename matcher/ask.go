@@ -18,10 +18,10 @@ var questionOrder = slices.Concat(paperQuestions, []string{
 
 // askFor names what the officer should add to the probe: what would settle one of the candidates, and the
 // document's number again when it is close to a reported one.
-func (q *query) askFor(candidates []scored) (out []watchlist.Settle) {
+func (q *query) askFor(candidates []*scored) (out []watchlist.Settle) {
 	for _, code := range questionOrder {
 		reread := code == watchlist.SettleDocumentOfTraveller && len(q.lead.Documents) > 0 && len(q.probe.Checked) == 0
-		if reread || slices.ContainsFunc(candidates, func(c scored) bool { return slices.Contains(c.questions, code) }) {
+		if reread || slices.ContainsFunc(candidates, func(c *scored) bool { return slices.Contains(c.questions, code) }) {
 			out = appendSettle(out, code)
 		}
 	}

@@ -12,7 +12,7 @@ const besidesAtOnce = 500
 
 // besides compares the probe with the entries that no search finds, by the same rules. One
 // that was active until a moment ago may have been found all the same.
-func (q *query) besides(ctx context.Context, hits map[watchlist.EntryID]*faceHit) (out []scored, err error) {
+func (q *query) besides(ctx context.Context, hits map[watchlist.EntryID]*faceHit) (out []*scored, err error) {
 	if q.probe.Besides == nil {
 		return nil, nil
 	}

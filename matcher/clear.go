@@ -30,28 +30,28 @@ func clearlyAnother(c Calibration, score float64) bool {
 
 // clear applies the clearances of the traveller's documents to the candidates. One that the traveller is known not to
 // be is left out, unless a face says otherwise; a wide list keeps it below the threshold.
-func (q *query) clear(ctx context.Context, list []scored) ([]scored, error) {
+func (q *query) clear(ctx context.Context, list []*scored) ([]*scored, error) {
 	documents := slices.DeleteFunc(slices.Clone(q.probe.Documents), func(d watchlist.Document) bool { return !identifies(d) })
 	if q.m.c.Clearances == nil || len(documents) == 0 {
 		return list, nil
 	}
+	known, err := readClearances(q.m.c.Clearances, list)
+	if err != nil {
+		return nil, fmt.Errorf("match: read the clearances: %w", err)
+	}
 	kept := list[:0]
-	for _, c := range list {
-		known, err := q.m.c.Clearances.Clearances(c.Entry.ID)
-		if err != nil {
-			return nil, fmt.Errorf("match: read the clearances: %w", err)
-		}
-		c.Cleared = pickClearance(known, c.Entry, documents, q.load.now)
+	for i, c := range list {
+		c.Cleared = pickClearance(known[i], c.Entry, documents, q.load.now)
 		if c.Cleared == nil {
 			kept = append(kept, c)
 			continue
 		}
-		holds, err := q.clearanceHolds(ctx, &c)
+		holds, err := q.clearanceHolds(ctx, c)
 		if err != nil {
 			return nil, err
 		}
 		switch {
-		case q.needsPhotoToClear(&c):
+		case q.needsPhotoToClear(c):
 			c.AboveThreshold, c.Band, c.questions = false, watchlist.BandWeak, []string{watchlist.SettlePhotoOfTraveller}
 		case !holds:
 			kept = append(kept, c)
@@ -59,11 +59,11 @@ func (q *query) clear(ctx context.Context, list []scored) ([]scored, error) {
 		case q.wide && !c.Cleared.Misused && !q.hidden(c.Entry):
 			c.AboveThreshold, c.Band, c.questions = false, watchlist.BandWeak, nil
 		default:
-			q.noteClearance(&c)
+			q.noteClearance(c)
 			q.lead.Suppressed = append(q.lead.Suppressed, c.Entry.ID)
 			continue
 		}
-		q.noteClearance(&c)
+		q.noteClearance(c)
 		kept = append(kept, c)
 	}
 	return kept, nil

@@ -24,7 +24,7 @@ type comparators struct {
 func standard() comparators {
 	return comparators{
 		names: func(table *names.Table, probe []watchlist.Name) compareWithEntry {
-			return score.NewNamesBy(table, probe).CompareCounted
+			return score.NewNamesBy(table, probe).WithCache().CompareCounted
 		},
 		birth:       score.CompareListedBirth,
 		sex:         score.CompareSex,

@@ -56,7 +56,7 @@ func isSameDocument(ev watchlist.Evidence) bool {
 
 // selectCandidates picks what a lead lists of some scored entries: those that pass or are unsettled and, if there are
 // none and namesakes is set, the namesakes that incomplete papers can't rule out. A wide list has all.
-func (q *query) selectCandidates(list []scored, namesakes bool) []watchlist.Candidate {
+func (q *query) selectCandidates(list []*scored, namesakes bool) []watchlist.Candidate {
 	namesakes = namesakes && !slices.ContainsFunc(list, isReferred)
 	var above, unsettled, below []watchlist.Candidate
 	for _, c := range list {
@@ -65,7 +65,7 @@ func (q *query) selectCandidates(list []scored, namesakes bool) []watchlist.Cand
 			above = append(above, c.Candidate)
 		case c.Unsettled:
 			unsettled = append(unsettled, c.Candidate)
-		case namesakes && q.isUnresolved(&c), q.wide && c.by.any():
+		case namesakes && q.isUnresolved(c), q.wide && c.by.any():
 			below = append(below, c.Candidate)
 		}
 	}
@@ -73,7 +73,7 @@ func (q *query) selectCandidates(list []scored, namesakes bool) []watchlist.Cand
 	return slices.Concat(above, unsettled, below)
 }
 
-func isReferred(c scored) bool { return c.AboveThreshold || c.Unsettled }
+func isReferred(c *scored) bool { return c.AboveThreshold || c.Unsettled }
 
 // isUnresolved reports whether a name or a document number brought an entry up, nothing rules it
 // out, and the papers are incomplete.
@@ -91,8 +91,8 @@ func (q *query) hasWholePapers() bool {
 
 // decide fills the lead's candidates, withheld entries and outcome from the scored entries, which
 // are in order. Withheld entries are decided among themselves and change nothing else in the lead.
-func (q *query) decide(list []scored) {
-	var visible, hidden []scored
+func (q *query) decide(list []*scored) {
+	var visible, hidden []*scored
 	for _, c := range list {
 		if q.hidden(c.Entry) {
 			hidden = append(hidden, c)
@@ -110,15 +110,14 @@ func (q *query) decide(list []scored) {
 }
 
 // setOutcome says what the officer does next, and marks the unsettled namesakes once no question is left to ask.
-func (q *query) setOutcome(list []scored) {
+func (q *query) setOutcome(list []*scored) {
 	questions := q.askFor(list)
 	open := slices.DeleteFunc(slices.Clone(questions), func(s watchlist.Settle) bool { return q.cannotAnswer(s.Code) })
 	refer := slices.ContainsFunc(list, isReferred) || slices.ContainsFunc(q.lead.Documents, isReported)
 	isFinal := refer || len(open) == 0
-	for i := range list {
-		c := &list[i]
+	for _, c := range list {
 		c.Unsettled = isFinal && q.isUnsettled(c)
-		if !isReferred(*c) {
+		if !isReferred(c) {
 			q.lead.Decision.RuledOut++
 			if q.isRuledOutByFace(*c) {
 				q.lead.RuledOutByFace++

@@ -67,7 +67,7 @@ func (a Admission) any() bool { return a.Face || a.Name || a.Document }
 // each thing that both know. What either does not know says nothing.
 func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	by := Admission{Document: s.byDocument, Exact: s.exact}
-	var out []watchlist.Evidence
+	out := make([]watchlist.Evidence, 0, 8) // It has room for each kind of line, and stays on the stack.
 	add := func(ev watchlist.Evidence, ok bool) {
 		if ok && ev.Code != "" {
 			out = append(out, ev)
@@ -95,10 +95,10 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 		add(ev, true)
 	}
 	if p.Birth != (watchlist.Birth{}) && len(e.Births) > 0 {
-		add(compare.birth(p.Birth, e.Births))
+		add(q.compareBirths(e))
 	}
-	if p.Birth.Place != "" {
-		add(q.markStated(score.CompareBirthPlace(q.table, p.Birth.Place, e.Births)))
+	if p.Birth.Place != "" && len(e.Births) > 0 {
+		add(q.compareBirthPlaces(e))
 	}
 	if p.Parents != (watchlist.Parents{}) && e.Parents != (watchlist.Parents{}) {
 		add(q.markStated(score.CompareParents(q.table, p.Parents, e.Parents, e.Names)))
@@ -107,11 +107,7 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 		add(compare.sex(p.Sex, e.Sex))
 	}
 	if p.Nationality != "" && len(e.Nationalities) > 0 {
-		ev, ok := compare.nationality(p.Nationality, e.Nationalities)
-		if q.counts.index != nil && (by.Name || by.Birth) {
-			ev = score.Shipped().WeighAmongNamesakes(ev, q.counts.index.Nationals(q.nationalityOf(e)))
-		}
-		add(ev, ok)
+		add(q.compareNationalities(e, by.Name || by.Birth))
 	}
 	if len(p.Documents) > 0 && len(e.Documents) > 0 {
 		ev, ok := compare.document(p.Documents, e.Documents)
@@ -122,7 +118,34 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	}
 	by.Document = by.Document || s.byNeighbour && otherwise(out) > 0
 	slices.SortStableFunc(out, func(a, b watchlist.Evidence) int { return cmp.Compare(math.Abs(b.LLR), math.Abs(a.LLR)) })
-	return out, by
+	return append([]watchlist.Evidence(nil), out...), by
+}
+
+func (q *query) compareBirths(e *watchlist.Entry) (watchlist.Evidence, bool) {
+	compare := func() (watchlist.Evidence, bool) { return q.m.compare.birth(q.probe.Birth, e.Births) }
+	if e.Births[0].Precision() == watchlist.BirthByDay {
+		return compare() // Too few entries share a day.
+	}
+	return shareLine(q.shared.births, e.Births, func(b watchlist.Birth) watchlist.Birth { return b }, compare)
+}
+
+func (q *query) compareBirthPlaces(e *watchlist.Entry) (watchlist.Evidence, bool) {
+	keyOf := func(b watchlist.Birth) string { return b.Place }
+	return shareLine(q.shared.places, e.Births, keyOf, func() (watchlist.Evidence, bool) {
+		return q.markStated(score.CompareBirthPlace(q.table, q.probe.Birth.Place, e.Births))
+	})
+}
+
+// compareNationalities gives the line on nationality. For a namesake it allows for what the name has said already.
+func (q *query) compareNationalities(e *watchlist.Entry, isNamesake bool) (watchlist.Evidence, bool) {
+	keyOf := func(c watchlist.Country) nationalityKey { return nationalityKey{c, isNamesake} }
+	return shareLine(q.shared.nationalities, e.Nationalities, keyOf, func() (watchlist.Evidence, bool) {
+		ev, ok := q.m.compare.nationality(q.probe.Nationality, e.Nationalities)
+		if q.counts.index != nil && isNamesake {
+			ev = score.Shipped().WeighAmongNamesakes(ev, q.counts.index.Nationals(q.nationalityOf(e)))
+		}
+		return ev, ok
+	})
 }
 
 // compareNames compares the probe's names with the entry's; weak tells that a
@@ -132,8 +155,13 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 	if len(q.probe.Names) == 0 {
 		return ev, false, false
 	}
-	count := q.counts.among(q.nationalityOf(e), q.probe.Nationality != "")
-	if ev, ok = q.names(e.Names, count); !ok || !isWeak(ev) {
+	among := q.nationalityOf(e)
+	compare := func(list []watchlist.Name) (watchlist.Evidence, bool) {
+		return q.names(list, q.counts.among(among, q.probe.Nationality != ""))
+	}
+	keyOf := func(n watchlist.Name) nameKey { return nameKey{n, among} }
+	ev, ok = shareLine(q.shared.names, e.Names, keyOf, func() (watchlist.Evidence, bool) { return compare(e.Names) })
+	if !ok || !isWeak(ev) {
 		return ev, false, ok
 	}
 	var good []watchlist.Name
@@ -144,7 +172,7 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 		}
 	}
 	if len(good) > 0 {
-		if g, found := q.names(good, count); found && g.Score >= NameThreshold {
+		if g, found := compare(good); found && g.Score >= NameThreshold {
 			if i, err := strconv.Atoi(g.Params["name"]); err == nil && i < len(at) {
 				g.Params["name"] = at[i]
 			}

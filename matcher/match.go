@@ -146,6 +146,8 @@ type query struct {
 	table *names.Table
 	// names compares the probe's names with an entry's.
 	names compareWithEntry
+	// shared holds the lines of evidence that entries have in common.
+	shared sharedLines
 }
 
 // stage notes the wall time of a stage since start. Call it from one goroutine

@@ -34,12 +34,13 @@ func (q *query) rank(ctx context.Context) error {
 		q.table = q.m.c.NameTable()
 	}
 	q.names, q.counts = q.m.compare.names(q.table, q.probe.Names), newListCounts(q.m.c.Biographics)
+	q.shared = newSharedLines()
 	q.setThresholds()
 	suspects, err := q.gather(ctx)
 	if err != nil {
 		return err
 	}
-	hits := map[watchlist.EntryID]*faceHit{}
+	hits := make(map[watchlist.EntryID]*faceHit, len(suspects))
 	out, err := q.admit(ctx, suspects, hits)
 	if err != nil {
 		return err
@@ -49,8 +50,11 @@ func (q *query) rank(ctx context.Context) error {
 		return err
 	}
 	out = append(out, more...)
-	slices.SortFunc(out, func(a, b scored) int {
-		return cmp.Or(cmp.Compare(b.LogOdds, a.LogOdds), strings.Compare(string(a.Entry.ID), string(b.Entry.ID)))
+	slices.SortFunc(out, func(a, b *scored) int {
+		if order := cmp.Compare(b.LogOdds, a.LogOdds); order != 0 {
+			return order
+		}
+		return strings.Compare(string(a.Entry.ID), string(b.Entry.ID))
 	})
 	if out, err = q.clear(ctx, out); err != nil {
 		return err
@@ -66,6 +70,7 @@ func (q *query) rank(ctx context.Context) error {
 	if err := q.addWarrants(ctx); err != nil {
 		return err
 	}
+	unshareLines(q.lead.Candidates, q.lead.Withheld, q.lead.Questioned)
 	link(q.lead.Candidates)
 	link(q.lead.Withheld)
 	q.accompany()
@@ -77,7 +82,7 @@ func (q *query) rank(ctx context.Context) error {
 }
 
 // admit scores the suspects for which some comparison speaks, and notes their faces.
-func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchlist.EntryID]*faceHit) (out []scored, err error) {
+func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchlist.EntryID]*faceHit) (out []*scored, err error) {
 	for _, s := range suspects {
 		if err := ctx.Err(); err != nil {
 			return nil, fmt.Errorf("match: %w", err)
@@ -91,26 +96,26 @@ func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchli
 }
 
 // weigh compares one suspect, fuses the evidence and decides on it. ok is false when no comparison speaks for the entry.
-func (q *query) weigh(s *suspect) (c scored, ok bool) {
+func (q *query) weigh(s *suspect) (c *scored, ok bool) {
 	evidence, by := q.compare(s)
 	if !by.any() && !by.Birth {
-		return c, false
+		return nil, false
 	}
-	c = scored{Candidate: watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by: by}
+	c = &scored{Candidate: watchlist.Candidate{Entry: s.entry, Provisional: s.provisional, Evidence: evidence, Prior: q.prior()}, by: by}
 	fused := q.m.c.Fuser.Fuse(evidence, by, c.Prior)
 	c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
 	undenied := withoutDenials(evidence)
 	c.deciding = q.withoutDoubts(undenied, s.face)
-	c.AboveThreshold = q.passes(&c, s.face)
+	c.AboveThreshold = q.passes(c, s.face)
 	switch {
 	case !c.AboveThreshold:
 		c.Band = watchlist.BandWeak
-		c.questions = q.questions(&c)
-		c.lacksOneParent = q.lacksOneParent(&c)
+		c.questions = q.questions(c)
+		c.lacksOneParent = q.lacksOneParent(c)
 	case len(undenied) < len(evidence):
 		c.Band = q.m.c.Fuser.Fuse(undenied, by, c.Prior).Band
 	}
-	if c.Band == watchlist.BandWeak && q.meetsFloor(&c) {
+	if c.Band == watchlist.BandWeak && q.meetsFloor(c) {
 		c.Band = watchlist.BandPossible
 	}
 	return c, true
@@ -163,7 +168,16 @@ func (q *query) prior() float64 {
 // compares faces where the gallery has not: entries found by name or document,
 // and entries whose photo has changed since.
 func (q *query) gather(ctx context.Context) ([]*suspect, error) {
-	byID := map[watchlist.EntryID]*suspect{}
+	var bornAlike []watchlist.EntryID
+	if index := q.m.c.Biographics; index != nil {
+		bornAlike = index.BornAlike(q.probe.Names, q.probe.Birth)
+	}
+	ids := slices.Grow(slices.Clone(bornAlike), len(q.found.names))
+	for _, n := range q.found.names {
+		ids = append(ids, n.Entry)
+	}
+	q.load.preload(ids)
+	byID := make(map[watchlist.EntryID]*suspect, len(ids))
 	add := func(id watchlist.EntryID) *suspect {
 		s := byID[id]
 		if s == nil {
@@ -182,11 +196,9 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 	for _, n := range q.found.names {
 		add(n.Entry)
 	}
-	if index := q.m.c.Biographics; index != nil {
-		for _, id := range index.BornAlike(q.probe.Names, q.probe.Birth) {
-			if s := add(id); s != nil {
-				s.byBirth = true
-			}
+	for _, id := range bornAlike {
+		if s := add(id); s != nil {
+			s.byBirth = true
 		}
 	}
 	for _, d := range q.found.documents {

@@ -25,11 +25,12 @@ const (
 
 // findLine gives the line of a kind, or the zero value.
 func findLine(evidence []watchlist.Evidence, kind watchlist.EvidenceKind) watchlist.Evidence {
-	at := slices.IndexFunc(evidence, func(ev watchlist.Evidence) bool { return ev.Kind == kind })
-	if at < 0 {
-		return watchlist.Evidence{}
+	for i := range evidence {
+		if evidence[i].Kind == kind {
+			return evidence[i]
+		}
 	}
-	return evidence[at]
+	return watchlist.Evidence{}
 }
 
 // looksLikeSibling reports whether given names and dates of birth differ as those of two brothers do. Two children of

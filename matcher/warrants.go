@@ -58,7 +58,7 @@ func (q *query) addWarrant(ctx context.Context, e *watchlist.Entry, found watchl
 		Settles: q.settles(e, evidence),
 	}
 	_, c.ContradictedBy = sides(evidence)
-	left, err := q.clear(ctx, []scored{{Candidate: c, by: by}})
+	left, err := q.clear(ctx, []*scored{{Candidate: c, by: by}})
 	if err != nil || len(left) == 0 || gradeCandidate(left[0].Candidate) == gradeBelow {
 		return err
 	}

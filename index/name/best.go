@@ -113,7 +113,7 @@ func (b *best) answer() []watchlist.NameMatch {
 	b.hits = slices.DeleteFunc(b.hits, func(h hit) bool { return h.score < floor })
 	slices.SortFunc(b.hits, func(x, y hit) int { return cmp.Compare(y.score, x.score) })
 	out, places := make([]watchlist.NameMatch, 0, len(b.scores)), make([]place, 0, len(b.scores))
-	taken := map[uint32]bool{}
+	taken := make(map[uint32]bool, len(b.scores))
 	var same []bearer
 	for from := 0; from < len(b.hits) && len(out) < b.k; {
 		to := from + 1

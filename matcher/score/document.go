@@ -37,11 +37,11 @@ func CompareDocument(probe, entry []watchlist.Document) (watchlist.Evidence, boo
 }
 
 func compareDocument(p, e watchlist.Document) (watchlist.Evidence, bool) {
-	ev := watchlist.Evidence{Kind: watchlist.EvidenceDocument, Params: map[string]string{"type": e.Type}}
-	if e.Status != "" {
-		ev.Params["status"] = string(e.Status)
-	}
 	set := func(score, llr float64, code, reason string) (watchlist.Evidence, bool) {
+		ev := watchlist.Evidence{Kind: watchlist.EvidenceDocument, Params: map[string]string{"type": e.Type}}
+		if e.Status != "" {
+			ev.Params["status"] = string(e.Status)
+		}
 		ev.Score, ev.LLR, ev.Code, ev.Reason = score, llr, code, reason
 		return ev, true
 	}

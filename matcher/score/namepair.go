@@ -18,13 +18,14 @@ func CompareNames(probe, entry []watchlist.Name, explain bool) (watchlist.Eviden
 }
 
 // Names is a probe's names, parsed once to be held against many entries. It is
-// immutable and safe for concurrent use.
+// immutable and safe for concurrent use, unless it comes from WithCache.
 type Names struct {
 	cal      *Calibration
 	table    *names.Table
 	readings []nameReading
 	// listed is set in the copy that one comparison with a listed entry works on.
 	listed NationalCounter
+	cache  nameCache
 }
 
 // nameReading is one reading of a name with its words.
@@ -72,29 +73,47 @@ func (n Names) Compare(entry []watchlist.Name, explain bool) (watchlist.Evidence
 func (n Names) best(entry []watchlist.Name) (nameMatch, bool) {
 	best := nameMatch{score: -1, cal: n.cal}
 	for place, name := range entry {
-		for i, r := range names.Readings(name) {
-			e := nameReading{Name: r, tokens: n.tokensOf(names.Split(r)), derived: i > 0}
-			for _, p := range n.readings {
-				n.improve(&best, p, e, place)
-				for _, words := range separations(p.tokens, e.tokens) {
-					n.improve(&best, nameReading{Name: p.Name, tokens: n.tokensOf(words)}, e, place)
-				}
-				for _, words := range separations(e.tokens, p.tokens) {
-					n.improve(&best, p, nameReading{Name: e.Name, tokens: n.tokensOf(words)}, place)
-				}
-			}
+		for _, p := range getOrMake(n.cache.pairings, name, n.pairReadings) {
+			n.improve(&best, p, place)
 		}
 	}
 	return best, best.score >= 0
 }
 
-// improve compares a reading of the probe with one of the entry's name at a place, and replaces best by a
-// better pair. A derived reading counts only by its surname: a nickname without the surname is a weak name.
-func (n Names) improve(best *nameMatch, probe, entry nameReading, place int) {
-	if len(probe.tokens) == 0 || len(entry.tokens) == 0 {
-		return
+// pairing is a reading of the probe and one of an entry's name, with their words paired. It does not depend on the list's counts.
+type pairing struct {
+	probe, entry *nameReading
+	words        names.Comparison
+}
+
+// pairReadings compares each reading of the probe with each reading of a name.
+func (n Names) pairReadings(name watchlist.Name) (out []pairing) {
+	add := func(probe, entry *nameReading) {
+		if len(probe.tokens) > 0 && len(entry.tokens) > 0 {
+			out = append(out, pairing{probe, entry, names.Compare(probe.tokens, entry.tokens)})
+		}
 	}
-	m := compareTokens(probe.tokens, entry.tokens, entry.Kind)
+	for i, r := range names.Readings(name) {
+		e := &nameReading{Name: r, tokens: n.tokensOf(names.Split(r)), derived: i > 0}
+		for k := range n.readings {
+			p := &n.readings[k]
+			add(p, e)
+			for _, words := range separations(p.tokens, e.tokens) {
+				add(&nameReading{Name: p.Name, tokens: n.tokensOf(words)}, e)
+			}
+			for _, words := range separations(e.tokens, p.tokens) {
+				add(p, &nameReading{Name: e.Name, tokens: n.tokensOf(words)})
+			}
+		}
+	}
+	return out
+}
+
+// improve replaces best by a pairing with the entry's name at a place, if that is better.
+// A derived reading counts only by its surname: a nickname without the surname is a weak name.
+func (n Names) improve(best *nameMatch, p pairing, place int) {
+	probe, entry := p.probe, p.entry
+	m := newNameMatch(p.words, probe.tokens, entry.tokens, entry.Kind)
 	m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, place, probe.Surname, entry.Surname
 	if n.listed != nil {
 		m.listed = n.listed
@@ -137,7 +156,7 @@ func (n Names) tokensOf(words []names.Raw) []*names.Token {
 			}
 		}
 		if tokens[i] == nil {
-			tokens[i] = n.table.NewToken(w)
+			tokens[i] = getOrMake(n.cache.tokens, w, n.table.NewToken)
 		}
 	}
 	return tokens
@@ -148,9 +167,9 @@ func separations(name, other []*names.Token) [][]names.Raw {
 	if len(name) >= len(other) {
 		return nil
 	}
-	words := make([]names.Raw, len(name))
-	for i, t := range name {
-		words[i] = t.Raw
+	words := make([]names.Raw, 0, names.MaxTokens)
+	for _, t := range name {
+		words = append(words, t.Raw)
 	}
 	return names.Separations(words, func(word string) bool {
 		return slices.ContainsFunc(other, func(t *names.Token) bool { return t.Text == word })
@@ -159,7 +178,10 @@ func separations(name, other []*names.Token) [][]names.Raw {
 
 // compareTokens compares two names; a weak alias is lowered.
 func compareTokens(probe, entry []*names.Token, kind watchlist.NameKind) nameMatch {
-	c := names.Compare(probe, entry)
+	return newNameMatch(names.Compare(probe, entry), probe, entry, kind)
+}
+
+func newNameMatch(c names.Comparison, probe, entry []*names.Token, kind watchlist.NameKind) nameMatch {
 	m := nameMatch{score: c.Score, c: c, probe: probe, entry: entry, kind: kind}
 	if kind == watchlist.NameWeak {
 		m.score = names.WeakScore(m.score)

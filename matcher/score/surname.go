@@ -9,14 +9,14 @@ import (
 // word in its place: the two were paired and speak against each other, or each
 // was left over. llrs are those of the pairs.
 func (m nameMatch) surnamesDiffer(llrs []float64) bool {
+	if !m.hasConflict(llrs) {
+		return false
+	}
 	leftProbe, leftEntry := false, false
-	var probe, entry func(i int) bool // made only when a pair needs them
+	probe, entry := maybeSurname(m.probe, m.probeSurname), maybeSurname(m.entry, m.entrySurname)
 	for k, p := range m.c.Pairs {
 		if p.Rule != names.RuleMissing && llrs[k] >= 0 {
 			continue
-		}
-		if probe == nil {
-			probe, entry = maybeSurname(m.probe, m.probeSurname), maybeSurname(m.entry, m.entrySurname)
 		}
 		switch {
 		case p.Entry < 0:
@@ -28,6 +28,18 @@ func (m nameMatch) surnamesDiffer(llrs []float64) bool {
 		}
 	}
 	return leftProbe && leftEntry
+}
+
+// hasConflict reports whether two paired words speak against each other, or both names have a word left over.
+func (m nameMatch) hasConflict(llrs []float64) bool {
+	inProbe, inEntry := false, false
+	for k, p := range m.c.Pairs {
+		if p.Rule == names.RuleMissing || llrs[k] < 0 {
+			inProbe = inProbe || p.Probe >= 0
+			inEntry = inEntry || p.Entry >= 0
+		}
+	}
+	return inProbe && inEntry
 }
 
 // maybeSurname tells which core words of a name may be its surname: the recorded

@@ -243,9 +243,9 @@ func followsServant(r Raw, article bool) bool {
 
 // respell writes the long vowels and doubled consonants of the English and French
 // orthographies alike: hameed and hamid, ghaffour and gafur.
-func respell(w string) string {
-	return strings.NewReplacer("ee", "i", "oo", "u", "ou", "u", "kh", "k", "gh", "g").Replace(squeeze(w))
-}
+func respell(w string) string { return plainSpelling.Replace(squeeze(w)) }
+
+var plainSpelling = strings.NewReplacer("ee", "i", "oo", "u", "ou", "u", "kh", "k", "gh", "g")
 
 func respelt(list string) map[string]bool {
 	m := map[string]bool{}

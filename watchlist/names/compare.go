@@ -2,6 +2,7 @@ package names
 
 import (
 	"math"
+	"slices"
 	"strings"
 )
 
@@ -37,7 +38,7 @@ func Compare(probe, entry []*Token) Comparison {
 		}
 	}
 	a := align(probe, entry, &sims)
-	c := Comparison{Score: a.score}
+	c := Comparison{Score: a.score, Pairs: slices.Grow([]Pair(nil), max(len(probe), len(entry)))}
 	usedEntry := [MaxTokens]bool{}
 	usedProbe := [MaxTokens]bool{}
 	for i := range probe {

@@ -54,9 +54,12 @@ const (
 	singleQuotes    = "'‘’"
 )
 
+// plainMarks drops the ending of "né(e)", and rewrites the signs that stand for an alias or a quote.
+var plainMarks = strings.NewReplacer("(e)", "", "(E)", "", "@", " alias ", "''", `"`)
+
 // scanWritten cuts the first MaxRunes characters of a name into words.
 func scanWritten(full string) written {
-	text := []rune(strings.NewReplacer("(e)", "", "(E)", "", "@", " alias ", "''", `"`).Replace(ExpandFiliation(full)))
+	text := []rune(plainMarks.Replace(ExpandFiliation(full)))
 	text = text[:min(len(text), MaxRunes)]
 	markSingleQuotes(text)
 	var out written
