@@ -8,6 +8,8 @@ import (
 	"image"
 	"sync"
 
+	"golang.org/x/sys/cpu"
+
 	"vigie/matcher/face/dlib/internal/engine"
 )
 
@@ -27,7 +29,7 @@ func Open(dir string) (*Recognizer, error) {
 	singleBLASThread()
 	fewArenas()
 	defer releaseFreed()
-	w, err := engine.Open(dir)
+	w, err := engine.Open(dir, cpu.X86.HasAVX512F)
 	if err != nil {
 		return nil, fmt.Errorf("load face models from %s: %w", dir, err)
 	}

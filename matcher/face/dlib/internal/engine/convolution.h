@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <cstring>
+#include <memory>
+#include <new>
 #include <vector>
 
 #include <dlib/dnn.h>
@@ -33,16 +35,18 @@ struct feature_map {
 class convolution {
 public:
 	// The constructor takes the weights of one of dlib's con_ layers, and folds the affine layer that follows into them.
+	// With avx512 it computes more outputs at once. Each is summed in the same order, so the bits are the same.
 	template <typename con_type>
-	convolution(const con_type &con, const dlib::affine_ &affine)
-		: outputs(con.num_filters()), size(con.nr()), stride(con.stride_y()), padding(con.padding_y()) {
+	convolution(const con_type &con, const dlib::affine_ &affine, bool avx512)
+		: avx512(avx512), outputs(con.num_filters()), size(con.nr()), stride(con.stride_y()), padding(con.padding_y()) {
 		const dlib::tensor &params = con.get_layer_params();
 		const long depth = long(params.size()) / outputs - 1;
+		const long block = 2 * (avx512 ? wide::lanes : narrow::lanes);
 		if (con.bias_is_disabled() || outputs % block != 0 || depth % (size * size) != 0 || long(affine.get_gamma().get().size()) != outputs)
 			throw dlib::error("the encoder model has a convolution of an unknown form");
 		inputs = depth / (size * size);
 		const float *filters = params.host(), *gamma = affine.get_gamma().get().host(), *beta = affine.get_beta().get().host();
-		weights.resize(size_t(outputs * depth));
+		weights.reset(new (cache_line) float[size_t(outputs * depth)]);
 		for (long o = 0; o < outputs; o++) {
 			biases.push_back(filters[outputs * depth + o] * gamma[o] + beta[o]);
 			for (long k = 0; k < inputs; k++)
@@ -58,45 +62,82 @@ public:
 
 	// add_to sets out to max(0, out + the convolution of in). out holds zeros or a block's shortcut, and may be the larger.
 	void add_to(const feature_map &in, feature_map &out) const {
-		const long side = output_side(in.side), pixels = side * side;
-		if (in.channels != inputs || out.channels != outputs || out.side < side)
+		if (in.channels != inputs || out.channels != outputs || out.side < output_side(in.side))
 			throw dlib::error("the layers of the encoder model do not fit each other");
-		for (long first = 0; first < outputs; first += block)
-			for (long pixel = 0; pixel < pixels; pixel += tile) {
-				const float *from[tile];
-				float *to[tile];
-				for (long i = 0; i < tile; i++) {
-					const long p = std::min(pixel + i, pixels - 1), row = p / side, col = p % side;
-					from[i] = in.at(row * stride - padding, col * stride - padding);
-					to[i] = out.at(row, col) + first;
-				}
-				add_tile(from, (in.side + 2) * inputs, first, to, std::min(tile, pixels - pixel));
-			}
+		if (avx512)
+			add_with_avx512(in, out);
+		else
+			add_tiles<narrow>(in, out);
 	}
 
 private:
-	// A tile of 6 pixels by 16 outputs keeps its sums in 12 of AVX2's 16 registers.
-	static constexpr long lanes = 8, block = 2 * lanes, tile = 6;
-	typedef float floats __attribute__((vector_size(lanes * sizeof(float)), aligned(sizeof(float)), may_alias));
+	// A tile is some pixels by a block of outputs, which is two vectors. Its sums stay in registers: 12 of AVX2's 16.
+	struct narrow {
+		static constexpr long lanes = 8, pixels = 6;
+		typedef float floats __attribute__((vector_size(lanes * sizeof(float)), aligned(sizeof(float)), may_alias));
+	};
+	struct wide {
+		static constexpr long lanes = 16, pixels = 8;
+		typedef float floats __attribute__((vector_size(lanes * sizeof(float)), aligned(sizeof(float)), may_alias));
+	};
+
+	static constexpr std::align_val_t cache_line{64};
+	struct free_aligned {
+		void operator()(float *p) const { ::operator delete[](p, cache_line); }
+	};
+
+#ifdef __x86_64__
+	__attribute__((target("avx512f")))
+#endif
+	void add_with_avx512(const feature_map &in, feature_map &out) const { add_tiles<wide>(in, out); }
+
+	// add_tiles and add_tile are always inlined, so that they are compiled for their caller's instruction set.
+	template <typename tile> __attribute__((always_inline)) void add_tiles(const feature_map &in, feature_map &out) const {
+		const long side = output_side(in.side), pixels = side * side, block = 2 * tile::lanes, depth = size * size * inputs;
+		for (long first = 0; first < outputs; first += block) {
+			const float *next_block = weights.get() + std::min(first + block, outputs - block) * depth;
+			const long step = block / ((pixels + tile::pixels - 1) / tile::pixels);
+			long row = 0, col = 0;
+			for (long pixel = 0; pixel < pixels; pixel += tile::pixels, next_block += step * depth) {
+				const float *from[tile::pixels];
+				float *to[tile::pixels];
+				for (long i = 0; i < tile::pixels; i++) {
+					from[i] = in.at(row * stride - padding, col * stride - padding);
+					to[i] = out.at(row, col) + first;
+					if (pixel + i + 1 < pixels && ++col == side) { // The last tile repeats the last pixel.
+						col = 0;
+						row++;
+					}
+				}
+				add_tile<tile>(from, (in.side + 2) * inputs, first, to, std::min(tile::pixels, pixels - pixel), next_block, step);
+			}
+		}
+	}
 
 	// add_tile computes one block of outputs for the windows at from, and adds it to the first count places of to.
-	void add_tile(const float *const *from, long row_length, long first, float *const *to, long count) const {
-		const floats *w = reinterpret_cast<const floats *>(weights.data() + first * size * size * inputs);
+	// The model is larger than the cache, so it also prefetches its share of the next block's weights, from ahead by step.
+	template <typename tile>
+	__attribute__((always_inline)) void add_tile(
+		const float *const *from, long row_length, long first, float *const *to, long count, const float *ahead, long step) const {
+		typedef typename tile::floats floats;
+		const floats *w = reinterpret_cast<const floats *>(weights.get() + first * size * size * inputs);
 		const floats *bias = reinterpret_cast<const floats *>(biases.data() + first);
-		floats low[tile], high[tile];
-		for (long i = 0; i < tile; i++) {
+		floats low[tile::pixels], high[tile::pixels];
+		for (long i = 0; i < tile::pixels; i++) {
 			low[i] = bias[0];
 			high[i] = bias[1];
 		}
 		for (long row = 0; row < size; row++)
-			for (long k = row * row_length, end = k + size * inputs; k < end; k++, w += 2)
-#pragma GCC unroll 6
-				for (long i = 0; i < tile; i++) {
+			for (long k = row * row_length, end = k + size * inputs; k < end; k++, w += 2, ahead += step) {
+				__builtin_prefetch(ahead, 0, 2);
+#pragma GCC unroll 8
+				for (long i = 0; i < tile::pixels; i++) {
 					low[i] += from[i][k] * w[0];
 					high[i] += from[i][k] * w[1];
 				}
-#pragma GCC unroll 6
-		for (long i = 0; i < tile; i++)
+			}
+#pragma GCC unroll 8
+		for (long i = 0; i < tile::pixels; i++)
 			if (i < count) {
 				floats *out = reinterpret_cast<floats *>(to[i]);
 				const floats a = out[0] + low[i], b = out[1] + high[i];
@@ -105,8 +146,9 @@ private:
 			}
 	}
 
+	bool avx512;
 	long inputs, outputs, size, stride, padding;
-	std::vector<float> weights; // by block of outputs, window row, window column, input channel, output of the block
+	std::unique_ptr<float[], free_aligned> weights; // by block of outputs, window row, window column, input channel, output of the block
 	std::vector<float> biases;
 };
 

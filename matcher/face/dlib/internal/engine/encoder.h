@@ -23,7 +23,7 @@ public:
 		feature_map current, inner, next;
 	};
 
-	explicit encoder(const std::string &file) {
+	encoder(const std::string &file, bool avx512) : avx512(avx512) {
 		const auto net = std::make_unique<network>();
 		dlib::deserialize(file) >> *net;
 		const auto &input = dlib::input_layer(*net);
@@ -62,7 +62,7 @@ private:
 	void take(const dlib::affine_ &layer, const dlib::affine_ *&affine) { affine = &layer; }
 	template <long n, long rows, long cols, int sy, int sx, int py, int px>
 	void take(const dlib::con_<n, rows, cols, sy, sx, py, px> &layer, const dlib::affine_ *&affine) {
-		layers.emplace_back(layer, *affine);
+		layers.emplace_back(layer, *affine, avx512);
 	}
 	void take(const dlib::fc_<VIGIE_TEMPLATE, dlib::FC_NO_BIAS> &layer, const dlib::affine_ *&) {
 		projection.assign(layer.get_layer_params().begin(), layer.get_layer_params().end());
@@ -110,6 +110,7 @@ private:
 		}
 	}
 
+	bool avx512;
 	std::vector<float> mean;         // of red, green and blue in training
 	std::vector<convolution> layers; // the first one, then two for each residual block
 	std::vector<float> projection;

@@ -72,15 +72,13 @@ struct vigie_worker {
 	std::vector<vigie::hit> hits;
 };
 
-int vigie_worker_open(const char *dir, vigie_worker **out, vigie_error *err) {
+int vigie_worker_open(const char *dir, bool avx512, vigie_worker **out, vigie_error *err) {
 	return guarded(err, [&] {
 		auto w = std::make_unique<vigie_worker>();
 		const std::string at(dir);
 		faces();
 		w->landmarks = std::make_shared<const vigie::landmarks>(at + "/shape_predictor_5_face_landmarks.dat");
-		if (w->landmarks->points() != VIGIE_POINTS)
-			throw dlib::error("the landmark model does not give 5 points");
-		w->encoder = std::make_shared<const vigie::encoder>(at + "/dlib_face_recognition_resnet_model_v1.dat");
+		w->encoder = std::make_shared<const vigie::encoder>(at + "/dlib_face_recognition_resnet_model_v1.dat", avx512);
 		*out = w.release();
 	});
 }

@@ -3,6 +3,7 @@
 #ifndef VIGIE_ENGINE_H
 #define VIGIE_ENGINE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -31,10 +32,10 @@ typedef struct {
 
 typedef struct vigie_worker vigie_worker;
 
-// vigie_worker_open loads the landmark and encoder models of dir.
+// vigie_worker_open loads the landmark and encoder models of dir. avx512 says that the CPU has AVX-512F.
 // vigie_worker_another makes a second worker that shares the models of
 // the first. Each worker serves one call at a time.
-int vigie_worker_open(const char *dir, vigie_worker **out, vigie_error *err);
+int vigie_worker_open(const char *dir, bool avx512, vigie_worker **out, vigie_error *err);
 int vigie_worker_another(const vigie_worker *first, vigie_worker **out, vigie_error *err);
 void vigie_worker_close(vigie_worker *w);
 

@@ -40,13 +40,13 @@ type Face struct {
 // Hits are the places where the detector's filters answer.
 type Hits []C.vigie_detection
 
-// Open loads the landmark and encoder models of dir.
-func Open(dir string) (*Worker, error) {
+// Open loads the landmark and encoder models of dir. With avx512, which the CPU must have, it gives the same bits faster.
+func Open(dir string, avx512 bool) (*Worker, error) {
 	path := C.CString(dir)
 	defer C.free(unsafe.Pointer(path))
 	w := &Worker{}
 	var fault C.vigie_error
-	if C.vigie_worker_open(path, &w.w, &fault) != 0 {
+	if C.vigie_worker_open(path, C.bool(avx512), &w.w, &fault) != 0 {
 		return nil, text(&fault)
 	}
 	return w, nil
