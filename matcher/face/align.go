@@ -23,26 +23,22 @@ const (
 // chipPoints are the places of dlib's landmarks in its chip.
 var chipPoints = [5]complex128{110.96 + 46.35i, 89.61 + 47.90i, 37.06 + 46.37i, 58.41 + 47.91i, 74.01 + 87.78i}
 
-// align finds the landmarks of the face in a box, and cuts dlib's chip. With YuNet, dlib's landmarks are used only where
-// both agree: a veil, sunglasses or a turned head lead them astray.
-func (j *job) align(worker encoder, p rgb, box image.Rectangle) (*aligned, error) {
+// align finds the landmarks of the face in a box, cuts dlib's chip and measures its quality. With YuNet, dlib's landmarks are
+// used only where both agree: a veil, sunglasses or a turned head lead them astray.
+func (j *job) align(worker encoder, p view, box image.Rectangle) (*aligned, error) {
 	face := &aligned{seen: p.Pixels, box: box}
 	alignByDlib := func() (err error) {
-		face.Aligned, err = worker.Align(p.Pixels, box)
+		if face.Aligned, err = worker.Align(p.Pixels, box); err == nil {
+			j.measureQuality(face, p) // They mostly agree, so this does not wait for YuNet.
+		}
 		return err
 	}
 	if !j.usesYuNet() {
 		return face, alignByDlib()
 	}
 	var byYuNet *onnx.Face
-	err := runTogether(func() (err error) {
-		byYuNet, err = j.engine.findLandmarks(p, box)
-		return err
-	}, func() error {
-		if err := alignByDlib(); err != nil || j.template == asVerdict {
-			return err
-		}
-		_, err := face.crop(worker, cropSteady) // It is cut while YuNet looks.
+	err := runTogether(alignByDlib, func() (err error) {
+		byYuNet, err = j.engine.findLandmarks(p.rgb, box)
 		return err
 	})
 	if err != nil {
@@ -61,8 +57,18 @@ func (j *job) align(worker encoder, p rgb, box image.Rectangle) (*aligned, error
 		}
 		face.Chip = p.cutSquare(fitPlacement(chipPoints, expected), dlib.ChipSide).Pixels
 		face.even = face.Chip
+		j.measureQuality(face, p)
 	}
 	return face, nil
+}
+
+// measureQuality sets the sample's quality components. The time before it counts as aligning.
+func (j *job) measureQuality(face *aligned, seen view) {
+	j.lap(StageAlign)
+	w, h := j.head.upright()
+	j.sample.Quality = qualityOf(poseOf(face.Points, seen, w, h), lightOf(face.Chip))
+	addConditions(&j.sample.Quality, face.Chip, seen.Pixels, face.box)
+	j.lap(StageQuality)
 }
 
 // findLandmarks has YuNet look at the face in a box at one size and upright, whatever it is in the picture. It returns

@@ -244,7 +244,7 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 		return err
 	}
 	box = fine.between(box, near)
-	face, err := j.align(worker, near.rgb, box)
+	face, err := j.align(worker, near, box)
 	j.lap(StageAlign)
 	if err != nil {
 		return err
@@ -252,9 +252,6 @@ func (j *job) encode(ctx context.Context, worker encoder, fine view, box image.R
 	if j.usesYuNet() && math.Abs(poseOf(face.Points, near, near.W, near.H).yaw) > j.bar.refuse.yaw {
 		j.bar.refuse.interEye = 0 // The eyes of a profile are close together, and coming closer would not help.
 	}
-	w, h := j.head.upright()
-	j.sample.Quality = qualityOf(poseOf(face.Points, near, w, h), lightOf(face.Chip))
-	addConditions(&j.sample.Quality, face.Chip, near.Pixels, box)
 	j.sample.Quality.Flags, err = j.bar.judge(&j.sample.Quality)
 	if j.template == asBoth && enrolBar.weak(&j.sample.Quality) {
 		j.sample.Quality.Flags = append(j.sample.Quality.Flags, watchlist.FlagLowQualityReference)

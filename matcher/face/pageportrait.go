@@ -54,25 +54,10 @@ func (p page) straighten(area pageArea, scale float64) rgb {
 	for y := range out.H {
 		row, at := out.row(y), start+down*complex(float64(y), 0)
 		for x := range out.W {
-			p.pixels.interpolate(row[3*x:3*x+3], real(at), imag(at))
+			r, g, b := p.pixels.sumSamples(at, []complex128{0})
+			row[3*x], row[3*x+1], row[3*x+2] = uint8(r), uint8(g), uint8(b)
 			at += across
 		}
 	}
 	return out
-}
-
-// interpolate writes the colour at a point to the three bytes of dst.
-func (p rgb) interpolate(dst []byte, x, y float64) {
-	if !(x >= 0 && y >= 0 && x < float64(p.W-1) && y < float64(p.H-1)) {
-		dst[0], dst[1], dst[2] = 128, 128, 128
-		return
-	}
-	const one = 256
-	fx, fy := int(x*one)%one, int(y*one)%one
-	at := 3 * (int(y)*p.W + int(x))
-	upper, lower := p.Pix[at:at+6], p.Pix[at+3*p.W:at+3*p.W+6]
-	for c := range 3 {
-		a, b := int(upper[c])*(one-fx)+int(upper[c+3])*fx, int(lower[c])*(one-fx)+int(lower[c+3])*fx
-		dst[c] = uint8((a*(one-fy) + b*fy + one*one/2) / (one * one))
-	}
 }

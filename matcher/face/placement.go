@@ -1,6 +1,7 @@
 package face
 
 import (
+	"encoding/binary"
 	"math"
 	"math/cmplx"
 )
@@ -39,15 +40,36 @@ func (p rgb) cutSquare(f placement, side int) rgb {
 	for y := range side {
 		row := out.row(y)
 		for x := range side {
-			at := f.locate(complex(float64(x), float64(y)))
-			r, g, b := n/2, n/2, n/2
-			for _, offset := range offsets {
-				var sample [3]byte
-				p.interpolate(sample[:], real(at+offset), imag(at+offset))
-				r, g, b = r+uint32(sample[0]), g+uint32(sample[1]), b+uint32(sample[2])
-			}
-			row[3*x], row[3*x+1], row[3*x+2] = uint8(r/n), uint8(g/n), uint8(b/n)
+			r, g, b := p.sumSamples(f.locate(complex(float64(x), float64(y))), offsets)
+			row[3*x], row[3*x+1], row[3*x+2] = uint8((r+n/2)/n), uint8((g+n/2)/n), uint8((b+n/2)/n)
 		}
 	}
 	return out
+}
+
+// sumSamples adds up the bilinear colours at some offsets from a point. What lies outside the picture is grey.
+func (p rgb) sumSamples(centre complex128, offsets []complex128) (r, g, b uint32) {
+	const one, half, evenBytes = 256, 256 * 256 / 2, 0x00ff_00ff_00ff
+	right, bottom, stride := float64(p.W-1), float64(p.H-1), uint64(3*p.W)
+	for _, offset := range offsets {
+		x, y := real(centre+offset), imag(centre+offset)
+		if !(x >= 0 && y >= 0 && x < right && y < bottom) {
+			r, g, b = r+128, g+128, b+128
+			continue
+		}
+		column, row := uint64(int64(x*one)), uint64(int64(y*one))
+		fx, fy := uint32(column%one), row%one
+		// One word holds two pixels. The lower one is read two bytes early, so that it ends inside the picture.
+		at := row/one*stride + column/one*3
+		upper := binary.LittleEndian.Uint64(p.Pix[at : at+8 : at+8])
+		at += stride - 2
+		lower := binary.LittleEndian.Uint64(p.Pix[at:at+8:at+8]) >> 16
+		// The rows are mixed in lanes of 16 bits.
+		even := (upper&evenBytes)*(one-fy) + (lower&evenBytes)*fy      // left red, left blue, right green
+		odd := (upper>>8&evenBytes)*(one-fy) + (lower>>8&evenBytes)*fy // left green, right red, right blue
+		r += (uint32(uint16(even))*(one-fx) + uint32(odd)>>16*fx + half) >> 16
+		g += (uint32(uint16(odd))*(one-fx) + uint32(even>>32)*fx + half) >> 16
+		b += (uint32(even)>>16*(one-fx) + uint32(odd>>32)*fx + half) >> 16
+	}
+	return r, g, b
 }

@@ -1,6 +1,7 @@
 package face
 
 import (
+	"encoding/binary"
 	"image"
 	"image/color"
 
@@ -26,40 +27,61 @@ func (p rgb) scaled(long int, enlarge bool) rgb {
 }
 
 // resize scales by the same filters as a plane's, rows first: shrinking leaves
-// fewer of them for the columns.
+// fewer of them for the columns. Two goroutines make half of the picture each.
 func (p rgb) resize(w, h int) rgb {
 	out := newRGB(w, h)
-	cols := axis(p.W, w)
-	sum := make([]uint32, 3*p.W)
-	for y, t := range axis(p.H, h) {
-		clear(sum)
-		for k, weight := range t.weights {
-			row := p.row(t.first + k)
-			acc := sum[:len(row)]
-			for i, v := range row {
-				acc[i] += weight * uint32(v)
-			}
+	cols, rows := axis(p.W, w), axis(p.H, h)
+	fill := func(first, end int) error {
+		mixed := make([]uint16, 3*p.W)
+		for y := first; y < end; y++ {
+			mixRows(mixed, p.Pix[rows[y].first*len(mixed):], rows[y].weights)
+			columns(out.row(y), mixed, cols)
 		}
-		for i, v := range sum {
-			sum[i] = (v + 1<<7) >> 8 // 8.8 fixed point
-		}
-		columns(out.row(y), sum, cols)
+		return nil
 	}
+	_ = runTogether(func() error { return fill(0, h/2) }, func() error { return fill(h/2, h) }) // Neither can fail.
 	return out
 }
 
+// mixRows writes the weighted mean of the first rows of pix, in 8.8 fixed point. It takes eight levels at a time, and
+// keeps two sums of 32 bits in a word.
+func mixRows(dst []uint16, pix []byte, weights []uint32) {
+	const pair, half = 1<<32 | 1, 1 << 7
+	i := 0
+	for ; i+8 <= len(dst); i += 8 {
+		var a, b, c, d uint64 = half * pair, half * pair, half * pair, half * pair
+		for k, weight := range weights {
+			at := k*len(dst) + i
+			levels := binary.LittleEndian.Uint64(pix[at : at+8 : at+8])
+			a += uint64(weight) * (levels & (0xff * pair))
+			b += uint64(weight) * (levels >> 8 & (0xff * pair))
+			c += uint64(weight) * (levels >> 16 & (0xff * pair))
+			d += uint64(weight) * (levels >> 24 & (0xff * pair))
+		}
+		to := dst[i : i+8 : i+8]
+		to[0], to[1], to[2], to[3] = uint16(a>>8), uint16(b>>8), uint16(c>>8), uint16(d>>8)
+		to[4], to[5], to[6], to[7] = uint16(a>>40), uint16(b>>40), uint16(c>>40), uint16(d>>40)
+	}
+	for ; i < len(dst); i++ {
+		sum := uint32(half)
+		for k, weight := range weights {
+			sum += weight * uint32(pix[k*len(dst)+i])
+		}
+		dst[i] = uint16(sum >> 8)
+	}
+}
+
 // columns writes one row: src holds 8.8 fixed point.
-func columns(dst []byte, src []uint32, cols []taps) {
+func columns(dst []byte, src []uint16, cols []taps) {
 	for x := range cols {
-		t := &cols[x]
 		var r, g, b uint32
-		pix := src[3*t.first:]
-		pix = pix[:3*len(t.weights)]
-		for _, weight := range t.weights {
-			r += weight * pix[0]
-			g += weight * pix[1]
-			b += weight * pix[2]
-			pix = pix[3:]
+		at := 3 * cols[x].first
+		for _, weight := range cols[x].weights {
+			pix := src[at : at+3 : at+3]
+			r += weight * uint32(pix[0])
+			g += weight * uint32(pix[1])
+			b += weight * uint32(pix[2])
+			at += 3
 		}
 		d := dst[3*x : 3*x+3 : 3*x+3]
 		d[0], d[1], d[2] = uint8((r+1<<23)>>24), uint8((g+1<<23)>>24), uint8((b+1<<23)>>24)

@@ -34,6 +34,15 @@ func (e *Engine) beside(helper recogniser, theirs func(encoder) error, ours func
 	}, ours)
 }
 
+// shareIfIdle runs two steps at once if a worker is idle, and else in turn. The workers thus bound the memory that steps take.
+func (e *Engine) shareIfIdle(theirs, ours func() error) error {
+	helper, ok := e.idle()
+	if !ok {
+		return errors.Join(theirs(), ours())
+	}
+	return e.beside(helper, func(encoder) error { return theirs() }, ours)
+}
+
 // runTogether runs theirs in another goroutine and ours in this one, and waits for both, whatever becomes of them.
 func runTogether(theirs, ours func() error) error {
 	done := make(chan outcome, 1)

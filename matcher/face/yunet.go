@@ -1,6 +1,7 @@
 package face
 
 import (
+	"errors"
 	"image"
 	"math"
 	"math/cmplx"
@@ -99,15 +100,23 @@ func (j *job) findTurnWithYuNet(seen view, found []dlib.Detection) (int, error) 
 	} else {
 		seen.rgb = seen.scaled(fineLook, false)
 	}
+	turns := [...]int{halfTurn, clockwise, anticlockwise}
+	var scores [len(turns)]float64
+	try := func(i int) error {
+		turned, err := j.engine.detectWithYuNet(seen.turn(turns[i]))
+		scores[i] = findBestScore(turned)
+		return err
+	}
+	tryHalf := func() error { return try(0) }
+	tryQuarters := func() error { return errors.Join(try(1), try(2)) }
+	if err := j.engine.shareIfIdle(tryHalf, tryQuarters); err != nil {
+		return noTurn, err
+	}
 	const margin = 0.01 // In doubt, a photo is upright as it was sent.
 	chosen, best := noTurn, max(asSent+margin, yunetSure)
-	for _, turn := range []int{halfTurn, clockwise, anticlockwise} {
-		turned, err := j.engine.detectWithYuNet(seen.turn(turn))
-		if err != nil {
-			return noTurn, err
-		}
-		if score := findBestScore(turned); score > best {
-			chosen, best = turn, score
+	for i, score := range scores {
+		if score > best {
+			chosen, best = turns[i], score
 		}
 	}
 	return chosen, nil

@@ -81,50 +81,91 @@ func Align(to models.RecipeAlignment, p Picture, points [5]image.Point) (*Chip, 
 	// A chip smaller than the face is the mean of several samples a pixel.
 	fine := min(max(1, int(math.Round(math.Hypot(s.a, s.b)))), 16)
 	step := 1 / float64(fine)
+	// Samples lie at the same places along both axes of the chip, so each place is turned and scaled once.
+	places := make([]turned, Side*fine)
+	for i := range places {
+		at := float64(i/fine) + float64((float64(i%fine)+0.5)*step) - 0.5
+		places[i] = turned{a: s.a * at, b: s.b * at}
+	}
+	n := float64(fine * fine)
 	for v := range Side {
 		for u := range Side {
-			var sum [3]float64
-			for i := range fine * fine {
-				x := float64(u) + float64((float64(i%fine)+0.5)*step) - 0.5
-				y := float64(v) + float64((float64(i/fine)+0.5)*step) - 0.5
-				p.add(&sum, float64(s.a*x)-float64(s.b*y)+s.tx, float64(s.b*x)+float64(s.a*y)+s.ty)
-			}
-			for c := range sum {
-				out[3*(v*Side+u)+c] = float32(sum[c] / float64(fine*fine))
-			}
+			r, g, b := p.sumSamples(places[u*fine:][:fine], places[v*fine:][:fine], s.tx, s.ty)
+			pixel := out[3*(v*Side+u):][:3]
+			pixel[0], pixel[1], pixel[2] = float32(r/n), float32(g/n), float32(b/n)
 		}
 	}
 	return out, nil
 }
 
-// add adds the picture's bilinear value at a point.
-func (p Picture) add(sum *[3]float64, x, y float64) {
-	left, top := math.Floor(x), math.Floor(y)
-	fx, fy := x-left, y-top
-	for i, weight := range [4]float64{(1 - fx) * (1 - fy), fx * (1 - fy), (1 - fx) * fy, fx * fy} {
-		px, py := int(left)+i%2, int(top)+i/2
-		if px < 0 || py < 0 || px >= p.W || py >= p.H {
-			continue
-		}
-		at := p.Pix[3*(py*p.W+px):][:3]
-		sum[0] += float64(weight * float64(at[0]))
-		sum[1] += float64(weight * float64(at[1]))
-		sum[2] += float64(weight * float64(at[2]))
+// turned is a coordinate in the chip, multiplied by a similarity's a and b.
+type turned struct{ a, b float64 }
+
+// levelOf holds each byte as a float, since looking it up is faster than converting it.
+var levelOf = func() (levels [256]float64) {
+	for i := range levels {
+		levels[i] = float64(i)
 	}
+	return levels
+}()
+
+// sumSamples adds up the picture's bilinear values on a grid of the chip.
+func (p *Picture) sumSamples(columns, rows []turned, tx, ty float64) (r, g, b float64) {
+	var edge [2][6]byte
+	for _, row := range rows {
+		for _, column := range columns {
+			x, y := column.a-row.b+tx, column.b+row.a+ty
+			left, top := int(x), int(y)
+			var upper, lower *[6]byte
+			if x >= 0 && y >= 0 && left < p.W-1 && top < p.H-1 {
+				at := 3 * (top*p.W + left)
+				upper = (*[6]byte)(p.Pix[at : at+6 : at+6])
+				at += 3 * p.W
+				lower = (*[6]byte)(p.Pix[at : at+6 : at+6])
+			} else {
+				left, top = int(math.Floor(x)), int(math.Floor(y))
+				edge = p.readAtEdge(left, top)
+				upper, lower = &edge[0], &edge[1]
+			}
+			fx, fy := x-float64(left), y-float64(top)
+			r, g, b = addPixel(r, g, b, (1-fx)*(1-fy), upper[:3])
+			r, g, b = addPixel(r, g, b, fx*(1-fy), upper[3:])
+			r, g, b = addPixel(r, g, b, (1-fx)*fy, lower[:3])
+			r, g, b = addPixel(r, g, b, fx*fy, lower[3:])
+		}
+	}
+	return r, g, b
+}
+
+func addPixel(r, g, b, weight float64, pixel []byte) (_, _, _ float64) {
+	return r + float64(weight*levelOf[pixel[0]]), g + float64(weight*levelOf[pixel[1]]), b + float64(weight*levelOf[pixel[2]])
+}
+
+// readAtEdge returns two rows of two pixels, black where they lie outside the picture.
+func (p *Picture) readAtEdge(left, top int) (rows [2][6]byte) {
+	for y := max(top, 0); y < min(top+2, p.H); y++ {
+		for x := max(left, 0); x < min(left+2, p.W); x++ {
+			copy(rows[y-top][3*(x-left):], p.Pix[3*(y*p.W+x):][:3])
+		}
+	}
+	return rows
 }
 
 // fill writes the chip as the recipe's input tensor, at the recipe's side.
 func (c *Chip) fill(tensor []float32, in models.RecipeInput) {
 	side := in.Pixels()
-	for i, level := range c.scale(side) {
-		channel, pixel := i%3, i/3
+	levels := c.scale(side)
+	channelStride, pixelStride := side*side, 1
+	if in.Layout == "nhwc" {
+		channelStride, pixelStride = 1, 3
+	}
+	for channel := range 3 {
+		to := tensor[channel*channelStride:]
 		if in.Channels == "bgr" {
-			channel = 2 - channel
+			to = tensor[(2-channel)*channelStride:]
 		}
-		at := channel*side*side + pixel
-		if in.Layout == "nhwc" {
-			at = 3*pixel + channel
+		for pixel := range side * side {
+			to[pixel*pixelStride] = float32((float64(levels[3*pixel+channel]) - in.Subtract) / in.Divide)
 		}
-		tensor[at] = float32((float64(level) - in.Subtract) / in.Divide)
 	}
 }
