@@ -53,10 +53,12 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 		m: m, probe: &probe, spaces: spaces, parts: len(spaces) < len(m.spaces), wide: wide,
 		lead: &watchlist.Lead{Query: m.c.NewQueryID(), Models: m.leadModels()},
 	}
+	defer func() { q.early.stop() }()
 	for _, step := range []struct {
 		name string
 		run  func(context.Context) error
 	}{
+		{"papers", q.startEarlySearch},
 		{"faces", q.takeFaces},
 		{"frames", q.takeProbes},
 		{"search", q.searchList},
@@ -80,8 +82,8 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 const stampTries = 3
 
 // searchList takes the list stamp and searches as of its index: after the photos
-// are encoded, which takes longest, and before anything is searched, so that
-// whatever is found includes it. Changes applied meanwhile are not seen, so that
+// are encoded, which takes longest, and before the faces are searched. Papers that were searched under
+// an older stamp are searched again, so that whatever is found includes it. Changes applied meanwhile are not seen, so that
 // a replay as of the stamp finds the same faces.
 //
 // When the gallery forgets that index before it is searched, a new stamp is taken.
@@ -141,6 +143,10 @@ type query struct {
 	// probes are the faces to search for, made of the samples.
 	probes []faceProbe
 	found  found
+	// early is the search of the papers that began with the encoding; nil without one, and once its result is taken.
+	early *earlySearch
+	// byName and byDocument tell how the last search of the papers went.
+	byName, byDocument searchRun
 	// table is the table of spelling families that the names were searched by, nil
 	// before the search.
 	table *names.Table

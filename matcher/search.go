@@ -32,43 +32,58 @@ type found struct {
 	more bool
 }
 
-// search asks the three indexes side by side and notes their times.
-func (q *query) search(ctx context.Context) error {
-	var face, name, document time.Duration
-	var facesMore, namesMore, documentsMore bool
-	group, inner := errgroup.WithContext(ctx)
-	run := func(part string, took *time.Duration, f func(context.Context) error) {
-		group.Go(func() error {
+// searchRun is how one search went: its time, and whether it was cut.
+type searchRun struct {
+	took time.Duration
+	more bool
+}
+
+// startSearch runs a search in a group, and notes how it went.
+func (q *query) startSearch(group *errgroup.Group, part string, run *searchRun, search func() (more bool, err error)) {
+	group.Go(func() error {
+		return q.m.guard(part, func() (err error) {
 			start := time.Now()
-			defer func() { *took = time.Since(start) }()
-			return q.m.guard(part, func() error { return f(inner) })
-		})
-	}
-	if len(q.probes) > 0 {
-		run("face_search", &face, func(ctx context.Context) (err error) {
-			if err := q.normalisePoints(ctx, q.asOf, q.load.matchable); err != nil {
-				return err
-			}
-			q.lead.OperatingPoint, q.lead.SecondPoint = shown(q.points)
-			q.found.faces, facesMore, err = q.searchFaces(ctx, faceDepth, q.asOf, q.load.matchable)
-			if err == nil && q.parts {
-				err = q.searchParts(ctx, q.found.faces)
-			}
+			run.more, err = search()
+			run.took = time.Since(start)
 			return err
 		})
-	}
+	})
+}
+
+// startPapers starts the searches by name and by document that the probe asks for.
+func (q *query) startPapers(ctx context.Context, group *errgroup.Group) {
 	if len(q.probe.Names) > 0 {
-		run("name_search", &name, func(ctx context.Context) (err error) {
-			namesMore, err = q.searchNames(ctx)
-			return err
-		})
+		q.startSearch(group, "name_search", &q.byName, func() (bool, error) { return q.searchNames(ctx) })
 	}
 	if len(q.probe.Documents) > 0 {
-		run("document_search", &document, func(ctx context.Context) (err error) {
-			documentsMore, err = q.searchDocuments(ctx)
-			return err
+		q.startSearch(group, "document_search", &q.byDocument, func() (bool, error) { return q.searchDocuments(ctx) })
+	}
+}
+
+// search asks the three indexes side by side and notes their times.
+func (q *query) search(ctx context.Context) error {
+	var face searchRun
+	group, inner := errgroup.WithContext(ctx)
+	if len(q.probes) > 0 {
+		q.startSearch(group, "face_search", &face, func() (more bool, err error) {
+			if err := q.normalisePoints(inner, q.asOf, q.load.matchable); err != nil {
+				return false, err
+			}
+			q.lead.OperatingPoint, q.lead.SecondPoint = shown(q.points)
+			q.found.faces, more, err = q.searchFaces(inner, faceDepth, q.asOf, q.load.matchable)
+			if err == nil && q.parts {
+				err = q.searchParts(inner, q.found.faces)
+			}
+			return more, err
 		})
 	}
+	if early := q.early; early != nil && early.includes(q.lead.Stamp) {
+		group.Go(func() error { return early.wait(inner) })
+	} else {
+		early.stop()
+		q.startPapers(inner, group)
+	}
+	q.early = nil
 	err := group.Wait()
 	if ctx.Err() != nil {
 		return fmt.Errorf("match: %w", ctx.Err())
@@ -76,7 +91,7 @@ func (q *query) search(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	q.found.more = facesMore || namesMore || documentsMore
+	q.found.more = face.more || q.byName.more || q.byDocument.more
 	if q.table != nil {
 		q.lead.Models["names"] = q.table.Version()
 	}
@@ -85,9 +100,9 @@ func (q *query) search(ctx context.Context) error {
 		name  string
 		took  time.Duration
 	}{
-		{len(q.probes) > 0, "face_search", face},
-		{len(q.probe.Names) > 0, "name_search", name},
-		{len(q.probe.Documents) > 0, "document_search", document},
+		{len(q.probes) > 0, "face_search", face.took},
+		{len(q.probe.Names) > 0, "name_search", q.byName.took},
+		{len(q.probe.Documents) > 0, "document_search", q.byDocument.took},
 	} {
 		if s.asked {
 			q.stage(s.name, s.took)
