@@ -251,11 +251,8 @@ func (r *Report) Markdown() (text string) {
 	if len(r.Rows) > 0 {
 		text = r.tables(true) + r.formatCases() + fmt.Sprintf("\nSeed %d, %d rounds.\n", r.Seed, r.Rounds)
 	}
-	if s := r.Speed; s.Entries > 0 {
-		text += fmt.Sprintf("\nA supervisor's search by papers among %d entries takes %.1f ms (p50) and %.1f ms (p99), over %d searches: "+
-			"%.2f and %.2f times as long as in the last release. An officer's padded search takes %.1f ms on average, %.2f times as long.\n",
-			s.Entries, s.Now.P50, s.Now.P99, s.Now.Count, s.Now.P50/s.Release.P50, s.Now.P99/s.Release.P99,
-			s.OfficerNow, s.OfficerNow/s.OfficerRelease)
+	if r.Speed.Entries > 0 {
+		text += "\n" + r.Speed.format()
 	}
 	return text
 }

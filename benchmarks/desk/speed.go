@@ -3,6 +3,10 @@ package desk
 import (
 	"context"
 	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"time"
 
 	"vigie/benchmarks"
@@ -19,31 +23,72 @@ type Speed struct {
 	OfficerRelease float64 `json:"officer_release_ms"`
 }
 
+func (s Speed) format() string {
+	row := func(what string, now, release float64) string {
+		return fmt.Sprintf("| %s | %.1f | %.1f | %.2f |\n", what, now, release, now/release)
+	}
+	return fmt.Sprintf("| among %d entries | this tree, ms | last release, ms | ratio |\n|---|---|---|---|\n", s.Entries) +
+		row(fmt.Sprintf("a supervisor's %d searches, p50", s.Now.Count), s.Now.P50, s.Release.P50) +
+		row("p95", s.Now.P95, s.Release.P95) + row("p99", s.Now.P99, s.Release.P99) +
+		row("an officer's padded search, mean", s.OfficerNow, s.OfficerRelease)
+}
+
 // searchesPerKey is the number of searches that a key makes. A node locks a key out that is shown too many entries.
 const searchesPerKey = 150
 
-// measureSpeed gives both programs the same list, and times a supervisor's searches and a quarter as many of an officer.
+// measureSpeed gives both programs the same list, and times a supervisor's searches and a tenth as many of an officer.
 func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err error) {
 	list := make([]listedPerson, o.SpeedEntries)
 	for i := range list {
 		list[i] = s.drawListed()
 	}
-	var nodes [2]*node
-	for i, binary := range []string{o.Binary, o.Release} {
-		if nodes[i], err = startWithList(ctx, binary, list); err != nil {
-			return speed, err
-		}
-		defer func() { err = errors.Join(err, nodes[i].close()) }()
+	release, err := startWithList(ctx, o.Release, list)
+	if err != nil {
+		return speed, err
+	}
+	defer func() { err = errors.Join(err, release.close()) }()
+	now, err := startNode(ctx, o.Binary, dlibAlone(), nil)
+	if err != nil {
+		return speed, err
+	}
+	defer func() { err = errors.Join(err, now.close()) }()
+	o.Progress("copying the list")
+	if err := now.copyDataFrom(ctx, release); err != nil {
+		return speed, fmt.Errorf("copy the release's data: %w", err)
+	}
+	o.Progress("searching")
+	nodes := [2]*node{now, release}
+	// The first searches after a start compute the thresholds, and are not counted.
+	if _, err := timeInTurns(ctx, nodes, s, "supervisor", o.SpeedSearches/20); err != nil {
+		return speed, err
 	}
 	supervisor, err := timeInTurns(ctx, nodes, s, "supervisor", o.SpeedSearches)
 	if err != nil {
 		return speed, err
 	}
-	officer, err := timeInTurns(ctx, nodes, s, "officer", o.SpeedSearches/4)
+	officer, err := timeInTurns(ctx, nodes, s, "officer", o.SpeedSearches/10)
 	return Speed{
 		Entries: len(list), Now: benchmarks.Summarise(supervisor[0]), Release: benchmarks.Summarise(supervisor[1]),
 		OfficerNow: averageMilliseconds(officer[0]), OfficerRelease: averageMilliseconds(officer[1]),
 	}, err
+}
+
+// copyDataFrom replaces the node's data folder by a copy of another node's, and restarts both.
+func (n *node) copyDataFrom(ctx context.Context, from *node) error {
+	source, target := filepath.Join(from.cluster.Dir(0), "data"), filepath.Join(n.cluster.Dir(0), "data")
+	if err := errors.Join(from.cluster.Stop(0), n.cluster.Stop(0), os.RemoveAll(target)); err != nil {
+		return err
+	}
+	// os.CopyFS would not keep the modes of the key files.
+	if out, err := exec.CommandContext(ctx, "cp", "-a", source, target).CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, out)
+	}
+	authority, err := os.ReadFile(from.cluster.Admin.CAFile)
+	if err != nil {
+		return err
+	}
+	n.cluster.Admin, n.index = from.cluster.Admin, from.index
+	return errors.Join(n.cluster.Trust(authority), n.cluster.Restart(ctx, 0), from.cluster.Restart(ctx, 0))
 }
 
 func averageMilliseconds(times []time.Duration) float64 {

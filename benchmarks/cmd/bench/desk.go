@@ -64,7 +64,7 @@ func measureDesk(ctx context.Context, f flags) error {
 	title := "dlib alone"
 	if f.faces == "" || f.parts == "speed" {
 		title = "Names alone"
-		printProgress("no photos: measuring on names alone; the documented figures stay as they are")
+		printProgress("no photos: measuring on names alone; the documented rates stay as they are")
 	} else if o.Faces, err = encodeWithInstalled(ctx, f); err != nil {
 		return err
 	}
@@ -80,9 +80,24 @@ func measureDesk(ctx context.Context, f flags) error {
 	if err != nil {
 		return err
 	}
-	text := f.machine.Heading(title, "make bench-desk") + report.Markdown() +
+	if err := publishDeskSpeed(f, report); err != nil || len(report.Rows) == 0 {
+		return err
+	}
+	rates := *report
+	rates.Speed = desk.Speed{}
+	text := f.machine.Heading(title, "make bench-desk") + rates.Markdown() +
 		benchmarks.Details + benchmarks.GoalTable(report.Goals())
 	return f.publish("desk", report, text, f.isWholeDesk())
+}
+
+// publishDeskSpeed gives the time of a search a section of its own, so that it can be measured without the rates.
+func publishDeskSpeed(f flags, report *desk.Report) error {
+	if report.Speed.Entries == 0 {
+		return nil
+	}
+	speed := desk.Report{Seed: report.Seed, Speed: report.Speed}
+	heading := f.machine.Heading("The time of a search by papers", "make bench-desk DESK_PHOTOS= BENCH='-parts speed'")
+	return f.publish("desk-speed", speed, heading+strings.TrimPrefix(speed.Markdown(), "\n"), !f.quick && f.entries == 0)
 }
 
 // measureDeskPair measures the desk with dlib and the recommended second encoder.
