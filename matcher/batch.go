@@ -17,19 +17,24 @@ type batchClearances interface {
 	ReadClearances(ids []watchlist.EntryID) ([][]watchlist.Clearance, error)
 }
 
-// preload reads the entries that the query has not seen yet, if the registry can read them all at once. It overwrites ids.
-// No search may be running.
-func (l *loader) preload(ids []watchlist.EntryID) {
+// preload reads the entries that the query has not seen yet, if the registry can read them all at once. No search may be running.
+func (q *query) preload(ids []watchlist.EntryID) {
+	l := q.load
 	batch, ok := l.entries.(batchEntries)
 	if !ok || len(ids) == 0 {
 		return
 	}
-	slices.Sort(ids)
-	ids = slices.DeleteFunc(slices.Compact(ids), func(id watchlist.EntryID) bool {
+	ids = slices.DeleteFunc(slices.Clone(ids), func(id watchlist.EntryID) bool {
 		_, isSeen := l.seen[id]
 		return isSeen
 	})
-	entries, err := batch.ReadEntries(ids)
+	entries, workers := make([]*watchlist.Entry, len(ids)), countWorkers(len(ids))
+	err := q.m.runWorkers(workers, func(worker int) error {
+		from, to := worker*len(ids)/workers, (worker+1)*len(ids)/workers
+		part, err := batch.ReadEntries(ids[from:to])
+		copy(entries[from:to], part)
+		return err
+	})
 	if err != nil {
 		l.fail(err)
 		return

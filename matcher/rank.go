@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -33,8 +32,7 @@ func (q *query) rank(ctx context.Context) error {
 	if q.table == nil { // no name was searched
 		q.table = q.m.c.NameTable()
 	}
-	q.names, q.counts = q.m.compare.names(q.table, q.probe.Names), newListCounts(q.m.c.Biographics)
-	q.shared = newSharedLines()
+	q.makeCaches()
 	q.setThresholds()
 	suspects, err := q.gather(ctx)
 	if err != nil {
@@ -84,12 +82,15 @@ func (q *query) rank(ctx context.Context) error {
 // admit scores the suspects for which some comparison speaks, and notes their faces.
 func (q *query) admit(ctx context.Context, suspects []*suspect, hits map[watchlist.EntryID]*faceHit) (out []*scored, err error) {
 	for _, s := range suspects {
-		if err := ctx.Err(); err != nil {
-			return nil, fmt.Errorf("match: %w", err)
-		}
 		q.heedAge(s)
-		if c, ok := q.weigh(s); ok {
-			out, hits[s.entry.ID] = append(out, c), s.face
+	}
+	results, err := q.weighAll(ctx, suspects)
+	if err != nil {
+		return nil, err
+	}
+	for i, c := range results {
+		if c != nil {
+			out, hits[c.Entry.ID] = append(out, c), suspects[i].face
 		}
 	}
 	return out, nil
@@ -176,7 +177,10 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 	for _, n := range q.found.names {
 		ids = append(ids, n.Entry)
 	}
-	q.load.preload(ids)
+	slices.Sort(ids)
+	ids = slices.Compact(ids)
+	q.preload(ids)
+	out := make([]*suspect, 0, len(ids))
 	byID := make(map[watchlist.EntryID]*suspect, len(ids))
 	add := func(id watchlist.EntryID) *suspect {
 		s := byID[id]
@@ -184,6 +188,7 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 			if e := q.load.entry(id); e != nil {
 				s = &suspect{entry: e}
 				byID[id] = s
+				out = append(out, s)
 			}
 		}
 		return s
@@ -193,8 +198,8 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 			s.face = &match
 		}
 	}
-	for _, n := range q.found.names {
-		add(n.Entry)
+	for _, id := range ids {
+		add(id)
 	}
 	for _, id := range bornAlike {
 		if s := add(id); s != nil {
@@ -214,15 +219,15 @@ func (q *query) gather(ctx context.Context) ([]*suspect, error) {
 	if q.m.c.Provisional != nil {
 		for _, e := range q.m.c.Provisional(q.load.now) {
 			// One that was taken into the list is there, whatever became of it.
-			if !q.load.listed(e.ID) {
-				byID[e.ID] = &suspect{entry: q.load.seenAs(e), provisional: true, unindexed: true}
+			if byID[e.ID] == nil && !q.load.listed(e.ID) {
+				out = append(out, &suspect{entry: q.load.seenAs(e), provisional: true, unindexed: true})
 			}
 		}
 	}
 	if err := q.load.failure(); err != nil {
 		return nil, fmt.Errorf("match: %w", err)
 	}
-	out := slices.SortedFunc(maps.Values(byID), func(a, b *suspect) int { return strings.Compare(string(a.entry.ID), string(b.entry.ID)) })
+	slices.SortFunc(out, func(a, b *suspect) int { return strings.Compare(string(a.entry.ID), string(b.entry.ID)) })
 	return out, q.compareFaces(ctx, out)
 }
 

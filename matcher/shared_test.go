@@ -4,6 +4,7 @@ import (
 	"errors"
 	"math/rand/v2"
 	"reflect"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -22,7 +23,7 @@ var likeNames = []string{
 func (d *desk) fillWithNamesakes() (list []*watchlist.Entry) {
 	r := rand.New(rand.NewPCG(3, 3))
 	pick := func(values ...string) string { return values[r.IntN(len(values))] }
-	for range 300 {
+	for range 500 {
 		list = append(list, d.list(pick(likeNames...), "", func(e *watchlist.Entry) {
 			e.Names[0].Surname = pick("", "", strings.Fields(e.Names[0].Full)[0])
 			if r.IntN(4) == 0 {
@@ -92,14 +93,19 @@ func (f fakeBatch) ReadEntries(ids []watchlist.EntryID) (entries []*watchlist.En
 	return entries, f.err
 }
 
-func TestReadingEntriesAtOnceChangesNoLead(t *testing.T) {
+func TestBatchesAndWorkersChangeNoLead(t *testing.T) {
 	d := newDesk(t)
 	list := d.fillWithNamesakes()
 	for i := range 20 {
 		list[i].ExpiresAt = testNow - 1
 		delete(d.entries, list[20+i].ID)
 	}
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	want := d.check("Mamadou Ndiaye", "1985-03-04")
+	runtime.GOMAXPROCS(maxWorkers)
+	if countWorkers(want.Decision.RuledOut) < 2 {
+		t.Fatalf("%d namesakes are too few for two workers", want.Decision.RuledOut)
+	}
 	d.matcher.c.Entries = fakeBatch{fakeEntries{d.world}, nil}
 	got := d.check("Mamadou Ndiaye", "1985-03-04")
 	got.Query, got.Stages = want.Query, want.Stages
