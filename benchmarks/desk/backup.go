@@ -101,13 +101,21 @@ func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, 
 	return report, nil
 }
 
+// awaitTextIndex waits until the node has built its text index.
+func (n *node) awaitTextIndex(ctx context.Context) error {
+	for st := (nodeStatus{}); st.Text.State != "ready"; time.Sleep(time.Second) {
+		if err := n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/cluster", nil, &st); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // timeAfterImport waits for the text index, and lists the drafts, of which there are none.
 func (n *node) timeAfterImport(ctx context.Context) (textIndex, drafts time.Duration, err error) {
 	start := time.Now()
-	for st := (nodeStatus{}); st.Text.State != "ready"; time.Sleep(time.Second) {
-		if err := n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/cluster", nil, &st); err != nil {
-			return 0, 0, err
-		}
+	if err := n.awaitTextIndex(ctx); err != nil {
+		return 0, 0, err
 	}
 	textIndex, start = time.Since(start), time.Now()
 	err = n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/entries?status=draft", nil, &object{})

@@ -56,6 +56,11 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	if err := now.copyDataFrom(ctx, release); err != nil {
 		return speed, fmt.Errorf("copy the release's data: %w", err)
 	}
+	// A node builds its text index after each start, which would slow the searches of both nodes.
+	o.Progress("waiting for the text indexes")
+	if err := errors.Join(now.awaitTextIndex(ctx), release.awaitTextIndex(ctx)); err != nil {
+		return speed, err
+	}
 	o.Progress("searching")
 	nodes := [2]*node{now, release}
 	// The first searches after a start compute the thresholds, and are not counted.
