@@ -17,7 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/benchmarks/internal/harness"
-	"vigie/internal/dossier"
+	"vigie/cluster"
 )
 
 var historyScale = flag.Float64("history", 1, "the share of the full history, which is 3 million audit events and 30,000 referrals")
@@ -41,6 +41,8 @@ type history struct {
 	ended string
 	// events and records count what has been filled in.
 	events, records int
+	// exports are the signed files that are still to be verified.
+	exports [][]byte
 }
 
 type hit struct{ record, entry string }
@@ -173,7 +175,10 @@ func (h *history) warmUp(warm hit) error {
 	if len(day.Missing) > 0 {
 		return fmt.Errorf("the day lacks %+v", day.Missing)
 	}
-	return h.exportCourtFile(warm)
+	if err := h.exportCourtFile(warm); err != nil {
+		return err
+	}
+	return h.verifyExports()
 }
 
 // awaitRest waits until the voters together use less than a fifth of a core.
@@ -214,6 +219,7 @@ func (h *history) measureWork(old hit) map[string]float64 {
 			times[name] = append(times[name], 1000*time.Since(began).Seconds())
 		}
 	}
+	must(h.b, h.verifyExports())
 	for name, list := range times {
 		slices.Sort(list)
 		medians[name] = list[repeats/2]
@@ -271,18 +277,41 @@ func (h *history) exportJournal(old hit) error {
 	return h.export("/v1/audit/exports", in)
 }
 
-// export fetches a signed file. It fails unless the file verifies, lacks no log, and has the hit's search and verdict.
+// export fetches a signed file, and keeps it for verifyExports.
 func (h *history) export(path string, in any) error {
 	var file []byte
 	if err := h.try(askedVoter, "POST", path, in, &file); err != nil {
 		return err
 	}
-	verified, err := dossier.Verify(file)
-	if err != nil {
+	h.exports = append(h.exports, file)
+	return nil
+}
+
+// verifyExports checks the files that were fetched since its last call.
+func (h *history) verifyExports() error {
+	files := h.exports
+	h.exports = nil
+	path := filepath.Join(h.b.TempDir(), "export.zip")
+	for _, file := range files {
+		must(h.b, os.WriteFile(path, file, 0o600))
+		if err := h.verifyExport(path); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// verifyExport fails unless a file verifies, lacks no log, and has the hit's search and verdict.
+func (h *history) verifyExport(path string) error {
+	var verified struct {
+		Dossier, Journal struct{ Logs []cluster.NodeEvidence }
+		Missing          []string
+	}
+	if err := h.home.Run(h.b.Context(), &verified, "audit", "verify", path); err != nil {
 		return err
 	}
 	operations := map[string]int{}
-	for _, log := range verified.Disclosed().Logs {
+	for _, log := range slices.Concat(verified.Dossier.Logs, verified.Journal.Logs) {
 		for i := range log.Events {
 			event, err := log.Events[i].Open()
 			must(h.b, err)

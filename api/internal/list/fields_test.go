@@ -9,7 +9,6 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/wire"
 	"vigie/internal/entrytest"
-	"vigie/internal/importer"
 	"vigie/watchlist"
 )
 
@@ -18,7 +17,8 @@ func TestEveryEntryFieldHasItsPlaceInTheAPI(t *testing.T) {
 	notEditable := strings.Fields(`ID Origin Revision Faces Source CreatedAt UpdatedAt WithdrawnReason End Extensions
 		Creation AlertOverride`)
 	full := entrytest.MakeFull(t)
-	for way, input := range map[string]any{"wire.EditableOut": wire.EditableOut(full), "importer.EntryInput": importer.EntryInput(full)} {
+	inputs := map[string]any{"wire.EditableOut": wire.EditableOut(full), "entrytest.FullInput": json.RawMessage(entrytest.FullInput)}
+	for way, input := range inputs {
 		text, err := json.Marshal(input)
 		var in gen.EntryInput
 		var got watchlist.Entry
