@@ -31,7 +31,7 @@ var arrows = map[string][]string{
 	"cluster":    {"watchlist"},
 	"api":        {"watchlist"},
 	"internal":   {"watchlist", "models", "index", "matcher", "cluster", "api", "benchmarks"},
-	"cmd":        {"internal"},
+	"cmd":        {"watchlist", "internal", "models", "index", "matcher", "cluster", "api", "benchmarks"},
 	"benchmarks": {"watchlist", "models", "index", "matcher", "cluster", "api"},
 }
 
@@ -67,14 +67,14 @@ var soleImporters = []struct {
 	},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
 	{"github.com/hashicorp/raft", []string{"cluster", "benchmarks/bareraft"}, "consensus stays in the cluster; a benchmark holds it against raft alone"},
-	{"github.com/spf13/cobra", []string{"internal/cli", "cmd/vigie"}, "server code has no command line"},
-	{"vigie/internal/cli", []string{"internal/cli", "cmd/vigie"}, "commands call the server, never the other way round"},
-	{"vigie/benchmarks", []string{"benchmarks", "internal/cli/eval"}, "a node runs no evaluation code"},
+	{"github.com/spf13/cobra", []string{"cmd/internal/cli", "cmd/vigie"}, "server code has no command line"},
+	{"vigie/cmd/internal/cli", []string{"cmd/internal/cli", "cmd/vigie"}, "commands call the server, never the other way round"},
+	{"vigie/benchmarks", []string{"benchmarks", "cmd/internal/cli/eval"}, "a node runs no evaluation code"},
 	{"log", []string{"cluster"}, "logs go through an injected slog.Logger; raft's own logger wants one"},
 	{"math/rand", nil, "math/rand/v2 draws better"},
 	{
 		"math/rand/v2",
-		[]string{"benchmarks", "index/indextest", "internal/specimen", "matcher/ocr/ocrtest"},
+		[]string{"benchmarks", "index/indextest", "cmd/internal/specimen", "matcher/ocr/ocrtest"},
 		"secrets need crypto/rand, and Apply must be deterministic",
 	},
 }

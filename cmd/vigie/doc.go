@@ -4,7 +4,7 @@
 // # Structure
 //
 // main turns signals into a context and exits with the result of Run. Run builds the root command from the command
-// groups under internal/cli. The node itself is wired in internal/server.
+// groups under cmd/internal/cli. The node itself is wired in cmd/internal/server.
 //
 // # Exit codes
 //

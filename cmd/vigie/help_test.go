@@ -7,8 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/internal/cli"
-	"vigie/internal/cli/terminal"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/terminal"
 )
 
 func checkHelp(t *testing.T, cmd *cobra.Command) {

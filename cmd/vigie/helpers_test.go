@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/cli"
+	"vigie/cmd/internal/cli"
 )
 
 // runner runs vigie in-process.

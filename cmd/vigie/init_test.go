@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"vigie/cluster/feedserve"
-	"vigie/internal/cli"
-	"vigie/internal/config"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/config"
 	"vigie/watchlist"
 )
 

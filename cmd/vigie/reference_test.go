@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 	"go.yaml.in/yaml/v3"
 
-	"vigie/internal/cli"
+	"vigie/cmd/internal/cli"
 )
 
 var writeReference = flag.Bool("write-reference", false, "write docs/reference/commands.md anew")
@@ -50,7 +50,7 @@ func TestReferenceListsEveryCommandAndSetting(t *testing.T) {
 	listCommands(&page, rootCommand(&cli.Env{Getenv: func(string) string { return "" }}))
 
 	page.WriteString("\n## Settings\n\n`vigie config example` explains each. The values shown are those of that example.\n\n")
-	example, err := os.ReadFile("../../internal/config/example.yaml")
+	example, err := os.ReadFile("../internal/config/example.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,15 +6,15 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"vigie/internal/cli"
-	"vigie/internal/cli/admin"
-	"vigie/internal/cli/demo"
-	"vigie/internal/cli/eval"
-	"vigie/internal/cli/list"
-	"vigie/internal/cli/node"
-	"vigie/internal/cli/oversight"
-	"vigie/internal/cli/partner"
-	"vigie/internal/cli/search"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/admin"
+	"vigie/cmd/internal/cli/demo"
+	"vigie/cmd/internal/cli/eval"
+	"vigie/cmd/internal/cli/list"
+	"vigie/cmd/internal/cli/node"
+	"vigie/cmd/internal/cli/oversight"
+	"vigie/cmd/internal/cli/partner"
+	"vigie/cmd/internal/cli/search"
 )
 
 // Run runs vigie with args (without the program's name) and returns the exit

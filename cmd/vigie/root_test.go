@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/cli"
+	"vigie/cmd/internal/cli"
 )
 
 func TestNextPage(t *testing.T) {

@@ -18,8 +18,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // busy searches at some nodes and writes entries, until the function that it gives is called:

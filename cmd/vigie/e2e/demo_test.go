@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/specimen"
 	"vigie/matcher/face/dlib"
 )
 

@@ -16,8 +16,8 @@ import (
 	"vigie/cluster/fsck"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
-	"vigie/internal/dossier"
+	"vigie/cmd/internal/dossier"
 	"vigie/models"
 )
 

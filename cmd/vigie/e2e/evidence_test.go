@@ -16,7 +16,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
-	"vigie/internal/dossier"
+	"vigie/cmd/internal/dossier"
 	"vigie/watchlist"
 )
 

@@ -14,8 +14,8 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/fsck"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // TestE2EFsck kills the leader and then a follower in the midst of writes; their

@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // testE2EImpact: a draft with the face of an active entry is looked at before it

@@ -16,8 +16,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // enrolName writes a specimen under a name.

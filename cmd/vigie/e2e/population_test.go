@@ -17,10 +17,10 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/seal"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 	"vigie/index/face"
 	"vigie/internal/durable"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
 	"vigie/matcher/population"
 	"vigie/models"
 )

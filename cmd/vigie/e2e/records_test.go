@@ -13,8 +13,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
 

@@ -16,8 +16,8 @@ import (
 	"vigie/api/client"
 	"vigie/cluster"
 	"vigie/cluster/clustertest"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // TestE2ERecover kills two of four voters and never starts them again: one of the

@@ -16,8 +16,8 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // TestE2ERotateKeys replaces all keys that data is sealed with while officers search and an

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"vigie/api/client"
+	"vigie/cmd/internal/specimen"
 	"vigie/internal/durable"
-	"vigie/internal/specimen"
 	"vigie/models"
 )
 

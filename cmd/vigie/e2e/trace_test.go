@@ -12,8 +12,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
-	"vigie/internal/importer"
-	"vigie/internal/specimen"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
 )
 
 // testE2ENoTrace plants values in an entry, in probes and in refused requests,

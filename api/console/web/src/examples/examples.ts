@@ -1,4 +1,4 @@
-// One traveller for each outcome of a search in the list of `vigie demo` (internal/cli/demo/cast.go).
+// One traveller for each outcome of a search in the list of `vigie demo` (cmd/internal/cli/demo/cast.go).
 import { answer, api } from '../api'
 import { shrink } from '../photo'
 import type { Question } from '../question'

@@ -1,0 +1,203 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/hint"
+)
+
+// ClusterCmd returns the command 'vigie cluster'.
+func ClusterCmd(env *cli.Env) *cobra.Command {
+	members := &cobra.Command{
+		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: cli.NoArgs,
+		Long: `A voter counts for every write and every election; a nonvoter only receives. Vigie never
+removes a node by itself: one behind a cut link looks like a dead one, and goes on
+matching. This says which silent voters endanger the quorum, and what to do if they are
+gone for good.`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context()))
+			if err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				Leader  string          `json:"leader"`
+				Members []client.Member `json:"members"`
+				Quorum  client.Quorum   `json:"quorum"`
+			}{st.Leader, st.Members, st.Quorum}, func(w io.Writer) { writeMembers(w, st) })
+		},
+	}
+	transfer := &cobra.Command{
+		Use: "transfer [NODE]", Short: "Hand leadership to another node, before maintenance",
+		Args: cli.Args(cobra.MaximumNArgs(1), "the name or id of a voter, or nothing for the one that is furthest"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, err := env.Dial()
+			params, text := &client.TransferLeadershipParams{}, "Another node leads now; 'vigie status' shows which."
+			if err == nil && len(args) > 0 {
+				c, params.To, err = findMember(cmd.Context(), env, args[0])
+				text = args[0] + " leads now."
+			}
+			if err != nil {
+				return err
+			}
+			err = cli.Check(c.TransferLeadership(cmd.Context(), params))
+			return env.Confirm(err, "%s", text)
+		},
+	}
+	remove := &cobra.Command{
+		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: cli.ExactArgs(1, "the name or id of a node"),
+		Long: `The node loses its vote and its certificate is refused from then on. What was searched and
+decided there stays in the voters' copies of its audit log. If it was cut off, or ran an
+older release, keep its disk and key too. To come back it joins anew, in an empty data
+folder, as another node.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, id, err := findMember(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			err = cli.Check(c.RemoveMember(cmd.Context(), id))
+			return env.Confirm(err, "%s is out of the cluster. Stop it, and keep its disk: the voters may lack its "+
+				"last audit events.", args[0])
+		},
+	}
+	promote := &cobra.Command{
+		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: cli.ExactArgs(1, "the name or id of a node"),
+		Long: `From then on writes and elections count on the node, so it needs a good link. An odd
+number of voters is best: a fourth one lets no more of them fail than three do. There is
+no way back but 'remove'.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, id, err := findMember(cmd.Context(), env, args[0])
+			if err != nil {
+				return err
+			}
+			err = cli.Check(c.PromoteMember(cmd.Context(), id))
+			return env.Confirm(err, "%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
+		},
+	}
+	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove,
+		promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env), stolenCmd(env), confirmRestoreCmd(env))
+	cmd.Aliases = []string{"node"}
+	return env.WithLinkFlags(cmd)
+}
+
+// findMember returns a client and the id of the one node that has the given name or id.
+func findMember(ctx context.Context, env *cli.Env, name string) (*client.Client, string, error) {
+	c := env.Client()
+	st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+	if err != nil {
+		return nil, "", err
+	}
+	var ids []string
+	for _, m := range st.Members {
+		if m.Name == name || m.Id == name {
+			ids = append(ids, m.Id)
+		}
+	}
+	if len(ids) != 1 {
+		return nil, "", hint.Wrap(fmt.Errorf("%d nodes are called %q", len(ids), name), "'vigie cluster members' shows the names and ids.")
+	}
+	return c, ids[0], nil
+}
+
+func writeMembers(w io.Writer, st *client.ClusterStatus) {
+	cli.Head(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", "RELEASE", "API")
+	for _, m := range st.Members {
+		answers := "unknown"
+		if m.Reachable || m.LastContactMs > 0 || m.Id == st.Node.Id {
+			answers = fmt.Sprint(m.Reachable || m.Id == st.Node.Id)
+		}
+		role := string(m.Role)
+		if m.Id == st.Leader {
+			role += ", leader"
+		}
+		cli.Row(w, m.Name, m.Id, role, m.Voting, answers, listAge(&m), cli.Dash(m.Version), m.ApiAddr)
+	}
+	cli.Lines(w, upgradeLine(st))
+	q := st.Quorum
+	fmt.Fprintf(w, "%d voters, %d answer, writes need %d.\n", q.Voters, q.Answering, q.Needed)
+	if q.Advice != "" {
+		fmt.Fprintln(w, cli.Printable(q.Advice)+".")
+	}
+}
+
+func faceSearchCmd(env *cli.Env) *cobra.Command {
+	reason := ""
+	cmd := &cobra.Command{
+		Use: "face-search on|off", Short: "Stop face search on all nodes at once, or allow it again", Args: cli.ExactArgs(1, "on or off"),
+		Long: `For when face search does harm. Searches by name and document go on, and every lead
+that left photos out says so. A node that is cut off hears of it when it is back.`,
+		Example: "  vigie cluster face-search off --reason 'false alerts since the new cameras'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if reason == "" {
+				return cli.Usagef("--reason is required")
+			}
+			err := cli.Check(env.Client().SwitchFaceSearch(cmd.Context(), client.FaceSearchInput{On: args[0] == "on", Reason: reason}))
+			return env.Confirm(err, "Face search is %s on every node that is connected.", args[0])
+		},
+	}
+	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
+	return env.ReadArg(cmd, 0, "face-search", cli.AsUsageReader(cli.Choose("on", "off").Read))
+}
+
+// TokenCmd returns the command 'vigie token'.
+func TokenCmd(env *cli.Env) *cobra.Command {
+	role, ttl := "voter", time.Hour
+	create := &cobra.Command{
+		Use: "create", Short: "Make a token that admits one new node", Args: cli.NoArgs,
+		Long: `The token is shown once and works once. It pins the cluster's certificate authority,
+so the new node can't be fooled into another cluster. Treat it as a password.`,
+		Example: "  vigie token create --role voter\n  vigie token create --role nonvoter --ttl 10m",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if ttl < time.Minute || ttl > 24*time.Hour {
+				return cli.Usagef("--ttl: use 1m to 24h")
+			}
+			c := env.Client()
+			tok, err := cli.Answer[client.Token](c.CreateJoinToken(cmd.Context(),
+				client.TokenCreate{Role: client.NodeRole(role), TtlSeconds: int(ttl.Seconds())}))
+			if err != nil {
+				return err
+			}
+			st, err := cli.Answer[client.ClusterStatus](c.GetCluster(cmd.Context()))
+			if err != nil {
+				return err
+			}
+			return env.Emit(tok, func(w io.Writer) {
+				cli.Row(w, "token", tok.Token)
+				cli.Row(w, "role", tok.Role)
+				cli.Row(w, "works until", cli.FormatTime(tok.ExpiresAt))
+				cli.Fieldf(w, "on the new node", "vigie join --config /etc/vigie/vigie.yaml --token TOKEN --name NAME --api HOST:8443 --cluster "+
+					"HOST:8444 --country %s --authority %s%s", st.Origin.Country, cli.ShellQuote(st.Origin.Authority), retentionFlags(&st.Settings))
+			})
+		},
+	}
+	create.Flags().StringVar(&role, "role", role, "voter (counts for the majority) or nonvoter (only receives)")
+	create.Flags().DurationVar(&ttl, "ttl", ttl, "how long the token works, 1m to 24h")
+	cli.RestrictFlag(create, "role", cli.Choose("voter", "nonvoter"))
+	return cli.Group("token", "Admit new nodes", "", env.WithLinkFlags(create))
+}
+
+// retentionFlags returns the flags of 'vigie join' that give a new node the same retention periods as the node that
+// was asked. Default values need no flag.
+func retentionFlags(s *client.Settings) string {
+	if s.AuditS == 0 {
+		return "" // The node runs a release that reports no settings.
+	}
+	def, text := config.Default().Retention, ""
+	for _, k := range []struct {
+		key     string
+		seconds int64
+		unless  config.Duration
+	}{{"ended", s.EndedS, def.Ended}, {"traces", s.TracesS, def.Traces}, {"audit", s.AuditS, def.Audit}} {
+		if d := time.Duration(k.seconds) * time.Second; d != k.unless.Std() {
+			text += fmt.Sprintf(" --set retention.%s=%s", k.key, d)
+		}
+	}
+	return text
+}

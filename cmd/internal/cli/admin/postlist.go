@@ -1,0 +1,118 @@
+package admin
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+const (
+	notReported = "not reported"
+	// maxPostsInFull is up to how many posts the list includes their accounts.
+	maxPostsInFull = 3
+)
+
+func edgePostListCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "list [NAME]", Short: "Show all posts, those in trouble first, and what to do",
+		Args: cli.Args(cobra.MaximumNArgs(1), "at most the name of one post"),
+		Long: `Every node gives the same answer. The figures are those of the post's last contact, which for
+a linked post is up to two minutes ago. Accounts are shown for a named post, or for up to three.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			list, err := cli.Answer[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
+			if err != nil {
+				return err
+			}
+			if len(args) > 0 {
+				list.Items = slices.DeleteFunc(list.Items, func(p client.EdgePost) bool { return !strings.EqualFold(p.Name, args[0]) })
+				if len(list.Items) == 0 {
+					return cli.Usagef("no post is named %s: 'vigie cluster post list' shows the names", args[0])
+				}
+			}
+			return env.Emit(list, func(w io.Writer) { writePosts(w, list.Items) })
+		},
+	}
+}
+
+func writePosts(w io.Writer, posts []client.EdgePost) {
+	cli.Head(w, "POST", "STATE", "CONTACT", "LIST AGE", "RECORDS", "RELEASE", "DISK FREE", "CLOCK", "UNSENT", "DECIDERS", "PHONE")
+	for _, p := range posts {
+		state := string(p.State)
+		if p.Condition == "trouble" {
+			state += ", TROUBLE"
+		}
+		cli.Row(w, slices.Concat([]any{p.Name, state}, listPostFigures(p), []any{cli.Dash(p.Phone)})...)
+	}
+	for _, p := range posts {
+		cli.Lines(w, cli.DescribePostProblems(p)...)
+	}
+	writePostModels(w, posts)
+	isRemoved := func(p client.EdgePost) bool { return p.State == "removed" }
+	present := slices.DeleteFunc(slices.Clone(posts), isRemoved)
+	if len(present) <= maxPostsInFull {
+		writePostAccounts(w, posts)
+	}
+}
+
+// listPostFigures returns the cells from CONTACT to DECIDERS.
+func listPostFigures(p client.EdgePost) []any {
+	if p.State != client.EdgePostStateJoined {
+		return []any{"-", "-", "-", "-", "-", "-", "-", "-"}
+	}
+	records := fmt.Sprint(p.Records)
+	if p.InQuarantine {
+		records = "-"
+	}
+	cells := []any{formatAge(p.AskedAt), formatAge(p.ListCurrentAt), records}
+	if r := p.Report; r == (client.PostReport{}) {
+		cells = append(cells, notReported, "?", "?", "?")
+	} else {
+		cells = append(cells, r.Release, fmt.Sprintf("%d%%", r.DiskFreePercent), fmt.Sprintf("%+d s", r.ClockAheadS),
+			r.Unsent+r.Provisional)
+	}
+	if p.Deciders == nil {
+		return append(cells, "?")
+	}
+	return append(cells, *p.Deciders)
+}
+
+func formatAge(at time.Time) string {
+	if at.IsZero() {
+		return "?"
+	}
+	return cli.FormatDuration(max(0, time.Since(at)))
+}
+
+// writePostModels prints each set of models once, with the posts that use it.
+func writePostModels(w io.Writer, posts []client.EdgePost) {
+	users := map[string][]string{}
+	for _, p := range posts {
+		if r := p.Report; p.State == client.EdgePostStateJoined && r.Model != "" {
+			models := strings.TrimSuffix(r.Model+" and "+r.SecondModel, " and ") + ", calibration " + r.Calibration
+			users[models] = append(users[models], p.Name)
+		}
+	}
+	for _, models := range slices.Sorted(maps.Keys(users)) {
+		cli.Rowf(w, "Face model %s: %s.", models, strings.Join(users[models], ", "))
+	}
+}
+
+func edgePostPhoneCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "phone NAME NUMBER", Short: "Set the number to call when a post is silent or lacks a withdrawal",
+		Args:    cli.ExactArgs(2, "the name of a post and its phone number, in quotes"),
+		Example: "  vigie cluster post phone kidira '+221 33 000 00 00, +221 70 000 00 00'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			err := cli.Check(env.Client().UpdateEdgePost(cmd.Context(), args[0], client.EdgePostUpdate{Phone: args[1]}))
+			return env.Confirm(err, "The phone number of %s is now %s.", args[0], cli.Dash(args[1]))
+		},
+	}
+}

@@ -1,0 +1,52 @@
+package admin
+
+import (
+	"io"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+func confirmRestoreCmd(env *cli.Env) *cobra.Command {
+	var in client.RestoreConfirmation
+	cmd := &cobra.Command{
+		Use: "confirm --reason TEXT", Short: "After a restore: confirm a post, or the accounts and keys", Args: cli.NoArgs,
+		Long: `A backup or a snapshot does not know who was shut out after it was made. 'vigie status'
+lists the accounts, API keys and partners that it brought back, until you confirm that you
+have checked them. They work meanwhile.
+
+Each edge post is confirmed by itself, with --post. Until then it keeps what it holds and
+gets changes and withdrawals, but no new entries.`,
+		Example: "  vigie cluster confirm --post kidira --reason 'called its chief'\n  vigie cluster confirm --reason 'accounts checked'",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if cmd.Flags().Changed("post") && in.Post == "" {
+				return cli.Usagef("--post is empty: give a name from 'vigie cluster post list'")
+			}
+			params := &client.ConfirmRestoreParams{IdempotencyKey: cli.IdempotencyKey()}
+			err := cli.Check(env.Client().ConfirmRestore(cmd.Context(), params, in))
+			if in.Post != "" {
+				return env.Confirm(err, "%s gets the whole list again.", in.Post)
+			}
+			return env.Confirm(err, "The accounts, keys and partners are confirmed. 'vigie status' names any posts that still wait.")
+		},
+	}
+	cmd.Flags().StringVar(&in.Post, "post", "", "the edge post that is still in your hands")
+	cli.AddReasonFlag(cmd, &in.Reason, "say how you checked: --reason TEXT")
+	return cmd
+}
+
+// writeRecovery writes what a restore has left to do, here or at this edge post's home.
+func writeRecovery(w io.Writer, st *client.ClusterStatus) {
+	if h := st.Home; h.Unconfirmed && !h.Removed {
+		cli.Rowf(w, "THIS POST GETS NO NEW ENTRIES since its home was restored, only changes and withdrawals. "+
+			"At the home cluster: 'vigie cluster confirm --post %s --reason TEXT'.", h.Post)
+	}
+	if len(st.RecoveryTasks) > 0 {
+		cli.Row(w, "RECOVERY. Still to do:")
+	}
+	for i, task := range st.RecoveryTasks {
+		cli.Rowf(w, "  %d. %s", i+1, task.Detail)
+	}
+}

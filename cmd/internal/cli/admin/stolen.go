@@ -1,0 +1,102 @@
+package admin
+
+import (
+	"io"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+)
+
+func stolenCmd(env *cli.Env) *cobra.Command {
+	var report client.TheftReport
+	var posts []string
+	since := ""
+	cmd := &cobra.Command{
+		Use: "stolen NAME", Short: "Shut a stolen node or post out, and replace every secret that it held",
+		Long: `Removes the machine, opens the incident, and marks what the machine sent after --since.
+For a node it also replaces the cluster key, the authority, the country's keys and the
+webhooks' secrets. It revokes all API keys but those of officers at other posts, and ends
+the sessions that the node may know. Sign in at another node first, to keep your own.
+
+A node serves its node.post, the post in its name (rosso-1: rosso), and those for which it has
+lately answered a tenth of the searches. The other posts with live keys are listed for you.
+
+For a node it lists what was changed in the list since --since, and disables the administrators
+who were made since. Run it again to give or correct that time.
+
+The cluster goes on by itself if you are interrupted, and running it again does no harm.
+It ends with what people must still do; 'vigie status' shows that until it is done.`,
+		Example: "  vigie cluster stolen rosso-1 --since 12h\n  vigie cluster stolen kidira --since 2026-11-22T18:00:00Z",
+		Args:    cli.ExactArgs(1, "the name of a node or an edge post"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			typed := env.Typed()
+			if ago, err := time.ParseDuration(since); err == nil {
+				report.Since = time.Now().Add(-ago.Abs())
+			} else if report.Since = typed.Day("--since", since, false); typed.Err != nil {
+				return typed.Err
+			}
+			report.Machine = args[0]
+			if len(posts) > 0 {
+				report.Posts = &posts
+			}
+			theft, err := cli.Answer[client.Theft](env.Client().ReportTheft(cmd.Context(), report))
+			switch code := cli.ProblemCode(err); {
+			case code == "no_leader":
+				return hint.Wrap(err, "If too few voters are left, run 'vigie recover' first, then this command with --removed.")
+			case code == "upgrade_unfinished" && len(posts) > 0:
+				return hint.Wrap(err, "Run this without --post, and revoke that post's keys with 'vigie key revoke'.")
+			case code == "upgrade_unfinished":
+				return hint.Wrap(err, "Remove the machine now ('vigie cluster remove'), finish the upgrade, then run this with --removed.")
+			case err != nil:
+				return err
+			}
+			return env.Emit(theft, func(w io.Writer) { writeTheft(w, theft) })
+		},
+	}
+	cmd.Flags().StringVar(&since, "since", "", "when it was last in your hands: a day, an RFC 3339 time, or how long ago, such as 12h")
+	cmd.Flags().BoolVar(&report.Removed, "removed", false, "it is a node that is no member any more, as after a recovery or restore")
+	cmd.Flags().StringArrayVar(&posts, "post", nil, "a further post that it served, whose API keys are revoked; may be repeated")
+	return cmd
+}
+
+var theftSteps = map[string]string{
+	"removal":      "the machine is removed, and nothing more is accepted from it",
+	"credentials":  "the API keys, sessions and invitations that it may know are ended, and the webhooks have new secrets",
+	"country_keys": "any keys for partners and edge posts are replaced",
+	"cluster_key":  "the cluster key is replaced",
+	"authority":    "a new certificate authority is made",
+}
+
+func writeTheft(w io.Writer, t *client.Theft) {
+	for _, step := range t.Done {
+		cli.Rowf(w, "Done: %s.", theftSteps[step])
+	}
+	if len(t.Posts) > 0 {
+		cli.Rowf(w, "It served these posts, whose API keys are revoked: %s.", strings.Join(t.Posts, ", "))
+	}
+	if len(t.RevokedKeys) > 0 {
+		cli.Rowf(w, "Revoked API keys: %s. If yours is among them, go on with 'vigie login'.", strings.Join(t.RevokedKeys, ", "))
+	}
+	if len(t.DisabledAccounts) > 0 {
+		cli.Rowf(w, "Disabled, since the thief may have made them: %s.", strings.Join(t.DisabledAccounts, ", "))
+	}
+	if len(t.Changes) > 0 {
+		cli.Head(w, "CHANGED SINCE THE THEFT", "HOW", "WHEN", "BY")
+	}
+	for _, c := range t.Changes {
+		cli.Row(w, c.Record, c.Op, cli.FormatTime(c.At), cli.Dash(c.By))
+	}
+	writeTheftTasks(w, t)
+}
+
+func writeTheftTasks(w io.Writer, t *client.Theft) {
+	cli.Rowf(w, "STOLEN: %s (incident %s). Still to do:", t.Machine, t.Incident)
+	for i, task := range t.Tasks {
+		cli.Rowf(w, "  %d. %s", i+1, task.Detail)
+	}
+}

@@ -1,0 +1,159 @@
+package admin
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
+)
+
+// userPatch is a merge patch of an account. client.UserPatch can't express false or an empty text.
+type userPatch map[string]any
+
+// changedUser is what the commands print of a changed account.
+type changedUser struct {
+	*client.UserWritten
+	Password string `json:"one_time_password,omitempty"`
+	Done     string `json:"done,omitempty"`
+}
+
+// changeUser sends a patch, with a new one-time password if renews is set.
+func changeUser(ctx context.Context, c *client.Client, id string, patch userPatch, renews bool) (done changedUser, err error) {
+	if renews {
+		if done.Password, err = cli.OneTimePassword(); err != nil {
+			return done, err
+		}
+		patch["password"], patch["must_change"] = done.Password, true
+	}
+	body, err := json.Marshal(patch)
+	if err != nil {
+		return done, fmt.Errorf("encode the change: %w", err)
+	}
+	params := &client.UpdateUserParams{IdempotencyKey: cli.IdempotencyKey()}
+	const media = "application/merge-patch+json"
+	done.UserWritten, err = cli.Answer[client.UserWritten](c.UpdateUserWithBody(ctx, id, params, media, bytes.NewReader(body)))
+	if err == nil {
+		awaitPosts(ctx, c, &done.User)
+	}
+	return done, err
+}
+
+func (u changedUser) writeWarnings(w io.Writer) {
+	cli.WriteOfficeWarnings(w, u.OfficeWarnings)
+	writePostWarnings(w, u.User)
+	cli.Lines(w, strings.TrimSpace(describeKeysLeft(u.KeysLeft)))
+}
+
+func userEditCmd(env *cli.Env) *cobra.Command {
+	var post, role string
+	cmd := &cobra.Command{
+		Use: "edit LOGIN", Short: "Change the post, role, service or name of an account", Args: cli.ExactArgs(1, "a login"),
+		Long: `The change holds at once, also in open sessions. Earlier searches and entries keep their post and owner.
+
+Who leaves an edge post gets a new one-time password, because that post holds the present one.`,
+		Example: "  vigie user edit a.diop --post Rosso\n  vigie user edit d.fall --role supervisor --service Douanes",
+	}
+	cmd.RunE = runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
+		patch := userPatch{}
+		for name, field := range map[string]string{"post": "post", "role": "role", "service": "authority", "name": "full_name"} {
+			if flag := cmd.Flags().Lookup(name); flag.Changed {
+				patch[field] = flag.Value.String()
+			}
+		}
+		if len(patch) == 0 {
+			return cli.Usagef("give --post, --service, --name or --role; 'vigie user offices' lists the known names")
+		}
+		isMoved := cmd.Flags().Changed("post") && !watchlist.SameOffice(post, u.Post)
+		getsHomeRole := role != "" && !(&watchlist.User{Role: watchlist.Role(role)}).CanBeStaff()
+		leavesEdgePost := u.EdgePost != "" && (isMoved || getsHomeRole)
+		done, err := changeUser(ctx, c, u.Id, patch, leavesEdgePost)
+		if err != nil {
+			return err
+		}
+		return env.Emit(done, func(w io.Writer) {
+			cli.Row(w, "login", done.User.Login)
+			cli.OptionalField(w, "name", done.User.FullName)
+			cli.Row(w, "role", done.User.Role)
+			cli.Row(w, "post", cli.Dash(done.User.Post))
+			cli.Row(w, "service", cli.Dash(done.User.Authority))
+			cli.OptionalField(w, "one-time password", done.Password)
+			done.writeWarnings(w)
+		})
+	})
+	cmd.Flags().String("name", "", "full name, for handover pages and court files; '' for none")
+	cmd.Flags().StringVar(&post, "post", "", "the border post; '' for none")
+	cmd.Flags().StringVar(&role, "role", "", "officer, supervisor, administrator, partner or auditor")
+	cmd.Flags().String("service", "", "the service; '' for the one that runs the cluster, with its rights")
+	cli.ChoiceFlag(cmd, "role", cli.Choose(roles...))
+	return cmd
+}
+
+func userDisableCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: cli.ExactArgs(1, "a login"),
+		Long: "It names the edge posts that have not heard yet, and those that have a local account with this login.",
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
+			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": true}, false)
+			if err != nil {
+				return err
+			}
+			if done.User.PostWarnings != nil {
+				return done.confirm(env, u.Login+" is disabled here, but NOT EVERYWHERE.")
+			}
+			return done.confirm(env, u.Login+" can't sign in any more.")
+		}),
+	}
+}
+
+func userEnableCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "enable LOGIN", Short: "Let a disabled account sign in again, with the same password", Args: cli.ExactArgs(1, "a login"),
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
+			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": false}, false)
+			if err != nil {
+				return err
+			}
+			return done.confirm(env, u.Login+" is enabled.")
+		}),
+	}
+}
+
+// confirm prints a sentence and the warnings.
+func (u changedUser) confirm(env *cli.Env, sentence string) error {
+	u.Done = sentence
+	return env.Emit(u, func(w io.Writer) {
+		cli.Rowf(w, "%s", sentence)
+		u.writeWarnings(w)
+	})
+}
+
+func userRenewCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "renew LOGIN", Short: "Give an account a new one-time password, and end its sessions", Args: cli.ExactArgs(1, "a login"),
+		Long: `For a password that was forgotten, and for a tablet or computer that was lost while somebody
+was signed in there: on every node that the change reaches, that session is over and the old
+password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
+A disabled account is opened again. If no administrator can sign in: 'vigie user reset-password'.
+
+At an edge post, a local account that is renewed no longer decides, until the home appoints it again.`,
+		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
+			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": false}, true)
+			if err != nil {
+				return err
+			}
+			return env.Emit(done, func(w io.Writer) {
+				cli.Row(w, "login", done.User.Login)
+				cli.Row(w, "one-time password", done.Password)
+				done.writeWarnings(w)
+			})
+		}),
+	}
+}

@@ -1,0 +1,89 @@
+package demo
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/specimen"
+	"vigie/watchlist"
+)
+
+// listSize is the number of entries at home, without those of --faces.
+const listSize = 200
+
+// person is somebody who is listed.
+type person struct {
+	entry watchlist.Entry
+	// portrait is the photo for the list, and second is another photo of the same person. Either may be nil.
+	portrait, second []byte
+	// id is the entry's id, once the entry is written.
+	id string
+}
+
+// cast holds the listed persons. The console's examples, in api/console/web/src/examples, look for them too.
+type cast struct {
+	byFace, byName, byPassport person
+	// namesake has a common name and no date of birth, so that travellers of that name are asked a question.
+	namesake person
+	// latecomer is listed while the leader is dead, and foreigner is listed by the neighbour.
+	latecomer, foreigner person
+	// guests come from --faces.
+	guests []*person
+	// crowd fills the list.
+	crowd []watchlist.Entry
+}
+
+func newCast(now time.Time) *cast {
+	entries := specimen.Entries(listSize-2, now)
+	number := len(entries)
+	newMan := func(name string, action watchlist.Action, born watchlist.PartialDate) person {
+		e := specimen.Person(number, name, now)
+		number++
+		e.Category, e.Action, e.Sex = watchlist.CategorySmuggler, action, watchlist.SexMale
+		if born.Year != 0 {
+			e.Births = []watchlist.Birth{{From: born}}
+		}
+		return person{entry: e}
+	}
+	c := &cast{
+		byName:     person{entry: entries[specimen.KnownName]},
+		byPassport: person{entry: entries[specimen.KnownDocument]},
+		crowd:      entries[specimen.KnownDocument+1:],
+		byFace:     newMan("Victor Almeran", watchlist.ActionLocate, watchlist.PartialDate{Year: 1993, Month: 2, Day: 11}),
+		namesake:   newMan("Mamadou Ndiaye", watchlist.ActionLocate, watchlist.PartialDate{}),
+		latecomer:  newMan("Ousmane Camara-Démo", watchlist.ActionLocate, watchlist.PartialDate{Year: 1976, Month: 7, Day: 4}),
+		foreigner:  newMan("Karim Belvarez", watchlist.ActionArrest, watchlist.PartialDate{Year: 1988, Month: 10, Day: 23}),
+	}
+	c.namesake.entry.Parents = watchlist.Parents{Father: "Birame Ndiaye", Mother: "Coumba Senghor"}
+	c.foreigner.entry.ReleasableTo = []watchlist.Country{homeCode}
+	return c
+}
+
+func (p *person) name() string { return p.entry.Names[0].Full }
+
+// takePhoto returns the person as seen at the desk: the second photo, an altered copy of the portrait, or nil without a portrait.
+func (p *person) takePhoto() ([]byte, error) {
+	if p.second != nil || p.portrait == nil {
+		return p.second, nil
+	}
+	return specimen.Probe(p.portrait)
+}
+
+// enrol writes the person's entry with the portrait, and returns the write's index.
+func (p *person) enrol(ctx context.Context, admin *client.Client) (int64, error) {
+	in := importer.EntryInput(&p.entry)
+	if p.portrait != nil {
+		in.Faces = []client.FaceInput{{Photo: client.PhotoInput{Image: p.portrait}}}
+	}
+	params := &client.CreateEntryParams{IdempotencyKey: "demo-" + p.entry.CaseReference}
+	written, err := cli.Answer[client.EntryWritten](admin.CreateEntry(ctx, params, in))
+	if err != nil {
+		return 0, fmt.Errorf("write entry %s: %w", p.entry.CaseReference, err)
+	}
+	p.id = written.Id
+	return written.Index, nil
+}

@@ -1,0 +1,24 @@
+package demo
+
+import (
+	"testing"
+	"time"
+
+	"vigie/cmd/internal/specimen"
+	"vigie/watchlist/mrz"
+)
+
+func TestDemoPassportIsRead(t *testing.T) {
+	d, err := mrz.ParseAt(specimen.MRZ(), 2026)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d.Format != mrz.TD3 || len(d.Wrong()) > 0 || len(d.Repairs) > 0 || len(d.Warnings) > 0 || d.Issuer != "UTO" ||
+		d.Surname != "KOUROUMA SYLLA" || d.Given != "AISSATOU" {
+		t.Errorf("%+v", d)
+	}
+	known := specimen.Entries(2, time.Now())[specimen.KnownDocument]
+	if got, ok := d.TravelDocument(); !ok || got.Number != known.Documents[0].Number || d.Birth.From != known.Births[0].From {
+		t.Errorf("the passport is not that of the entry: %+v", d)
+	}
+}

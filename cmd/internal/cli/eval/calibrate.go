@@ -1,0 +1,223 @@
+package eval
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"runtime"
+	"time"
+
+	"github.com/schollz/progressbar/v3"
+	"github.com/spf13/cobra"
+
+	"vigie/benchmarks/evalfaces"
+	"vigie/benchmarks/fitnames"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/engine"
+	"vigie/internal/durable"
+	"vigie/matcher/face"
+	"vigie/matcher/score"
+	"vigie/models"
+)
+
+// calibrateFlags holds the flags of 'vigie calibrate'.
+type calibrateFlags struct {
+	out, anchor, models string
+	cache               cacheFlags
+	second              secondFlags
+}
+
+// CalibrateCmd returns the command 'vigie calibrate'.
+func CalibrateCmd(env *cli.Env) *cobra.Command {
+	var f calibrateFlags
+	cmd := &cobra.Command{
+		Use: "calibrate DIR --out FILE", Short: "Fit a face calibration from labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
+		Long: `Reads DIR/<group>/<person>/<photo>, with pairs to leave out in DIR/exclude.csv, and
+writes a calibration: means, covariance, score tables and each group's error rates as a
+curve (DET), no photo and no template.
+It takes 450 persons in one group (west_african, where there is such a group), 150 in the
+others together, 20 in each, and two photos of 30 of them.
+The same folder, models and kind of machine give the same bytes. With --recipe it is one
+for dlib and that second encoder together, weighed as the recipe says.
+
+With --cache a run that was ended goes on where it was: the folder then holds templates,
+which are BIOMETRIC DATA. It must be yours alone, and the templates are removed when the
+run has succeeded, unless you say --keep-cache.`,
+		Example: `  vigie calibrate faces/ --out calibration.json
+  vigie calibrate faces/ --recipe sface-2021dec --recipe-dir /usr/share/vigie/models --out both.json`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := f.cache.check(); err != nil {
+				return err
+			}
+			return calibrateFaces(cmd.Context(), env, args[0], f)
+		},
+	}
+	flags := cmd.Flags()
+	flags.StringVar(&f.out, "out", "", "file to write (required)")
+	flags.StringVar(&f.anchor, "anchor", "", "group whose impostor scores set the false match rates (default: "+
+		"west_african where there is such a group, else the one whose strangers are most alike)")
+	flags.StringVar(&f.models, "models", "", "folder of the models (default: where serve would find them)")
+	f.cache.add(flags)
+	f.second.add(flags)
+	cmd.AddCommand(calibrateNamesCmd(env))
+	cli.RequireFlags(cmd, "say where the calibration goes: --out FILE", "out")
+	return cmd
+}
+
+// calibrateFaces fits a calibration, writes its file and prints a summary.
+func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f calibrateFlags) (err error) {
+	if err := checkWritable(f.out); err != nil {
+		return err
+	}
+	parts, err := f.second.parts()
+	if err != nil {
+		return err
+	}
+	encoder, err := startEngine(env, f.models, f.second)
+	if err != nil {
+		return err
+	}
+	defer encoder.Close()
+	options := progressOptions(env)
+	if options.Cache, err = f.cache.open(encoder.Pipeline()); err != nil {
+		return err
+	}
+	defer func() { err = closeCache(env, f.cache, options.Cache, err) }()
+	c, set, err := evalfaces.Calibrate(ctx, dir, f.anchor, encoder, parts, options)
+	if err != nil {
+		return err
+	}
+	if err := durable.Write(f.out, 0o644, c.Data().Write); err != nil {
+		return err
+	}
+	return env.Emit(struct {
+		File    string `json:"file"`
+		Version string `json:"version"`
+		Model   string `json:"model"`
+		Groups  int    `json:"groups"`
+		Cohort  string `json:"cohort"`
+	}{f.out, c.Version(), c.Model(), len(set.Groups), c.Cohort()}, func(w io.Writer) {
+		cli.Row(w, "written", f.out)
+		cli.Row(w, "version", c.Version())
+		cli.Row(w, "model", c.Model())
+		cli.Row(w, "measured on", c.Cohort())
+	})
+}
+
+// startEngine starts a face engine in this process.
+func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engine, error) {
+	dir, err := engine.ModelsDir(modelsDir)
+	if err != nil {
+		return nil, err
+	}
+	o, err := second.options(dir)
+	if err != nil {
+		return nil, err
+	}
+	e, err := face.NewEngine(face.Options{
+		ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler),
+	})
+	if err != nil {
+		return nil, err
+	}
+	if _, warning := e.SelfTest(); warning != "" {
+		env.Note("warning: %s", warning)
+	}
+	if _, err := e.SecondTest(); err != nil {
+		e.Close()
+		return nil, err
+	}
+	if o != nil && o.Recipe.Use == models.UseEvaluation {
+		env.Note("note: the second encoder %s is for evaluation only: %s", o.Recipe.ID, o.Recipe.File.Licence)
+	}
+	return e, nil
+}
+
+// progressOptions returns options that show progress on standard error: a bar on a terminal, otherwise a line every
+// ten seconds.
+func progressOptions(env *cli.Env) evalfaces.Options {
+	bars := map[string]*progressbar.ProgressBar{}
+	said := time.Now()
+	return evalfaces.Options{Progress: func(step string, done, total int) {
+		if env.JSON || !cli.IsTerminal(env.Err) {
+			if done == total || time.Since(said) >= 10*time.Second {
+				env.Note("%s: %d of %d", step, done, total)
+				said = time.Now()
+			}
+			return
+		}
+		if bars[step] == nil {
+			bars[step] = env.Progress(total, step)
+		}
+		_ = bars[step].Set(done)
+	}}
+}
+
+// checkWritable checks, before a long run, that the result can be written to path.
+func checkWritable(path string) error {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return fmt.Errorf("can't write %s: it is a folder; name a file", path)
+	}
+	f, err := os.CreateTemp(filepath.Dir(path), ".vigie-*")
+	if err != nil {
+		if of, ok := errors.AsType[*os.PathError](err); ok {
+			err = of.Err
+		}
+		return fmt.Errorf("can't write in the folder %s: %w", filepath.Dir(path), err)
+	}
+	return errors.Join(f.Close(), os.Remove(f.Name()))
+}
+
+func calibrateNamesCmd(env *cli.Env) *cobra.Command {
+	var out string
+	cmd := &cobra.Command{
+		Use: "names DIR --out FILE", Short: "Fit the calibration of names and dates of birth",
+		Args: cli.ExactArgs(1, "a folder of labelled names"),
+		Long: `Reads the labelled names of a folder (the test data's names/: OFAC, UN, name_bench,
+West African spellings, counts of Senegalese officials' names, synthetic strangers) and
+writes what a likeness, a frequent word, a conflict and a date of birth are worth: counts
+and likelihood ratios, no name. The same folder gives the same bytes. The program is built
+with such a file (matcher/score/calibration.json); every lead names its version.
+
+It is tested on people and surname families that the fit did not see: the bins of the
+posterior, and the expected calibration error.`,
+		Example: "  vigie calibrate names data/names --out matcher/score/calibration.json",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c, err := fitnames.Fit(cmd.Context(), args[0], fitnames.Options{Progress: func(step string) { env.Note("%s", step) }})
+			if err != nil {
+				return err
+			}
+			if err := durable.Write(out, 0o644, c.Data().Write); err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				File    string      `json:"file"`
+				Version string      `json:"version"`
+				Names   string      `json:"names_version"`
+				Check   score.Check `json:"check"`
+			}{out, c.Version(), c.Data().NamesVersion, c.Data().Check}, func(w io.Writer) {
+				cli.Row(w, "written", out)
+				cli.Fieldf(w, "version", "%s, for the name rules %s", c.Version(), c.Data().NamesVersion)
+				writeCalibrationCheck(w, c.Data().Check)
+			})
+		},
+	}
+	cmd.Flags().StringVar(&out, "out", "", "file to write (required)")
+	cli.RequireFlags(cmd, "say where the calibration goes: --out FILE", "out")
+	return cmd
+}
+
+// writeCalibrationCheck writes the results on the people who were left out of the fit.
+func writeCalibrationCheck(w io.Writer, c score.Check) {
+	cli.Fieldf(w, "tested on", "%d mated pairs, %d of strangers, %d folds that share no person", c.Mated, c.Others, c.Folds)
+	for _, p := range c.Priors {
+		cli.Row(w, fmt.Sprintf("prior %g", p.Prior), fmt.Sprintf("expected calibration error %.4f", p.ECE))
+		for _, b := range p.Bins {
+			cli.Fieldf(w, "", "posterior %.4f, mated %.4f, share %.4g (%d mated, %d others)", b.Predicted, b.Observed, b.Share, b.Mated, b.Others)
+		}
+	}
+}

@@ -1,0 +1,226 @@
+package eval
+
+import (
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/benchmarks/evalfaces"
+	"vigie/cluster/seal"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/engine"
+	"vigie/internal/durable"
+	"vigie/matcher/population"
+	"vigie/watchlist"
+)
+
+// PopulationCmd returns the command 'vigie population'.
+func PopulationCmd(env *cli.Env) *cobra.Command {
+	return cli.Group("population", "Make the people whom an entry is shown to before it is activated",
+		`A population is people who agreed to be compared with new entries, so that 'vigie
+entry impact' can count who of them would be shown an entry, instead of estimating it.`,
+		populationBuildCmd(env), populationShowCmd(env))
+}
+
+// populationGroup counts what became of a group's photos.
+type populationGroup struct {
+	Name string `json:"name"`
+	// Persons and Photos count what the file holds. Refused counts the photos that the gate refused, by code, and
+	// WithoutPhoto the persons of whom no photo passed.
+	Persons      int            `json:"persons"`
+	Photos       int            `json:"photos"`
+	Refused      map[string]int `json:"refused,omitzero"`
+	WithoutPhoto int            `json:"persons_without_photo"`
+}
+
+// populationReport is what 'vigie population build' and 'vigie population show' print.
+type populationReport struct {
+	File      string            `json:"file"`
+	Digest    string            `json:"digest"`
+	CreatedAt time.Time         `json:"created_at"`
+	Model     string            `json:"model"`
+	Basis     string            `json:"basis"`
+	Groups    []populationGroup `json:"groups"`
+}
+
+func populationBuildCmd(env *cli.Env) *cobra.Command {
+	var out, basis, modelsDir string
+	var second secondFlags
+	cmd := &cobra.Command{
+		Use: "build DIR --out FILE --basis TEXT", Short: "Encode photos of consenting people into a sealed population",
+		Args: cli.ExactArgs(1, "a folder of photos"),
+		Long: `Reads DIR/<group>/<person>/<photo>.jpg (as 'vigie evaluate faces') and writes a file
+that a node holds with match.population: the templates, made and judged as those of
+travellers, and the name of the group. No photo, name or path is kept.
+
+The file is BIOMETRIC DATA of people who are wanted for nothing. Take volunteers or
+officials who consented in writing to this use, or another ground in law that your
+data-protection authority accepts; say which with --basis, without anybody's name: it
+is kept in the file and shown with every answer that rests on it. Who withdraws must be
+taken out: build the file again without them, bring it to all nodes and destroy the old
+one with its copies. Keep it no longer than the consent says; remove the photos when
+the file is made, unless the consent covers them too.
+
+The file is sealed with the cluster's key (node.cluster_key_file of the configuration),
+so it opens on the nodes of this cluster only. Copy it to each node; the user that runs
+the node must be able to read it. It carries the model: after a change of model it is
+refused until it is built anew.
+
+Take people like the posts' travellers: a group of other people says nothing of them.
+With none of N persons shown, up to 3.7/N of the travellers still may be (95 %): 400
+persons leave 9 in a thousand. One photo a person is best: with several, a person counts
+once when any of them reaches the threshold, and the count comes out high. A group needs
+5 persons at least, a file holds 100,000 photos at most (51 MB of memory with dlib
+alone).`,
+		Example: "  vigie population build volunteers/ --out /var/lib/vigie/population --basis 'written consent, " +
+			"staff of Dakar airport, May 2026'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if err := population.CheckBasis(basis); err != nil {
+				return cli.Usagef("--basis: %w", err)
+			}
+			key, err := loadClusterKey(env)
+			if err != nil {
+				return err
+			}
+			encoder, err := startEngine(env, modelsDir, second)
+			if err != nil {
+				return err
+			}
+			defer encoder.Close()
+			o := progressOptions(env)
+			o.ProbesOnly = true
+			set, err := evalfaces.Load(cmd.Context(), args[0], encoder, o)
+			if err != nil {
+				return err
+			}
+			return buildPopulation(env, out, basis, set, key)
+		},
+	}
+	fl := cmd.Flags()
+	fl.StringVar(&out, "out", "", "file to write (required)")
+	fl.StringVar(&basis, "basis", "", "by which right these people are held, 10 to 500 characters, no names (required)")
+	fl.StringVar(&modelsDir, "models", "", "folder of the models (default: where serve would find them)")
+	second.add(fl)
+	env.AddConfigFlag(cmd)
+	cli.RequireFlags(cmd, "say where the file goes and by which right these people are held: --out FILE --basis TEXT", "out", "basis")
+	return cmd
+}
+
+// buildPopulation writes a population file from encoded photos.
+func buildPopulation(env *cli.Env, out, basis string, set *evalfaces.Set, key *seal.Key) error {
+	var persons []population.Person
+	var groups []populationGroup
+	for _, g := range set.Groups {
+		all := map[string]*population.Person{}
+		row := populationGroup{Name: g.Name, Refused: map[string]int{}}
+		for _, photo := range g.Photos {
+			if all[photo.Person] == nil {
+				all[photo.Person] = &population.Person{Group: g.Name}
+			}
+			if photo.Refused != "" {
+				row.Refused[photo.Refused]++
+				continue
+			}
+			row.Photos++
+			all[photo.Person].Templates = append(all[photo.Person].Templates, photo.Probe)
+		}
+		for _, name := range slices.Sorted(maps.Keys(all)) {
+			if len(all[name].Templates) == 0 {
+				row.WithoutPhoto++
+				continue
+			}
+			row.Persons++
+			persons = append(persons, *all[name])
+		}
+		if row.Photos > row.Persons {
+			env.Note("note: group %q has several photos of some persons; "+
+				"each counts once, when any photo reaches the threshold, so its counts come out high", g.Name)
+		}
+		groups = append(groups, row)
+	}
+	held, err := population.New(set.Model, basis, time.Now().UnixMilli(), persons)
+	if err != nil {
+		for _, g := range groups {
+			env.Note("group %q: %d persons, %d photos; refused: %s", g.Name, g.Persons, g.Photos, formatRefusals(g.Refused))
+		}
+		return err
+	}
+	if err := durable.Write(out, 0o600, func(w io.Writer) error { return held.Write(w, key) }); err != nil {
+		return err
+	}
+	return emitPopulation(env, out, held.About(), groups)
+}
+
+func populationShowCmd(env *cli.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "show FILE", Short: "Say whom a population file holds, by group", Args: cli.ExactArgs(1, "a population file"),
+		Long: `Opens the file with the cluster's key and prints digest, date, model, basis and the
+counts of its groups: what an answer that rests on it names.`,
+		Example: "  vigie population show /var/lib/vigie/population",
+		RunE: func(_ *cobra.Command, args []string) error {
+			key, err := loadClusterKey(env)
+			if err != nil {
+				return err
+			}
+			held, err := engine.OpenPopulation(args[0], key)
+			if err != nil {
+				return err
+			}
+			about := held.About()
+			var groups []populationGroup
+			for _, g := range about.Groups {
+				groups = append(groups, populationGroup{Name: g.Name, Persons: g.Persons, Photos: g.Photos})
+			}
+			return emitPopulation(env, args[0], about, groups)
+		},
+	}
+	env.AddConfigFlag(cmd)
+	return cmd
+}
+
+func emitPopulation(env *cli.Env, file string, about watchlist.Population, groups []populationGroup) error {
+	report := populationReport{
+		File: file, Digest: about.Digest, CreatedAt: time.UnixMilli(about.CreatedAt).UTC(), Model: about.Model,
+		Basis: about.Basis, Groups: groups,
+	}
+	return env.Emit(report, func(w io.Writer) {
+		cli.Row(w, "file", report.File, "BIOMETRIC DATA, sealed")
+		cli.Row(w, "digest", report.Digest)
+		cli.Row(w, "made", cli.FormatTime(report.CreatedAt))
+		cli.Row(w, "model", report.Model)
+		cli.Row(w, "basis", report.Basis)
+		cli.Row(w, "")
+		cli.Head(w, "GROUP", "PERSONS", "PHOTOS", "REFUSED", "PERSONS WITHOUT PHOTO")
+		for _, g := range groups {
+			if g.Refused == nil {
+				cli.Row(w, g.Name, g.Persons, g.Photos)
+				continue
+			}
+			cli.Row(w, g.Name, g.Persons, g.Photos, formatRefusals(g.Refused), g.WithoutPhoto)
+		}
+	})
+}
+
+// formatRefusals lists codes with their counts.
+func formatRefusals(by map[string]int) string {
+	var parts []string
+	for _, code := range slices.Sorted(maps.Keys(by)) {
+		parts = append(parts, fmt.Sprintf("%d %s", by[code], code))
+	}
+	return cli.Dash(strings.Join(parts, ", "))
+}
+
+// loadClusterKey loads the cluster key that the configuration names.
+func loadClusterKey(env *cli.Env) (*seal.Key, error) {
+	c, err := env.LoadConfig()
+	if err != nil {
+		return nil, err
+	}
+	return config.LoadClusterKey(c)
+}

@@ -1,0 +1,79 @@
+package list
+
+import (
+	"bufio"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+// dialogue asks the person at a terminal. A script is never asked anything.
+type dialogue struct {
+	env        *cli.Env
+	lines      *bufio.Scanner
+	isAttended bool
+}
+
+func newDialogue(env *cli.Env) *dialogue {
+	in, _ := env.In.(io.Writer)
+	isTerminal := cli.IsTerminal(in) && cli.IsTerminal(env.Out) && cli.IsTerminal(env.Err)
+	return &dialogue{env: env, lines: bufio.NewScanner(env.In), isAttended: isTerminal && !env.JSON}
+}
+
+func addYesFlag(cmd *cobra.Command, yes *bool) {
+	cmd.Flags().BoolVar(yes, "yes", false, "ask nothing on a terminal, even if somebody is held")
+}
+
+// readLine returns the next answer. ok is false at the end of the input.
+func (d *dialogue) readLine() (answer string, ok bool) {
+	ok = d.lines.Scan()
+	return strings.TrimSpace(d.lines.Text()), ok
+}
+
+// choose asks until it gets the number of an option, and returns that option's index, or -1 at the end of the input.
+func (d *dialogue) choose(options ...string) int {
+	for {
+		for i, option := range options {
+			d.env.Note("  %d  %s", i+1, option)
+		}
+		d.env.Tell("Type a number:")
+		answer, ok := d.readLine()
+		if !ok {
+			return -1
+		}
+		if n, err := strconv.Atoi(answer); err == nil && n >= 1 && n <= len(options) {
+			return n - 1
+		}
+	}
+}
+
+// askKind asks how an alert has ended. ok is false at the end of the input.
+func (d *dialogue) askKind() (kind client.EndKind, ok bool) {
+	kinds := append(slices.Clone(endKinds), "")
+	var options []string
+	for _, k := range kinds {
+		options = append(options, describeEnding(d.env.Language(), client.EndKind(k)))
+	}
+	d.env.Tell("How has the alert ended?")
+	at := d.choose(options...)
+	if at < 0 {
+		return "", false
+	}
+	return client.EndKind(kinds[at]), true
+}
+
+// confirmEnding reports whether to go on. It asks only if somebody is held.
+func (d *dialogue) confirmEnding(stops []client.Stop, yes bool) bool {
+	if yes || !d.isAttended || !slices.ContainsFunc(stops, func(s client.Stop) bool { return s.Held }) {
+		return true
+	}
+	d.env.Tell("Somebody is held. Type yes to withdraw for good:")
+	answer, _ := d.readLine()
+	return slices.Contains([]string{"yes", "oui", "sim"}, strings.ToLower(answer))
+}

@@ -1,0 +1,134 @@
+package list
+
+import (
+	"context"
+	"errors"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+// endKinds are the kinds that a withdrawal can have. It is only read.
+var endKinds = []string{"executed", "lifted", "mistaken", "expired"}
+
+// describeEnding names a kind of ending, and what follows from it.
+func describeEnding(l cli.Language, kind client.EndKind) string {
+	switch kind {
+	case "executed":
+		return l.Text("executed: a recorded arrest goes on to its handover; in doubt the post calls the owner")
+	case "lifted":
+		return l.Text("lifted: whoever is held is released, unless another alert keeps them")
+	case "mistaken":
+		return l.Text("mistaken: whoever is held is released, unless another alert keeps them")
+	case "expired":
+		return l.Text("expired: a post that holds somebody calls the owner")
+	case "":
+		return l.Text("no kind stated: a post that holds somebody calls the owner")
+	}
+	return string(kind)
+}
+
+func entryWithdrawCmd(env *cli.Env) *cobra.Command {
+	var in client.ReasonInput
+	yes := false
+	cmd := &cobra.Command{
+		Use: "withdraw ID", Short: "Withdraw an entry at once, or correct its ending", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `First prints who waits or is held on the entry. --kind decides what their posts are told:
+lifted and mistaken release, unless another alert keeps the person; after executed, a recorded
+arrest goes on to its handover; in every other case the post calls you. A terminal asks for a
+missing kind, and for a confirmation if somebody is held. On an entry that has ended, the command
+corrects kind and reason. For a duplicate, use 'vigie entry merge'.`,
+		Example: "  vigie entry withdraw SEN-0192… --kind lifted --reason 'warrant lifted by the court'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			return withdrawEntry(cmd.Context(), newDialogue(env), args[0], in, yes)
+		},
+	}
+	cli.AddReasonFlag(cmd, &in.Reason, "a withdrawal needs --reason; it is kept with the entry")
+	cmd.Flags().StringVar((*string)(&in.Kind), "kind", "", "how the alert has ended: executed, lifted, mistaken or expired")
+	cli.ChoiceFlag(cmd, "kind", cli.Choose(endKinds...))
+	addYesFlag(cmd, &yes)
+	return cmd
+}
+
+// withdrawEntry shows who is held on an entry, asks what is open unless yes is set, and withdraws the entry.
+func withdrawEntry(ctx context.Context, d *dialogue, id string, in client.ReasonInput, yes bool) error {
+	env, l := d.env, d.env.Language()
+	stops, isOldNode := lookForStops(ctx, env, id)
+	tellStops(env, stops)
+	isAnswered := true
+	switch {
+	case isOldNode && (in.Kind == "executed" || in.Kind == "expired"):
+		return errors.New(l.Text("--kind: this node's release would order whoever is held to be released: upgrade the nodes first"))
+	case isOldNode:
+		in.Kind = "" // Every withdrawal releases there.
+	case in.Kind == "" && d.isAttended && !yes:
+		in.Kind, isAnswered = d.askKind()
+	}
+	if len(stops) > 0 {
+		env.Note("%s", describeEnding(l, in.Kind))
+	}
+	if !isAnswered || !d.confirmEnding(stops, yes) {
+		return errors.New(l.Text("nothing was withdrawn"))
+	}
+	params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+	written, err := cli.Answer[client.EntryWritten](env.Client().WithdrawEntry(ctx, id, params, in))
+	if err != nil {
+		return err
+	}
+	defer tellPostsToCall(ctx, env)
+	defer tellTasks(ctx, env, written)
+	return env.Print(written, func(w *cli.Printer) { writeWritten(w, written) })
+}
+
+func entryRelistCmd(env *cli.Env) *cobra.Command {
+	var in client.RelistInput
+	var until, review string
+	cmd := &cobra.Command{
+		Use: "relist ID", Short: "List the person of an ended entry again", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `Makes a new, active entry with the same identity, photos, case and dates. If the end date has
+passed, give --until. Posts that hold somebody on the ended entry still go by its kind of
+ending: 'vigie entry withdraw' corrects that.`,
+		Example: "  vigie entry relist SEN-0192… --reason 'the prisoner was another man'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			typed := env.Typed()
+			if until != "" {
+				in.ExpiresAt = typed.Day("--until", until, true)
+			}
+			if review != "" {
+				in.ReviewBy = typed.Day("--review", review, false)
+			}
+			if typed.Err != nil {
+				return typed.Err
+			}
+			params := &client.RelistEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+			return cli.Receive[client.EntryWritten](env.Client().RelistEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
+		},
+	}
+	cli.AddReasonFlag(cmd, &in.Reason, "say with --reason why the person is still wanted")
+	cmd.Flags().StringVar(&until, "until", "", "the last day of the new entry, YYYY-MM-DD")
+	cmd.Flags().StringVar(&review, "review", "", "when the entry is looked at next, YYYY-MM-DD")
+	return cmd
+}
+
+func entryMergeCmd(env *cli.Env) *cobra.Command {
+	var in client.MergeInput
+	cmd := &cobra.Command{
+		Use: "merge DUPLICATE", Short: "Merge a duplicate into the entry that stays", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `Names, papers, photos, source and open referrals pass to the entry that stays, and nobody is
+released. It can't be undone. Where the two differ in sex, parents, category, action or
+countries, correct them first. For two cases of one person, use 'vigie entry link'.`,
+		Example: "  vigie entry merge SEN-0193… --into SEN-0192… --reason 'same person, entered twice'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			stops, _ := lookForStops(cmd.Context(), env, args[0])
+			tellStops(env, stops)
+			params := &client.MergeEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+			return cli.Receive[client.EntryWritten](env.Client().MergeEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
+		},
+	}
+	cmd.Flags().StringVar(&in.Into, "into", "", "the id of the entry that stays (required)")
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
+	cli.RequireFlags(cmd, "a merge needs --into and --reason", "into", "reason")
+	return cmd
+}

@@ -1,0 +1,101 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+func entryHistoryCmd(env *cli.Env) *cobra.Command {
+	params := client.ListEntryChangesParams{}
+	cmd := &cobra.Command{
+		Use: "history ID", Short: "Show who changed an entry, when, why, and from what to what",
+		Long: `The newest change first. Values are kept as long as the entry is, and erased with it;
+the audit log has who looked ('vigie audit list').`,
+		Example: "  vigie entry history SEN-0192…",
+		Args:    cli.ExactArgs(1, "the id of an entry"),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			c := env.Client()
+			list, err := cli.Answer[client.EntryChangeList](c.ListEntryChanges(cmd.Context(), args[0], &params))
+			if err != nil {
+				return err
+			}
+			if env.JSON {
+				return env.EmitJSON(list)
+			}
+			who := fetchLogins(cmd.Context(), c)
+			return env.Print(list, func(w *cli.Printer) {
+				w.Head("REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
+				for _, x := range list.Items {
+					head := []any{x.Revision, cli.FormatTime(x.At), cmp.Or(who[x.By], fmt.Sprintf("%.13s", x.By))}
+					if len(x.Fields) == 0 {
+						cli.Row(w, append(head, w.Word(x.Operation), "-", "-", cli.Dash(x.Reason))...)
+					}
+					for i, f := range x.Fields {
+						if i > 0 {
+							head = []any{"", "", ""}
+							x.Reason = ""
+						}
+						before, after := formatCell(w.Language, f.Field, f.Before), formatCell(w.Language, f.Field, f.After)
+						cli.Row(w, append(head, w.Word(f.Field), cli.Dash(before), cli.Dash(after), x.Reason)...)
+					}
+				}
+				cli.MoreRow(w, cmd, "cursor", list.Next)
+			})
+		},
+	}
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most changes")
+	return cmd
+}
+
+// fetchLogins returns logins by account id, as far as the caller may read them.
+func fetchLogins(ctx context.Context, c *client.Client) map[string]string {
+	out := map[string]string{}
+	if users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{})); err == nil {
+		for _, u := range users.Items {
+			out[u.Id] = u.Login
+		}
+	}
+	return out
+}
+
+// codedFields hold codes of the contract, and no text of a person's own.
+var codedFields = []string{"status", "category", "action", "warnings", "type", "state", "alert_override", "specimen"}
+
+// formatCell formats a field's JSON value for a table: a name by its full form, any other value with all its parts.
+func formatCell(l cli.Language, field string, v any) string {
+	switch v := v.(type) {
+	case nil:
+		return ""
+	case []any:
+		out := make([]string, len(v))
+		for i, x := range v {
+			out[i] = formatCell(l, field, x)
+		}
+		return strings.Join(out, "; ")
+	case map[string]any:
+		if full, ok := v["full"]; ok {
+			return fmt.Sprint(full)
+		}
+		var out []string
+		for _, k := range slices.Sorted(maps.Keys(v)) {
+			if k == "father" || k == "mother" {
+				out = append(out, l.Word(k)+":")
+			}
+			out = append(out, formatCell(l, k, v[k]))
+		}
+		return strings.Join(out, " ")
+	}
+	if slices.Contains(codedFields, field) {
+		return l.Word(v)
+	}
+	return fmt.Sprint(v)
+}

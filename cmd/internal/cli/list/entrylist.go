@@ -1,0 +1,166 @@
+package list
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+// listFlags holds the flags of "entry list".
+type listFlags struct {
+	name, text, purpose, reason, status, category, cursor string
+	limit, ending, review                                 int
+	indistinct, displaced                                 bool
+}
+
+func entryListCmd(env *cli.Env) *cobra.Command {
+	f := &listFlags{}
+	cmd := &cobra.Command{
+		Use: "list", Short: "List entries, or those with a name like --name or with the words of --text", Args: cli.NoArgs,
+		Long: `With --name the most alike come first, in one page; with --text those where its
+words are written, of any status. That is a search of a person: it needs --purpose
+and --reason, which are audited.
+
+In --text, all words must be found, in any field, without regard to case, accents
+and punctuation, and with a wrong letter or two unless they have digits:
+  faux passeport gao      all three words
+  "faux passeport"        these words in this order
+  pass*                   words that begin so, three letters at least
+  case:DKR-2026-0012      in one field: name, case, offence, basis, facts, assessment,
+                          document, nationality, birth, category, authority, caveat,
+                          parent, warning, contact, withdrawn, id, action, status
+  faux -status:withdrawn  entries without it`,
+		Example: `  vigie entry list --status active --limit 500
+  vigie entry list --ending-within 122
+  vigie entry list --name 'djallo' --purpose investigation --reason 'review of case 12'
+  vigie entry list --text 'faux passeport gao' --purpose investigation --reason 'review of case 12'`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if err := f.check(); err != nil {
+				return err
+			}
+			list, err := f.fetch(cmd.Context(), env.Client())
+			if err != nil {
+				return err
+			}
+			return env.Print(list, func(w *cli.Printer) { writeEntries(w, list, cmd) })
+		},
+	}
+	fl := cmd.Flags()
+	fl.StringVar(&f.name, "name", "", "names like this one, in any spelling")
+	fl.StringVar(&f.text, "text", "", "words that are written in the entry")
+	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required with --name and --text)")
+	fl.StringVar(&f.reason, "reason", "", "why this person is searched now (required with --name and --text)")
+	fl.StringVar(&f.status, "status", "", "draft, active, suspended, withdrawn or expired")
+	fl.StringVar(&f.category, "category", "", "smuggler, trafficker, document_fraud or facilitator")
+	cli.FilterFlag(cmd, "status", entryStatuses)
+	cli.FilterFlag(cmd, "category", categories)
+	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "most entries")
+	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
+	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
+	fl.BoolVar(&f.indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
+	fl.BoolVar(&f.displaced, "displaced", false, "only your own that would alert more readily without partners' entries and public lists")
+	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
+	return cmd
+}
+
+// check refuses flags that don't go together.
+func (f *listFlags) check() error {
+	const farthest = 3660 // the API contract's limit
+	switch {
+	case f.ending < 0 || f.ending > farthest || f.review < 0 || f.review > farthest:
+		return cli.Usagef("--ending-within and --review-within: use 1 to %d days", farthest)
+	case f.isSearch() && f.ending+f.review > 0:
+		return cli.Usagef("--ending-within and --review-within don't go with --name or --text")
+	case f.isSearch() && f.indistinct:
+		return cli.Usagef("--indistinct doesn't go with --name or --text")
+	case f.isSearch() && f.displaced:
+		return cli.Usagef("--displaced doesn't go with --name or --text")
+	case f.name != "" && f.text != "":
+		return cli.Usagef("--name and --text don't go together")
+	case !f.isSearch() && (f.purpose != "" || f.reason != ""):
+		return cli.Usagef("--purpose and --reason go with --name or --text")
+	case !f.isSearch():
+		return nil
+	case f.purpose == "" || f.reason == "":
+		return cli.Usagef("every search needs --purpose and --reason; both are audited")
+	case f.cursor != "":
+		return cli.Usagef("--cursor doesn't go with --name or --text: a search has one page")
+	}
+	return nil
+}
+
+// isSearch reports whether the flags search for a person rather than list entries.
+func (f *listFlags) isSearch() bool { return f.name != "" || f.text != "" }
+
+// fetch sends the search or the listing.
+func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryList, error) {
+	status, category := client.EntryStatus(f.status), client.Category(f.category)
+	if !f.isSearch() {
+		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
+			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor,
+			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
+		}))
+	}
+	return cli.Answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
+		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Status: status, Category: category, Limit: f.limit,
+	}))
+}
+
+// formatEnd says when an entry ends, and how often it was extended.
+func formatEnd(l cli.Language, e *client.EntrySummary) string {
+	if e.Extensions == 0 {
+		return cli.FormatDate(e.ExpiresAt)
+	}
+	return l.Text("%s (extended %d×)", cli.FormatDate(e.ExpiresAt), e.Extensions)
+}
+
+// formatAlerts says in a few words when an entry alerts.
+func formatAlerts(l cli.Language, e *client.EntrySummary) string {
+	if awaitsActivation(e.Status) {
+		return l.Text("nobody (not active)")
+	}
+	text := cli.Dash(l.Word(e.Alerts))
+	if e.ReliesOnWord {
+		text += l.Text(" (a liar passes)")
+	}
+	switch {
+	case e.Displaced:
+		text += l.Text(" (displaced)")
+	case e.Indistinct && e.Alerts == client.AlertConditionAlways:
+		text += l.Text(" (made to alert anyway)")
+	}
+	return text
+}
+
+func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
+	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", "ALERTS"}
+	byText := list.TextIndex > 0
+	if byText {
+		head = append(head, "FOUND IN")
+	}
+	w.Head(head...)
+	for _, e := range list.Items {
+		name, born := "-", "-"
+		if len(e.Names) > 0 {
+			name = e.Names[0].Full
+		}
+		if len(e.Births) > 0 {
+			born = e.Births[0].Date
+		}
+		cells := []any{
+			e.Id, name, born, w.Word(e.Category), w.Word(e.Action), w.Word(e.Status), e.Faces,
+			cli.FormatDate(e.ReviewBy), formatEnd(w.Language, &e), formatAlerts(w.Language, &e),
+		}
+		if byText {
+			cells = append(cells, cli.Words(w.Language, e.Matched))
+		}
+		cli.Row(w, cells...)
+	}
+	if list.Truncated {
+		w.Rowf("More entries were found: add a word, or raise --limit.")
+	}
+	cli.MoreRow(w, cmd, "cursor", list.Next)
+}

@@ -1,0 +1,105 @@
+package list
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+func entryStopsCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "stops [ID]", Short: "List who waits or is held on your entries", Args: cli.Args(cobra.MaximumNArgs(1), "at most one id"),
+		Long: `Lists the last 30 days, and older arrests, here and as partners have reported. A post that is
+cut off may hold somebody who is not listed. Your tasks follow: posts that wait for your word,
+and persons to list again.`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			id := strings.Join(args, "")
+			if id != "" {
+				// A mistyped id must not read as "nobody is held".
+				if err := cli.Check(env.Client().GetEntry(cmd.Context(), id, &client.GetEntryParams{Consistency: "local"})); err != nil {
+					return err
+				}
+			}
+			list, err := cli.Answer[client.StopList](env.Client().ListStops(cmd.Context(), &client.ListStopsParams{EntryId: id}))
+			if err != nil {
+				return err
+			}
+			return env.Print(list, func(w *cli.Printer) {
+				for _, stop := range list.Items {
+					cli.Row(w, describeStop(w.Language, stop))
+				}
+				if len(list.Items) == 0 {
+					w.Rowf("Nobody is known to wait or to be held.")
+				}
+				cli.Lines(w, w.DescribeOwnerTasks(list, time.Now())...)
+			})
+		},
+	}
+}
+
+// fetchStops lists the stops on an entry, or on all of the caller's entries if id is "".
+func fetchStops(ctx context.Context, env *cli.Env, id string) ([]client.Stop, error) {
+	list, err := cli.Answer[client.StopList](env.Client().ListStops(ctx, &client.ListStopsParams{EntryId: id}))
+	if err != nil {
+		return nil, err
+	}
+	return list.Items, nil
+}
+
+// lookForStops is fetchStops for a command that goes on if the node can't tell. isOldNode tells that its release has no kinds of ending.
+func lookForStops(ctx context.Context, env *cli.Env, id string) (stops []client.Stop, isOldNode bool) {
+	stops, err := fetchStops(ctx, env, id)
+	if err != nil && !env.JSON {
+		env.Tell("The node could not tell who is held: ask the posts.")
+	}
+	return stops, lacksRoute(err)
+}
+
+func filterStops(stops []client.Stop, id string) []client.Stop {
+	return slices.DeleteFunc(slices.Clone(stops), func(s client.Stop) bool { return s.EntryId != id })
+}
+
+func tellStops(env *cli.Env, stops []client.Stop) {
+	for _, stop := range stops {
+		env.Note("%s", cli.Printable(describeStop(env.Language(), stop)))
+	}
+}
+
+// tellTasks shows what the owner has to do about an entry that has just ended.
+func tellTasks(ctx context.Context, env *cli.Env, written *client.EntryWritten) {
+	params := client.ListStopsParams{EntryId: written.Id, MinIndex: written.Index}
+	list, err := cli.Answer[client.StopList](env.Client().ListStops(ctx, &params))
+	if err != nil {
+		return // The entry has ended all the same, and 'vigie today' has the tasks.
+	}
+	for _, line := range env.Language().DescribeOwnerTasks(list, time.Now()) {
+		env.Note("%s", cli.Printable(line))
+	}
+}
+
+func describeStop(l cli.Language, s client.Stop) string {
+	state := l.Text("WAITING")
+	if s.Held {
+		state = l.Text("HELD")
+	}
+	if s.Held && s.Measure != "" {
+		state += " (" + l.Word(s.Measure) + ")"
+	}
+	place := l.DescribeStopPlace(s)
+	return l.Text("%s at %s, %s, on entry %s %s (record %s)", state, place, cli.FormatTime(s.At), s.EntryId, s.EntryName, s.Id)
+}
+
+// tellStopsOfBatch shows who waits or is held on the entries that a batch wrote. A stop whose entry can't be read is shown too.
+func tellStopsOfBatch(ctx context.Context, env *cli.Env, batch string) {
+	stops, _ := lookForStops(ctx, env, "")
+	tellStops(env, slices.DeleteFunc(stops, func(s client.Stop) bool {
+		history, err := cli.Answer[client.EntryChangeList](env.Client().ListEntryChanges(ctx, s.EntryId, nil))
+		return err == nil && !slices.ContainsFunc(history.Items, func(c client.EntryChange) bool { return c.Batch == batch })
+	}))
+}

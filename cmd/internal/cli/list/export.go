@@ -1,0 +1,122 @@
+package list
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strconv"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+	"vigie/internal/durable"
+)
+
+// exportTimeout replaces the default of --timeout, which a long list on a slow link would outlast.
+const exportTimeout = 12 * time.Hour
+
+var exportFormats = []string{"jsonl", "csv", "xlsx", "ftm"}
+
+// exportReport is what an export prints.
+type exportReport struct {
+	File    string `json:"file"`
+	Entries int    `json:"entries"`
+	Bytes   int64  `json:"bytes"`
+}
+
+// ExportCmd returns the command 'vigie export'.
+func ExportCmd(env *cli.Env) *cobra.Command {
+	var in client.ListExport
+	var file string
+	cmd := &cobra.Command{
+		Use: "export", Short: "Write your service's entries to a file", Args: cli.NoArgs,
+		Long: `Writes your service's own entries, never a partner's. The export is audited, and the other
+administrators see it for 30 days in 'vigie status' and in the console.
+
+Withdrawn and expired entries are left out unless --status asks for them; no import takes
+them back. With --photos the file is a ZIP archive of the list and its photos.
+'vigie import file' reads every form back, also after corrections in a spreadsheet.`,
+		Example: "  vigie export --format xlsx --to list.xlsx --reason 'yearly review'\n" +
+			"  vigie export --format jsonl --photos --encrypt age1… --to list.zip.age --reason 'move to the new cluster'",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if _, err := cli.ParseRecipients("encrypt", in.EncryptTo); err != nil {
+				return err
+			}
+			report, err := saveExport(cmd, env, in, file)
+			if err != nil {
+				return err
+			}
+			return env.Emit(report, func(w io.Writer) { writeExportReport(w, report, &in) })
+		},
+	}
+	fl := cmd.Flags()
+	fl.StringVar((*string)(&in.Format), "format", "", "jsonl, csv, xlsx, or ftm for FollowTheMoney (required)")
+	fl.StringVar(&file, "to", "", "file to write (required)")
+	fl.StringVar(&in.Reason, "reason", "", "why; it is audited and shown to the other administrators (required)")
+	fl.BoolVar(&in.Photos, "photos", false, "write a ZIP archive of the list and its photos")
+	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "public key of whoever may read it, age1…; may be repeated")
+	fl.StringVar((*string)(&in.Status), "status", "", "only draft, active, suspended, withdrawn or expired")
+	fl.StringVar((*string)(&in.Category), "category", "", "only smuggler, trafficker, document_fraud or facilitator")
+	cli.FilterFlag(cmd, "status", entryStatuses)
+	cli.FilterFlag(cmd, "category", categories)
+	fl.StringVar((*string)(&in.Source), "source", "", "only those imported from another service's list: un, ftm or nist")
+	cli.FilterFlag(cmd, "source", cli.Choose("un", "ftm", "nist"))
+	fl.IntVar(&in.EndingWithin, "ending-within", 0, "only those that end within so many days")
+	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only those that must be reviewed within so many days, or should have been")
+	fl.BoolVar(&in.Indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
+	fl.BoolVar(&in.Displaced, "displaced", false, "only those that would alert more readily without partners' entries and public lists")
+	cli.RequireFlags(cmd, "say how to write it, where and why: --format jsonl|csv|xlsx|ftm --to FILE --reason TEXT",
+		"format", "to", "reason")
+	cli.RestrictFlag(cmd, "format", cli.Choose(exportFormats...))
+	return env.WithLinkFlags(cmd)
+}
+
+// saveExport asks for the export once the file is known to be writable. The file gets its name only when it is whole.
+func saveExport(cmd *cobra.Command, env *cli.Env, in client.ListExport, file string) (exportReport, error) {
+	report := exportReport{File: file}
+	link, err := env.ResolveLink()
+	if err != nil {
+		return report, err
+	}
+	c, err := cli.NewClient(link, exportTimeout, 0)
+	if cmd.Flags().Changed("timeout") {
+		c, err = env.DialWith(link)
+	}
+	if err != nil {
+		return report, err
+	}
+	var refused error
+	err = durable.Write(file, 0o600, func(w io.Writer) error {
+		res, err := c.ExportList(cmd.Context(), in)
+		var body io.ReadCloser
+		if body, refused = cli.Download(res, err); refused != nil {
+			return refused
+		}
+		defer body.Close()
+		report.Entries, _ = strconv.Atoi(res.Header.Get("X-Vigie-Entries")) // the count is only shown
+		if report.Bytes, err = io.Copy(w, body); err != nil {
+			return hint.Wrap(fmt.Errorf("the export broke off: %w", err),
+				"No file was written. Run the command again; if it fails again, the node's log says why.")
+		}
+		return nil
+	})
+	return report, cmp.Or(refused, err)
+}
+
+func writeExportReport(w io.Writer, report exportReport, in *client.ListExport) {
+	form := string(in.Format)
+	if in.Photos {
+		form += " in a ZIP archive with their photos"
+	}
+	if len(in.EncryptTo) == 0 {
+		form += ", NOT ENCRYPTED"
+	}
+	cli.Rowf(w, "%s: %d entries as %s, %d bytes.", report.File, report.Entries, form, report.Bytes)
+	if in.Status == "" {
+		cli.Row(w, "Withdrawn and expired entries are left out; --status asks for them.")
+	}
+	cli.Row(w, "The other administrators are told. Whoever exports the list answers for the copy.")
+}

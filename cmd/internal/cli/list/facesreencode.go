@@ -1,0 +1,73 @@
+package list
+
+import (
+	"context"
+	"errors"
+	"io"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+func facesReencodeCmd(env *cli.Env) *cobra.Command {
+	var (
+		all, wait bool
+		reason    string
+	)
+	cmd := &cobra.Command{
+		Use: "reencode", Short: "Show how far the second encoder has got with the stored photos", Args: cobra.NoArgs,
+		Long: "A node with a second encoder re-encodes the photos that were enrolled without one by itself. --all has the node\n" +
+			"also try again those that failed or were missing, replace the values of another second encoder, and start if its\n" +
+			"encoder is for evaluation only. A restart of the node ends that request.",
+		Example: "  vigie faces reencode --wait\n  vigie faces reencode --all --reason 'the encoder was changed'",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if all != (reason != "") {
+				return cli.Usagef("--all and --reason go together: the reason is kept in the audit log")
+			}
+			if all {
+				in := client.ReasonInput{Reason: reason}
+				if _, err := cli.Answer[client.Reencoding](env.Client().RequestReencoding(cmd.Context(), in)); err != nil {
+					return err
+				}
+			}
+			r, err := followReencoding(cmd.Context(), env, wait)
+			if err != nil {
+				return err
+			}
+			return env.Emit(r, func(w io.Writer) { cli.Row(w, cli.DescribeReencoding(r)) })
+		},
+	}
+	cmd.Flags().BoolVar(&wait, "wait", false, "follow the progress until nothing is left that the node does by itself")
+	cmd.Flags().BoolVar(&all, "all", false, "re-encode every photo that lacks the values of this node's second encoder")
+	cmd.Flags().StringVar(&reason, "reason", "", "why, with --all")
+	return cmd
+}
+
+// followReencoding returns the node's progress: at once, or with wait when the node has come to rest.
+func followReencoding(ctx context.Context, env *cli.Env, wait bool) (client.Reencoding, error) {
+	for c, told := env.Client(), ""; ; {
+		st, err := cli.Answer[client.ClusterStatus](c.GetCluster(ctx))
+		if err != nil {
+			return client.Reencoding{}, err
+		}
+		r := st.SecondEncoder.Reencoding
+		switch {
+		case r.State == "":
+			return r, errors.New("this node re-encodes nothing: ask one that has a second encoder (faces.second) and is no edge post")
+		case !wait || r.State == client.ReencodingStateDone || r.State == client.ReencodingStateOnRequest:
+			return r, nil
+		}
+		if line := cli.DescribeReencoding(r); line != told {
+			env.Note("%s", line)
+			told = line
+		}
+		select {
+		case <-ctx.Done():
+			return r, ctx.Err()
+		case <-time.After(time.Second):
+		}
+	}
+}

@@ -1,0 +1,140 @@
+package list
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"slices"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+	"vigie/watchlist"
+	"vigie/watchlist/listfile"
+)
+
+// recognise connects the list with the entries that its persons have already, and notes who is gone.
+func (im *importRun) recognise(ctx context.Context, source string) error {
+	plan := im.report.Plan
+	if plan.hasSource = source != "" || im.list.SourceFormat() != ""; im.list.SourceFormat() != "" {
+		im.bySource = true
+		return im.linkImported(ctx)
+	}
+	req := client.RecognitionRequest{Source: source, Excerpt: im.list.IsExcerpt()}
+	req.Persons = slices.Grow(req.Persons, len(im.list.Plan))
+	for _, id := range im.list.Identities() {
+		req.Persons = append(req.Persons, client.ListedPerson(id))
+	}
+	known, err := im.askRecognition(ctx, req)
+	warn := func(detail string) { im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail}) }
+	switch isOldNode := lacksRoute(err); {
+	case isOldNode && source == "":
+		warn("the node's release can't tell who is listed already, so a person without a document may be entered twice")
+		return nil
+	case isOldNode:
+		return hint.Wrap(errors.New("--source: the node's release knows no editions"), "Upgrade the nodes first.")
+	case err != nil:
+		return err
+	case known.Stale && !im.flags.dryRun:
+		return hint.Wrap(errors.New("the node is cut off and can't tell who is listed now"),
+			"Run the same command again when the link is back.")
+	case known.Stale:
+		warn("the node is cut off, so this plan may be out of date")
+	}
+	im.applyMatches(known)
+	for _, g := range known.Gone {
+		plan.Gone = append(plan.Gone, goneEntry{GoneEntry: g})
+	}
+	plan.sources, im.bySource = known.Sources, true
+	return nil
+}
+
+// askRecognition sends a request, and again without the kinds of ending if the node's release does not know them.
+func (im *importRun) askRecognition(ctx context.Context, req client.RecognitionRequest) (*client.Recognition, error) {
+	send := func() (*http.Response, error) { return im.env.Client().RecognisePersons(ctx, req) }
+	known, err := cli.Retry[client.Recognition](ctx, send)
+	if !im.isFromOlderRelease(ctx, err) {
+		return known, err
+	}
+	if req.Format != "" {
+		const detail = "the node's release can't tell who was withdrawn, so such a person may be listed again"
+		im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail})
+		return &client.Recognition{}, nil
+	}
+	for i := range req.Persons {
+		req.Persons[i].Ending = ""
+	}
+	return cli.Retry[client.Recognition](ctx, send)
+}
+
+// isFromOlderRelease reports whether an error is the refusal of a node that knows no kinds of ending.
+func (im *importRun) isFromOlderRelease(ctx context.Context, err error) bool {
+	if !lacksRoute(err) && !hasStatus(err, http.StatusBadRequest) && !hasStatus(err, http.StatusUnprocessableEntity) {
+		return false
+	}
+	_, err = fetchStops(ctx, im.env, "")
+	return lacksRoute(err)
+}
+
+func (im *importRun) applyMatches(known *client.Recognition) {
+	matches := make([]listfile.Match, len(known.Matches))
+	for i, m := range known.Matches {
+		matches[i] = listfile.Match(m)
+	}
+	im.list.ApplyMatches(matches)
+}
+
+// lacksRoute reports whether the node's release does not know what was asked.
+func lacksRoute(err error) bool {
+	return hasStatus(err, http.StatusNotFound) || hasStatus(err, http.StatusMethodNotAllowed)
+}
+
+func hasStatus(err error, status int) bool {
+	var problem *cli.ProblemError
+	return errors.As(err, &problem) && problem.Status == status
+}
+
+// linkImported is recognise for another service's list, whose persons have ids.
+func (im *importRun) linkImported(ctx context.Context) error {
+	var earlier []listfile.Imported
+	params := &client.ListEntriesParams{Source: client.ListEntriesParamsSource(im.list.SourceFormat()), Limit: 500}
+	for more := true; more; more = params.Cursor != "" {
+		page, err := cli.Answer[client.EntryList](im.env.Client().ListEntries(ctx, params))
+		if err != nil {
+			return err
+		}
+		for _, e := range page.Items {
+			earlier = append(earlier, toImported(e.Id, e.Source))
+		}
+		params.Cursor = page.Next
+	}
+	req := client.RecognitionRequest{Format: im.list.SourceFormat()}
+	for _, id := range im.list.ForeignIdentities() {
+		req.Persons = append(req.Persons, client.ListedPerson(id))
+	}
+	known, err := im.askRecognition(ctx, req)
+	if err != nil {
+		return err
+	}
+	for _, part := range known.Merged {
+		earlier = append(earlier, toImported(part.EntryId, part.Source))
+	}
+	im.report.Reading.Gone = im.list.Link(earlier)
+	im.applyMatches(known)
+	for _, e := range im.report.Reading.Gone {
+		gone := client.GoneEntry{EntryId: string(e.Entry), Source: toEntrySource(e.Source), Reason: e.Reason(), Merged: e.IsShared}
+		if gone.OtherWarrants, err = fetchOtherWarrants(ctx, im.env, gone.EntryId); err != nil {
+			return err
+		}
+		im.report.Plan.Gone = append(im.report.Plan.Gone, goneEntry{GoneEntry: gone})
+	}
+	return nil
+}
+
+func toImported(id string, s client.EntrySource) listfile.Imported {
+	return listfile.Imported{Entry: watchlist.EntryID(id), Source: watchlist.Source{Format: string(s.Format), List: s.List, ID: s.Id}}
+}
+
+func toEntrySource(s watchlist.Source) client.EntrySource {
+	return client.EntrySource{Format: client.EntrySourceFormat(s.Format), List: s.List, Id: s.ID}
+}

@@ -1,0 +1,166 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+	"vigie/watchlist/listfile"
+)
+
+// goneEntry is an entry whose person has left the list.
+type goneEntry struct {
+	client.GoneEntry
+	Withdrawn bool `json:"withdrawn,omitempty"`
+	// Stops are the travellers who wait or are held on the entry.
+	Stops []client.Stop `json:"stops,omitempty"`
+}
+
+func (g *goneEntry) isSure() bool { return g.Reason != listfile.GoneUnsure }
+
+func (g *goneEntry) explain() string {
+	switch {
+	case g.Withdrawn:
+		return "withdrawn"
+	case g.Returned:
+		return "came back after a restore without its list, so it stays: if it was on this list, use 'vigie entry withdraw'"
+	case !g.isSure() && g.Merged:
+		return "merged, so it stays: if no other row or list wants the person, use 'vigie entry withdraw'"
+	case !g.isSure():
+		return "not sure, so it stays: answer the questions, correct the rejected rows, and check that this is the right file"
+	case g.Reason == listfile.GoneClosed:
+		return "the file says that the person is no longer wanted"
+	}
+	return "has left the list"
+}
+
+// decideGone settles who is withdrawn, by what the node has said so far.
+func (im *importRun) decideGone() {
+	plan := im.report.Plan
+	departures := make([]listfile.Departure, len(plan.Gone))
+	for i, g := range plan.Gone {
+		departures[i] = listfile.Departure{Name: g.Name, Reason: g.Reason}
+	}
+	plan.Withdrawal = client.WithdrawalPlan(im.list.DecideGone(departures, slices.Collect(maps.Keys(im.refused))))
+	for i, d := range departures {
+		plan.Gone[i].Reason = d.Reason
+	}
+}
+
+// confirmGone asks before a large part of the list is withdrawn. Without a yes the import becomes a dry run, because the last row of
+// a file that was cut short is damaged too.
+func (im *importRun) confirmGone() {
+	plan := im.report.Plan
+	count := plan.Withdrawal.Count
+	if !im.flags.withdrawGone || !plan.Withdrawal.NeedsConfirmation || im.flags.confirmGone >= count {
+		return
+	}
+	if d := newDialogue(im.env); d.isAttended && !im.flags.dryRun && !im.flags.yes {
+		im.env.Tell("%d of the list's %d persons are gone. If the file is whole, type how many to withdraw:",
+			count, plan.Withdrawal.ListSize)
+		if answer, _ := d.readLine(); answer == strconv.Itoa(count) {
+			im.flags.confirmGone = count
+			return
+		}
+	}
+	plan.Unconfirmed = true
+	im.flags.dryRun, im.report.DryRun = true, true
+}
+
+// settleGone finds who is held on the entries that are gone, and then withdraws these if the flags say so.
+func (im *importRun) settleGone(ctx context.Context) error {
+	gone := im.report.Plan.Gone
+	if len(gone) == 0 {
+		return nil
+	}
+	im.decideGone()
+	stops, isOldNode := lookForStops(ctx, im.env, "")
+	im.report.Plan.isOldNode = isOldNode
+	var affected []client.Stop
+	for i := range gone {
+		gone[i].Stops = filterStops(stops, gone[i].EntryId)
+		if gone[i].isSure() {
+			affected = append(affected, gone[i].Stops...)
+		}
+	}
+	if !im.flags.withdrawGone || im.flags.dryRun {
+		return nil
+	}
+	for _, g := range gone {
+		if g.isSure() && len(g.Stops) > 0 {
+			tellStops(im.env, g.Stops)
+			im.env.Note("%s", describeEnding(im.env.Language(), g.Kind))
+		}
+	}
+	if !newDialogue(im.env).confirmEnding(affected, im.flags.yes) {
+		return nil
+	}
+	return im.withdrawGone(ctx)
+}
+
+// withdrawGone withdraws, as part of the batch, the entries of those who have surely left the list.
+func (im *importRun) withdrawGone(ctx context.Context) error {
+	plan := im.report.Plan
+	req := client.WithdrawalRequest{
+		Reason:   "no longer wanted according to " + cmp.Or(im.flags.label, filepath.Base(im.path)),
+		ListSize: plan.Withdrawal.ListSize, ConfirmGone: max(im.flags.confirmGone, 0),
+	}
+	var sure []*goneEntry
+	for i := range plan.Gone {
+		if g := &plan.Gone[i]; g.isSure() {
+			sure = append(sure, g)
+			req.Entries = append(req.Entries, client.WithdrawnEntry{EntryId: g.EntryId, Kind: g.Kind})
+		}
+	}
+	if len(sure) == 0 {
+		return nil
+	}
+	if plan.isOldNode {
+		return im.withdrawOnOldNode(ctx, sure, req.Reason)
+	}
+	im.report.Batch = cmp.Or(im.report.Batch, drawBatchID())
+	report, err := cli.Retry[client.ImportReport](ctx, func() (*http.Response, error) {
+		return im.env.Client().WithdrawGone(ctx, string(im.report.Batch), req)
+	})
+	if err != nil {
+		return err
+	}
+	if len(report.Results) != len(sure) {
+		return fmt.Errorf("the node reports on %d of %d withdrawals", len(report.Results), len(sure))
+	}
+	for i, result := range report.Results {
+		g := sure[i]
+		g.Withdrawn = result.Outcome != client.ImportResultOutcomeRejected
+		if !g.Withdrawn {
+			err = hint.Wrap(fmt.Errorf("%s was not withdrawn: %s", g.EntryId, result.Code),
+				"Run the same command again. An executed alert waits until all nodes are upgraded.")
+		}
+		for _, warning := range result.Warnings {
+			im.env.Note("%s: %s", g.EntryId, warning.Detail)
+		}
+	}
+	return err
+}
+
+// withdrawOnOldNode withdraws entries one by one, on a node whose batches hold no withdrawals.
+func (im *importRun) withdrawOnOldNode(ctx context.Context, gone []*goneEntry, reason string) error {
+	for _, g := range gone {
+		params := &client.WithdrawEntryParams{IdempotencyKey: cli.IdempotencyKey()}
+		_, err := cli.Retry[client.EntryWritten](ctx, func() (*http.Response, error) {
+			return im.env.Client().WithdrawEntry(ctx, g.EntryId, params, client.ReasonInput{Reason: reason})
+		})
+		if err != nil {
+			return err
+		}
+		g.Withdrawn = true
+	}
+	return nil
+}

@@ -1,0 +1,98 @@
+package list
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/google/uuid"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+	"vigie/cmd/internal/importer"
+	"vigie/watchlist"
+	"vigie/watchlist/listfile"
+)
+
+// journalPath returns the path of an input file's journal.
+func journalPath(input string) string { return input + ".vigie-journal" }
+
+// openJournal opens the journal of an earlier run on this cluster, or starts a new journal. A journal none of whose entries the
+// cluster has belongs to another, such as the one on which the file was tried, and is left as it is.
+func (im *importRun) openJournal(ctx context.Context) (_ *importer.Journal, path string, _ error) {
+	name := im.path
+	if im.sheet != "" {
+		name += "." + importer.Digest([]byte(im.sheet))[:8]
+	}
+	for n, path := 2, journalPath(name); ; n, path = n+1, journalPath(fmt.Sprint(name, ".", n)) {
+		j, err := im.openJournalAt(path)
+		if err != nil {
+			return nil, "", err
+		}
+		isOurs, err := im.hasAnyEntry(ctx, j.SampleEntries())
+		if isOurs {
+			return j, path, nil
+		} else if err := errors.Join(err, j.Close()); err != nil {
+			return nil, "", err
+		}
+	}
+}
+
+// hasAnyEntry reports whether the cluster has one of some entries. It is true for none.
+func (im *importRun) hasAnyEntry(ctx context.Context, ids []watchlist.EntryID) (bool, error) {
+	for _, id := range ids {
+		_, err := cli.Answer[client.Entry](im.env.Client().GetEntry(ctx, string(id), &client.GetEntryParams{}))
+		if !hasStatus(err, http.StatusNotFound) {
+			return err == nil, err
+		}
+	}
+	return len(ids) == 0, nil
+}
+
+func drawBatchID() watchlist.BatchID {
+	return watchlist.BatchID(fmt.Sprintf("import-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8]))
+}
+
+func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
+	open := importer.OpenJournal
+	if im.flags.dryRun {
+		if open = importer.ReadJournal; im.flags.restart {
+			path = ""
+		}
+	} else if im.flags.restart {
+		if err := os.Remove(path); err != nil && !errors.Is(err, os.ErrNotExist) {
+			return nil, err
+		}
+	}
+	j, err := open(path, importer.Header{Batch: drawBatchID(), Input: importer.Digest(im.input), Mapping: im.mapSum})
+	if errors.Is(err, importer.ErrOtherInput) && im.bySource && !im.flags.restart {
+		im.flags.restart = true
+		return im.openJournalAt(path)
+	}
+	if errors.Is(err, importer.ErrOtherInput) {
+		return nil, hint.Wrap(err, "Put corrected lines into a file of their own and import that. If the earlier batch was undone, "+
+			"give --restart to begin a new batch from %s; otherwise that enters everybody a second time.", filepath.Base(im.path))
+	}
+	return j, err
+}
+
+// checkStillListed reports whether the entry that an earlier run wrote for a line still counts, and rejects the line if not.
+func (s *sender) checkStillListed(ctx context.Context, step importer.Step) (bool, error) {
+	e, err := cli.Answer[client.Entry](s.c.GetEntry(ctx, string(step.Entry), &client.GetEntryParams{}))
+	if !hasStatus(err, http.StatusNotFound) && (err != nil || e.Status != "withdrawn") {
+		return err == nil, err
+	}
+	s.updateReport(func(r *importReport) {
+		r.Good, s.im.results[step.Line] = r.Good-1, client.ImportResult{Outcome: "rejected"}
+		r.Problems = append(r.Problems, listfile.Problem{
+			Line: step.Line, Code: "written_and_gone",
+			Detail: "an earlier run wrote it, but it is no longer listed: --restart enters it again",
+		})
+	})
+	return false, nil
+}

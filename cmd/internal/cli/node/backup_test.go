@@ -1,0 +1,20 @@
+package node
+
+import (
+	"fmt"
+	"strings"
+	"syscall"
+	"testing"
+
+	"vigie/cluster/backup"
+	"vigie/cmd/internal/hint"
+)
+
+func TestBackupThatWasNotTried(t *testing.T) {
+	if err := explainNoRoom(fmt.Errorf("restoring: %w", syscall.ENOSPC)); !strings.Contains(hint.Of(err), "TMPDIR") {
+		t.Errorf("without room: %v", err)
+	}
+	if err := explainNoRoom(backup.ErrDamaged); err != nil {
+		t.Errorf("damaged: %v", err)
+	}
+}

@@ -1,0 +1,136 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/cluster"
+	"vigie/cluster/audit"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+	"vigie/watchlist"
+)
+
+const recoverLong = `For a cluster that has lost the majority of its voters FOR GOOD: burnt, stolen, disks
+dead. While they are only cut off or switched off, wait or start them: matching goes on
+without them, and they bring the writes back.
+
+Stop one node that is left and run this on it; leave the others running, so that they
+can be asked. Without --confirm nothing changes. It prints which writes would become
+committed that may never have been acknowledged, and which nodes stay. With the words
+that it asks for, this node becomes the only voter, keeps everything in its log, and
+notes it in the audit log. Members that answered and hold nothing else stay and vote
+again once this node runs; all others are refused from then on: move what their data
+folders hold elsewhere, since their audit logs are there alone, and join them anew ('vigie
+token create').
+
+It refuses while the cluster lives as far as this node can tell, and names the node to
+recover instead when another one's log goes further. It can't see behind a cut link:
+if the nodes that it calls lost run on somewhere, there will be two lists.`
+
+// RecoverCmd returns the command 'vigie recover'.
+func RecoverCmd(env *cli.Env) *cobra.Command {
+	var reason, confirm string
+	cmd := &cobra.Command{
+		Use: "recover", Short: "Carry on with what is left of a cluster that lost its majority for good", Long: recoverLong, Args: cli.NoArgs,
+		Example: "  systemctl stop vigie\n  vigie recover --config /etc/vigie/vigie.yaml\n" +
+			"  vigie recover --config /etc/vigie/vigie.yaml --reason 'fire in Dakar, " +
+			"ticket 71' --confirm 'commit 2 changes and forget dakar-2 dakar-3'\n  systemctl start vigie",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if confirm != "" && reason == "" {
+				return cli.Usagef("--reason is required with --confirm: it goes into the audit log")
+			}
+			return runRecover(cmd.Context(), env, reason, confirm)
+		},
+	}
+	env.AddConfigFlag(cmd)
+	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log")
+	cmd.Flags().StringVar(&confirm, "confirm", "", "the words that a run without it prints")
+	return cmd
+}
+
+// recoverReport is what recover prints.
+type recoverReport struct {
+	// Done reports that the cluster was recovered. Otherwise nothing was changed.
+	Done bool `json:"done"`
+	*cluster.RecoverPlan
+	Confirm string `json:"confirm"`
+}
+
+func runRecover(ctx context.Context, env *cli.Env, reason, confirm string) error {
+	c, err := loadConfigAsOwner(env)
+	if err != nil {
+		return err
+	}
+	defer warnOfFullDisk(env, c.Node.DataDir)()
+	var damaged *audit.CorruptError
+	plan, done, err := cluster.Recover(ctx, cluster.RecoverConfig{
+		Config: cluster.Config{
+			DataDir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile,
+			Profile: cluster.Profile(c.Link.Profile), Moved: c.Link.Moved, MaxClockJump: c.Node.MaxClockJump.Std(),
+		},
+		Reason: reason, Confirm: confirm,
+	})
+	switch {
+	case errors.As(err, &damaged):
+		return hint.Wrap(err, "The recovery must be noted in the audit log. Recover another node, if one is left. If this is the last: "+
+			"move %s to a safe place, since it is evidence, and run this again. A new log then begins with the recovery.",
+			cli.ShellQuote(filepath.Join(c.Node.DataDir, "audit")))
+	case errors.Is(err, cluster.ErrInUse):
+		return hint.Wrap(err, "Stop this node first (systemctl stop vigie). The others may go on: they are asked.")
+	case errors.Is(err, cluster.ErrNotConfirmed):
+		return hint.Wrap(err, "Nothing was changed. The words for the plan as it is now: %s", cli.ShellQuote(plan.Words()))
+	case errors.Is(err, cluster.ErrRecovering):
+		return hint.Wrap(err, "It is not finished, and the node will not start. Mend what is said above and run 'vigie recover' again.")
+	case errors.Is(err, watchlist.ErrDiskFull):
+		return hint.Wrap(err, "Nothing was changed. Make room on that disk, and run 'vigie recover' again.")
+	case errors.Is(err, cluster.ErrQuorumLives):
+		return hint.Wrap(err, "Nothing was changed.")
+	case err != nil:
+		return hint.Wrap(fmt.Errorf("recover: %w", err), "Nothing was changed. 'vigie fsck' tells what is wrong with the data folder.")
+	}
+	rep := recoverReport{Done: done, RecoverPlan: plan, Confirm: plan.Words()}
+	return env.Emit(rep, func(w io.Writer) { writeRecovery(w, &rep, cli.ShellQuote(c.Path())) })
+}
+
+func writeRecovery(w io.Writer, rep *recoverReport, config string) {
+	cli.Row(w, "node", rep.Name, fmt.Sprintf("its log ends at index %d of term %d; known to be committed: up to %d",
+		rep.LogIndex, rep.LogTerm, rep.Applied))
+	for _, m := range rep.Members {
+		what := "forget"
+		if m.Stays {
+			what = "stays"
+		}
+		cli.Row(w, what, fmt.Sprintf("%s (%s)", m.Name, m.Role), m.Why)
+	}
+	if len(rep.Commits) == 0 {
+		cli.Row(w, "commit", "nothing that is in doubt")
+	}
+	for _, u := range rep.Commits {
+		cli.Row(w, "commit", fmt.Sprintf("index %d, %s, by %s", u.Index, cli.FormatMillis(u.Time), u.Actor),
+			strings.TrimSpace(u.What+" "+strings.Join(u.Subjects, " ")))
+	}
+	if rep.PhotosMissing > 0 {
+		cli.Row(w, "photos", fmt.Sprintf("%d are not on this node", rep.PhotosMissing), "nodes that stay may have them")
+	}
+	if rep.Epoch > 0 {
+		cli.Row(w, "partners", fmt.Sprintf("what they are told begins epoch %d", rep.Epoch),
+			"they get nothing new until the offline key has signed for it: 'vigie country request', 'sign', 'install'")
+		cli.Row(w, "", "what they hold of the lost end comes back, photos included: 'vigie country returned'")
+	}
+	cli.Row(w, "")
+	if rep.Done {
+		cli.Row(w, "Recovered. Next:")
+		cli.Row(w, "  vigie serve --config "+config)
+		cli.Row(w, "  vigie token create", "to add nodes; the forgotten ones join with an empty data folder: keep what it held, it is evidence")
+		return
+	}
+	cli.Row(w, "Nothing was changed. If the nodes to forget are lost for good:")
+	cli.Row(w, "  vigie recover --config "+config+" --reason '…' --confirm "+cli.ShellQuote(rep.Confirm))
+}

@@ -1,0 +1,59 @@
+package node
+
+import (
+	"github.com/spf13/cobra"
+
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/engine"
+	"vigie/cmd/internal/server"
+)
+
+// ServeCmd returns the command 'vigie serve'.
+func ServeCmd(env *cli.Env) *cobra.Command {
+	cmd := &cobra.Command{
+		Use: "serve", Short: "Run a node", Args: cli.NoArgs,
+		Long: `Runs the node of the configuration in the foreground; 'vigie init' or 'vigie join'
+has made it before. It logs to standard error. On SIGTERM or Ctrl-C it accepts no new
+requests, finishes those in flight (node.stop_grace), hands over leadership and ends
+with exit code 0. A second signal ends it at once; nothing acknowledged is lost.`,
+		Example: "  vigie serve --config /etc/vigie/vigie.yaml",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c, err := loadConfigAsOwner(env)
+			if err != nil {
+				return err
+			}
+			if err := server.CheckWritable(c.Node.DataDir); err != nil {
+				return err
+			}
+			return server.Run(cmd.Context(), c, env.Build().Version, c.Log.Logger(env.Err))
+		},
+	}
+	env.AddConfigFlag(cmd)
+	return cmd
+}
+
+// FaceWorkerCmd returns the hidden command by which a node starts its sandboxed face worker.
+func FaceWorkerCmd(env *cli.Env) *cobra.Command {
+	var workers int
+	var maxBytes int64
+	cmd := &cobra.Command{
+		Use: engine.WorkerCommand, Short: "Read photos for a node (started by 'vigie serve')", Hidden: true, Args: cli.NoArgs,
+		RunE: func(*cobra.Command, []string) error {
+			return engine.RunWorker(workers, maxBytes, env.Err)
+		},
+	}
+	cmd.Flags().IntVar(&workers, "workers", 0, "photos at once")
+	cmd.Flags().Int64Var(&maxBytes, "max-bytes", 0, "the largest photo")
+	return cmd
+}
+
+// loadConfigAsOwner loads the configuration for a command that writes into the data folder, and checks the folder's
+// owner.
+func loadConfigAsOwner(env *cli.Env) (*config.Config, error) {
+	c, err := env.LoadConfig()
+	if err != nil {
+		return nil, err
+	}
+	return c, checkOwner(c.Node.DataDir)
+}

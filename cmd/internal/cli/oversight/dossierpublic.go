@@ -1,0 +1,110 @@
+package oversight
+
+import (
+	"context"
+	"io"
+	"os"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/dossier"
+	"vigie/watchlist"
+)
+
+func dossierPublicCmd(env *cli.Env) *cobra.Command {
+	params, contact, file, year := &client.GetStatisticsParams{}, "", "", false
+	cmd := &cobra.Command{
+		Use: "public", Short: "Write the page for the public: what the system does, and how often it errs", Args: cli.NoArgs,
+		Long: `One page of HTML in French, to be published: what is done and what is not, searches, leads
+and verdicts of the periods that are over, and how accurate face comparison was measured to
+be, per group of people. It names no account, post, machine, partner or person, and numbers
+are rounded as in 'vigie statistics'. --json prints the facts instead.`,
+		Example: "  vigie dossier public --to transparence.html --since 2026-01 --contact 'donnees@dpaf.example'",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			if file == "" && !env.JSON {
+				return cli.Usagef("say where to write it: --to FILE")
+			}
+			if year {
+				params.Period = client.GetStatisticsParamsPeriodYear
+			}
+			out, err := fetchPublicFacts(cmd.Context(), env, params)
+			if err != nil {
+				return err
+			}
+			out.Contact = contact
+			page, err := dossier.PublicPage(out)
+			if err != nil {
+				return err
+			}
+			if file != "" {
+				if err := os.WriteFile(file, page, 0o644); err != nil {
+					return err
+				}
+			}
+			return env.Emit(out, func(w io.Writer) {
+				cli.Row(w, file+" is written.")
+				if out.Partial {
+					cli.Row(w, "DO NOT PUBLISH IT YET: a node could not be asked, and its searches are missing. 'vigie statistics' names it.")
+				}
+				if contact == "" {
+					cli.Row(w, "Still to say: where people write to about their data (--contact).")
+				}
+			})
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&file, "to", "", "file to write (HTML)")
+	f.StringVar(&contact, "contact", "", "where people write to about their data")
+	f.StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
+	cli.ReadFlags(cmd, cli.ReadMonth, "since")
+	f.BoolVar(&year, "by-year", false, "whole years")
+	_ = cmd.MarkFlagFilename("to", "html")
+	return cmd
+}
+
+// fetchPublicFacts asks a node for everything that the public page states.
+func fetchPublicFacts(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) (*dossier.Public, error) {
+	st, calib, numbers, err := fetchFigures(ctx, env.Client(), params)
+	if err != nil {
+		return nil, err
+	}
+	out := &dossier.Public{
+		Origin: watchlist.Origin{Country: watchlist.Country(st.Origin.Country), Authority: st.Origin.Authority}, MadeAt: time.Now().UTC(),
+		Ended: describeRetentionFrench(st.Settings.EndedS), AuditKept: "effacée au bout de " + formatDaysFrench(st.Settings.AuditS),
+		TargetFPIR: st.Settings.TargetFpir, Calibration: toCalibrationFacts(calib), Rounded: numbers.RoundedTo,
+		Periods: sumClosedPeriods(numbers),
+	}
+	out.Calibration.Decision = nil // names an account
+	for _, n := range numbers.Nodes {
+		if n.EdgePost {
+			out.Apart++
+		} else if !n.Complete {
+			out.Partial = true
+		}
+	}
+	return out, nil
+}
+
+// describeRetentionFrench says in French what becomes of a record that has ended.
+func describeRetentionFrench(s int64) string {
+	if s == 0 {
+		return "gardée sans limite"
+	}
+	return "effacée au bout de " + formatDaysFrench(s)
+}
+
+// sumClosedPeriods sums the counts of all posts for each period that has ended.
+func sumClosedPeriods(st *client.Statistics) (out []dossier.Period) {
+	for _, r := range st.Rows {
+		if r.AllPosts && !r.Running {
+			out = append(out, dossier.Period{
+				Period: r.Period, Searches: r.Searches, Leads: r.Leads, Confirmed: r.Confirmed, NotSamePerson: r.NotSamePerson,
+				Inconclusive: r.Inconclusive,
+			})
+		}
+	}
+	return out
+}

@@ -1,0 +1,32 @@
+package oversight
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+func erasuresCmd(env *cli.Env) *cobra.Command {
+	params := &client.ListErasuresParams{}
+	cmd := &cobra.Command{
+		Use: "erasures", Short: "List what was erased, and where traces may be left", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			reply := cli.Receive[client.ErasureList](env.Client().ListErasures(cmd.Context(), params))
+			return reply.Emit(env, func(w io.Writer, page *client.ErasureList) {
+				cli.Head(w, "RECORD", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
+				for _, e := range page.Items {
+					cli.Row(w, e.Record, e.Kind, cli.FormatTime(e.ErasedAt), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason,
+						cli.Dash(strings.Join(e.TracesOn, " ")))
+				}
+				cli.MoreRow(w, cmd, "cursor", page.Next)
+			})
+		},
+	}
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most")
+	return env.WithLinkFlags(cmd)
+}

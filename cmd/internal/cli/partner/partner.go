@@ -1,0 +1,291 @@
+package partner
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cluster/feed"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/hint"
+)
+
+// PartnerCmd returns the command 'vigie partner'.
+func PartnerCmd(env *cli.Env) *cobra.Command {
+	return env.NodeGroup("partner", "Partner countries: pairing, what they are told, files for a courier",
+		`Two countries pair by exchanging cards. A card is a file without secrets; its
+fingerprint is read out over a telephone, so that nobody can put another in its place:
+
+  vigie partner init senegal.card --name … --address … --key …   once; send the card to the partner
+  vigie partner add mali.card --fingerprint … --share …          its card, and what its people read out
+  vigie partner status                                           what flows, or why nothing does
+
+What a partner sees is the sharing policy ('vigie partner policy'), and never more than
+an entry's releasable_to allows. 'vigie country' sets a country up with offline keys.`,
+		partnerInitCmd(env), partnerCardCmd(env), partnerAddCmd(env),
+		partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status",
+			"What each partner is told, and how far it has got"),
+		partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env), partnerImportCmd(env),
+		readCountryArg(env, partnerShowCmd(env)), readCountryArg(env, partnerRotateCmd(env)), readCountryArg(env, partnerRemoveCmd(env)),
+		readCountryArg(env, partnerDisclosuresCmd(env)), readCountryArg(env, partnerExportCmd(env)),
+		readCountryArg(env, partnerBodyVersionCmd(env)))
+}
+
+// readCountryArg lets the first argument of cmd be a country as people type it.
+func readCountryArg(env *cli.Env, cmd *cobra.Command) *cobra.Command {
+	return env.ReadArg(cmd, 0, "COUNTRY", cli.ReadOrigin)
+}
+
+func partnerCardCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "card FILE", Short: "Write this country's card", Args: cli.ExactArgs(1, "the file to write"),
+		Long:    "Send the file by any way, then read the fingerprint to the partner over another.",
+		Example: "  vigie partner card senegal.card",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			st, err := fetchCountryStatus(env, cmd)
+			if err != nil {
+				return err
+			}
+			if err := writeCard(args[0], st.Card); err != nil {
+				return err
+			}
+			return env.Emit(struct {
+				File        string `json:"file"`
+				Fingerprint string `json:"fingerprint"`
+			}{args[0], st.Fingerprint}, func(w io.Writer) {
+				cli.Row(w, "card", args[0])
+				cli.Row(w, "fingerprint", st.Fingerprint)
+			})
+		},
+	}
+}
+
+func partnerAddCmd(env *cli.Env) *cobra.Command {
+	in, courier := client.PartnerInput{}, false
+	var share []string
+	cmd := &cobra.Command{
+		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is",
+		Args: cli.ExactArgs(1, "the file with the partner's card"),
+		Long: `--fingerprint is what the partner's people read out, not what came with the file. From
+then on the partner gets what the sharing policy grants it. Its own list is fetched from
+the addresses on its card, unless --courier says that it comes by file.
+
+--share replaces the policy's grants to this partner. It takes identity (names, birth,
+parents), documents, templates (to search by face), photo, case, objects (boats, vehicles and
+phones, beside another group) and reports (reported
+documents), or nothing. Only entries whose releasable_to names the partner leave.`,
+		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST --share identity,documents,templates,reports",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			grant, err := parseShare(share)
+			if err != nil {
+				return err
+			}
+			b, err := os.ReadFile(args[0])
+			if err != nil {
+				return err
+			}
+			in.Card, in.Follow = string(b), !courier
+			c := env.Client()
+			if _, err := cli.Answer[client.Written](c.AddPartner(cmd.Context(),
+				&client.AddPartnerParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
+				return err
+			}
+			if len(share) == 0 {
+				return sayPaired(cmd.Context(), env, "it gets only what the policy grants it ('vigie partner policy show')")
+			}
+			card, err := feed.ParseCard(in.Card)
+			if err == nil {
+				grant.Partner = string(card.Country)
+				err = replaceGrants(cmd.Context(), c, grant)
+			}
+			if err != nil {
+				return hint.Wrap(fmt.Errorf("paired, but the policy could not be changed: %w", err),
+					"Run the command again with --replace.")
+			}
+			return sayPaired(cmd.Context(), env, fmt.Sprintf("%s gets %s of what is releasable to it", card.Country, strings.Join(share, ", ")))
+		},
+	}
+	f := cmd.Flags()
+	f.StringVar(&in.Fingerprint, "fingerprint", "", "as the partner's people read it out (required)")
+	f.StringSliceVar(&share, "share", nil, "what the partner gets, between commas: "+strings.Join(shareWords, ", "))
+	cli.ChoiceFlag(cmd, "share", cli.Choose(shareWords...))
+	f.BoolVar(&in.Replace, "replace", false, "the card of a partner that is there already has changed")
+	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
+	f.IntVar(&in.QuotaMb, "quota-mb", 0, "the most that the partner's records take here, in MiB (256 unless said otherwise)")
+	cli.RequireFlags(cmd, "give --fingerprint, as the partner's people read it out", "fingerprint")
+	return cmd
+}
+
+// sayPaired reports a pairing, and warns that the partner's entries, which arrive later, may displace own entries.
+func sayPaired(ctx context.Context, env *cli.Env, gets string) error {
+	if err := env.Say("paired; %s; next: vigie partner status", gets); err != nil {
+		return err
+	}
+	env.Note("Its entries arrive later and share the false-alert budget: 'vigie partner status' says how many of yours they displace.")
+	if counts := fetchAlertCounts(ctx, env); !counts.CountedAt.IsZero() {
+		env.Note("%s", cli.DescribeDisplaced(&counts))
+	}
+	return nil
+}
+
+// fetchAlertCounts returns the node's last counts, or the zero value: a partner's state is worth showing without them.
+func fetchAlertCounts(ctx context.Context, env *cli.Env) client.AlertCounts {
+	st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(ctx))
+	if err != nil {
+		return client.AlertCounts{}
+	}
+	return st.Alerts
+}
+
+func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
+	return &cobra.Command{
+		Use: name, Short: short, Args: cli.NoArgs,
+		Example: "  vigie partner " + name,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			list, err := cli.Answer[client.PartnerPage](env.Client().ListPartners(cmd.Context(), &client.ListPartnersParams{}))
+			if err != nil {
+				return err
+			}
+			out := struct {
+				*client.PartnerPage
+				Alerts client.AlertCounts `json:"alerts,omitzero"`
+			}{PartnerPage: list}
+			if name == "status" && len(list.Items) > 0 {
+				out.Alerts = fetchAlertCounts(cmd.Context(), env)
+			}
+			return env.Emit(out, func(w io.Writer) {
+				if name == "list" {
+					cli.Head(w, "COUNTRY", "NAME", "FINGERPRINT", "PAIRED")
+					for _, x := range list.Items {
+						cli.Row(w, x.Country, x.Name, x.Fingerprint, cli.FormatTime(x.AddedAt))
+					}
+					return
+				}
+				cli.Head(w, "COUNTRY", "SEES", "STEPS", "VERIFIED", "ASKED HERE", "STATE", "ITS LIST HERE")
+				for _, x := range list.Items {
+					f := x.Sending
+					cli.Row(w, x.Country, f.Records, f.Size, describeVerified(f), formatAgo(f.AskedAt), describeSending(f),
+						describeReceiving(&x.Receiving))
+				}
+				if len(list.Items) == 0 {
+					cli.Row(w, "No partner, so nothing flows. 'vigie partner --help' says how to pair.")
+				}
+				if !out.Alerts.CountedAt.IsZero() {
+					cli.Row(w, cli.DescribeDisplaced(&out.Alerts))
+				}
+				writeObstacles(w, list.Items...)
+			})
+		},
+	}
+}
+
+func partnerShowCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "show COUNTRY", Short: "Show a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long: `'history' stands for all that one country has told the other. Read it to the partner over
+a telephone: at the same step both see the same, or somebody else speaks for one of them.`,
+		Example: "  vigie partner show MLI",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			reply := cli.Receive[client.Partner](env.Client().GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
+			return reply.Emit(env, func(w io.Writer, x *client.Partner) {
+				f := x.Sending
+				cli.Row(w, "country", x.Country)
+				cli.Row(w, "name", x.Name)
+				cli.Row(w, "addresses", cli.Dash(strings.Join(x.Addresses, ", ")))
+				cli.Row(w, "fingerprint", x.Fingerprint)
+				cli.Fieldf(w, "paired", "%s by %s", cli.FormatTime(x.AddedAt), x.AddedBy)
+				cli.Fieldf(w, "room for its list", "%d MiB", x.QuotaMb)
+				cli.Row(w, "feed to it", f.Feed)
+				cli.Fieldf(w, "  sees", "%d entries and reported documents, under policy %d", f.Records, f.Policy)
+				cli.Fieldf(w, "  steps", "%d, epoch %d", f.Size, f.Epoch)
+				cli.Row(w, "  history", f.History)
+				cli.Row(w, "  verified", describeVerified(f))
+				cli.Row(w, "  asked this node", formatAgo(f.AskedAt))
+				cli.Fieldf(w, "  secrets", "number %d, drawn %s", f.KeyGeneration, cli.FormatTime(f.KeyedAt))
+				cli.Row(w, "  state", describeSending(f))
+				if !f.CosignedAt.IsZero() {
+					cli.Fieldf(w, "  signed by both", "up to step %d, on %s", f.CosignedSize, cli.FormatTime(f.CosignedAt))
+				}
+				cli.OptionalField(w, "  loss", describeLoss(f.Loss, f.Loss != client.FeedLoss{}))
+				if l := x.Receiving; l.Origin != "" {
+					cli.Row(w, "its list here", cli.PartnerListLines([]client.PartnerList{l}, "")[0])
+					cli.Row(w, "  history", cli.Dash(l.History))
+					cli.Row(w, "  shown to all", describeWitness(&l))
+				}
+				writeObstacles(w, *x)
+			})
+		},
+	}
+}
+
+func partnerRotateCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "rotate COUNTRY", Short: "Draw new secrets for the feed to a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long: "The key that its content is encrypted with, and what hides withheld parts. It happens by itself every 30 days; " +
+			"do it when a medium with a file for the partner was lost.",
+		Example: "  vigie partner rotate MLI",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			params := &client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()}
+			err := cli.Check(env.Client().RotatePartner(cmd.Context(), args[0], params))
+			return env.Confirm(err, "the feed to %s has new secrets", args[0])
+		},
+	}
+}
+
+func partnerRemoveCmd(env *cli.Env) *cobra.Command {
+	sure := false
+	cmd := &cobra.Command{
+		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long: `It gets nothing more from here on. What it holds already stays there until it deletes
+it. Its own list is deleted here; the answer says what it was. To withdraw everything
+first, take its grants out of the sharing policy and wait until 'vigie partner status'
+shows that it has verified all steps.`,
+		Example: "  vigie partner remove MLI --yes",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if !sure {
+				return cli.Usagef("add --yes: pairing again needs both countries")
+			}
+			params := &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.PartnerRemoved](env.Client().RemovePartner(cmd.Context(), args[0], params))
+			return reply.Emit(env, func(w io.Writer, out *client.PartnerRemoved) {
+				cli.Row(w, args[0]+" is no partner any more")
+				writeHeld(w, &out.Held)
+			})
+		},
+	}
+	cmd.Flags().BoolVar(&sure, "yes", false, "I mean it")
+	return cmd
+}
+
+func partnerExportCmd(env *cli.Env) *cobra.Command {
+	params := &client.ExportPartnerFeedParams{}
+	cmd := &cobra.Command{
+		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier",
+		Args: cli.ExactArgs(2, "a country code and the file to write"),
+		Long: `The file is encrypted to the partner and signed: it may travel on any medium. Without
+--from it holds the whole state; with it only what came after that many steps, which is
+smaller: the partner's status says how many it has. There: 'vigie partner import FILE'.
+
+The file also tells the partner how far its own list was verified here. If the partner was
+restored from a backup and has no link, --lost-after gives back what this country holds of
+that list beyond the steps that are left there.`,
+		Example: "  vigie partner export MLI /media/usb/mali.vigie\n  vigie partner export MLI /media/usb/mali.vigie --from 1200",
+		RunE: func(cmd *cobra.Command, args []string) (err error) {
+			body, err := cli.Download(env.Client().ExportPartnerFeed(cmd.Context(), args[0], params))
+			if err != nil {
+				return err
+			}
+			n, err := cli.SaveBody(args[1], body)
+			return env.Confirm(err, "%s: %d bytes for %s", args[1], n, args[0])
+		},
+	}
+	cmd.Flags().Int64Var(&params.From, "from", 0, "how many steps the partner has verified")
+	cmd.Flags().Int64Var(&params.LostAfter, "lost-after", 0,
+		"how many steps of its own list the partner has left, as its 'vigie partner show' says")
+	return cmd
+}

@@ -1,0 +1,116 @@
+package partner
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+func countryReturnedCmd(env *cli.Env) *cobra.Command {
+	params := &client.ListReturnedParams{}
+	cmd := &cobra.Command{
+		Use: "returned", Short: "After a loss: the records that partners and posts gave back", Args: cli.NoArgs,
+		Long: `After 'vigie restore' and 'vigie recover', partner countries and edge posts hand in what
+this country had signed for them since, as soon as they come. Entries are on the list
+again as they were signed; what was withheld from all who held them is as in the backup,
+or empty, and is named here: write it anew. Photos come back from whoever had looked at
+them; those that nobody has are counted here. Entries that had been taken away from a
+partner are suspended: withdraw them, or put them in force again. The list has what
+nobody has changed since.
+
+It begins with who has not answered yet. Such a partner keeps what it holds and gets nothing
+new; so does one that was served under a sharing policy that is lost. See 'vigie country resume'.`,
+		Example: "  vigie country returned",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			reply := cli.Receive[client.ReturnedList](env.Client().ListReturned(cmd.Context(), params))
+			return reply.Emit(env, func(w io.Writer, page *client.ReturnedList) {
+				for _, u := range page.Unsettled {
+					writeUnsettled(w, &u)
+				}
+				cli.Head(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
+				for _, r := range page.Items {
+					cli.Row(w, r.Record, r.Revision, cli.Dash(strings.Join(r.From, " ")), cli.FormatTime(r.At), describeReturned(&r))
+				}
+				cli.MoreRow(w, cmd, "cursor", page.Next)
+			})
+		},
+	}
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most")
+	return cmd
+}
+
+func describeReturned(r *client.ReturnedRecord) string {
+	switch {
+	case r.OffList && r.Kind == client.ReturnedRecordKindReport:
+		return "withdrawn: report it anew if it still holds"
+	case r.OffList:
+		return "suspended: withdraw it, or put it in force again"
+	}
+	var words []string
+	if len(r.Missing) > 0 {
+		words = append(words, "write anew: "+cli.Join(r.Missing))
+	}
+	if r.LostPhotos > 0 {
+		words = append(words, fmt.Sprintf("enrol anew: photos that nobody gave back (%d)", r.LostPhotos))
+	}
+	if len(r.Leaves) > 0 {
+		words = append(words, "no longer shown to "+strings.Join(r.Leaves, ", ")+": check the sharing policy")
+	}
+	if len(r.NotHeldBy) > 0 {
+		words = append(words, "not held by "+strings.Join(r.NotHeldBy, ", ")+": check whether it was withdrawn, and its releasable_to")
+	} else if r.ReleaseUnknown {
+		words = append(words, "check releasable_to: no partner has given it back")
+	}
+	if r.Conflict {
+		words = append(words, "changed here since, so a copy was not taken: check its content")
+	}
+	return cli.Dash(strings.Join(words, "; "))
+}
+
+// writeUnsettled says why a recipient is not settled, and what to do.
+func writeUnsettled(w io.Writer, u *client.UnsettledRecipient) {
+	switch u.Cause {
+	case "policy_lost":
+		cli.Row(w, u.Recipient+" was served under a sharing policy that is lost. Set it again: 'vigie partner policy --help'.")
+	case "would_lose":
+		cli.Row(w, u.Recipient+" holds records that are off the list because another partner had lost them. Decide on each.")
+	case "no_answer":
+		cli.Row(w, u.Recipient+" has not answered yet with what it holds. If this cluster has a new address, see 'vigie status'.")
+	}
+	if len(u.Unread) > 0 {
+		cli.Row(w, u.Recipient+" holds records that could not be recovered: "+strings.Join(u.Unread, " "))
+	}
+	if !u.HeldBack {
+		return
+	}
+	if u.Cause == "no_answer" || len(u.Unread) > 0 {
+		cli.Row(w, fmt.Sprintf("  Without a link, import its file from 'vigie partner export … --lost-after %d'.", u.LostAfter))
+	}
+	cli.Row(w, "  It keeps what it holds and gets nothing new, not even withdrawals.")
+	cli.Row(w, "  To serve it the list as it is here: vigie country resume "+u.Recipient+" --reason TEXT")
+}
+
+func countryResumeCmd(env *cli.Env) *cobra.Command {
+	var in client.FeedResumption
+	cmd := &cobra.Command{
+		Use: "resume COUNTRY", Short: "After a loss: serve a partner the list as it is now",
+		Args: cli.ExactArgs(1, "a country code, such as MLI, or post/NAME"),
+		Long: `Read 'vigie country returned' first. The partner loses the records that it has not given
+back, and gets what the sharing policy in force shows it. For an edge post,
+post/NAME only ends the wait for its answer; 'vigie cluster confirm' gives it new entries.`,
+		Example: "  vigie country resume MLI --reason 'the sharing policy is as before the fire'",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in.Recipient = args[0]
+			err := cli.Check(env.Client().ResumeFeed(cmd.Context(), &client.ResumeFeedParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			return env.Confirm(err, "%s gets the list as it is now", args[0])
+		},
+	}
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, for the audit log (required)")
+	cli.RequireFlags(cmd, "say why: --reason TEXT", "reason")
+	return cmd
+}

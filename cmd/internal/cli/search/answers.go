@@ -1,0 +1,44 @@
+package search
+
+import (
+	"strings"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+const fromDocumentUsage = "what was read from a document, and not just stated: parents, birth_place"
+
+// The values of --cannot-answer and --from-document.
+var (
+	questions    = []string{"name", "birth", "document", "photo", "parents", "birthplace"}
+	statedFields = []string{"parents", "birth_place"}
+)
+
+// readQuestion reads a question, with or without the end of its code.
+func readQuestion(t *cli.Typed, flag, text string) string {
+	return cli.Choose(questions...).Read(t, flag, strings.TrimSuffix(strings.ToLower(text), cli.QuestionSuffix))
+}
+
+// readStatedFields reads fields between commas.
+func readStatedFields(t *cli.Typed, flag, text string) string {
+	fields := strings.Split(text, ",")
+	for i, field := range fields {
+		fields[i] = cli.Choose(statedFields...).Read(t, flag, field)
+	}
+	return strings.Join(fields, ",")
+}
+
+func toQuestions(values []string) (out []client.Question) {
+	for _, value := range values {
+		out = append(out, client.Question(value+cli.QuestionSuffix))
+	}
+	return out
+}
+
+func toStatedFields(values []string) (out []client.StatedField) {
+	for _, value := range values {
+		out = append(out, client.StatedField(value))
+	}
+	return out
+}

@@ -1,0 +1,222 @@
+package search
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+// The values of --verdict and --ground, as the API contract lists them.
+var (
+	verdicts = []string{"possible", "confirmed", "not_same_person", "inconclusive"}
+	grounds  = []string{"face_compared", "document_examined", "interview", "fingerprints", "owner_consulted"}
+)
+
+// HitCmd returns the command 'vigie hit'.
+func HitCmd(env *cli.Env) *cobra.Command {
+	return env.NodeGroup("hit", "Say what became of a lead, and follow the second line's queue",
+		`A lead becomes a hit when a person confirms it: two, where the entry asks to hold,
+refuse or search somebody. Every verdict is kept with who, when, where and on what
+ground. A referral can carry the traveller's photo and data, for the second line alone.
+Entries that ask for a discreet check are not shown to officers; what was found on them
+waits here for the second line.`,
+		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
+		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env), hitAnswerCmd(env), hitSkipCmd(env),
+		hitHandoverCmd(env), hitCorrectCmd(env), hitClearancesCmd(env),
+		hitReportsCmd(env), hitAcknowledgeCmd(env), cli.InEnglish(hitWebhookCmd(env)))
+}
+
+// verdictFlags holds the flags that make up a verdict.
+type verdictFlags struct {
+	verdict, note string
+	grounds       []string
+}
+
+func (f *verdictFlags) add(cmd *cobra.Command) {
+	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
+	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "what it rests on: "+strings.Join(grounds, ", ")+"; may be repeated")
+	cmd.Flags().StringVar(&f.note, "note", "", "more, if need be; never who the traveller is")
+	cli.ChoiceFlag(cmd, "verdict", cli.Choose(verdicts...))
+	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
+}
+
+func (f *verdictFlags) input() (in client.DecisionInput, err error) {
+	if f.verdict == "" {
+		return in, cli.Usagef("say what became of the candidate: --verdict %s", strings.Join(verdicts, "|"))
+	}
+	if len(f.grounds) == 0 && f.verdict != "possible" {
+		return in, cli.Usagef("say what the verdict rests on: --ground %s", strings.Join(grounds, "|"))
+	}
+	in.Verdict, in.Note = client.Verdict(f.verdict), f.note
+	for _, g := range f.grounds {
+		in.Grounds = append(in.Grounds, client.Ground(g))
+	}
+	return in, nil
+}
+
+func hitReportCmd(env *cli.Env) *cobra.Command {
+	f, traveller, file, entry, rank := &verdictFlags{}, &travellerFlags{}, "", "", 1
+	var sameAs string
+	cmd := &cobra.Command{
+		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: cli.NoArgs,
+		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
+possible passes the traveller on to the second line, with all the leads of the search
+and a ticket number. A node that is cut off keeps the
+verdict and sends it on when the link is back. Reported documents are ranked after the
+candidates: confirmed says that it is the reported document, not_same_person that it is
+another.
+
+A referral carries what the lead's MRZ says of the traveller, and what --photo, --name,
+--father and the like add. It stands if they can't be sent.`,
+		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json
+  vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined
+  vigie hit report --lead lead.json --verdict possible --photo probe.jpg`,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			in, err := f.input()
+			if err != nil {
+				return err
+			}
+			lead, err := readLead(env, file)
+			if err != nil {
+				return err
+			}
+			if entry == "" {
+				if entry, err = pickRanked(lead, rank); err != nil {
+					return err
+				}
+			}
+			c := env.Client()
+			out, err := cli.Answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
+				client.VerdictInput{
+					Receipt: lead.Receipt, EntryId: entry, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note, SameAs: sameAs,
+				}))
+			if err != nil {
+				return err
+			}
+			if err := env.Print(out, func(w *cli.Printer) { writeVerdict(w, out) }); err != nil {
+				return err
+			}
+			traveller.attach(cmd.Context(), env, lead, out)
+			return nil
+		},
+	}
+	f.add(cmd)
+	traveller.add(cmd)
+	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
+	cmd.Flags().IntVar(&rank, "rank", rank, "which candidate")
+	cmd.Flags().StringVar(&entry, "entry", "", "which candidate, by the id of its entry; or which document, by the id of its report")
+	cmd.Flags().StringVar(&sameAs, "same-as", "", "the ticket under which this traveller already waits or is held at this post")
+	_ = cmd.MarkFlagFilename("lead", "json")
+	return cmd
+}
+
+func hitSkipCmd(env *cli.Env) *cobra.Command {
+	file := ""
+	cmd := &cobra.Command{
+		Use: "skip --lead FILE", Short: "Tell the second line that a lead or a question was left open", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			lead, err := readLead(env, file)
+			if err != nil {
+				return err
+			}
+			in := client.SkipInput{Receipt: lead.Receipt, EntryIds: listRanked(lead)}
+			if lead.QuestionReceipt != "" {
+				in = client.SkipInput{Receipt: lead.QuestionReceipt}
+			}
+			err = cli.Check(env.Client().SkipLead(cmd.Context(), in))
+			return env.Confirm(err, "%s", env.Language().Text("The second line will see that this lead was skipped."))
+		},
+	}
+	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
+	return cmd
+}
+
+// listRanked returns the ids of a lead's candidates, followed by those of its reported documents.
+func listRanked(lead *client.Lead) (ids []string) {
+	for _, c := range lead.Candidates {
+		ids = append(ids, c.EntryId)
+	}
+	for _, d := range lead.Documents {
+		if d.Kind != client.DocumentFindingKindNear {
+			ids = append(ids, d.ReportId)
+		}
+	}
+	return ids
+}
+
+// pickRanked returns the id that has a rank in listRanked, counted from 1.
+func pickRanked(lead *client.Lead, rank int) (string, error) {
+	ids := listRanked(lead)
+	if rank < 1 || rank > len(ids) {
+		people := len(lead.Candidates)
+		return "", cli.Usagef("--rank: the lead has %d candidates and %d reported documents", people, len(ids)-people)
+	}
+	return ids[rank-1], nil
+}
+
+// readLead reads a lead that 'vigie match --json' printed.
+func readLead(env *cli.Env, file string) (*client.Lead, error) {
+	if file == "" {
+		return nil, cli.Usagef("give the lead: --lead FILE, printed by 'vigie match … --json'")
+	}
+	b, err := env.ReadText(file)
+	if err != nil {
+		return nil, err
+	}
+	var lead client.Lead
+	if json.Unmarshal(b, &lead) != nil || lead.QueryId == "" {
+		return nil, fmt.Errorf("%s is not a lead as 'vigie match … --json' prints it", file)
+	}
+	if lead.Receipt == "" && lead.QuestionReceipt == "" {
+		return nil, fmt.Errorf("the lead in %s has no candidate to report on", file)
+	}
+	return &lead, nil
+}
+
+func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
+	w.Field("record", v.Id)
+	writeStop(w, v.Stop)
+	switch {
+	case v.Awaits:
+		w.Fieldf("status", "possible, another person must confirm")
+	default:
+		w.Field("status", w.Word(v.Status)+describeOrder(w.Language, v.Instruction, v.EntryNow))
+	}
+	if v.Kept && (v.EntryNow == nil || !v.EntryNow.Stamp.Connected) {
+		w.Fieldf("", "KEPT AT THIS NODE, which is cut off")
+	}
+	w.Field("next", w.Advice(v.Advice))
+	writeEntryNow(w, v.EntryNow, v.Status)
+}
+
+func hitDecideCmd(env *cli.Env) *cobra.Command {
+	f := &verdictFlags{}
+	var revision int64
+	cmd := &cobra.Command{
+		Use: "decide RECORD", Short: "Decide as the second line", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
+		Long: `The account that has confirmed already does not count twice. The verdict possible opens a
+decided record again; what was said before stays in it.
+
+A decision erases the traveller's data unless it confirms the hit. To decide not_same_person
+and clear the traveller by the referral's document number, use 'vigie hit clear --decide'.`,
+		Example: "  vigie hit decide SEN-0192f0c1-… --verdict confirmed --ground fingerprints",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			in, err := f.input()
+			if err != nil {
+				return err
+			}
+			in.Revision = revision
+			params := &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}
+			reply := cli.Receive[client.VerdictTaken](env.Client().DecideAdjudication(cmd.Context(), args[0], params, in))
+			return reply.Print(env, writeVerdict)
+		},
+	}
+	f.add(cmd)
+	cmd.Flags().Int64Var(&revision, "revision", 0, "the revision of the entry that you compared (default: the present one)")
+	return cmd
+}

@@ -1,0 +1,107 @@
+package search
+
+import (
+	"fmt"
+	"io"
+	"strconv"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+)
+
+// SearchRulesCmd returns the command 'vigie search-rules'.
+func SearchRulesCmd(env *cli.Env) *cobra.Command {
+	return env.NodeGroup("search-rules", "Show or change how freely faces may be searched, for the whole cluster",
+		`match.target_fpir is each node's own setting: the share of travellers who are on no
+list and may be shown a candidate all the same. The search rules bound it. A higher
+share is a lower threshold, with more innocent people stopped: beyond 0.01 that takes two
+administrators and a reason. So does finding minors by their faces, which is off at first;
+names and documents find them, for the second line alone.`,
+		searchRulesShowCmd(env), searchRulesProposeCmd(env), searchRulesReviewCmd(env))
+}
+
+func searchRulesShowCmd(env *cli.Env) *cobra.Command {
+	return &cobra.Command{
+		Use: "show", Short: "Show the rules in force and every decision", Args: cli.NoArgs,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			reply := cli.Receive[client.SearchRules](env.Client().GetSearchRules(cmd.Context()))
+			return reply.Emit(env, func(w io.Writer, r *client.SearchRules) {
+				cli.Fieldf(w, "target FPIR", "%g at most; this node searches at %g (match.target_fpir %g)", r.TargetFpir, r.NodeFpir, r.NodeSetting)
+				cli.Row(w, "minors", describeMinorsRule(r.MinorsFpir))
+				for _, c := range r.History {
+					writeRuleChange(w, &c)
+				}
+			})
+		},
+	}
+}
+
+func describeMinorsRule(fpir float64) string {
+	if fpir == 0 {
+		return "not found by their faces; by names and documents, for the second line"
+	}
+	return fmt.Sprintf("found by their faces at a target FPIR of %g, for the second line", fpir)
+}
+
+func writeRuleChange(w io.Writer, c *client.RuleChange) {
+	cli.Row(w, fmt.Sprintf("change %d", c.Number), fmt.Sprintf("%s: target FPIR %g, minors %g; by %.13s on %s: %s",
+		c.Status, c.TargetFpir, c.MinorsFpir, c.ProposedBy, cli.FormatTime(c.ProposedAt), c.Reason))
+	switch {
+	case c.Status == "proposed":
+		cli.Fieldf(w, "next", "another administrator: vigie search-rules review %d --accept --reason …", c.Number)
+	case c.ReviewedBy != "":
+		cli.Fieldf(w, "", "decided by %.13s on %s: %s", c.ReviewedBy, cli.FormatTime(c.ReviewedAt), c.Review)
+	}
+}
+
+func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
+	in := client.SearchRulesInput{}
+	cmd := &cobra.Command{
+		Use: "propose", Short: "Propose other rules; stricter ones hold at once", Args: cli.NoArgs,
+		Example: "  vigie search-rules propose --target-fpir 0.02 --reason 'second look at each traveller during the trial in Rosso'",
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			c := env.Client()
+			now, err := cli.Answer[client.SearchRules](c.GetSearchRules(cmd.Context()))
+			if err != nil {
+				return err
+			}
+			if !cmd.Flags().Changed("target-fpir") {
+				in.TargetFpir = now.TargetFpir
+			}
+			if !cmd.Flags().Changed("minors-fpir") {
+				in.MinorsFpir = now.MinorsFpir
+			}
+			return cli.Receive[client.RuleChange](c.ProposeSearchRules(cmd.Context(), in)).Emit(env, writeRuleChange)
+		},
+	}
+	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the highest target FPIR that counts of a node's setting; default: as it is")
+	cmd.Flags().Float64Var(&in.MinorsFpir, "minors-fpir", 0,
+		"that for entries about minors, at most a tenth of it; 0: not by face; default: as it is")
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
+	cli.RequireFlags(cmd, "give --reason: it is kept for good", "reason")
+	return cmd
+}
+
+func searchRulesReviewCmd(env *cli.Env) *cobra.Command {
+	in, refuse := client.RuleReviewInput{}, false
+	cmd := &cobra.Command{
+		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse proposed rules", Args: cli.ExactArgs(1, "the number of a change"),
+		Long: "Who proposed rules can't accept them, but may refuse them, which takes them back.",
+		RunE: func(cmd *cobra.Command, args []string) error {
+			n, err := strconv.ParseInt(args[0], 10, 64)
+			if err != nil || n < 1 {
+				return cli.Usagef("%q is not the number of a change; 'vigie search-rules show' lists them", args[0])
+			}
+			if in.Accept == refuse || in.Reason == "" {
+				return cli.Usagef("give --accept or --refuse, and --reason")
+			}
+			return cli.Receive[client.RuleChange](env.Client().ReviewSearchRules(cmd.Context(), n, in)).Emit(env, writeRuleChange)
+		},
+	}
+	cmd.Flags().BoolVar(&in.Accept, "accept", false, "put them in force")
+	cmd.Flags().BoolVar(&refuse, "refuse", false, "leave everything as it is")
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
+	return cmd
+}

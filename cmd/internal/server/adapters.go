@@ -1,0 +1,262 @@
+package server
+
+import (
+	"context"
+	"encoding/hex"
+	"errors"
+	"time"
+
+	"github.com/google/uuid"
+
+	"vigie/api"
+	"vigie/cluster"
+	"vigie/cluster/audit"
+	"vigie/cluster/blob"
+	"vigie/cluster/feed"
+	"vigie/cluster/feedserve"
+	"vigie/cluster/provisional"
+	"vigie/cluster/registry"
+	"vigie/cmd/internal/fleet"
+	"vigie/cmd/internal/webhook"
+	"vigie/index/name"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/names"
+)
+
+// eraseAdapter implements api.Eraser.
+type eraseAdapter struct{ node *cluster.Node }
+
+// EraseEnded implements api.Eraser.
+func (e eraseAdapter) EraseEnded(ctx context.Context, actor, reason string) (int, error) {
+	return e.node.EraseEnded(ctx, actor, reason, true)
+}
+
+// Erasures implements api.Eraser.
+func (e eraseAdapter) Erasures(after string, limit int) ([]watchlist.Erasure, string, error) {
+	return e.node.Registry().Erasures(after, limit)
+}
+
+// familyAdapter implements api.NameFamilies from the registry and the name index.
+type familyAdapter struct {
+	reg   *registry.Store
+	index *name.Index
+}
+
+// FamilyChanges lists the changes that were proposed.
+func (n familyAdapter) FamilyChanges() ([]watchlist.FamilyChange, error) {
+	return n.reg.FamilyChanges()
+}
+
+// Table returns the table that searches use.
+func (n familyAdapter) Table() *names.Table { return n.index.Table() }
+
+// Preview estimates what another table would change.
+func (n familyAdapter) Preview(ctx context.Context, now, then *names.Table, spellings []string) (watchlist.FamilyImpact, error) {
+	return n.index.Preview(ctx, now, then, spellings)
+}
+
+// provisionalAdapter implements api.Provisional, for the entries that a node accepted without a quorum.
+type provisionalAdapter struct {
+	*provisional.Journal
+	blobs *blob.Store
+}
+
+// KeepPhoto implements api.Provisional.
+func (a provisionalAdapter) KeepPhoto(_ context.Context, photo []byte) (watchlist.BlobID, error) {
+	id := blob.Name(photo)
+	return id, a.blobs.Accept(id, photo)
+}
+
+// statisticsAdapter implements api.Statistician and api.ActivityCounter.
+type statisticsAdapter struct{ node *cluster.Node }
+
+// Searches implements api.Statistician.
+func (a statisticsAdapter) Searches(ctx context.Context) ([]watchlist.Tally, []api.CountedNode, error) {
+	sums, list, err := a.node.Searches(ctx)
+	out := make([]api.CountedNode, len(list))
+	for i, c := range list {
+		out[i] = api.CountedNode{ID: c.Node, Complete: c.Now, Until: c.Until, Post: c.Post}
+	}
+	return sums, out, err
+}
+
+// CountActivity implements api.ActivityCounter.
+func (a statisticsAdapter) CountActivity(ctx context.Context, since int64) ([]api.NodeActivity, error) {
+	nodes, err := a.node.CountActivity(ctx, since)
+	out := make([]api.NodeActivity, len(nodes))
+	for i, n := range nodes {
+		out[i] = api.NodeActivity{Node: n.Node, Missing: n.Missing}
+		for _, h := range n.Hours {
+			out[i].Hours = append(out[i].Hours, api.HourCount(h))
+		}
+	}
+	return out, err
+}
+
+// webhookAdapter implements api.Webhooks.
+type webhookAdapter struct{ *registry.Store }
+
+// TestWebhook implements api.Webhooks.
+func (webhookAdapter) TestWebhook(ctx context.Context, w *watchlist.Webhook) (string, error) {
+	r := webhook.NewReceiver(w)
+	defer r.Close()
+	err := r.Post(ctx, uuid.NewString(), webhook.Message{Type: "test", Timestamp: time.Now().UTC().Truncate(time.Millisecond)})
+	var fault *webhook.Fault
+	if errors.As(err, &fault) {
+		return fault.Code, nil
+	}
+	return "", err
+}
+
+// rotationAdapter implements api.Rotation.
+type rotationAdapter struct{ node *cluster.Node }
+
+// Keys implements api.Rotation.
+func (a rotationAdapter) Keys() (api.KeyStatus, error) {
+	st := a.node.Keys()
+	ca, err := a.node.Authority()
+	return api.KeyStatus{
+		Resealing: st.Resealing, Done: st.Done, Problem: st.Problem, Retiring: st.Retiring, WaitsFor: st.WaitsFor,
+		Renaming: st.Renaming, Unaware: st.Unaware,
+		Authorities: ca.Certificates, Issued: ca.Issued, Behind: ca.WaitsFor, Absent: ca.Absent,
+	}, err
+}
+
+// Rotate implements api.Rotation.
+func (a rotationAdapter) Rotate(ctx context.Context, what api.KeyChange) error {
+	switch {
+	case what.Key == "node":
+		return a.node.RotateNodeKey()
+	case what.Key == "tls":
+		return a.node.RotateTLSKey()
+	case what.Key == "cluster":
+		return a.node.RotateClusterKey(ctx)
+	case what.Finish:
+		return a.node.DropAuthority(ctx)
+	}
+	return a.node.RotateAuthority(ctx, what.Absent)
+}
+
+// courierAdapter implements api.PartnerFeeds. A courier's file holds the partner's list and the partner's
+// acknowledgement of this country's list.
+type courierAdapter struct {
+	*cluster.Node
+	server *feedserve.Server
+}
+
+// ImportFeed implements api.PartnerFeeds.
+func (a courierAdapter) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
+	if err := a.Node.ImportFeed(ctx, origin, actor, file); err != nil {
+		return err
+	}
+	err := a.server.Courier(ctx, origin, file)
+	var r *feed.Rejection
+	if errors.As(err, &r) {
+		return &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
+	}
+	return feedserve.Explain(err)
+}
+
+// photoAdapter implements api.Blobs, including the photos of partner countries' entries.
+type photoAdapter struct {
+	*blob.Store
+	node *cluster.Node
+}
+
+// Photo implements api.Blobs.
+func (a photoAdapter) Photo(ctx context.Context, e watchlist.EntryID, id watchlist.BlobID) ([]byte, error) {
+	return a.node.Photo(ctx, e, id)
+}
+
+// ReadSmallCopy returns an edge post's small copy of a photo, or nil.
+func (a photoAdapter) ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte {
+	return a.node.PhotoCopies().Read(e, id)
+}
+
+// auditAdapter implements api.AuditReader. last returns this log's latest checkpoint as the cluster has replicated it,
+// or watchlist.ErrNotFound.
+type auditAdapter struct {
+	*audit.Log
+	last func() (watchlist.AuditCheckpoint, error)
+}
+
+func newAuditAdapter(n *cluster.Node) auditAdapter {
+	return auditAdapter{n.Audit(), func() (watchlist.AuditCheckpoint, error) { return n.Registry().LastCheckpoint(n.ID()) }}
+}
+
+// Verify implements api.AuditReader. It also compares the log with its replicated checkpoint, because a log with an
+// intact chain may still be an older copy, or a forgery by somebody who has the node's key.
+func (a auditAdapter) Verify() (api.AuditProof, error) {
+	last, err := a.last() // Read the checkpoint first, so that it is not ahead of the verified log.
+	known := err == nil
+	if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+		return api.AuditProof{}, err
+	}
+	r, err := a.Log.Verify()
+	var bad *audit.CorruptError
+	if errors.As(err, &bad) {
+		return api.AuditProof{Events: max(bad.Seq, 1) - 1, Damage: bad.Reason}, nil
+	}
+	out := api.AuditProof{Events: r.Events, LastTime: r.LastTime, Head: r.Head}
+	if err != nil || !known {
+		return out, err
+	}
+	head := r.Head
+	if r.Events > last.Last {
+		next, err := a.Read(last.Last+1, 1)
+		if err != nil {
+			return api.AuditProof{}, err
+		}
+		if len(next) == 1 && next[0].Seq == last.Last+1 {
+			head = hex.EncodeToString(next[0].Prev)
+		}
+	}
+	if r.Events < last.Last || head != hex.EncodeToString(last.Head) {
+		return api.AuditProof{
+			Damage: "whole in itself, but not the log that the other nodes remember: it was replaced by an older copy, begun anew, or made again",
+		}, nil
+	}
+	out.Remembered = last.Last
+	return out, nil
+}
+
+// edgeAdapter implements api.EdgePosts.
+type edgeAdapter struct {
+	reg    *registry.Store
+	server *feedserve.Server
+	*cluster.Node
+	*fleet.Surveyor
+}
+
+// Invite implements api.EdgePosts.
+func (a edgeAdapter) Invite(name string, addresses []string) (put command.EdgePostPut, invitation string, err error) {
+	own, err := a.reg.Cluster()
+	if err != nil {
+		return put, "", err
+	}
+	if !watchlist.ValidAddresses(addresses) {
+		return put, "", fieldError("/addresses", "malformed", "at most 8 addresses of the form HOST:PORT")
+	}
+	if _, err := a.reg.Home(); err != nil { // At a post, the command is refused with a better reason.
+		if err := a.checkListener(addresses); err != nil {
+			return put, "", err
+		}
+	}
+	now, _ := a.server.Clock()
+	b, err := a.reg.EdgeBorder()
+	if errors.Is(err, watchlist.ErrNotFound) {
+		b, err = feedserve.NewEdgeBorder(own.Origin.Country, now)
+		put.Border = &b
+	}
+	if err != nil {
+		return put, "", err
+	}
+	inv, post, err := feedserve.NewInvitation(own.Origin, b, name, addresses, now)
+	if err != nil {
+		return put, "", err
+	}
+	put.Post = post
+	invitation, err = inv.Text()
+	return put, invitation, err
+}

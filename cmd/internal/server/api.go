@@ -1,0 +1,221 @@
+package server
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"vigie/api"
+	"vigie/api/auth"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/galleries"
+	"vigie/cmd/internal/hint"
+	"vigie/watchlist"
+)
+
+// openAPI creates the REST server and its listener. run serves on them once all else has started.
+func (s *server) openAPI(ctx context.Context) error {
+	hosts, err := apiHosts(s.conf.Advertise.API, s.conf.Advertise.Hosts)
+	if err != nil {
+		return err
+	}
+	signIn, err := signInOptions(s.conf)
+	if err != nil {
+		return err
+	}
+	certs := newCertSource(s.node, hosts)
+	if _, err := certs.get(nil); err != nil {
+		return fmt.Errorf("issue the API certificate: %w", err)
+	}
+	chooseCertificate := func(hello *tls.ClientHelloInfo) (*tls.Certificate, error) { return s.ownCert.choose(hello, certs) }
+	var proxies []net.IP
+	for _, proxy := range s.conf.API.TrustedProxies {
+		proxies = append(proxies, net.ParseIP(proxy))
+	}
+	s.api, err = api.New(s.apiDeps(), api.Options{
+		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: chooseCertificate},
+		Contract:      s.contract,
+		SignIn:        signIn,
+		Post:          postName(s.conf.Node.Post, s.node.Home()),
+		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
+		Reason:        s.conf.Node.Reason,
+		TargetFPIR:    s.conf.Match.TargetFPIR,
+		MaxPhotoBytes: s.conf.Faces.MaxBytes,
+		StopGrace:     s.conf.Node.StopGrace.Std(),
+		Now:           s.node.Now,
+		ReceiptKeys:   func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") },
+		Spent:         s.detector.Spent,
+		FacesSpent:    s.detector.FacesSpent,
+		Logger:        s.log,
+		Registry:      s.metrics,
+
+		TrustedProxies: proxies,
+		MetricsNeedKey: s.conf.API.MetricsNeedKey,
+	})
+	if err != nil {
+		return err
+	}
+	if s.listener, err = (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.API); err != nil {
+		return hint.Wrap(fmt.Errorf("listen for the API: %w", err),
+			"Is another vigie running, or is listen.api not an address of this machine? 'vigie doctor' tells.")
+	}
+	return nil
+}
+
+// apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
+func (s *server) apiDeps() api.Deps {
+	node, reg := s.node, s.node.Registry()
+	calibrations := galleries.Reports{Set: s.galleries, TargetFPIR: s.policy.targetFPIR}
+	partners := partnerAdapter{reg, s.partners}
+	partners.registerMetrics(s.metrics, node.Now)
+	deadlines := s.newDeadlines()
+	deadlines.registerMetrics(s.metrics)
+	alerts := s.newAlertCounter()
+	alerts.registerMetrics(s.metrics)
+	calendar := calendarAdapter{node, s.log, readBundleEnd(s.conf.SignIn.Provider.CAFile), s.ownCert}
+	calendar.registerMetrics(s.metrics)
+	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
+	ordered := postAdapter{reg, node.Home}
+	return api.Deps{
+		Writer:       node,
+		Consistency:  node,
+		ClusterAdmin: node,
+		Services:     node,
+		Holders:      node,
+		Referrals:    node,
+		Corrections:  node,
+		Local:        node.LocalRecords(),
+
+		Entries:       reg,
+		Warrants:      &s.listing,
+		Listing:       &s.listing,
+		Reports:       reg,
+		Accounts:      ordered,
+		AccountList:   ordered,
+		Passkeys:      reg,
+		Adjudications: reg,
+		Editions:      reg,
+		Notes:         reg,
+		Cases:         ordered,
+		SearchRules:   reg,
+
+		Matcher:      s.galleries.First,
+		Distinctness: s.galleries.First,
+		Forecasts:    s.galleries.First,
+		AlertCounts:  alerts,
+		Faces:        s.galleries,
+		Calibrations: calibrations,
+		Enroller:     s.faces,
+		Pages:        s.faces,
+		StoredPhotos: storedPhotosAdapter{&s.examiner, s.reencoder},
+		Names:        s.names.index,
+		Families:     familyAdapter{reg, s.names.index},
+		Texts:        s.texts,
+
+		Auditor:     s.auditor,
+		AuditReader: formerLogAdapter{newAuditAdapter(node), node},
+		Evidence:    evidence,
+		Handovers:   handoverAdapter{evidence, s.faces},
+		Statistics:  statisticsAdapter{node},
+		Activity:    statisticsAdapter{node},
+		Blobs:       photoAdapter{node.Blobs(), node},
+		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
+		Eraser:      eraseAdapter{node},
+		Thefts:      s.thefts,
+		Calendar:    calendar,
+		Rotation:    rotationAdapter{node},
+		Webhooks:    webhookAdapter{reg},
+		Cluster:     &statusAdapter{server: s, deadlines: deadlines, keyFilesWarning: s.warnOfKeyFiles()},
+
+		Partners:    partners,
+		PartnerKeys: partners,
+		Losses:      partners,
+		Disclosures: partners,
+		Feeds:       courierAdapter{node, s.partners},
+		EdgePosts:   edgeAdapter{reg, s.partners, node, s.newSurveyor()},
+	}
+}
+
+// postName returns the post that is recorded for officers who have none of their own: the configured post, or else the
+// name by which the home cluster knows this edge post. Whoever gets an alert must know where to go.
+func postName(configured string, home *watchlist.Home) string {
+	if configured != "" || home == nil {
+		return configured
+	}
+	return home.Post
+}
+
+// openMetrics serves plain HTTP metrics when an address is configured.
+func (s *server) openMetrics(ctx context.Context) error {
+	if s.conf.Listen.Metrics == "" {
+		return nil
+	}
+	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.Metrics)
+	if err != nil {
+		return fmt.Errorf("listen for metrics: %w", err)
+	}
+	mux := http.NewServeMux()
+	mux.Handle("GET /metrics", promhttp.HandlerFor(s.metrics, promhttp.HandlerOpts{}))
+	web := &http.Server{Handler: mux, ReadHeaderTimeout: 5 * time.Second}
+	go func() {
+		if err := web.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+			s.log.Error("metrics are not served any more", "error", err)
+		}
+	}()
+	s.onStop(web.Close)
+	return nil
+}
+
+// signInOptions converts the sign_in section of the configuration for the API.
+func signInOptions(c *config.Config) (api.SignIn, error) {
+	in := api.SignIn{Domain: c.SignIn.Domain, Origins: c.SignIn.Origins, Name: "Vigie", Offline: c.SignIn.Offline.Std()}
+	in.Idle = c.SignIn.Idle.Std()
+	for _, r := range c.SignIn.Both {
+		in.Both = append(in.Both, watchlist.Role(r))
+	}
+	if c.SignIn.Provider.Issuer == "" {
+		return in, nil
+	}
+	var err error
+	in.ProviderName, in.Trust = c.SignIn.Provider.Name, c.SignIn.Provider.Trust.Std()
+	in.Provider, err = loadProvider(&c.SignIn.Provider)
+	return in, err
+}
+
+// loadProvider converts an identity provider's configuration and reads the files that it names.
+func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
+	out := &auth.ProviderConfig{
+		Issuer: p.Issuer, ClientID: p.ClientID, Redirect: p.Console + "/v1/sessions/provider/return",
+		Scopes: append([]string{"openid"}, p.Scopes...), TwoFactorACR: p.TwoFactorACR,
+		Login: p.Login, Role: p.Role, Post: p.Post, Authority: p.Authority, Roles: map[string]watchlist.Role{}, Authorities: p.Authorities,
+	}
+	for value, role := range p.Roles {
+		out.Roles[value] = watchlist.Role(role)
+	}
+	if p.SecretFile != "" {
+		b, err := os.ReadFile(p.SecretFile)
+		if err != nil {
+			return nil, fmt.Errorf("the secret of the identity provider: %w", err)
+		}
+		out.ClientSecret = strings.TrimSpace(string(b))
+	}
+	if p.CAFile != "" {
+		b, err := os.ReadFile(p.CAFile)
+		if err != nil {
+			return nil, fmt.Errorf("the authority of the identity provider: %w", err)
+		}
+		if out.CA = x509.NewCertPool(); !out.CA.AppendCertsFromPEM(b) {
+			return nil, fmt.Errorf("%s holds no certificate", p.CAFile)
+		}
+	}
+	return out, nil
+}

@@ -1,0 +1,343 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"vigie/api"
+	"vigie/cluster"
+	"vigie/cmd/internal/dossier"
+	"vigie/cmd/internal/galleries"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/names"
+)
+
+// evidenceAdapter implements api.Evidence: it assembles the signed files for a court.
+type evidenceAdapter struct {
+	node         *cluster.Node
+	calibrations galleries.Reports
+	// spellings returns the table of spelling families in force.
+	spellings func() *names.Table
+}
+
+// Dossier implements api.Evidence.
+func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte, error) {
+	reg, e := a.node.Registry(), &q.Record.Encounter
+	setup, err := reg.Cluster()
+	if err != nil {
+		return nil, err
+	}
+	h := &dossier.Hit{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Record: q.Record}
+	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
+	asked := cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}
+	asked.Post, _ = watchlist.SplitAccount(e.By)
+	if h.Logs, err = a.node.Evidence(ctx, asked); err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{}
+	if err := a.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
+		return nil, err
+	}
+	if c := h.Record.Compared; c != nil && h.Absent != dossier.AbsentForeign && (h.Entry == nil || h.Entry.Revision != c.Revision) {
+		h.Compared = c
+	}
+	if h.Stop, err = a.describeStop(ctx, &h.Record, cmp.Or(h.Compared, h.Entry)); err != nil {
+		return nil, err
+	}
+	people, version, err := findReferences(h)
+	if err != nil {
+		return nil, err
+	}
+	if err := a.addCalibration(ctx, h, version, files); err != nil {
+		return nil, err
+	}
+	if h.Calibration != nil && h.Calibration.Decision != nil {
+		people = append(people, h.Calibration.Decision.By)
+	}
+	if err := a.addNames(&h.Disclosed, people); err != nil {
+		return nil, err
+	}
+	if err := h.NoteGaps(); err != nil {
+		return nil, err
+	}
+	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // An edge post, or a node that was removed since.
+		h.Nodes[at.Node] = cmp.Or(asked.Post, at.Post, string(at.Node))
+		if h.LacksSearch && !slices.ContainsFunc(h.Logs, func(l cluster.NodeEvidence) bool { return l.Node == at.Node }) {
+			h.Logs = append(h.Logs, cluster.NodeEvidence{Node: at.Node, Missing: true})
+		}
+	}
+	h.Witnesses = a.node.Witnesses(ctx, h.Checkpoints())
+	return dossier.Pack(h, files, setup.CACert, a.node)
+}
+
+// describeStop fetches the traveller of a hit, and sets them beside the entry.
+func (a evidenceAdapter) describeStop(ctx context.Context, record *watchlist.Adjudication, e *watchlist.Entry) (dossier.Stop, error) {
+	if record.Status != watchlist.VerdictConfirmed && !record.HadCustody() {
+		return dossier.NewStop(a.spellings(), record, nil, dossier.TravellerWithheld, e)
+	}
+	attachment, state, err := a.node.Attachment(ctx, record)
+	if err != nil {
+		return dossier.Stop{}, err
+	}
+	return dossier.NewStop(a.spellings(), record, attachment, state, e)
+}
+
+// newDisclosed returns the header that all files for a court share.
+func (a evidenceAdapter) newDisclosed(setup command.ClusterSetup, by, recipient, reason string) dossier.Disclosed {
+	return dossier.Disclosed{
+		Cluster: setup.ClusterID, Origin: setup.Origin, MadeAt: a.node.Now().UTC().Truncate(time.Millisecond),
+		MadeBy: by, Recipient: recipient, Reason: reason,
+		Accounts: map[string]string{}, Nodes: map[watchlist.NodeID]string{},
+	}
+}
+
+// addNames adds the names of the accounts and nodes.
+func (a evidenceAdapter) addNames(out *dossier.Disclosed, people []string) error {
+	for _, id := range people {
+		out.Accounts[id] = a.accountName(id)
+	}
+	members, err := a.node.Registry().Members()
+	for _, m := range members {
+		out.Nodes[m.ID] = m.Name
+	}
+	for _, l := range out.Logs {
+		if l.Post != "" {
+			out.Nodes[l.Node] = l.Post
+		} else if l.Copy != nil && l.Copy.Post != "" {
+			out.Nodes[l.Node] = l.Name
+		} else if l.Name != "" && out.Nodes[l.Node] == "" {
+			out.Nodes[l.Node] = fmt.Sprintf("%s (%.8s)", l.Name, l.Node) // A present member may have the same name.
+		}
+	}
+	return err
+}
+
+// Journal implements api.Evidence.
+func (a evidenceAdapter) Journal(ctx context.Context, q api.JournalDisclosure) ([]byte, error) {
+	setup, err := a.node.Registry().Cluster()
+	if err != nil {
+		return nil, err
+	}
+	j, err := a.gatherJournal(ctx, setup, q)
+	if err != nil {
+		return nil, err
+	}
+	j.Witnesses = a.node.Witnesses(ctx, j.Checkpoints())
+	return dossier.PackJournal(j, setup.CACert, a.node)
+}
+
+// gatherJournal asks every node for its events, and names their accounts and nodes.
+func (a evidenceAdapter) gatherJournal(ctx context.Context, setup command.ClusterSetup, q api.JournalDisclosure) (*dossier.Journal, error) {
+	j := &dossier.Journal{Disclosed: a.newDisclosed(setup, q.By, q.Recipient, q.Reason), Asked: cluster.JournalQuery{
+		From: q.From.UnixMilli(), Until: q.Until.UnixMilli(), Entry: q.Entry, Account: q.Account, Post: q.Post,
+	}}
+	var err error
+	if j.Logs, err = a.node.Journal(ctx, j.Asked); err != nil {
+		return nil, err
+	}
+	people := []string{q.By, q.Account}
+	for _, l := range j.Logs {
+		for i := range l.Events {
+			ev, err := l.OpenEvent(i)
+			if err != nil {
+				return nil, err
+			}
+			people = append(people, ev.Principal)
+		}
+	}
+	if err := a.addNames(&j.Disclosed, people); err != nil {
+		return nil, err
+	}
+	return j, nil
+}
+
+// ReadTrail implements api.TrailReader.
+func (a evidenceAdapter) ReadTrail(ctx context.Context, q api.JournalDisclosure) (api.Trail, error) {
+	setup, err := a.node.Registry().Cluster()
+	if err != nil {
+		return api.Trail{}, err
+	}
+	j, err := a.gatherJournal(ctx, setup, q)
+	if err != nil {
+		return api.Trail{}, err
+	}
+	trail, err := j.ReadTrail()
+	if err != nil {
+		return api.Trail{}, err
+	}
+	out := api.Trail{NextUntil: trail.NextUntil, Names: j.Accounts}
+	for _, l := range slices.Backward(trail.Lines) {
+		out.Events = append(out.Events, api.TrailEvent{
+			AuditEvent: l.AuditEvent, Node: l.Node, Refreshes: l.Refreshes, RefreshedAt: l.RefreshedAt,
+		})
+	}
+	for _, g := range trail.Gaps {
+		out.Gaps = append(out.Gaps, api.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+	}
+	for _, p := range j.Parts() {
+		out.Nodes = append(out.Nodes, p.Node)
+	}
+	return out, nil
+}
+
+// ReadGaps tells the API what a file of Dossier or Journal lacks.
+func (evidenceAdapter) ReadGaps(file []byte) (gaps []api.TrailGap, _ error) {
+	trail, err := dossier.ReadGaps(file)
+	for _, g := range trail.Gaps {
+		gaps = append(gaps, api.TrailGap{Node: g.Node, Reason: g.Reason, Since: g.Since})
+	}
+	return gaps, err
+}
+
+// addEntry adds the entry as it was at the time of the search, and its photos.
+func (a evidenceAdapter) addEntry(ctx context.Context, h *dossier.Hit, own watchlist.Country, files map[string][]byte) error {
+	e := &h.Record.Encounter
+	if e.Entry.Origin() != own {
+		h.Absent = dossier.AbsentForeign
+		return nil
+	}
+	now, err := a.node.Registry().Entry(e.Entry)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		h.Absent = dossier.AbsentErased
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if now.Revision != e.Revision {
+		x, err := a.node.Registry().Exhibit(e.Entry, e.Revision)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return err
+		}
+		if now = x.Entry; now == nil {
+			h.Absent = dossier.AbsentChanged
+			return nil
+		}
+	}
+	h.Entry = now.Clone()
+	h.Entry.Distinct, h.Entry.Person = nil, "" // They name other entries, which the court has not asked for.
+	return addPhotos(ctx, a.node.Blobs(), h, files)
+}
+
+// photoSource returns photos. The error wraps watchlist.ErrNotFound if no node has the photo.
+type photoSource interface {
+	Get(ctx context.Context, id watchlist.BlobID) ([]byte, error)
+}
+
+// addPhotos adds the photos of the hit's entry, and lists those that no node has.
+func addPhotos(ctx context.Context, from photoSource, h *dossier.Hit, files map[string][]byte) error {
+	for i := range h.Entry.Faces {
+		f := &h.Entry.Faces[i]
+		f.Template = nil
+		if f.Photo == "" {
+			continue
+		}
+		photo, err := from.Get(ctx, f.Photo)
+		switch {
+		case err == nil:
+			files[dossier.PhotoFile(f.Photo)] = photo
+		case errors.Is(err, watchlist.ErrNotFound) && ctx.Err() == nil:
+			h.MissingPhotos = append(h.MissingPhotos, f.Photo)
+		default:
+			return err
+		}
+	}
+	return nil
+}
+
+// findReferences returns the accounts that a hit mentions, and the version of the calibration that its search used.
+func findReferences(h *dossier.Hit) (people []string, calibration string, err error) {
+	people = []string{h.MadeBy, h.Record.Encounter.By}
+	if c := h.Stop.Correction; c != nil {
+		people = append(people, c.By)
+	}
+	for _, s := range h.Record.Steps {
+		people = append(people, s.By)
+	}
+	for _, f := range h.Record.FollowUps {
+		people = append(people, f.By)
+	}
+	for _, l := range h.Logs {
+		for i := range l.Events {
+			ev, err := l.OpenEvent(i)
+			if err != nil {
+				return nil, "", err
+			}
+			people = append(people, ev.Principal)
+			if ev.Kind == watchlist.AuditSearch && ev.Query == h.Record.Encounter.Query {
+				calibration = ev.Models["calibration"]
+			}
+		}
+	}
+	return people, calibration, nil
+}
+
+// addCalibration adds the calibration that the face score was judged by.
+func (a evidenceAdapter) addCalibration(ctx context.Context, h *dossier.Hit, version string, files map[string][]byte) error {
+	if version == "" {
+		return nil
+	}
+	c := &dossier.Calibration{Version: version}
+	file, report := a.calibrations.Shipped()
+	decisions, err := a.node.Registry().Calibrations()
+	if err != nil {
+		return err
+	}
+	for i := range decisions {
+		if decisions[i].Version != version {
+			continue
+		}
+		c.Decision = &decisions[i]
+		if file, err = a.node.Blobs().Get(ctx, c.Decision.File); err != nil {
+			return err
+		}
+		if report, err = a.calibrations.Inspect(file); err != nil {
+			return err
+		}
+	}
+	if report.Version != version {
+		return nil // The calibration was shipped with a release that this node no longer runs.
+	}
+	c.Model, c.Groups = report.Model, groupErrorRates(report)
+	h.Calibration, files["calibration.json"] = c, file
+	return nil
+}
+
+// groupErrorRates returns the error rates that were measured for a calibration, per group of people.
+func groupErrorRates(r api.CalibrationReport) []dossier.Measured {
+	byFold := map[string][]dossier.Measured{}
+	for _, f := range r.Folds {
+		byFold[f.Fold] = append(byFold[f.Fold], dossier.Measured{
+			Group: f.Group, Persons: f.Persons, FMR: f.SharedFMR, Strangers: f.ImpostorPairs, FNMR: f.SharedFNMR, Mated: f.MatedPairs,
+		})
+	}
+	return dossier.PoolFolds(byFold)
+}
+
+// accountName returns "Full name (login)" as far as these are known, or else the id.
+func (a evidenceAdapter) accountName(id string) string {
+	login := cmp.Or(a.NameActor(id), id)
+	if name := a.node.LocalRecords().FindFullName(id); name != "" {
+		return name + " (" + login + ")"
+	}
+	return login
+}
+
+// NameActor implements api.TrailReader.
+func (a evidenceAdapter) NameActor(id string) string {
+	if u, err := a.node.Registry().User(watchlist.UserID(id)); err == nil {
+		return u.Login
+	}
+	if k, err := a.node.Registry().APIKey(watchlist.KeyID(id)); err == nil {
+		return k.Label
+	}
+	if m, err := a.node.Registry().Member(watchlist.NodeID(id)); err == nil {
+		return m.Name
+	}
+	return a.node.LocalRecords().FindLogin(id)
+}

@@ -1,0 +1,96 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"vigie/api"
+	"vigie/cmd/internal/dossier"
+	"vigie/cmd/internal/smallphoto"
+	"vigie/watchlist"
+)
+
+// handoverPhotoTimeout is how long a handover page waits for the photos of one side: for a partner to send them, or for the engine.
+const handoverPhotoTimeout = 10 * time.Second
+
+// handoverAdapter implements api.Handovers.
+type handoverAdapter struct {
+	evidence evidenceAdapter
+	faces    smallphoto.FaceFinder
+}
+
+// Compare implements api.Handovers.
+func (a handoverAdapter) Compare(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
+	return dossier.Compare(a.evidence.spellings(), t, e)
+}
+
+// MakePage implements api.Handovers.
+func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, error) {
+	node := a.evidence.node
+	setup, err := node.Registry().Cluster()
+	if err != nil {
+		return nil, err
+	}
+	h := &dossier.Handover{
+		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
+		Record: q.Record, Entry: q.Entry, Changed: q.Changed, Clock: node.ClockDoubt(),
+	}
+	for _, w := range q.Warrants {
+		h.Warrants = append(h.Warrants, dossier.Warrant(w))
+	}
+	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry); err != nil {
+		return nil, err
+	}
+	if h.Entry != nil {
+		a.addEntryPhoto(ctx, h)
+	}
+	a.cutTravellerHeads(ctx, h)
+	noteListAge(h, node.Stamp())
+	return h.Page(a.evidence.accountName)
+}
+
+// addEntryPhoto adds the entry's newest photo that can be had. The page says so if there is one that can't.
+func (a handoverAdapter) addEntryPhoto(ctx context.Context, h *dossier.Handover) {
+	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
+	defer cancel()
+	hasPortrait := slices.ContainsFunc(h.Entry.Faces, func(f watchlist.Face) bool { return f.Photo != "" && !f.IsPictureOnly() })
+	for _, f := range slices.Backward(h.Entry.Faces) {
+		if f.Photo == "" || f.IsPictureOnly() && hasPortrait {
+			continue
+		}
+		photo, err := a.evidence.node.Photo(ctx, h.Entry.ID, f.Photo)
+		if h.PhotoMissing = err != nil; err == nil {
+			h.EntryPhoto = photo
+			if !f.IsPictureOnly() {
+				h.EntryPhoto = smallphoto.CutHead(ctx, a.faces, photo)
+			}
+			return
+		}
+	}
+}
+
+// cutTravellerHeads gives the traveller's heads the size of the entry's. The record and its digest keep the whole photos.
+func (a handoverAdapter) cutTravellerHeads(ctx context.Context, h *dossier.Handover) {
+	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
+	defer cancel()
+	h.Stop.Photos = slices.Clone(h.Stop.Photos)
+	for i, photo := range h.Stop.Photos {
+		h.Stop.Photos[i].Image = smallphoto.CutHead(ctx, a.faces, photo.Image)
+	}
+}
+
+// noteListAge marks a page whose entry comes from a list that is cut off from its owner.
+func noteListAge(h *dossier.Handover, stamp watchlist.ListStamp) {
+	age := stamp.AgeMillis
+	h.Stale = !stamp.Connected || stamp.Diverged || h.Record.Local.Unsent
+	for _, p := range stamp.Partners {
+		if p.Origin == h.Record.Encounter.Entry.Origin() {
+			age, h.Stale = max(age, p.AgeMillis), h.Stale || p.Late || p.Quarantine != ""
+		}
+	}
+	if known := h.MadeAt.UnixMilli() - age; known > 0 { // An unknown age is given as a hundred years.
+		h.KnownAt = time.UnixMilli(known)
+	}
+}

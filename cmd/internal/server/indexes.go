@@ -1,0 +1,187 @@
+package server
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"vigie/cluster/blob"
+	"vigie/cluster/fsm"
+	"vigie/cluster/seal"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/engine"
+	"vigie/cmd/internal/galleries"
+	"vigie/cmd/internal/hint"
+	"vigie/index/biographic"
+	"vigie/index/document"
+	"vigie/index/face"
+	"vigie/index/face/file"
+	"vigie/index/face/kernel"
+	"vigie/index/name"
+	"vigie/index/text"
+	"vigie/models"
+)
+
+// The folders of the indexes' files within the data folder.
+const (
+	GalleryFolder       = "gallery"
+	SecondGalleryFolder = "gallery-second"
+	NamesFolder         = "names"
+)
+
+// openIndexes creates the derived indexes. The state machine fills them when the node opens.
+func (s *server) openIndexes(context.Context) error {
+	if err := s.protectKeys(); err != nil {
+		return err
+	}
+	s.key, _ = seal.Load(s.conf.Node.NodeKeyFile) // openNode reports a missing key.
+	kernel, err := engine.Kernel(s.conf.Match.Kernel)
+	if err != nil {
+		return err
+	}
+	s.kernel = kernel.Name()
+	s.log.Info("the search kernel is chosen", "kernel", s.kernel, "asked", s.conf.Match.Kernel, "this_cpu", engine.KernelNames())
+	if err := s.openGalleries(kernel); err != nil {
+		return err
+	}
+	s.onStop(func() error { return s.galleries.Each((*galleries.Manager).Close) })
+
+	names, err := name.New()
+	if err != nil {
+		return fmt.Errorf("make the name index: %w", err)
+	}
+	s.names = persistNames(s.conf, s.key, names, s.log)
+	s.onStop(s.names.Close)
+	if s.texts, err = text.New(s.log); err != nil {
+		return fmt.Errorf("make the text index: %w", err)
+	}
+	s.onStop(s.texts.Close)
+	s.documents = document.New()
+	s.biographics = biographic.New()
+	s.registerIndexMetrics()
+	return nil
+}
+
+// openGalleries creates dlib's gallery and that of the second encoder. If the second encoder is off, its folder is
+// removed, because nothing would take withdrawn faces out of those files any more.
+func (s *server) openGalleries(k *kernel.Set) (err error) {
+	first := galleries.Options{
+		Shipped: models.ShippedCalibration(),
+		Earlier: models.EarlierCalibration(models.DlibModel),
+		Model:   models.DlibModel,
+		Gallery: face.Options{Kernel: k, MaxWaiting: s.conf.Match.MaxWaiting, History: uint64(s.conf.Match.History), Logger: s.log},
+		Dir:     filepath.Join(s.conf.Node.DataDir, GalleryFolder),
+		Logger:  s.log,
+	}
+	if s.key != nil {
+		first.Key = s.key
+	}
+	second := first
+	second.Dir = filepath.Join(s.conf.Node.DataDir, SecondGalleryFolder)
+	if s.second != nil {
+		var calibration bytes.Buffer
+		if err := s.second.Calibration.Data().Write(&calibration); err != nil {
+			return err
+		}
+		second.Shipped = calibration.Bytes()
+		second.Model = s.second.Calibration.Model()
+		second.Earlier = nil
+		if s.conf.Faces.Second.Calibration == "" {
+			second.Earlier = models.EarlierCalibration(second.Model)
+		}
+		second.NoArchive = true
+		second.Logger = s.log.With("gallery", "second")
+		first.Gallery.Elsewhere, second.Gallery.Elsewhere = second.Model, first.Model
+		if s.galleries.Second, err = galleries.New(second); err != nil {
+			return fmt.Errorf("the second encoder's gallery: %w", err)
+		}
+	} else if err := os.RemoveAll(second.Dir); err != nil {
+		return fmt.Errorf("remove the gallery of a second encoder that is off: %w", err)
+	}
+	s.galleries.First, err = galleries.New(first)
+	return err
+}
+
+// setCalibrationFiles lets the galleries load calibration files from the node's blob store.
+func (s *server) setCalibrationFiles(b *blob.Store) {
+	for _, m := range s.galleries.All() {
+		m.SetFiles(b)
+	}
+}
+
+// forgetFaces drops the faces that were gone by a raft index from the galleries.
+func (s *server) forgetFaces(ctx context.Context, index uint64) error {
+	return s.galleries.Each(func(m *galleries.Manager) error { return m.Forget(ctx, index) })
+}
+
+// resealIndexes rewrites the indexes' files under the current node key.
+func (s *server) resealIndexes(ctx context.Context) error {
+	err := s.galleries.Each(func(m *galleries.Manager) error { return m.Renew(ctx) })
+	if s.names.persistent != nil {
+		err = errors.Join(err, s.names.persistent.Renew(ctx))
+	}
+	return err
+}
+
+// nameIndex is the name index together with its file.
+type nameIndex struct {
+	index      *name.Index
+	persistent *name.Keeper // persistent is nil if there is no node key.
+}
+
+// persistNames makes the name index save itself in DATA_DIR/names, sealed with the node's key, unless key is nil.
+func persistNames(c *config.Config, key *seal.Key, x *name.Index, log *slog.Logger) nameIndex {
+	k := nameIndex{index: x}
+	if key != nil {
+		k.persistent = name.Keep(x, file.NewDir(filepath.Join(c.Node.DataDir, NamesFolder), key), name.KeepOptions{Logger: log})
+	}
+	return k
+}
+
+// fsmIndex returns the index that the state machine must feed.
+func (k nameIndex) fsmIndex() fsm.Index {
+	if k.persistent == nil {
+		return k.index
+	}
+	return k.persistent
+}
+
+// Close saves pending changes and closes the index.
+func (k nameIndex) Close() error {
+	if k.persistent == nil {
+		return k.index.Close()
+	}
+	return k.persistent.Close()
+}
+
+// protectKeys seals the key files as node.master_key says.
+func (s *server) protectKeys() error {
+	source, files := s.conf.Node.MasterKey, seal.Files(s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile)
+	for _, dir := range slices.Compact([]string{filepath.Dir(files[0]), filepath.Dir(files[1])}) {
+		if err := CheckWritable(dir); err != nil {
+			s.log.Warn("a key can't be replaced or sealed while the node may not write where its file is", "error", err, "do", hint.Of(err))
+		}
+	}
+	if source == "" {
+		return nil
+	}
+	for _, path := range files {
+		changed, err := seal.Protect(path, source)
+		if errors.Is(err, fs.ErrNotExist) && !errors.Is(err, seal.ErrNoMaster) {
+			continue // openNode reports a missing key.
+		} else if err != nil {
+			return fmt.Errorf("seal the key files as node.master_key says: %w", err)
+		}
+		if changed && source != seal.Bare {
+			s.log.Warn("a key file is sealed with the master key from now on; the disk has held it bare, so replace the key once: "+
+				"'vigie cluster rotate node', 'vigie cluster rotate cluster'", "file", path, "master", source)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,104 @@
+package server
+
+import (
+	"context"
+	"log/slog"
+
+	"github.com/google/uuid"
+
+	"vigie/cluster"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/engine"
+	"vigie/matcher"
+	"vigie/matcher/population"
+	"vigie/watchlist"
+)
+
+// openMatcher starts the galleries, which build a matcher for each calibration from this configuration.
+func (s *server) openMatcher(context.Context) error {
+	if setting, decided := s.conf.Match.TargetFPIR, s.policy.targetFPIR(); setting > decided {
+		s.log.Warn("match.target_fpir is laxer than the cluster has decided; what was decided counts: 'vigie search-rules show'",
+			"setting", setting, "counts", decided)
+	}
+	reg := s.node.Registry()
+	return s.galleries.Start(reg, matcher.Config{
+		Encoder:       s.faces,
+		Names:         s.names.index,
+		NameTable:     s.names.index.Table,
+		Documents:     s.documents,
+		ReportIndex:   s.documents,
+		Biographics:   s.biographics,
+		Entries:       reg,
+		Reports:       reg,
+		Clearances:    reg,
+		List:          reg.Each,
+		Provisional:   s.node.Provisional().Matchable,
+		ListWarrants:  s.listing.ListWarrants,
+		Stamper:       s.node,
+		Clock:         s.policy.now,
+		Rules:         s.policy.rules,
+		FacesOff:      s.policy.facesOff,
+		NewQueryID:    newQueryID,
+		BaseRate:      s.conf.Match.BaseRate,
+		TargetFPIR:    s.conf.Match.TargetFPIR,
+		TargetAskRate: s.conf.Match.TargetAskRate,
+		Country:       s.node.Origin().Country,
+		Travellers:    s.conf.Match.Travellers,
+		Population:    loadPopulation(s.conf, s.log),
+		Logger:        s.log,
+	})
+}
+
+// searchPolicy reads from the node what the cluster has decided about searches. It falls back to the defaults if the
+// registry can't be read, which makes the search fail anyway.
+type searchPolicy struct {
+	node           *cluster.Node
+	configuredFPIR float64
+}
+
+func (p searchPolicy) rules() watchlist.SearchRules {
+	changes, err := p.node.Registry().RuleChanges()
+	if err != nil {
+		return watchlist.ShippedRules()
+	}
+	return watchlist.RulesInForce(changes)
+}
+
+// targetFPIR returns the configured target FPIR, capped by the rules.
+func (p searchPolicy) targetFPIR() float64 { return p.rules().Target(p.configuredFPIR) }
+
+func (p searchPolicy) facesOff() bool {
+	f, err := p.node.FaceSearch()
+	return err == nil && f.Off
+}
+
+// now returns the time that expiry is measured against, in Unix milliseconds.
+func (p searchPolicy) now() int64 { return p.node.Now().UnixMilli() }
+
+// loadPopulation loads the configured population, or returns nil if there is none. An unusable file does not stop the
+// node, which officers need; the entry impact test then says that nothing was replayed.
+func loadPopulation(c *config.Config, log *slog.Logger) matcher.Population {
+	if c.Match.Population == "" {
+		return nil
+	}
+	key, err := config.LoadClusterKey(c)
+	var held *population.Population
+	if err == nil {
+		held, err = engine.OpenPopulation(c.Match.Population, key)
+	}
+	if err != nil {
+		log.Error("the population can't be used: entries are not replayed against it", "key", "match.population", "error", err)
+		return population.Unusable()
+	}
+	about := held.About()
+	log.Info("a population is held to replay entries against", "digest", about.Digest, "persons", held.Persons(), "model", about.Model)
+	return held
+}
+
+func newQueryID() watchlist.QueryID {
+	id, err := uuid.NewV7()
+	if err != nil {
+		id = uuid.New()
+	}
+	return watchlist.QueryID(id.String())
+}

@@ -1,0 +1,93 @@
+package server
+
+import (
+	"context"
+	"sync"
+
+	"vigie/cmd/internal/engine"
+	"vigie/cmd/internal/reencode"
+	"vigie/models"
+	"vigie/watchlist"
+	"vigie/watchlist/mrz"
+)
+
+// openReencoder starts to re-encode the stored photos, on a node with a second encoder. An edge post gets its
+// templates from its home.
+func (s *server) openReencoder(ctx context.Context) error {
+	s.examiner.Photo = s.node.HeldPhoto
+	if s.second == nil || !watchlist.IsComposite(s.faces.Model()) || s.node.Home() != nil {
+		return nil
+	}
+	s.reencoder = reencode.NewWorker(reencode.Config{
+		List: s.node.Registry(), Cluster: s.node, Audit: s.node.Audit().Append, Examiner: &s.examiner,
+		Country: s.conf.Origin.Owner().Country, Now: s.node.Now, Log: s.log,
+		OnRequest: s.second.Recipe.Use == models.UseEvaluation,
+	})
+	s.metrics.MustRegister(collector(func(m sampler) { sampleReencoding(m, s.reencoder.Status()) }))
+	ctx, cancel := context.WithCancel(ctx)
+	var running sync.WaitGroup
+	running.Go(func() { s.reencoder.Run(ctx) })
+	s.onStop(func() error { cancel(); running.Wait(); return nil })
+	return nil
+}
+
+func sampleReencoding(m sampler, r watchlist.Reencoding) {
+	for state, n := range map[string]int{
+		"done": r.Done, "pending": r.Pending,
+		"no_photo": r.NoPhoto, "missing": r.Missing, "failed": r.Failed, "other_encoder": r.OtherEncoder,
+	} {
+		m.gauge("vigie_second_reencoding_faces", "This country's faces, by whether the second encoder has seen them.",
+			float64(n), "state", state)
+	}
+}
+
+// storedPhotosAdapter implements api.StoredPhotos. worker is nil on a node that re-encodes nothing.
+type storedPhotosAdapter struct {
+	*reencode.Examiner
+	worker *reencode.Worker
+}
+
+// Reencoding implements api.StoredPhotos.
+func (a storedPhotosAdapter) Reencoding() watchlist.Reencoding {
+	if a.worker == nil {
+		return watchlist.Reencoding{}
+	}
+	return a.worker.Status()
+}
+
+// RequestReencoding implements api.StoredPhotos.
+func (a storedPhotosAdapter) RequestReencoding() {
+	if a.worker != nil {
+		a.worker.Request()
+	}
+}
+
+// foregroundEngine is the engine as requests use it. It counts their photos, so that stored ones wait for them.
+type foregroundEngine struct {
+	engine.Engine
+	traffic *reencode.Traffic
+}
+
+// Extract implements engine.Engine.
+func (e foregroundEngine) Extract(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []watchlist.StageTime, error) {
+	defer e.traffic.Enter()()
+	return e.Engine.Extract(ctx, p)
+}
+
+// Enrol implements engine.Engine.
+func (e foregroundEngine) Enrol(ctx context.Context, p watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+	defer e.traffic.Enter()()
+	return e.Engine.Enrol(ctx, p)
+}
+
+// Judge implements engine.Engine.
+func (e foregroundEngine) Judge(ctx context.Context, p watchlist.Photo, reference bool) (watchlist.FaceSample, error) {
+	defer e.traffic.Enter()()
+	return e.Engine.Judge(ctx, p, reference)
+}
+
+// ScanPage implements engine.Engine.
+func (e foregroundEngine) ScanPage(ctx context.Context, page []byte) (mrz.Scan, error) {
+	defer e.traffic.Enter()()
+	return e.Engine.ScanPage(ctx, page)
+}

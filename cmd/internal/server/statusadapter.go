@@ -1,0 +1,153 @@
+package server
+
+import (
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"vigie/api"
+	"vigie/cluster"
+	"vigie/cluster/seal"
+	"vigie/cmd/internal/galleries"
+	"vigie/cmd/internal/webhook"
+	"vigie/index/text"
+	"vigie/watchlist"
+)
+
+// statusAdapter implements api.ClusterInfo from the server's components.
+type statusAdapter struct {
+	*server
+	deadlines *deadlineCounter
+	// keyFilesWarning is found once, because only a start changes how the key files are sealed.
+	keyFilesWarning string
+	// origin caches the cluster's owner, which never changes.
+	origin atomic.Pointer[watchlist.Origin]
+}
+
+// Status implements api.ClusterInfo.
+func (a *statusAdapter) Status() api.ClusterStatus {
+	st := a.node.Status()
+	out := api.ClusterStatus{
+		Node:    watchlist.Member{ID: st.ID, Name: st.Name, Role: st.Role},
+		Version: a.version, Reader: int(st.Reader), State: st.State, Divergence: st.Divergence, Clock: st.ClockProblem,
+		Leader: st.Leader, Term: st.Term, Committed: st.CommitIndex, Applied: st.Stamp.AppliedIndex,
+		Replication: replicationStatus(&st), Partners: st.Partners, Deadlines: a.deadlines.get(),
+		Gallery: a.galleryStatus(a.galleries.First), Second: a.secondStatus(), Text: textStatus(a.texts.Status()),
+	}
+	out.Settings = api.Settings{
+		TargetFPIR: a.policy.targetFPIR(), Unrecorded: a.conf.Match.Unrecorded,
+		Audit: a.conf.Retention.Audit.Std(), Ended: a.conf.Retention.Ended.Std(), Traces: a.conf.Retention.Traces.Std(),
+	}
+	out.Disk = api.DiskStatus{
+		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
+		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,
+	}
+	out.KeyFilesWarning = a.keyFilesWarning
+	if last := a.backups.Last(); !last.Taken.IsZero() {
+		out.LastBackup = &api.LastBackup{Taken: last.Taken, Index: last.Index}
+	}
+	if hooks, err := a.node.Registry().Webhooks(); err == nil {
+		out.Webhooks = api.WebhookFaults(webhook.Summarize(hooks))
+	}
+	if h := a.node.Home(); h != nil {
+		out.Home = &api.HomeStatus{Post: h.Post, Addresses: h.Addresses, Linked: a.node.Linked(), Removed: h.Removed}
+		out.Home.Supervisors = countSupervisors(a.node.Registry(), h)
+		out.Home.Unconfirmed = h.UnconfirmedAt != 0
+		out.Home.PhotosHeld, out.Home.PhotosMissing = a.node.PhotoCopies().Count()
+	}
+	if f, err := a.node.FaceSearch(); err == nil {
+		out.FaceSearch = f
+	}
+	q := &st.Quorum
+	out.Quorum = api.Quorum{Voters: q.Voters, Answering: q.Answering, Needed: q.Needed, Silent: q.Silent, Dead: q.Dead, Advice: q.Advice}
+	if st.State == "shutdown" {
+		out.State = "stopped"
+	}
+	for _, m := range st.Members {
+		if m.ID == st.ID {
+			out.Node = m.Member
+		}
+		out.Members = append(out.Members, api.MemberStatus{
+			Member: m.Member, Voting: m.Voting, Known: m.SeenMillis >= 0, Reachable: m.Reachable, Lag: m.Lag,
+			LastContact: time.Duration(m.SeenMillis) * time.Millisecond, ListAge: m.ListAge, Calibration: m.Calibration,
+			Diverged: m.Diverged, Disk: m.Disk, Clock: m.Clock,
+			Version: m.Version, Reader: int(m.Reader), Fetched: m.Fetched, Provisional: m.Provisional, Horizon: m.Horizon,
+		})
+	}
+	return out
+}
+
+func (a *statusAdapter) galleryStatus(m *galleries.Manager) api.GalleryStatus {
+	st := m.Stats()
+	out := api.GalleryStatus{
+		Kernel: a.kernel, Model: m.Model(), Templates: st.Templates, Rows: st.Rows, Skipped: st.Skipped, Segments: st.Segments,
+		HotBytes: int64(st.Rows) * int64(st.HotBytes), Oldest: st.Oldest, Applied: st.Applied,
+	}
+	if files, ok := m.KeptStats(); ok {
+		out.Files = &api.GalleryFiles{Index: files.Applied, Saves: files.Saves, Failures: files.Failures, Bytes: files.Bytes}
+	}
+	return out
+}
+
+// secondStatus describes the second encoder, or returns nil if there is none.
+func (a *statusAdapter) secondStatus() *api.SecondEncoder {
+	if a.second == nil {
+		return nil
+	}
+	m, recipe := a.galleries.Second, a.second.Recipe
+	used := m.Calibration()
+	return &api.SecondEncoder{
+		Recipe: recipe.ID, Model: used.Model(), Licence: recipe.File.Licence, Use: recipe.Use, Detector: a.faces.Detector(),
+		Calibration: used.Version(), InForce: m.Status().InForce, Cohort: used.Cohort(), Gallery: a.galleryStatus(m),
+	}
+}
+
+// replicationStatus converts the cluster's counters for the API.
+func replicationStatus(st *cluster.Status) api.Replication {
+	r := &st.Replication
+	out := api.Replication{
+		Elections: r.Elections, Won: r.Won, LeaderChanges: r.LeaderChanges, Leaderless: r.Leaderless,
+		Commits: r.Commits, Applied: r.Applied, Lag: r.Lag,
+		CommitP50: r.CommitP50, CommitP99: r.CommitP99, ApplyP50: r.ApplyP50, ApplyP99: r.ApplyP99,
+		Snapshots: r.Snapshots, SnapshotFailures: r.NotWritten, SnapshotsReceived: r.Restored,
+		SnapshotIndex: r.Last.Index, SnapshotAt: r.Last.At, SnapshotTook: r.Last.Took, SnapshotBytes: r.Last.Bytes,
+		BlobsWanted: r.Wanted, BlobsFetched: r.Fetched, BlobFetchFailures: r.FetchFailures,
+	}
+	if st.Leader != "" {
+		out.LeaderSince = r.LeaderSince
+	}
+	return out
+}
+
+// Origin implements api.ClusterInfo.
+func (a *statusAdapter) Origin() (watchlist.Origin, error) {
+	if o := a.origin.Load(); o != nil {
+		return *o, nil
+	}
+	setup, err := a.node.Registry().Cluster()
+	if err != nil {
+		return watchlist.Origin{}, fmt.Errorf("read the cluster's origin: %w", err)
+	}
+	a.origin.Store(&setup.Origin)
+	return setup.Origin, nil
+}
+
+// warnOfKeyFiles says why a thief could read the node's disk, or returns "" if a TPM seals the key files.
+func (s *server) warnOfKeyFiles() string {
+	p, err := seal.Inspect(s.conf.Node.NodeKeyFile, s.conf.Node.ClusterKeyFile)
+	if err != nil {
+		return fmt.Sprintf("whether the key files are sealed is unknown: %v", err)
+	}
+	if p == seal.ProtectionTPM {
+		return ""
+	}
+	return p.Advice()
+}
+
+// textStatus converts the text index's status for the API.
+func textStatus(s text.Status) api.TextStatus {
+	return api.TextStatus{
+		Ready: s.Ready, Building: s.Building, Done: s.Done, Total: s.Total,
+		Entries: s.Entries, Applied: s.Applied, Lag: s.Lag, Failures: s.Failures,
+	}
+}
