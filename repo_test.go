@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 )
 
@@ -25,14 +26,14 @@ const module = "vigie"
 // arrows lists, per top-level folder, the top-level folders that it may import.
 var arrows = map[string][]string{
 	"watchlist":  {},
-	"models":     {"watchlist"},
-	"index":      {"watchlist", "models"},
-	"matcher":    {"watchlist", "models"},
-	"cluster":    {"watchlist"},
-	"api":        {"watchlist"},
-	"internal":   {"watchlist", "models", "index", "matcher", "cluster", "api", "benchmarks"},
+	"internal":   {"watchlist"},
+	"models":     {"watchlist", "internal"},
+	"index":      {"watchlist", "internal", "models"},
+	"matcher":    {"watchlist", "internal", "models"},
+	"cluster":    {"watchlist", "internal"},
+	"api":        {"watchlist", "internal"},
+	"benchmarks": {"watchlist", "internal", "models", "index", "matcher", "cluster", "api"},
 	"cmd":        {"watchlist", "internal", "models", "index", "matcher", "cluster", "api", "benchmarks"},
-	"benchmarks": {"watchlist", "models", "index", "matcher", "cluster", "api"},
 }
 
 // apiArrows lists, per package of api/internal, the others that it may import. No area imports another area.
@@ -99,6 +100,8 @@ var pureImports = map[string][]string{
 	"cluster/feed":       {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }
 
+var programs = []string{"cmd/vigie", "cmd/internal/testlog", "benchmarks/cmd"}
+
 // bannedCalls lists calls that a folder must not make.
 var bannedCalls = []struct {
 	folders []string
@@ -113,8 +116,8 @@ var bannedCalls = []struct {
 		[]string{"Now", "Since", "Until"},
 		"the clock would differ between nodes",
 	},
-	{[]string{""}, []string{"cmd", "benchmarks/cmd", "models/cmd"}, "os", []string{"Exit"}, "only main may end the process"},
-	{[]string{""}, []string{"cmd", "benchmarks/cmd"}, "fmt", []string{"Print", "Printf", "Println"}, "libraries don't talk to the terminal"},
+	{[]string{""}, append([]string{"models/cmd"}, programs...), "os", []string{"Exit"}, "only main may end the process"},
+	{[]string{""}, programs, "fmt", []string{"Print", "Printf", "Println"}, "libraries don't talk to the terminal"},
 }
 
 type source struct {
@@ -128,9 +131,10 @@ func under(dir, folder string) bool {
 	return folder == "" || dir == folder || strings.HasPrefix(dir, folder+"/")
 }
 
-func sources(t *testing.T) (*token.FileSet, []source) {
-	t.Helper()
-	fset := token.NewFileSet()
+var fileSet = token.NewFileSet()
+
+// parseSources reads the tree once for all tests.
+var parseSources = sync.OnceValues(func() ([]source, error) {
 	var all []source
 	err := filepath.WalkDir(".", func(p string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -150,7 +154,7 @@ func sources(t *testing.T) (*token.FileSet, []source) {
 		if err != nil {
 			return err
 		}
-		f, err := parser.ParseFile(fset, p, b, parser.ParseComments)
+		f, err := parser.ParseFile(fileSet, p, b, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
@@ -161,13 +165,19 @@ func sources(t *testing.T) (*token.FileSet, []source) {
 		})
 		return nil
 	})
+	return all, err
+})
+
+func sources(t *testing.T) (*token.FileSet, []source) {
+	t.Helper()
+	all, err := parseSources()
 	if err != nil {
 		t.Fatal(err)
 	}
 	if len(all) < 20 {
 		t.Fatalf("only %d Go files found: is the test run from the root?", len(all))
 	}
-	return fset, all
+	return fileSet, all
 }
 
 func TestImportArrows(t *testing.T) {
@@ -180,6 +190,15 @@ func TestImportArrows(t *testing.T) {
 				checkAPIArrow(t, s, p)
 				checkPure(t, s, p)
 			}
+		}
+	}
+}
+
+func TestSoleImporters(t *testing.T) {
+	_, all := sources(t)
+	for _, s := range all {
+		for _, im := range s.ast.Imports {
+			p := strings.Trim(im.Path.Value, `"`)
 			for _, r := range soleImporters {
 				if s.test && strings.HasPrefix(p, "math/rand") {
 					continue
@@ -208,11 +227,7 @@ func checkArrow(t *testing.T, s source, p string) {
 	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)
 	}
-	// These are the parts of internal that the libraries may import.
-	shared := []string{
-		"internal/durable", "internal/localsocket", "internal/lifecycle", "internal/takenoff", "internal/logistic", "internal/slip",
-	}
-	if !ours || slices.Contains(shared, rest) {
+	if !ours {
 		return
 	}
 	from, _, _ := strings.Cut(s.dir, "/")
@@ -373,7 +388,7 @@ func TestSizes(t *testing.T) {
 	}
 }
 
-// TestMainAndNodeStaySmall: new code belongs in a package of internal or of cluster/internal.
+// TestMainAndNodeStaySmall: new code belongs in a package of cmd/internal or of cluster/internal.
 func TestMainAndNodeStaySmall(t *testing.T) {
 	_, all := sources(t)
 	mainLines, clusterFiles := 0, 0

@@ -128,8 +128,8 @@ func TestEveryCodeIsWorded(t *testing.T) {
 		if (slices.Contains(shown, kind) || word.MatchString(name)) && translations()[code] == nil {
 			t.Errorf("translations.tsv lacks: %s", code)
 		}
-	}), "../../../api/client/client.gen.go", "../../../watchlist/names/similarity.go", "../../../watchlist/quality.go", "../../../watchlist/probe.go",
-		"../../../matcher/face/extract.go", "../../../matcher/face/second.go")
+	}), "../../../api/client/client.gen.go", "../../../watchlist/names/similarity.go", "../../../watchlist/quality.go",
+		"../../../watchlist/probe.go", "../../../matcher/face/extract.go", "../../../matcher/face/second.go")
 	reason := regexp.MustCompile(`^(Code|Cue)[A-Z]`)
 	inspectSources(t, forConstants(func(name, _, code string) {
 		if reason.MatchString(name) && (English.wordReason(code) == "" || Portuguese.wordReason(code) == "") {
