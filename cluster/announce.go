@@ -247,7 +247,7 @@ func (n *Node) admitAnnounced(ctx context.Context, a announcement) (roster, erro
 			return roster{}, fmt.Errorf("recording a member: %s", res.Code)
 		}
 	}
-	servers := n.servers()
+	servers := n.rep.Servers()
 	present := slices.ContainsFunc(servers, func(s raft.Server) bool { return s.ID == raft.ServerID(a.Node) })
 	if len(servers) > 0 && !present {
 		f := n.rep.Raft.AddNonvoter(raft.ServerID(a.Node), transport.RaftAddress(a.Node), 0, replica.EnqueueTimeout)

@@ -13,54 +13,6 @@ import (
 
 const day = 24 * time.Hour
 
-func TestClockGuard(t *testing.T) {
-	base := time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
-	at := func(d time.Duration) int64 { return base.Add(d).UnixMilli() }
-	year := 365 * day
-	for name, c := range map[string]struct {
-		own, last time.Duration // past base
-		others    []time.Duration
-		refused   bool
-		offset    time.Duration
-	}{
-		"alone":                 {own: time.Hour},
-		"alone, clock set back": {own: -time.Hour},
-		"two agree":             {others: []time.Duration{0, time.Minute}, own: 2 * time.Minute, offset: time.Minute},
-		"far ahead of two": {
-			others: []time.Duration{0, time.Minute}, own: 80 * year, refused: true,
-			offset: 80*year - time.Minute,
-		},
-		"one hour behind two":                {others: []time.Duration{time.Hour, time.Hour}, own: 0, refused: true, offset: -time.Hour},
-		"ahead of the only other":            {others: []time.Duration{0}, own: time.Hour, refused: true, offset: time.Hour},
-		"behind the only other":              {others: []time.Duration{time.Hour}, own: 0},
-		"the only other has a dead battery":  {others: []time.Duration{-56 * year}, own: time.Minute},
-		"one of two has a dead battery":      {others: []time.Duration{-56 * year, 0}, own: time.Minute, offset: time.Minute},
-		"one of two far ahead":               {others: []time.Duration{80 * year, 0}, own: time.Minute},
-		"own battery dead, others right":     {others: []time.Duration{0, 0}, own: -56 * year, refused: true, offset: -56 * year},
-		"a weekend's pause, others agree":    {others: []time.Duration{20 * day, 20 * day}, own: 20 * day},
-		"own battery dead and alone: stands": {own: -56 * year},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := &clockGuard{now: func() time.Time { return base.Add(c.own) }, peers: func() (out []int64) {
-				for _, o := range c.others {
-					out = append(out, at(o))
-				}
-				return out
-			}}
-			off, err := g.judge(at(c.last))
-			if errors.Is(err, ErrClock) != c.refused || errors.Is(err, watchlist.ErrNoLeader) != c.refused {
-				t.Errorf("judge: %v, want refused %v", err, c.refused)
-			}
-			if off != c.offset {
-				t.Errorf("offset %s, want %s", off, c.offset)
-			}
-			if _, err := g.stamp(at(c.last)); (err != nil) != c.refused {
-				t.Errorf("stamp: %v, want refused %v", err, c.refused)
-			}
-		})
-	}
-}
-
 // TestLeaderWithWrongClockGivesWay: no command gets a wrong time, writes go
 // on under a leader with a right clock, and the operator is told.
 func TestLeaderWithWrongClockGivesWay(t *testing.T) {
@@ -73,7 +25,7 @@ func TestLeaderWithWrongClockGivesWay(t *testing.T) {
 	})
 	old := c.leader()
 	old.mustPut(1)
-	c.eventually("the leader knows the others' clocks", func() bool { return len(old.node.peerClocks()) == 2 })
+	c.eventually("the leader knows the others' clocks", func() bool { return len(old.node.clock.ListPeerClocks()) == 2 })
 	for i, n := range c.nodes {
 		if n == old {
 			skew[i].Store(int64(-90 * day))
@@ -143,11 +95,13 @@ func TestVotersWitnessEachOther(t *testing.T) {
 		}
 		return doubts
 	}
-	c.eventually("all clocks are known", func() bool { return len(c.nodes[0].node.peerClocks())+len(c.nodes[1].node.peerClocks()) == 4 })
+	c.eventually("all clocks are known", func() bool {
+		return len(c.nodes[0].node.clock.ListPeerClocks())+len(c.nodes[1].node.clock.ListPeerClocks()) == 4
+	})
 	skew[0].Store(int64(100 * day))
 	skew[1].Store(int64(100 * day))
 	c.eventually("both doubts are known", func() bool { return countDoubts(c.nodes[0]) == 2 && countDoubts(c.nodes[2]) == 2 })
-	c.nodes[0].node.hearWitnesses()
+	c.nodes[0].node.clock.HearTimeSources()
 	if c.nodes[0].mustPut(1); time.Until(c.nodes[0].node.Now()) > time.Hour {
 		t.Fatal("the time has leapt")
 	}

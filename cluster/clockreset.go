@@ -2,17 +2,15 @@ package cluster
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"time"
 
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/nodetime"
+	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/wallclock"
-	"vigie/internal/durable"
 	"vigie/watchlist/command"
 )
 
@@ -74,7 +72,7 @@ func ResetClock(ctx context.Context, rc ClockResetConfig) (plan *ClockPlan, err 
 		return plan, err
 	}
 	return plan, useStopped(&cfg, func(dir datadir.Layout, id *datadir.Identity) error {
-		if err := resetTimeFiles(dir, &cfg, plan.Leapt); err != nil {
+		if err := nodetime.ResetFiles(dir, cfg.describeMachine(), plan.Leapt); err != nil {
 			return err
 		}
 		return plan.audit(ctx, dir, &cfg, id, rc.Reason, "done")
@@ -152,7 +150,7 @@ func resetWithMembers(ctx context.Context, cfg Config, now func() time.Time) (pl
 	defer func() { err = errors.Join(err, n.Shutdown(ctx)) }()
 	waiting, cancel := context.WithTimeout(ctx, time.Minute+n.electionWait())
 	defer cancel()
-	if err := n.until(waiting, func() bool { return n.Linearizable(waiting) == nil }); err != nil {
+	if err := rpc.Poll(waiting, n.stopping, func() bool { return n.Linearizable(waiting) == nil }); err != nil {
 		return nil, fmt.Errorf("no majority of the voters answers: start the other nodes: %w", err)
 	}
 	if plan, err = planClockReset(n.rep.Registry, n.id.Node, now()); err != nil || !plan.Leapt {
@@ -160,12 +158,12 @@ func resetWithMembers(ctx context.Context, cfg Config, now func() time.Time) (pl
 	}
 	for _, m := range n.book.others() {
 		if p, err := n.askProgress(waiting, m.ID); err == nil && wallclock.Contradicts(now().UnixMilli(), p.Clock) {
-			ahead := span(time.UnixMilli(p.Clock).Sub(now()))
+			ahead := nodetime.FormatSpan(time.UnixMilli(p.Clock).Sub(now()))
 			return nil, fmt.Errorf("the clock of %s is %s ahead of this machine's: set it right", m.Name, ahead)
 		}
 	}
 	env := command.New(actorNode, command.ClockReset{To: now().UnixMilli()})
-	_ = n.until(waiting, func() bool { return n.readable(&env) == nil }) // Propose says so if a member still runs an older release.
+	_ = rpc.Poll(waiting, n.stopping, func() bool { return n.readable(&env) == nil }) // Propose says so if a member still runs an older release.
 	res, err := n.Propose(ctx, env)
 	if err := checkResetResult(res, err); err != nil {
 		return nil, err
@@ -181,20 +179,4 @@ func checkResetResult(res command.Result, err error) error {
 		return errors.New("the leader's clock is ahead of this machine's: set it right")
 	}
 	return fmt.Errorf("the reset was refused: %s", res.Code)
-}
-
-// resetTimeFiles sets back the node's own notes of the time. It never confirms a clock that is ahead of them.
-func resetTimeFiles(dir datadir.Layout, cfg *Config, leapt bool) error {
-	if !leapt && !openTrustedTime(dir, cfg, 0).Read().Behind {
-		return nil
-	}
-	// Without this file, the age of the list counts from the last command.
-	if err := os.Remove(dir.IdentityFile(datadir.CurrentFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	text, err := json.Marshal(wallclock.Anchor{Time: cfg.Now().UnixMilli(), Uptime: cfg.uptime(), Boot: cfg.boot, Witnessed: true})
-	if err != nil {
-		return err
-	}
-	return durable.WriteFile(dir.IdentityFile(datadir.TrustedTimeFile), text, 0o600)
 }

@@ -22,7 +22,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 	if n.diverged() {
 		return 0, errDiverged
 	}
-	wall, err := n.clock.stamp(last)
+	wall, err := n.clock.Stamp(last)
 	if err == nil {
 		wall = n.upstream.CommandTime(wall)
 	}
@@ -32,7 +32,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 // compareStates judges what the members said of their states, tells the operator, and
 // as a leader with a wrong state gives way to a voter with a right one.
 func (n *Node) compareStates(ctx context.Context) {
-	voters := n.voters()
+	voters := n.rep.Voters()
 	var peers []watchlist.NodeID
 	for _, m := range n.book.others() {
 		peers = append(peers, m.ID)

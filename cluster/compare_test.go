@@ -92,7 +92,7 @@ func TestDivergedNodeStops(t *testing.T) {
 
 	// Whoever makes it the leader: it gives way, and writes go on.
 	if l := c.leader(); l != bad {
-		id := l.node.servers()
+		id := l.node.rep.Servers()
 		for _, s := range id {
 			if string(s.ID) == string(bad.node.ID()) {
 				_ = l.node.rep.Raft.LeadershipTransferToServer(s.ID, s.Address).Error()

@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/wallclock"
@@ -230,4 +231,15 @@ func (c *Config) replicaConfig(dir datadir.Layout, id *datadir.Identity, t timin
 	// itself, and leave its transport open.
 	r.ShutdownOnRemove = false
 	return replica.Config{Dir: dir, Identity: id, Raft: r, Logger: log, Seams: c.Seams, SegmentSize: c.segment}
+}
+
+// maxIdleTime is the default of Config.MaxClockJump: longer than a cluster is off between two seasons.
+const maxIdleTime = 400 * 24 * time.Hour
+
+// defaultMaxDowntime lets a post that is switched off every night start without a question.
+const defaultMaxDowntime = 24 * time.Hour
+
+// describeMachine returns the machine's clocks, and how far they are believed.
+func (c *Config) describeMachine() nodetime.Machine {
+	return nodetime.Machine{Now: c.Now, Uptime: c.uptime, Boot: c.boot, MaxDowntime: c.MaxDowntime, MaxClockJump: c.MaxClockJump}
 }

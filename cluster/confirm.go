@@ -145,7 +145,7 @@ func (n *Node) proveTerm(ctx context.Context, term uint64) error {
 	if planted.Alive(planted.NoTermCheck) {
 		return nil
 	}
-	voters, votes := n.voters(), 0
+	voters, votes := n.rep.Voters(), 0
 	if slices.Contains(voters, n.id.Node) && n.rep.Raft.CurrentTerm() <= term {
 		votes++
 	}

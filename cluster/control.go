@@ -71,7 +71,7 @@ type blobPeers struct{ n *Node }
 // Replicas implements blob.Peers: the other voters, and how many of them make a
 // majority together with this node.
 func (p blobPeers) Replicas() (peers []watchlist.NodeID, need int) {
-	voters := p.n.voters()
+	voters := p.n.rep.Voters()
 	peers = withoutNode(voters, p.n.id.Node)
 	self := len(voters) - len(peers)
 	return peers, len(voters)/2 + 1 - self

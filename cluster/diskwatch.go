@@ -50,7 +50,7 @@ func (n *Node) diskLoop(ctx context.Context) {
 			wait.Wake(n.scrubNow) // unless it is asked for already
 		}
 		was = state
-		if state == disk.Healthy || !n.leads() || !n.hasOtherVoter() || time.Since(tried) < handEvery {
+		if state == disk.Healthy || !n.leads() || !n.rep.HasOtherVoter() || time.Since(tried) < handEvery {
 			continue
 		}
 		tried = time.Now()

@@ -1,17 +1,21 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
+	"time"
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/upstream"
+	"vigie/cluster/internal/wallclock"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -41,6 +45,10 @@ var (
 	ErrInUse = datadir.ErrInUse
 	// ErrManyEnded: more records are due to be erased than goes by itself.
 	ErrManyEnded = retention.ErrManyEnded
+	// ErrOtherDate means that the date to confirm is not the one that the node's clock shows.
+	ErrOtherDate = nodetime.ErrOtherDate
+	// ErrClockJump means that the date to confirm lies further ahead than Config.MaxClockJump allows.
+	ErrClockJump = nodetime.ErrClockJump
 )
 
 // Types whose documentation is with the package that defines them.
@@ -225,4 +233,24 @@ func (n *Node) WatchPosts(describe func() watchlist.PostState, listContacts func
 // GatherPostContacts asks the members for their contacts with edge posts; see [upstream.Service.GatherContacts].
 func (n *Node) GatherPostContacts(ctx context.Context) []watchlist.PostContact {
 	return n.upstream.GatherContacts(ctx)
+}
+
+// Now returns the time for expiry, sessions and audit events; see [nodetime.Service.Now].
+func (n *Node) Now() time.Time { return n.clock.Now() }
+
+// TrustedTime returns this node's time in Unix milliseconds, and whether others may go by it; see [nodetime.Service.TrustedTime].
+func (n *Node) TrustedTime() (now int64, trusted bool) { return n.clock.TrustedTime() }
+
+// ClockDoubt says whether this node's time is in doubt.
+func (n *Node) ClockDoubt() watchlist.ClockDoubt { return n.clock.ClockDoubt() }
+
+// ConfirmClock ends a doubt on an administrator's word that it is the given day; see [nodetime.Service.ConfirmClock].
+func (n *Node) ConfirmClock(day watchlist.PartialDate) error { return n.clock.ConfirmClock(day) }
+
+// ReadClockDoubt judges this machine's clock by the trusted time noted in cfg.DataDir, as a node that starts now would. It writes nothing.
+func ReadClockDoubt(cfg Config) watchlist.ClockDoubt {
+	return nodetime.ReadDoubt(datadir.Layout(cfg.DataDir), nodetime.Machine{
+		Now: time.Now, Uptime: uptime, Boot: wallclock.ReadBootID(),
+		MaxDowntime: cmp.Or(cfg.MaxDowntime, defaultMaxDowntime), MaxClockJump: cmp.Or(cfg.MaxClockJump, maxIdleTime),
+	})
 }

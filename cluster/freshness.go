@@ -191,7 +191,7 @@ func (n *Node) Stamp() watchlist.ListStamp {
 // listAge is 0 for the only voter of a cluster: nobody else can commit anything.
 func (n *Node) listAge() time.Duration {
 	term := n.rep.Raft.CurrentTerm()
-	if n.leads() && !n.hasOtherVoter() && n.barrier.Load() == term {
+	if n.leads() && !n.rep.HasOtherVoter() && n.barrier.Load() == term {
 		n.fresh.confirmed(confirmation{index: n.rep.FSM.Applied(), term: term, at: n.cfg.uptime(), offset: n.fresh.ahead()})
 	}
 	return n.fresh.age()

@@ -26,7 +26,7 @@ func (n *Node) handOver(ctx context.Context, to watchlist.NodeID, fit func(progr
 	var mu sync.Mutex
 	var heirs []heir
 	var wg sync.WaitGroup
-	for _, s := range n.servers() {
+	for _, s := range n.rep.Servers() {
 		if s.Suffrage != raft.Voter || s.ID == raft.ServerID(n.id.Node) || to != "" && s.ID != raft.ServerID(to) {
 			continue
 		}

@@ -169,7 +169,7 @@ func (c *testCluster) join(role watchlist.NodeRole) *testNode {
 	})
 	n.start()
 	c.eventually("raft does not replicate to the new node", func() bool {
-		return slices.ContainsFunc(n.node.servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(n.node.ID()) })
+		return slices.ContainsFunc(n.node.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(n.node.ID()) })
 	})
 	return n
 }

@@ -25,7 +25,7 @@ func TestPostWithAClockAhead(t *testing.T) {
 	c := newCluster(t, 1, func(cfg *Config) { cfg.Now = func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) } })
 	post := c.leader()
 	propose(t, post, command.HomePut{Home: place})
-	c.eventually("the home has told the time", func() bool { return post.node.homeTime.Load() != 0 })
+	c.eventually("the home has told the time", post.node.clock.HasHeardHome)
 
 	stamped := func(what string) {
 		t.Helper()

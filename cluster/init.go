@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
@@ -141,13 +142,8 @@ func aloneReplica(
 	if err := rep.AwaitLeader(ctx); err != nil {
 		return nil, nil, errors.Join(err, rep.Stop())
 	}
-	// Nobody else's clock is known: a wrong year must not get into a log that has a time.
 	return rep, replica.NewProposer(rep, id.ClusterKey, func(last int64) (int64, error) {
-		r := openTrustedTime(dir, cfg, last).Read()
-		if ahead := r.Wall.Sub(r.Now); ahead > cfg.MaxClockJump {
-			return 0, faulty("it is %s past the last write; if it is right, raise node.max_clock_jump", span(ahead))
-		}
-		return r.Now.UnixMilli(), nil
+		return nodetime.StampAlone(dir, cfg.describeMachine(), last)
 	}), nil
 }
 
@@ -182,7 +178,7 @@ func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
 		return tls.Certificate{}, nil, err
 	}
 	// Either of this node's two times may be the right one, and clients must also reach a node whose wrong year was confirmed.
-	earliest := slices.MinFunc([]time.Time{n.Now().Add(-maxIdleTime), n.trusted.Read().Wall}, time.Time.Compare)
+	earliest := slices.MinFunc([]time.Time{n.Now().Add(-maxIdleTime), n.clock.Trusted().Read().Wall}, time.Time.Compare)
 	cert, err := authority.IssueServerBetween(hosts, earliest, n.latestTime())
 	if err != nil {
 		return tls.Certificate{}, nil, err
@@ -192,7 +188,7 @@ func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
 
 // latestTime is the time that a certificate must outlast: also a clock in doubt may be right, unless it is past the authority's end.
 func (n *Node) latestTime() time.Time {
-	now, wall := n.Now(), n.trusted.Read().Wall
+	now, wall := n.Now(), n.clock.Trusted().Read().Wall
 	if wall.After(now) && wall.Before(n.id.Authorities().Current.NotAfter) {
 		return wall
 	}

@@ -39,7 +39,7 @@ func TestNonvoter(t *testing.T) {
 	if err := edge.node.Linearizable(ctxFor(t)); err != nil {
 		t.Error(err)
 	}
-	for _, s := range c.leader().node.servers() {
+	for _, s := range c.leader().node.rep.Servers() {
 		if s.ID == raft.ServerID(edge.node.ID()) && s.Suffrage != raft.Nonvoter {
 			t.Errorf("the nonvoter became %s", s.Suffrage)
 		}
@@ -65,7 +65,7 @@ func TestRemovedMemberIsRefused(t *testing.T) {
 		}
 		c.eventually("the member is gone everywhere", func() bool {
 			_, err := n.node.Registry().Member(id)
-			return errors.Is(err, watchlist.ErrNotFound) && len(n.node.servers()) == 2
+			return errors.Is(err, watchlist.ErrNotFound) && len(n.node.rep.Servers()) == 2
 		})
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		err := gone.node.post(ctx, n.node.ID(), pathProgress, struct{}{}, nil)
@@ -86,7 +86,7 @@ func TestRemovedMemberIsRefused(t *testing.T) {
 	gone.start() // a restart brings it no access
 	time.Sleep(300 * time.Millisecond)
 	c.leader().mustPut(1)
-	if got := len(c.leader().node.servers()); got != 2 {
+	if got := len(c.leader().node.rep.Servers()); got != 2 {
 		t.Errorf("%d raft servers, want 2", got)
 	}
 	if _, err := gone.node.Registry().Entry(testEntry(1).ID); !errors.Is(err, watchlist.ErrNotFound) {

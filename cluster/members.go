@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"os"
 	"slices"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -45,7 +44,7 @@ func (n *Node) reconcile(ctx context.Context) error {
 	for _, m := range members {
 		role[raft.ServerID(m.ID)] = m.Role
 	}
-	for _, s := range n.servers() {
+	for _, s := range n.rep.Servers() {
 		want, member := role[s.ID]
 		switch {
 		case !member:
@@ -65,7 +64,7 @@ func (n *Node) reconcile(ctx context.Context) error {
 // another one, for ever. A node that was taken out and keeps its record announces itself, and
 // comes back.
 func (n *Node) unseat(ctx context.Context, id watchlist.NodeID) error {
-	if !slices.ContainsFunc(n.servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(id) }) {
+	if !slices.ContainsFunc(n.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(id) }) {
 		return nil
 	}
 	if id == n.id.Node { // leadership came back to it meanwhile
@@ -126,15 +125,15 @@ func (n *Node) Remove(ctx context.Context, id watchlist.NodeID) error {
 	if id == n.id.Node {
 		return nil // it won't hear of the rest
 	}
-	return n.until(ctx, func() bool {
-		return !slices.ContainsFunc(n.servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(id) })
+	return rpc.Poll(ctx, n.stopping, func() bool {
+		return !slices.ContainsFunc(n.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(id) })
 	})
 }
 
 // quorumWithout checks that enough voters answer to go on without one.
 func (n *Node) quorumWithout(ctx context.Context, id watchlist.NodeID) error {
 	voters, alive := 0, 0
-	for _, voter := range withoutNode(n.voters(), id) {
+	for _, voter := range withoutNode(n.rep.Voters(), id) {
 		voters++
 		if voter == n.id.Node {
 			alive++
@@ -168,7 +167,7 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 		return watchlist.ErrNoLeader
 	case first == to:
 		return nil
-	case to != "" && !slices.Contains(n.voters(), to):
+	case to != "" && !slices.Contains(n.rep.Voters(), to):
 		return fmt.Errorf("transferring leadership: a voter of that id: %w", watchlist.ErrNotFound)
 	}
 	for old := first; ; {
@@ -185,7 +184,7 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 			return fmt.Errorf("transferring leadership: %w", err)
 		}
 		var now watchlist.NodeID
-		err = n.until(ctx, func() bool {
+		err = rpc.Poll(ctx, n.stopping, func() bool {
 			// The term first: raft forgets the leader before it raises the term.
 			later := n.rep.Raft.CurrentTerm() > before
 			now = n.leader()
@@ -196,22 +195,6 @@ func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) erro
 		}
 		old = now
 	}
-}
-
-// until waits for a condition of raft that sends no signal.
-func (n *Node) until(ctx context.Context, ok func() bool) error {
-	tick := time.NewTicker(10 * time.Millisecond)
-	defer tick.Stop()
-	for !ok() {
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
-			return fmt.Errorf("waiting for the cluster: %w", ctx.Err())
-		case <-n.stopping:
-			return rpc.ErrClosing
-		}
-	}
-	return nil
 }
 
 // loadRoster reads the member list that a peer sent in an earlier run, or at
@@ -240,16 +223,6 @@ func (n *Node) loadRoster() error {
 		}
 	}
 	return nil
-}
-
-// voters returns the voters of raft's latest configuration.
-func (n *Node) voters() (ids []watchlist.NodeID) {
-	for _, s := range n.servers() {
-		if s.Suffrage == raft.Voter {
-			ids = append(ids, watchlist.NodeID(s.ID))
-		}
-	}
-	return ids
 }
 
 // withoutNode returns a copy of ids that lacks one node.

@@ -72,7 +72,7 @@ func (c *collector) Describe(ch chan<- *prometheus.Desc) {
 // Collect implements prometheus.Collector.
 func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	n := c.n
-	s := scrape{Status: n.Status(), contact: -1, voters: len(n.voters())}
+	s := scrape{Status: n.Status(), contact: -1, voters: len(n.rep.Voters())}
 	s.provisional, s.diverged = len(n.provisional.All()), len(n.states.now().others)
 	s.certificate = time.UnixMilli(s.CertificateEnds).Sub(n.cfg.Now())
 	s.refused, s.failed = n.upstream.Puller().Counts()

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -23,6 +22,7 @@ import (
 	"vigie/cluster/internal/doubles"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/retention"
@@ -30,7 +30,6 @@ import (
 	"vigie/cluster/internal/seam"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/upstream"
-	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/provisional"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
@@ -55,6 +54,7 @@ type Node struct {
 	disk  *disk.Monitor
 	veto  *veto
 
+	clock     *nodetime.Service
 	trails    *trail.Service
 	evidence  *evidence.Service
 	upstream  *upstream.Service
@@ -63,26 +63,19 @@ type Node struct {
 	referrals *referral.Service
 	records   *localrecords.View
 
-	proposals    *replica.Proposer
-	fresh        *freshness
-	trusted      *wallclock.Trusted
-	founded      time.Time    // when the cluster's authority began
-	homeTime     atomic.Int64 // the time that a post's home last told, in Unix milliseconds
-	steady       *wallclock.Steady
-	confirms     *confirmer
-	progress     *progressTable
-	clock        *clockGuard
-	states       *divergence
-	moved        moved
-	clockBad     atomic.Bool // told to the operator
-	clockDoubted atomic.Bool // so is this
-	shutOut      atomic.Bool // so is this: the others do not count this node among them
-	copies       doubles.Watch
-	refused      atomic.Bool   // the others refused its last announcement
-	repairing    atomic.Bool   // the raft log is set aside: the node takes no part in raft
-	scrubNow     chan struct{} // asks for everything to be read back now
-	pollNow      chan struct{} // asks for the others' progress now
-	barrier      atomic.Uint64 // the last term in which a Barrier succeeded
+	proposals *replica.Proposer
+	fresh     *freshness
+	confirms  *confirmer
+	progress  *progressTable
+	states    *divergence
+	moved     moved
+	shutOut   atomic.Bool // so is this: the others do not count this node among them
+	copies    doubles.Watch
+	refused   atomic.Bool   // the others refused its last announcement
+	repairing atomic.Bool   // the raft log is set aside: the node takes no part in raft
+	scrubNow  chan struct{} // asks for everything to be read back now
+	pollNow   chan struct{} // asks for the others' progress now
+	barrier   atomic.Uint64 // the last term in which a Barrier succeeded
 
 	stopping    <-chan struct{}    // closed by Shutdown
 	cancel      context.CancelFunc // ends background work
@@ -151,19 +144,15 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if n.rep, err = replica.Open(rc); err != nil {
 		return nil, n.registryFailed(err)
 	}
-	last, err := n.rep.Registry.Clock()
-	if err != nil {
+	if err := n.wireClock(); err != nil {
 		return nil, n.registryFailed(err)
 	}
-	n.trusted, n.founded = openTrustedTime(n.dir, &n.cfg, last), n.id.Authorities().Current.NotBefore
-	n.cfg.Now = n.trusted.Now
-	_ = n.saveTrustedTime()
+	n.cfg.Now = n.clock.Trusted().Now
 	control, join := n.controlPlane(), n.joinPlane()
 	if err := n.openNetwork(ctx, control, join); err != nil {
 		return nil, err
 	}
 	n.wireUpstream(control)
-	n.steady = &wallclock.Steady{Wall: n.cfg.Now, Uptime: n.cfg.uptime, LastStamp: n.upstream.LastStamp}
 	if err := n.openStores(); err != nil {
 		return nil, err
 	}
@@ -303,7 +292,7 @@ func (n *Node) openStores() error {
 		return err
 	}
 	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{
-		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.steady.Behind, Watch: n.disk.Begin, Ready: n.disk.Answers,
+		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.clock.IsBehind, Watch: n.disk.Begin, Ready: n.disk.Answers,
 		OnHit: func() { n.trails.NoteHit() },
 	})
 	return err
@@ -314,7 +303,7 @@ func (n *Node) startRaft() error {
 	if err != nil {
 		return fmt.Errorf("reading the cluster's clock: %w", err)
 	}
-	n.fresh = newFreshness(n.dir, n.estimateTime, last, n.cfg.uptime, n.rep.FSM.Applied)
+	n.fresh = newFreshness(n.dir, n.clock.EstimateTime, last, n.cfg.uptime, n.rep.FSM.Applied)
 	trans := n.rep.NewTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream:  n.copies.Guard(gate{n.net.Raft(), &n.repairing}),
 		MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
@@ -328,9 +317,8 @@ func (n *Node) startRaft() error {
 	trans.Attach(n.rep)
 	n.trans = trans
 	n.watchRaft()
-	n.clock = &clockGuard{now: n.cfg.Now, peers: n.peerClocks}
 	n.proposals = replica.NewProposer(n.rep, n.id.ClusterKey, n.stamp)
-	n.proposals.OnNewTerm = n.learnClocks
+	n.proposals.OnNewTerm = n.clock.LearnClocks
 	n.proposals.Writable = n.writable
 	n.proposals.Observe = n.tel.proposed
 	return nil
@@ -367,17 +355,3 @@ func (n *Node) leads() bool { return n.rep.Leads() }
 
 // Leads reports whether this node believes that it leads the cluster.
 func (n *Node) Leads() bool { return n.leads() }
-
-func (n *Node) hasOtherVoter() bool {
-	self := raft.ServerID(n.id.Node)
-	return slices.ContainsFunc(n.servers(), func(s raft.Server) bool { return s.Suffrage == raft.Voter && s.ID != self })
-}
-
-// servers is raft's latest configuration.
-func (n *Node) servers() []raft.Server {
-	f := n.rep.Raft.GetConfiguration()
-	if err := f.Error(); err != nil {
-		return nil
-	}
-	return f.Configuration().Servers
-}

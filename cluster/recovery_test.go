@@ -78,7 +78,7 @@ func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
 	if err := lags.node.reconcile(ctx); err == nil {
 		t.Error("the raft configuration was brought in line with records that are not applied yet")
 	}
-	if !slices.ContainsFunc(lags.node.servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(joined.node.ID()) }) {
+	if !slices.ContainsFunc(lags.node.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(joined.node.ID()) }) {
 		t.Error("the lagging leader removed a member with a record")
 	}
 }

@@ -30,7 +30,7 @@ func (n *Node) askRemake(ctx context.Context) error {
 	if free, err := n.disk.Free(); err != nil || free < info.Size()+n.disk.Limits().Low {
 		return errors.Join(errors.New("there is no room for a second registry"), err)
 	}
-	if !n.hasOtherVoter() {
+	if !n.rep.HasOtherVoter() {
 		if err := errors.Join(n.rep.Log.Verify(ctx), n.rep.VerifySnapshot(ctx)); err != nil {
 			return err
 		}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"context"
 	"math"
 	"net/http"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/retention"
@@ -18,6 +20,38 @@ import (
 )
 
 // This file wires the node's services. Each service gets the parts that it uses, never the Node.
+
+func (n *Node) wireClock() error {
+	n.clock = &nodetime.Service{
+		Self:        n.id.Node,
+		Log:         n.log,
+		Dir:         n.dir,
+		Machine:     n.cfg.describeMachine(),
+		Founded:     n.id.Authorities().Current.NotBefore,
+		LastCommand: n.rep.Registry.Clock,
+		LastStamp:   func() (int64, error) { return n.upstream.LastStamp() }, // upstream is wired later
+		Home:        n.rep.FSM.Home,
+		Voters:      n.rep.Voters,
+		PollNow:     n.pollNow,
+		PollEvery:   n.timing.poll,
+		AskTimeout:  n.askTimeout(),
+		Renew:       n.renew,
+		Stopping:    n.stopping,
+		Peer: func(id watchlist.NodeID) nodetime.Peer {
+			p := n.progress.get(id)
+			return nodetime.Peer{Clock: p.Clock, ClockDistrusted: p.ClockDistrusted, Doubt: p.Doubt, HeardAt: p.up}
+		},
+		HandOver: func(ctx context.Context, fit func(clock int64) bool) error {
+			if !n.leads() {
+				return nil
+			}
+			ctx, cancel := context.WithTimeout(ctx, n.electionWait())
+			defer cancel()
+			return n.handOver(ctx, "", func(p progressReply) bool { return fit(p.Clock) })
+		},
+	}
+	return n.clock.Open()
+}
 
 func (n *Node) wireEvidence(control *http.ServeMux) {
 	n.evidence = &evidence.Service{
@@ -51,11 +85,11 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 		Others:     n.book.others,
 		Reachable:  func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
 		Leads:      func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() },
-		Wall:       n.estimateTime,
+		Wall:       n.clock.EstimateTime,
 		Now:        n.Now,
 		Uptime:     n.cfg.uptime,
-		OnHomeTime: n.hearHome,
-		Clock:      n.trusted,
+		OnHomeTime: n.clock.HearHome,
+		Clock:      n.clock.Trusted(),
 	}
 	n.upstream.KeepsCopies = !n.cfg.NoPhotoCopies
 	n.upstream.PhotoCopies = &photocopies.Keeper{
@@ -169,7 +203,7 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Propose:        n.Propose,
 		Linearizable:   n.Linearizable,
 		Now:            n.Now,
-		ClockBad:       n.clockBad.Load,
+		ClockBad:       n.clock.IsWrong,
 		CompactLog:     n.retention.CompactLog,
 		Roster:         n.book.members,
 		Others:         n.book.others,

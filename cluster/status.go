@@ -65,7 +65,7 @@ type progressReply struct {
 func (n *Node) ownProgress() progressReply {
 	st := n.Stamp()
 	count, head := n.audit.Head()
-	clock := n.trusted.Read()
+	clock := n.clock.Trusted().Read()
 	p := progressReply{
 		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.Raft.LastIndex(),
 		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: count, AuditHead: head,
@@ -152,7 +152,7 @@ func (n *Node) pollLoop(ctx context.Context) {
 			})
 		}
 		wg.Wait()
-		n.hearWitnesses()
+		n.clock.HearTimeSources()
 		n.compareStates(ctx)
 		select {
 		case <-tick.C:
@@ -264,10 +264,10 @@ func (n *Node) Status() Status {
 		CertificateEnds: ends, Disk: n.disk.Status(), Partners: n.PartnerLists(),
 	}
 	s.Replication = n.replication(s.Stamp.AppliedIndex, s.CommitIndex)
-	s.ClockOffsetMillis, s.ClockProblem = n.clockStatus()
+	s.ClockOffsetMillis, s.ClockProblem = n.clock.Status()
 	v := n.states.now()
 	s.Divergence = v.text()
-	voters := n.voters()
+	voters := n.rep.Voters()
 	list, err := n.book.members()
 	if err != nil {
 		n.log.Warn("the member list could not be read", "error", err)
@@ -364,7 +364,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 		if now.Sub(swept) >= time.Second {
 			n.net.Sweep()
 			n.source.Sweep()
-			n.watchClock(ctx)
+			n.clock.Check(ctx)
 			n.upstream.PartnerAges() // under a wrong clock, ages count on from the last call
 			n.giveWay(ctx)
 			n.book.keep()
@@ -372,7 +372,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 		}
 		if now.Sub(saved) >= 30*time.Second {
 			n.fresh.save(n.cfg.Now())
-			_ = n.saveTrustedTime()
+			_ = n.clock.Save()
 			saved = now
 		}
 		if now.Sub(renewed) >= time.Hour {
@@ -381,3 +381,6 @@ func (n *Node) housekeeping(ctx context.Context) {
 		}
 	}
 }
+
+// processStart is where uptime counts from when there is no boot clock.
+var processStart = time.Now()

@@ -16,7 +16,7 @@ import (
 // opposite order of Open. It may be called more than once.
 func (n *Node) Shutdown(ctx context.Context) error {
 	n.stopOnce.Do(func() {
-		if n.rep.Raft.State() == raft.Leader && n.hasOtherVoter() {
+		if n.rep.Raft.State() == raft.Leader && n.rep.HasOtherVoter() {
 			// One try: without a successor the others elect one anyway.
 			if err := n.handOver(ctx, "", nil); err != nil {
 				n.log.Warn("leadership could not be handed over", "error", err)
@@ -26,7 +26,7 @@ func (n *Node) Shutdown(ctx context.Context) error {
 		}
 		n.proposals.Drain(ctx)
 		n.fresh.save(n.cfg.Now())
-		_ = n.saveTrustedTime()
+		_ = n.clock.Save()
 		n.stopErr = n.close()
 	})
 	return n.stopErr

@@ -136,3 +136,19 @@ func ClassifyLeaderError(err error) error {
 
 // Pause waits for d, as between two tries. It returns false if ctx ends first.
 func Pause(ctx context.Context, d time.Duration) bool { return wait.Sleep(ctx, d) == nil }
+
+// Poll waits for a condition of the cluster that sends no signal. It returns ErrClosing once stopping is closed.
+func Poll(ctx context.Context, stopping <-chan struct{}, ok func() bool) error {
+	tick := time.NewTicker(10 * time.Millisecond)
+	defer tick.Stop()
+	for !ok() {
+		select {
+		case <-tick.C:
+		case <-ctx.Done():
+			return fmt.Errorf("waiting for the cluster: %w", ctx.Err())
+		case <-stopping:
+			return ErrClosing
+		}
+	}
+	return nil
+}
