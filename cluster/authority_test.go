@@ -159,7 +159,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.replaced()
-	list, err := n.book.members()
+	list, err := n.directory.Members()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -178,12 +178,12 @@ func TestCertificateOfANodeBehind(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.eventually("it has a new certificate", func() bool { return !n.Vouches(n.id.Certificate().Leaf) })
-	list, err := n.book.members()
+	list, err := n.directory.Members()
 	if err != nil {
 		t.Fatal(err)
 	}
 	list.Index += 1000 // as the leader's answer to an announcement gives it
-	n.book.adopt(list)
+	n.directory.Adopt(list)
 	if err := n.rotation.FollowAuthority(ctxFor(t)); err != nil || n.Vouches(n.id.Certificate().Leaf) {
 		t.Errorf("it went back to the old one: %v", err)
 	}

@@ -156,7 +156,7 @@ func resetWithMembers(ctx context.Context, cfg Config, now func() time.Time) (pl
 	if plan, err = planClockReset(n.rep.Registry, n.id.Node, now()); err != nil || !plan.Leapt {
 		return plan, err
 	}
-	for _, m := range n.book.others() {
+	for _, m := range n.directory.Others() {
 		if p, err := n.askProgress(waiting, m.ID); err == nil && wallclock.Contradicts(now().UnixMilli(), p.Clock) {
 			ahead := nodetime.FormatSpan(time.UnixMilli(p.Clock).Sub(now()))
 			return nil, fmt.Errorf("the clock of %s is %s ahead of this machine's: set it right", m.Name, ahead)

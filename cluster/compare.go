@@ -34,7 +34,7 @@ func (n *Node) stamp(last int64) (int64, error) {
 func (n *Node) compareStates(ctx context.Context) {
 	voters := n.rep.Voters()
 	var peers []watchlist.NodeID
-	for _, m := range n.book.others() {
+	for _, m := range n.directory.Others() {
 		peers = append(peers, m.ID)
 	}
 	before := n.states.now()

@@ -16,14 +16,9 @@ const (
 	pathIndex    = "/v1/read-index"
 	pathTerm     = "/v1/term"
 	pathProgress = "/v1/progress"
-	pathAnnounce = "/v1/announce"
-	pathMembers  = "/v1/members"
-	pathTransfer = "/v1/transfer"
-	pathAdmit    = "/v1/admit"
 	pathLogEnd   = "/v1/log-end"
 	pathState    = "/v1/state" // the manifest; /IMAGE is more of it, /IMAGE/N a chunk
 	pathOffer    = "/v1/offer-state"
-	pathJoin     = "/v1/join" // on the join plane
 )
 
 // Parameters of pathState: the manifest may be open; more of it, from this chunk on.
@@ -40,10 +35,6 @@ func (n *Node) controlPlane() *http.ServeMux {
 	rpc.Handle(mux, pathIndex, n.serveIndex)
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
-	rpc.Handle(mux, pathAnnounce, n.serveAnnounce)
-	mux.HandleFunc("POST "+pathMembers, n.serveMembers)
-	mux.HandleFunc("POST "+pathTransfer, n.serveTransfer)
-	rpc.Handle(mux, pathAdmit, n.serveAdmit)
 	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)
 	if !n.cfg.noTransfer {
 		mux.HandleFunc("GET "+pathState, n.serveState)
@@ -55,13 +46,6 @@ func (n *Node) controlPlane() *http.ServeMux {
 		})
 		rpc.Handle(mux, pathOffer, n.serveOffer)
 	}
-	return mux
-}
-
-// joinPlane is what anybody may ask.
-func (n *Node) joinPlane() *http.ServeMux {
-	mux := http.NewServeMux()
-	mux.HandleFunc("POST "+pathJoin, n.serveJoin)
 	return mux
 }
 
@@ -82,7 +66,7 @@ func (p blobPeers) Replicas() (peers []watchlist.NodeID, need int) {
 func (p blobPeers) Sources() []watchlist.NodeID {
 	leader := p.n.leader()
 	var up, down, last []watchlist.NodeID
-	for _, m := range p.n.book.others() {
+	for _, m := range p.n.directory.Others() {
 		switch {
 		case m.ID == leader:
 			last = append(last, m.ID)

@@ -254,3 +254,29 @@ func ReadClockDoubt(cfg Config) watchlist.ClockDoubt {
 		MaxDowntime: cmp.Or(cfg.MaxDowntime, defaultMaxDowntime), MaxClockJump: cmp.Or(cfg.MaxClockJump, maxIdleTime),
 	})
 }
+
+// NewToken makes a secret that lets one node join with the given role; see [membership.Service.NewToken].
+func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error) {
+	return n.members.NewToken(ctx, role, ttl)
+}
+
+// Promote makes a nonvoter a voter; see [membership.Service.Promote].
+func (n *Node) Promote(ctx context.Context, id watchlist.NodeID) error {
+	return n.members.Promote(ctx, id)
+}
+
+// Remove takes a node out of the cluster; see [membership.Service.Remove].
+func (n *Node) Remove(ctx context.Context, id watchlist.NodeID) error {
+	return n.members.Remove(ctx, id)
+}
+
+// TransferLeadership makes the voter to the leader, or any other voter for ""; see [membership.Service.TransferLeadership].
+func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) error {
+	return n.members.TransferLeadership(ctx, to)
+}
+
+// IsExpelled reports whether the members refuse this node, or its home has reported this post as stolen.
+func (n *Node) IsExpelled() bool {
+	home := n.Home()
+	return n.members.IsRefused() && !n.connected() || home != nil && home.Stolen
+}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -106,16 +105,3 @@ type answered func() error
 
 // Error implements raft.Future.
 func (f answered) Error() error { return f() }
-
-func (n *Node) serveTransfer(w http.ResponseWriter, r *http.Request) {
-	if !n.leads() {
-		rpc.Reply(w, nil, rpc.ErrNotLeader)
-		return
-	}
-	var asked heirAsked
-	if err := rpc.ReadRequest(r, &asked); err != nil {
-		rpc.Reply(w, nil, err)
-		return
-	}
-	rpc.Reply(w, struct{}{}, n.handOver(r.Context(), asked.To, nil))
-}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/pki"
 	"vigie/cluster/seal"
@@ -41,27 +42,6 @@ type JoinConfig struct {
 	Dial transport.DialFunc
 	// Admitted, if set, is told the cluster's owner once the node is admitted. A token of an earlier release does not name it.
 	Admitted func(watchlist.Origin)
-}
-
-// joinRequest is what a new node sends, after the far side proved to be a member
-// that the token names.
-type joinRequest struct {
-	Secret      []byte             `cbor:"1,keyasint"`
-	Request     []byte             `cbor:"2,keyasint"` // certificate request, DER
-	Role        watchlist.NodeRole `cbor:"3,keyasint"`
-	Name        string             `cbor:"4,keyasint"`
-	ClusterAddr string             `cbor:"5,keyasint"`
-	APIAddr     string             `cbor:"6,keyasint"`
-	Reader      uint16             `cbor:"7,keyasint,omitempty"` // command.Reader, 0 for 1
-}
-
-// joinReply makes the new node a member.
-type joinReply struct {
-	Node        watchlist.NodeID     `cbor:"1,keyasint"`
-	Certificate []byte               `cbor:"2,keyasint"` // DER
-	Setup       command.ClusterSetup `cbor:"3,keyasint"`
-	ClusterKey  []byte               `cbor:"4,keyasint"` // bare keyset: TLS only
-	Roster      roster               `cbor:"5,keyasint"`
 }
 
 // Join makes an empty data folder the home of a new member: it draws the node's
@@ -109,24 +89,24 @@ func (n *Node) Origin() watchlist.Origin { return n.id.Setup.Origin }
 
 // obtain draws the node's keys and asks the token's addresses, one after the
 // other, to admit it.
-func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinConfig) (roster, error) {
+func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinConfig) (datadir.Roster, error) {
 	var err error
 	if id.NodeKey, err = seal.NewKey(); err != nil {
-		return roster{}, err
+		return datadir.Roster{}, err
 	}
 	if id.Key, err = pki.NewKey(); err != nil {
-		return roster{}, err
+		return datadir.Roster{}, err
 	}
 	csr, err := pki.NewRequest(id.Key)
 	if err != nil {
-		return roster{}, err
+		return datadir.Roster{}, err
 	}
-	body, err := command.Marshal(joinRequest{
+	body, err := command.Marshal(membership.JoinRequest{
 		Secret: token.Secret, Request: csr, Role: token.Role,
 		Name: jc.Name, ClusterAddr: jc.ClusterAdvertise, APIAddr: jc.APIAdvertise, Reader: command.Reader,
 	})
 	if err != nil {
-		return roster{}, fmt.Errorf("encoding the join request: %w", err)
+		return datadir.Roster{}, fmt.Errorf("encoding the join request: %w", err)
 	}
 	client, done := transport.JoinClient(token, jc.Dial)
 	defer done()
@@ -152,41 +132,41 @@ func obtain(ctx context.Context, id *datadir.Identity, token pki.Token, jc JoinC
 			if doubt { // of a release that does not know it again
 				errs = append(errs, watchlist.ErrOutcomeUnknown)
 			}
-			return roster{}, fmt.Errorf("joining the cluster: %w", errors.Join(errs...))
+			return datadir.Roster{}, fmt.Errorf("joining the cluster: %w", errors.Join(errs...))
 		}
 	}
 }
 
-func askJoin(ctx context.Context, client *http.Client, addr string, body []byte) (joinReply, error) {
+func askJoin(ctx context.Context, client *http.Client, addr string, body []byte) (membership.JoinReply, error) {
 	var connected atomic.Bool
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }})
-	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+addr+pathJoin, bytes.NewReader(body))
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, "https://"+addr+membership.PathJoin, bytes.NewReader(body))
 	if err != nil {
-		return joinReply{}, fmt.Errorf("making the join request: %w", err)
+		return membership.JoinReply{}, fmt.Errorf("making the join request: %w", err)
 	}
 	resp, err := client.Do(req)
 	if err != nil && connected.Load() {
-		return joinReply{}, fmt.Errorf("%w: asking to join: %w", watchlist.ErrOutcomeUnknown, err)
+		return membership.JoinReply{}, fmt.Errorf("%w: asking to join: %w", watchlist.ErrOutcomeUnknown, err)
 	} else if err != nil {
-		return joinReply{}, fmt.Errorf("asking to join: %w", err)
+		return membership.JoinReply{}, fmt.Errorf("asking to join: %w", err)
 	}
 	defer resp.Body.Close()
 	b, err := io.ReadAll(io.LimitReader(resp.Body, rpc.MaxReply))
 	if err != nil {
-		return joinReply{}, fmt.Errorf("%w: reading the answer: %w", watchlist.ErrOutcomeUnknown, err)
+		return membership.JoinReply{}, fmt.Errorf("%w: reading the answer: %w", watchlist.ErrOutcomeUnknown, err)
 	}
 	if resp.StatusCode == http.StatusTooManyRequests {
-		return joinReply{}, fmt.Errorf("too many join requests: %w", watchlist.ErrOverloaded)
+		return membership.JoinReply{}, fmt.Errorf("too many join requests: %w", watchlist.ErrOverloaded)
 	}
 	if resp.StatusCode != http.StatusOK {
-		return joinReply{}, rpc.ReplyError(b)
+		return membership.JoinReply{}, rpc.ReplyError(b)
 	}
-	var out joinReply
+	var out membership.JoinReply
 	return out, rpc.Decode(b, &out)
 }
 
 // acceptJoin checks what the cluster sent and takes it over.
-func acceptJoin(id *datadir.Identity, token pki.Token, got joinReply) error {
+func acceptJoin(id *datadir.Identity, token pki.Token, got membership.JoinReply) error {
 	var err error
 	id.Setup = got.Setup
 	id.Cluster, id.Node = got.Setup.ClusterID, got.Node

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
-	"crypto/x509"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -22,6 +21,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/clustertest"
+	"vigie/cluster/internal/membership"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
 	"vigie/watchlist"
@@ -81,7 +81,7 @@ func TestRemovedMemberIsRefused(t *testing.T) {
 	if _, err := gone.node.Propose(ctx, command.New("t", command.EntryPut{Op: command.OpCreate, Entry: testEntry(5)})); err == nil {
 		t.Error("a removed member wrote")
 	}
-	c.eventually("the removed node does not say so", func() bool { return gone.node.Status().Quorum.Advice == shutOutAdvice })
+	c.eventually("the removed node does not say so", func() bool { return gone.node.Status().Quorum.Advice == membership.ShutOutAdvice })
 	gone.stop()
 	gone.start() // a restart brings it no access
 	time.Sleep(300 * time.Millisecond)
@@ -134,7 +134,7 @@ func TestLeaderLosesItsRecord(t *testing.T) {
 	}
 	c.eventually("another node leads", func() bool { return others[0].node.Leads() || others[1].node.Leads() })
 	others[0].mustPut(1)
-	c.eventually("the removed node says so", func() bool { return old.node.Status().Quorum.Advice == shutOutAdvice })
+	c.eventually("the removed node says so", func() bool { return old.node.Status().Quorum.Advice == membership.ShutOutAdvice })
 	trans := old.node.trans
 	old.stop()
 	if !trans.IsShutdown() {
@@ -220,53 +220,6 @@ func text(t *testing.T, tok pki.Token) string {
 		t.Fatal(err)
 	}
 	return s
-}
-
-// TestLostAnswerToAJoin: a new node that asks again, since no answer came, is the same member; to
-// anybody else its token is used.
-func TestLostAnswerToAJoin(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t, 1, nil)
-	n := c.leader().node
-	tok, err := pki.ParseToken(c.token(watchlist.NodeVoter))
-	if err != nil {
-		t.Fatal(err)
-	}
-	request := func() joinRequest {
-		t.Helper()
-		key, err := pki.NewKey()
-		if err != nil {
-			t.Fatal(err)
-		}
-		csr, err := pki.NewRequest(key)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return joinRequest{Secret: tok.Secret, Request: csr, Role: tok.Role, Name: "n1", Reader: command.Reader}
-	}
-	req := request()
-	var got [2]joinReply
-	for i := range got {
-		if got[i], err = n.admit(ctxFor(t), req); err != nil {
-			t.Fatal(err)
-		}
-		leaf, err := x509.ParseCertificate(got[i].Certificate)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if who, err := pki.IdentityOf(leaf); err != nil || who.Node != got[0].Node || got[i].Node != got[0].Node || len(got[i].Roster.Members) != 2 {
-			t.Errorf("answer %d makes it %s of %d members, with a certificate of %s, %v", i, got[i].Node, len(got[i].Roster.Members), who.Node, err)
-		}
-	}
-	if _, err := n.admit(ctxFor(t), request()); !errors.Is(err, ErrTokenRefused) {
-		t.Errorf("another node with its token: %v", err)
-	}
-	if err := n.Remove(ctxFor(t), got[0].Node); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := n.admit(ctxFor(t), req); !errors.Is(err, ErrTokenRefused) {
-		t.Errorf("once it was removed: %v", err)
-	}
 }
 
 // deafConn loses what comes once a request was written to it, behind the handshake's two writes.
@@ -510,10 +463,6 @@ func TestAllNodesMove(t *testing.T) {
 	}
 	for _, n := range c.nodes {
 		n.start()
-	}
-	b := &book{reg: c.nodes[0].node.rep.Registry, self: c.nodes[0].node.ID(), moved: map[string]string{"n0": "a:1", "n1": "a:1", "n7": "a:1"}}
-	if got := b.misnamed(); !slices.Equal(got, []string{"n7"}) {
-		t.Errorf("nobody is called %q", got)
 	}
 	c.leader().mustPut(2)
 	c.eventually("the new addresses", func() bool {

@@ -19,9 +19,9 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
-	"vigie/cluster/internal/doubles"
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
@@ -45,16 +45,17 @@ type Node struct {
 	timing timing
 	id     *datadir.Identity
 
-	rep   *replica.Replica
-	net   seam.Network
-	tls   *transport.Transport // the same, nil in a simulation
-	book  *book
-	blobs *blob.Store
-	audit *audit.Log
-	disk  *disk.Monitor
-	veto  *veto
+	rep       *replica.Replica
+	net       seam.Network
+	tls       *transport.Transport // the same, nil in a simulation
+	directory *membership.Directory
+	blobs     *blob.Store
+	audit     *audit.Log
+	disk      *disk.Monitor
+	veto      *veto
 
 	clock     *nodetime.Service
+	members   *membership.Service
 	trails    *trail.Service
 	evidence  *evidence.Service
 	upstream  *upstream.Service
@@ -69,9 +70,6 @@ type Node struct {
 	progress  *progressTable
 	states    *divergence
 	moved     moved
-	shutOut   atomic.Bool // so is this: the others do not count this node among them
-	copies    doubles.Watch
-	refused   atomic.Bool   // the others refused its last announcement
 	repairing atomic.Bool   // the raft log is set aside: the node takes no part in raft
 	scrubNow  chan struct{} // asks for everything to be read back now
 	pollNow   chan struct{} // asks for the others' progress now
@@ -80,7 +78,6 @@ type Node struct {
 	stopping    <-chan struct{}    // closed by Shutdown
 	cancel      context.CancelFunc // ends background work
 	wg          sync.WaitGroup
-	announce    chan struct{} // asks for an announcement now
 	unlock      func() error
 	metrics     *collector
 	tel         *telemetry
@@ -110,7 +107,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	timing.election, timing.lease = timing.election*max(1, cfg.slack), timing.lease*max(1, cfg.slack)
 	n := &Node{
 		cfg: cfg, dir: datadir.Layout(cfg.DataDir), log: cfg.Logger, timing: timing,
-		announce: make(chan struct{}, 1), pollNow: make(chan struct{}, 1), progress: newProgressTable(),
+		pollNow: make(chan struct{}, 1), progress: newProgressTable(),
 		scrubNow: make(chan struct{}, 1), remake: make(chan struct{}),
 		confirms: newConfirmer(), states: newDivergence(), tel: newTelemetry(),
 	}
@@ -148,10 +145,11 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, n.registryFailed(err)
 	}
 	n.cfg.Now = n.clock.Trusted().Now
-	control, join := n.controlPlane(), n.joinPlane()
+	control, join := n.controlPlane(), http.NewServeMux()
 	if err := n.openNetwork(ctx, control, join); err != nil {
 		return nil, err
 	}
+	n.wireMembership(control, join)
 	n.wireUpstream(control)
 	if err := n.openStores(); err != nil {
 		return nil, err
@@ -183,7 +181,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "disk", n.diskLoop)
 	n.background(life, "scrub", n.scrubLoop)
 	n.background(life, "receiving", n.receiveLoop)
-	n.background(life, "announce", n.announceLoop)
+	n.background(life, "announce", func(ctx context.Context) { n.members.Run(ctx, n.hasState) })
 	n.background(life, "housekeeping", n.housekeeping)
 	n.background(life, "polling", n.pollLoop)
 	n.background(life, "confirming", n.confirmLoop)
@@ -243,23 +241,24 @@ func openDir(n *Node) (*datadir.Identity, error) {
 	return id, nil
 }
 
-// openNetwork makes the member book and binds the cluster port.
+// openNetwork loads the member directory and binds the cluster port.
 func (n *Node) openNetwork(ctx context.Context, control, join http.Handler) error {
-	n.book = &book{reg: n.rep.Registry, self: n.id.Node, unknown: n.askAnnounce, moved: n.cfg.Moved}
-	if err := n.loadRoster(); err != nil {
+	var err error
+	if n.directory, err = membership.LoadDirectory(n.dir, n.rep.Registry, n.id.Node, n.cfg.Moved); err != nil {
 		return err
 	}
-	for _, name := range n.book.misnamed() {
+	n.directory.SaveTo(n.dir, n.log)
+	for _, name := range n.directory.ListMisnamed() {
 		n.log.Warn("link.moved names nobody who is a member: use a name or id of 'vigie cluster members'", "name", name)
 	}
 	if make := n.cfg.Seams.Network; make != nil {
-		n.net = make(seam.Server{Self: n.id.Node, Control: control, Authorise: n.book.known})
+		n.net = make(seam.Server{Self: n.id.Node, Control: control, Authorise: n.directory.CheckMember})
 		return nil
 	}
 	net, err := transport.Listen(ctx, transport.Config{
 		Listen: n.cfg.ClusterListen, Listener: n.cfg.Listener, Dial: n.cfg.Dial,
 		Self: n.id.Node, Cluster: n.id.Cluster, Authorities: func() []*x509.Certificate { return n.id.Authorities().Certificates() },
-		Certificate: n.id.Certificate, JoinCertificate: n.vouched, Directory: n.book,
+		Certificate: n.id.Certificate, JoinCertificate: n.vouched, Directory: n.directory,
 		Control: control, Join: join,
 		Logger: n.log, Now: n.cfg.Now,
 	})
@@ -267,7 +266,6 @@ func (n *Node) openNetwork(ctx context.Context, control, join http.Handler) erro
 		return err
 	}
 	n.net, n.tls = net, net
-	n.copies = doubles.Watch{AskAddress: n.askAddress, Memory: 100 * n.timing.heartbeat, Log: n.log}
 	if n.cfg.ClusterAdvertise == "" {
 		n.cfg.ClusterAdvertise = net.Addr().String()
 	}
@@ -305,7 +303,7 @@ func (n *Node) startRaft() error {
 	}
 	n.fresh = newFreshness(n.dir, n.clock.EstimateTime, last, n.cfg.uptime, n.rep.FSM.Applied)
 	trans := n.rep.NewTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream:  n.copies.Guard(gate{n.net.Raft(), &n.repairing}),
+		Stream:  n.members.Guard(gate{n.net.Raft(), &n.repairing}),
 		MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
 	}))
 	if !n.cfg.noTransfer {
@@ -355,3 +353,8 @@ func (n *Node) leads() bool { return n.rep.Leads() }
 
 // Leads reports whether this node believes that it leads the cluster.
 func (n *Node) Leads() bool { return n.leads() }
+
+// withoutNode returns a copy of ids that lacks one node.
+func withoutNode(ids []watchlist.NodeID, node watchlist.NodeID) []watchlist.NodeID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id watchlist.NodeID) bool { return id == node })
+}

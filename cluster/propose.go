@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"time"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -157,9 +158,17 @@ func (n *Node) forwarded(r *http.Request) (command.Result, error) {
 // lead is what the leader does with a command, its own or another member's.
 func (n *Node) lead(ctx context.Context, env command.Envelope, encoded []byte) (command.Result, error) {
 	if drop, ok := env.Body.(command.MemberDrop); ok {
-		if err := n.unseat(ctx, drop.ID); err != nil {
+		if err := n.members.RemoveFromRaft(ctx, drop.ID); err != nil {
 			return command.Result{}, err
 		}
 	}
 	return n.proposals.Apply(ctx, env, encoded)
+}
+
+// actorNode is the actor of commands that nodes propose by themselves.
+const actorNode = replica.NodeActor
+
+// applyAsLeader appends a command to this node's log without forwarding it. It is for services that are wired before raft starts.
+func (n *Node) applyAsLeader(ctx context.Context, env command.Envelope) (command.Result, error) {
+	return n.proposals.Apply(ctx, env, nil)
 }

@@ -75,7 +75,7 @@ func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
 	})
 	ctx, cancel := context.WithTimeout(context.Background(), 300*time.Millisecond)
 	defer cancel()
-	if err := lags.node.reconcile(ctx); err == nil {
+	if err := lags.node.members.Reconcile(ctx); err == nil {
 		t.Error("the raft configuration was brought in line with records that are not applied yet")
 	}
 	if !slices.ContainsFunc(lags.node.rep.Servers(), func(s raft.Server) bool { return s.ID == raft.ServerID(joined.node.ID()) }) {

@@ -116,7 +116,7 @@ func (n *Node) fence(ctx context.Context) (uint64, error) {
 		return 0, err
 	}
 	errs := []error{watchlist.ErrNoLeader}
-	for _, m := range n.book.others() {
+	for _, m := range n.directory.Others() {
 		ctx, cancel := context.WithTimeout(ctx, n.electionWait())
 		res, err := n.forward(ctx, m.ID, encoded)
 		cancel()

@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
+	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
@@ -53,6 +54,39 @@ func (n *Node) wireClock() error {
 	return n.clock.Open()
 }
 
+func (n *Node) wireMembership(control, join *http.ServeMux) {
+	n.members = &membership.Service{
+		Log:           n.log,
+		ID:            n.id,
+		Replica:       n.rep,
+		Directory:     n.directory,
+		Net:           n.net,
+		ClusterAddr:   n.cfg.ClusterAdvertise,
+		APIAddr:       n.cfg.APIAdvertise,
+		Heartbeat:     n.timing.heartbeat,
+		Election:      n.timing.election,
+		ElectionWait:  n.electionWait(),
+		AskTimeout:    n.askTimeout(),
+		Now:           n.cfg.Now,
+		LatestTime:    n.latestTime,
+		Propose:       n.Propose,
+		ApplyAsLeader: n.applyAsLeader,
+		Linearizable:  n.Linearizable,
+		SettleTerm:    n.settleTerm,
+		HandOver:      func(ctx context.Context, to watchlist.NodeID) error { return n.handOver(ctx, to, nil) },
+		Connected:     n.connected,
+		Stopping:      n.stopping,
+		AskProgress: func(ctx context.Context, id watchlist.NodeID) (membership.Progress, error) {
+			p, err := n.askProgress(ctx, id)
+			return membership.Progress{Received: p.Received, ClusterAddr: p.ClusterAddr}, err
+		},
+	}
+	if n.tls != nil {
+		n.members.FindAuthority = func(ctx context.Context) error { return n.rotation.FindAuthority(ctx) } // rotation is wired later
+	}
+	n.members.Register(control, join)
+}
+
 func (n *Node) wireEvidence(control *http.ServeMux) {
 	n.evidence = &evidence.Service{
 		Post:         n.cfg.Post,
@@ -61,7 +95,7 @@ func (n *Node) wireEvidence(control *http.ServeMux) {
 		Replica:      n.rep,
 		Audit:        n.audit,
 		Net:          n.net,
-		Others:       n.book.others,
+		Others:       n.directory.Others,
 		Certificate:  n.vouched,
 		Propose:      n.Propose,
 		Linearizable: n.Linearizable,
@@ -82,7 +116,7 @@ func (n *Node) wireUpstream(control *http.ServeMux) {
 		Blobs:      n.blobs,
 		Net:        n.net,
 		Cluster:    feeds{n},
-		Others:     n.book.others,
+		Others:     n.directory.Others,
 		Reachable:  func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
 		Leads:      func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() },
 		Wall:       n.clock.EstimateTime,
@@ -164,7 +198,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 		LastChange:  n.records.FindLastChange,
 		Registry:    localrecords.NewList(local),
 		Net:         n.net,
-		Others:      n.book.others,
+		Others:      n.directory.Others,
 		Reachable:   func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
 		Provisional: n.provisional.All,
 		Home:        n.upstream,
@@ -205,10 +239,10 @@ func (n *Node) wireRotation(control, join *http.ServeMux) {
 		Now:            n.Now,
 		ClockBad:       n.clock.IsWrong,
 		CompactLog:     n.retention.CompactLog,
-		Roster:         n.book.members,
-		Others:         n.book.others,
-		AdoptRoster:    n.book.adopt,
-		Behind:         n.book.behind,
+		Roster:         n.directory.Members,
+		Others:         n.directory.Others,
+		AdoptRoster:    n.directory.Adopt,
+		Behind:         n.directory.IsBehind,
 		Peer: func(id watchlist.NodeID) rotation.Peer {
 			p := n.progress.get(id)
 			return rotation.Peer{Reachable: p.ok, Applied: p.Applied, ClusterKey: p.ClusterKey, OldKey: p.OldKey}

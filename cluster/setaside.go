@@ -38,7 +38,7 @@ func (n *Node) registryFailed(err error) error {
 // to get the state from.
 func (n *Node) raftFailed(ctx context.Context, err error) error {
 	voter := func(m watchlist.Member) bool { return m.Role == watchlist.NodeVoter }
-	if !slices.ContainsFunc(n.book.others(), voter) {
+	if !slices.ContainsFunc(n.directory.Others(), voter) {
 		return err
 	}
 	if logDamaged(err) || n.rep.Snapshots != nil && n.rep.VerifySnapshot(ctx) != nil && ctx.Err() == nil {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
@@ -142,7 +143,7 @@ func (n *Node) pollLoop(ctx context.Context) {
 	defer tick.Stop()
 	for {
 		var wg sync.WaitGroup
-		for _, m := range n.book.others() {
+		for _, m := range n.directory.Others() {
 			wg.Go(func() {
 				p, err := n.askProgress(ctx, m.ID)
 				n.progress.put(m.ID, p, n.cfg.uptime(), err)
@@ -268,7 +269,7 @@ func (n *Node) Status() Status {
 	v := n.states.now()
 	s.Divergence = v.text()
 	voters := n.rep.Voters()
-	list, err := n.book.members()
+	list, err := n.directory.Members()
 	if err != nil {
 		n.log.Warn("the member list could not be read", "error", err)
 	}
@@ -287,13 +288,13 @@ func (n *Node) Status() Status {
 		n.log.Warn("the reader version in force could not be read", "error", err)
 	}
 	s.Quorum = quorumOf(s.Members, time.Since(processStart))
-	for _, advice := range []string{adviseOnNamesakes(s.Members), n.copies.Advise()} {
+	for _, advice := range []string{adviseOnNamesakes(s.Members), n.members.AdviseOnCopies()} {
 		if advice != "" {
 			s.Quorum.Advice = strings.TrimSuffix(advice+"; "+s.Quorum.Advice, "; ")
 		}
 	}
-	if n.shutOut.Load() {
-		s.Quorum.Advice = shutOutAdvice
+	if n.members.IsShutOut() {
+		s.Quorum.Advice = membership.ShutOutAdvice
 	}
 	return s
 }
@@ -347,12 +348,12 @@ func (n *Node) housekeeping(ctx context.Context) {
 	var swept, saved, renewed time.Time
 	for {
 		if !wait.Until(ctx, tick.C) {
-			n.book.keep()
+			n.directory.SaveCurrent()
 			return
 		}
 		if n.leads() {
 			rctx, cancel := context.WithTimeout(ctx, n.electionWait())
-			if err := n.reconcile(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
+			if err := n.members.Reconcile(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
 				n.log.Warn("the raft configuration could not be brought in line", "error", err)
 			}
 			if err := n.raiseReader(rctx); err != nil && !errors.Is(err, watchlist.ErrNoLeader) {
@@ -367,7 +368,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 			n.clock.Check(ctx)
 			n.upstream.PartnerAges() // under a wrong clock, ages count on from the last call
 			n.giveWay(ctx)
-			n.book.keep()
+			n.directory.SaveCurrent()
 			swept = now
 		}
 		if now.Sub(saved) >= 30*time.Second {

@@ -95,7 +95,7 @@ func ReadIdentity(dir string, node, cluster *seal.Key) (Identity, error) {
 	}
 	b, err := os.ReadFile(l.IdentityFile(datadir.RosterFile))
 	if err == nil {
-		var list roster
+		var list datadir.Roster
 		err = command.Unmarshal(b, &list)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

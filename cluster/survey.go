@@ -5,15 +5,14 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
-	"os"
 	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/transport"
@@ -67,24 +66,17 @@ func (s surveyed) silent() bool {
 
 // refusedUs reports whether the member broke the handshake off: it does not count
 // this node among the members any more.
-func (s surveyed) refusedUs() bool { return s.err != nil && shutsOut(s.err) }
+func (s surveyed) refusedUs() bool { return s.err != nil && membership.IsRefusal(s.err) }
 
 // errDistrusted: a member is there, and can't be asked, since this node does not take its
 // certificate.
 var errDistrusted = errors.New("this node does not take its certificate: look at this machine's clock")
 
 // survey asks all other members, at once, in the name of a node that does not run.
-func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg memberSource) (out []surveyed, err error) {
-	b := &book{reg: reg, self: id.Node, unknown: func() {}, moved: cfg.Moved}
-	raw, err := os.ReadFile(dir.IdentityFile(datadir.RosterFile))
-	if err == nil {
-		var r roster
-		if r, err = decodeRoster(raw); err == nil {
-			b.adopt(r)
-		}
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("reading the saved member list: %w", err)
+func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg membership.Registry) (out []surveyed, err error) {
+	b, err := membership.LoadDirectory(dir, reg, id.Node, cfg.Moved)
+	if err != nil {
+		return nil, err
 	}
 	timing, err := cfg.Profile.timing()
 	if err != nil {
@@ -100,7 +92,7 @@ func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Id
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, t.Close()) }()
-	others := b.others()
+	others := b.Others()
 	out = make([]surveyed, len(others))
 	var wg sync.WaitGroup
 	for i, m := range others {

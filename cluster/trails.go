@@ -27,7 +27,7 @@ func wireTrails(n *Node, control *http.ServeMux, earlier []audit.Earlier) *trail
 		Own:       []trail.OwnLog{{Node: n.id.Node, Log: n.audit}},
 		Uplink:    &n.upstream.Trail,
 		Net:       n.net,
-		Others:    n.book.others,
+		Others:    n.directory.Others,
 		Now:       n.Now,
 		Reachable: func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
 		NameMember: func(id watchlist.NodeID) string {

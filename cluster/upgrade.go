@@ -29,7 +29,7 @@ func (n *Node) readable(env *command.Envelope) error {
 // nobody to wait for.
 func (n *Node) ensureReadable(ctx context.Context, env *command.Envelope) error {
 	refusal := n.readable(env)
-	if !errors.Is(refusal, watchlist.ErrUpgrading) || len(n.book.others()) > 0 {
+	if !errors.Is(refusal, watchlist.ErrUpgrading) || len(n.directory.Others()) > 0 {
 		return refusal
 	}
 	if err := n.Linearizable(ctx); err != nil {
@@ -72,13 +72,13 @@ func (n *Node) raiseReader(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("reading the reader version in force: %w", err)
 	}
-	roster, err := n.book.members()
+	roster, err := n.directory.Members()
 	if err != nil {
 		return err
 	}
 	all := command.Reader
 	for _, m := range roster.Members {
-		if m.ID == n.book.self {
+		if m.ID == n.id.Node {
 			continue
 		}
 		p := n.progress.get(m.ID)

@@ -1,4 +1,4 @@
-package cluster
+package membership
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -18,7 +19,7 @@ const maxTokenAddrs = 8
 // role. ttl 0 means one hour; more than 24 hours is refused. The token names
 // this node's address first, then the other members' (at most 8 in all), their
 // keys, the hash of the cluster's authority and its owner. Treat it as a secret.
-func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error) {
+func (s *Service) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.Duration) (string, error) {
 	if role != watchlist.NodeVoter && role != watchlist.NodeNonvoter {
 		return "", fmt.Errorf("a node joins as voter or nonvoter, not as %q", string(role))
 	}
@@ -27,29 +28,29 @@ func (n *Node) NewToken(ctx context.Context, role watchlist.NodeRole, ttl time.D
 		return "", fmt.Errorf("a join token lasts at most %s", pki.TokenMaxLife)
 	}
 	// This node may not have heard yet that a member was removed.
-	if err := n.Linearizable(ctx); err != nil {
+	if err := s.Linearizable(ctx); err != nil {
 		return "", fmt.Errorf("making a join token: %w", err)
 	}
 	// The end is compared with the cluster's stamped time, which this node's
 	// clock may be behind.
-	clock, err := n.rep.Registry.Clock()
+	clock, err := s.Replica.Registry.Clock()
 	if err != nil {
 		return "", fmt.Errorf("reading the cluster's clock: %w", err)
 	}
-	ends := max(clock, n.cfg.Now().UnixMilli()) + ttl.Milliseconds()
-	addrs, pins := []string{n.cfg.ClusterAdvertise}, []string{pki.SPKI(n.id.Certificate().Leaf)}
-	for _, m := range n.book.others() {
+	ends := max(clock, s.Now().UnixMilli()) + ttl.Milliseconds()
+	addrs, pins := []string{s.ClusterAddr}, []string{pki.SPKI(s.ID.Certificate().Leaf)}
+	for _, m := range s.Directory.Others() {
 		if m.ClusterAddr != "" && len(addrs) < maxTokenAddrs {
 			addrs, pins = append(addrs, m.ClusterAddr), append(pins, m.SPKI)
 		}
 	}
-	tok, err := pki.NewToken(n.id.Authorities().Current, addrs, pins, role, ends)
+	tok, err := pki.NewToken(s.ID.Authorities().Current, addrs, pins, role, ends)
 	if err != nil {
 		return "", err
 	}
-	tok.Origin = new(n.Origin())
+	tok.Origin = new(s.ID.Setup.Origin)
 	put := command.TokenPut{Hash: pki.SecretHash(tok.Secret), Role: role, ExpiresAt: ends}
-	res, err := n.Propose(ctx, command.New(actorNode, put))
+	res, err := s.Propose(ctx, command.New(replica.NodeActor, put))
 	if err != nil {
 		return "", fmt.Errorf("registering a join token: %w", err)
 	}

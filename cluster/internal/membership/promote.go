@@ -1,9 +1,10 @@
-package cluster
+package membership
 
 import (
 	"context"
 	"fmt"
 
+	"vigie/cluster/internal/replica"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -12,12 +13,12 @@ import (
 // nearly all of the log, which Status shows. For a voter it does nothing. The error
 // wraps watchlist.ErrNotFound for an unknown node. There is no way back but Remove
 // and a new join: raft could lose its majority by it.
-func (n *Node) Promote(ctx context.Context, id watchlist.NodeID) error {
+func (s *Service) Promote(ctx context.Context, id watchlist.NodeID) error {
 	for {
-		if err := n.Linearizable(ctx); err != nil {
+		if err := s.Linearizable(ctx); err != nil {
 			return fmt.Errorf("promoting a node: %w", err)
 		}
-		m, err := n.rep.Registry.Member(id)
+		m, err := s.Replica.Registry.Member(id)
 		if err != nil {
 			return fmt.Errorf("promoting a node: %w", err)
 		}
@@ -25,7 +26,7 @@ func (n *Node) Promote(ctx context.Context, id watchlist.NodeID) error {
 			return nil
 		}
 		m.Role = watchlist.NodeVoter
-		res, err := n.Propose(ctx, command.New(actorNode, command.MemberPut{Member: m}))
+		res, err := s.Propose(ctx, command.New(replica.NodeActor, command.MemberPut{Member: m}))
 		if err != nil {
 			return fmt.Errorf("promoting a node: %w", err)
 		}

@@ -1,9 +1,10 @@
-package cluster
+package membership
 
 import (
 	"context"
 	"net/http"
 
+	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 )
@@ -12,18 +13,18 @@ import (
 // new voter has the longest log and needs that node's vote, there would never be one.
 
 // serveMembers gives this node's member list, with or without a leader.
-func (n *Node) serveMembers(w http.ResponseWriter, _ *http.Request) {
-	list, err := n.book.members()
+func (s *Service) serveMembers(w http.ResponseWriter, _ *http.Request) {
+	list, err := s.Directory.Members()
 	rpc.Reply(w, list, err)
 }
 
 // learnMembers takes a member's list over if that is newer. One of a release that does not know
 // the question tells nothing.
-func (n *Node) learnMembers(ctx context.Context, from watchlist.NodeID) {
-	ctx, cancel := context.WithTimeout(ctx, n.askTimeout())
+func (s *Service) learnMembers(ctx context.Context, from watchlist.NodeID) {
+	ctx, cancel := context.WithTimeout(ctx, s.AskTimeout)
 	defer cancel()
-	var got roster
-	if n.post(ctx, from, pathMembers, struct{}{}, &got) == nil {
-		n.book.adopt(got)
+	var got datadir.Roster
+	if rpc.Post(ctx, s.Net.Client(), from, pathMembers, struct{}{}, &got) == nil {
+		s.Directory.Adopt(got)
 	}
 }
