@@ -26,7 +26,7 @@ type termReply struct {
 }
 
 func (n *Node) serveTerm(w http.ResponseWriter, _ *http.Request) {
-	if n.repairing.Load() { // it has forgotten its term, and would confirm any leader
+	if n.quarantine.IsRepairing() { // it has forgotten its term, and would confirm any leader
 		rpc.Reply(w, nil, fmt.Errorf("%w: %w", rpc.ErrRefused, ErrRepairing))
 		return
 	}

@@ -17,14 +17,6 @@ const (
 	pathTerm     = "/v1/term"
 	pathProgress = "/v1/progress"
 	pathLogEnd   = "/v1/log-end"
-	pathState    = "/v1/state" // the manifest; /IMAGE is more of it, /IMAGE/N a chunk
-	pathOffer    = "/v1/offer-state"
-)
-
-// Parameters of pathState: the manifest may be open; more of it, from this chunk on.
-const (
-	openParam = "open"
-	fromParam = "from"
 )
 
 // controlPlane is what members may ask of this node. The transport has checked
@@ -36,16 +28,6 @@ func (n *Node) controlPlane() *http.ServeMux {
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
 	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)
-	if !n.cfg.noTransfer {
-		mux.HandleFunc("GET "+pathState, n.serveState)
-		mux.HandleFunc("GET "+pathState+"/{image}", n.serveNames)
-		mux.HandleFunc("GET "+pathState+"/{image}/{n}", n.serveChunk)
-		mux.HandleFunc("DELETE "+pathState+"/{image}", func(w http.ResponseWriter, r *http.Request) {
-			n.source.Done(r.PathValue("image"))
-			rpc.WriteBody(w, http.StatusOK, nil)
-		})
-		rpc.Handle(mux, pathOffer, n.serveOffer)
-	}
 	return mux
 }
 

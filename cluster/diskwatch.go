@@ -47,7 +47,7 @@ func (n *Node) diskLoop(ctx context.Context) {
 	for wait.Until(ctx, tick.C) {
 		state := n.disk.State()
 		if state == disk.Corrupt && was != state {
-			wait.Wake(n.scrubNow) // unless it is asked for already
+			n.scrubber.Wake() // unless it is asked for already
 		}
 		was = state
 		if state == disk.Healthy || !n.leads() || !n.rep.HasOtherVoter() || time.Since(tried) < handEvery {

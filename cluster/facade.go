@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
+	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/rpc"
@@ -49,6 +50,13 @@ var (
 	ErrOtherDate = nodetime.ErrOtherDate
 	// ErrClockJump means that the date to confirm lies further ahead than Config.MaxClockJump allows.
 	ErrClockJump = nodetime.ErrClockJump
+	// ErrSetAside: Open found the raft log or the registry damaged and has moved it into the
+	// folder damaged. Open the node again, with new indexes: it repairs itself then. Each part is
+	// set aside once; while that lies there, further damage is an error like any other.
+	ErrSetAside = repair.ErrSetAside
+	// ErrRepairing: the node's raft log was set aside, and the node has not got the state of
+	// the others yet.
+	ErrRepairing = repair.ErrRepairing
 )
 
 // Types whose documentation is with the package that defines them.
@@ -280,3 +288,16 @@ func (n *Node) IsExpelled() bool {
 	home := n.Home()
 	return n.members.IsRefused() && !n.connected() || home != nil && home.Stolen
 }
+
+// Remake is closed when the node has found its registry damaged and can make it anew. Call
+// Shutdown then, which sets it aside, and Open with new indexes. Until then the node answers
+// with what verifies.
+func (n *Node) Remake() <-chan struct{} { return n.quarantine.RebuildRequested() }
+
+// LogSetAside reports whether the node in the data folder dir is without its raft log until it
+// has got the state of the others.
+func LogSetAside(dir string) bool { return datadir.Layout(dir).Quarantined(datadir.Layout(dir).Raft()) }
+
+// RejoinAdvice says what to do about an error of Open that means that the node's
+// data can't be trusted any more and that it can't repair them, "" for others.
+func RejoinAdvice(err error) string { return repair.RejoinAdvice(err) }

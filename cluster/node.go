@@ -24,6 +24,7 @@ import (
 	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/referral"
+	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
@@ -64,14 +65,16 @@ type Node struct {
 	referrals *referral.Service
 	records   *localrecords.View
 
+	quarantine *repair.Quarantine
+	transfers  *repair.Transfers
+	scrubber   *repair.Scrubber
+
 	proposals *replica.Proposer
 	fresh     *freshness
 	confirms  *confirmer
 	progress  *progressTable
 	states    *divergence
 	moved     moved
-	repairing atomic.Bool   // the raft log is set aside: the node takes no part in raft
-	scrubNow  chan struct{} // asks for everything to be read back now
 	pollNow   chan struct{} // asks for the others' progress now
 	barrier   atomic.Uint64 // the last term in which a Barrier succeeded
 
@@ -84,11 +87,8 @@ type Node struct {
 	provisional *provisional.Journal
 	seen        chan raft.Observation // of raft, for observeLoop
 	stopOnce    sync.Once
-	remake      chan struct{} // see Remake
-	remakeOnce  sync.Once
 	stopErr     error
 	trans       *replica.Transport
-	transfers
 }
 
 // Open starts the node in cfg.DataDir with the given derived indexes, which are
@@ -108,7 +108,6 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	n := &Node{
 		cfg: cfg, dir: datadir.Layout(cfg.DataDir), log: cfg.Logger, timing: timing,
 		pollNow: make(chan struct{}, 1), progress: newProgressTable(),
-		scrubNow: make(chan struct{}, 1), remake: make(chan struct{}),
 		confirms: newConfirmer(), states: newDivergence(), tel: newTelemetry(),
 	}
 	life, cancel := context.WithCancel(context.WithoutCancel(ctx))
@@ -132,17 +131,17 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if err := n.openBlobs(); err != nil {
 		return nil, err
 	}
-	n.beginRepair()
+	n.quarantine = repair.OpenQuarantine(n.dir, n.disk, n.log, func() { n.tel.repairs.Add(1) })
 	watch := &blobWatch{}
 	rc := n.cfg.replicaConfig(n.dir, n.id, timing, n.log)
 	rc.Indexes = append(slices.Clone(indexes), watch)
 	rc.OnRegistry = func(reg *registry.Store) { watch.follow(reg, n.id.Setup.Origin.Country) }
-	rc.Disk, rc.Observer, rc.Repairing, rc.PreloadLog = n.disk, n.tel, n.repairing.Load(), true
+	rc.Disk, rc.Observer, rc.Repairing, rc.PreloadLog = n.disk, n.tel, n.quarantine.IsRepairing(), true
 	if n.rep, err = replica.Open(rc); err != nil {
-		return nil, n.registryFailed(err)
+		return nil, n.quarantine.HandleRegistryError(err)
 	}
 	if err := n.wireClock(); err != nil {
-		return nil, n.registryFailed(err)
+		return nil, n.quarantine.HandleRegistryError(err)
 	}
 	n.cfg.Now = n.clock.Trusted().Now
 	control, join := n.controlPlane(), http.NewServeMux()
@@ -155,14 +154,15 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, err
 	}
 	if err := n.startRaft(); err != nil {
-		return nil, n.raftFailed(ctx, err)
+		return nil, n.quarantine.HandleRaftError(ctx, n.rep, n.directory.Others(), err)
 	}
 	watch.attach(n.blobs) // Fetching a missing photo asks raft who leads.
-	if err := n.openTransfers(); err != nil {
+	if err := n.wireTransfers(control); err != nil {
 		return nil, err
 	}
 	n.wireEvidence(control)
 	n.wireRetention()
+	n.wireScrubber()
 	if err := n.wireReferrals(control); err != nil {
 		return nil, err
 	}
@@ -172,16 +172,16 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 		return nil, err
 	}
 	n.startLoops(life)
-	return n, n.awaitRegistry(ctx)
+	return n, n.scrubber.AwaitRegistry(ctx)
 }
 
 // startLoops begins the background work, which ends with life.
 func (n *Node) startLoops(life context.Context) {
 	n.background(life, "observing", n.observeLoop)
 	n.background(life, "disk", n.diskLoop)
-	n.background(life, "scrub", n.scrubLoop)
-	n.background(life, "receiving", n.receiveLoop)
-	n.background(life, "announce", func(ctx context.Context) { n.members.Run(ctx, n.hasState) })
+	n.background(life, "scrub", n.scrubber.Run)
+	n.background(life, "receiving", n.transfers.Run)
+	n.background(life, "announce", func(ctx context.Context) { n.members.Run(ctx, n.transfers.HasState()) })
 	n.background(life, "housekeeping", n.housekeeping)
 	n.background(life, "polling", n.pollLoop)
 	n.background(life, "confirming", n.confirmLoop)
@@ -303,11 +303,15 @@ func (n *Node) startRaft() error {
 	}
 	n.fresh = newFreshness(n.dir, n.clock.EstimateTime, last, n.cfg.uptime, n.rep.FSM.Applied)
 	trans := n.rep.NewTransport(raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream:  n.members.Guard(gate{n.net.Raft(), &n.repairing}),
+		Stream:  n.members.Guard(n.quarantine.Guard(n.net.Raft())),
 		MaxPool: 3, Timeout: n.timing.rpc, Logger: replica.NewLogger(n.log),
 	}))
 	if !n.cfg.noTransfer {
-		trans.OfferState = n.offerState
+		offerer := &repair.Offerer{
+			Replica: n.rep, Net: n.net, Heartbeat: n.timing.heartbeat, AskTimeout: n.askTimeout(),
+			ApplyAsLeader: n.applyAsLeader, Stopping: n.stopping,
+		}
+		trans.OfferState = offerer.OfferState
 	}
 	if err := n.rep.Start(vetoed{trans, n.veto}, nil); err != nil {
 		return errors.Join(err, trans.Close())

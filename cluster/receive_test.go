@@ -16,7 +16,7 @@ import (
 
 // fetched is how many bytes of chunks a node has got.
 func (n *testNode) fetched() uint64 {
-	return n.node.fetcher.Progress().Bytes
+	return n.node.transfers.Progress().Bytes
 }
 
 // putAll writes entries from to to-1, some at once.

@@ -19,6 +19,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/replica"
 	"vigie/internal/durable"
 	"vigie/watchlist"
@@ -186,13 +187,13 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, i
 	}
 	for _, a := range answers {
 		if errors.Is(a.err, errDistrusted) {
-			return true, fmt.Errorf("%w: %s (%s) answers, but %w. If that is right, %s", ErrQuorumLives, a.member.Name, a.member.ID, a.err, rejoin)
+			return true, fmt.Errorf("%w: %s (%s) answers, but %w. If that is right, %s", ErrQuorumLives, a.member.Name, a.member.ID, a.err, repair.RejoinSteps)
 		}
 		if a.err == nil && !a.end.Repairing && a.member.Role == watchlist.NodeVoter {
 			there++
 		}
 		if a.refusedUs() || a.err == nil && a.end.Leader != "" && a.end.Leader != id.Node || there > voters/2 {
-			return true, fmt.Errorf("%w: it goes on with %s (%s), and the recovery that was begun here would make a second list. Instead, %s", ErrQuorumLives, a.member.Name, a.member.ID, rejoin)
+			return true, fmt.Errorf("%w: it goes on with %s (%s), and the recovery that was begun here would make a second list. Instead, %s", ErrQuorumLives, a.member.Name, a.member.ID, repair.RejoinSteps)
 		}
 	}
 	return true, nil

@@ -71,7 +71,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 	whole()
 
 	spoilRecords(t, n) // while it runs
-	if err := n.node.scrub(ctxFor(t)); !errors.Is(err, registry.ErrCorrupt) {
+	if err := n.node.scrubber.Scrub(ctxFor(t)); !errors.Is(err, registry.ErrCorrupt) {
 		t.Fatalf("the scrub: %v", err)
 	}
 	select {

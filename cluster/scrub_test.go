@@ -61,7 +61,7 @@ func TestScrubMendsPhotos(t *testing.T) {
 	if _, err := n.node.Blobs().Local(id); err == nil {
 		t.Fatal("the damage is not seen")
 	}
-	if err := n.node.scrub(ctxFor(t)); err != nil {
+	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := n.node.Blobs().Local(id); err != nil || !bytes.Equal(got, photo(7, 50_000)) {
@@ -83,7 +83,7 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.scrub(ctxFor(t)); err != nil {
+	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	path := one(t, n, "raft/snapshots/*/state.bin")
@@ -92,12 +92,12 @@ func TestScrubReplacesASnapshot(t *testing.T) {
 		t.Fatal("the damage is not seen")
 	}
 	// By the node's own scrub: one of the test's would wake it, and both would write a snapshot.
-	n.node.scrubNow <- struct{}{}
+	n.node.scrubber.Wake()
 	c.eventually("the damaged snapshot is not replaced", func() bool { // though nothing was written since
 		_, err := os.Stat(filepath.Dir(path))
 		return os.IsNotExist(err)
 	})
-	if err := n.node.scrub(ctxFor(t)); err != nil {
+	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	if err := n.node.rep.VerifySnapshot(ctxFor(t)); err != nil || n.node.Disk().State != disk.Healthy {
@@ -142,7 +142,7 @@ func TestSnapshotNotes(t *testing.T) {
 	if err := n.node.rep.Raft.Snapshot().Error(); err != nil {
 		t.Fatal(err)
 	}
-	if err := n.node.scrub(ctxFor(t)); err != nil {
+	if err := n.node.scrubber.Scrub(ctxFor(t)); err != nil {
 		t.Fatal(err)
 	}
 	if now := one(t, n, "raft/snapshots/*/meta.json"); now == path {

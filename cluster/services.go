@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
 	"vigie/cluster/internal/referral"
+	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
@@ -85,6 +86,53 @@ func (n *Node) wireMembership(control, join *http.ServeMux) {
 		n.members.FindAuthority = func(ctx context.Context) error { return n.rotation.FindAuthority(ctx) } // rotation is wired later
 	}
 	n.members.Register(control, join)
+}
+
+func (n *Node) wireTransfers(control *http.ServeMux) error {
+	n.transfers = &repair.Transfers{
+		Log:          n.log,
+		Dir:          n.dir,
+		ID:           n.id,
+		Replica:      n.rep,
+		Transport:    n.trans,
+		Disk:         n.disk,
+		Quarantine:   n.quarantine,
+		Net:          n.net,
+		Heartbeat:    n.timing.heartbeat,
+		ElectionWait: n.electionWait(),
+		AskTimeout:   n.askTimeout(),
+		TrailingLogs: n.cfg.TrailingLogs,
+		Fast:         n.cfg.Profile == ProfileLAN || n.cfg.Profile == "",
+		Disabled:     n.cfg.noTransfer,
+		Others:       n.directory.Others,
+		Sources:      func() []watchlist.NodeID { return slices.DeleteFunc(blobPeers{n}.Sources(), n.knownWrong) },
+		Forward:      n.forward,
+		CheckState: func() error {
+			if n.diverged() {
+				return errDiverged
+			}
+			return nil
+		},
+	}
+	n.transfers.Register(control)
+	return n.transfers.Open()
+}
+
+func (n *Node) wireScrubber() {
+	n.scrubber = &repair.Scrubber{
+		Log:          n.log,
+		Dir:          n.dir,
+		Replica:      n.rep,
+		Blobs:        n.blobs,
+		Disk:         n.disk,
+		Quarantine:   n.quarantine,
+		ScrubEvery:   n.cfg.ScrubEvery,
+		Heartbeat:    n.timing.heartbeat,
+		Propose:      n.Propose,
+		Linearizable: n.Linearizable,
+		CompactLog:   n.retention.CompactLog,
+	}
+	n.scrubber.Init()
 }
 
 func (n *Node) wireEvidence(control *http.ServeMux) {

@@ -71,9 +71,9 @@ func (n *Node) ownProgress() progressReply {
 		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.Raft.LastIndex(),
 		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: count, AuditHead: head,
 		Clock: clock.Now.UnixMilli(), ClockDistrusted: clock.InDoubt || clock.Behind, Doubt: st.Clock, Disk: n.disk.State().String(),
-		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent(),
+		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.transfers.Progress().Percent(),
 	}
-	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.repairing.Load()
+	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.quarantine.IsRepairing()
 	p.ClusterAddr = n.cfg.ClusterAdvertise
 	p.CheckIndex, p.CheckHash = n.rep.FSM.LastCheck()
 	if n.cfg.Calibration != nil {
@@ -302,7 +302,7 @@ func (n *Node) Status() Status {
 func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) MemberStatus {
 	if m.ID == n.id.Node {
 		st := n.Stamp()
-		out := MemberStatus{Member: m, Voting: voting, Reachable: true, AppliedIndex: st.AppliedIndex, StateHash: st.StateHash, Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.disk.State().String(), Version: n.cfg.Version, Reader: command.Reader, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.fetcher.Progress().Percent()}
+		out := MemberStatus{Member: m, Voting: voting, Reachable: true, AppliedIndex: st.AppliedIndex, StateHash: st.StateHash, Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.disk.State().String(), Version: n.cfg.Version, Reader: command.Reader, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.transfers.Progress().Percent()}
 		if n.cfg.Calibration != nil {
 			out.Calibration = n.cfg.Calibration()
 		}
@@ -364,7 +364,7 @@ func (n *Node) housekeeping(ctx context.Context) {
 		now := time.Now()
 		if now.Sub(swept) >= time.Second {
 			n.net.Sweep()
-			n.source.Sweep()
+			n.transfers.Sweep()
 			n.clock.Check(ctx)
 			n.upstream.PartnerAges() // under a wrong clock, ages count on from the last call
 			n.giveWay(ctx)

@@ -66,8 +66,8 @@ func (n *Node) close() error {
 	if n.net != nil {
 		errs = append(errs, n.net.Close()) // waits for handlers
 	}
-	if n.source != nil {
-		n.source.Close()
+	if n.transfers != nil {
+		n.transfers.Close()
 	}
 	if n.trails != nil {
 		errs = append(errs, n.trails.Close())
@@ -76,7 +76,7 @@ func (n *Node) close() error {
 		errs = append(errs, n.audit.Close())
 	}
 	if n.rep != nil {
-		errs = append(errs, n.rep.Stop(), n.leaveRegistry())
+		errs = append(errs, n.rep.Stop(), n.quarantine.Close())
 	}
 	if n.disk != nil {
 		n.disk.Close()

@@ -30,7 +30,7 @@ type logEnd struct {
 
 // serveLogEnd answers a member that is being recovered.
 func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
-	if n.repairing.Load() {
+	if n.quarantine.IsRepairing() {
 		index, term, _ := n.rep.Registry.Position()
 		rpc.Reply(w, logEnd{Index: index, Term: term, Repairing: true}, nil)
 		return
