@@ -9545,6 +9545,7 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Box'}
         quality: {$ref: '#/components/schemas/FaceQuality'}
+        detector: {type: string, description: 'What finds the faces: `yunet`, or dlib''s `hog`, which needs a larger picture to find all.'}
 
     Name:
       type: object

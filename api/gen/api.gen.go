@@ -7173,6 +7173,9 @@ type PhotoVerdict struct {
 	Code   string `json:"code"`
 	Detail string `json:"detail,omitempty,omitzero"`
 
+	// Detector What finds the faces: `yunet`, or dlib's `hog`, which needs a larger picture to find all.
+	Detector string `json:"detector,omitempty,omitzero"`
+
 	// Measured The quality limit that a photo missed.
 	Measured FaceMeasure `json:"measured,omitempty,omitzero"`
 

@@ -132,6 +132,9 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 		return nil, err
 	}
 	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe")}
+	if engine, ok := h.Enroller.(interface{ Detector() string }); ok {
+		out.Detector = engine.Detector()
+	}
 	var sample watchlist.FaceSample
 	err := h.Slots.Run(ctx, func() (err error) {
 		sample, err = h.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)}, out.Use == "reference")
