@@ -1,7 +1,7 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
 .PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
-.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-post bench-country
+.PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-cutouts bench-post bench-country
 
 help-bench:
 	@grep -hE '^[a-z0-9/-]+:.*##' benchmarks/bench.mk | sed -E 's/:.*## /\t/' | expand -t 18
@@ -55,11 +55,15 @@ bench-mrz: build models demo-faces ## zones read in specimens and in generated c
 	$(E2E) -v -run '^TestScanTime$$'
 
 LONDON = $(VIGIE_TESTDATA)/faces/london_frll/img_675
-bench-thin-link: build models demo-faces ## a 4 MB photo through the console at 30 kbit/s: time, and candidates against the unshrunk photo
-	$(call need-data,$(LONDON))
-	node $(WEB)/test/thin.bench.js "$(LONDON)"
-
 VIGIE_LAST_RELEASE ?= var/bench/vigie-$(lastword $(RELEASES))
+bench-thin-link: build bench-encoder demo-faces $(VIGIE_LAST_RELEASE) ## scan to answer on a slow tablet, beside the last release
+	$(call need-data,$(LONDON))
+	node $(WEB)/test/thin.bench.js "$(VIGIE_TESTDATA)/faces" $(VIGIE_LAST_RELEASE)
+
+bench-cutouts: build bench-encoder demo-faces ## persons found and cues raised by what the console sends, against the whole photo
+	$(call need-data,$(LONDON))
+	node $(WEB)/test/cutout.bench.js "$(VIGIE_TESTDATA)/faces" $(PERSONS)
+
 PLAN_ROWS ?= 100000
 bench-lists: build $(VIGIE_LAST_RELEASE) ## export and reading of 100,000 rows against 10,000; a plan and a restart beside the last release
 	$(GO) test -run '^$$' -bench 'Export|Read' -benchtime 1x -timeout 30m ./benchmarks/listbench

@@ -24,6 +24,8 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	git archive $* | tar -x -C $@.src
 	@# Early releases link against libraries that this tree no longer needs.
 	$(MAKE) --no-print-directory -C $@.src deps
+	@# bench-thin-link drives the last release's console.
+	$(if $(filter $*,$(lastword $(RELEASES))),$(MAKE) --no-print-directory -C $@.src console)
 	cd $@.src && $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 

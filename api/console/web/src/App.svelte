@@ -10,7 +10,6 @@
   import { referrals } from './referrals.svelte'
   import { begin, route } from './route.svelte'
   import Lock from './screens/Lock.svelte'
-  import NewPassword from './screens/NewPassword.svelte'
   import SignIn from './screens/SignIn.svelte'
   import { session } from './session.svelte'
   import { recovered } from './skipped'
@@ -56,7 +55,7 @@
   {/if}
   <SignIn />
 {:else if session.phase === 'change'}
-  <NewPassword />
+  {#await come(() => import('./screens/NewPassword.svelte')) then screen}<screen.default />{/await}
 {:else if session.phase === 'enrol'}
   {#await come(() => import('./passkey/Due.svelte')) then due}<due.default />{/await}
 {:else if session.phase === 'locked'}

@@ -27,6 +27,8 @@ class Desk {
   open = false
   camera = $state.raw<DeskCamera | null>()
   private isTakingFace = false
+  /** The face that is taken while a reader types. It goes with that scan or with none. */
+  private earlyFace?: Promise<Photo>
   /** A reader is typing. */
   reading = $state(false)
   /** The lines of a scan that cannot be searched yet. */
@@ -56,23 +58,23 @@ class Desk {
   }
 
   /** Adds the face in the open camera to a form without a photo. If it may not or cannot be taken, the result asks for it. */
-  private async addFace(takesFace: boolean) {
+  private async addFace(takesFace: boolean, earlyFace?: Promise<Photo>) {
     // The camera comes back once the last traveller's photo has gone.
     await tick()
     if (!this.camera?.isOpen() || traveller.photo || traveller.coming || traveller.busy) return
     traveller.expectsFace = true
     if (!takesFace || !traveller.goodBirth || traveller.unanswerable.includes('photo')) return
     this.isTakingFace = true
-    await traveller.takeFrame(this.camera.captureFace()).catch(() => {})
+    await traveller.takeFrame(earlyFace ?? this.camera.captureFace()).catch(() => {})
     this.isTakingFace = false
   }
 
   /** Searches what the form holds, unless something is missing or wrong. takesFace tells that its traveller stands there now. */
-  async search({ takesFace = false } = {}): Promise<void> {
+  async search({ takesFace = false } = {}, earlyFace?: Promise<Photo>): Promise<void> {
     // A space may stand for the line break that a one-line field cannot hold.
     const misplaced = traveller.cutMisplacedZone().toUpperCase().replace(/(?<=\S{28})\s+|\s+(?=\S{28})/g, '\n')
     if (misplaced) return this.receiveScan(splitLines(misplaced), takesFace)
-    await this.addFace(takesFace)
+    await this.addFace(takesFace, earlyFace)
     // Whoever is quicker than the tablet means the photo that was just taken.
     await traveller.waitForPhotos()
     this.obstacle = traveller.empty ? 'empty' : ''
@@ -94,14 +96,27 @@ class Desk {
     return () => {
       this.reading = true
       if (sending && traveller.state === 'form') void this.search()
+      else if (this.camera?.canShoot() && traveller.state === 'form') {
+        this.earlyFace = this.camera.captureFace()
+        this.earlyFace.catch(() => {}) // The search deals with a failure.
+      }
     }
+  }
+
+  /** Takes the lines that a reader has just typed, with the face that was taken meanwhile. */
+  async finishScan(lines: string[]) {
+    const face = this.earlyFace
+    this.earlyFace = undefined
+    await this.receiveScan(lines, true, face)
+    const photo = await face?.catch(() => null)
+    if (photo && photo !== traveller.photo) URL.revokeObjectURL(photo.url)
   }
 
   /**
    * Takes a reader's lines and searches them. Lines that cannot be searched stay in the form, which says why. Only a scan of this
    * very moment takes the camera's face along: after one that was held, somebody else may stand there.
    */
-  async receiveScan(scanned: string[], justScanned = false) {
+  async receiveScan(scanned: string[], justScanned = false, earlyFace?: Promise<Photo>) {
     const lines = continueLines(zoneLines(traveller.zone), continueLines(this.held ?? [], scanned))
     this.reading = false
     this.held = this.open ? null : lines
@@ -124,7 +139,7 @@ class Desk {
     }
     this.obstacle = countForeign(zone) ? 'garbled' : isOneLine(lines) ? 'partial' : ''
     traveller.takeScan(this.obstacle === 'partial' ? `${zone}\n` : zone)
-    if (!this.obstacle) await this.search({ takesFace: justScanned })
+    if (!this.obstacle) await this.search({ takesFace: justScanned }, earlyFace)
     await tick()
     const field = document.getElementById('zone')
     if (this.obstacle || traveller.problem?.problem.code.startsWith('mrz_')) field?.scrollIntoView()

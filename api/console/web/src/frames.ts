@@ -1,4 +1,5 @@
-import { type Photo, shrink } from './photo'
+import { cutOutFace } from './cutout'
+import { createPen, type Photo, shrink } from './photo'
 
 /** How many frames are compared, and the pause between them in milliseconds. */
 const frameCount = 4
@@ -7,25 +8,22 @@ const frameGap = 70
 const frameTimeout = 2000
 /** The side of the copy on which sharpness is measured, in pixels. Shrinking evens out the sensor's noise. */
 const side = 160
+/** How many times as sharp as the first frame a later one must be to replace it. */
+const clearlySharper = 1.15
+/** A picture is steady if its sharpness changes by less than this share from the first frame to a later one. */
+const steadyShare = 0.03
 
 export const wait = (milliseconds: number) => new Promise((done) => setTimeout(done, milliseconds))
-
-function createPen(width: number, height: number) {
-  return Object.assign(document.createElement('canvas'), { width, height }).getContext('2d', { willReadFrequently: true })!
-}
 
 /** Copies the next frame. Gives nothing if the picture is frozen. */
 async function copyNextFrame(film: HTMLVideoElement) {
   const isFresh = await Promise.race([new Promise((done) => film.requestVideoFrameCallback(done)), wait(frameTimeout)])
-  if (!isFresh || !film.videoWidth) return undefined
-  const pen = createPen(film.videoWidth, film.videoHeight)
-  pen.drawImage(film, 0, 0)
-  return pen.canvas
+  return isFresh && film.videoWidth ? createImageBitmap(film) : undefined
 }
 
 /** Measures the detail in the middle of a frame, where the viewfinder's oval is, as the energy of the green channel's Laplacian. */
-function measureSharpness(frame: HTMLCanvasElement): number {
-  const pen = createPen(side, side)
+function measureSharpness(frame: ImageBitmap): number {
+  const pen = createPen(side, side, 'low')
   const middle = 0.7 * Math.min(frame.width, frame.height)
   pen.drawImage(frame, (frame.width - middle) / 2, (frame.height - middle) / 2, middle, middle, 0, 0, side, side)
   const { data } = pen.getImageData(0, 0, side, side)
@@ -39,18 +37,35 @@ function measureSharpness(frame: HTMLCanvasElement): number {
   return energy
 }
 
-/** Takes the sharpest of a few frames. None is older than this call, so none shows an earlier traveller. Rejects if none comes. */
+/**
+ * Takes the sharpest of a few frames. None is older than this call, so none shows an earlier traveller. Rejects if none comes.
+ * The first frame is favoured, because the node locates its face while the others are taken.
+ */
 export async function takeBestFrame(film: HTMLVideoElement): Promise<Photo> {
-  let best: { frame: HTMLCanvasElement; sharpness: number } | undefined
-  for (let i = 0; i < frameCount; i++) {
-    if (i) await wait(frameGap)
+  const begun = performance.now()
+  const first = await copyNextFrame(film)
+  if (!first) throw new Error('no fresh frame')
+  let gap = wait(frameGap)
+  const call = new AbortController()
+  let cutout = cutOutFace(first, call.signal)
+  const firstSharpness = measureSharpness(first)
+  let best = { frame: first, sharpness: clearlySharper * firstSharpness }
+  for (let i = 1; i < frameCount; i++) {
+    await gap
+    gap = wait(frameGap)
     const frame = await copyNextFrame(film)
     if (!frame) break
     const sharpness = measureSharpness(frame)
-    if (!best || sharpness > best.sharpness) best = { frame, sharpness }
+    if (sharpness > best.sharpness) best = { frame, sharpness }
+    else frame.close()
+    // On a slow tablet, more frames of a steady picture are not worth their time.
+    if (performance.now() - begun > frameCount * frameGap && Math.abs(sharpness / firstSharpness - 1) < steadyShare) break
   }
-  if (!best) throw new Error('no fresh frame')
-  return shrink(best.frame)
+  if (best.frame !== first) {
+    call.abort()
+    cutout = cutOutFace(best.frame)
+  }
+  return { ...(await shrink(best.frame)), cutout }
 }
 
 /** Tells when a film on display has had no frame for three seconds, and when it has one. Gives the function that ends the watch. */

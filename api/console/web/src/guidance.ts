@@ -9,8 +9,11 @@ const pace = 1000
 const patience = 1500
 /** How long an instruction stays at least, ms. */
 const steady = 1500
-/** The pause after a late answer or none, ms; twice as long each time in a row. */
-const pause = 5000
+/** The pause after a late answer or none, ms; twice as long each time in a row, up to a limit. */
+const [pause, longestPause] = [5000, 60_000]
+/** The next pause, and the end of the last. They outlast a traveller: on a thin link a frame would only hold up the next search. */
+let rest = pause
+let restEnd = 0
 
 /** What to mend; null when nothing is, undefined while the node does not say. cue is set if the face is covered. */
 export type Guidance = (Schemas['Advice'] & { cue?: string }) | null | undefined
@@ -29,11 +32,10 @@ export function judgeFrame(picture: Blob, signal: AbortSignal) {
 export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void): () => void {
   let over = false
   let call: AbortController | undefined
-  let rest = pause
   let told: Guidance
   let since = 0
   // A camera begins in the dark.
-  let next = setTimeout(look, pace)
+  let next = setTimeout(look, Math.max(pace, restEnd - performance.now()))
   let change: ReturnType<typeof setTimeout> | undefined
 
   function say(what: Guidance) {
@@ -62,9 +64,11 @@ export function guide(film: HTMLVideoElement, tell: (what: Guidance) => void): (
       say(document.hidden ? undefined : await judge())
       rest = pause
     } catch {
+      if (over) return
       say(undefined)
       wait = rest
-      rest *= 2
+      restEnd = performance.now() + rest
+      rest = Math.min(2 * rest, longestPause)
     }
     if (!over) next = setTimeout(look, wait)
   }

@@ -22,7 +22,7 @@ listenForReaders({
   expect: () => desk.expectScan(),
   receive(lines) {
     if (!desk.open) location.hash = to('search')
-    void desk.receiveScan(lines, true)
+    void desk.finishScan(lines)
   },
 })
 const known = session.start()

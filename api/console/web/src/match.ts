@@ -1,12 +1,13 @@
 import { answer, api, Refused, type Schemas } from './api'
+import { cutOutFace } from './cutout'
 import { isFaceMissed } from './outcome'
-import { base64, compactPhoto, type Photo } from './photo'
+import { base64, type Photo } from './photo'
 
 /** A photo of a search, with the face that was chosen among several. */
 export type ProbePhoto = { photo: Photo; face: Schemas['Box'] | null; source: 'live' | 'document' }
 
-/** With fewer pixels between the eyes the node has to enlarge a face (chipEyes in matcher/face). */
-const minEyeDistance = 53
+/** A face is small if its eyes are closer than this share of the photo: at 800 pixels the node would enlarge it (chipEyes). */
+const smallEyeShare = 53 / 800
 
 async function post(body: Schemas['MatchRequest'], photos: ProbePhoto[], signal: AbortSignal): Promise<Schemas['Lead']> {
   if (photos.length && !photos.some(({ face }) => face)) {
@@ -21,17 +22,12 @@ async function post(body: Schemas['MatchRequest'], photos: ProbePhoto[], signal:
   return answer(api.POST('/v1/match', { body, signal }))
 }
 
-/** Reports whether the first photo may have had too few pixels for its face. */
-function lacksDetail({ cues, faces: [face] }: Schemas['Lead']) {
-  return cues.some(isFaceMissed) || (face && face.quality.inter_eye_px < minEyeDistance)
-}
-
 const refusesFirstPhoto = (e: unknown) =>
   e instanceof Refused && (e.problem.errors?.some((field) => field.pointer?.startsWith('/photos/0')) ?? e.problem.status === 422)
 
 /**
- * Searches with a compact copy of the traveller's photo, which comes first in photos. Unless the node finds one face with enough
- * pixels in that copy, the search is repeated with the photo itself. onsend gets the bytes of photos in each request.
+ * Searches with the cut-out of the traveller's photo, which comes first in photos. The photo itself is sent if it has no cut-out,
+ * or if the node cannot use the face in that. onsend gets the bytes of photos in each request.
  */
 export async function sendMatch(body: Schemas['MatchRequest'], photos: ProbePhoto[], signal: AbortSignal, onsend: (bytes: number) => void) {
   function send(all: ProbePhoto[]) {
@@ -39,15 +35,20 @@ export async function sendMatch(body: Schemas['MatchRequest'], photos: ProbePhot
     return post(body, all, signal)
   }
   const [first, ...others] = photos
-  if (first?.source !== 'live' || first.face || first.photo.needsDetail) return send(photos)
-  const bytes = await compactPhoto(first.photo.bytes).catch(() => first.photo.bytes)
-  if (bytes === first.photo.bytes) return send(photos)
-  try {
-    const lead = await send([{ ...first, photo: { ...first.photo, bytes } }, ...others])
-    if (!lacksDetail(lead)) return lead
-  } catch (e) {
-    if (!refusesFirstPhoto(e)) throw e
+  if (first?.source !== 'live' || first.face) return send(photos)
+  const { photo } = first
+  if ((await photo.cutout) === undefined) photo.cutout = cutOutFace(photo.bytes, signal)
+  const cutout = await photo.cutout
+  if (cutout) {
+    try {
+      const lead = await send([{ ...first, photo: { ...photo, bytes: cutout.bytes } }, ...others])
+      photo.needsDetail = (lead.faces[0]?.quality.inter_eye_px ?? 0) < smallEyeShare * cutout.span
+      if (!lead.cues.some(isFaceMissed)) return lead
+    } catch (e) {
+      if (!refusesFirstPhoto(e)) throw e
+    }
+    photo.cutout = Promise.resolve(null)
   }
-  first.photo.needsDetail = true
+  photo.needsDetail = true
   return send(photos)
 }

@@ -1,4 +1,5 @@
 import { api, patiently, Refused } from './api'
+import type { Cutout } from './cutout'
 import { advice, t } from './words.svelte'
 
 /** What a file chooser offers. Some systems don't know the later ones as images. */
@@ -9,7 +10,7 @@ const patience = 90_000
 export const longest = 1280
 export const quality = 0.85
 
-type Source = Blob | HTMLVideoElement | HTMLCanvasElement | HTMLImageElement
+type Source = Blob | ImageBitmap | HTMLVideoElement | HTMLCanvasElement | HTMLImageElement
 
 /** A photo as it is sent: upright, small, without the file's metadata. */
 export type Photo = {
@@ -21,26 +22,10 @@ export type Photo = {
   took: number
   /** A search has shown that a smaller copy does not do for its face. */
   needsDetail?: boolean
+  /** What a search sends in its place, as cutOutFace gives it. */
+  cutout?: Promise<Cutout | null | undefined>
   /** The cue for a covered face that the viewfinder showed when the photo was taken. */
   cue?: string
-}
-
-/** What a link of 30 kbit/s carries in 8 seconds. */
-const compactBytes = 30_000
-/** The longest sides and the qualities that are tried for a compact copy. The node looks for faces at 800 pixels. */
-const compactSteps = [[800, 0.95], [800, 0.9], [800, 0.85], [800, 0.75], [800, 0.55], [640, 0.6], [520, 0.6]] as const
-
-/** Gives the best copy of a photo that fits a thin link, or else the smallest one. A photo that fits is given as it is. */
-export async function compactPhoto(photo: Blob): Promise<Blob> {
-  let best = photo
-  for (const [side, quality] of compactSteps) {
-    if (best.size <= compactBytes) break
-    const { bytes } = await encodePicture(photo, side, quality, 'image/webp')
-    // A browser that cannot write WebP gives a PNG, which is no gain.
-    if (bytes.type !== 'image/webp') break
-    best = bytes
-  }
-  return best
 }
 
 /** Shrinks what a camera or a file gives; throws when it is no picture. */
@@ -68,7 +53,7 @@ export async function convertAtNode(file: Blob): Promise<Omit<Photo, 'url' | 'to
 
 /** Reads a JPEG that the node sent in base64. */
 export async function decodeJpeg(encoded: string): Promise<Omit<Photo, 'url' | 'took'>> {
-  const bytes = new Blob([Uint8Array.from(atob(encoded), (c) => c.charCodeAt(0))], { type: 'image/jpeg' })
+  const bytes = decodeBase64(encoded, 'image/jpeg')
   const picture = await createImageBitmap(bytes)
   const { width, height } = picture
   picture.close()
@@ -82,24 +67,47 @@ export function explainUnreadable(e: unknown): string {
 }
 
 /** A picture as JPEG whose longest side has at most so many pixels; throws when it is none. */
-export const jpeg = (from: Source, longest: number, quality: number) => encodePicture(from, longest, quality, 'image/jpeg')
-
-async function encodePicture(from: Source, longest: number, quality: number, type: string) {
+export async function jpeg(from: Source, longest: number, quality: number) {
   // A bitmap follows the file's orientation by default. Chrome before version 112 refuses the option that says so.
   const picture = from instanceof Blob || from instanceof HTMLImageElement ? await createImageBitmap(from) : from
+  const canvas = drawScaled(picture, longest)
+  if (picture !== from && picture instanceof ImageBitmap) picture.close()
+  return { bytes: encodeCanvas(canvas, 'jpeg', quality), width: canvas.width, height: canvas.height }
+}
+
+/** Makes a canvas whose pixels are quick to read. */
+export function createPen(width: number, height: number, smoothing: ImageSmoothingQuality = 'high') {
+  const canvas = Object.assign(document.createElement('canvas'), { width, height })
+  const pen = canvas.getContext('2d', { alpha: false, willReadFrequently: true })!
+  pen.imageSmoothingQuality = smoothing
+  return pen
+}
+
+/** Copies a picture so that its longest side has at most so many pixels; throws when it is empty. */
+export function drawScaled(picture: ImageBitmap | HTMLCanvasElement | HTMLVideoElement, longest: number) {
   const [w, h] = picture instanceof HTMLVideoElement ? [picture.videoWidth, picture.videoHeight] : [picture.width, picture.height]
   const scale = Math.min(1, longest / Math.max(w, h))
-  const canvas = document.createElement('canvas')
-  canvas.width = Math.round(w * scale)
-  canvas.height = Math.round(h * scale)
-  const pen = canvas.getContext('2d')
-  if (!pen || !w || !h) throw new Error('no picture')
-  pen.imageSmoothingQuality = 'high'
-  pen.drawImage(picture, 0, 0, canvas.width, canvas.height)
-  if (picture instanceof ImageBitmap) picture.close()
-  const bytes = await new Promise<Blob | null>((done) => canvas.toBlob(done, type, quality))
-  if (!bytes) throw new Error('no picture')
-  return { bytes, width: canvas.width, height: canvas.height }
+  const [width, height] = [Math.round(w * scale), Math.round(h * scale)]
+  if (!width || !height) throw new Error('no picture')
+  const pen = createPen(width, height, scale < 1 ? 'high' : 'low')
+  pen.drawImage(picture, 0, 0, width, height)
+  return pen.canvas
+}
+
+/** Encodes a canvas at once. For a JPEG, toBlob waits until the page is idle, which takes seconds on a slow tablet that films. */
+export function encodeCanvas(canvas: HTMLCanvasElement, format: 'jpeg' | 'webp', quality: number): Blob {
+  const [head, encoded] = canvas.toDataURL(`image/${format}`, quality).split(',')
+  if (!encoded) throw new Error('no picture')
+  // A browser that cannot write WebP gives a PNG, which is far larger than a JPEG.
+  if (format === 'webp' && !head!.includes(format)) return encodeCanvas(canvas, 'jpeg', quality)
+  return decodeBase64(encoded, `image/${format}`)
+}
+
+function decodeBase64(encoded: string, type: string) {
+  const text = atob(encoded)
+  const bytes = new Uint8Array(text.length)
+  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i)
+  return new Blob([bytes], { type })
 }
 
 /** The photo as JSON wants it. */

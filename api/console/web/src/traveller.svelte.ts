@@ -1,4 +1,5 @@
 import { Refused, type Schemas, Unreachable } from './api'
+import { cutOutFace } from './cutout'
 import { completeYear } from './dates'
 import { sendMatch } from './match'
 import { findPhotoCue, readOutcome } from './outcome'
@@ -188,6 +189,8 @@ class Traveller {
     })
     if (this.coming !== photo) return URL.revokeObjectURL(made.url)
     this.coming = null
+    // The face is cut out while the officer types or scans.
+    made.cutout ??= cutOutFace(made.bytes)
     this.show(made)
   }
 

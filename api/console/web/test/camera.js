@@ -101,6 +101,42 @@ test('each scan takes its own traveller’s face, and asks for one after a wait 
   await context.close()
 })
 
+test('a face that was taken for a broken scan does not go with the next search', async () => {
+  const { page, context, wrong, matches } = await openCamera(stranger)
+  await page.unroute('**/v1/faces/quality')
+  const dropped = await page.evaluateHandle(() => ({ photo: new Promise((done) => (URL.revokeObjectURL = done)) }))
+  await scan(page, passports.clean.slice(0, 45))
+  await dropped.evaluate(({ photo }) => photo)
+  await showPerson(page, listed)
+  await page.locator('video').evaluate(async (film) => {
+    for (let i = 0; i < 3; i++) await new Promise((done) => film.requestVideoFrameCallback(done))
+  })
+  await scan(page, passports.clean)
+  await waitForHeading(page, 'Aminata KEITA')
+  assert.equal(matches(), 1)
+  assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+test('the face that is searched comes from the sharper frame, not from the first', async () => {
+  const { page, context, matches } = await openCamera(listed)
+  await page.unroute('**/v1/faces/quality')
+  await page.evaluate(async (bytes) => {
+    const copy = createImageBitmap
+    const pen = new OffscreenCanvas(600, 600).getContext('2d')
+    pen.filter = 'blur(4px)'
+    pen.drawImage(await copy(new Blob([Uint8Array.from(atob(bytes), (c) => c.charCodeAt(0))])), 0, 0, 600, 600)
+    globalThis.createImageBitmap = () => {
+      globalThis.createImageBitmap = copy
+      return copy(pen.canvas)
+    }
+  }, await readFile(stranger, 'base64'))
+  await scan(page, passports.clean)
+  await waitForHeading(page, 'Aminata KEITA')
+  assert.equal(matches(), 1)
+  await context.close()
+})
+
 test('a poor photo gives one instruction, and is retaken', async () => {
   const { page, context, wrong } = await openCamera(stranger)
   await page.evaluate(() => (globalThis.changes = [{ cues: [{ code: 'photo_eyes_covered', reason: '' }], faces: [] }, { cues: [] }]))

@@ -49,6 +49,8 @@ export class Cluster {
   nodes = []
   /** The post of new accounts. */
   post = 'Rosso'
+  /** The program that the nodes and the commands run. */
+  binary = binary
 
   /** Senegal with one node, which compares faces. */
   static start() {
@@ -99,7 +101,7 @@ export class Cluster {
   async vigie(...args) {
     for (const late = Date.now() + patience; ; ) {
       try {
-        const { stdout } = await promisify(execFile)(binary, [...args, '--json'], { env: this.env, timeout: patience })
+        const { stdout } = await promisify(execFile)(this.binary, [...args, '--json'], { env: this.env, timeout: patience })
         return JSON.parse(stdout || 'null')
       } catch (e) { // a busy machine may have no leader for a moment: nothing was written then
         if (!e.stderr?.includes('(no_leader') || Date.now() > late) throw e
@@ -123,7 +125,7 @@ export class Cluster {
   async run(i) {
     const node = this.nodes[i]
     const log = await open(join(this.dir, `${node.name}.log`), 'a')
-    node.process = spawn(binary, ['serve', '--config', node.config], { env: this.env, stdio: ['ignore', log.fd, log.fd] })
+    node.process = spawn(this.binary, ['serve', '--config', node.config], { env: this.env, stdio: ['ignore', log.fd, log.fd] })
     node.ended = new Promise((ok) => node.process.once('exit', ok))
     process.once('exit', () => node.process.kill('SIGKILL')) // whatever ended the tests
     await log.close()

@@ -1,74 +1,112 @@
-// Measures a photo search over a thin link, and compares its candidates with those of the unshrunk photo. See `make bench-thin-link`.
-import { readdir } from 'node:fs/promises'
+// Times a scan with a face on a slow tablet and two thin links, beside the last release. See `make bench-thin-link`.
+import assert from 'node:assert/strict'
+import { writeFile } from 'node:fs/promises'
 import { cpus, loadavg } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { makeLargePhoto, recordUploads, searchLargePhoto } from './largephoto.js'
-import { seated, world } from './world.js'
+import { enrol, listLondoners, openPost } from './bench.js'
+import { binary } from './cluster.js'
+import { drawScene, readPortrait, readScene } from './scene.js'
+import { passports } from './wedge.js'
+import { fr, world } from './world.js'
 
-const folder = process.argv[2]
-const thinLink = { offline: false, latency: 400, downloadThroughput: 50_000 / 8, uploadThroughput: 30_000 / 8 }
-/** How many photos are timed, from the largest upload to the smallest. */
-const timed = 3
+const [faces, lastRelease] = process.argv.slice(2)
+const slowdown = 6
+const makeLink = (down, up) => ({ offline: false, latency: 400, downloadThroughput: down * 125, uploadThroughput: up * 125 })
+const links = { '400 kbit/s': makeLink(400, 400), '50/30 kbit/s': makeLink(50, 30) }
+const openLink = { offline: false, latency: 0, downloadThroughput: -1, uploadThroughput: -1 }
+/** side is that of the face, in pixels of the camera's 1280 x 960. A scan that follows an answer has to start the camera. */
+const scenes = [
+  { side: 300, isBusy: true, isListed: false },
+  { side: 400, isBusy: false, isListed: true },
+  { side: 240, isBusy: false, isListed: false, followsAnswer: true },
+  { side: 340, isBusy: true, isListed: true },
+]
 
-const listPhotos = async (pose) => (await readdir(folder)).filter((file) => file.startsWith(pose)).sort().map((file) => join(folder, file))
-const listCandidates = (lead) => lead.candidates.map((candidate) => candidate.entry_id)
-
-function summarise(values) {
-  const sorted = values.toSorted((a, b) => a - b)
-  return { least: sorted[0], median: sorted[sorted.length >> 1], most: sorted.at(-1) }
+/** Notes the requests that carry a picture. It runs in the page before the console, and reads no body until the answer is shown. */
+function recordPictures() {
+  const { fetch } = globalThis
+  globalThis.sent = []
+  globalThis.fetch = async (request, ...more) => {
+    if (!/match$|quality$/.test(request.url)) return fetch(request, ...more)
+    const call = { request: request.clone(), begun: performance.now() }
+    globalThis.sent.push(call)
+    const response = await fetch(request, ...more)
+    call.response = response.clone()
+    return response
+  }
 }
 
-const searchUnshrunk = (page) => page.evaluate(async () => {
-  const body = new FormData()
-  const probe = { purpose: 'border_check', reason: 'benchmark', limit: 10 }
-  body.append('probe', new Blob([JSON.stringify(probe)], { type: 'application/json' }))
-  body.append('live_photo', globalThis.largePhoto)
-  const response = await fetch('/v1/match', { method: 'POST', body })
-  if (!response.ok) throw new Error(await response.text())
-  return response.json()
-})
-
-/** Searches as an officer does, and goes on to the next traveller. */
-async function searchAtDesk(page) {
+/** Inserts a document's lines at once as an Android reader does, and waits until the answer is painted. It runs in the page. */
+async function timeScan(lines) {
+  const shown = new Promise((done) => new MutationObserver((_, observer) => {
+    if (!document.getElementById('lead-title') || !globalThis.sent.length) return
+    observer.disconnect()
+    requestAnimationFrame(() => setTimeout(done))
+  }).observe(document.body, { childList: true, subtree: true }))
+  performance.clearResourceTimings()
+  globalThis.sent = []
   const begun = performance.now()
-  await searchLargePhoto(page)
-  await page.waitForFunction(() => document.getElementById('lead-title'))
-  const seconds = (performance.now() - begun) / 1000
-  const uploads = await page.evaluate(() => globalThis.uploads)
-  const { lead } = uploads.at(-1)
-  await page.getByRole('button', { name: 'Voyageur suivant' }).click()
-  if (lead.outcome !== 'none') await page.getByRole('button', { name: 'Continuer quand même' }).click()
-  return { seconds, bytes: uploads.reduce((sum, { size }) => sum + size, 0), repeated: uploads.length > 1, shrunk: listCandidates(lead) }
+  document.getElementById('name').dispatchEvent(new InputEvent('beforeinput', { data: lines, bubbles: true, cancelable: true }))
+  await shown
+  const ended = performance.now()
+  const searches = globalThis.sent.filter(({ request }) => request.url.endsWith('match'))
+  const { responseEnd: answered, encodedBodySize: down } = performance.getEntriesByName(searches[0].request.url).at(-1)
+  const calls = globalThis.sent.filter((call) => call.begun < answered)
+  const sizes = await Promise.all(calls.map(async ({ request }) => (await request.blob()).size))
+  const times = { prepare: searches[0].begun - begun, search: answered - searches[0].begun, paint: ended - answered, total: ended - begun }
+  return { times, sizes, down, lead: await searches.at(-1).response.json() }
 }
 
-test('photos of 4 MB over a thin link', async () => {
-  const entries = []
-  for (const photo of await listPhotos('neutral')) {
-    entries.push((await world.cluster.entry({ names: [{ kind: 'primary', full: 'London SPECIMEN' }] }, photo)).id)
-  }
-  const { page, context } = await seated('awa.diop', { first: (page) => page.addInitScript(recordUploads) })
-  const rows = []
-  for (const [i, photo] of (await listPhotos('smiling')).entries()) {
-    const size = await makeLargePhoto(page, photo)
-    rows.push({ photo, size, mate: entries[i], unshrunk: listCandidates(await searchUnshrunk(page)), ...(await searchAtDesk(page)) })
-  }
-  const count = (holds) => rows.filter(holds).length
-  const describe = (way) => ({ found: count((r) => r[way].includes(r.mate)), withOthers: count((r) => r[way].some((id) => id !== r.mate)) })
-  console.log({
-    photos: rows.length, fileBytes: summarise(rows.map((r) => r.size)), sentBytes: summarise(rows.map((r) => r.bytes)),
-    repeated: count((r) => r.repeated), sameCandidates: count((r) => r.shrunk.join() === r.unshrunk.join()),
-    shrunk: describe('shrunk'), unshrunk: describe('unshrunk'),
-  })
+/** Opens the camera, scans a passport on the slowed tablet, and closes the camera again. */
+async function checkTraveller({ page, wire }, link, followsAnswer) {
+  const press = (name) => page.getByRole('button', { name, exact: true }).click()
+  await press(fr.open)
+  if (followsAnswer) await page.evaluate(timeScan, passports.other)
+  else await page.locator('.finder [role=status] span').waitFor()
+  await wire.send('Network.emulateNetworkConditions', link)
+  await wire.send('Emulation.setCPUThrottlingRate', { rate: slowdown })
+  const result = await page.evaluate(timeScan, passports.clean)
+  await wire.send('Emulation.setCPUThrottlingRate', { rate: 1 })
+  await wire.send('Network.emulateNetworkConditions', openLink)
+  await press('Voyageur suivant')
+  if (await page.locator('dialog').count()) await press('Continuer quand même')
+  await press('Fermer')
+  return result
+}
 
-  const wire = await context.newCDPSession(page)
-  await wire.send('Network.enable')
-  await wire.send('Network.emulateNetworkConditions', thinLink)
-  rows.sort((a, b) => b.bytes - a.bytes)
-  for (let i = 0; i < timed; i++) {
-    await makeLargePhoto(page, rows[Math.round((i * (rows.length - 1)) / (timed - 1))].photo)
-    const { bytes, seconds } = await searchAtDesk(page)
-    console.log(`${bytes} bytes: answered after ${seconds.toFixed(1)} s`)
+test('from a scan with a face to the answer', async (t) => {
+  const persons = await listLondoners(faces)
+  const posts = { release: await openPost(t, lastRelease), tree: await openPost(t, binary) }
+  for (const post of Object.values(posts)) {
+    for (const [i, { isListed }] of scenes.entries()) if (isListed) await enrol(post.cluster, persons[i][0])
+    await post.page.addInitScript(recordPictures)
+    await post.page.reload()
+    post.wire = await post.context.newCDPSession(post.page)
+    await post.wire.send('Network.enable')
+  }
+  const rows = []
+  for (const [i, { side, isBusy, isListed, followsAnswer }] of scenes.entries()) {
+    const { page } = posts.tree
+    await drawScene(page, [{ ...(await readPortrait(page, persons[i][1])), side }], { isBusy })
+    await writeFile(join(world.cluster.dir, 'camera.mjpeg'), await readScene(page))
+    for (const link in links) {
+      for (const program of i % 2 ? ['tree', 'release'] : ['release', 'tree']) {
+        const { times, sizes, down, lead } = await checkTraveller(posts[program], links[link], followsAnswer)
+        assert.deepEqual([lead.faces.length, lead.candidates.length > 0], [1, isListed])
+        console.log(`scene ${i + 1}, ${link}, ${program}: ${Math.round(times.total)} ms, ${sizes.join(' + ')} bytes up, ${down} down`)
+        rows.push({ link, program, ...times })
+      }
+    }
+  }
+  for (const link in links) {
+    const [release, tree] = Object.keys(posts).map((program) => {
+      const own = rows.filter((row) => row.link === link && row.program === program)
+      const average = (part) => Math.round(own.reduce((sum, row) => sum + row[part], 0) / own.length)
+      return Object.fromEntries(['prepare', 'search', 'paint', 'total'].map((part) => [part, average(part)]))
+    })
+    console.log(`${link}: ${(tree.total / release.total).toFixed(2)} of the last release's time; means in ms:`)
+    console.table({ release, tree })
   }
   console.log(`${cpus()[0].model}, load ${loadavg()[0]}, Chromium ${world.browser.version()}`)
 })

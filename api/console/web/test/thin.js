@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { accessible, fits, shot, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { makeLargePhoto, recordUploads, searchLargePhoto } from './largephoto.js'
+import { drawScene, readPortrait, readScene } from './scene.js'
 import { makeZone, scan } from './wedge.js'
 import { fr, held, seated, wanted, world } from './world.js'
 
@@ -17,7 +18,7 @@ async function referAndMeasurePhoto(page) {
   return page.evaluate(async (bytes) => (await createImageBitmap(new Blob([new Uint8Array(bytes)]))).height, bytes)
 }
 
-test('a photo of 4 MB is searched in 31 KB, and one with a small face again in detail', async () => {
+test('a photo of 4 MB is searched once in 15 KB, and one with a small face is referred in detail', async () => {
   const { page, context, wrong } = await seated('moussa', { viewport, first: (page) => page.addInitScript(recordUploads) })
   const listSizes = () => page.evaluate(() => globalThis.uploads.map(({ size }) => size))
   const original = await makeLargePhoto(page, portraits[2])
@@ -30,17 +31,63 @@ test('a photo of 4 MB is searched in 31 KB, and one with a small face again in d
   go()
   await page.getByRole('heading', { name: wanted }).waitFor()
   const sizes = await listSizes()
-  assert.ok(sizes.length === 1 && sizes[0] <= 31_000, `${sizes} bytes`)
+  assert.ok(sizes.length === 1 && sizes[0] <= 15_000, `${sizes} bytes`)
   assert.equal(await referAndMeasurePhoto(page), 800)
 
   await press(page, 'Voyageur suivant')
   await makeLargePhoto(page, portraits[2], 0.35)
   await searchLargePhoto(page)
   await page.getByRole('heading', { name: wanted }).waitFor()
-  const [compact, detailed] = await listSizes()
-  assert.ok(detailed > compact, `${compact} and ${detailed} bytes`)
+  assert.equal((await listSizes()).length, 1)
   assert.equal(await referAndMeasurePhoto(page), 1280)
   assert.deepEqual(wrong, [])
+  await context.close()
+})
+
+/** Seats an officer. `choose` puts a scene of portraits in his form, and `listCutouts` tells of each search whether it was small. */
+async function openScenes() {
+  const desk = await seated('moussa', { viewport, first: (page) => page.addInitScript(recordUploads) })
+  const { page } = desk
+  async function choose(...places) {
+    const persons = []
+    for (const [i, place] of places.entries()) persons.push({ ...(await readPortrait(page, portraits[2 - i])), ...place })
+    await drawScene(page, persons, { isBusy: true })
+    await page.evaluate(() => (globalThis.uploads = []))
+    await page.setInputFiles('input[type=file]', { name: 'scene.jpg', mimeType: 'image/jpeg', buffer: await readScene(page) })
+    await page.locator('.picture').waitFor()
+  }
+  return { ...desk, choose, listCutouts: () => page.evaluate(() => globalThis.uploads.map(({ size }) => size < 20_000)) }
+}
+
+test('a face near the edge is located before the tap, and searched only after it', async () => {
+  const { page, context, choose, listCutouts } = await openScenes()
+  const [verdict] = await Promise.all([page.waitForResponse('**/v1/faces/quality'), choose({ side: 280, x: 1080, y: 240 })])
+  assert.match((await verdict.json()).detector, /^(hog|yunet)$/)
+  assert.deepEqual(await listCutouts(), [])
+  await press(page, fr.search)
+  await page.getByRole('heading', { name: wanted }).waitFor()
+  assert.deepEqual(await listCutouts(), [true])
+  await context.close()
+})
+
+test('a second face is not cut away', async () => {
+  const { page, context, choose, listCutouts } = await openScenes()
+  await choose({ side: 380, x: 300 }, { side: 260, x: 1050 })
+  await press(page, fr.search)
+  await page.locator('.picture .face').nth(1).waitFor()
+  assert.deepEqual(await listCutouts(), [false])
+  await context.close()
+})
+
+test('the whole photo follows a cut-out without a face, although the name alone was answered', async () => {
+  const { page, context, choose, listCutouts } = await openScenes()
+  const json = { detector: 'yunet', box: { left: 0, top: 0, right: 40, bottom: 40 } }
+  await page.route('**/v1/faces/quality', (route) => route.fulfill({ json }))
+  await choose({ side: 300 })
+  await page.locator('#name').fill('Xavier Quintrell')
+  await press(page, fr.search)
+  assert.match(await page.locator('#lead-title').textContent(), fr.lead)
+  assert.deepEqual(await listCutouts(), [true, false])
   await context.close()
 })
 

@@ -113,7 +113,7 @@ function recordSearches() {
     const form = await request.clone().formData().catch(() => null)
     const probe = JSON.parse(await (form?.get('probe') ?? request.clone()).text())
     const sources = form ? [...form.keys()].slice(1).map((part) => part.split('_')[0]) : (probe.photos ?? []).map((p) => p.source)
-    // The photo itself may follow its compact copy. Both get the same change, and count as one search.
+    // The photo itself may follow its cut-out. Both get the same change, and count as one search.
     const type = form?.get('live_photo')?.type
     const repeated = type === 'image/jpeg' && compact?.probe === JSON.stringify(probe) && compact
     if (!repeated) globalThis.searches.push({ ...probe, photos: sources })

@@ -24,6 +24,7 @@
   let failure = $state.raw<unknown>()
   let ready = $state(false)
   let shot = $state(false)
+  let isCapturing = $state(false)
   let guidance = $state.raw<Guidance>()
   let isFrozen = $state(false)
   let height = $state(0)
@@ -49,11 +50,14 @@
 
   async function takeFrame(film: HTMLVideoElement): Promise<Photo> {
     const cue = guidance?.cue
+    isCapturing = true
     try {
       return { ...(await takeBestFrame(film)), cue }
     } catch (e) {
       if (film === video && film.offsetParent) noteFrozen(true)
       throw e
+    } finally {
+      isCapturing = false
     }
   }
   function noteFrozen(is: boolean) {
@@ -121,7 +125,7 @@
   })
   // The node has better things to do once the photo is taken.
   $effect(() => {
-    if (!video || !ready || shot || isFrozen) return
+    if (!video || !ready || shot || isCapturing || isFrozen) return
     const end = guide(video, (what) => (guidance = what))
     return () => {
       end()

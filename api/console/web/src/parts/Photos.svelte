@@ -1,5 +1,4 @@
 <script lang="ts">
-  import { fitHead } from '../heads'
   import { session } from '../session.svelte'
   import { t } from '../words.svelte'
 
@@ -23,7 +22,8 @@
 
   async function fit(src: string, loaded: Event) {
     if (src in fits || !session.may('match.run')) return
-    fits[src] = await fitHead(loaded.target as HTMLImageElement).catch(() => '')
+    const photo = loaded.target as HTMLImageElement
+    fits[src] = await import('../heads').then(({ fitHead }) => fitHead(photo)).catch(() => '')
   }
 
   /** How much is enlarged, and the middle of what is seen: 0, 0 is the photo's, 0.5 its edge. */

@@ -28,8 +28,13 @@
     reading = refused = null
     read = '' // an answer that still comes is to other lines
     traveller.anyway = false
-    if (complete) soon = setTimeout(() => look(text), 150)
+    if (complete) lookSoon(text)
   })
+
+  /** A photo on its way has the link first. Its search reads the lines too. */
+  function lookSoon(text: string) {
+    soon = setTimeout(() => (traveller.coming || (traveller.photo && traveller.state === 'sending') ? lookSoon(text) : look(text)), 150)
+  }
 
   // A scan whose lines lack their fillers may not look whole, and yet the officer needs to see which digit is wrong.
   $effect(() => {
