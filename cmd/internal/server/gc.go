@@ -11,8 +11,8 @@ import (
 const (
 	// minGCInterval is how many bytes a node may allocate between two garbage collections, however small its heap.
 	// Otherwise a node with a short list would collect many times a second while entries are written. With its face worker
-	// such a node stays below 300 MB.
-	minGCInterval = 64 << 20
+	// and the recommended models, such a node should stay below 350 MB.
+	minGCInterval = 48 << 20
 	// maxGCPercent applies to a node that holds almost nothing.
 	maxGCPercent = 800
 	// defaultGCPercent is Go's default.
@@ -28,9 +28,7 @@ func tuneGC(ctx context.Context) {
 	if os.Getenv("GOGC") != "" {
 		return
 	}
-	// The first collection comes when Go's smallest heap, 4 MiB, has grown by minGCInterval.
-	last := minGCInterval / (4 << 20) * 100
-	debug.SetGCPercent(last)
+	last := defaultGCPercent
 	tune := func() {
 		sample := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 		metrics.Read(sample)
@@ -39,6 +37,7 @@ func tuneGC(ctx context.Context) {
 			last = now
 		}
 	}
+	tune()
 	afterEachGC(ctx, tune)
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 func TestCollectorPercent(t *testing.T) {
-	for live, want := range map[uint64]int{0: 800, 8 << 20: 800, 16 << 20: 400, 32 << 20: 200, 60 << 20: 100, 4 << 30: 100} {
+	for live, want := range map[uint64]int{0: 800, 6 << 20: 800, 16 << 20: 300, 32 << 20: 150, 60 << 20: 100, 4 << 30: 100} {
 		if got := gcPercent(live); got != want {
 			t.Errorf("%d live bytes: %d%%, want %d%%", live, got, want)
 		}
@@ -29,6 +29,9 @@ func TestCollectorFollowsTheHeap(t *testing.T) {
 		p := debug.SetGCPercent(defaultGCPercent)
 		debug.SetGCPercent(p)
 		return p
+	}
+	if first := now(); first > maxGCPercent {
+		t.Errorf("%d%% before the first collection, want at most %d%%", first, maxGCPercent)
 	}
 	until := func(what string, ok func(int) bool) {
 		t.Helper()
