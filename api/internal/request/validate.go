@@ -80,11 +80,9 @@ func checkBase64(s string) error {
 	if len(s)-len(body) > 2 {
 		return errors.New("not base64")
 	}
-	for i := range len(body) {
-		ch := body[i]
-		if (ch < 'A' || ch > 'Z') && (ch < 'a' || ch > 'z') && (ch < '0' || ch > '9') && ch != '+' && ch != '/' {
-			return errors.New("not base64")
-		}
+	// Trimming looks each byte up in a table. Comparing it with ranges would mispredict a branch at every other byte of a photo.
+	if strings.TrimLeft(body, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/") != "" {
+		return errors.New("not base64")
 	}
 	return nil
 }
