@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"vigie/cluster/blob"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
@@ -43,7 +44,7 @@ func (b *blobWatch) follow(reg *registry.Store, own watchlist.Country) {
 func (b *blobWatch) Apply(changes []watchlist.Change, index uint64) error {
 	var ids []watchlist.BlobID
 	for _, c := range changes {
-		ids = appendPhotos(ids, c.Entry, b.own)
+		ids = replica.AppendPhotos(ids, c.Entry, b.own)
 	}
 	b.photos(ids)
 	b.applied.Store(index)
@@ -57,7 +58,7 @@ func (b *blobWatch) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index ui
 		if err != nil {
 			return err
 		}
-		ids = appendPhotos(ids, e, b.own)
+		ids = replica.AppendPhotos(ids, e, b.own)
 	}
 	b.listed = ids
 	b.applied.Store(index)
@@ -90,19 +91,6 @@ func (b *blobWatch) Decided(history []watchlist.CalibrationDecision) {
 
 // Applied implements fsm.Index.
 func (b *blobWatch) Applied() uint64 { return b.applied.Load() }
-
-// appendPhotos adds the photos of an entry that each node of its country keeps.
-func appendPhotos(ids []watchlist.BlobID, e *watchlist.Entry, own watchlist.Country) []watchlist.BlobID {
-	if e == nil || len(e.Faces) == 0 || e.ID.Origin() != own {
-		return ids
-	}
-	for _, f := range e.Faces {
-		if f.Photo != "" {
-			ids = append(ids, f.Photo)
-		}
-	}
-	return ids
-}
 
 // photos asks for photos, where they are to be here.
 func (b *blobWatch) photos(ids []watchlist.BlobID) {

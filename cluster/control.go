@@ -2,8 +2,12 @@ package cluster
 
 import (
 	"context"
+	"fmt"
 	"net/http"
 
+	"github.com/hashicorp/raft"
+
+	"vigie/cluster/internal/offline"
 	"vigie/cluster/internal/rpc"
 	"vigie/cluster/internal/upstream"
 	"vigie/watchlist"
@@ -16,7 +20,6 @@ const (
 	pathIndex    = "/v1/read-index"
 	pathTerm     = "/v1/term"
 	pathProgress = "/v1/progress"
-	pathLogEnd   = "/v1/log-end"
 )
 
 // controlPlane is what members may ask of this node. The transport has checked
@@ -27,7 +30,7 @@ func (n *Node) controlPlane() *http.ServeMux {
 	rpc.Handle(mux, pathIndex, n.serveIndex)
 	mux.HandleFunc("POST "+pathTerm, n.serveTerm)
 	mux.HandleFunc("POST "+pathProgress, n.serveProgress)
-	mux.HandleFunc("POST "+pathLogEnd, n.serveLogEnd)
+	mux.HandleFunc("POST "+offline.PathLogEnd, n.serveLogEnd)
 	return mux
 }
 
@@ -77,4 +80,22 @@ func (p blobPeers) Push(ctx context.Context, peer watchlist.NodeID, id watchlist
 // Piece implements blob.Peers.
 func (p blobPeers) Piece(ctx context.Context, peer watchlist.NodeID, id watchlist.BlobID, offset int) ([]byte, int, error) {
 	return p.n.upstream.Piece(ctx, peer, id, offset)
+}
+
+// serveLogEnd answers a member that is being recovered.
+func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
+	if n.quarantine.IsRepairing() {
+		index, term, _ := n.rep.Registry.Position()
+		rpc.Reply(w, offline.LogEnd{Index: index, Term: term, Repairing: true}, nil)
+		return
+	}
+	var last raft.Log
+	index := n.rep.Raft.LastIndex()
+	if index > 0 {
+		if err := n.rep.Store.GetLog(index, &last); err != nil {
+			rpc.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", rpc.ErrRefused, err))
+			return
+		}
+	}
+	rpc.Reply(w, offline.LogEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
 }

@@ -13,7 +13,7 @@
 // with them. DESIGN.md tells how, and what was rejected.
 //
 // The node's parts are the packages under internal. services.go wires them, and
-// facade.go forwards to them.
+// facade.go forwards to them. offline.go does both for the tools that work on a stopped node.
 //
 // A Node may be used from any goroutine.
 package cluster

@@ -128,7 +128,7 @@ func TestLeaderLosesItsRecord(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old, others := c.split()
-	// As a leader of an earlier release does it: see unseat.
+	// As a leader of an earlier release does it: see RemoveFromRaft.
 	if res, err := old.node.proposals.Apply(ctxFor(t), command.New(actorNode, command.MemberDrop{ID: old.node.ID()}), nil); err != nil || res.Code != command.OK {
 		t.Fatal(res.Code, err)
 	}

@@ -23,6 +23,7 @@ import (
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/membership"
 	"vigie/cluster/internal/nodetime"
+	"vigie/cluster/internal/offline"
 	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/replica"
@@ -208,10 +209,8 @@ func openDir(n *Node) (*datadir.Identity, error) {
 		return nil, err
 	}
 	n.unlock = release
-	if r, err := begunRecovery(n.dir); err != nil {
+	if err := offline.CheckNoRecovery(n.dir); err != nil {
 		return nil, err
-	} else if r != nil {
-		return nil, ErrRecovering
 	}
 	for _, path := range []string{n.cfg.NodeKeyFile, n.cfg.ClusterKeyFile} {
 		if err := seal.Tidy(path); err != nil {
@@ -290,8 +289,8 @@ func (n *Node) openStores() error {
 		return err
 	}
 	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{
-		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.clock.IsBehind, Watch: n.disk.Begin, Ready: n.disk.Answers,
-		OnHit: func() { n.trails.NoteHit() },
+		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.clock.IsBehind,
+		Watch: n.disk.Begin, Ready: n.disk.Answers, OnHit: func() { n.trails.NoteHit() },
 	})
 	return err
 }

@@ -8,11 +8,9 @@ import (
 	"errors"
 	"os"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
-	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
 
 	"vigie/cluster/internal/datadir"
@@ -153,39 +151,6 @@ func TestRecover(t *testing.T) {
 	}
 }
 
-// TestRecoverNeedsALoss: voters that answer are the cluster, though none leads at the
-// moment. A node without a vote must not take it from them.
-func TestRecoverNeedsALoss(t *testing.T) {
-	const lives, ahead = "the cluster is not lost", "recover there"
-	for _, tc := range []struct{ self, answer, want string }{
-		{"edge", "a b c", lives},
-		{"edge", "a b", lives},
-		{"edge", "a", ""},
-		{"edge", "", ""},
-		{"a", "b", lives},
-		{"a", "edge", ""},
-		{"a", "", ""},
-		// The log goes on (+) where a leader was elected, and lost again a moment ago.
-		{"a", "b+", lives},
-		{"edge", "a+", ahead},
-	} {
-		p := &planner{id: &datadir.Identity{NodeRecord: datadir.NodeRecord{Node: watchlist.NodeID(tc.self)}}, voters: map[raft.ServerID]bool{"a": true, "b": true, "c": true}}
-		var answers []surveyed
-		for _, id := range strings.Fields(tc.answer) {
-			end := logEnd{Index: 7, Term: 2}
-			id, more := strings.CutSuffix(id, "+")
-			if more {
-				end = logEnd{Index: 12, Term: 3}
-			}
-			answers = append(answers, surveyed{member: watchlist.Member{ID: watchlist.NodeID(id)}, end: end})
-		}
-		err := p.judge(&RecoverPlan{Applied: 9, LogIndex: 9, LogTerm: 2}, answers)
-		if (err == nil) != (tc.want == "") || err != nil && !strings.Contains(err.Error(), tc.want) || errors.Is(err, ErrQuorumLives) != (tc.want == lives) {
-			t.Errorf("%s, while %q answer: %v", tc.self, tc.answer, err)
-		}
-	}
-}
-
 // transferTo makes a node the leader.
 func (c *testCluster) transferTo(n *testNode) *testNode {
 	c.t.Helper()
@@ -239,16 +204,8 @@ func TestRecoverInterrupted(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	dir, cfg := datadir.Layout(n.dir), Config{DataDir: n.dir}
-	if err := cfg.setDefaults(); err != nil {
-		t.Fatal(err)
-	}
-	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	r := &recovery{Plan: plan, Reason: "test"}
-	b, err := json.Marshal(r)
+	dir := datadir.Layout(n.dir)
+	b, err := json.Marshal(map[string]any{"plan": plan, "reason": "test"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -267,8 +224,9 @@ func TestRecoverInterrupted(t *testing.T) {
 	n.start() // nothing was done, and nobody wants it any more
 	n.stop()
 	note()
-	if err := r.run(ctx, dir, &cfg, id); err == nil { // the configuration is written, the members are not
-		t.Fatal("a recovery ran to its end without time")
+	confirmed := RecoverConfig{Config: Config{DataDir: n.dir}, Reason: "test", Confirm: plan.Words()}
+	if plan, _, err = Recover(ctx, confirmed); !errors.Is(err, ErrRecovering) { // the configuration is written, the members are not
+		t.Fatalf("a recovery without time: %v", err)
 	}
 	if err := n.tryStart(); !errors.Is(err, ErrRecovering) {
 		t.Fatalf("%v", err)

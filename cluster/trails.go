@@ -3,15 +3,10 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"log/slog"
 	"net/http"
-	"os"
-	"path/filepath"
 
 	"vigie/cluster/audit"
-	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/trail"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -51,20 +46,4 @@ func wireTrails(n *Node, control *http.ServeMux, earlier []audit.Earlier) *trail
 	s.Uplink.Init(s.Own)
 	s.Register(control)
 	return s
-}
-
-// restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.
-func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity, log *slog.Logger) error {
-	err := os.Rename(filepath.Join(dir.AuditBefore(), trail.BackupFolder), dir.AuditCopies())
-	if errors.Is(err, os.ErrNotExist) {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	key, err := id.NodeKey.Merge(id.AuditBeforeKey)
-	if err != nil {
-		return err
-	}
-	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log}
-	return errors.Join(store.Reseal(ctx, key.Current), store.Close())
 }

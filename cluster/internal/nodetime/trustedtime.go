@@ -149,7 +149,8 @@ func (s *Service) Status() (offset int64, problem string) {
 	case isFault:
 		problem = fault.why
 	case wallclock.Contradicts(own, last):
-		problem = fmt.Sprintf("it is %s behind the last write, whose time counts meanwhile: set it right", FormatSpan(wallclock.Millis(last-own)))
+		problem = fmt.Sprintf("it is %s behind the last write, whose time counts meanwhile: set it right",
+			FormatSpan(wallclock.Millis(last-own)))
 	}
 	return off.Milliseconds(), problem
 }

@@ -137,7 +137,8 @@ func (t *Transfers) clearTransfer() {
 
 // beginSnapshot begins the snapshot of a state that is being fetched.
 func (t *Transfers) beginSnapshot(m *transfer.Manifest) (transfer.Sink, error) {
-	a, err := t.Replica.Snapshots.BeginIncoming(m.State.Index, m.State.Term, raft.DecodeConfiguration(m.Configuration), m.ConfigurationIndex, t.Transport)
+	conf := raft.DecodeConfiguration(m.Configuration)
+	a, err := t.Replica.Snapshots.BeginIncoming(m.State.Index, m.State.Term, conf, m.ConfigurationIndex, t.Transport)
 	if err != nil {
 		return nil, err
 	}

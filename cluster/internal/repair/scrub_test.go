@@ -18,7 +18,9 @@ func startScrubber(t *testing.T) *Scrubber {
 	t.Helper()
 	l := replicatest.Start(t)
 	q := openQuarantine(t, l.Dir)
-	return &Scrubber{Log: noLog, Dir: l.Dir, Replica: l.Replica, Disk: q.disk, Quarantine: q, Propose: l.Propose, Linearizable: l.Linearizable}
+	return &Scrubber{
+		Log: noLog, Dir: l.Dir, Replica: l.Replica, Disk: q.disk, Quarantine: q, Propose: l.Propose, Linearizable: l.Linearizable,
+	}
 }
 
 func TestDamagedSnapshotIsReplaced(t *testing.T) {

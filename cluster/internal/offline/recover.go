@@ -1,4 +1,4 @@
-package cluster
+package offline
 
 import (
 	"context"
@@ -43,17 +43,6 @@ const recoverTerms = 1 << 16
 // noLog is for parts that work on a stopped node.
 var noLog = slog.New(slog.DiscardHandler)
 
-// RecoverConfig says which stopped node is to carry a cluster on that has lost the
-// majority of its voters for good.
-type RecoverConfig struct {
-	// Config is as for Open; ClusterListen is not used.
-	Config Config
-	// Reason goes into the audit log, and is required with Confirm.
-	Reason string
-	// Confirm must be the plan's Words; "" only makes the plan.
-	Confirm string
-}
-
 // recovery is the content of datadir.RecoverFile: a plan that was confirmed.
 type recovery struct {
 	Plan   *RecoverPlan `json:"plan"`
@@ -66,15 +55,12 @@ type recovery struct {
 // refuses with ErrQuorumLives while the cluster is alive as far as the node can tell,
 // which is no proof: nodes behind a cut link may live, and go on as another cluster
 // under the same name. done is false when only the plan was made.
+// reason and confirm are those of cluster.RecoverConfig.
 //
 // A recovery that is interrupted once it has changed the log is finished by the next call,
 // whatever it confirms, unless the others have a leader again by then; until then Open refuses
 // the folder. Of one that was interrupted before, the next call leaves nothing.
-func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done bool, err error) {
-	cfg := rc.Config
-	if err := cfg.setDefaults(); err != nil {
-		return nil, false, err
-	}
+func Recover(ctx context.Context, cfg *Config, reason, confirm string) (plan *RecoverPlan, done bool, err error) {
 	dir := datadir.Layout(cfg.DataDir)
 	if _, err := datadir.LoadNodeRecord(dir); err != nil {
 		return nil, false, err
@@ -89,7 +75,7 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 		return nil, false, err
 	}
 	if dir.Quarantined(dir.Raft()) {
-		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: recover another one, or take a 'vigie backup' here and restore that", ErrRepairing)
+		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: recover another one, or take a 'vigie backup' here and restore that", repair.ErrRepairing)
 	}
 	// Raft and the state machine wait for room without end, and a recovery cannot be taken back once it has begun.
 	if err := disk.MakeRoom(cfg.DataDir); err != nil {
@@ -100,7 +86,7 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 		return nil, false, err
 	}
 	if r != nil {
-		begun, err := r.begun(ctx, dir, &cfg, id)
+		begun, err := r.begun(ctx, dir, cfg, id)
 		if err == nil && !begun {
 			r, err = nil, forgetRecovery(dir)
 		}
@@ -109,14 +95,14 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 		}
 	}
 	if r == nil {
-		r = &recovery{Reason: rc.Reason}
-		if r.Plan, err = makePlan(ctx, dir, &cfg, id); err != nil || rc.Confirm == "" {
+		r = &recovery{Reason: reason}
+		if r.Plan, err = makePlan(ctx, dir, cfg, id); err != nil || confirm == "" {
 			return r.Plan, false, err
 		}
-		if !slices.Equal(strings.Fields(rc.Confirm), strings.Fields(r.Plan.Words())) {
+		if !slices.Equal(strings.Fields(confirm), strings.Fields(r.Plan.Words())) {
 			return r.Plan, false, ErrNotConfirmed
 		}
-		if rc.Reason == "" {
+		if reason == "" {
 			return r.Plan, false, fmt.Errorf("%w: it has no reason for the audit log", ErrNotConfirmed)
 		}
 		b, err := json.Marshal(r)
@@ -127,10 +113,19 @@ func Recover(ctx context.Context, rc RecoverConfig) (plan *RecoverPlan, done boo
 			return r.Plan, false, err
 		}
 	}
-	if err := r.run(ctx, dir, &cfg, id); err != nil {
+	if err := r.run(ctx, dir, cfg, id); err != nil {
 		return r.Plan, false, fmt.Errorf("%w: %w", ErrRecovering, err)
 	}
 	return r.Plan, true, nil
+}
+
+// CheckNoRecovery returns ErrRecovering if a recovery of the node in dir was interrupted.
+func CheckNoRecovery(dir datadir.Layout) error {
+	r, err := begunRecovery(dir)
+	if r != nil {
+		return ErrRecovering
+	}
+	return err
 }
 
 // begunRecovery reads the note of an interrupted recovery, nil for none.
@@ -161,7 +156,7 @@ func forgetRecovery(dir datadir.Layout) error {
 // back. It refuses with ErrQuorumLives when the others have gone on as a cluster since, or are about
 // to: the recovery would make a second list.
 func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity) (yes bool, err error) {
-	p, err := offline(dir, cfg, id)
+	p, err := openPlanner(dir, cfg, id)
 	if err != nil {
 		return false, err
 	}
@@ -199,13 +194,9 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, i
 	return true, nil
 }
 
-// offline opens the state and the log of a stopped node, without raft.
-func offline(dir datadir.Layout, cfg *Config, id *datadir.Identity) (p *planner, err error) {
-	timing, err := cfg.Profile.timing()
-	if err != nil {
-		return nil, err
-	}
-	rep, snap, err := replica.OpenOffline(cfg.replicaConfig(dir, id, timing, noLog))
+// openPlanner opens the state and the log of a stopped node, without raft.
+func openPlanner(dir datadir.Layout, cfg *Config, id *datadir.Identity) (p *planner, err error) {
+	rep, snap, err := replica.OpenOffline(cfg.ConfigureReplica(dir, id, noLog))
 	if err != nil {
 		return nil, err
 	}
@@ -221,7 +212,7 @@ func makePlan(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.
 	if err := log.Close(); err != nil {
 		return nil, err
 	}
-	p, err := offline(dir, cfg, id)
+	p, err := openPlanner(dir, cfg, id)
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +243,7 @@ func (r *recovery) run(ctx context.Context, dir datadir.Layout, cfg *Config, id 
 // by the newest in its log, committed or not: with this one entry the node is a
 // majority, and commits all that comes before.
 func (r *recovery) standAlone(dir datadir.Layout, cfg *Config, id *datadir.Identity) (err error) {
-	p, err := offline(dir, cfg, id)
+	p, err := openPlanner(dir, cfg, id)
 	if err != nil {
 		return err
 	}
@@ -297,10 +288,10 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 		return 0, "", fmt.Errorf("reading this node's record: %w", err)
 	}
 	self.Role = watchlist.NodeVoter
-	envs := []command.Envelope{command.New(actorNode, command.MemberPut{Member: self})}
+	envs := []command.Envelope{command.New(replica.NodeActor, command.MemberPut{Member: self})}
 	for _, m := range r.Plan.Members {
 		if !m.Stays {
-			envs = append(envs, command.New(actorNode, command.MemberDrop{ID: m.ID}))
+			envs = append(envs, command.New(replica.NodeActor, command.MemberDrop{ID: m.ID}))
 		}
 	}
 	if r.Plan.Epoch > 0 {
@@ -312,12 +303,12 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 			if last+1 < r.Plan.Epoch {
 				open.To = r.Plan.Epoch
 			}
-			envs = append(envs, command.New(actorNode, open))
+			envs = append(envs, command.New(replica.NodeActor, open))
 		}
 		if reader, err := rep.Registry.Reader(); err != nil {
 			return 0, "", fmt.Errorf("reading what members understand: %w", err)
 		} else if reader >= command.FeedsReader {
-			envs = append(envs, command.New(actorNode, command.FeedsLost{}))
+			envs = append(envs, command.New(replica.NodeActor, command.FeedsLost{}))
 		}
 	}
 	for _, env := range envs {
@@ -356,7 +347,7 @@ func (r *recovery) audit(ctx context.Context, dir datadir.Layout, cfg *Config, i
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	_, err = log.Append(ctx, watchlist.AuditEvent{
-		Kind: watchlist.AuditCluster, Operation: "recoverCluster", Principal: actorNode, Outcome: "ok", Reason: r.Reason,
+		Kind: watchlist.AuditCluster, Operation: "recoverCluster", Principal: replica.NodeActor, Outcome: "ok", Reason: r.Reason,
 		Subject: string(id.Node), Index: index, StateHash: hash, Changes: changes,
 	})
 	return err

@@ -1,12 +1,10 @@
-package cluster
+package offline
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"fmt"
 	"log/slog"
-	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -24,7 +22,7 @@ import (
 // InitConfig says what a new cluster starts with. DataDir and Origin are
 // required.
 type InitConfig struct {
-	// DataDir, NodeKeyFile and ClusterKeyFile are as in Config.
+	// DataDir, NodeKeyFile and ClusterKeyFile are as in cluster.Config.
 	DataDir, NodeKeyFile, ClusterKeyFile string
 	// Origin is the country and authority that own what is entered here.
 	Origin watchlist.Origin
@@ -52,29 +50,21 @@ type InitResult struct {
 
 // Init makes a new cluster of one node in an empty data folder: authority, keys,
 // raft log and registry, with the first commands applied. The node does not run
-// afterwards; Open starts it. Everything is built aside and moved into place at
+// afterwards; cluster.Open starts it. Everything is built aside and moved into place at
 // the end, so that after an error the folder is as it was. The error wraps
-// ErrNotEmpty when the folder holds anything.
-func Init(ctx context.Context, ic InitConfig) (InitResult, error) {
-	cfg := Config{
-		segment: 256 << 10,
-		DataDir: ic.DataDir, NodeKeyFile: ic.NodeKeyFile, ClusterKeyFile: ic.ClusterKeyFile,
-		Logger: ic.Logger, Now: ic.Now,
-	}
-	if err := cfg.setDefaults(); err != nil {
-		return InitResult{}, err
-	}
+// datadir.ErrNotEmpty when the folder holds anything.
+func Init(ctx context.Context, cfg *Config, ic InitConfig) (InitResult, error) {
 	id, err := datadir.NewIdentity(ic.Name, ic.Origin, cfg.Now())
 	if err != nil {
 		return InitResult{}, err
 	}
 	err = datadir.Build(datadir.Layout(cfg.DataDir), cfg.NodeKeyFile, cfg.ClusterKeyFile, id, func(tmp datadir.Layout) error {
 		if len(ic.Calibration) > 0 {
-			if err := storeCalibration(ctx, tmp, &cfg, id, ic.Calibration); err != nil {
+			if err := storeCalibration(ctx, tmp, cfg, id, ic.Calibration); err != nil {
 				return err
 			}
 		}
-		return firstCommands(ctx, tmp, &cfg, id, ic)
+		return firstCommands(ctx, tmp, cfg, id, ic)
 	})
 	if err != nil {
 		return InitResult{}, fmt.Errorf("making a new cluster: %w", err)
@@ -105,17 +95,17 @@ func storeCalibration(ctx context.Context, dir datadir.Layout, cfg *Config, id *
 func firstCommands(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, ic InitConfig) error {
 	boot := replica.OnlyVoter(id)
 	first := []command.Envelope{
-		command.New(actorNode, id.Setup),
+		command.New(replica.NodeActor, id.Setup),
 		firstMember(id, ic),
 		// Nobody who runs an older release is there yet.
-		command.New(actorNode, command.ReaderPut{Version: command.Reader}),
+		command.New(replica.NodeActor, command.ReaderPut{Version: command.Reader}),
 	}
 	return applyAlone(ctx, dir, cfg, id, &boot, append(first, ic.Commands...))
 }
 
 // firstMember returns the command that records the only member of a new cluster.
 func firstMember(id *datadir.Identity, ic InitConfig) command.Envelope {
-	return command.New(actorNode, command.MemberPut{Member: watchlist.Member{
+	return command.New(replica.NodeActor, command.MemberPut{Member: watchlist.Member{
 		ID: id.Node, Name: id.Name, Role: id.Role, SPKI: pki.SPKI(id.Cert),
 		ClusterAddr: ic.ClusterAdvertise, APIAddr: ic.APIAdvertise,
 	}})
@@ -126,13 +116,7 @@ func firstMember(id *datadir.Identity, ic InitConfig) command.Envelope {
 func aloneReplica(
 	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, boot *raft.Configuration,
 ) (rep *replica.Replica, p *replica.Proposer, err error) {
-	timing, err := ProfileLAN.timing()
-	if err != nil {
-		return nil, nil, err
-	}
-	// Nobody else votes: the election need not wait.
-	timing.heartbeat, timing.election, timing.lease = 50*time.Millisecond, 50*time.Millisecond, 50*time.Millisecond
-	if rep, err = replica.Open(cfg.replicaConfig(dir, id, timing, cfg.Logger)); err != nil {
+	if rep, err = replica.Open(cfg.ConfigureReplica(dir, id, cfg.Logger)); err != nil {
 		return nil, nil, err
 	}
 	_, trans := raft.NewInmemTransport(transport.RaftAddress(id.Node))
@@ -143,7 +127,7 @@ func aloneReplica(
 		return nil, nil, errors.Join(err, rep.Stop())
 	}
 	return rep, replica.NewProposer(rep, id.ClusterKey, func(last int64) (int64, error) {
-		return nodetime.StampAlone(dir, cfg.describeMachine(), last)
+		return nodetime.StampAlone(dir, cfg.Machine, last)
 	}), nil
 }
 
@@ -166,47 +150,4 @@ func applyAlone(
 		}
 	}
 	return nil
-}
-
-// APICertificate makes a server certificate for the REST API, signed by the
-// cluster's authority, whose certificate it also returns as PEM for clients.
-// hosts are the DNS names and addresses that clients use. It lasts 180 days and
-// its key never touches the disk: ask again at each start.
-func (n *Node) APICertificate(hosts []string) (tls.Certificate, []byte, error) {
-	authority, err := n.id.Authority()
-	if err != nil {
-		return tls.Certificate{}, nil, err
-	}
-	// Either of this node's two times may be the right one, and clients must also reach a node whose wrong year was confirmed.
-	earliest := slices.MinFunc([]time.Time{n.Now().Add(-maxIdleTime), n.clock.Trusted().Read().Wall}, time.Time.Compare)
-	cert, err := authority.IssueServerBetween(hosts, earliest, n.latestTime())
-	if err != nil {
-		return tls.Certificate{}, nil, err
-	}
-	return cert, pki.EncodePEM(authority.Certificate()), nil
-}
-
-// latestTime is the time that a certificate must outlast: also a clock in doubt may be right, unless it is past the authority's end.
-func (n *Node) latestTime() time.Time {
-	now, wall := n.Now(), n.clock.Trusted().Read().Wall
-	if wall.After(now) && wall.Before(n.id.Authorities().Current.NotAfter) {
-		return wall
-	}
-	return now
-}
-
-// renew is RenewIfDue for a running node, which knows the time also with a dead clock battery.
-func (n *Node) renew() {
-	if err := n.id.RenewIfDue(n.dir, n.latestTime()); err != nil {
-		n.log.Error("the node certificate could not be renewed", "error", err)
-	}
-}
-
-// vouched returns the node's key with a certificate of the authority in force, or with its usual one after a failure.
-func (n *Node) vouched() tls.Certificate {
-	cert, err := n.id.CertificateInForce(n.Now)
-	if err != nil {
-		n.log.Error("no certificate of the authority in force could be made", "error", err)
-	}
-	return cert
 }

@@ -1,15 +1,12 @@
-package cluster
+package offline
 
 import (
 	"context"
 	"crypto/x509"
 	"errors"
-	"fmt"
 	"net/http"
 	"sync"
 	"time"
-
-	"github.com/hashicorp/raft"
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/membership"
@@ -19,31 +16,16 @@ import (
 	"vigie/watchlist"
 )
 
-// logEnd is where a node's raft log ends, and whom the node takes for the leader.
-type logEnd struct {
+// PathLogEnd is the route on which a running node answers with its LogEnd.
+const PathLogEnd = "/v1/log-end"
+
+// LogEnd is where a node's raft log ends, and whom the node takes for the leader.
+type LogEnd struct {
 	Index  uint64           `cbor:"1,keyasint"`
 	Term   uint64           `cbor:"2,keyasint"`
 	Leader watchlist.NodeID `cbor:"3,keyasint,omitempty"`
 	// Repairing: the node has no log and no vote; Index and Term are those of its registry.
 	Repairing bool `cbor:"4,keyasint,omitempty"`
-}
-
-// serveLogEnd answers a member that is being recovered.
-func (n *Node) serveLogEnd(w http.ResponseWriter, _ *http.Request) {
-	if n.quarantine.IsRepairing() {
-		index, term, _ := n.rep.Registry.Position()
-		rpc.Reply(w, logEnd{Index: index, Term: term, Repairing: true}, nil)
-		return
-	}
-	var last raft.Log
-	index := n.rep.Raft.LastIndex()
-	if index > 0 {
-		if err := n.rep.Store.GetLog(index, &last); err != nil {
-			rpc.Reply(w, nil, fmt.Errorf("%w: reading the end of the log: %w", rpc.ErrRefused, err))
-			return
-		}
-	}
-	rpc.Reply(w, logEnd{Index: index, Term: last.Term, Leader: n.leader()}, nil)
 }
 
 // surveyPatience is what a member has to answer in, on top of ten heartbeats: one that is
@@ -53,7 +35,7 @@ const surveyPatience = 15 * time.Second
 // surveyed is what a member said to a node that does not run.
 type surveyed struct {
 	member watchlist.Member
-	end    logEnd
+	end    LogEnd
 	err    error // no answer
 }
 
@@ -73,12 +55,10 @@ func (s surveyed) refusedUs() bool { return s.err != nil && membership.IsRefusal
 var errDistrusted = errors.New("this node does not take its certificate: look at this machine's clock")
 
 // survey asks all other members, at once, in the name of a node that does not run.
-func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg membership.Registry) (out []surveyed, err error) {
+func survey(
+	ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Identity, reg membership.Registry,
+) (out []surveyed, err error) {
 	b, err := membership.LoadDirectory(dir, reg, id.Node, cfg.Moved)
-	if err != nil {
-		return nil, err
-	}
-	timing, err := cfg.Profile.timing()
 	if err != nil {
 		return nil, err
 	}
@@ -97,10 +77,10 @@ func survey(ctx context.Context, dir datadir.Layout, cfg *Config, id *datadir.Id
 	var wg sync.WaitGroup
 	for i, m := range others {
 		wg.Go(func() {
-			ctx, cancel := context.WithTimeout(ctx, 10*timing.heartbeat+surveyPatience)
+			ctx, cancel := context.WithTimeout(ctx, 10*cfg.Heartbeat+surveyPatience)
 			defer cancel()
 			out[i].member = m
-			body, err := rpc.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, pathLogEnd, nil, rpc.MaxReply)
+			body, err := rpc.RoundTrip(ctx, t.Client(), http.MethodPost, m.ID, PathLogEnd, nil, rpc.MaxReply)
 			if err == nil {
 				err = rpc.Decode(body, &out[i].end)
 			}

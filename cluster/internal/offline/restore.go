@@ -1,4 +1,4 @@
-package cluster
+package offline
 
 import (
 	"cmp"
@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/pki"
 	"vigie/cluster/registry"
@@ -49,10 +50,10 @@ type RestoreConfig struct {
 	Reason   string
 	// Taken is when the backup was made.
 	Taken time.Time
-	// MaxClockJump is as in Config: ErrClock refuses a backup that is older by this machine's clock,
+	// MaxClockJump is as in cluster.Config: ErrClock refuses a backup that is older by this machine's clock,
 	// since all in it that has ended by then would be over for good.
 	MaxClockJump time.Duration
-	// Today is as in ClockResetConfig. It says that this machine's clock is right, so that a later time in the backup is set back.
+	// Today is as in cluster.ClockResetConfig. It says that this machine's clock is right, so that a later time in the backup is set back.
 	// Without it, ErrBackupAhead refuses such a backup, unless the clock is from before the first release and so plainly wrong.
 	Today string
 }
@@ -76,14 +77,7 @@ type RestoreResult struct {
 // audit-before.key beside the node's key, where none of an earlier restore may lie:
 // it may be the only one for a log that still exists. As with Init, nothing is left
 // after an error.
-func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
-	cfg := Config{
-		DataDir: rc.Init.DataDir, NodeKeyFile: rc.Init.NodeKeyFile, ClusterKeyFile: rc.Init.ClusterKeyFile,
-		Logger: rc.Init.Logger, Now: rc.Init.Now, MaxClockJump: rc.MaxClockJump,
-	}
-	if err := cfg.setDefaults(); err != nil {
-		return RestoreResult{}, err
-	}
+func Restore(ctx context.Context, cfg *Config, rc RestoreConfig, src RestoreSource) (RestoreResult, error) {
 	now := cfg.Now()
 	if rc.Today != "" {
 		if err := checkToday(rc.Today, now); err != nil {
@@ -116,12 +110,12 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 		if err != nil {
 			return err
 		}
-		if out.Clock, err = restoreClock(ctx, tmp, &cfg, id, rc); err != nil {
+		if out.Clock, err = restoreClock(ctx, tmp, cfg, id, rc); err != nil {
 			return err
 		}
 		first := append([]command.Envelope{firstMember(id, rc.Init)}, rc.Init.Commands...)
 		first = append(first, lost.listCommands(founded, now)...)
-		if err := applyAlone(ctx, tmp, &cfg, id, nil, first); err != nil {
+		if err := applyAlone(ctx, tmp, cfg, id, nil, first); err != nil {
 			return err
 		}
 		if key != nil {
@@ -132,10 +126,10 @@ func Restore(ctx context.Context, rc RestoreConfig, src RestoreSource) (RestoreR
 				return fmt.Errorf("the copies of audit logs: %w", err)
 			}
 		}
-		if err := auditRestore(ctx, tmp, &cfg, id, rc, st); err != nil || out.Clock == nil {
+		if err := auditRestore(ctx, tmp, cfg, id, rc, st); err != nil || out.Clock == nil {
 			return err
 		}
-		return out.Clock.audit(ctx, tmp, &cfg, id, rc.Reason, "done")
+		return out.Clock.audit(ctx, tmp, cfg, id, rc.Reason, "done")
 	})
 	if err != nil {
 		return RestoreResult{}, fmt.Errorf("restoring a backup: %w", err)
@@ -243,7 +237,7 @@ func auditRestore(ctx context.Context, tmp datadir.Layout, cfg *Config, id *data
 	}
 	defer func() { err = errors.Join(err, log.Close()) }()
 	_, err = log.Append(ctx, watchlist.AuditEvent{
-		Kind: watchlist.AuditCluster, Operation: "restoreBackup", Principal: actorNode, Outcome: "ok", Reason: rc.Reason,
+		Kind: watchlist.AuditCluster, Operation: "restoreBackup", Principal: replica.NodeActor, Outcome: "ok", Reason: rc.Reason,
 		Subject: rc.From, Index: st.Index, StateHash: st.Hash.String(),
 		Changes: []string{"cluster=" + id.Cluster, "from_node=" + string(rc.FromNode), "taken=" + strconv.FormatInt(rc.Taken.UnixMilli(), 10), "entries=" + strconv.FormatUint(st.Entries, 10)},
 	})
@@ -265,11 +259,27 @@ func (c *lostCluster) Records(add func(registry.Record) error) (registry.State, 
 // member would do soon anyway, so that no partner is served before by the rules of an older release.
 func (c *lostCluster) listCommands(backup, now time.Time) (out []command.Envelope) {
 	if c.Reader < command.LifecycleReader {
-		out = append(out, command.New(actorNode, command.ReaderPut{Version: command.LifecycleReader}))
+		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: command.LifecycleReader}))
 	}
 	logs := []command.FormerLog{}
 	for _, m := range c.Members {
 		logs = append(logs, command.FormerLog{Node: m.ID, Name: m.Name, Backup: backup.UnixMilli(), Until: now.UnixMilli()})
 	}
-	return append(out, command.New(actorNode, command.LogsLost{Logs: logs}), command.New(actorNode, command.StateRestored{}))
+	return append(out, command.New(replica.NodeActor, command.LogsLost{Logs: logs}), command.New(replica.NodeActor, command.StateRestored{}))
+}
+
+// restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.
+func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity, log *slog.Logger) error {
+	err := os.Rename(filepath.Join(dir.AuditBefore(), trail.BackupFolder), dir.AuditCopies())
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	key, err := id.NodeKey.Merge(id.AuditBeforeKey)
+	if err != nil {
+		return err
+	}
+	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log}
+	return errors.Join(store.Reseal(ctx, key.Current), store.Close())
 }

@@ -1,4 +1,4 @@
-package cluster
+package offline
 
 import (
 	"context"
@@ -233,7 +233,7 @@ func (p *planner) judge(out *RecoverPlan, answers []surveyed) error {
 
 // agrees reports whether another log is the beginning of this one. What this node
 // knows to be committed is the same everywhere, as raft guarantees.
-func (p *planner) agrees(out *RecoverPlan, end logEnd) bool {
+func (p *planner) agrees(out *RecoverPlan, end LogEnd) bool {
 	if end.Index <= out.Applied {
 		return true
 	}
@@ -252,7 +252,7 @@ func missingPhotos(dir datadir.Layout, p *planner) (n int, err error) {
 		if err != nil {
 			return 0, fmt.Errorf("reading the entries: %w", err)
 		}
-		for _, id := range appendPhotos(nil, e, p.id.Setup.Origin.Country) {
+		for _, id := range replica.AppendPhotos(nil, e, p.id.Setup.Origin.Country) {
 			if !blobs.Has(id) {
 				n++
 			}

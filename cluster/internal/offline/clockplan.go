@@ -1,4 +1,4 @@
-package cluster
+package offline
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/wallclock"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -29,7 +30,8 @@ type ClockPlan struct {
 	IsPost   bool     `json:"is_post"`
 }
 
-func planClockReset(reg *registry.Store, self watchlist.NodeID, now time.Time) (*ClockPlan, error) {
+// PlanClockReset returns what setting the cluster's time back to now would do, as the node self sees it.
+func PlanClockReset(reg *registry.Store, self watchlist.NodeID, now time.Time) (*ClockPlan, error) {
 	last, clockErr := reg.Clock()
 	members, membersErr := reg.Members()
 	feeds, feedsErr := reg.Feeds()
@@ -65,7 +67,7 @@ func readClockPlan(dir datadir.Layout, id *datadir.Identity, now time.Time) (*Cl
 	if err != nil {
 		return nil, err
 	}
-	plan, err := planClockReset(reg, id.Node, now)
+	plan, err := PlanClockReset(reg, id.Node, now)
 	return plan, errors.Join(err, reg.Close())
 }
 
@@ -88,7 +90,7 @@ func (p *ClockPlan) audit(ctx context.Context, dir datadir.Layout, cfg *Config, 
 	}
 	for part := range slices.Chunk(changes, changesPerEvent) {
 		_, err := log.Append(ctx, watchlist.AuditEvent{
-			Kind: watchlist.AuditCluster, Operation: "resetClock", Principal: actorNode, Outcome: "ok", Reason: reason,
+			Kind: watchlist.AuditCluster, Operation: "resetClock", Principal: replica.NodeActor, Outcome: "ok", Reason: reason,
 			Subject: string(id.Node), Changes: append([]string{"step=" + step}, part...),
 		})
 		if err != nil {

@@ -1,0 +1,82 @@
+package offline
+
+import (
+	"context"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/nodetime"
+	"vigie/cluster/internal/replica"
+	"vigie/cluster/internal/replica/replicatest"
+	"vigie/cluster/pki"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+var (
+	must       = replicatest.Must
+	origin     = watchlist.Origin{Country: "SEN", Authority: "DPAF"}
+	founding   = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+	lostMember = watchlist.Member{
+		ID: "0192f0c1-0000-7000-8000-000000000001", Name: "lost", Role: watchlist.NodeVoter, SPKI: strings.Repeat("a", 64),
+	}
+)
+
+// newConfig configures an empty data folder on a machine that reaches nobody, and whose clock stands at founding.
+func newConfig(t *testing.T) *Config {
+	keys := t.TempDir()
+	cfg := &Config{
+		DataDir: t.TempDir(), NodeKeyFile: filepath.Join(keys, "node.key"), ClusterKeyFile: filepath.Join(keys, "cluster.key"),
+		Logger: noLog, ConfigureReplica: replicatest.Configure,
+		Machine: nodetime.Machine{Uptime: func() time.Duration { return 0 }, MaxDowntime: 24 * time.Hour, MaxClockJump: 48 * time.Hour},
+		Dial:    func(context.Context, string, string) (net.Conn, error) { return nil, net.ErrClosed },
+	}
+	setClock(cfg, founding)
+	return cfg
+}
+
+func setClock(cfg *Config, now time.Time) { cfg.Now = func() time.Time { return now } }
+
+// admitLostMember returns the commands by which lostMember joins.
+func admitLostMember() []command.Body {
+	hash := pki.SecretHash([]byte("secret"))
+	return []command.Body{
+		command.TokenPut{Hash: hash, Role: lostMember.Role, ExpiresAt: founding.Add(time.Hour).UnixMilli()},
+		command.TokenBurn{Hash: hash, Member: lostMember},
+	}
+}
+
+// initNode makes a new cluster that has applied the given commands.
+func initNode(t *testing.T, first ...command.Body) *Config {
+	t.Helper()
+	cfg, ic := newConfig(t), InitConfig{Origin: origin, Name: "n0"}
+	for _, body := range first {
+		ic.Commands = append(ic.Commands, command.New(replica.NodeActor, body))
+	}
+	_, err := Init(t.Context(), cfg, ic)
+	must(t, err)
+	return cfg
+}
+
+func TestReadIdentityChecksWhatInitMade(t *testing.T) {
+	t.Parallel()
+	cfg := initNode(t)
+	dir := datadir.Layout(cfg.DataDir)
+	id, err := datadir.LoadIdentity(dir, cfg.NodeKeyFile, cfg.ClusterKeyFile)
+	must(t, err)
+	if got, err := ReadIdentity(cfg.DataDir, id.NodeKey, id.ClusterKey); err != nil || got.Name != "n0" || got.Setup.Origin != origin {
+		t.Errorf("%q of %v, %v", got.Name, got.Setup.Origin, err)
+	}
+	if _, err := ReadIdentity(cfg.DataDir, id.NodeKey, id.NodeKey); err == nil {
+		t.Error("a wrong cluster key was taken")
+	}
+	must(t, os.WriteFile(dir.IdentityFile(datadir.RosterFile), []byte("damaged"), 0o600))
+	if _, err := ReadIdentity(cfg.DataDir, id.NodeKey, id.ClusterKey); err == nil {
+		t.Error("a damaged member list was taken")
+	}
+}
