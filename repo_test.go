@@ -404,17 +404,20 @@ func TestMainAndNodeStaySmall(t *testing.T) {
 	if mainLines > 200 {
 		t.Errorf("cmd/vigie has %d lines outside tests, 200 are allowed", mainLines)
 	}
-	if clusterFiles > 55 {
-		t.Errorf("the root of cluster has %d files outside tests, 55 are allowed", clusterFiles)
+	if clusterFiles > 36 {
+		t.Errorf("the root of cluster has %d files outside tests, 36 are allowed", clusterFiles)
+	}
+	methods := countMethods(all, func(s source) bool { return s.dir == "cluster" })["cluster.Node"]
+	if methods == 0 || methods > 160 {
+		t.Errorf("cluster.Node has %d methods, those in tests included; 1 to 160 are allowed", methods)
 	}
 }
 
-// TestAPITypesStaySmall: a type with more methods has more than one job.
-func TestAPITypesStaySmall(t *testing.T) {
-	_, all := sources(t)
+// countMethods counts the methods that the chosen files declare, by "FOLDER.TYPE".
+func countMethods(all []source, chosen func(source) bool) map[string]int {
 	methods := map[string]int{}
 	for _, s := range all {
-		if s.gen || s.test || !under(s.dir, "api") {
+		if !chosen(s) {
 			continue
 		}
 		for _, d := range s.ast.Decls {
@@ -424,6 +427,13 @@ func TestAPITypesStaySmall(t *testing.T) {
 			}
 		}
 	}
+	return methods
+}
+
+// TestAPITypesStaySmall: a type with more methods has more than one job.
+func TestAPITypesStaySmall(t *testing.T) {
+	_, all := sources(t)
+	methods := countMethods(all, func(s source) bool { return !s.gen && !s.test && under(s.dir, "api") })
 	if methods["api.Server"] == 0 {
 		t.Fatal("the methods of api.Server were not found")
 	}
