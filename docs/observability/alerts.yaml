@@ -106,7 +106,7 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: Records of a partner country can't be found here; 'vigie status' says how many and why.
+          summary: Items of a partner country can't be found here; 'vigie status' says how many and why.
           resume: Des fiches d'un pays partenaire ne peuvent pas être trouvées ici ; « vigie status » dit combien et pourquoi.
       - alert: VigieCountryForged
         expr: max(vigie_partner_another_history) > 0
@@ -181,15 +181,15 @@ groups:
         expr: max by (job, webhook) (vigie_webhook_set_aside) > 0 or max by (job, webhook) (vigie_webhook_disabled) > 0
         labels: {severity: critical}
         annotations:
-          summary: "The receiver of webhook {{ $labels.webhook }} has refused alerts, or says that it is gone."
-          resume: "Le destinataire du webhook {{ $labels.webhook }} a refusé des alertes, ou dit ne plus exister."
+          summary: "The receiver of webhook {{ $labels.webhook }} has refused messages, or says that it is gone."
+          resume: "Le destinataire du webhook {{ $labels.webhook }} a refusé des messages, ou dit ne plus exister."
       - alert: VigieWebhookFailing
         expr: max by (job, webhook) (vigie_webhook_faulty) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "The receiver of webhook {{ $labels.webhook }} takes no alerts; they wait."
-          resume: "Le destinataire du webhook {{ $labels.webhook }} ne prend pas les alertes ; elles attendent."
+          summary: "The receiver of webhook {{ $labels.webhook }} takes no messages; they wait."
+          resume: "Le destinataire du webhook {{ $labels.webhook }} ne prend pas les messages ; ils attendent."
       - alert: VigieEntriesEnding
         expr: max by (job) (vigie_entries_ending_soon) > 0
         for: 1h
@@ -223,8 +223,8 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} entries of this country alert less readily because of partners' entries and public lists."
-          resume: "{{ $value }} fiches de ce pays alertent moins facilement à cause des fiches des partenaires et des listes publiques."
+          summary: "{{ $value }} entries of this country raise a lead less readily because of partners' entries and public lists."
+          resume: "{{ $value }} fiches de ce pays donnent moins facilement une piste à cause des fiches des partenaires et des listes publiques."
   - name: vigie-disks
     rules:
       - alert: VigieDisk

@@ -172,7 +172,7 @@ func TestOfficerHearsOfADismissedPrisonerAsTheSecondLineDoes(t *testing.T) {
 }
 
 func TestManualShowsEveryState(t *testing.T) {
-	page, err := os.ReadFile("../../docs/guide/lifecycle.md")
+	page, err := os.ReadFile("../../docs/reference/lifecycle.md")
 	if err != nil {
 		t.Fatal(err)
 	}

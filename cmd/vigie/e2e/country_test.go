@@ -20,7 +20,11 @@ import (
 	"vigie/watchlist/sheet"
 )
 
-const countryGuide = "docs/guide/country.md"
+const (
+	countryGuide  = "docs/guide/country.md"
+	postsGuide    = "docs/guide/edge-posts.md"
+	accountsGuide = "docs/guide/accounts.md"
+)
 
 // technician types the commands of the country guide. A machine is a folder and a loopback address. He stands in for apt, scp,
 // the editor and systemd, and counts these commands too.
@@ -52,23 +56,22 @@ func (te *technician) shell(machine string) *cli {
 }
 
 // follow types the commands of a section, and returns what they printed.
-func (te *technician) follow(section string) (printed string) {
+func (te *technician) follow(page, section string) string {
 	te.t.Helper()
-	_, text, found := strings.Cut(string(readFile(te.t, filepath.Join(repoRoot, countryGuide))), "\n## "+section+"\n")
-	if !found {
-		te.t.Fatalf("the guide has no section %q", section)
-	}
-	text, _, _ = strings.Cut(strings.ReplaceAll(text, "\\\n", ""), "\n## ")
+	return te.typeText(readSection(te.t, page, section))
+}
+
+// typeText types each command of a text on the machine that the comment above it names.
+func (te *technician) typeText(text string) (printed string) {
+	te.t.Helper()
 	machine := ""
-	for _, block := range shellBlock.FindAllStringSubmatch(text, -1) {
-		for line := range strings.SplitSeq(strings.TrimSpace(block[1]), "\n") {
-			if name, ok := strings.CutPrefix(line, "# "); ok {
-				machine = name
-				continue
-			}
-			te.commands++
-			printed += te.typeLine(machine, line)
+	for _, line := range listShellLines(text) {
+		if name, ok := strings.CutPrefix(line, "# "); ok {
+			machine = name
+			continue
 		}
+		te.commands++
+		printed += te.typeLine(machine, line)
 	}
 	return printed
 }
@@ -190,23 +193,25 @@ func (te *technician) pairWithMali() {
 	te.typeLine("bamako", "vigie-run --start init --host 10.9.0.1 --country MLI --authority Police")
 	card := te.runVigie("bamako", "partner init ../office/mali.card --name Police --key mali.key --address 10.9.0.1:8445")
 	te.words["FINGERPRINT"] = cardFingerprint.FindString(card)
-	te.words["FINGERPRINT"] = cardFingerprint.FindString(te.follow("A partner"))
+	te.words["FINGERPRINT"] = cardFingerprint.FindString(te.follow(countryGuide, "A partner"))
 	te.runVigie("bamako", "partner add ../office/senegal.card --fingerprint FINGERPRINT --share identity")
 }
 
 // setUpCountry follows the guide, and returns the one-time passwords by login.
 func (te *technician) setUpCountry() map[string]string {
 	t, office := te.t, te.shell("office")
-	te.follow("The home")
+	te.follow(countryGuide, "The home")
 	until(t, patience, "there are not three voters", func() bool {
 		return len(regexp.MustCompile(`dakar-\d .*\bvoter\b`).FindAllString(office.ok("cluster", "members"), -1)) == 3
 	})
-	office.has(te.follow("The posts"), te.localise("10.0.0.3:8445"), "no known password")
+	crossing := readSection(t, postsGuide, "Add a crossing")
+	office.has(te.typeText(crossing), te.localise("10.0.0.3:8445"), "no known password")
+	te.typeText(strings.NewReplacer("kidira", "rosso", "10.1.0.1", "10.2.0.1", "00 01", "00 02").Replace(crossing))
 	te.sheet = readCodeBlock(t, countryGuide, "csv")
 	for i := range 38 {
 		te.sheet += fmt.Sprintf("agent%d,,officer,%s\n", i, []string{"Kidira", "ROSSO"}[i%2])
 	}
-	office.has(te.follow("The staff"), "Accounts changed: 42.")
+	office.has(te.follow(countryGuide, "The staff"), "Accounts changed: 42.")
 	te.pairWithMali()
 	if t.Logf("%d commands", te.commands); te.commands > 35 {
 		t.Error("the guide takes more than 35 commands")
@@ -248,13 +253,13 @@ func TestE2ECountryGuide(t *testing.T) {
 
 	moussa := te.signIn("kidira", "m.fall", passwords["m.fall"])
 	te.sheet = strings.Replace(te.sheet, "Fall,officer,kidira", "Fall,officer,rosso", 1)
-	moved := regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(te.follow("Transfer an officer"))
+	moved := regexp.MustCompile(`\w{5}(-\w{5}){3}`).FindString(te.follow(accountsGuide, "Transfer an officer"))
 	te.awaitWord(moussa, "unauthenticated", "status")
 	te.awaitWord(te.signIn("rosso", "m.fall", moved), "KONATE", search...)
 
 	ndeye := te.signIn("kidira", "n.ba", passwords["n.ba"])
 	must(t, te.nodes["kidira"].Signal(syscall.SIGSTOP))
-	office.has(te.follow("Dismiss an officer"), "kidira")
+	office.has(te.follow(accountsGuide, "Dismiss an officer"), "kidira")
 	must(t, te.nodes["kidira"].Signal(syscall.SIGCONT))
 	te.awaitWord(ndeye, "unauthenticated", "status")
 
@@ -269,7 +274,7 @@ func TestE2ECountryGuide(t *testing.T) {
 
 	te.awaitWord(supervisor, "KONATE", search...)
 	must(t, te.nodes["kidira"].Signal(syscall.SIGSTOP))
-	office.has(te.follow("Replace a post's machine"), "MAY BE LOST", "+221 33 000 00 01")
+	office.has(te.follow(postsGuide, "Replace a post's machine"), "MAY BE LOST", "+221 33 000 00 01")
 	relief := te.signIn("spare", "a.diop", chosenPassword)
 	te.awaitWord(relief, "KONATE", search...)
 	te.awaitWord(relief, "Konaté", "hit", "traveller", record)

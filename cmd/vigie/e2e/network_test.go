@@ -145,7 +145,7 @@ func TestE2ENginxAsInTheGuide(t *testing.T) {
 	tablet := issueMinistryCertificate(t, dir, 90)
 	local := strings.NewReplacer(
 		"listen 443", "listen "+address, "127.0.0.1:8443", c.Addr(0), "/etc/vigie/tls", dir, "/etc/vigie/ca.pem", c.Admin.CAFile)
-	startNginx(t, address, local.Replace(readCodeBlock(t, "docs/guide/network.md", "nginx")))
+	startNginx(t, address, local.Replace(readCodeBlock(t, "docs/guide/operations.md", "nginx")))
 	url := "https://" + address
 
 	d, stream := openStreamDesk(t, c)

@@ -31,7 +31,7 @@ var (
 
 func newOperator(t *testing.T, c *clustertest.Cluster, node int) *operator {
 	o := &operator{terminal: newTerminal(t), c: c, node: node}
-	o.words = map[string]string{"URL": c.URL(node), "TODAY": time.Now().UTC().Format(time.DateOnly)}
+	o.words = map[string]string{"URL": c.URL(node)}
 	o.env["VIGIE_CONTEXT"] = writeFile(t, filepath.Join(o.dir, "context.json"), readFile(t, c.Admin.ContextFile))
 	return o
 }
@@ -39,7 +39,7 @@ func newOperator(t *testing.T, c *clustertest.Cluster, node int) *operator {
 // follow types the commands of some steps of a section, and returns what they printed.
 func (o *operator) follow(section string, steps ...int) (printed string) {
 	o.t.Helper()
-	_, text, _ := strings.Cut(string(readFile(o.t, filepath.Join(repoRoot, "docs/guide/runbook.md"))), " · "+section+"\n")
+	text := readSection(o.t, "docs/guide/runbook.md", section)
 	numbered := regexp.MustCompile(`\n\d\. `).Split(text, -1)
 	for _, step := range steps {
 		for line := range strings.Lines(strings.TrimSpace(shellBlock.FindStringSubmatch(numbered[step])[1])) {
@@ -101,14 +101,13 @@ func TestE2ERunbook(t *testing.T) {
 	o.ok("user", "add", "after.recovery", "--role", "officer")
 
 	const ahead = 40 * 24 * time.Hour
-	today := o.words["TODAY"]
 	restartShifted(t, c, 0, ahead)
 	o.words["TODAY"] = time.Now().Add(ahead).UTC().Format(time.DateOnly)
 	o.follow("Wrong date", 1)
 	o.ok("user", "add", "in.the.leap", "--role", "officer")
 	restartShifted(t, c, 0, 0)
 	o.has(o.ok("status"), "vigie clock reset")
-	o.words["TODAY"] = today
+	o.words["TODAY"] = time.Now().UTC().Format(time.DateOnly)
 	if o.follow("Wrong date", 2); strings.Contains(o.ok("status"), "vigie clock reset") {
 		t.Error("the time is still ahead")
 	}
@@ -118,6 +117,6 @@ func TestE2ERunbook(t *testing.T) {
 	c.Kill9(0)
 	must(t, os.RemoveAll(filepath.Join(c.Dir(0), "data")))
 	must(t, os.Remove(o.env["VIGIE_CONTEXT"]))
-	o.follow("Lost cluster", 1, 3)
+	o.follow("Restore a backup", 1, 3)
 	o.has(o.ok("entry", "list"), "DIALLO")
 }

@@ -89,7 +89,7 @@ func (w *region) reportVoter(since time.Time) *operator {
 	o.words["SINCE"], o.words["KEYFILE"] = since.Format(time.RFC3339Nano), w.offlineKeys[w.home]
 	o.has(o.follow("Stolen node", 1, 2), "Still to do")
 	o.until([]string{"country request", "rotate authority --finish", "change their passwords"}, "status")
-	o.follow("Sign", 1, 2, 3)
+	o.follow("Sign with the offline key", 1, 2, 3)
 	return o
 }
 
@@ -185,13 +185,13 @@ func TestE2EStolenQuorum(t *testing.T) {
 	o.env["VIGIE_CONTEXT"], o.words["KEYFILE"] = chief.env["VIGIE_CONTEXT"], w.offlineKeys[w.home]
 	o.follow("Lost quorum", 1, 2)
 	survivor.link.to(partnerAddr(t, w.home, 1))
-	o.follow("Sign", 1, 2, 3)
+	o.follow("Sign with the offline key", 1, 2, 3)
 	w.enrolAt(survivor, "MLI", 1000*time.Hour)
 
 	o.fails(exitFailure, "say that it is removed", "cluster", "stolen", w.home.Name(0))
 	o.ok("cluster", "stolen", w.home.Name(0), "--removed")
 	o.until([]string{"country request", "rotate authority --finish", "Nothing that it sent is marked"}, "status")
-	o.follow("Sign", 1, 2, 3)
+	o.follow("Sign with the offline key", 1, 2, 3)
 	w.home.Admin.Key = readToken(chief)
 	w.enrolAt(survivor, "MLI", 1000*time.Hour)
 	w.enrolAt(partner, "SEN", 1000*time.Hour)

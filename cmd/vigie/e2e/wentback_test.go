@@ -101,7 +101,7 @@ func checkSnapshotPutBack(d *disaster, writes []string, clockShift time.Duration
 	until(t, patience, "both answer", func() bool { return !strings.Contains(o.ok("country", "returned"), "has not answered") })
 	o.has(o.follow("Snapshot put back", 2), filepath.Base(wanted[0]), filepath.Base(withdrawn), "suspended", "offline key signs")
 	o.has(o.ok("audit", "list", "--json", "--newest"), "put back to a snapshot")
-	o.follow("Sign", 1, 2, 3)
+	o.follow("Sign with the offline key", 1, 2, 3)
 	if strings.Contains(o.ok("status"), "until you decide") {
 		t.Fatalf("Mali is held back:\n%s", o.ok("country", "returned"))
 	}
@@ -115,7 +115,7 @@ func checkSnapshotPutBack(d *disaster, writes []string, clockShift time.Duration
 			t.Error("the withdrawn person is wanted again")
 		}
 	}
-	o.has(o.follow("Confirm", 1, 2, 3), "NO NEW ENTRIES")
+	o.has(o.follow("Confirm access", 1, 2, 3), "NO NEW ENTRIES")
 	d.waitHeld(d.post, fresh)
 	if status := o.ok("status"); strings.Contains(status, "RECOVERY") {
 		t.Errorf("tasks are left:\n%s", status)
@@ -202,8 +202,8 @@ func TestE2ERestoreAsksWhoStays(t *testing.T) {
 	must(t, os.RemoveAll(filepath.Join(d.home.Dir(0), "data")))
 	must(t, os.Remove(o.env["VIGIE_CONTEXT"]))
 
-	o.has(o.follow("Lost cluster", 1), "Brought back", "kidira", "dismissed", "API keys")
-	o.has(o.follow("Confirm", 1), "dismissed", "Post kidira gets withdrawals but NO NEW", "MLI has not answered", "--replace")
+	o.has(o.follow("Restore a backup", 1), "Brought back", "kidira", "dismissed", "API keys")
+	o.has(o.follow("Confirm access", 1), "dismissed", "Post kidira gets withdrawals but NO NEW", "MLI has not answered", "--replace")
 	fresh := []string{d.addEntry("FAYEXI", `[]`), atMali.addEntry("KEITAXO", `["SEN"]`)}
 	d.waitHeld(d.home, held[1], fresh[1])
 	announceAddress(d, o)
@@ -226,7 +226,7 @@ func TestE2ERestoreAsksWhoStays(t *testing.T) {
 
 	o.fails(exitFailure, "no edge post of this name", "cluster", "confirm", "--post", "rosso", "--reason", "mistyped")
 	o.words["NAME"] = "kidira"
-	o.follow("Confirm", 2, 3)
+	o.follow("Confirm access", 2, 3)
 	d.waitHeld(d.post, fresh...)
 	if said := o.ok("status") + d.postV.ok("status"); strings.Contains(said, "NO NEW ENTRIES") || strings.Contains(said, "RECOVERY") {
 		t.Errorf("tasks are left:\n%s", said)
@@ -237,7 +237,7 @@ func TestE2ERestoreAsksWhoStays(t *testing.T) {
 func announceAddress(d *disaster, o *operator) {
 	t := d.t
 	o.words["NAME"], o.words["ADDRESS"], o.words["KEYFILE"] = "DPAF", partnerAddr(t, d.home, 0), d.countryKey
-	o.follow("Sign", 1, 2, 3)
+	o.follow("Sign with the offline key", 1, 2, 3)
 	o.follow("New address", 1)
 	var own struct{ Fingerprint string }
 	must(t, json.Unmarshal([]byte(o.ok("country", "show", "--json")), &own))
