@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/klauspost/compress/gzhttp"
+	"github.com/klauspost/compress/zstd"
 	"github.com/labstack/echo/v4"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
@@ -55,7 +56,9 @@ func New(deps Deps, options Options) (*Server, error) {
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
 		return nil, err
 	}
-	compress, err := gzhttp.NewWrapper(gzhttp.MinSize(1024), gzhttp.EnableZstd(true), gzhttp.PreferZstd(true))
+	// At its fastest level, zstd leaves some leads as they are, which costs half a second on a thin link.
+	level := gzhttp.ZstdCompressionLevel(int(zstd.SpeedDefault))
+	compress, err := gzhttp.NewWrapper(gzhttp.MinSize(1024), gzhttp.EnableZstd(true), gzhttp.PreferZstd(true), level)
 	if err != nil {
 		return nil, fmt.Errorf("set up compression: %w", err)
 	}
