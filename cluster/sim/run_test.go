@@ -146,7 +146,7 @@ func simulate(t *testing.T, from *template, p schedule) *result {
 
 // leftover are what raft leaves behind when it stops: whoever waits for an answer to what is still
 // in its queues.
-var leftover = []string{"cluster.(*Node).await.func1", "cluster.(*awaits).drain.func1"}
+var leftover = []string{"replica.(*Replica).Await.func1", "replica.waitFor.func1"}
 
 // inBubble is synctest.Test, which insists that nothing is left in the end.
 func inBubble(t *testing.T, f func(*testing.T)) {
