@@ -32,19 +32,27 @@ func TestReleasedGoAPI(t *testing.T) {
 	if err != nil || len(releases) == 0 {
 		t.Fatalf("no release in testdata/releases: %v", err)
 	}
+	// Loading the module takes longest, so it is done once for all releases.
+	current := filepath.Join(t.TempDir(), "go-api.zip")
+	runAPIDiff(t, "-w", current, module)
 	for _, release := range releases {
-		var errs strings.Builder
-		cmd := exec.CommandContext(t.Context(), "go", "tool", "-modfile=tools/apidiff/go.mod", "apidiff", "-m", "-incompatible", release, module)
-		cmd.Env = append(cmd.Environ(), "GOFLAGS=-trimpath -tags=nodlib") // as the release's was recorded
-		cmd.Stderr = &errs
-		out, err := cmd.Output()
-		if err != nil {
-			t.Fatalf("apidiff: %v\n%s", err, &errs)
-		}
-		for line := range strings.Lines(string(out)) {
+		for line := range strings.Lines(runAPIDiff(t, "-incompatible", release, current)) {
 			if line = strings.TrimSpace(line); !allowedChange.MatchString(line) && !onlyMoved(line) {
 				t.Errorf("since %s: %s", filepath.Base(filepath.Dir(release)), line)
 			}
 		}
 	}
+}
+
+func runAPIDiff(t *testing.T, args ...string) string {
+	t.Helper()
+	var errs strings.Builder
+	cmd := exec.CommandContext(t.Context(), "go", append([]string{"tool", "-modfile=tools/apidiff/go.mod", "apidiff", "-m"}, args...)...)
+	cmd.Env = append(cmd.Environ(), "GOFLAGS=-trimpath -tags=nodlib") // as the release's was recorded
+	cmd.Stderr = &errs
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("apidiff: %v\n%s", err, &errs)
+	}
+	return string(out)
 }
