@@ -57,3 +57,19 @@ func TestSummaryGoesToTheAreasPage(t *testing.T) {
 		t.Errorf("page = %q, %v; want %q", got, err, want)
 	}
 }
+
+func TestSectionKeepsItsPageAndItsLevel(t *testing.T) {
+	dir := t.TempDir()
+	page := filepath.Join(dir, "speed.md")
+	const before, after = "# Speed\n## Answers\n<!-- begin core -->\n", "<!-- end core -->\n## Lists\n"
+	if err := os.WriteFile(page, []byte(before+"### Old\n"+after), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if err := WriteSection(dir, "core", "## Results\n### Writes\n"); err != nil {
+		t.Fatal(err)
+	}
+	got, err := os.ReadFile(page)
+	if want := before + "### Results\n#### Writes\n" + after; err != nil || string(got) != want {
+		t.Errorf("page = %q, %v; want %q", got, err, want)
+	}
+}
