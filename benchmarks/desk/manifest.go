@@ -146,7 +146,7 @@ func (r *ManifestReport) Goals() []benchmarks.Goal {
 
 // Markdown lists the passes.
 func (r *ManifestReport) Markdown() string {
-	out := "| role | manifest, ms | single requests, ms | ratio | travellers with an alert |\n|---|---|---|---|---|\n"
+	out := "| role | manifest, ms | single requests, ms | ratio | travellers with a lead |\n|---|---|---|---|---|\n"
 	for _, p := range r.Passes {
 		out += fmt.Sprintf("| %s | %d | %d | %.2f | %d |\n", p.Role, p.Manifest.Milliseconds(), p.Singles.Milliseconds(), p.ratio(), p.Alerts)
 	}

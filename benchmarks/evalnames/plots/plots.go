@@ -19,7 +19,7 @@ func Write(file string, r *evalnames.Report) error {
 	if r.Mated == 0 || r.NonMated == 0 {
 		return ErrNothing
 	}
-	c := chart.Chart{Title: "Name search", X: "false alerts: share of non-mated searches", Y: "missed: share of mated searches"}
+	c := chart.Chart{Title: "Name search", X: "false leads: share of non-mated searches", Y: "missed: share of mated searches"}
 	for i, one := range []*evalnames.Report{r, r.Against} {
 		if one == nil {
 			continue

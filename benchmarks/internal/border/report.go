@@ -56,7 +56,7 @@ func (r *Report) Markdown() string {
 	}
 	fmt.Fprintf(&b, "\nCalibration `%s`. Of the press photos, %s showed several faces, and the middle one was picked. ",
 		r.Calibration, r.Picked)
-	fmt.Fprintf(&b, "The tenth that lie closest to the list take %s of the false alerts.\n\n", r.ClosestTenth)
+	fmt.Fprintf(&b, "The tenth that lie closest to the list take %s of the false leads.\n\n", r.ClosestTenth)
 	var cues []string
 	for _, group := range slices.Sorted(maps.Keys(r.Cues)) {
 		cues = append(cues, fmt.Sprintf("`%s` %s", group, r.Cues[group]))
