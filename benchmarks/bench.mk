@@ -8,7 +8,7 @@ help-bench:
 
 bench: bench-core bench-faces bench-search bench-morphs bench-recaptures bench-mrz bench-names bench-desk bench-manifest bench-backup bench-lists bench-cluster bench-regional bench-security ## all benchmarks
 
-bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/core.md
+bench-core: build bench-encoder demo-faces ## benchmarks/out/core.json and docs/benchmarks/speed.md
 	$(GO) run ./benchmarks/cmd/bench -binary bin/vigie -area core $(BENCH)
 
 VIGIE_TESTDATA ?= ../shared/data

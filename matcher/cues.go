@@ -33,7 +33,7 @@ const (
 // DocumentUnlike is the log10 likelihood ratio below which a document's photo is
 // said not to look like its bearer. It finds other persons' documents; a higher
 // limit would find morphs, and doubt most honest bearers of an old photo
-// (docs/benchmarks/morphs.md).
+// (docs/benchmarks/faces.md).
 const DocumentUnlike = -undecided
 
 // listedDepth is how many listed persons that a document resembles are looked at.

@@ -25,7 +25,7 @@ const (
 	lowestShift  = -0.1
 	highestShift = 0.12
 	// loweringFactor is how much further a threshold falls than the neighbour's score. The best strangers of a face with
-	// few neighbours lie further below the calibration's than its neighbours do (docs/benchmarks/border.md).
+	// few neighbours lie further below the calibration's than its neighbours do (docs/benchmarks/faces.md).
 	loweringFactor = 1.75
 )
 

@@ -27,7 +27,7 @@ func (r *Result) Table() string {
 	line("faults", "%s", formatTotal(r.Runs, r.Kinds))
 	line("writes acknowledged", "%d", r.Acked)
 	line("of them lost, over all nodes", "%d", r.AckedLost)
-	line("held twice or under another id", "%d", r.Violations)
+	line("stored twice or under another id", "%d", r.Violations)
 	line("state hashes that differed", "%d", r.HashMismatches)
 	line("searches answered", "%d", r.Searches)
 	line("not answered by a living node", "%s", formatTotal(r.MatchUnavailable, r.Unavailable))

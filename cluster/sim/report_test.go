@@ -107,7 +107,7 @@ func (g *gate) table() string {
 	return b.String()
 }
 
-// report writes benchmarks/out/sim.json and the results in docs/benchmarks/sim.md.
+// report writes benchmarks/out/sim.json and the results in docs/benchmarks/faults.md.
 func report(m benchmarks.Machine, s *total) error {
 	g := &gate{}
 	if b, err := os.ReadFile(bugsFile); err == nil {

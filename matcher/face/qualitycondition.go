@@ -25,7 +25,7 @@ func addConditions(q *watchlist.FaceQuality, chip, photo dlib.Pixels, box image.
 }
 
 // conditionRules raise a flag when a component is outside its bounds. What helps most comes first: without light, nothing else
-// can be judged, and blur lowers the contrast too. docs/benchmarks/photo-cues.md has the measurements.
+// can be judged, and blur lowers the contrast too. docs/benchmarks/faces.md has the measurements.
 var conditionRules = []struct {
 	flag, component string
 	least, most     float64
