@@ -1,0 +1,135 @@
+package passwordreset
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"vigie/cluster"
+	"vigie/cluster/seal"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+const oldHash, newHash = "$argon2id$old", "$argon2id$new"
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func newKey(t *testing.T) *seal.Key {
+	key, err := seal.NewKey()
+	must(t, err)
+	return key
+}
+
+// machine is a node that takes resets. Its first administrator is awa.
+type machine struct {
+	t    *testing.T
+	node *cluster.Node
+	dir  string
+	key  *seal.Key
+}
+
+func startMachine(t *testing.T, others ...watchlist.User) *machine {
+	m := &machine{t: t, dir: filepath.Join(t.TempDir(), "node"), key: newKey(t)}
+	first := cluster.InitConfig{DataDir: m.dir, Origin: watchlist.Origin{Country: "SEN", Authority: "DPAF"}}
+	for _, u := range append([]watchlist.User{{Login: "awa", Role: watchlist.RoleAdministrator}}, others...) {
+		u.ID, u.PasswordHash = watchlist.UserID(u.Login), oldHash
+		first.Commands = append(first.Commands, command.New("local", command.UserPut{User: u, Create: true}))
+	}
+	_, err := cluster.Init(t.Context(), first)
+	must(t, err)
+	m.node, err = cluster.Open(t.Context(), cluster.Config{DataDir: m.dir, ClusterListen: "127.0.0.1:0"}, nil)
+	must(t, err)
+	t.Cleanup(func() { _ = m.node.Shutdown(context.Background()) }) // One test closes the audit log early.
+	stop, err := Listen(t.Context(), m.node, m.dir, m.key)
+	must(t, err)
+	t.Cleanup(stop)
+	return m
+}
+
+func (m *machine) send(req Request) (Result, error) {
+	req.PasswordHash, req.Reason = newHash, "forgotten on leave"
+	return Send(m.t.Context(), m.dir, m.key, req)
+}
+
+// checkRefused sends a request that must fail with a text and change no password.
+func (m *machine) checkRefused(login, want string) {
+	m.t.Helper()
+	if _, err := m.send(Request{Login: login}); err == nil || !strings.Contains(err.Error(), want) {
+		m.t.Errorf("%s: %v, want %q", login, err, want)
+	}
+	users, err := m.node.Registry().Users()
+	must(m.t, err)
+	if slices.ContainsFunc(users, func(u watchlist.User) bool { return u.PasswordHash != oldHash }) {
+		m.t.Errorf("%s: a password has changed", login)
+	}
+}
+
+func TestResetIsLoggedAndOpensAnIncident(t *testing.T) {
+	t.Parallel()
+	m := startMachine(t, watchlist.User{Login: "omar", Role: watchlist.RoleOfficer})
+	// The account after the colon can't close the incident. Only a sole administrator is spared that.
+	for login, watch := range map[string]string{"awa": "password_reset", "omar": "password_reset:omar"} {
+		result, err := m.send(Request{Login: login})
+		must(t, err)
+		user, err := m.node.Registry().User(watchlist.UserID(login))
+		must(t, err)
+		if user.PasswordHash != newHash || !user.MustChange {
+			t.Errorf("no one-time password: %+v", user)
+		}
+		incident, err := m.node.Registry().Case(result.Incident)
+		must(t, err)
+		if incident.Watch != watch || result.Alone != (login == "awa") {
+			t.Errorf("%+v: the incident watches %q, want %q", result, incident.Watch, watch)
+		}
+		events, err := m.node.Audit().Read(1, 100)
+		must(t, err)
+		var outcomes []string
+		for _, e := range events {
+			if e.Operation == "resetPassword" && e.Subject == login && e.Reason == "forgotten on leave" {
+				outcomes = append(outcomes, e.Outcome)
+			}
+		}
+		if !slices.Equal(outcomes, []string{"begun", "ok"}) {
+			t.Errorf("%s: the audit log has %q", login, outcomes)
+		}
+	}
+}
+
+func TestOneOfTwoAdministratorsIsNotAlone(t *testing.T) {
+	t.Parallel()
+	m := startMachine(t, watchlist.User{Login: "binta", Role: watchlist.RoleAdministrator})
+	if result, err := m.send(Request{Login: "awa"}); err != nil || result.Alone {
+		t.Errorf("%+v, %v", result, err)
+	}
+}
+
+func TestRefusalsNameTheRemedy(t *testing.T) {
+	t.Parallel()
+	m := startMachine(t, watchlist.User{Login: "omar", Role: watchlist.RoleAdministrator, Disabled: true})
+	m.checkRefused("nobody", "the administrators are: awa")
+	m.checkRefused("omar", "vigie user renew")
+	m.key = newKey(t)
+	m.checkRefused("awa", "node.node_key_file")
+}
+
+func TestNoPasswordChangesWithoutTheAuditLog(t *testing.T) {
+	t.Parallel()
+	m := startMachine(t)
+	must(t, m.node.Audit().Close())
+	m.checkRefused("awa", "write the audit log")
+}
+
+func TestSendWithoutANode(t *testing.T) {
+	if _, err := Send(t.Context(), t.TempDir(), newKey(t), Request{Login: "awa"}); !errors.Is(err, ErrNoNode) {
+		t.Error(err)
+	}
+}
