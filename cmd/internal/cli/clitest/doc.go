@@ -1,0 +1,9 @@
+// Package clitest runs commands, and a node for them to ask, in a test's own process.
+//
+//	u := clitest.NewUser(t, list.EntryCmd)
+//	u.Env["VIGIE_CONTEXT"] = clitest.StartNode(t).ContextFile
+//	out := u.OK("entry", "list")
+//
+// Use it for a rule that takes many commands to check, since no command pays for a start of the program. The node is a real one
+// without the face engine. Journeys through the built program, and tests of several nodes, are in cmd/vigie/e2e.
+package clitest

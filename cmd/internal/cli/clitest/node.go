@@ -1,0 +1,83 @@
+package clitest
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/node"
+	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/server"
+	"vigie/watchlist/command"
+)
+
+// timeout bounds every wait. It is long because the machine may be busy.
+const timeout = 2 * time.Minute
+
+// Node is the only node of a new cluster. ContextFile and API act as its administrator.
+type Node struct {
+	clustertest.Admin
+	URL string
+	API *client.Client
+}
+
+// StartNode runs a node on loopback until the test ends, and waits until it has all features. Each setting is KEY=VALUE.
+func StartNode(t testing.TB, settings ...string) *Node {
+	t.Helper()
+	addrs, release, err := clustertest.Reserve(2)
+	must(t, err)
+	t.Cleanup(release)
+	dir := t.TempDir()
+	configFile := filepath.Join(dir, "vigie.yaml")
+	args := []string{
+		"init", "--config", configFile, "--data-dir", filepath.Join(dir, "data"), "--name", "node1", "--country", "SEN", "--authority", "DPAF",
+		"--api", addrs[0], "--cluster", addrs[1], "--set", "faces.engine=off", "--set", "faces.second.recipe=", "--set", "log.level=error",
+	}
+	for _, setting := range settings {
+		args = append(args, "--set", setting)
+	}
+	n := &Node{URL: "https://" + addrs[0]}
+	NewUser(t, node.InitCmd).Decode(&n.Admin, args...)
+	link, err := cli.ReadContext(n.ContextFile)
+	must(t, err)
+	n.API, err = cli.NewClient(link, timeout, 0)
+	must(t, err)
+
+	serve(t, configFile)
+	Await(t, "the node has all features", func() bool {
+		if cli.Check(n.API.GetReady(t.Context())) != nil {
+			return false
+		}
+		status, err := client.Answer[struct{ Reader uint16 }](n.API.GetCluster(t.Context()))
+		return err == nil && status.Reader == command.Reader
+	})
+	return n
+}
+
+// serve runs a node in the background until the test ends.
+func serve(t testing.TB, configFile string) {
+	conf, err := config.Load(configFile)
+	must(t, err)
+	stopped := make(chan struct{})
+	t.Cleanup(func() { <-stopped })
+	go func() {
+		defer close(stopped)
+		if err := server.Run(t.Context(), conf, "test", conf.Log.Logger(os.Stderr)); err != nil {
+			t.Errorf("the node has ended: %v", err)
+		}
+	}()
+}
+
+// Await waits until isDone reports true. It gives up if the test has failed.
+func Await(t testing.TB, what string, isDone func() bool) {
+	t.Helper()
+	for deadline := time.Now().Add(timeout); !isDone(); time.Sleep(20 * time.Millisecond) {
+		if t.Failed() || time.Now().After(deadline) {
+			t.Fatalf("waited in vain until %s", what)
+		}
+	}
+}
