@@ -11,7 +11,9 @@ import (
 	"vigie/cmd/internal/cli/terminal"
 )
 
-func checkHelp(t *testing.T, cmd *cobra.Command) {
+// checkHelp checks the help of a command and of its subcommands, and returns the former.
+func checkHelp(t *testing.T, cmd *cobra.Command) string {
+	cmd.InitDefaultHelpFlag()
 	page := &terminal.Page{Screen: terminal.Screen{Width: 80}}
 	cli.WriteHelp(page, cmd)
 	shown := page.Render()
@@ -28,6 +30,21 @@ func checkHelp(t *testing.T, cmd *cobra.Command) {
 	for _, sub := range cmd.Commands() {
 		checkHelp(t, sub)
 	}
+	return shown
 }
 
 func TestEveryHelpFitsATerminal(t *testing.T) { checkHelp(t, rootCommand(&cli.Env{})) }
+
+func TestCommonHelpSaysHowToReachANode(t *testing.T) {
+	root, r := rootCommand(&cli.Env{}), &runner{t: t}
+	for _, command := range []string{
+		"match name", "match photo", "match mrz", "match document", "hit report", "hit list", "hit show", "hit decide", "hit clear",
+		"entry add", "entry list", "entry show", "entry withdraw", "import file", "status", "today", "audit list", "user add", "login", "logout",
+	} {
+		cmd, rest, err := root.Find(strings.Fields(command))
+		if err != nil || len(rest) > 0 {
+			t.Fatalf("no command %q: %v", command, err)
+		}
+		r.has(checkHelp(t, cmd), "Usage:\n  vigie ", "--server")
+	}
+}

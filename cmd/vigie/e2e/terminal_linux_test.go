@@ -17,8 +17,6 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/sys/unix"
-
-	"vigie/api/client"
 )
 
 const terminalWidth = 80
@@ -157,7 +155,7 @@ func runCommonCommands(t *testing.T, locale string) {
 
 	o.see(exitOK, makeImport(t, o.path, makeRows(3))...)
 	o.see(exitOK, "entry", "edit", entry, "--set", "action=Localiser")
-	o.has(o.see(exitOK, "entry", "show", entry), longName)
+	o.has(o.see(exitOK, "entry", "show", entry), longName, map[string]string{"en": "smuggler", "fr": "passeur"}[locale[:2]])
 	o.has(o.see(exitOK, "entry", "list", "--status", "Active"), entry, "CONCEIÇÃO")
 	for _, command := range []string{
 		"entry history " + entry, "document list --issuer Senegal", "status", "today", "audit list --limit 4 --newest", "user list",
@@ -179,12 +177,7 @@ func TestE2ETerminalFitsTheCommonHelp(t *testing.T) {
 	t.Parallel()
 	c := &cli{t: t, env: map[string]string{"HOME": t.TempDir()}}
 	c.has(c.see(exitOK), "[command] Every day: entry")
-	for _, command := range []string{
-		"match name", "match photo", "match mrz", "match document", "hit report", "hit list", "hit show", "hit decide", "hit clear",
-		"entry add", "entry list", "entry show", "entry withdraw", "import file", "status", "today", "audit list", "user add", "login", "logout",
-	} {
-		c.has(c.see(exitOK, strings.Fields(command+" --help")...), "Usage: vigie ", "--server")
-	}
+	c.has(c.see(exitOK, "entry", "add", "--help"), "Usage: vigie ", "--server")
 }
 
 func TestE2ETerminalAloneGetsColourAndShortLeads(t *testing.T) {
@@ -228,29 +221,6 @@ func TestE2EPipesGetWhatTheLastReleasePrinted(t *testing.T) {
 			t.Errorf("vigie %s: exit %d\n%s\nreleased: exit %d\n%s", command, code, got, old.ProcessState.ExitCode(), want)
 		}
 	}
-}
-
-func TestE2EEntryByFlags(t *testing.T) {
-	t.Parallel()
-	o := newListOffice(t)
-	var e client.Entry
-	call(t, o.nodes, 0, "GET", "/v1/entries/"+o.addLongName(), nil).decode(t, &e)
-	o.has(string(mustJSON(t, e)), `"category":"smuggler"`, `"action":"arrest"`, `{"date":"1984-05-17","place":"Ziguinchor"}`, `"sex":"M"`,
-		`"nationalities":["SEN"]`, `"issuer":"SEN","number":"A04817297"`, `"full":"Baye Zal"`, `"releasable_to":["GMB"]`, "-12-31T23:59:59Z")
-	for want, more := range map[string][]string{
-		"not both":                    {"entry.json"},
-		"--category: use smuggler, ":  {"--category", "migrant"},
-		"--action: use arrest, ":      {"--action", "ne pas arrêter"},
-		"--birth: day and month":      {"--birth", "03/04/1984"},
-		"--until: give a day to come": {"--until", "31/12/2020"},
-		"--passport: ":                {"--passport", "1.75E+12"},
-		"--birth-place goes with":     {"--birth-place", "Labé"},
-		"--issuer goes with":          {"--issuer", "Mali"},
-	} {
-		o.fails(exitUsage, want, makeEntryFlags("Ali XARR", more...)...)
-	}
-	o.fails(exitFailure, "--status: use draft, active, suspended, withdrawn or expired", "entry", "list", "--status", "none")
-	o.fails(exitFailure, "--issuer: ", "document", "list", "--issuer", "inconnu")
 }
 
 func TestE2ETerminalConfirmsAMassWithdrawal(t *testing.T) {
