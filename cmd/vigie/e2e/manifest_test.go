@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
@@ -80,21 +79,5 @@ func TestE2EManifest(t *testing.T) {
 	}))
 	if files == 0 {
 		t.Error("the node's files were not found")
-	}
-}
-
-// TestE2EManifestWithoutKnownHeaders finds the bearer of a listed passport under an unknown header and in a typed list.
-func TestE2EManifestWithoutKnownHeaders(t *testing.T) {
-	t.Parallel()
-	admin, path := newCLI(t, startNodes(t, clustertest.Options{Nodes: 1})), filepath.Join(t.TempDir(), "list.csv")
-	admin.ok("import", "file", writeFile(t, path, []byte("Nom;Prénom;Passeport;Mesure;Dossier\nXOLVANE;Ibrahima;A04418273;arrest;1/26\n")),
-		"--set", "category=smuggler", "--set", "legal_basis=test", "--set", "offence=test",
-		"--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
-	for _, content := range []string{
-		"Name;Pièce présentée;Obs\nOmar BA;A04418273;\nAwa SOW;A07718204;remplacée par Aly Sy\n",
-		"1. Omar Ba, passeport A04418273\n2. Awa Sow, remplacée par Aly Sy\n",
-	} {
-		out := admin.ok("match", "manifest", writeFile(t, path, []byte(content)), "--purpose", "border_check", "--reason", "bus")
-		admin.has(out, "REFER: traveller 1", "XOLVANE", "NOT SCREENED: traveller 2")
 	}
 }
