@@ -49,7 +49,7 @@ test('the office counts the entries by when they alert, lists those to complete,
     assert.equal((await page.getByRole('row', { name }).getByRole('cell').last().innerText()).trim(), condition, name)
   }
   await page.getByText('2 fiches du pays laissent passer la personne').waitFor()
-  await page.getByText('Quand les fiches alertent').click()
+  await page.getByText('Quand les fiches donnent une piste').click()
   const counts = page.getByRole('row', { name: 'Fiches du pays' })
   await counts.waitFor()
   assert.deepEqual(await counts.getByRole('cell').allInnerTexts(), ['3', '1', '1', '1'])
@@ -67,7 +67,7 @@ test('the office counts the entries by when they alert, lists those to complete,
   assert.equal(await page.getByLabel('À traiter').inputValue(), 'indistinct')
 
   await page.getByRole('link', { name: 'Fatou NDIAYE' }).click()
-  await page.getByText(/Cette fiche n’alerte jamais.*Ajoutez si possible/s).waitFor()
+  await page.getByText(/Cette fiche ne donne jamais de piste.*Ajoutez si possible/s).waitFor()
   await accessible(page, 'an entry that never alerts')
   await shot(page, 'office-alerts-entry', { fullPage: true })
   assert.deepEqual(wrong, [])

@@ -52,7 +52,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.setViewportSize(sizes.phone)
 
   await page.getByRole('button', { name: 'Autre manifeste' }).click()
-  await page.getByRole('dialog', { name: '1 alerte attend encore un verdict' }).getByRole('button', { name: 'Revenir' }).click()
+  await page.getByRole('dialog', { name: '1 piste attend encore un verdict' }).getByRole('button', { name: 'Revenir' }).click()
   await page.getByRole('link', { name: 'Zerbinetta WXOHALT' }).click()
   await page.getByRole('heading', { name: wanted }).waitFor()
   await page.waitForFunction(() => document.querySelector('.frame img')?.naturalWidth > 0)

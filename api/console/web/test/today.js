@@ -112,7 +112,7 @@ test('an administrator has five sections and links to the remedies, where a supe
   await admin.goto(world.url)
   const findTarget = (name) => admin.getByRole('link', { name }).getAttribute('href')
   assert.equal(await findTarget('Gambie'), '#/partners')
-  assert.equal(await findTarget('1 fiche ne peut pas alerter'), '#/entries/indistinct')
+  assert.equal(await findTarget('1 fiche ne peut pas donner de piste'), '#/entries/indistinct')
   await admin.getByRole('link', { name: '2 fiches à revoir' }).click()
   await admin.getByRole('heading', { name: fr['due.title'] }).waitFor()
   await admin.goBack()

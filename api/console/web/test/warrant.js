@@ -12,7 +12,7 @@ after(() => assert.deepEqual(wrong, []))
 const visit = (at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 const findButton = (name) => page.getByRole('button', { name, exact: true })
 const findField = (label) => page.getByLabel(label, { exact: true })
-const inactive = page.getByText('Cette fiche n’alerte personne')
+const inactive = page.getByText('Cette fiche ne donne aucune piste')
 
 /** Checks a screen on a laptop, and on a phone with and without zoom. */
 async function inspectSizes(name, fullPage = true) {

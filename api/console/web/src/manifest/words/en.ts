@@ -38,7 +38,7 @@ export default {
   'manifest.todo': 'To do',
   'manifest.handled': 'Verdict saved',
   'manifest.back': 'Back to the manifest',
-  'manifest.following': 'Next alert',
+  'manifest.following': 'Next lead',
   'manifest.columns': 'How the columns were read',
   'manifest.column.unused': 'not used',
   'manifest.field.name': 'name',
@@ -56,6 +56,6 @@ export default {
   'manifest.print': 'Print',
   'manifest.again': 'Screen again',
   'manifest.another': 'Another manifest',
-  'manifest.loss': '{n, plural, one {# alert still has no verdict} other {# alerts still have no verdict}}',
+  'manifest.loss': '{n, plural, one {# lead still has no verdict} other {# leads still have no verdict}}',
   'manifest.loss.more': 'If you continue, this result will be erased.',
 }

@@ -39,7 +39,7 @@ export default {
   'manifest.todo': 'À traiter',
   'manifest.handled': 'Verdict enregistré',
   'manifest.back': 'Retour au manifeste',
-  'manifest.following': 'Alerte suivante',
+  'manifest.following': 'Piste suivante',
   'manifest.columns': 'Comment les colonnes ont été lues',
   'manifest.column.unused': 'non utilisée',
   'manifest.field.name': 'nom',
@@ -57,6 +57,6 @@ export default {
   'manifest.print': 'Imprimer',
   'manifest.again': 'Contrôler de nouveau',
   'manifest.another': 'Autre manifeste',
-  'manifest.loss': '{n, plural, one {# alerte attend encore un verdict} other {# alertes attendent encore un verdict}}',
+  'manifest.loss': '{n, plural, one {# piste attend encore un verdict} other {# pistes attendent encore un verdict}}',
   'manifest.loss.more': 'Si vous continuez, ce résultat sera effacé.',
 }

@@ -39,7 +39,7 @@ export default {
   'manifest.todo': 'Por tratar',
   'manifest.handled': 'Veredicto guardado',
   'manifest.back': 'Voltar ao manifesto',
-  'manifest.following': 'Alerta seguinte',
+  'manifest.following': 'Pista seguinte',
   'manifest.columns': 'Como foram lidas as colunas',
   'manifest.column.unused': 'não utilizada',
   'manifest.field.name': 'nome',
@@ -57,6 +57,6 @@ export default {
   'manifest.print': 'Imprimir',
   'manifest.again': 'Controlar de novo',
   'manifest.another': 'Outro manifesto',
-  'manifest.loss': '{n, plural, one {# alerta ainda não tem veredicto} other {# alertas ainda não têm veredicto}}',
+  'manifest.loss': '{n, plural, one {# pista ainda não tem veredicto} other {# pistas ainda não têm veredicto}}',
   'manifest.loss.more': 'Se continuar, este resultado será apagado.',
 }

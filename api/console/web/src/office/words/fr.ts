@@ -90,7 +90,7 @@ const fr = {
   'edit.new': 'Nouvelle fiche',
   'edit.change': 'Modifier la fiche',
   'impact.found': 'Si vous l’activez',
-  'entry.inactive': 'Cette fiche n’alerte personne.',
+  'entry.inactive': 'Cette fiche ne donne aucune piste.',
   'edit.dates': 'Décidée le {from}, fin le {to}',
   'edit.rare': 'Alias, autres dates, objets',
   'edit.create': 'Continuer',
@@ -169,7 +169,7 @@ const fr = {
 
   'impact.title': 'Contrôle avant activation',
   'impact.go': 'Contrôler',
-  'impact.alerts': 'Fausses alertes attendues par le visage : {often}, pour {n} voyageurs par jour.',
+  'impact.alerts': 'Fausses pistes attendues par le visage : {often}, pour {n} voyageurs par jour.',
   'impact.daily': 'environ {n} par jour',
   'impact.every': 'environ une tous les {age}',
   'impact.never': 'moins d’une en dix ans',

@@ -91,7 +91,7 @@ const pt: Words = {
   'edit.new': 'Nova ficha',
   'edit.change': 'Editar a ficha',
   'impact.found': 'Se a ativar',
-  'entry.inactive': 'Esta ficha não alerta ninguém.',
+  'entry.inactive': 'Esta ficha não dá nenhuma pista.',
   'edit.dates': 'Emitida em {from}, termina em {to}',
   'edit.rare': 'Outros nomes, datas, objetos',
   'edit.create': 'Continuar',
@@ -170,7 +170,7 @@ const pt: Words = {
 
   'impact.title': 'Verificação antes da ativação',
   'impact.go': 'Verificar',
-  'impact.alerts': 'Falsos alertas esperados pelo rosto: {often}, com {n} viajantes por dia.',
+  'impact.alerts': 'Falsas pistas esperadas pelo rosto: {often}, com {n} viajantes por dia.',
   'impact.daily': 'cerca de {n} por dia',
   'impact.every': 'cerca de um a cada {age}',
   'impact.never': 'menos de um em dez anos',

@@ -3,7 +3,7 @@ import type { Words } from './fr'
 const en: Words = {
   'shift.period': 'last 12 hours',
   'shift.searches': 'Searches at this post',
-  'shift.alerts': 'With an alert',
+  'shift.alerts': 'With a lead',
   'shift.confirmed': 'Confirmed',
   'shift.skipped': 'Skipped leads and questions',
   'shift.list.waiting': 'At the second line',

@@ -3,7 +3,7 @@ import type { Words } from './fr'
 const pt: Words = {
   'shift.period': 'últimas 12 horas',
   'shift.searches': 'Pesquisas neste posto',
-  'shift.alerts': 'Com um alerta',
+  'shift.alerts': 'Com uma pista',
   'shift.confirmed': 'Confirmadas',
   'shift.skipped': 'Pistas e perguntas deixadas',
   'shift.list.waiting': 'Na segunda linha',

@@ -130,7 +130,7 @@ const fr = {
   'operation.clearWebhook': 'Messages refusés par un système extérieur abandonnés',
   'operation.testWebhook': 'Message d’essai à un système extérieur',
   'operation.listCanaries': 'Lecture des fiches leurres',
-  'operation.decideAlertOverride': 'Décision sur l’alerte au nom seul',
+  'operation.decideAlertOverride': 'Décision sur les pistes au nom seul',
   'operation.importStaff': 'Import du tableau du personnel',
   'operation.liftStop': 'Consultation rétablie pour un compte',
   'operation.setPartnerBodyVersion': 'Champs lus par un partenaire indiqués',

@@ -130,7 +130,7 @@ const pt: Words = {
   'operation.clearWebhook': 'Desistência de mensagens recusadas por um sistema externo',
   'operation.testWebhook': 'Mensagem de teste enviada a um sistema externo',
   'operation.listCanaries': 'Consulta das fichas isco',
-  'operation.decideAlertOverride': 'Decisão sobre o alerta só pelo nome',
+  'operation.decideAlertOverride': 'Decisão sobre as pistas só pelo nome',
   'operation.importStaff': 'Importação do quadro de pessoal',
   'operation.liftStop': 'Conta desbloqueada',
   'operation.setPartnerBodyVersion': 'Alteração dos campos enviados a um parceiro',

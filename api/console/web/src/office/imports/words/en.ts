@@ -14,7 +14,7 @@ export default {
   'leaving.confirm': 'To confirm, type how many to withdraw',
   'leaving.undo': 'Undoing the import lists them again, but an order to release stands.',
   'leaving.refused': 'Not withdrawn: {n}. Check the file again. An executed alert waits until all nodes are upgraded.',
-  'leaving.final': 'A node runs an older release, so this is final and has no kind: call the posts that hold somebody.',
+  'leaving.final': 'A node runs an older version, so this is final and has no kind: call the posts that hold somebody.',
   'relisted.yes': 'Listed again: {n}.',
   'relisted.no': 'Not listed again, because erased or entered anew: {n}.',
   'source.settings': 'Settings and answers of last time',

@@ -25,7 +25,7 @@ export default {
   'correct.go': 'Correct the ending',
   'relist.go': 'List again',
   'relist.title': 'List this person again?',
-  'relist.help': 'A new entry with the same identity, photos and case alerts at once.',
+  'relist.help': 'A new entry with the same identity, photos and case raises leads at once.',
   'warning.ending_corrected':
     'Ending corrected. Call whoever holds somebody and is cut off or on an older version: the old order stays there.',
   'warning.list_row': 'Have the row corrected in its list, or the next edition may end this entry again.',

@@ -26,7 +26,7 @@ export default {
   'correct.go': 'Rectifier la fin',
   'relist.go': 'Réinscrire',
   'relist.title': 'Réinscrire cette personne ?',
-  'relist.help': 'Une nouvelle fiche, avec les mêmes identité, photos et affaire, alerte aussitôt.',
+  'relist.help': 'Une nouvelle fiche, avec les mêmes identité, photos et affaire, est aussitôt active.',
   'warning.ending_corrected':
     'Fin rectifiée. Appelez qui retient quelqu’un sans liaison ou avec une ancienne version : l’ancien ordre y reste.',
   'warning.list_row': 'Faites corriger la ligne dans sa liste, sinon la prochaine édition peut retirer cette fiche.',

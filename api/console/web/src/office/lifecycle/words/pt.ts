@@ -25,7 +25,7 @@ export default {
   'correct.go': 'Corrigir o fim',
   'relist.go': 'Inscrever de novo',
   'relist.title': 'Inscrever de novo esta pessoa?',
-  'relist.help': 'Um novo registo, com a mesma identidade, fotografias e processo, alerta de imediato.',
+  'relist.help': 'Um novo registo, com a mesma identidade, fotografias e processo, fica ativo de imediato.',
   'warning.ending_corrected':
     'Fim corrigido. Ligue a quem retém alguém sem ligação ou com uma versão antiga: aí a ordem anterior mantém-se.',
   'warning.list_row': 'Mande corrigir a linha na lista, senão a próxima edição pode retirar este registo.',

@@ -1,5 +1,5 @@
 export default {
-  'obstacle.held_back': 'Envios retidos desde o restauro: ver «Depois do restauro».',
+  'obstacle.held_back': 'Envios em pausa desde o restauro: ver «Depois do restauro».',
   'returned.title': 'Depois do restauro',
   'returned.no_answer': '{name}: ainda sem resposta sobre o que detém.',
   'returned.policy_lost': '{name}: as últimas regras de partilha perderam-se. Reponha-as e retome os envios.',

@@ -4,7 +4,7 @@ export default {
   'stored.state.working': 'Re-encoding is under way. Searches go first.',
   'stored.state.done': 'Re-encoding is done.',
   'stored.state.on_request': 'This encoder is for evaluation: it re-encodes only on request.',
-  'stored.state.upgrading': 'Re-encoding waits until every node runs this release.',
+  'stored.state.upgrading': 'Re-encoding waits until every node runs this version.',
   'stored.state.face_search_off': 'Re-encoding waits while face search is off.',
   'stored.state.blocked': 'Re-encoding waits: this node can’t write or encode at present.',
   'stored.count.pending': 'To do',

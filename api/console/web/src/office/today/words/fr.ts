@@ -21,7 +21,7 @@ export default {
   'today.attention.skipped': 'Piste laissée sans verdict',
   'today.figures': 'Dernières 24 heures',
   'today.figures.help':
-    'Depuis le {at}, sans les alertes discrètes ni les verdicts sur des documents. Nombres non arrondis, à ne pas publier.',
+    'Depuis le {at}, sans les pistes discrètes ni les verdicts sur des documents. Nombres non arrondis, à ne pas publier.',
   'today.figures.hosted': 'Les nombres du jour sont réservés au service qui exploite Vigie. Les nombres arrondis sont sous Chiffres.',
   'today.searches': 'Recherches',
   'today.leads': 'Pistes',
@@ -70,9 +70,9 @@ export default {
   'today.entries.uncounted': 'Le serveur n’a pas fini de compter.',
   'today.entries.overdue': '{n, plural, one {# fiche} other {# fiches}} à revoir maintenant',
   'today.entries.ending': '{n, plural, one {# fiche expire} other {# fiches expirent}} sous 15 jours',
-  'today.entries.never': '{n, plural, one {# fiche ne peut} other {# fiches ne peuvent}} pas alerter',
-  'today.entries.document': '{n, plural, one {# fiche n’alerte} other {# fiches n’alertent}} qu’avec un document connu',
-  'today.entries.displaced': '{n, plural, one {# fiche alerte} other {# fiches alertent}} moins à cause d’autres listes',
+  'today.entries.never': '{n, plural, one {# fiche ne peut} other {# fiches ne peuvent}} pas donner de piste',
+  'today.entries.document': '{n, plural, one {# fiche ne donne} other {# fiches ne donnent}} de piste qu’avec un document connu',
+  'today.entries.displaced': '{n, plural, one {# fiche donne} other {# fiches donnent}} moins de pistes à cause d’autres listes',
   'today.backup': 'Sauvegarde',
   'today.backup.none': '{name} n’a aucune sauvegarde vérifiée',
   'today.backup.last': '{name} : sauvegarde vérifiée d’il y a {age}',
@@ -92,5 +92,5 @@ export default {
   'today.cleared.of': 'Sur la fiche de {name}',
   'today.cleared.older': 'Voir les plus anciens',
   'today.cleared.none': 'Aucun en ce moment.',
-  'today.entries.drafts': '{n, plural, one {# brouillon} other {# brouillons}} à activer : aucune alerte d’ici là',
+  'today.entries.drafts': '{n, plural, one {# brouillon} other {# brouillons}} à activer : aucune piste d’ici là',
 }
