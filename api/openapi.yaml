@@ -8,15 +8,13 @@ info:
     ranked, explained *lead*. A lead is never an identification: a person
     decides.
 
-    **Who may call what.** Every operation names its permission in
-    `x-permission`; a role without it gets 403. `public` needs no account,
-    `own` any account. `x-audit` names the kind of audit event that is made
-    before the answer leaves; if it can't be made, the answer is 503
-    `audit_unavailable` and nothing is disclosed.
+    **Who may call what.** Every operation names its permission in `x-permission`; a role without it gets 403.
+    `public` needs no account, `own` any account. `x-audit` names the kind of audit event that is written before the
+    answer leaves; if it can't be made, the answer is 503 `audit_unavailable` and nothing is disclosed.
 
     **Idle sessions** end after `sign_in.idle` without a request (401); API keys never do. A screen sends
-    `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such reads, and
-    a browser's event streams, are no activity. Once idle, a screen's session gets such requests answered only for the
+    `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such reads, and a
+    browser's event streams, do not count as activity. Once a screen's session is idle, these requests work only for
     operations marked `x-locked-screen`, until `POST /v1/me/presence` proves that the person is back.
 
     **Errors** are RFC 9457 problems (`application/problem+json`). `code` is
@@ -35,10 +33,9 @@ info:
     local copy. `min_index` makes a read wait until the node has applied the
     index that an earlier write returned.
 
-    **Writes** take an `Idempotency-Key`: the same key with the same request
-    within 24 hours gives the first answer again (`replayed`), with another
-    request 422 `idempotency_mismatch`. Changes of an entry take `If-Match`
-    with its revision: 428 without, 412 when the entry has moved on.
+    **Writes** take an `Idempotency-Key`: the same key with the same request within 24 hours gives the first answer
+    again (`replayed`), with another request 422 `idempotency_mismatch`. Changes of an entry take `If-Match` with its
+    revision: the answer is 428 without the header, and 412 if the entry has changed since.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -49,22 +46,22 @@ security:
   - session: []
   - cookie: []
 tags:
-  - {name: sessions, description: 'Signing in and one''s own account.'}
+  - {name: sessions, description: 'Signing in, and your own account.'}
   - {name: accounts, description: 'Accounts of people and keys of machines.'}
-  - {name: match, description: 'Asking who a traveller may be.'}
-  - {name: adjudications, description: 'What people made of leads.'}
+  - {name: match, description: 'Searching the list for a traveller.'}
+  - {name: adjudications, description: 'Verdicts and measures on leads.'}
   - {name: entries, description: 'The watchlist.'}
   - {name: provisional, description: 'Entries of a node that is cut off.'}
   - {name: faces, description: 'Photos and templates of entries.'}
   - {name: documents, description: 'Documents that are reported lost, stolen, revoked or forged.'}
   - {name: imports, description: 'Writing many entries at once.'}
   - {name: cluster, description: 'The nodes.'}
-  - {name: partners, description: 'What partner countries are told.'}
-  - {name: calibration, description: 'What a face score is worth.'}
+  - {name: partners, description: 'Sharing with partner countries.'}
+  - {name: calibration, description: 'How face scores become evidence and thresholds.'}
   - {name: families, description: 'Which spellings are one name.'}
-  - {name: audit, description: 'Who did what.'}
-  - {name: statistics, description: 'What came of it, in numbers.'}
-  - {name: cases, description: 'What the law sets a deadline for.'}
+  - {name: audit, description: 'The audit log.'}
+  - {name: statistics, description: 'Counts of searches, leads and verdicts.'}
+  - {name: cases, description: 'Incidents and people''s requests, which have legal deadlines.'}
   - {name: service, description: 'Health, metrics and this document.'}
 
 paths:
@@ -74,12 +71,11 @@ paths:
       tags: [sessions]
       summary: Sign in
       description: |
-        Gives an opaque token for the `Authorization: Bearer` header, and the
-        same as a cookie (Secure, HttpOnly, SameSite=Strict). Attempts are
-        limited per login and address (429). The answer does not tell whether
-        the login exists. Where the account needs both a password and a passkey, the
-        right password alone gets 403 `passkey_required`: send it again with `passkey`.
-        At a post that is cut off the session holds on this node alone.
+        Returns an opaque token for the `Authorization: Bearer` header, and sets the same token as a
+        cookie (Secure, HttpOnly, SameSite=Strict). Attempts are limited per login and address
+        (429). The answer does not tell whether the login exists. Where the account needs both a
+        password and a passkey, the right password alone gets 403 `passkey_required`: send it again
+        with `passkey`. At a post that is cut off the session is valid on this node only.
       x-permission: public
       x-audit: login
       x-max-body: 16384
@@ -142,9 +138,9 @@ paths:
       tags: [sessions]
       summary: Sign in with a passkey
       description: |
-        Gives a session as `POST /v1/sessions` does, for the answer of the person's
-        authenticator to a challenge of `POST /v1/passkeys/challenge`. An answer works
-        once. At a post that is cut off the session holds on this node alone.
+        Returns a session, as `POST /v1/sessions` does. Send the authenticator's answer to a
+        challenge from `POST /v1/passkeys/challenge`. Each answer works once. At a post that is cut
+        off, the session is valid on this node only.
       x-permission: public
       x-audit: login
       x-max-body: 16384
@@ -186,9 +182,9 @@ paths:
       tags: [sessions]
       summary: Sign in at the identity provider
       description: |
-        For a link of the sign-in page: leads to the page of the ministry's identity
-        provider (OpenID Connect), which leads back. While it can't be reached, people go
-        on signing in by password or passkey.
+        Redirects from the sign-in page to the ministry's identity provider (OpenID Connect), which
+        later redirects back. While the provider is unreachable, people can still sign in with a
+        password or a passkey.
       x-permission: public
       x-audit: none
       security: []
@@ -207,10 +203,11 @@ paths:
     get:
       operationId: finishProviderSession
       tags: [sessions]
-      summary: Come back from the identity provider
+      summary: Finish a sign-in at the identity provider
       description: >-
-        Where the provider sends people. Leads to the console, signed in or with the code of the problem. Unknown
-        parameters are ignored (RFC 6749, section 4.1.2). A client that accepts `text/html` gets no problem document.
+        The provider sends people to this address. It redirects to the console, with a session or with the
+        code of the problem. Unknown parameters are ignored (RFC 6749, section 4.1.2). A client that accepts
+        `text/html` gets no problem document.
       x-permission: public
       x-audit: login
       security: []
@@ -242,7 +239,9 @@ paths:
       operationId: endProviderSessions
       tags: [sessions]
       summary: End the sessions of a person who is signed out at the provider
-      description: For the provider itself (OpenID Connect Back-Channel Logout 1.0), when a person signs out there or their account is closed.
+      description: |
+        The provider calls this operation (OpenID Connect Back-Channel Logout 1.0), when a person signs out
+        there or their account is closed.
       x-permission: public
       x-audit: logout
       x-max-body: 16384
@@ -277,8 +276,8 @@ paths:
     get:
       operationId: getSignIn
       tags: [sessions]
-      summary: How one signs in here
-      description: The ways that this node offers beside a password, for the sign-in page.
+      summary: List the ways to sign in
+      description: Tells the sign-in page which methods this node offers besides a password.
       x-permission: public
       x-audit: none
       security: []
@@ -299,10 +298,10 @@ paths:
     post:
       operationId: createPasskeyChallenge
       tags: [sessions]
-      summary: Ask for a challenge
+      summary: Get a challenge for a passkey
       description: |
-        What a passkey signs, to sign in, to prove a second factor or to unlock a screen.
-        Any node takes the answer, within five minutes. 404 `passkeys_off` where no
+        Returns the challenge that a passkey signs for a sign-in, for a second factor, or to unlock
+        a screen. Any node accepts the answer within five minutes. Returns 404 `passkeys_off` if no
         domain is configured.
       x-permission: public
       x-audit: none
@@ -327,8 +326,10 @@ paths:
     get:
       operationId: getMe
       tags: [sessions]
-      summary: Who am I, and how fresh is the list here
-      description: The account of this request with its permissions, and the stamp of the node's list, for a status line that is always visible.
+      summary: Read your own account and the age of the list
+      description: |
+        Returns the account of this request with its permissions, and the stamp of the node's list, for a
+        status line that is always visible.
       x-permission: own
       x-audit: none
       x-locked-screen: true
@@ -361,7 +362,7 @@ paths:
     put:
       operationId: changeMyPassword
       tags: [sessions]
-      summary: Change one's own password
+      summary: Change your own password
       description: Needs the old password. Ends every session of the account, this one included; sign in again. Machines (API keys) have no password and get 403.
       x-permission: own
       x-audit: policy
@@ -392,12 +393,12 @@ paths:
     post:
       operationId: confirmPresence
       tags: [sessions]
-      summary: Prove that it is still the same person
+      summary: Unlock a screen with a password or a passkey
       description: |
-        For a screen that locked itself: checks the password, or a passkey, of the
-        session's own account and changes nothing. It needs no leader, so that a post that is cut off
-        can unlock its screens. Attempts are limited like those to sign in. An account from
-        the identity provider has no password: it proves itself by a passkey, or signs in again.
+        Checks the password or a passkey of the session's own account, after a screen has locked
+        itself. It changes nothing. It needs no leader, so that a post that is cut off can unlock its
+        screens. Attempts are limited like sign-in attempts. An account from the identity provider
+        has no password: the person uses a passkey, or signs in again.
       x-permission: own
       x-audit: login
       x-locked-screen: true
@@ -428,8 +429,8 @@ paths:
     get:
       operationId: listMyPasskeys
       tags: [sessions]
-      summary: One's own passkeys
-      description: The passkeys of this account, as this node knows them. Machines (API keys) have none and get 403.
+      summary: List your own passkeys
+      description: Returns the passkeys of this account, as this node knows them. Machines (API keys) have none and get 403.
       x-permission: own
       x-audit: none
       responses:
@@ -450,8 +451,10 @@ paths:
     post:
       operationId: addMyPasskey
       tags: [sessions]
-      summary: Add a passkey to one's own account
-      description: Takes the authenticator's answer to a challenge of `POST /v1/me/passkeys/challenge`. An account has at most ten.
+      summary: Add a passkey to your own account
+      description: |
+        Takes the authenticator's answer to a challenge of `POST /v1/me/passkeys/challenge`. An account has
+        at most ten passkeys.
       x-permission: own
       x-audit: policy
       x-max-body: 16384
@@ -489,9 +492,9 @@ paths:
       tags: [sessions]
       summary: Begin to add a passkey
       description: |
-        Needs the password once more: a session that was left open must not be enough to
-        take an account over. An account of an identity provider has none, and shows with
-        a session of the last ten minutes who it is.
+        Needs the password once more: a session that was left open must not be enough to take an
+        account over. An account of an identity provider has no password, and must have signed in
+        within the last ten minutes.
       x-permission: own
       x-audit: login
       x-max-body: 4096
@@ -526,8 +529,8 @@ paths:
     delete:
       operationId: removeMyPasskey
       tags: [sessions]
-      summary: Remove a passkey from one's own account
-      description: Nobody signs in with it any more. Sessions go on.
+      summary: Remove a passkey from your own account
+      description: The passkey stops working. Open sessions continue.
       x-permission: own
       x-audit: policy
       parameters:
@@ -550,8 +553,10 @@ paths:
     get:
       operationId: getFirstSteps
       tags: [accounts]
-      summary: How far a new cluster is set up
-      description: Whether there are accounts, a list and a first search, as this node knows it. The console leads through what is missing.
+      summary: Show which setup steps of a new cluster are done
+      description: |
+        Says whether this node knows of accounts, a list and a first search. The console guides the user
+        through the missing steps.
       x-permission: accounts.manage
       x-audit: none
       responses:
@@ -575,7 +580,7 @@ paths:
       operationId: listUsers
       tags: [accounts]
       summary: List the accounts
-      description: All accounts of people, by login.
+      description: Returns all accounts of people, sorted by login.
       x-permission: accounts.manage
       x-audit: policy
       parameters:
@@ -656,8 +661,8 @@ paths:
         service, status and renew. Accounts without a row, and values whose cell is empty, stay as they are.
         If a row has a problem, nothing is written.
 
-        Send it with `dry_run` for the plan. Without, one request makes up to 25 changes and returns them with their
-        one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
+        Send it with `dry_run` for the plan. Without `dry_run`, one request makes up to 25 changes and returns them with
+        their one-time passwords, which are not shown again. Repeat it until `remaining` is 0 or there are `problems`.
         It needs feature level 11.
       x-permission: accounts.manage
       x-audit: policy
@@ -696,13 +701,13 @@ paths:
       tags: [accounts]
       summary: Change an account
       description: |
-        JSON merge patch (RFC 7396): role, post, service, disabled, a new password.
-        Disabling an account or setting its password ends its sessions. One's
-        own role, disabled flag and password can't be changed here (409
+        Takes a JSON merge patch (RFC 7396) with any of role, post, service, disabled, a new password. Disabling an account or
+        setting its password ends its sessions. Your own role, disabled flag and password can't be changed here (409
         `self_change`); `PUT /v1/me/password` asks for the old password.
 
-        An officer or supervisor whose post is an edge post is sent there by a patch that states the post or a password. Give a new
-        password when you move somebody from an edge post or give them another role than these two: the old one may end.
+        If an officer or supervisor works at an edge post, a patch that states the post or a password sends the account to that
+        post. Give a new password when you move such a person away from the post, or to a role other than these two, because the
+        old password may stop working.
       x-permission: accounts.manage
       x-audit: policy
       x-max-body: 8192
@@ -744,12 +749,12 @@ paths:
     post:
       operationId: liftStop
       tags: [accounts]
-      summary: Let a stopped account go on
+      summary: Lift the browsing ban of an account
       description: |
-        An account that has browsed far more than a day's work is stopped (429 `budget_spent`).
-        From now on no node counts what it did before, also after a restart; its limits stay as
-        they are. Nobody lifts their own stop, nor does an API key that they made (409
-        `self_change`). The incident stays open.
+        An account that has read far more than a day's work is banned from browsing (429
+        `budget_spent`). After this request, no node counts the account's earlier activity, even
+        after a restart. Its limits do not change. You cannot lift your own ban, not even with an
+        API key that you made (409 `self_change`). The incident stays open.
       x-permission: accounts.manage
       x-audit: policy
       x-max-body: 8192
@@ -789,8 +794,8 @@ paths:
     get:
       operationId: listUserPasskeys
       tags: [accounts]
-      summary: The passkeys of an account
-      description: For an administrator who is told that a device was lost.
+      summary: List the passkeys of an account
+      description: Lets an administrator find the passkey of a lost device.
       x-permission: accounts.manage
       x-audit: policy
       parameters:
@@ -818,7 +823,7 @@ paths:
       operationId: removeUserPasskey
       tags: [accounts]
       summary: Remove a lost passkey
-      description: Nobody signs in with it any more, and all sessions of the account end.
+      description: The passkey stops working, and all sessions of the account end.
       x-permission: accounts.manage
       x-audit: policy
       parameters:
@@ -844,8 +849,9 @@ paths:
       tags: [accounts]
       summary: List the known posts and services
       description: |
-        The names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's copy. Names
-        compare without case, accents, spaces and separators. `services` and `warnings` are empty without `accounts.manage`.
+        Returns the names that enabled accounts, live keys, nodes, edge posts and sharing rules use, each once, from this node's
+        copy. Names are compared without regard to case, accents, spaces and separators. `services` and `warnings` are empty without
+        `accounts.manage`.
       x-permission: statistics.read
       x-audit: none
       responses:
@@ -868,7 +874,7 @@ paths:
       operationId: listKeys
       tags: [accounts]
       summary: List the API keys
-      description: All keys of machines, without their secrets.
+      description: Returns all API keys, without their secrets.
       x-permission: accounts.manage
       x-audit: policy
       parameters:
@@ -942,8 +948,9 @@ paths:
       tags: [accounts]
       summary: Revoke an API key
       description: |
-        The key is refused on every node that has applied the change. Revoking a revoked key changes nothing.
-        Keys that it made go on working: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists them.
+        The key is refused on every node that has applied the change. Revoking a revoked key changes nothing. Keys that were
+        created with this key still work: the header `X-Vigie-Keys-Left` counts them, and `GET /v1/keys?made_by=` lists
+        them.
       x-permission: accounts.manage
       x-audit: policy
       parameters:
@@ -968,10 +975,9 @@ paths:
       tags: [match]
       summary: Search the watchlist with a probe
       description: |
-        Give at least one of photos, templates, names, birth, documents, objects or MRZ
-        lines. Birth, sex and nationality alone find nobody but add evidence.
-        Purpose and reason are required and audited. Photos and templates of the
-        probe live in memory only and are gone after the answer.
+        Give at least one of photos, templates, names, birth, documents, objects or MRZ lines. Birth, sex
+        and nationality alone find nobody but add evidence. Purpose and reason are required and audited.
+        Photos and templates of the probe stay in memory only, and are deleted after the answer.
 
         As multipart: one `probe` part (JSON, the same object without `photos`),
         and, in any order, one to four `photo` parts of at most 30 MiB each
@@ -980,30 +986,28 @@ paths:
         so its part needs neither a file name nor a content type. As JSON the body takes at
         most 8 MiB, in base64 some 6 MiB of photos; `convertPhoto` makes them smaller.
 
-        To an officer, candidates whose entries ask for a discreet check are not shown:
-        answer, size and time are as if they were not on the list, and the second line
-        is told (`/v1/adjudications`).
+        An officer is not shown candidates whose entries ask for a discreet check. The answer, its size
+        and its timing are as if they were not on the list, and the second line is told
+        (`/v1/adjudications`).
 
-        The answer is a lead: ranked candidates with the evidence for and
-        against each. It says neither "yes" nor how sure to be; a person
-        decides. An empty list means that nothing met the threshold, not
-        that the person is not wanted.
+        The answer is a lead: ranked candidates with the evidence for and against each. It gives no "yes"
+        and no degree of certainty; a person decides. An empty list means that nothing met the threshold,
+        not that the person is not wanted.
 
-        `outcome` says what to do. For `border_check` and `test`, `candidates` holds only
-        the entries whose evidence, taken together, passes one threshold (`decision`); with
-        `need_more` it is empty, unless the papers are incomplete and the caller is a key or an account
-        that is no officer's: then it holds the namesakes. For `second_line_check` and `investigation` it
-        holds every entry that a name, a face or a document brought up, each marked as
+        `outcome` says what to do. For `border_check` and `test`, `candidates` contains only the entries
+        whose combined evidence passes one threshold (`decision`). With `need_more`, `candidates` is
+        empty, with one exception: it contains the namesakes if the papers are incomplete and the caller
+        is an API key, or an account that is not an officer's. For `second_line_check` and
+        `investigation`, it contains every entry that a name, a face or a document found, each marked as
         above or below the `threshold`.
 
-        MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with
-        the fields concerned, unless `accept_errors` is set; `/v1/mrz` proposes
-        other readings. Country codes are those of ISO 3166-1 and ICAO Doc 9303;
-        any other is refused, and left out of what a zone says.
+        MRZ lines whose check digits are wrong give 422 `mrz_check_digit` with the fields concerned,
+        unless `accept_errors` is set; `/v1/mrz` proposes other readings. Country codes are those of ISO
+        3166-1 and ICAO Doc 9303; any other code is refused, or ignored if it is in an MRZ.
 
-        A zone in a field of `names` is searched as a zone. One that can't be read gives 422
-        `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`,
-        `/names/N/surname` or `/names/N/given`.
+        An MRZ in a field of `names` is searched as an MRZ. An MRZ that can't be read gives 422
+        `mrz_malformed` or `mrz_check_digit`, which then point at `/names/N/full`, `/names/N/surname` or
+        `/names/N/given`.
       x-permission: match.run
       x-audit: search
       x-max-body: 8388608
@@ -1104,25 +1108,26 @@ paths:
       tags: [match]
       summary: Screen the travellers of a manifest
       description: |
-        Reads a carrier's list of passengers or crew and searches every traveller. The
-        content tells the format: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
-        carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000
-        persons (422 `manifest_too_large`); one that can't be read gives 422 `manifest_unreadable`.
+        Reads a carrier's list of passengers or crew and searches every traveller. The format is
+        detected from the content: a UN/EDIFACT PAXLST message, or a table (IMO FAL 6 or the
+        carrier's own columns, as CSV, xlsx or ods). A file holds at most 8 MiB and 5,000 persons
+        (422 `manifest_too_large`); an unreadable file gives 422 `manifest_unreadable`.
 
         Each traveller is one search as by `/v1/match`: the same rules on budgets, discreet
         checks and what a service sees, an audit event `match` of its own whose `subject` is
         the manifest's `id`, and a `receipt` with candidates. The request itself makes an
         event only when it is refused. Nothing of the file is kept.
 
-        Every person of the file is in the answer, in the file's order. A value that can't be
-        read is left out of the search and named in the traveller's `warnings`. A traveller
-        who could not be searched has the outcome `not_screened`, which is not `none`. So has one
-        whose name, birth or document was only partly read, unless the rest is enough for `refer`.
-        That traveller was searched by the rest, has a `query_id`, and may have `ask_for` and
-        `candidates`. `need_more` means that the traveller is to be checked at the desk.
+        Every person of the file is in the answer, in the file's order. A value that can't be read
+        is left out of the search and named in the traveller's `warnings`. A traveller who could not
+        be searched has the outcome `not_screened`, which is not `none`. The same outcome is given
+        to a traveller whose name, birth or document was only partly read, unless the rest is enough
+        for `refer`. That traveller was searched by the rest, has a `query_id`, and may have
+        `ask_for` and `candidates`. `need_more` means that the traveller is to be checked at the
+        desk.
 
-        With `stream` the answer comes in parts, as events `part` that each hold a
-        `ManifestResult` with the next travellers. It is whole when `persons` travellers have come.
+        With `stream` the answer comes in parts, as events `part` that each hold a `ManifestResult`
+        with the next travellers. The answer is complete when `persons` travellers have come.
       x-permission: match.run
       x-audit: search
       x-max-body: 12582912
@@ -1176,14 +1181,14 @@ paths:
       tags: [match]
       summary: Read a machine-readable zone without searching
       description: |
-        For the reader at the desk: what the lines say, which check digits hold,
-        what to do about what does not, and up to eight other readings of the
-        zone in which all check digits hold, fewest changes first. Nothing is
-        searched and nothing is kept. No reading is taken by itself: a person
-        holds it against the document and sends its `lines` to `match`.
+        Decodes the lines from a desk reader. Returns their content, the result of each check digit,
+        and advice on any errors. It also proposes up to eight other readings in which all check
+        digits are right, with the fewest changes first. Nothing is searched and nothing is kept. No
+        reading is chosen automatically: a person compares it with the document and sends its
+        `lines` to `match`.
 
-        A zone with wrong check digits is read, with 200. Lines that are no zone
-        give 422 `mrz_malformed`.
+        An MRZ with wrong check digits still gives 200. Lines that are not an MRZ give 422
+        `mrz_malformed`.
       x-permission: match.run
       x-audit: read
       x-max-body: 4096
@@ -1230,15 +1235,13 @@ paths:
       tags: [match]
       summary: Read the machine-readable zone in a picture without searching
       description: |
-        Takes a photo or a scan of a data page, lying in any direction, and
-        gives the lines, what they say, and the portrait cut from the page.
-        Nothing is searched and nothing is kept. To search, send `lines` and
-        `other_readings` to `match` as `mrz`, and `portrait` as a photo whose
-        `source` is `document`.
+        Takes a photo or a scan of a data page, turned in any direction, and gives the lines, what
+        they say, and the portrait cut from the page. Nothing is searched and nothing is kept. To
+        search, send `lines` and `other_readings` to `match` as `mrz`, and `portrait` as a photo
+        whose `source` is `document`.
 
-        Characters that the picture leaves open are listed in `doubts`: a person
-        compares them with the document. A picture without a readable zone gives
-        422 `mrz_not_found`.
+        Uncertain characters are listed in `doubts`: a person compares them with the document. A
+        picture without a readable zone gives 422 `mrz_not_found`.
       x-permission: match.run
       x-audit: read
       x-max-body: 44040192
@@ -1292,10 +1295,10 @@ paths:
       tags: [faces]
       summary: Turn a photo of any accepted format into a small JPEG
       description: |
-        For a client that can't show or shrink a file itself, such as HEIC, TIFF or a
-        PDF's scanned page. The JPEG is upright, has no metadata, and is at most 1280
-        pixels wide or high. No face is looked for, nothing is searched and nothing is
-        kept, so there is no audit event. A photo has at most 30 MiB, in either form.
+        Helps a client that can't show or shrink a file itself, such as HEIC, TIFF or a PDF's
+        scanned page. The JPEG is upright, has no metadata, and is at most 1280 pixels wide or high.
+        No face is looked for, nothing is searched and nothing is kept, so there is no audit event.
+        A photo has at most 30 MiB, in either form.
       x-permission: match.run
       x-audit: none
       x-max-body: 44040192
@@ -1343,10 +1346,9 @@ paths:
       tags: [match]
       summary: Read the data groups of a document's chip without searching
       description: |
-        Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing
-        is searched and nothing is kept; `match` takes the same files as `chip`.
-        The chip's signature is not verified. A file that is not the data group
-        that it is sent as gives 422 `chip_malformed`.
+        Gives the machine-readable zone of DG1 and the portrait of DG2. Nothing is searched and
+        nothing is kept; `match` takes the same files as `chip`. The chip's signature is not
+        verified. A file that does not contain the stated data group gives 422 `chip_malformed`.
       x-permission: match.run
       x-audit: read
       x-max-body: 2097152
@@ -1388,7 +1390,7 @@ paths:
       tags: [entries]
       summary: List entries
       description: |
-        In the order of their ids, page by page. `POST /v1/entries/search` finds
+        Returns the entries in the order of their ids, page by page. `POST /v1/entries/search` finds
         them by name or by what is written in them.
       x-permission: entries.read
       x-audit: read
@@ -1413,11 +1415,11 @@ paths:
           in: query
           description: |
             Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`,
-            or would be if two administrators had not made the entry alert anyway.
+            or would be if two administrators had not made the entry raise leads on its name alone.
           schema: {type: boolean}
         - name: displaced
           in: query
-          description: Only own entries that would alert under a better condition without partners' entries and public lists.
+          description: Only own entries that would raise leads more readily without partners' entries and public lists.
           schema: {type: boolean}
         - name: ending_within
           in: query
@@ -1464,10 +1466,9 @@ paths:
       tags: [entries]
       summary: Create an entry
       description: |
-        The entry belongs to this cluster's origin. Faces may come along as
-        photos (base64) or as templates; larger photos are better added one by
-        one with `POST /v1/entries/{entry}/faces`. Send an `Idempotency-Key`, so
-        that a retry can't enrol a person twice.
+        The entry belongs to this cluster's origin. Faces may be included as photos (base64) or as
+        templates; larger photos are better added one by one with `POST /v1/entries/{entry}/faces`.
+        Send an `Idempotency-Key`, so that a retry can't enrol a person twice.
       x-permission: entries.write
       x-audit: write
       x-max-body: 8388608
@@ -1516,10 +1517,10 @@ paths:
       tags: [entries]
       summary: Read small photos for a list of entries
       description: |
-        The first photo of each entry, at most 96 pixels on its long side, from this node's
-        copy of the list. One audit event names the entries. Left out are entries without a
-        photo at hand, those whose photos the caller's service may not see, and those of
-        partner countries, whose photos are fetched only for somebody who opens the entry.
+        Returns the first photo of each entry, at most 96 pixels on its long side, from this node's
+        copy of the list. One audit event names the entries. An entry is left out if this node has
+        no photo of it, if the caller's service may not see its photos, or if it belongs to a
+        partner. A partner's photos are fetched only when somebody opens the entry.
       x-permission: photos.read
       x-audit: read
       x-max-body: 16384
@@ -1554,30 +1555,26 @@ paths:
       tags: [entries]
       summary: Search entries by name or by text
       description: |
-        With `q`, the entries whose names are most like it; with `text`, the entries
-        of any status in which its words are written. The best come first, in one
-        page. A search is made of a person: purpose and reason are required and
-        audited, and what is looked for travels in the body, out of the logs of
-        proxies. This finds what to edit or to read; `POST /v1/match` weighs
-        evidence.
+        With `q`, returns the entries with the most similar names. With `text`, returns the entries
+        of any status that contain the words. The best results come first, in one page. This is a
+        search for a person, so purpose and reason are required and audited. The query is in the
+        body, so that proxies do not log it. Use this operation to find entries to read or edit, and
+        `POST /v1/match` to weigh evidence.
 
-        All words of `text` must be found, in any field and with a wrong letter or
-        two; words with digits as they are. `"some words"` stand so, `word*` begins
-        so, `field:word` is in one field, `-word` is not there. The fields are
-        `name`, `case`, `offence`, `basis`, `facts`, `assessment`, `document`,
-        `nationality`, `birth`, `category`, `authority`, `caveat`, `parent`, `warning`,
-        `contact`, `object`, `withdrawn`, `id`,
-        `action` and `status`; the last two are searched only when they are named.
-        Case, accents and punctuation don't matter. At most 16 words or phrases; no
-        asterisk but at the end of at least three letters, and of a beginning that at
-        most 1,000 words have.
+        All words of `text` must be found, in any field and with a wrong letter or two; words with
+        digits must match exactly. `"some words"` finds a phrase, `word*` finds a prefix,
+        `field:word` searches one field, and `-word` excludes a word. The fields are `name`, `case`,
+        `offence`, `basis`, `facts`, `assessment`, `document`, `nationality`, `birth`, `category`,
+        `authority`, `caveat`, `parent`, `warning`, `contact`, `object`, `withdrawn`, `id`, `action`
+        and `status`; the last two are searched only when they are named. Case, accents and
+        punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
+        a prefix that has at least three letters and matches at most 1,000 words.
 
-        Each node reads all entries into its text index after it has started; until
-        then `text` is answered with `text_index_building`, and `GET /v1/cluster`
-        shows how far it is. `text_index` in the answer is the raft index that the
-        search saw: at least `min_index`, and all that was committed before unless
-        `consistency` is `local`. Even then a search by text waits for the entries that
-        this node holds, and is answered with `text_index_building` if that takes too
+        Each node reads all entries into its text index after it has started; until then `text` is
+        answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+        in the answer is the raft index that the search saw: at least `min_index`, and all that was
+        committed before unless `consistency` is `local`. Even then a search by text waits for the
+        entries that this node stores, and is answered with `text_index_building` if that takes too
         long, as after a large import.
       x-permission: entries.read
       x-audit: search
@@ -1628,7 +1625,7 @@ paths:
       operationId: getEntry
       tags: [entries]
       summary: Read an entry
-      description: The whole entry without templates. The `ETag` is the revision that `If-Match` wants.
+      description: Returns the whole entry without templates. The `ETag` is the revision to send in `If-Match`.
       x-permission: entries.read
       x-audit: read
       parameters:
@@ -1708,7 +1705,9 @@ paths:
       operationId: updateEntry
       tags: [entries]
       summary: Change an entry
-      description: JSON merge patch (RFC 7396) on the fields of `EntryInput`; null clears a field, a list is replaced as a whole. Needs `If-Match`. Faces have their own operations.
+      description: |
+        Takes a JSON merge patch (RFC 7396) on the fields of `EntryInput`; null clears a field, a list is
+        replaced as a whole. Needs `If-Match`. Faces have their own operations.
       x-permission: entries.write
       x-audit: write
       x-max-body: 262144
@@ -1745,10 +1744,10 @@ paths:
       tags: [entries]
       summary: List the changes of an entry
       description: |
-        Who changed what, when and why, with the values before and after, the newest
-        change first. This is the cluster's own memory, the same on every node, for
-        entries of this country; a partner keeps its own. It is erased with the entry.
-        Of photos only the ids are kept: one that was removed is gone.
+        Returns who changed the entry, when and why, with the old and new values. The newest change
+        comes first. The history is the same on every node, and covers only this country's entries;
+        a partner keeps its own history. It is erased with the entry. It keeps only the ids of
+        photos, so a removed photo cannot be read.
       x-permission: entries.write
       x-audit: read
       parameters:
@@ -1787,15 +1786,15 @@ paths:
     get:
       operationId: listEntryHolders
       tags: [entries]
-      summary: Which partner countries and edge posts still hold an entry
+      summary: List the partners and edge posts that still store an entry
       description: |
-        For each present partner that was shown the entry: what it was told last, and whether it
-        has confirmed that. After a withdrawal or an erasure, `may_hold` means that the partner
-        was told to delete its copy, or will be with its next question, and has not said yet
-        that it did. A partner confirms with its own signature (`signed_at`) every ten minutes,
-        and meanwhile by word to the node that it asks, whose answer may be ahead of others'.
-        A partner that has confirmed a deletion is left out some months later; so is a country that is no
-        partner any more, which may keep what it had.
+        For each current partner that received the entry, returns what was last sent and whether the
+        partner has confirmed it. After a withdrawal or an erasure, `may_hold` means that the partner has
+        not yet confirmed deleting its copy. It was told to delete the copy, or will be told at its next
+        contact. A partner signs a confirmation every ten minutes (`signed_at`). In between, it confirms
+        without a signature to the node that it contacts, so that node may know more than the others. A
+        partner that has confirmed a deletion leaves this list some months later. A former partner is not
+        listed, and may still have its copy.
       x-permission: entries.write
       x-audit: read
       parameters:
@@ -1823,31 +1822,29 @@ paths:
     post:
       operationId: entryImpact
       tags: [entries]
-      summary: What an entry does to the list
+      summary: Estimate an entry's false leads, and find similar entries
       description: |
-        A look at an entry as it would act on the list, best taken while it is a
-        draft. It changes nothing.
+        Shows the effect that an entry would have on searches, and changes nothing. Use it while the
+        entry is a draft.
 
-        How many strangers a day its faces are expected to be shown for, at the
-        threshold of a gallery that holds it and at `travellers_per_day` searches
-        with one photo each. This is an estimate from the calibration: the worst
-        measured group's false match rate, stretched for each face by how much
-        strangers' scores with it spread compared with a typical face's. It does
-        not know who else looks like this person; real tails are heavier. Photos
-        that a search compares as one mean are counted one by one, so for more
-        than they are.
+        The answer estimates how many false leads a day the entry's faces will raise. It assumes the
+        threshold of a gallery that includes the entry, and `travellers_per_day` searches with one
+        photo each. The estimate starts from the false match rate of the calibration's worst group.
+        For each face, it adjusts that rate by how widely strangers' scores spread, compared with a
+        typical face. It cannot know who really resembles this person, and high scores are more
+        frequent in reality. Photos that a search averages are counted separately, which overstates
+        their effect.
 
-        Beside it, measured: where this node holds a population (people who agreed
-        to it, `match.population`), the entry is shown to each of them as a search
-        would, and `population` counts per group who would be shown it, with 95 %
-        intervals, and names the population by digest, date and persons. The audit
-        event names the digest.
+        If this node has a population of volunteers (`match.population`), the entry is also compared
+        with each volunteer, as in a search. `population` counts the resulting leads per group, with
+        95 % intervals, and gives the population's digest, date and size. The audit event names the
+        digest.
 
-        And the active entries that a search for this person brings up, weighed
-        by all that the entry says: look-alikes, and the same person listed
-        twice (`duplicates`: those in the strong band).
+        The answer also lists the active entries that a search with all of this entry's data finds:
+        look-alikes, and the same person listed twice (`duplicates`, the entries in the strong
+        band).
 
-        Purpose and reason are required, and it is audited like a search.
+        Purpose and reason are required, and the request is audited like a search.
       x-permission: entries.write
       x-audit: search
       x-max-body: 8192
@@ -1907,20 +1904,20 @@ paths:
     post:
       operationId: decideAlertOverride
       tags: [entries]
-      summary: Make an entry that singles nobody out alert anyway
+      summary: Let an entry raise leads on a common name alone
       description: |
         A common name without a full date of birth, a photo or a document raises no lead at a border
-        check. One administrator may `propose` that it does all the same, and another one `approve`
-        that (403 `same_person`); any administrator of the owner may `withdraw` a proposal or an
-        override. Each step takes an account, not an API key (403 `people_only`), and is a change in
-        the entry's history.
+        check. One administrator may `propose` an override of this rule, and another administrator
+        may `approve` it (403 `same_person`); any administrator of the owner may `withdraw` a
+        proposal or an override. Each step needs an account, not an API key (403 `people_only`), and
+        is a change in the entry's history.
 
         Look at `name_alerts_per_day` of `POST /v1/entries/{entry}/impact` first, and send the
-        revision that it was about as `If-Match`; only `withdraw` goes without. The node computes the
-        figure again, and keeps it with the override and in the audit event.
+        revision that it was about as `If-Match`; only `withdraw` needs no revision. The node
+        computes the figure again, and keeps it with the override and in the audit event.
 
-        The override outlasts other changes of the entry and ends when its names change. It holds at
-        edge posts too, and not in partner countries.
+        The override ends when the entry's names change. Other changes do not affect it. It applies
+        at edge posts too, but not in partner countries.
       x-permission: entries.write
       x-audit: write
       x-max-body: 8192
@@ -1955,11 +1952,11 @@ paths:
     post:
       operationId: relistEntry
       tags: [entries]
-      summary: List the person of an ended entry again
+      summary: Put a person back on the list after the entry has ended
       description: |
-        Makes a new, active entry with the identity, photos, case and list of one that was withdrawn or has expired. The ended entry
-        and its records stay as they are; clearances and an alert override do not follow. The answer names the new entry.
-        It is 409 for an entry that has not ended, was merged, or was listed again before.
+        Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
+        entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
+        status is 409 for an entry that has not ended, was merged, or was listed again before.
       x-permission: entries.write
       x-audit: write
       x-max-body: 16384
@@ -1994,11 +1991,11 @@ paths:
       summary: Merge a duplicate into another entry
       description: |
         The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
-        date. It takes this entry's source if it has none. Open referrals and hits follow; clearances do not. This entry ends as
-        `merged`, which is final. The answer names the entry that stays.
+        date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
+        ends as `merged`, which is final. The answer names the entry that stays.
 
-        Both must have one owner, `into` must be in force, and this entry must not have ended (else 409). Where sex, parents,
-        action, category or `releasable_to` differ, the answer is 422: make them agree first.
+        Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
+        parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
       x-permission: entries.write
       x-audit: write
       x-max-body: 16384
@@ -2030,16 +2027,16 @@ paths:
     post:
       operationId: withdrawEntry
       tags: [entries]
-      summary: Withdraw an entry, or correct its ending
+      summary: Withdraw an entry, or correct how it ended
       description: |
         The entry stops matching at once on every node that has applied the change. It stays withdrawn. `If-Match` is optional here,
         since a withdrawal must not fail because somebody corrected a spelling.
 
-        Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without one, a post that holds somebody is told to
-        call the owner. A duplicate is merged, not withdrawn.
+        Ask `GET /v1/stops` first who is held on the entry, and give the `kind`. Without a kind, a post that holds somebody is told
+        to call the owner. A duplicate is merged, not withdrawn.
 
-        On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. It is 409 if it
-        changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
+        On an entry that has ended, a request with a `kind` corrects kind and reason, and posts and partners follow. The answer is
+        409 if the request changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
       x-permission: entries.write
       x-audit: write
       x-max-body: 16384
@@ -2073,10 +2070,10 @@ paths:
     get:
       operationId: listProvisional
       tags: [provisional]
-      summary: List the entries that match on this node alone
+      summary: List this node's provisional entries
       description: |
-        In the order in which they were written, at most 200. Each waits for a
-        person: accept or discard it once the node has a quorum again.
+        Returns at most 200 entries, the oldest first. A person must accept or discard each entry
+        once the node has a quorum again.
       x-permission: entries.read
       x-audit: read
       responses:
@@ -2098,13 +2095,13 @@ paths:
     post:
       operationId: createProvisional
       tags: [provisional]
-      summary: Take an entry on this node alone
+      summary: Add a provisional entry on this node only
       description: |
-        For a post that is cut off and must look out for somebody now. The entry
-        matches on this node alone, for 72 hours at most, and every answer of the
-        node says in its stamp how many there are (`provisional`). It is in
-        nobody's list before an administrator accepts it. 409 `still_connected`
-        while the node has a quorum: create an ordinary entry then.
+        Use this operation when a post is cut off and must watch for a person now. Only this node
+        finds the entry, for 72 hours at most. The stamp of every answer counts such entries
+        (`provisional`). The entry joins the cluster's list only when an administrator accepts it.
+        While the node has a quorum, the answer is 409 `still_connected`: create an ordinary entry
+        instead.
       x-permission: provisional.write
       x-audit: write
       x-max-body: 8388608
@@ -2147,10 +2144,10 @@ paths:
     post:
       operationId: acceptProvisional
       tags: [provisional]
-      summary: Write a provisional entry into the list
+      summary: Add a provisional entry to the list of all nodes
       description: |
-        As it stands and under the same id; all nodes get it. Sent again after a
-        lost answer it gives the entry that is there (`replayed`), or 404.
+        All nodes get the entry unchanged, with the same id. If you repeat the request after a lost
+        answer, it returns the existing entry (`replayed`), or 404.
       x-permission: entries.write
       x-audit: write
       parameters:
@@ -2172,8 +2169,10 @@ paths:
     post:
       operationId: discardProvisional
       tags: [provisional]
-      summary: Drop a provisional entry
-      description: It stops matching at once and is erased from this node, but for its photos. The reason is in the audit log. Whoever wrote it may, and an administrator.
+      summary: Discard a provisional entry
+      description: |
+        The entry stops matching at once and is erased from this node, except for its photos. The reason
+        goes into the audit log. The entry's author or an administrator may discard it.
       x-permission: provisional.write
       x-audit: write
       x-max-body: 16384
@@ -2208,14 +2207,13 @@ paths:
       tags: [faces]
       summary: Add a face to an entry
       description: |
-        A photo (multipart part `photo`, or base64 in JSON), or a template that
-        was computed elsewhere with the model that this cluster runs. The photo
-        must show exactly one usable face, or `face` must pick one by its box.
-        It is kept upright, without metadata, at most 1280 pixels wide or high.
-        A photo has at most 30 MiB, in either form. A photo or template that
-        the entry has already is refused (409 `duplicate_face`). It is enrolled
-        once a majority of the voters keeps the photo; when too few can be
-        reached, 503 `file_not_taken`, and the entry is as before.
+        Takes a photo (multipart part `photo`, or base64 in JSON), or a template that was computed
+        elsewhere with the model that this cluster runs. The photo must show exactly one usable
+        face, or `face` must pick one by its box. The photo is stored upright, without metadata, at
+        most 1280 pixels wide or high. A photo has at most 30 MiB, in either form. A photo or
+        template that the entry has already is refused (409 `duplicate_face`). The face is enrolled
+        once a majority of the voters stores the photo. If too few voters can be reached, the answer
+        is 503 `file_not_taken` and the entry does not change.
       x-permission: entries.write
       x-audit: write
       x-max-body: 44040192
@@ -2278,17 +2276,15 @@ paths:
     post:
       operationId: judgePhoto
       tags: [faces]
-      summary: Judge a photo without searching
+      summary: Check the quality of a photo without searching
       description: |
-        For guidance while a photo is taken, and before an entry is made: whether
-        the photo would be accepted as a probe (or, with `use`, as a reference),
-        what was measured and what to mend first. Nothing is searched, no template
-        is made, and nothing of the photo is kept. The answer is about the photo
-        alone and the same whatever is on the list, so that there is no audit
-        event: a console asks about once a second while its camera is open. Who is
-        refused for want of permission is audited as everywhere. A photo that shows
-        no usable face is judged, with 200 and `accepted` false. A file that is no
-        photo is a problem.
+        Says whether a photo would be accepted as a probe or, with `use`, as a reference. It also
+        returns the measurements and what to improve first. Use it while a photo is taken, and
+        before an entry is made. Nothing is searched, no template is made, and nothing of the photo
+        is kept. The answer does not depend on the list, so there is no audit event: a console asks
+        about once a second while its camera is open. A request without permission is audited as
+        usual. A photo without a usable face gives 200 with `accepted` false. A file that is not a
+        photo gives an error.
       x-permission: match.run
       x-audit: none
       x-max-body: 44040192
@@ -2349,9 +2345,10 @@ paths:
       tags: [faces]
       summary: Find stored photos that were enrolled upside down
       description: |
-        Encodes the stored photos of the entries of the caller's service that have not ended, and lists
-        those that do not give their template. Nothing is changed. A page takes about five seconds and
-        may be empty: go on until there is no `next`. Searches go first. An edge post refuses (403 `at_home`).
+        Encodes the stored photos of the entries of the caller's service that have not ended, and lists the
+        photos that do not match their stored template. Nothing is changed. A page takes about five seconds
+        and may be empty: continue until there is no `next`. Searches have priority. An edge post refuses (403
+        `at_home`).
       x-permission: entries.write
       x-audit: read
       parameters:
@@ -2380,10 +2377,11 @@ paths:
       tags: [faces]
       summary: Re-encode every photo that this node's second encoder has not seen
       description: |
-        A node re-encodes the photos that were enrolled without a second encoder by itself. This has it
-        also try again those that failed or were missing, replace the values of another second encoder,
-        and start if its encoder is for evaluation. A restart of the node ends the request.
-        `GET /v1/cluster` tells the progress. 409 `no_second_encoder` on a node without one.
+        A node automatically re-encodes the photos that were enrolled without a second encoder. After
+        this request, it also retries photos that failed or were missing, and replaces the values of
+        any other second encoder. The request also starts an encoder that is for evaluation only.
+        Restarting the node cancels the request. `GET /v1/cluster` shows the progress. A node without a
+        second encoder answers 409 `no_second_encoder`.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 4096
@@ -2418,10 +2416,11 @@ paths:
     post:
       operationId: repairFace
       tags: [faces]
-      summary: Turn a photo upright that was enrolled upside down
+      summary: Repair a photo that was enrolled upside down
       description: |
-        A new face, of the same photo upright, takes the place of this one. It is a change in the entry's
-        history. Any other photo is refused (409 `not_repairable`), and a face that was repaired is gone (404).
+        Turns the photo upright and replaces this face with a new face. The change appears in the entry's
+        history. A photo that is not upside down is refused (409 `not_repairable`). After the repair, the old
+        face's id gives 404.
       x-permission: entries.write
       x-audit: write
       x-max-body: 4096
@@ -2467,7 +2466,7 @@ paths:
       operationId: removeFace
       tags: [faces]
       summary: Remove a face from an entry
-      description: The template and the photo go from the entry. Needs `If-Match`.
+      description: Removes the template and the photo from the entry. Needs `If-Match`.
       x-permission: entries.write
       x-audit: write
       parameters:
@@ -2496,11 +2495,11 @@ paths:
       tags: [faces]
       summary: Read an enrolled photo
       description: |
-        The photo as kept. Each reading is audited. 404 `photo_absent` when only a template was enrolled; 503 while the photo is still on its way to this node.
+        Returns the stored photo. Each read is audited. The answer is 404 `photo_absent` if only a template was enrolled, and 503 while
+        the photo has not reached this node.
 
-        An officer compares the traveller with the candidates of their own lead: `receipt` is
-        that lead's, for a quarter of an hour. Without it, for any other entry and for API
-        keys of officers: 403.
+        An officer can read only the photos of the candidates of their own lead, to compare them with the traveller. Send that lead's
+        `receipt`, which is valid for 15 minutes. An officer gets 403 without the receipt, for any other entry, or with an API key.
       x-permission: match.run
       x-audit: read
       parameters:
@@ -2539,9 +2538,9 @@ paths:
       tags: [documents]
       summary: List reported documents
       description: |
-        Documents that are reported lost, stolen, revoked or forged, in the order of
-        their ids, page by page. They are records of documents: there is no field for
-        a person. `POST /v1/match` looks a number up.
+        Returns the documents that are reported lost, stolen, revoked or forged, in the order of
+        their ids, page by page. A report has no field for a person. `POST /v1/match` looks a number
+        up.
       x-permission: documents.read
       x-audit: read
       parameters:
@@ -2578,9 +2577,9 @@ paths:
       tags: [documents]
       summary: Report a document
       description: |
-        The report belongs to this cluster's origin. With `number_to` it stands for a
-        run of up to 1,000,000 numbers, such as a box of blank documents: both
-        numbers have one length and differ only in the digits at their end.
+        The report belongs to this cluster's origin. With `number_to` it stands for a range of up to
+        1,000,000 numbers, such as a box of blank documents: both numbers have the same length and
+        differ only in the digits at their end.
       x-permission: documents.write
       x-audit: write
       x-max-body: 16384
@@ -2620,7 +2619,7 @@ paths:
       operationId: getReport
       tags: [documents]
       summary: Read a reported document
-      description: The `ETag` is the revision that `If-Match` wants.
+      description: Returns the report. The `ETag` is the revision to send in `If-Match`.
       x-permission: documents.read
       x-audit: read
       parameters:
@@ -2700,7 +2699,9 @@ paths:
       operationId: withdrawReport
       tags: [documents]
       summary: Withdraw a reported document
-      description: The report stops counting at once on every node that has applied the change, and stays on record. Withdrawal is final. `If-Match` is optional here.
+      description: |
+        The report stops matching at once on every node that has applied the change, but stays stored.
+        Withdrawal is final. `If-Match` is optional here.
       x-permission: documents.write
       x-audit: write
       x-max-body: 16384
@@ -2736,11 +2737,11 @@ paths:
       tags: [documents]
       summary: Write up to 500 reported documents of a batch
       description: |
-        Each line stands alone: one that breaks a rule is rejected and the others are
-        written. A line with an `id` replaces that report if it exists, so a
-        broken-off import can be sent again; a line equal to what is stored is
-        `unchanged`. `dry_run=true` checks everything and writes nothing. The batch can be
-        undone as a whole; its name may also be that of a batch of entries.
+        Each line is handled separately: a line that breaks a rule is rejected and the others are
+        written. A line with an `id` replaces that report if it exists, so an interrupted import can
+        be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+        everything and writes nothing. The batch can be undone as a whole; its name may also be that
+        of a batch of entries.
       x-permission: documents.write
       x-audit: write
       x-max-body: 1048576
@@ -2831,8 +2832,8 @@ paths:
       tags: [entries]
       summary: Export the list
       description: |
-        The entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn and
-        expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
+        Returns the entries of the caller's own service as one file, which `POST /v1/imports/read` reads back. Withdrawn
+        and expired entries are left out unless `status` asks for them. With `photos` the file is a ZIP archive.
 
         Before the first byte the export is audited, and announced in `exports` of `GET /v1/cluster` on every node. So a
         node without a majority refuses it, and so does an edge post. The file is streamed: if the export fails on the
@@ -2872,17 +2873,18 @@ paths:
     post:
       operationId: readList
       tags: [imports]
-      summary: Read an office's list without writing it
+      summary: Read a list file without importing it
       description: |
         Reads a list of wanted persons or of reported documents as `vigie import file` and
-        `vigie document import` do. The content tells the format: xlsx, xls, ods, docx, CSV or text in any
-        usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
-        ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413
-        `list_too_large`); one that can't be read gives 422 `list_unreadable`.
+        `vigie document import` do. The format is detected from the content: xlsx, xls, ods, docx, CSV or
+        text in any usual encoding, JSON lines, the UN's consolidated list (XML), FollowTheMoney, or
+        ANSI/NIST-ITL. The file has at most 32 MiB and 200,000 rows (413 `list_too_large`); an unreadable
+        file gives 422 `list_unreadable`.
 
         Nothing is written or kept. Send the `lines` to `/v1/imports/{batch}/entries` or
-        `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no
-        lines: answer it and send the file again. `holds` are questions that keep only some lines back.
+        `/v1/documents/imports/{batch}`, first with `dry_run`. With a `question` there are no lines:
+        answer it and send the file again. `holds` are questions about some lines only, which stay pending
+        until you answer.
       x-permission: imports.write
       x-audit: read
       x-max-body: 50331648
@@ -2930,8 +2932,8 @@ paths:
       tags: [imports]
       summary: Read dates, countries and numbers as people type them
       description: |
-        For forms: gives the reading that an import would give each text. Nothing is searched,
-        kept or audited. A text that can't be read for certain gets a `problem`, with 200.
+        Reads each text of a form in the same way as an import does. Nothing is searched, kept or
+        audited. A text that can't be read for certain gets a `problem`, with 200.
       x-permission: own
       x-audit: none
       x-max-body: 65536
@@ -2966,10 +2968,11 @@ paths:
     post:
       operationId: recognisePersons
       tags: [imports]
-      summary: Find the entries of a list's persons
+      summary: Find which persons of a file already have entries
       description: |
-        For a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all persons
-        of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or kept.
+        Serves a client that reads a list itself; `/v1/imports/read` does the same for an uploaded one. It compares all
+        persons of a file with the caller's own entries, by document, case reference, name and birth. Nothing is written or
+        kept.
       x-permission: imports.write
       x-audit: read
       x-max-body: 50331648
@@ -3008,11 +3011,10 @@ paths:
       tags: [imports]
       summary: Write up to 256 entries of a batch
       description: |
-        Each line stands alone: a bad one is rejected and the others are
-        written. A line with an `id` replaces that entry if it exists, so a
-        broken-off import can be sent again; a line equal to what is stored is
-        `unchanged`. `dry_run=true` checks everything, photos included, and
-        writes nothing. Send as many requests as needed under one batch name;
+        Each line is handled separately: an invalid line is rejected and the others are written. A
+        line with an `id` replaces that entry if it exists, so an interrupted import can be sent
+        again; a line equal to what is stored is `unchanged`. `dry_run=true` checks everything,
+        photos included, and writes nothing. Send as many requests as needed under one batch name;
         the batch can be undone as a whole.
       x-permission: imports.write
       x-audit: write
@@ -3070,12 +3072,12 @@ paths:
     post:
       operationId: changeEntries
       tags: [imports]
-      summary: Change who may get a set of entries, or their review date
+      summary: Change the sharing or the review date of many entries
       description: |
         Changes the caller's own entries that pass the filter and have not ended, up to 256 a
-        request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview
-        and writes nothing. Each entry stands alone. `/v1/imports/{batch}/undo` takes the
-        batch back. A review date that is later than before needs `extension_assessment`.
+        request: while the answer has `next`, send it as `after`. `dry_run=true` is the preview and
+        writes nothing. Each entry is handled separately. `/v1/imports/{batch}/undo` undoes the
+        batch. A review date that is later than before needs `extension_assessment`.
       x-permission: imports.write
       x-audit: write
       x-max-body: 16384
@@ -3122,7 +3124,7 @@ paths:
       operationId: listMyImports
       tags: [imports]
       summary: List the caller's imports that can be undone
-      description: The batches of entries and of documents that the caller began, the newest first, and 100 at most.
+      description: Returns the batches of entries and of documents that the caller began, the newest first, and 100 at most.
       x-permission: imports.write
       x-audit: read
       responses:
@@ -3146,8 +3148,8 @@ paths:
     get:
       operationId: getListSource
       tags: [imports]
-      summary: Read what a named list remembers
-      description: For a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
+      summary: Read the saved import settings of a named list
+      description: Serves a client that reads a list itself; `/v1/imports/read` applies the settings of its `source`.
       x-permission: imports.write
       x-audit: read
       parameters:
@@ -3173,10 +3175,10 @@ paths:
     post:
       operationId: rememberListSource
       tags: [imports]
-      summary: Remember how a list's edition was read
+      summary: Save the import settings of a named list
       description: |
-        Send the `settings` of `/v1/imports/read` once the edition is written. The batch's undo puts the earlier ones back.
-        Without `settings`, the list's are deleted for good.
+        Send the `settings` of `/v1/imports/read` once the edition is written. Undoing the batch restores the earlier
+        settings. A request without `settings` permanently deletes the list's settings.
       x-permission: imports.write
       x-audit: write
       x-max-body: 131072
@@ -3216,10 +3218,11 @@ paths:
     post:
       operationId: withdrawGone
       tags: [imports]
-      summary: Withdraw those who have left a list
+      summary: Withdraw the persons who have left a named list
       description: |
-        Send all of a plan's `gone` that are not `unsure`, once its lines are written. The batch's undo lists them again.
-        Each entry stands alone, and one that is withdrawn already is `unchanged`, so the request can be sent again.
+        Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
+        back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
+        request can be sent again.
       x-permission: imports.write
       x-audit: write
       x-max-body: 16777216
@@ -3259,7 +3262,10 @@ paths:
       operationId: undoImport
       tags: [imports]
       summary: Undo a batch
-      description: Withdraws the entries that the batch created and puts back the earlier version of those that it changed or withdrew, except where they were changed, erased or entered anew since, or another entry of the same owner has their document by now (`kept`).
+      description: |
+        Withdraws the entries that the batch created, and restores the entries that it changed or withdrew.
+        An entry is skipped (`kept`) if it was changed, erased or entered again since, or if another entry
+        of the same owner now has its document.
       x-permission: imports.write
       x-audit: write
       x-max-body: 16384
@@ -3299,10 +3305,10 @@ paths:
     get:
       operationId: countAlerts
       tags: [entries]
-      summary: Count the active entries by when they alert
+      summary: Count the active entries by when they raise a lead
       description: |
-        Counts now, which reads every entry; `alerts` in `GET /v1/cluster` is the last count and answers at once.
-        To see what a change does to the entries that were listed before it, count first, and count again with
+        Reads every entry to make a new count. For a quick answer, `alerts` in `GET /v1/cluster` has the last count. To
+        see what a change does to the entries that were listed before it, count first, and count again with
         `unchanged_since` set to the first answer's `last_change`. 409 `no_alert_counts` on a node that does not count.
       x-permission: entries.read
       x-audit: none
@@ -3339,8 +3345,10 @@ paths:
     get:
       operationId: getCluster
       tags: [cluster]
-      summary: The cluster as this node sees it
-      description: Role, leader, indexes and lag of every node, from this node's own knowledge; answered also when cut off.
+      summary: Read the state of the cluster as this node sees it
+      description: |
+        Returns the role, leader, indexes and lag of every node, as far as this node knows them. A node that
+        is cut off answers too.
       x-permission: cluster.read
       x-audit: none
       responses:
@@ -3402,10 +3410,10 @@ paths:
       tags: [cluster]
       summary: Report a node or an edge post as stolen
       description: |
-        Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that it held, which
-        revokes every API key except officers' keys of posts that it did not serve, the caller's too. The answer waits up to 15 seconds for
-        these steps; the leader goes on with them afterwards. A second report only sets `since` and adds `posts`. `GET /v1/cluster` lists the
-        tasks until they are done.
+        Opens an incident and removes the machine. For a node, the cluster then replaces the secrets that the node stored. This revokes
+        every API key, including the caller's, except officers' keys at posts that the node did not serve. The answer waits up to 15
+        seconds for these steps; the leader continues them afterwards. A second report only sets `since` and adds `posts`.
+        `GET /v1/cluster` lists the tasks until they are done.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 4096
@@ -3442,10 +3450,10 @@ paths:
       tags: [cluster]
       summary: Confirm the date of this node's clock
       description: |
-        Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. What has
-        ended by that date then ends for good, sessions included. 409 `other_date`: the node's clock shows another day.
-        409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a witness or the cluster's
-        own time contradicts the date, and the doubt stays.
+        Ends a doubt about the clock of the node that is asked, also at an edge post and without a quorum. Everything
+        that has expired by that date then ends permanently, including sessions. 409 `other_date`: the node's clock
+        shows another day. 409 `clock_jump`: the day is beyond `node.max_clock_jump`. 409 `clock_in_doubt`: a time
+        source or the cluster's own time contradicts the date, and the doubt stays.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 4096
@@ -3541,7 +3549,10 @@ paths:
       operationId: promoteMember
       tags: [cluster]
       summary: Make a nonvoter a voter
-      description: It counts for the quorum once it holds nearly all of the list; `GET /v1/cluster` shows that as `voting`. Only for nodes on good links, since writes and elections wait for voters. There is no way back but removing the node.
+      description: |
+        The node counts for the quorum once it has nearly all of the list; `GET /v1/cluster` then shows it
+        as `voting`. Promote only nodes on good links, because writes and elections wait for voters. The
+        only way to undo a promotion is to remove the node.
       x-permission: cluster.manage
       x-audit: cluster
       parameters:
@@ -3564,8 +3575,8 @@ paths:
     get:
       operationId: getDataKeys
       tags: [cluster]
-      summary: How the keys and the certificate authority stand
-      description: Of the node that is asked. No key is shown.
+      summary: Read the state of the keys and of the certificate authority
+      description: Describes the keys of the node that answers. The keys themselves are not shown.
       x-permission: cluster.manage
       x-audit: none
       responses:
@@ -3588,14 +3599,18 @@ paths:
       tags: [cluster]
       summary: Replace a key
       description: |
-        `node` replaces the key of what the asked node stores, `cluster` that of what all
-        share, for which every member must answer. The new key seals from now on; old data is
-        sealed anew in the background, and the old key destroyed when nothing needs it.
-        `tls` replaces the key by which the other nodes know the asked one, once all of them
-        know the next. `authority` begins to replace the cluster's certificate authority:
-        every member accepts the next one, then takes a certificate of it. When clients of
-        the API have it too, `finish` ends the old one. `without` names members that are not
-        waited for; they come back by themselves.
+        `node` replaces the key that encrypts this node's own data. `cluster` replaces the key for
+        the data that all nodes share; every member must be reachable. New data uses the new key at
+        once. Old data is encrypted again in the background, and the old key is destroyed when
+        nothing needs it.
+
+        `tls` replaces the key that identifies this node to the other nodes, once all of them know
+        the new key.
+
+        `authority` starts to replace the cluster's certificate authority. Every member accepts the
+        new authority, then gets a certificate from it. When API clients trust the new authority
+        too, `finish` retires the old authority. `without` names members not to wait for; they catch
+        up when they return.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 4096
@@ -3630,8 +3645,8 @@ paths:
     post:
       operationId: transferLeadership
       tags: [cluster]
-      summary: Hand leadership to another node
-      description: For maintenance. Writes pause for a moment; nothing acknowledged is lost.
+      summary: Make another node the leader
+      description: Use this operation before maintenance. Writes pause for a moment, and no acknowledged write is lost.
       x-permission: cluster.manage
       x-audit: cluster
       parameters:
@@ -3657,8 +3672,11 @@ paths:
     put:
       operationId: moveHome
       tags: [cluster]
-      summary: Tell an edge post where its home is reached
-      description: For a home whose nodes have other addresses now. Its keys stay as they are, so no other cluster can take its place. Asked of the edge post itself; any other cluster answers 409 `no_edge_post`.
+      summary: Give an edge post the new addresses of its home cluster
+      description: |
+        Send this request to the edge post when the home's nodes have new addresses. The home's keys do not
+        change, so no other cluster can take its place. A node that is not an edge post answers 409
+        `no_edge_post`.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 16384
@@ -3690,8 +3708,11 @@ paths:
     get:
       operationId: listEdgePosts
       tags: [cluster]
-      summary: The own posts that follow the signed feed
-      description: For links that raft is too much for, see ADR 0021. Every node gives the same answer, with the posts in trouble first. Posts that were removed stay on the list.
+      summary: List this cluster's edge posts
+      description: |
+        An edge post follows the signed feed, over a link that is too poor for raft (see ADR 0021). Every
+        node gives the same answer, with the posts in trouble first. Posts that were removed stay on the
+        list.
       x-permission: cluster.manage
       x-audit: none
       parameters:
@@ -3716,7 +3737,10 @@ paths:
       operationId: inviteEdgePost
       tags: [cluster]
       summary: Invite a post on a poor link
-      description: The answer holds the one word that `vigie join --feed` takes on the post's machine, once and within a week. It is a credential. Inviting a post again that has not joined makes the earlier word worthless.
+      description: |
+        Returns the invitation for `vigie join --feed` on the post's machine. The invitation is a secret,
+        and works once, within a week. If the post has not joined yet, inviting it again cancels the earlier
+        invitation.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 16384
@@ -3798,7 +3822,7 @@ paths:
     get:
       operationId: listPostsToCall
       tags: [entries]
-      summary: The edge posts that lack a withdrawal
+      summary: List the edge posts that have not confirmed a withdrawal
       description: |
         Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
         which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
@@ -3828,7 +3852,7 @@ paths:
       operationId: updateEdgePost
       tags: [cluster]
       summary: Set the phone numbers of an edge post
-      description: They are shown wherever somebody should call the post. An empty text removes them.
+      description: The numbers are shown wherever somebody should call the post. An empty text removes them.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 1024
@@ -3864,7 +3888,9 @@ paths:
       operationId: removeEdgePost
       tags: [cluster]
       summary: Remove an edge post
-      description: It gets nothing more from here on, and is told so when it asks next; then it deletes its list. Of a post that was stolen and never asks again, only the seal of its disk protects the list.
+      description: |
+        The post gets nothing more. At its next contact, it learns of the removal and deletes its list. If a
+        stolen post never makes contact again, only the encryption of its disk protects the list.
       x-permission: cluster.manage
       x-audit: cluster
       parameters:
@@ -3892,10 +3918,10 @@ paths:
       tags: [cluster]
       summary: Stop face search on all nodes, or allow it again
       description: |
-        Takes effect on every connected node as soon as it has applied the change; one
-        that is cut off hears of it when it is back. Names and documents go on: a probe
-        with photos is searched by the rest of it, and the lead has the cue
-        `face_search_off`. One with photos alone gets 503 `face_search_off`.
+        Each connected node applies the change at once. A node that is cut off applies it when its
+        link returns. Searches by name and by document continue. While face search is off, a probe's
+        photos are ignored, and the lead has the cue `face_search_off`. A probe with only photos
+        gets 503 `face_search_off`.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 16384
@@ -3925,12 +3951,12 @@ paths:
     get:
       operationId: getSearchRules
       tags: [calibration]
-      summary: How freely faces may be searched, and all decisions on it
+      summary: Read the limits on face search, and their history
       description: |
-        `target_fpir` bounds each node's own setting (`match.target_fpir`). Above
-        `floor_fpir` it takes two administrators. `minors_fpir` is the target for
-        entries about minors; at 0 they are found by names and documents alone.
-        Either way only the second line is shown them.
+        `target_fpir` is the maximum for each node's own setting (`match.target_fpir`). A value
+        above `floor_fpir` needs two administrators. `minors_fpir` is the target for entries about
+        minors; at 0 they are found by names and documents alone. Either way only the second line is
+        shown them.
       x-permission: calibration.read
       x-audit: none
       responses:
@@ -3952,9 +3978,9 @@ paths:
       tags: [calibration]
       summary: Propose other search rules
       description: |
-        Stricter rules, and a way back to the floor, hold at once: `status` is
-        `accepted`. Laxer ones wait for another administrator. Only people propose:
-        an API key gets 403 `people_only`. 409 `exists` while another proposal waits.
+        Stricter rules, and a return to `floor_fpir`, apply at once: `status` is `accepted`. Less
+        strict rules wait for another administrator. Only people can propose: an API key gets 403
+        `people_only`. The answer is 409 `exists` while another proposal waits.
       x-permission: calibration.decide
       x-audit: policy
       x-max-body: 8192
@@ -3992,8 +4018,8 @@ paths:
       tags: [calibration]
       summary: Accept or refuse proposed search rules
       description: |
-        Whoever proposed them can't accept them (403 `same_person`), but may refuse
-        them, which takes them back.
+        You cannot accept your own proposal (403 `same_person`), but you can cancel it by refusing
+        it.
       x-permission: calibration.decide
       x-audit: policy
       x-max-body: 8192
@@ -4036,13 +4062,12 @@ paths:
     get:
       operationId: getCalibration
       tags: [calibration]
-      summary: The calibration in force, and all decisions on it
+      summary: Read the current calibration and its history
       description: |
-        The calibration says what a face score is worth; see ADR 0010. `version`
-        is in force in the cluster, `used` is what this node compares with now.
-        They differ while a node projects its gallery anew after a decision, and
-        on a node that can't get or use the file: `state` says which. Every lead
-        names the calibration that it was made with.
+        The calibration turns face scores into evidence; see ADR 0010. `version` is in force in the
+        cluster, `used` is what this node compares with now. They differ while a node rebuilds its
+        gallery after a decision, and on a node that can't get or use the file: `state` says which.
+        Every lead names the calibration that it was made with.
       x-permission: calibration.read
       x-audit: none
       responses:
@@ -4070,21 +4095,19 @@ paths:
     put:
       operationId: adoptCalibration
       tags: [calibration]
-      summary: Put another calibration in force
+      summary: Make the cluster use another calibration
       description: |
-        Takes the file that `vigie calibrate` wrote. It must be for the model of
-        this node's engine, or for that of both its encoders (then `previous` and
-        the answer are about the calibration of both, `second` of
-        `GET /v1/calibration`; all nodes with that encoder follow), be unchanged since it was fitted, and say on how many
-        people of which groups it rests; else 422, with what is wrong. `previous`
-        is the version that the decision starts from: when another one is in
-        force, 412 `calibration_conflict`. The decision is recorded for good,
-        with who, when and why. The file must be on a majority of the voters
-        first, else 503 `file_not_taken`.
+        Takes a file from `vigie calibrate`. The file must be unchanged, must say how many people of which groups it is
+        based on, and must fit this node's model. Otherwise the answer is 422, with the reason. The file may also be for
+        both of this node's encoders. Then `previous` and the answer refer to `second` of `GET /v1/calibration`, and all
+        nodes with that encoder use the file.
 
-        The answer says what changes. Every node then projects its gallery anew
-        while the earlier one serves; `GET /v1/calibration` shows how far they
-        are. With `dry_run` nothing is decided.
+        `previous` is the version that you want to replace. If another version is in use, the answer is 412
+        `calibration_conflict`. The file must first reach a majority of the voters, or the answer is 503
+        `file_not_taken`. The decision is recorded permanently, with its author, time and reason.
+
+        The answer says what changes. Every node then rebuilds its gallery, and searches the earlier gallery in the
+        meantime. `GET /v1/calibration` shows the progress. With `dry_run`, nothing changes.
       x-permission: calibration.decide
       x-audit: policy
       x-max-body: 8388608
@@ -4129,13 +4152,13 @@ paths:
     post:
       operationId: importPartnerFile
       tags: [partners]
-      summary: Take over a file that a partner country sent by courier
+      summary: Import the list that a partner sent as a file
       description: |
-        The file that `vigie partner export` wrote there, or a part of it that is a
-        container by itself: `vigie partner import` sends long files in parts. It is
-        checked as what comes over the network is. What does not hold is refused with
-        422 `feed_refused` and the reason, and changes nothing; parts before it stay.
-        The same file again does no harm.
+        Takes a file that the partner wrote with `vigie partner export`, or a part of it that is a
+        complete container: `vigie partner import` sends long files in parts. The file is verified
+        like data from the network. A part that fails is refused with 422 `feed_refused` and the
+        reason, and changes nothing. Earlier parts stay imported. It is safe to send the same file
+        twice.
       x-permission: cluster.manage
       x-audit: cluster
       x-max-body: 33554432
@@ -4149,7 +4172,7 @@ paths:
             example: {file: VklHSUVGQwE=}
       responses:
         '200':
-          description: Taken over. The answer says what is held now.
+          description: The file is imported. The answer describes the list that is now stored.
           headers:
             X-Trace-Id: {$ref: '#/components/headers/TraceId'}
           content:
@@ -4173,8 +4196,10 @@ paths:
     get:
       operationId: getCountry
       tags: [partners]
-      summary: What this country is to its partners
-      description: 'The keys, the certificate in force and the card that partners get. `request` is the text of the next certificate, which the country''s offline keys are to sign.'
+      summary: Read this country's keys, certificate and card
+      description: |
+        Returns the keys, the certificate in force and the card that partners get. `request` is the text of
+        the next certificate, which the country's offline keys are to sign.
       x-permission: cluster.manage
       x-audit: none
       parameters:
@@ -4199,8 +4224,11 @@ paths:
     put:
       operationId: setUpCountry
       tags: [partners]
-      summary: Set up what this country is to its partners
-      description: 'The first one draws the keys of this cluster. A later one changes name and addresses, and draws another online key with `new_key`. Nothing is served before the offline keys have signed a certificate.'
+      summary: Set up this country's keys and card for partners
+      description: |
+        The first request creates this cluster's keys. Later requests change the name and the addresses, and
+        create another online key if `new_key` is set. Partners get nothing until the offline keys have
+        signed a certificate.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4241,8 +4269,10 @@ paths:
     put:
       operationId: certifyCountry
       tags: [partners]
-      summary: Put a certificate in force
-      description: 'The text of `request` with the signatures of the country''s offline keys. Online keys that it does not list are revoked.'
+      summary: Install a signed certificate
+      description: |
+        Takes the text of `request` with the signatures of the country's offline keys. Online keys that it
+        does not list are revoked.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4283,8 +4313,11 @@ paths:
     post:
       operationId: replaceCountryKeys
       tags: [partners]
-      summary: Replace the keys by which partners and edge posts know this country
-      description: 'Draws new TLS, recipient and online keys, and new secrets for all feeds. Edge posts move when they next ask, and unused invitations end. Partners move once the offline keys have signed the next certificate. Each call draws keys anew. 404 if there are no such keys.'
+      summary: Replace the keys that identify this country to partners and edge posts
+      description: |
+        Creates new TLS, recipient and online keys, and new secrets for all feeds. Edge posts switch at
+        their next contact, and unused invitations end. Partners switch once the offline keys have signed
+        the next certificate. Each call creates new keys. The answer is 404 if there are no keys to replace.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4322,8 +4355,11 @@ paths:
     post:
       operationId: openEpoch
       tags: [partners]
-      summary: Open the next epoch of the feeds
-      description: 'After a loss: partners have verified steps that this cluster has no more (`ahead` of a partner), and rightly refuse what it says since. Partners get nothing new before the offline keys have certified the epoch; `vigie restore` opens it by itself.'
+      summary: Start a new epoch of the feeds after a loss of data
+      description: |
+        Use this operation when partners have verified steps that this cluster has lost (a partner's
+        `ahead`), and therefore refuse its feed. Partners get nothing new until the offline keys have
+        certified the new epoch. `vigie restore` starts a new epoch automatically.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4364,8 +4400,12 @@ paths:
     get:
       operationId: getSharingPolicy
       tags: [partners]
-      summary: What is shared with whom
-      description: 'The policy in force, or with `revision` an earlier one: all are kept. Without one nothing leaves. Above every grant stands that only active entries leave, and only to countries that their `releasable_to` names. `services` says what the services of this country see of each other''s entries.'
+      summary: Read the sharing policy
+      description: |
+        Returns the current policy, or an earlier policy with `revision`. All revisions are kept. Without a
+        policy, partners get nothing. Whatever the policy grants, only active entries are sent, and only to
+        countries that their `releasable_to` names. `services` says what the services of this country see of
+        each other's entries.
       x-permission: cluster.manage
       x-audit: none
       parameters:
@@ -4394,8 +4434,11 @@ paths:
     put:
       operationId: setSharingPolicy
       tags: [partners]
-      summary: Share something else
-      description: 'Replaces the policy if `revision` is that of the one in force (0 for none), else 412. Partners are told within seconds; what they may no longer see is withdrawn there.'
+      summary: Replace the sharing policy
+      description: |
+        `revision` must be the revision of the current policy, or 0 if there is no policy. Otherwise the
+        answer is 412. Partners get the change within seconds, and lose the items that they may no longer
+        see.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4438,9 +4481,9 @@ paths:
       tags: [cluster]
       summary: Confirm an edge post, or the accounts and keys, after a restore
       description: |
-        A backup or a snapshot does not know who was shut out after it. With `post`, that edge
-        post gets new records again. Without it, the accounts, API keys and partners leave
-        the cluster's `recovery_tasks`.
+        A backup or a snapshot brings back access that was removed after it was made. With `post`,
+        that edge post gets new items again. Without `post`, the accounts, API keys and partners
+        leave the cluster's `recovery_tasks`.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4481,11 +4524,11 @@ paths:
     post:
       operationId: resumeFeed
       tags: [partners]
-      summary: Serve a recipient again that is not settled after a loss
+      summary: Resume sending the list to a partner after a loss of data
       description: |
-        The decision that a partner gets the list as it is now. It loses the records that
-        it has not given back, and those that the sharing policy in force does not show it.
-        For an edge post, which is always served, this only ends the wait for its answer.
+        The partner gets the list as it is now. It loses the items that it has not sent back, and
+        the items that the current sharing policy does not allow. An edge post's feed is never
+        paused, so for a post this only ends the wait for its answer.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4526,11 +4569,11 @@ paths:
     get:
       operationId: listReturned
       tags: [partners]
-      summary: Records that partners and posts gave back after a loss
+      summary: List the items that partners and posts sent back after a loss of data
       description: |
-        When a backup was restored, or a cluster recovered, partner countries and edge
-        posts hand in what this country had signed for them since. The list has the
-        records that nobody has changed since they came back: each is to be looked at.
+        After a restore or a recovery, partners and edge posts send back the lost changes that this
+        country had signed. This operation lists the returned items that nobody has changed since.
+        Check each item.
       x-permission: entries.write
       x-audit: none
       parameters:
@@ -4559,8 +4602,8 @@ paths:
     get:
       operationId: listPartners
       tags: [partners]
-      summary: The partner countries
-      description: 'What is sent to each, and how far it has got.'
+      summary: List the partner countries
+      description: 'Returns what is sent to each partner, and how much the partner has received.'
       x-permission: cluster.manage
       x-audit: none
       parameters:
@@ -4586,7 +4629,9 @@ paths:
       operationId: addPartner
       tags: [partners]
       summary: Pair with a country
-      description: 'Takes the card that the partner sent, if `fingerprint` is the one that its people read out. `replace` takes a new card of a partner that is there.'
+      description: |
+        Takes the card that the partner sent. `fingerprint` must be the fingerprint that the partner's staff
+        read to you. Set `replace` to replace the card of an existing partner.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 65536
@@ -4627,8 +4672,8 @@ paths:
     get:
       operationId: getPartner
       tags: [partners]
-      summary: One partner country
-      description: 'What is sent to it, and how far it has got.'
+      summary: Read a partner country
+      description: 'Returns what is sent to the partner, and how much the partner has received.'
       x-permission: cluster.manage
       x-audit: none
       parameters:
@@ -4655,7 +4700,9 @@ paths:
       operationId: removePartner
       tags: [partners]
       summary: End the pairing with a country
-      description: 'It gets nothing more from here on. What it holds already it holds: only the partner can delete that. Its own list is deleted here; `held` proves what it was.'
+      description: |
+        The partner gets nothing more, but keeps what it has received: only the partner can delete that
+        data. The partner's list is deleted here, and `held` proves which list was stored.
       x-permission: cluster.manage
       x-audit: policy
       parameters:
@@ -4690,13 +4737,13 @@ paths:
     put:
       operationId: setPartnerBodyVersion
       tags: [partners]
-      summary: Say which fields a partner without a link can read
+      summary: Set which fields a partner without a link can read
       description: |
         Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
-        bodies, objects from version 3 on, and kinds of ending from version 4 on.
-        A partner with a link says so by itself, and what it says holds. For one that is
-        served by courier, ask its operator: an older release sets aside every entry that has one
-        of these fields.
+        bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
+        link reports its body version automatically, and that report overrides this setting. If a
+        partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+        that has one of these fields.
       x-permission: cluster.manage
       x-audit: policy
       x-max-body: 1024
@@ -4736,8 +4783,10 @@ paths:
     post:
       operationId: rotatePartner
       tags: [partners]
-      summary: Draw new secrets for the feed to a partner
-      description: 'The content key, and the secret that hides what is withheld. This happens by itself every 30 days.'
+      summary: Replace the secrets of the feed to a partner
+      description: |
+        Replaces the key that encrypts the feed, and the secret that hides the fields that are not shared.
+        This also happens automatically every 30 days.
       x-permission: cluster.manage
       x-audit: policy
       parameters:
@@ -4772,8 +4821,11 @@ paths:
     get:
       operationId: exportPartnerFeed
       tags: [partners]
-      summary: What a partner may see, as a file for a courier
-      description: 'The format of `docs/feed-format.md`, encrypted to the partner. Without `from` the whole state, else what came after so many steps.'
+      summary: Export the list for a partner as a file for a courier
+      description: |
+        Returns a file in the format of `docs/feed-format.md`, encrypted for the partner. Without `from`,
+        the file contains everything that the partner may see. With `from`, it contains the changes after
+        that step.
       x-permission: cluster.manage
       x-audit: read
       parameters:
@@ -4808,8 +4860,10 @@ paths:
     get:
       operationId: previewPartnerEntry
       tags: [partners]
-      summary: What a partner would see of an entry, and why not more
-      description: 'The policy in force and the entry as they are now. `entry` is the copy that the partner gets; absent when it gets none.'
+      summary: Show what a partner sees of an entry, and why
+      description: |
+        Uses the current policy and the current entry. `entry` is the copy that the partner gets. It is
+        absent if the partner gets nothing.
       x-permission: cluster.manage
       x-audit: read
       parameters:
@@ -4838,8 +4892,8 @@ paths:
     get:
       operationId: listDisclosures
       tags: [partners]
-      summary: What a partner is shown of single entries beyond the sharing policy
-      description: Oldest decision first.
+      summary: List the entries of which a partner gets more than the policy allows
+      description: Returns the disclosures, the oldest first.
       x-permission: cluster.manage
       x-audit: read
       parameters:
@@ -4867,13 +4921,14 @@ paths:
     post:
       operationId: disclosePartnerEntry
       tags: [partners]
-      summary: Show a partner more of one entry
+      summary: Share more of one entry with a partner than the policy allows
       description: |
-        Groups of fields that the sharing policy withholds, after a confirmed hit or on
-        request. The partner must be shown the entry already. It checks them against the signed
-        leaf that it holds: they are what they were when it was written. Later versions of the
-        entry are disclosed likewise, until `end`; what was told stays told. The owner of the
-        entry decides, and the audit event names partner, groups and reason.
+        Discloses groups of fields that the sharing policy does not share, after a confirmed hit or
+        on request. The entry must already be shared with the partner. The partner checks the fields
+        against the signed leaf that it stores, which proves that they are unaltered. Later versions
+        of the entry are disclosed too, until you send `end`. You cannot take back what the partner
+        has received. The owner of the entry decides, and the audit event names partner, groups and
+        reason.
       x-permission: entries.write
       x-audit: export
       x-max-body: 4096
@@ -4915,8 +4970,10 @@ paths:
     get:
       operationId: previewServiceEntry
       tags: [partners]
-      summary: What a service of this country sees of an entry, and why not more
-      description: 'The policy in force and the entry as they are now. `entry` is the part that the service sees; absent when it sees none. In a lead it sees the core at least.'
+      summary: Show what another service of this country sees of an entry, and why
+      description: |
+        Uses the current policy and the current entry. `entry` is the part that the service sees. It is
+        absent if the service sees nothing. In a lead, the service sees at least the group `core`.
       x-permission: cluster.manage
       x-audit: read
       parameters:
@@ -4950,12 +5007,12 @@ paths:
     get:
       operationId: listNameFamilies
       tags: [families]
-      summary: The table of spelling families in force
+      summary: Read the table of spelling families
       description: |
-        Diallo, Jallow and Djaló are one family's name. The table is what the
-        release brings and what administrators have added to it since, see ADR
-        0015. `version` is what leads name under `models.names`; `revision` counts
-        the accepted changes. With `spelling` only the families that it belongs to.
+        A family groups the spellings of one name, such as Diallo, Jallow and Djaló. The table
+        contains the built-in families and the administrators' additions; see ADR 0015. `version` is
+        what leads name under `models.names`; `revision` counts the accepted changes. With
+        `spelling`, only the families of that spelling are returned.
       x-permission: families.read
       x-audit: none
       parameters:
@@ -4990,8 +5047,8 @@ paths:
     get:
       operationId: listFamilyChanges
       tags: [families]
-      summary: Every change that was proposed, and what became of it
-      description: The newest first, page by page. Nothing is ever removed.
+      summary: List the proposed changes to the spelling families, with their results
+      description: Returns the changes page by page, the newest first. Nothing is ever removed.
       x-permission: families.read
       x-audit: none
       parameters:
@@ -5024,18 +5081,17 @@ paths:
     post:
       operationId: proposeFamilyChange
       tags: [families]
-      summary: Propose a change to the table
+      summary: Propose a change to the spelling families
       description: |
-        `add` makes a new family of two spellings or more, `extend` adds spellings
-        to a family, `withdraw` takes an accepted change back. The answer says what
-        the change would do to the entries on this node's list; with `dry_run` that
-        is all. Nothing counts before another administrator has accepted it.
+        `add` makes a new family of two spellings or more, `extend` adds spellings to a family,
+        `withdraw` undoes an accepted change. The answer says what the change would do to the
+        entries on this node's list; with `dry_run` nothing is proposed. The change applies only
+        after another administrator has accepted it.
 
-        A spelling that belongs to another family already is refused with 409
-        `family_conflict`, which names the family, unless `allow_shared` says that
-        it is meant: a search by it then meets the names of both, and their other
-        spellings stay apart. Only people propose: an API key gets 403
-        `people_only`.
+        A spelling that belongs to another family already is refused with 409 `family_conflict`,
+        which names the family, unless `allow_shared` is set. A search for a shared spelling finds
+        the names of both families, but their other spellings stay separate. Only people propose: an
+        API key gets 403 `people_only`.
       x-permission: families.decide
       x-audit: policy
       x-max-body: 16384
@@ -5091,11 +5147,10 @@ paths:
     get:
       operationId: getFamilyChange
       tags: [families]
-      summary: Read a change; what it would do while it waits for a review
+      summary: Read a change to the spelling families, with a preview of its effect
       description: |
-        `preview` holds a change that is proposed against this node's list as it is
-        now: what a reviewer decides on. It is made when it is asked for, and takes
-        longer on a longer list.
+        While the change waits for a review, `preview` shows the reviewer its effect on this node's
+        current list. The preview is computed for each request, and takes longer on a longer list.
       x-permission: families.read
       x-audit: none
       parameters:
@@ -5127,12 +5182,11 @@ paths:
       tags: [families]
       summary: Accept or refuse a proposed change
       description: |
-        Whoever proposed the change can't accept it (403 `same_person`), but may
-        refuse it, which takes it back. An API key gets 403 `people_only`. With
-        `accept`, `revision` is that of the table that the reviewer saw the effect
-        on; when it has changed, 412 `families_conflict`: look at the effect again.
-        Every node takes the table over when it applies the decision, and computes
-        the keys anew of the words concerned.
+        You cannot accept your own proposal (403 `same_person`), but you can cancel it by refusing
+        it. An API key gets 403 `people_only`. With `accept`, send the table's `revision` from the
+        preview. If the table has changed since, the answer is 412 `families_conflict`: check the
+        effect again. Every node uses the new table as soon as it applies the decision, and indexes
+        the affected words again.
       x-permission: families.decide
       x-audit: policy
       x-max-body: 8192
@@ -5174,14 +5228,13 @@ paths:
     get:
       operationId: listAdjudications
       tags: [adjudications]
-      summary: What people made of candidates, and what waits for the second line
+      summary: List the records of leads, including the second line's queue
       description: |
-        Without `since` the newest change first; `next` is the `before` of the page
-        after. With `since`, what has changed from there on, oldest change first, and
-        `next` is the next `since`: with `wait`, the answer comes as soon as there is
-        something, or empty when the time is up. A client that was away goes on where
-        it was and misses nothing. Begin with the `place` of the newest record, or
-        `0.0`.
+        Without `since`, the newest change comes first. Send `next` as `before` to get the next
+        page. With `since`, the answer has the changes from that position on, the oldest first. Send
+        `next` as the next `since`. With `wait`, the answer comes as soon as there is a change, or
+        is empty when the time is up. A client that was disconnected continues from its last
+        position and misses nothing. Start with the `place` of the newest record, or with `0.0`.
 
         Records with `discreet` were never shown to the first line: the traveller is,
         or was, at that post, and must not notice. The answer is this node's copy.
@@ -5193,7 +5246,7 @@ paths:
         - {$ref: '#/components/parameters/Limit'}
         - name: status
           in: query
-          description: Only records that stand so; `possible` is the queue of the second line.
+          description: Only records with this status; `possible` is the queue of the second line.
           schema: {$ref: '#/components/schemas/Verdict'}
         - name: post
           in: query
@@ -5246,18 +5299,18 @@ paths:
     post:
       operationId: giveVerdict
       tags: [adjudications]
-      summary: Say what became of a candidate
+      summary: Give a verdict on a candidate of a lead
       description: |
-        For whoever was given the lead: `receipt` is the lead's, `entry_id` one of its
-        candidates. `possible` passes the traveller on to the second line, with all the leads of the search. A candidate
-        that is `confirmed` is a hit; where the entry asks to hold, refuse or search the
-        person, or to take a document, it takes two people, one of them of the second
-        line (`awaits`). The same account does not count twice (403 `same_person`). An API key can only give `possible`,
-        on an undecided lead of its own search (otherwise 403 `people_only`). `advice` says what to do next.
+        The account that got the lead sends the lead's `receipt`, and one of its candidates as `entry_id`. `possible`
+        passes the traveller on to the second line, with all the leads of the search. A candidate that is `confirmed` is
+        a hit; where the entry asks to hold, refuse or search the person, or to take a document, two people must
+        confirm, one of them of the second line (`awaits`). The same account does not count twice (403 `same_person`).
+        An API key can only give `possible`, on an undecided lead of its own search (otherwise 403 `people_only`).
+        `advice` says what to do next.
 
-        A reported document is referred and decided in the same way, with the `report_id`
-        of the lead's finding as `entry_id`. `confirmed` then says that it is the reported
-        document, `not_same_person` that it is another.
+        A reported document is referred and decided in the same way, with the `report_id` of the lead's finding as
+        `entry_id`. `confirmed` then says that it is the reported document, `not_same_person` that it is a different
+        document.
 
         A post that is cut off keeps the verdict, says so (`kept`), and sends it on when
         the link is back, with the time at which it was given. It counts at that post at once.
@@ -5301,16 +5354,16 @@ paths:
     get:
       operationId: followAdjudications
       tags: [adjudications]
-      summary: What people make of candidates, told as it happens
+      summary: Follow changes of records as a stream of events
       description: |
-        Server-sent events: each change of a record as the `data` of a message, with its
-        `place` as the event's `id`, oldest change first. A client that was away sends the
-        last one as `Last-Event-ID`, as browsers do by themselves, or as `since`, and
-        misses nothing. An event `still` says every 15 seconds that the link holds; one
-        also opens the stream, and its `id` is the place reached. A record may come twice. The
-        answer ends after a minute: come again from the last place. It ends at once when the
-        session or key ends, or the account's role, post or service changes. The records are this
-        node's copy; each message is in the audit log before it leaves.
+        Returns server-sent events. Each change of a record is the `data` of a message, with its
+        `place` as the event's `id`, oldest change first. A client that was disconnected sends the
+        last id as `Last-Event-ID`, as browsers do by themselves, or as `since`, and misses nothing.
+        An event `still` says every 15 seconds that the link works. Such an event also opens the
+        stream, and its `id` is the place reached. A record may come twice. The answer ends after a
+        minute: connect again from the last place. It ends at once when the session or key ends, or
+        the account's role, post or service changes. The records are this node's copy; each message
+        is in the audit log before it leaves.
       x-permission: verdicts.read
       x-audit: read
       x-locked-screen: true
@@ -5342,8 +5395,8 @@ paths:
     get:
       operationId: getAdjudication
       tags: [adjudications]
-      summary: Read what people made of one candidate
-      description: Every verdict with who, when, where and on what ground. This node's copy.
+      summary: Read the record of one lead
+      description: Returns every verdict with its author, time, post and grounds, from this node's copy.
       x-permission: verdicts.read
       x-audit: read
       parameters:
@@ -5370,10 +5423,10 @@ paths:
     post:
       operationId: decideAdjudication
       tags: [adjudications]
-      summary: Decide as the second line
+      summary: Give the second line's verdict on a record
       description: |
-        As `giveVerdict`, on a record that is there. The verdict `possible` opens a
-        decided record again; what was said before stays in it.
+        Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
+        record, and the earlier verdicts stay in the record.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 8192
@@ -5394,14 +5447,14 @@ paths:
       tags: [adjudications]
       summary: Send the traveller's photo and data with a referral
       description: |
-        For the account that searched, after a verdict that passed the candidate on:
-        `token` is that answer's `attach_token`. The referral stands whatever becomes of
-        this request. A record keeps its first attachment, so the request may be repeated.
+        The account that searched sends this request after it has referred the candidate. `token` is
+        the `attach_token` from the answer to that verdict. The referral is valid even if this
+        request fails. A record keeps its first attachment, so the request may be repeated.
 
-        The attachment is one sealed file on this node, also while the node is cut off;
-        an edge post hands it to its home. It enters no log, snapshot, feed or backup. It
-        is erased with the decision unless the hit is confirmed, 72 hours after the search
-        without a decision, and with the hit's record. From then on the answer is 409.
+        The attachment is one sealed file on this node, also while the node is cut off; an edge post
+        hands it to its home. It enters no log, snapshot, feed or backup. It is erased at the
+        decision, unless the hit is confirmed: then it is erased with the hit's record. Without a
+        decision, it is erased 72 hours after the search. From then on the answer is 409.
       x-permission: verdicts.give
       x-audit: write
       x-max-body: 44040192
@@ -5436,11 +5489,11 @@ paths:
     get:
       operationId: getAttachment
       tags: [adjudications]
-      summary: See the traveller of a referral
+      summary: Read the traveller's photo and data from a referral
       description: |
-        For people; no API key gets it. An officer sees only a traveller who is still at his own post, and of the entry only the
-        names and births, when he is asked to confirm. This node fetches the attachment from the node that holds it, and keeps
-        no copy. Without one, `state` says why.
+        Only people can read an attachment; API keys cannot. An officer sees only a traveller who is still at his own post, and
+        of the entry only the names and births, when he is asked to confirm. This node fetches the attachment from the node that
+        stores it, and keeps no copy. If there is no attachment, `state` says why.
       x-permission: verdicts.give
       x-audit: read
       parameters:
@@ -5469,9 +5522,10 @@ paths:
       tags: [adjudications]
       summary: Correct the traveller's data, or add the second line's photo
       description: |
-        For people of the second line. Send all of the traveller's data as they should read, or photos alone to leave the data as
-        they are. A photo takes the place of the one of its kind. What the officer sent is kept as `original`. The correction is
-        stored and erased with the attachment: 409 once that is erased, and 503 while its node does not answer.
+        Only people of the second line can make a correction. Send all of the traveller's data as they should read, or photos
+        alone to leave the data as they are. A photo replaces the earlier photo of the same kind. What the officer sent is kept
+        as `original`. The correction is stored and erased with the attachment: 409 once that is erased, and 503 while its node
+        does not answer.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 44040192
@@ -5506,16 +5560,15 @@ paths:
     post:
       operationId: addFollowUp
       tags: [adjudications]
-      summary: Record what followed a hit
+      summary: Record a measure, such as an arrest, after a confirmed hit
       description: |
-        For people, on a hit or a traveller to release. A hit
-        takes up to ten measures, such as an arrest and then a handover. None is ever
-        removed, and repeating the last one changes nothing. The record's `instruction` lists the measures
-        that it takes. Any other gets 409: `entry_ended`, `may_have_expired`, `not_confirmed`, or
-        `measure_not_allowed` if the entry's action does not allow it.
+        A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
+        as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+        record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
+        `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 
         An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
-        but an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+        except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
       x-permission: verdicts.give
       x-audit: write
       x-max-body: 1024
@@ -5556,12 +5609,12 @@ paths:
     get:
       operationId: getHandover
       tags: [adjudications]
-      summary: The page that goes with a person who is handed over
+      summary: Get the page that goes with a person who is handed over
       description: |
-        One A4 page to print, for people, on a confirmed hit on a person (else 409).
-        Its digests also stand in the signed file for the court. The page says what it lacks, and if the
-        entry has changed or ended since. The disclosure is audited with its recipient.
-        An officer gets it for the referrals of his own post.
+        Returns one A4 page to print. Only people can get it, and only for a confirmed hit on a person
+        (otherwise 409). Its digests also appear in the signed file for the court. The page says what it
+        lacks, and if the entry has changed or ended since. The disclosure is audited with its
+        recipient. An officer gets it for the referrals of his own post.
       x-permission: verdicts.give
       x-audit: export
       parameters:
@@ -5600,12 +5653,12 @@ paths:
     post:
       operationId: skipLead
       tags: [adjudications]
-      summary: Say that a lead was left without a verdict, or a question without an answer
+      summary: Report that a lead got no verdict, or a question no answer
       description: |
-        Opens a record with `attention: skipped` for each candidate or reported document that has none.
-        For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
-        It holds nothing of the traveller. A node that is cut off sends it on later, and repeating the
-        request changes nothing.
+        Opens a record with `attention: skipped` for each candidate or reported document that has no
+        record. For a question, send the lead's `question_receipt` as `receipt`, and no `entry_ids`.
+        The record contains nothing about the traveller. A node that is cut off sends it on later, and
+        repeating the request changes nothing.
       x-permission: verdicts.give
       x-audit: write
       x-locked-screen: true
@@ -5637,13 +5690,12 @@ paths:
     get:
       operationId: listMyReferrals
       tags: [adjudications]
-      summary: What became of the leads of one's own searches
+      summary: List the results of your own referrals
       description: |
-        The records that verdicts on one's own leads opened, and for a person those that colleagues at the post referred.
-        The last change comes first, 200 at most. Open ones stay for 72 hours, whatever `hours` says.
-        To follow them live, send the last
-        answer's `version` as `seen`, with `wait`. Discreet alerts are never listed, and
-        change neither `version` nor when the answer comes.
+        Returns the records that were opened by verdicts on your own leads. A person also gets the records that
+        colleagues at the post referred. The last change comes first, 200 at most. Open records stay for 72 hours,
+        whatever `hours` says. To follow them live, send the last answer's `version` as `seen`, with `wait`. Discreet
+        leads are never listed, and change neither `version` nor when the answer comes.
       x-permission: verdicts.give
       x-audit: read
       x-locked-screen: true
@@ -5683,8 +5735,8 @@ paths:
     get:
       operationId: getMyShift
       tags: [adjudications]
-      summary: Count one's own checks
-      description: From this node's audit log, by the outcome that the account was shown.
+      summary: Count your own checks
+      description: Counts your searches in this node's audit log, by the outcome that you were shown.
       x-permission: verdicts.give
       x-audit: read
       parameters:
@@ -5710,23 +5762,21 @@ paths:
     post:
       operationId: clearTraveller
       tags: [adjudications]
-      summary: Remember that the traveller is another person
+      summary: Clear a traveller who is not the wanted person
       description: |
-        After the verdict `not_same_person`, so that the traveller is not held up for
-        this entry at each post again: a lead on somebody who shows one of these
-        documents then leaves the entry out, unless a face says otherwise, and says when they
-        were ruled out (`cleared`). Where the entry has a photo, the officer is asked for one
-        first. Get the traveller's agreement. Numbers are kept as hashes under a salt of
-        their own, until the end date, a year at most.
+        Use this operation after the verdict `not_same_person`, so that the traveller is not stopped again for this entry. Get
+        the traveller's agreement first. When a person shows one of these documents, the lead leaves the entry out, unless the
+        face matches the entry. The lead also says when the traveller was cleared (`cleared`). If the entry has a photo, the
+        officer is first asked to take a photo. The document numbers are stored as hashes with their own salt, until the end date
+        and for a year at most.
 
-        `misused_identity`: the wanted person uses the traveller's name or document.
-        Then the candidate is left out of the traveller's leads altogether, but only when
-        a photo was searched and the face speaks against the entry's.
+        `misused_identity`: the wanted person uses the traveller's name or document. Then the candidate is left out of the
+        traveller's leads altogether, but only when a photo was searched and the face differs from the entry's face.
 
         The caller's service must see the entry's identity and documents (else 403). A clearance never covers a document that the
         entry lists, now (422 `listed_document`) or later, unless an administrator of the owner gives it with `misused_identity`.
-        An edge post passes its appointed supervisors' clearances to its home, and needs the link for that.
-        It ends when the record is opened again, and when a change contradicts the entry's identity.
+        An edge post passes its appointed supervisors' clearances to its home, and needs the link for that. A clearance ends when
+        the record is opened again, and when a change contradicts the entry's identity.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 8192
@@ -5767,8 +5817,10 @@ paths:
     post:
       operationId: withdrawClearance
       tags: [adjudications]
-      summary: Forget the traveller again
-      description: At the traveller's wish, or because it was wrong. What was kept of the documents is deleted.
+      summary: Revoke a clearance
+      description: |
+        Use this operation if the traveller asks for it, or if the clearance was wrong. The stored hashes of
+        the documents are deleted.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 4096
@@ -5787,22 +5839,22 @@ paths:
     post:
       operationId: exportDossier
       tags: [adjudications]
-      summary: The file on a hit, for a court
+      summary: Export the signed file on a hit for a court
       description: |
-        A ZIP archive, signed by the node that is asked: the entry as it stood when it came
-        up, the verdicts, who saw and did what, the versions and what a face score was worth,
-        in `dossier.html` to be read and in `dossier.json`. Every audit event comes with the
-        proof that it was in its node's log, and the other nodes sign that they remember the
-        same logs. `vigie audit verify FILE` checks it all without a network.
+        Returns a ZIP archive, signed by the node that answers. It contains the entry as it was at
+        the search, the verdicts, the audit events, the versions, and the meaning of the face score.
+        `dossier.html` is for people, and `dossier.json` is for programs. Every audit event comes
+        with the proof that it was in its node's log, and the other nodes sign that they remember
+        the same logs. `vigie audit verify FILE` checks it all without a network.
 
         The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
         string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 
-        All members are asked for their logs; a voter reads the others from its copies. An entry
-        of a partner country is left out: its owner discloses it. Templates never leave.
-        The file has the referred traveller too, if the hit is confirmed.
-        The disclosure is audited with its recipient, and is a person's: an API key gets 403
-        `people_only`. 409 `not_confirmed` for a record that is no hit, unless `unconfirmed`.
+        All members are asked for their logs; a voter reads the others from its copies. An entry of
+        a partner country is left out: its owner discloses it. Templates are never included. The
+        file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
+        its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
+        not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
       x-permission: evidence.export
       x-audit: export
       x-max-body: 4096
@@ -5839,11 +5891,11 @@ paths:
     get:
       operationId: listStops
       tags: [adjudications]
-      summary: Who waits or is held on the caller's entries
+      summary: List the travellers who wait or are held because of your entries
       description: |
-        Travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have reported.
-        It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever was handed
-        over on an entry that has ended since is listed only with `entry_id`.
+        Returns the travellers who wait for a decision or are held on an entry of the caller's service, here or as partners have
+        reported. It lists the last 30 days, and older arrests. A post that is cut off may hold somebody who is not listed. Whoever
+        was handed over on an entry that has ended since is listed only with `entry_id`.
       x-permission: entries.write
       x-audit: read
       parameters:
@@ -5879,10 +5931,11 @@ paths:
     get:
       operationId: listClearances
       tags: [adjudications]
-      summary: Which travellers are cleared of which entries
+      summary: List the clearances of travellers
       description: |
-        The clearances that have not run out, on entries that the caller may read, with those that partners have reported on this
-        country's entries. `withdrawClearance` revokes one by its `id`; a partner does so when the next step of the feed arrives.
+        Returns the clearances that have not expired, on entries that the caller may read, with those that partners have reported
+        on this country's entries. `withdrawClearance` revokes a clearance by its `id`; a partner does so when the next step of
+        the feed arrives.
       x-permission: verdicts.decide
       x-audit: read
       parameters:
@@ -5928,13 +5981,13 @@ paths:
     get:
       operationId: listHitReports
       tags: [adjudications]
-      summary: What became of entries in other countries
+      summary: List the hit reports received from partners and sent to them
       description: |
-        `received`: a partner reports on an entry of this country; acknowledge it.
-        `sent`: this country reported on a partner's, by itself, when the candidate was
-        decided on or opened again. A report has nothing of the traveller. It travels
-        with the feed to the partner, and waits as long as that does. Those that wait for
-        an answer come first, the oldest first.
+        `received` marks a partner's report on an entry of this country, which you must acknowledge.
+        `sent` marks this country's report on a partner's entry, which is sent automatically when a
+        record is decided or reopened. A report contains nothing about the traveller. It travels
+        with the feed to the partner, and waits when the feed waits. Reports that are not
+        acknowledged come first, the oldest first.
       x-permission: verdicts.read
       x-audit: read
       parameters:
@@ -5969,7 +6022,7 @@ paths:
       operationId: acknowledgeHitReport
       tags: [adjudications]
       summary: Tell a partner that its report was read
-      description: The partner sees when, and a pseudonym of who. A verdict that changes has to be acknowledged again.
+      description: The partner sees the time, and a pseudonym of the reader. A verdict that changes has to be acknowledged again.
       x-permission: verdicts.decide
       x-audit: write
       parameters:
@@ -5981,11 +6034,11 @@ paths:
     get:
       operationId: listErasures
       tags: [audit]
-      summary: List what was erased
+      summary: List the erased items
       description: |
-        Notes without content, in the order of the records' ids. `traces_on` names
-        the nodes whose log, snapshots or history may still hold a record, as they
-        last said.
+        Returns a note for each erased item, without its content, in the order of the ids.
+        `traces_on` names the nodes whose log, snapshots or history may still contain the item,
+        according to their last report.
       x-permission: audit.read
       x-audit: read
       parameters:
@@ -6013,12 +6066,11 @@ paths:
     post:
       operationId: eraseRecords
       tags: [entries]
-      summary: Erase records that have ended
+      summary: Permanently erase entries and reported documents that have ended
       description: |
-        For good, on all nodes, with their photos: withdrawn or expired entries and
-        reported documents, up to 256 by id, or with `ended` all whose end lies back
-        as far as `retention.ended` says. What still counts is refused one by one.
-        A note without content stays (`GET /v1/erasures`).
+        Erases withdrawn or expired items on all nodes, with their photos. Give up to 256 ids, or
+        set `ended` to erase all items that ended longer ago than `retention.ended`. Each item that
+        has not ended is refused separately. A note without content remains (`GET /v1/erasures`).
       x-permission: entries.write
       x-audit: write
       x-max-body: 32768
@@ -6053,12 +6105,12 @@ paths:
     get:
       operationId: listIncidents
       tags: [cases]
-      summary: Incidents and their clocks
+      summary: List the incidents and their deadlines
       description: |
-        An incident is that data was, or may have been, seen, changed or lost by whom it must
-        not. From when it was noticed there are 72 hours to tell the data protection
-        authority, or to record why nobody is at risk. Those whose clock runs come first.
-        A node opens one by itself for an account that looks through the list (`watch`).
+        An incident means that data was, or may have been, lost, or seen or changed without
+        permission. Once somebody notices it, you have 72 hours to tell the data protection
+        authority, or to record why nobody is at risk. Incidents with an open deadline come first. A
+        node opens an incident automatically when an account browses the list too much (`watch`).
       x-permission: incidents.read
       x-audit: read
       parameters:
@@ -6084,7 +6136,7 @@ paths:
       operationId: openIncident
       tags: [cases]
       summary: Record an incident
-      description: Its clock begins at `known_at`, also when it is recorded later. Only a person can.
+      description: The 72 hours start at `known_at`, even if the incident is recorded later. Only a person can record an incident.
       x-permission: incidents.manage
       x-audit: write
       x-max-body: 16384
@@ -6125,7 +6177,11 @@ paths:
       operationId: addIncidentStep
       tags: [cases]
       summary: Record what was done about an incident
-      description: '`notified` (the authority was told) and `harmless` (why nobody is at risk) stop the clock. Then it can be `closed`, after which nothing is added. An incident that a node opened about an account is neither called harmless nor closed by that account (403 `same_person`).'
+      description: |
+        Two steps meet the deadline: `notified` (you told the authority) and `harmless` (you explain why
+        nobody is at risk). The incident can then be `closed`, and nothing can be added after that. If a
+        node opened the incident about an account, that account cannot call it harmless or close it (403
+        `same_person`).
       x-permission: incidents.manage
       x-audit: write
       x-max-body: 16384
@@ -6144,8 +6200,8 @@ paths:
     get:
       operationId: listWebhooks
       tags: [adjudications]
-      summary: Who outside is told of the second line's records
-      description: How far each receiver is, and why it did not take a message, is noted every 30 seconds.
+      summary: List the webhooks and their delivery problems
+      description: Returns each receiver's progress, and why it did not accept a message. This information is updated every 30 seconds.
       x-permission: webhooks.manage
       x-audit: none
       parameters:
@@ -6170,11 +6226,11 @@ paths:
     put:
       operationId: setWebhook
       tags: [adjudications]
-      summary: Have a system outside told of the second line's records
+      summary: Add a webhook, or change its address and secret
       description: |
-        Whenever a record of `/v1/adjudications` changes, a discreet alert among them, the
-        address gets a message within seconds, from whichever node leads. It says the record's
-        id, how it stands and at which post, and no name, face or entry:
+        Whenever a record of `/v1/adjudications` changes, including the record of a discreet lead, the address gets a message
+        within seconds, from the leader node. The message contains the record's id, its status and the post, but no name,
+        face or entry:
 
             {"type": "adjudication.possible", "timestamp": "2026-12-23T08:00:00Z",
              "data": {"id": "SEN-…", "awaits": false, "discreet": true, "post": "rosso"}}
@@ -6189,18 +6245,17 @@ paths:
         When a partner reports on an entry of this country, the type is `hit_report.` and its verdict,
         `data.partner` is its country, and `GET /v1/hit-reports` lists the id.
 
-        Messages are signed as [Standard Webhooks](https://www.standardwebhooks.com) has it,
-        with the secret in this answer: it is shown once, and setting a webhook again draws
-        another, beside which the old one signs for 24 hours. An answer of 2xx within 20 seconds
-        means taken; anything else is tried again, ever less often, up to every five minutes, or
-        after `Retry-After` (an hour at most). 410 disables the webhook until it is set again;
-        it then goes on where it was.
+        Messages are signed according to [Standard Webhooks](https://www.standardwebhooks.com), with the secret in this
+        answer. The secret is shown once. Setting a webhook again creates a new secret, and both secrets sign for 24 hours. A
+        message is delivered if the receiver answers 2xx within 20 seconds. Otherwise it is retried at growing intervals of
+        up to five minutes, or after `Retry-After` (an hour at most). 410 disables the webhook until it is set again; it then
+        continues where it stopped.
 
-        A message tells how its record stands when it is sent, so that no outdated order arrives. Changes within a second,
-        or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with its time
-        (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, a second time
-        under the same `webhook-id`, and messages come in order. Only one that keeps failing is overtaken: if the receiver
-        takes a later one meanwhile, it is set aside, and tried again now and then.
+        A message gives the state of its record at the time of sending, so that no outdated order arrives. Changes within a
+        second, or during an outage, come as one message, whose `data.steps` lists every `verdict` and `measure` so far with
+        its time (`at`); `void` marks a verdict that does not count. The last state of each record comes at least once, and a
+        repeated message has the same `webhook-id`. Messages come in order, with one exception. If a message keeps failing
+        while the receiver accepts a later message, the failing message is set aside and retried from time to time.
       x-permission: webhooks.manage
       x-audit: policy
       x-max-body: 65536
@@ -6235,8 +6290,8 @@ paths:
     delete:
       operationId: removeWebhook
       tags: [adjudications]
-      summary: Tell a system outside no more
-      description: Messages that it has not taken yet are not sent.
+      summary: Remove a webhook
+      description: Messages that the receiver has not accepted yet are not sent.
       x-permission: webhooks.manage
       x-audit: policy
       parameters:
@@ -6259,7 +6314,7 @@ paths:
     post:
       operationId: rotateWebhookSecret
       tags: [adjudications]
-      summary: Draw another secret for a webhook
+      summary: Replace the secret of a webhook
       description: Sets the webhook again with its present address and certificates.
       x-permission: webhooks.manage
       x-audit: policy
@@ -6287,8 +6342,8 @@ paths:
     delete:
       operationId: clearWebhook
       tags: [adjudications]
-      summary: Give up the messages that were set aside
-      description: They are not tried again, and the warning about them ends. Their records stay.
+      summary: Discard the messages that were set aside
+      description: The messages are not sent again, and the warning about them ends. Their records stay.
       x-permission: webhooks.manage
       x-audit: policy
       parameters:
@@ -6311,8 +6366,8 @@ paths:
     post:
       operationId: testWebhook
       tags: [adjudications]
-      summary: Send a message of type test
-      description: From the node that answers. `fault` says why it was not taken.
+      summary: Send a test message to a webhook
+      description: The node that answers sends a message of type `test`. If the delivery fails, `fault` says why.
       x-permission: webhooks.manage
       x-audit: policy
       parameters:
@@ -6339,10 +6394,11 @@ paths:
     get:
       operationId: listCanaries
       tags: [cases]
-      summary: Entries that nobody has business with
+      summary: List the decoy entries that expose browsing
       description: |
-        Their persons do not exist. Whoever is shown one by a search, or opens it, was looking
-        through the list: an incident is opened. Pages of the list don't count, they show all.
+        A decoy (canary) is an entry for an invented person. Only somebody who browses the list will
+        find it in a search or open it, so an incident is then opened. Seeing it on a page of the
+        whole list does not count.
       x-permission: canaries.manage
       x-audit: read
       parameters:
@@ -6365,8 +6421,10 @@ paths:
     post:
       operationId: markCanary
       tags: [cases]
-      summary: Mark an entry as one that nobody has business with, or no more
-      description: 'Enter a person who does not exist, with a name that nobody has, and mark the entry. Only who may read this list knows which they are.'
+      summary: Mark an entry as a decoy, or remove the mark
+      description: |
+        Add an entry for an invented person, with a name that nobody has, and mark it. Only accounts that
+        may list the decoys can tell which entries are marked.
       x-permission: canaries.manage
       x-audit: policy
       x-max-body: 4096
@@ -6384,8 +6442,8 @@ paths:
     get:
       operationId: listSubjectRequests
       tags: [cases]
-      summary: Requests of people about their own data
-      description: Those whose clock runs come first.
+      summary: List people's requests about their own data
+      description: Requests with an open deadline come first.
       x-permission: requests.manage
       x-audit: read
       parameters:
@@ -6396,9 +6454,9 @@ paths:
       tags: [cases]
       summary: Record a request for access, rectification or erasure
       description: |
-        Kept sealed, with who asks, how their identity was checked and by when they must have
-        an answer: 30 days after it came in, unless `due` says otherwise (92 days at most).
-        It is deleted a year after it was closed.
+        Stores the request encrypted, with the requester's data, the proof of identity and the
+        deadline. The deadline is 30 days after the request arrived, unless `due` sets another date
+        (92 days at most). The request is deleted a year after it is closed.
       x-permission: requests.manage
       x-audit: write
       x-max-body: 16384
@@ -6417,7 +6475,9 @@ paths:
       operationId: addSubjectRequestStep
       tags: [cases]
       summary: Record what was done about a request
-      description: '`answered` stops the clock and takes `reply`: `restricted` says the same to everybody, listed or not; `disclosed` needs the reason in `text`. `extended` takes a later `due`.'
+      description: |
+        `answered` meets the deadline and takes `reply`: `restricted` says the same to everybody, listed or
+        not; `disclosed` needs the reason in `text`. `extended` takes a later `due`.
       x-permission: requests.manage
       x-audit: write
       x-max-body: 16384
@@ -6436,12 +6496,13 @@ paths:
     post:
       operationId: searchForSubject
       tags: [cases]
-      summary: Look for what is held of whoever asks
+      summary: Search for the data that is stored about a requester
       description: |
-        Searches by the names, birth and documents of the request, and by photos of them if
-        they brought some, which are not kept. The answer is a lead like any other: a person
-        decides whether an entry is about them. Drafts, suspended and ended entries are compared
-        too, though they match no traveller: see `status`. The request notes which entries came up.
+        Searches by the names, birth and documents of the request, and by photos of the requester,
+        if there are any. The photos are not kept. The answer is a lead like any other: a person
+        decides whether an entry is about the requester. Drafts, suspended and ended entries are
+        compared too, though they match no traveller: see `status`. The request notes which entries
+        came up.
       x-permission: requests.manage
       x-audit: search
       x-max-body: 8388608
@@ -6478,11 +6539,11 @@ paths:
     get:
       operationId: getToday
       tags: [statistics]
-      summary: Searches, leads, referrals and hits of the last 24 hours, per post and hour
+      summary: Count the searches, leads, referrals and hits of the last 24 hours
       description: |
-        Exact counts over all nodes, for the running hour and the 23 before it. They are for supervisors and
-        administrators of the service that runs the cluster, and not for publication. A referral or a hit counts
-        in the hour of its search. Discreet alerts and verdicts on reported documents are not counted,
+        Returns exact counts per post and hour, over all nodes, for the current hour and the 23 before it. They are
+        for supervisors and administrators of the service that runs the cluster, and not for publication. A referral
+        or a hit counts in the hour of its search. Discreet leads and verdicts on reported documents are not counted,
         nor are records that the reader may not see.
 
         It can be polled: each node decodes only its new audit events, and no leader is needed. A member is
@@ -6518,17 +6579,17 @@ paths:
     get:
       operationId: getStatistics
       tags: [statistics]
-      summary: Searches, leads and verdicts per post and month
+      summary: Count the searches, leads and verdicts per post and month
       description: |
-        Sums over all nodes, without personal data, fit to be published once a period is
-        over. Every number is rounded to a multiple of `rounded_to`, so that 0, 1 and 2
-        are 0; sums are rounded by themselves, and need not be those of the rows. Times
-        are left out for 7 candidates or fewer.
+        Returns totals over all nodes, without personal data. You can publish them once a period is
+        over. Every number is rounded to a multiple of `rounded_to`, so that 0, 1 and 2 are 0; sums
+        are rounded separately, and may differ from the sum of the rows. Times are left out for 7
+        candidates or fewer.
 
-        Searches are counted in the audit log of the node that answered them. Each node
-        that can be reached is asked for those of the last moment; `nodes` says of the
-        others until when they are counted, and theirs are added once they are back. What
-        is deleted in time, such as the record of a verdict, stays counted.
+        Searches are counted in the audit log of the node that answered them. Each node that can be
+        reached is asked for its latest searches. For the other nodes, `nodes` says until when their
+        searches are counted; the rest is added when they return. Data that is deleted later, such
+        as the record of a verdict, stays counted.
       x-permission: statistics.read
       x-audit: read
       parameters:
@@ -6572,7 +6633,9 @@ paths:
       operationId: listAudit
       tags: [audit]
       summary: Read this node's audit log
-      description: Events of this node in their order, from the first, or with `newest` from the last one back. They include the logs that it keeps from before a restore. Reading the log is itself an event.
+      description: |
+        Returns this node's events, the oldest first, or the newest first with `newest`. They include the
+        logs that it keeps from before a restore. Reading the log is itself an event.
       x-permission: audit.read
       x-audit: read
       parameters:
@@ -6613,10 +6676,9 @@ paths:
       tags: [audit]
       summary: Verify this node's audit log
       description: |
-        Reads the whole log and checks that no event was changed, dropped, repeated or
-        moved, and that it is the log that the other nodes remember: seconds for a million events, and one at a time, else 503 `overloaded`. A
-        node that lies about its log would lie here too: `vigie audit verify` checks a
-        copy of the log on another machine.
+        Reads the whole log and checks that no event was changed, dropped, repeated or moved, and that it is the log that the other nodes
+        remember. A million events take some seconds. Only one check runs at a time, and a second request gets 503 `overloaded`. A node
+        that lies about its log would lie here too: `vigie audit verify` checks a copy of the log on another machine.
       x-permission: audit.read
       x-audit: read
       responses:
@@ -6639,19 +6701,20 @@ paths:
     post:
       operationId: searchAudit
       tags: [audit]
-      summary: Who saw and did what, on all nodes
+      summary: Search the audit logs of all nodes
       description: |
-        The events that `exportAudit` would put into a file, without proofs and with the newest
-        first. `gaps` names the logs that are missing in whole or in part. Without an entry, the
-        events say nothing of entries that ask for a discreet check.
+        Returns the events that `exportAudit` would put into a file, without proofs and with the
+        newest first. `gaps` names the logs that are missing in whole or in part. Without an entry,
+        the events say nothing of entries that ask for a discreet check.
 
         `entry` is an id, a case reference or words of a name, as the entry spells them. Anything
         but an id needs a reason and is audited as a search. The answer names no listed person.
         Unless exactly one entry fits, no log is read: ask again with an id from `entries`.
 
-        Every read is in the log. Here, a read of a queue or of its records that shows an account
-        only entries which the same read showed it in the last five minutes is counted in
-        `refreshes` of the earlier event. No client can declare a request a refresh.
+        Every read is in the log. This answer groups repeated reads of a queue or of its records. If
+        such a read shows an account only entries that the same read showed it in the last five
+        minutes, it is counted in `refreshes` of the earlier event. No client can declare a request
+        a refresh.
       x-permission: audit.read
       x-audit: read
       x-max-body: 4096
@@ -6685,21 +6748,21 @@ paths:
     post:
       operationId: exportAudit
       tags: [audit]
-      summary: Who saw and did what, for a court
+      summary: Export audit events of all nodes as a signed file for a court
       description: |
-        A ZIP archive, signed by the node that is asked: what the audit logs of all nodes say
-        of a time, of one entry (who searched, read or changed it), one account or one post,
-        in `journal.html` to be read, in `events.jsonl` for other programs, and in
-        `journal.json` with the proofs. Each event is proved to have been in its node's log,
-        and the node that searched a log signs that it left nothing out; the other nodes sign
-        that they remember the logs. `vigie audit verify FILE` checks it without a network.
+        Returns a ZIP archive, signed by the node that answers. It contains the audit events of all
+        nodes for a period. You can select one entry (who searched, read or changed it), one account
+        or one post. `journal.html` is for people, `events.jsonl` is for programs, and
+        `journal.json` has the proofs. Each event is proved to have been in its node's log, and the
+        node that searched a log signs that it left nothing out; the other nodes sign that they
+        remember the logs. `vigie audit verify FILE` checks it without a network.
 
         Without `entry_id` it says nothing of entries that ask for a discreet check.
 
         The file names the logs that it lacks, and so does the header `X-Vigie-Incomplete`, as for
         `exportDossier`. Each member gives its newest 2,000 events at most, and all copies of other
-        logs 4,000 together; refreshes take no room. The disclosure is
-        audited with its recipient, and is a person's: an API key gets 403 `people_only`.
+        logs 4,000 together; refreshes do not count. The disclosure is audited with its recipient.
+        Only a person can export: an API key gets 403 `people_only`.
       x-permission: audit.read
       x-audit: export
       x-max-body: 4096
@@ -6733,26 +6796,24 @@ paths:
     post:
       operationId: replaySearch
       tags: [audit]
-      summary: Search the faces of an earlier list again
+      summary: Repeat a face search on the list as it was earlier
       description: |
-        Answers which entries a face search finds among the faces that the list
-        held at `as_of_index`, the `index` of a search's audit event: what an
-        officer was shown, and what was withdrawn since. The search is the one
-        of `POST /v1/match`, and the scores have the same bits on every node.
-        Only faces are replayed. Take the threshold of the time from the event
-        too, as `min_score`, or say it by its false match rate, as `fmr`;
-        without either the present operating point is used.
+        Answers which entries a face search finds among the faces that were on the list at
+        `as_of_index`, the `index` of a search's audit event: what an officer was shown, and what
+        was withdrawn since. The search works like `POST /v1/match`, and the scores are identical on
+        every node. Only faces are replayed. Take the threshold of the time from the event too, as
+        `min_score`, or give its false match rate, as `fmr`; without either the current threshold is
+        used.
 
-        Entries are named by id, with their status now and no personal detail.
-        An entry whose end date had passed at the time is listed as well, since
-        end dates go by the clock and not by an index. An entry that was
-        withdrawn, or lost that photo, in the very instant of the search is in
-        the replay and was not in the lead.
+        Entries are named by id, with their status now and no personal detail. An entry whose end
+        date had passed at the time is listed as well, since end dates depend on the time and not on
+        an index. An entry that was withdrawn, or lost that photo, in the very instant of the search
+        is in the replay and was not in the lead.
 
-        A node remembers a limited span (`GET /v1/cluster` shows it). An index
-        before it gives 410 `history_gone`, one that the node has not reached
-        503 `index_not_reached`; both say which indexes it can answer for. Purpose
-        and reason are required, and a replay is audited like a search.
+        A node remembers a limited span (`GET /v1/cluster` shows it). An older index gives 410
+        `history_gone`, and an index that the node has not reached gives 503 `index_not_reached`;
+        both say which indexes it can answer for. Purpose and reason are required, and a replay is
+        audited like a search.
 
         A search is replayed under the calibration that this node used at that
         index, or under `calibration`. A node keeps the gallery of an earlier
@@ -6836,7 +6897,7 @@ paths:
     get:
       operationId: getLive
       tags: [service]
-      summary: Is the process alive
+      summary: Check that the process is alive
       description: Answers as long as the process serves. Restart the node when it doesn't.
       x-permission: public
       x-audit: none
@@ -6855,8 +6916,10 @@ paths:
     get:
       operationId: getReady
       tags: [service]
-      summary: Should this node get requests
-      description: 200 once the node can answer matches, also when it is cut off from the cluster (`connected` is false then). 503 `not_ready` while it starts and while it stops.
+      summary: Check that this node is ready for requests
+      description: |
+        Returns 200 once the node can answer matches, also when it is cut off from the cluster (`connected`
+        is false then). Returns 503 `not_ready` while the node starts and while it stops.
       x-permission: public
       x-audit: none
       security: []
@@ -6875,8 +6938,11 @@ paths:
     get:
       operationId: getMetrics
       tags: [service]
-      summary: Prometheus metrics
-      description: Counters and histograms of the node, without any personal label. Without an account only from the node's own machine (loopback, no proxy in between). The setting `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
+      summary: Read the Prometheus metrics
+      description: |
+        Returns the counters and histograms of the node, without any personal label. A request without an
+        account is accepted only from the node's own machine (loopback, no proxy in between). The setting
+        `metrics_need_key`, in the API's section of the configuration, makes local scrapers need a key too.
       x-permission: metrics.read
       x-audit: none
       responses:
@@ -6897,8 +6963,8 @@ paths:
     get:
       operationId: getOpenAPI
       tags: [service]
-      summary: This document
-      description: The contract that requests are checked against.
+      summary: Read this OpenAPI document
+      description: Returns the contract against which requests are checked.
       x-permission: public
       x-audit: none
       security: []
@@ -7067,13 +7133,15 @@ components:
       description: Whether the node sees a leader with a quorum.
       schema: {type: boolean}
     PartnerAges:
-      description: 'How old the lists of partner countries are, in milliseconds since each signed the one that is held here: `MLI=1036800000, GMB=4000`. Absent without partners.'
+      description: |
+        How old the lists of partner countries are, in milliseconds since each signed the one that is stored
+        here: `MLI=1036800000, GMB=4000`. Absent without partners.
       schema: {type: string}
     ETag:
       description: The revision of the entry, in quotes.
       schema: {type: string}
     Location:
-      description: Where the new record is.
+      description: The address of the new resource.
       schema: {type: string}
     Replayed:
       description: '`true` when an idempotency key answered and nothing was written.'
@@ -7124,7 +7192,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:vigie:problem:forbidden', title: Not allowed, status: 403, code: forbidden, trace_id: 6c1f0a}
     NotFound:
-      description: No such record.
+      description: The resource does not exist.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -7136,7 +7204,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:vigie:problem:request_timeout', title: The request came too slowly, status: 408, code: request_timeout, trace_id: 6c1f0a}
     Conflict:
-      description: The record's state does not allow it.
+      description: The resource's state does not allow the request.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -7154,7 +7222,7 @@ components:
           schema: {$ref: '#/components/schemas/Problem'}
           example: {type: 'urn:vigie:problem:revision_conflict', title: The entry has changed, status: 412, code: revision_conflict, revision: 4, trace_id: 6c1f0a}
     TooLarge:
-      description: The body, a photo or the record is too large.
+      description: The body, a photo or the item is too large.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
@@ -7468,13 +7536,13 @@ components:
         must_change: {type: boolean}
         provider: {type: string, description: 'The identity provider that the account comes from and that says what it is; absent for one that was made here.'}
         created_at: {type: string, format: date-time}
-        stopped: {type: boolean, description: 'In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.'}
+        stopped: {type: boolean, description: 'In the list of accounts: the node that answers has banned the account from browsing. Each node counts by itself.'}
         last_sign_in_at: {type: string, format: date-time, description: 'Absent if there was none since feature level 11.'}
-        stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a stop.'}
+        stop_lifted_at: {type: string, format: date-time, description: 'When an administrator last lifted a browsing ban.'}
         edge_post: {type: string, description: 'The edge post that gets this account, and at which it signs in without a link.'}
         from_home: {type: boolean, description: 'At an edge post: its home keeps this account.'}
         post_warnings:
-          description: Where the account does not work, or still works, contrary to this record. Given in the list and after a change.
+          description: Where the account does not work, or still works, contrary to these settings. Given in the list and after a change.
           type: array
           x-go-type-skip-optional-pointer: false
           items: {$ref: '#/components/schemas/OfficeWarning'}
@@ -7580,10 +7648,10 @@ components:
             `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
 
             An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
-            `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older release.
-            `post_unconfirmed`: it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade.
-            `home_only`: no post gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local
-            account of that login. `accounts_unknown`: it has not reported its accounts.
+            `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older version. `post_unconfirmed`:
+            it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade. `home_only`: no post
+            gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local account of that
+            login. `accounts_unknown`: it has not reported its accounts.
         name: {type: string}
         nearest: {type: string, description: 'The known name that was probably meant; absent if none is near.'}
         advice: {$ref: '#/components/schemas/Advice'}
@@ -7611,7 +7679,7 @@ components:
         expires_at: {type: string, format: date-time}
         revoked: {type: boolean}
         templates: {type: boolean, description: 'The key of an officer''s machine may search by face templates that it computed. Absent otherwise.'}
-        made_by: {type: string, description: 'The account or key that made it, and answers for what is done with it; absent for keys of earlier releases.'}
+        made_by: {type: string, description: 'The account or key that made it, and answers for what is done with it; absent for keys of earlier versions.'}
         made_by_name: {type: string, description: 'The login or label of `made_by`.'}
         maker_gone: {type: boolean, description: 'The key works, although its maker, or a maker of that key, is disabled, revoked, expired or no administrator any more.'}
         outlives_maker: {type: boolean, description: 'The key works, and ends later than the key that made it.'}
@@ -7939,7 +8007,7 @@ components:
       enum: [none, refer, need_more, not_checked]
 
     LeadDecision:
-      description: The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+      description: The threshold that the candidates had to pass. It follows the list's size and make-up, and what the probe contains.
       type: object
       additionalProperties: false
       required: [target_fpir, threshold, ruled_out]
@@ -8229,7 +8297,7 @@ components:
     TravellerStop:
       description: |
         One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
-        record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+        record `record_id`, which takes the next verdict or measure. A discreet lead is no part of a stop.
       type: object
       x-go-type-skip-optional-pointer: false
       additionalProperties: false
@@ -8329,7 +8397,7 @@ components:
         measure: {$ref: '#/components/schemas/Measure'}
         task: {type: boolean, description: 'The owner must act on this arrest: end the entry, or keep it by a later review date.'}
         calls_owner: {type: boolean, description: 'The post must call the owner, who says whether the traveller is to be kept.'}
-        ticket: {type: string, description: 'The number of the stop. A partner on an older release reports none.'}
+        ticket: {type: string, description: 'The number of the stop. A partner on an older version reports none.'}
         since: {type: string, format: date-time, description: 'When the traveller was stopped or, without a `ticket`, last decided on.'}
         erased: {type: boolean, description: 'The entry is no longer stored.'}
     StopList:
@@ -8501,7 +8569,7 @@ components:
         name: {type: string}
         secret: {type: string, description: 'What the receiver verifies messages with. It is a credential.'}
         index: {type: integer, format: int64}
-        former_secret_until: {type: string, format: date-time, description: 'Until when the replaced secret signs too. Absent if there was none, or while a member runs an older release.'}
+        former_secret_until: {type: string, format: date-time, description: 'Until when the replaced secret signs too. Absent if there was none, or while a member runs an older version.'}
     WebhookTested:
       type: object
       additionalProperties: false
@@ -8939,7 +9007,7 @@ components:
         all_posts: {type: boolean, description: 'The sum over all posts.'}
         running: {type: boolean, description: 'The period is not over. Do not publish it: two looks tell what happened between them.'}
         searches: {type: integer, format: int64}
-        leads: {type: integer, format: int64, description: 'Searches whose answer showed a candidate. Discreet alerts are counted nowhere.'}
+        leads: {type: integer, format: int64, description: 'Searches whose answer showed a candidate. Discreet leads are counted nowhere.'}
         possible: {type: integer, format: int64, description: 'Candidates on which somebody reported, and nobody has decided yet.'}
         confirmed: {type: integer, format: int64}
         not_same_person: {type: integer, format: int64}
@@ -8979,7 +9047,7 @@ components:
         expiry: {$ref: '#/components/schemas/PartialDate'}
         reference: {type: string, minLength: 1, maxLength: 200, description: 'Of the report, such as a police file. Not a name.'}
         keep_until: {type: string, format: date-time, description: 'The report counts no more from then on, on every node.'}
-        releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
+        releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         specimen: {type: boolean, default: false}
     Report:
       type: object
@@ -8999,7 +9067,7 @@ components:
         expiry: {$ref: '#/components/schemas/PartialDate'}
         reference: {type: string}
         keep_until: {type: string, format: date-time}
-        releasable_to: {type: array, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
+        releasable_to: {type: array, description: 'The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         specimen: {type: boolean}
         withdrawn: {type: boolean}
         withdrawn_reason: {type: string}
@@ -9289,7 +9357,7 @@ components:
         kind: {$ref: '#/components/schemas/EvidenceKind'}
         side: {type: string, enum: [for, undecided, against], description: 'Whether this speaks for one person.'}
         score: {type: number, format: double, description: 'How alike the two are, on the comparator''s own scale: a similarity, no evidence of identity.'}
-        llr: {type: number, format: double, description: 'The evidence of identity: the log10 of how much likelier this is between two records of one person than between records of two; negative speaks against.'}
+        llr: {type: number, format: double, description: 'The evidence of identity: the log10 of how much likelier this is between two descriptions of one person than between descriptions of two persons; negative speaks against.'}
         code: {type: string}
         params: {$ref: '#/components/schemas/StringMap'}
         reason: {type: string, description: 'One sentence in French.'}
@@ -9326,8 +9394,9 @@ components:
       allOf: [{$ref: '#/components/schemas/OperatingPoint'}]
     ClockDoubt:
       description: |
-        A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
-        no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+        A node's clock disagrees with the time that the node goes by; absent otherwise. If `machine` is later, no time
+        source supports it, and nothing expires because of it. If `machine` is earlier, entries that are still valid may
+        be missing.
       type: object
       x-go-type-skip-optional-pointer: false
       additionalProperties: false
@@ -9422,10 +9491,10 @@ components:
       required: [origin, age_ms]
       properties:
         origin: {$ref: '#/components/schemas/Country'}
-        age_ms: {type: integer, format: int64, description: 'Since the partner signed the list that is held here; 100 years when no whole list has arrived yet, or, with `late`, when the node''s or the partner''s clock is wrong.'}
+        age_ms: {type: integer, format: int64, description: 'Since the partner signed the list that is stored here; 100 years when no whole list has arrived yet, or, with `late`, when the node''s or the partner''s clock is wrong.'}
         late: {type: boolean, description: 'The partner promised a newer one by now, or a wrong clock may have ended entries early.'}
         quarantine: {type: string, description: 'Why nothing newer is taken from the partner; absent when all is well.'}
-        unusable: {type: integer, format: int64, description: 'Records that the partner shows and that can''t be found here; absent when all can.'}
+        unusable: {type: integer, format: int64, description: 'Items that the partner shows and that can''t be found here; absent when all can.'}
     PartnerList:
       description: What this cluster holds of a partner country's list.
       type: object
@@ -9443,7 +9512,7 @@ components:
         entries: {type: integer, format: int64, description: 'Entries that can be found here.'}
         reports: {type: integer, format: int64, description: 'Reported documents that can be found here.'}
         bytes: {type: integer, format: int64, description: 'What they take.'}
-        unusable: {type: integer, format: int64, description: 'Records that the partner shows and that can''t be found here; absent when all can.'}
+        unusable: {type: integer, format: int64, description: 'Items that the partner shows and that can''t be found here; absent when all can.'}
         unusable_reason:
           type: string
           description: >-
@@ -9454,13 +9523,13 @@ components:
         size: {type: integer, format: int64, description: 'Steps of the feed that were taken over.'}
         history: {type: string, description: 'Stands for these steps: at the same step the partner sees the same one, or somebody else speaks for it.'}
         behind: {type: integer, format: int64, description: 'Steps that the partner has announced and that are not here yet.'}
-        verified_at: {type: string, format: date-time, description: 'When the partner signed the state that is held; absent before the first whole one.'}
+        verified_at: {type: string, format: date-time, description: 'When the partner signed the state that is stored; absent before the first whole one.'}
         heard_at: {type: string, format: date-time, description: 'When anything newer was accepted last.'}
         witnessed_at: {type: string, format: date-time, description: 'When the partner last proved that it shows here what it shows to all of its partners.'}
         same_as: {type: array, description: 'Partners that compared, and were shown the same.', items: {$ref: '#/components/schemas/Country'}}
         split_view: {type: string, description: 'Absent when all is well: the country shows different histories to its partners, or takes back what it has shown (`split_view`, `rollback`, `inconsistent`, `old_epoch`); or somebody else has its online key. It stays until the next epoch of the country.'}
         split_with: {$ref: '#/components/schemas/Country'}
-        deleting: {type: integer, format: int64, description: 'Records still to be deleted after the partner was removed.'}
+        deleting: {type: integer, format: int64, description: 'Items still to be deleted after the partner was removed.'}
     Stage:
       type: object
       additionalProperties: false
@@ -9616,7 +9685,7 @@ components:
         issued: {type: string, format: date-time}
         review_by: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
+        releasable_to: {type: array, maxItems: 60, description: 'The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         caveats: {type: array, maxItems: 10, items: {type: string, minLength: 1, maxLength: 200}}
         specimen: {type: boolean, default: false}
         same_person_as:
@@ -9630,7 +9699,10 @@ components:
         extension_assessment:
           type: string
           maxLength: 500
-          description: 'The individual assessment on which a later `review_by` or `expires_at` rests, 20 characters at least; a change that moves one back is refused without. It is kept in `extensions`, and not used otherwise.'
+          description: |
+            The assessment of this case that justifies a later `review_by` or `expires_at`, in at least 20
+            characters. A change to a later date is refused without an assessment. The text is kept in
+            `extensions`, and has no other use.
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
@@ -9657,7 +9729,7 @@ components:
         issued: {type: string, format: date-time}
         review_by: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        releasable_to: {type: array, nullable: true, maxItems: 60, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
+        releasable_to: {type: array, nullable: true, maxItems: 60, description: 'The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         caveats: {type: array, nullable: true, maxItems: 10, items: {type: string, minLength: 1, maxLength: 200}}
         specimen: {type: boolean, nullable: true}
         same_person_as: {type: string, nullable: true, maxLength: 40}
@@ -9712,8 +9784,8 @@ components:
         held: {$ref: '#/components/schemas/PartnerHeld'}
     PartnerHeld:
       description: |
-        What was held of a partner's list when it was removed. The partner can check it
-        against its own feed at that size.
+        What was stored of a partner's list when it was removed. The partner can check it against
+        its own feed at that size.
       type: object
       additionalProperties: false
       required: [feed, epoch, entries, reports, size, root, state, left]
@@ -9724,9 +9796,9 @@ components:
         reports: {type: integer, format: int64}
         size: {type: integer, format: int64, description: 'Steps of its feed that were verified.'}
         root: {type: string, description: 'The root of their Merkle tree, in hexadecimal.'}
-        state: {type: string, description: 'The root of the records that were held, in hexadecimal.'}
-        verified_at: {type: string, format: date-time, description: 'When the partner had signed what was held.'}
-        left: {type: integer, format: int64, description: 'Records still to be deleted; this goes on by itself, within seconds.'}
+        state: {type: string, description: 'The root of the items that were stored, in hexadecimal.'}
+        verified_at: {type: string, format: date-time, description: 'When the partner had signed what was stored.'}
+        left: {type: integer, format: int64, description: 'Items still to be deleted; this goes on by itself, within seconds.'}
     CountryStatus:
       type: object
       additionalProperties: false
@@ -9831,7 +9903,7 @@ components:
         fingerprint: {type: string, maxLength: 40}
         follow: {type: boolean, description: 'Fetch the list of the partner, if its card has addresses.'}
         replace: {type: boolean}
-        quota_mb: {type: integer, minimum: 0, maximum: 4096, description: 'The most that the partner''s records take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.'}
+        quota_mb: {type: integer, minimum: 0, maximum: 4096, description: 'The most that the partner''s items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.'}
     PartnerPage:
       type: object
       additionalProperties: false
@@ -9851,7 +9923,7 @@ components:
         added_by: {type: string}
         added_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
-        quota_mb: {type: integer, description: 'The most that its records take here, in MiB.'}
+        quota_mb: {type: integer, description: 'The most that its items take here, in MiB.'}
         sending: {$ref: '#/components/schemas/PartnerSending'}
         receiving: {$ref: '#/components/schemas/PartnerList'}
         obstacles:
@@ -9870,12 +9942,13 @@ components:
         code:
           type: string
           description: >-
-            Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`,
-            `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`,
-            `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`,
-            `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`,
-            `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`,
-            `keys_old_used`, `keys_retired`. More may be added.
+            Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`,
+            `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`,
+            `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`,
+            `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`,
+            `shares_nothing`; and, while items still flow, `clock_ahead`, `clock_behind`, `clock_here`,
+            `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`,
+            `keys_retired`. More may be added.
         detail: {type: string, description: 'The cause, in English.'}
         remedy: {type: string, description: 'What to do, in English.'}
     PartnerSending:
@@ -9910,7 +9983,10 @@ components:
       properties:
         version: {type: integer, minimum: 1, maximum: 4}
     FeedLoss:
-      description: 'Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each record that came back is in the audit log (`takeBack`), with the groups that did not.'
+      description: |
+        Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The
+        recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each
+        item that came back is in the audit log (`takeBack`), with the groups that did not.
       type: object
       additionalProperties: false
       required: [epoch, left, asked, returned, ended, unclear, newer, photos]
@@ -9920,9 +9996,9 @@ components:
         asked: {type: boolean, description: 'It has handed in what it holds.'}
         at: {type: string, format: date-time, description: 'When it did.'}
         returned: {type: integer, format: int64, description: 'Entries and reported documents that are on the list again as this country had signed them.'}
-        ended: {type: integer, format: int64, description: 'Records that were taken away from it after the backup: such entries are suspended, reports withdrawn.'}
-        unclear: {type: integer, format: int64, description: 'Records that were taken away from it by a change of the sharing policy, or since they ended: which can''t be told. They stay as they are.'}
-        newer: {type: integer, format: int64, description: 'Records that were changed here since the loss, and stay as they are.'}
+        ended: {type: integer, format: int64, description: 'Items that were taken away from it after the backup: such entries are suspended, reports withdrawn.'}
+        unclear: {type: integer, format: int64, description: 'Items that were taken away from it by a change of the sharing policy, or since they ended: which can''t be told. They stay as they are.'}
+        newer: {type: integer, format: int64, description: 'Items that were changed here since the loss, and stay as they are.'}
         photos: {type: integer, format: int64, description: 'Photos of entries that came back, which were here still or which it had looked at and gave back.'}
     ReturnedRecord:
       type: object
@@ -9935,7 +10011,7 @@ components:
         off_list: {type: boolean, description: 'It was taken away from a partner before the loss, and is suspended or withdrawn: decide what holds.'}
         missing: {type: array, description: 'Groups that nobody had to give back: they are as in the backup, or empty. Write them anew.', items: {$ref: '#/components/schemas/FieldGroup'}}
         lost_photos: {type: integer, description: 'Photos that it was signed with and that nobody who came since has: enrol them anew.'}
-        from: {type: array, description: 'Who held it: countries, and own posts as `post/NAME`.', items: {type: string}}
+        from: {type: array, description: 'Who stored the item: countries, and own posts as `post/NAME`.', items: {type: string}}
         at: {type: string, format: date-time}
         not_held_by: {type: array, description: 'Recipients that did not hold it, although the backup or another copy says they would. Check whether it was withdrawn, and its `releasable_to`.', items: {type: string}}
         leaves: {type: array, description: 'Partners that hold it, and to which the list as it is now does not show it.', items: {type: string}}
@@ -9947,10 +10023,10 @@ components:
       required: [recipient, cause, held_back, lost_after]
       properties:
         recipient: {type: string, description: 'A country, or `post/NAME`.'}
-        cause: {type: string, description: '`no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds records that are `off_list` because another partner had lost them.'}
+        cause: {type: string, description: '`no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds items that are `off_list` because another partner had lost them.'}
         held_back: {type: boolean, description: 'It keeps what it holds and gets nothing new, not even withdrawals.'}
         lost_after: {type: integer, format: int64, description: 'What a partner without a link passes as `lost_after` when it writes its file.'}
-        unread: {type: array, description: 'Up to 200 records that it holds and that came without a readable copy.', items: {type: string}}
+        unread: {type: array, description: 'Up to 200 items that it holds and that came without a readable copy.', items: {type: string}}
     FeedResumption:
       type: object
       additionalProperties: false
@@ -10019,8 +10095,8 @@ components:
         decided_at: {type: string, format: date-time}
     DisclosedPart:
       description: |
-        A group of fields that the partner country which owns the entry has disclosed of it. It
-        held against the signed leaf of that revision: it is what it was when that was written.
+        A group of fields that the partner country which owns the entry has disclosed of it. The
+        fields were verified against the signed leaf of that revision, so they are unaltered.
       type: object
       additionalProperties: false
       required: [group, revision, received_at, entry]
@@ -10064,7 +10140,7 @@ components:
         issued: {type: string, format: date-time}
         review_by: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        releasable_to: {type: array, description: 'The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
+        releasable_to: {type: array, description: 'The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster''s own users.', items: {$ref: '#/components/schemas/Country'}}
         caveats: {type: array, items: {type: string}}
         specimen: {type: boolean}
         created_at: {type: string, format: date-time}
@@ -10077,10 +10153,10 @@ components:
         disclosed: {type: array, description: 'Of a partner country''s entry: what it has disclosed beyond what it shares.', items: {$ref: '#/components/schemas/DisclosedPart'}}
         alert_override: {$ref: '#/components/schemas/AlertOverride'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
-        displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
-        to_add: {type: array, description: 'Of an indistinct entry: what would make it alert, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
+        to_add: {type: array, description: 'Of an indistinct entry: what would make it raise leads, the most useful first.', items: {$ref: '#/components/schemas/Settle'}}
         source: {$ref: '#/components/schemas/EntrySource'}
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
@@ -10088,7 +10164,9 @@ components:
         end_kind: {$ref: '#/components/schemas/EndKind'}
         merged_into: {$ref: '#/components/schemas/EntryId'}
     AlertOverride:
-      description: The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+      description: |
+        The decision, or the proposal, that an entry raises leads on its name however common that is. An
+        edge post knows `state` and `approved_at` alone.
       type: object
       additionalProperties: false
       required: [state]
@@ -10099,7 +10177,7 @@ components:
         proposed_at: {type: string, format: date-time}
         approved_by: {type: string}
         approved_at: {type: string, format: date-time}
-        name_alerts_per_day: {type: number, format: double, description: 'The false alerts a day that were expected at the last step.'}
+        name_alerts_per_day: {type: number, format: double, description: 'The false leads a day that were expected at the last step.'}
     AlertOverrideInput:
       type: object
       additionalProperties: false
@@ -10213,15 +10291,15 @@ components:
         updated_at: {type: string, format: date-time}
         matched: {type: array, description: 'The fields in which the words of a search by text were found, the most telling first.', items: {type: string}}
         limited: {$ref: '#/components/schemas/Limited'}
-        indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
+        indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry raise leads on its name alone.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
-        displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
     AlertCounts:
       description: |
-        The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
-        entries the rules between services show the account in full.
+        The active entries by when they raise a lead. Only for accounts that may read entries, and only of
+        owners whose entries the rules between services show the account in full.
       type: object
       additionalProperties: false
       required: [own, public_lists, partners, displaced, last_change, counted_at]
@@ -10230,13 +10308,13 @@ components:
         public_lists: {$ref: '#/components/schemas/AlertTally'}
         partners: {$ref: '#/components/schemas/AlertTally'}
         unchanged: {$ref: '#/components/schemas/AlertTally'}
-        displaced: {type: integer, description: 'Own entries that would alert under a better condition without partners'' entries and public lists.'}
+        displaced: {type: integer, description: 'Own entries that would raise leads more readily without partners'' entries and public lists.'}
         floor_over_budget:
           type: number
           format: double
           description: |
             The share of innocent travellers who are expected to have a listed name and its full date of birth. They are always
-            referred. Present only if they alone exceed the false-alert budget.
+            referred. Present only if they alone exceed the false-lead budget.
         last_change: {type: integer, format: int64, description: 'When one of the own entries was last written, in Unix milliseconds; 0 without any.'}
         counted_at: {type: string, format: date-time}
     AlertTally:
@@ -10293,7 +10371,7 @@ components:
       required: [reason]
       properties:
         records: {type: array, maxItems: 256, items: {$ref: '#/components/schemas/EntryId'}}
-        ended: {type: boolean, description: 'All that ended long ago, instead of records.'}
+        ended: {type: boolean, description: 'Erase all items that ended longer ago than `retention.ended`. Use it instead of `records`.'}
         reason: {type: string, minLength: 3, maxLength: 200}
     ErasureReport:
       type: object
@@ -10323,7 +10401,7 @@ components:
       required: [revision, operation, at, by, fields]
       properties:
         revision: {type: integer, format: int64, description: 'The one that the change made.'}
-        operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, merge, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an alert override.'}
+        operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, merge, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an `alert_override`.'}
         at: {type: string, format: date-time}
         by: {type: string, description: 'The id of the account or API key.'}
         reason: {type: string}
@@ -10356,7 +10434,7 @@ components:
         erased_by: {type: string, description: 'The id of the account, or `node` when its time was over.'}
         reason: {type: string}
         index: {type: integer, format: int64, description: 'The raft index of the erasure.'}
-        revision: {type: integer, format: int64, description: 'The last one that the record had.'}
+        revision: {type: integer, format: int64, description: 'The last one that the item had.'}
         traces_on: {type: array, description: 'Nodes whose log, snapshots or history may still hold it; empty once it has left all.', items: {type: string}}
     FaceSearchInput:
       type: object
@@ -10418,14 +10496,14 @@ components:
         models: {$ref: '#/components/schemas/StringMap'}
         truncated: {type: boolean, description: 'There are more entries like it.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
-        displaced: {type: boolean, description: 'The entry would alert under a better condition without partners'' entries and public lists.'}
+        displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
-        indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.'}
+        indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry raise leads on its name alone.'}
         to_add: {type: array, description: 'With `indistinct`: what would single the person out, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
-        name_alerts_per_day: {type: number, format: double, description: 'Strangers a day who are expected to bear the entry''s name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.'}
+        name_alerts_per_day: {type: number, format: double, description: 'Strangers a day who are expected to bear the entry''s name, with no date of birth that contradicts it: its false leads if it raises leads on the name alone.'}
     PopulationImpact:
-      description: The entry, shown to people who are held for that.
+      description: The result of comparing the entry with a population of volunteers.
       type: object
       additionalProperties: false
       required: [state, detail, groups]
@@ -10443,7 +10521,7 @@ components:
         digest: {type: string, description: 'SHA-256 of the content of the population; it names it.'}
         created_at: {type: string, format: date-time}
         model: {type: string, description: 'Encoder and recipe of its templates.'}
-        basis: {type: string, description: 'By which right these people are held, as who made the population wrote it.'}
+        basis: {type: string, description: 'The legal basis for storing these people''s data, as the population''s author wrote it.'}
         groups: {type: array, description: 'By name; empty unless `replayed`.', items: {$ref: '#/components/schemas/GroupImpact'}}
         all: {$ref: '#/components/schemas/GroupImpact'}
     GroupImpact:
@@ -10501,16 +10579,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt.
-          `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched.
-          `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s
-          ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth.
-          `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the
-          entry had ended before. `list_row`: the next edition of its list may end the entry again.
-          `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked.
-          `rows_differ`: a merged entry keeps this value, which a row outside the file may still state.
-          `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and
-          no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.'}
+        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
         detail: {type: string}
     FaceWritten:
       type: object
@@ -10715,7 +10784,7 @@ components:
         source: {$ref: '#/components/schemas/EntrySource'}
     EntrySource:
       description: |
-        The record of another service's list that an entry was imported from. A line of an import that has a `source`
+        The item of another service's list that an entry was imported from. A line of an import that has a `source`
         and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
         facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
         only to an entry without any.
@@ -10895,7 +10964,7 @@ components:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         name: {type: string}
         birth: {type: string}
-        reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person''s.'}
+        reason: {type: string, description: '`absent`; `closed` where a line says so; `unsure` where a pending or unread line may be the person''s.'}
         kind: {$ref: '#/components/schemas/EndKind'}
         other_warrants: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/OtherWarrant'}}
         merged: {type: boolean, description: 'The entry was merged. It is `unsure` while another row or list may want the person.'}
@@ -10940,7 +11009,7 @@ components:
         label: {type: string}
         documents: {type: boolean, description: 'The batch holds reported documents, not entries.'}
         at: {type: string, format: date-time}
-        written: {type: integer, description: 'How many records it created or changed.'}
+        written: {type: integer, description: 'How many items it created or changed.'}
         undone: {type: integer, description: 'How many were taken back since.'}
     ListSource:
       type: object
@@ -11040,7 +11109,7 @@ components:
             True when the member's state hash differs from that of the node asked at
             the same raft index; for the node asked, from the majority's.
         disk: {$ref: '#/components/schemas/DiskState'}
-        version: {type: string, description: 'The release that it runs; absent when it did not say.'}
+        version: {type: string, description: 'The version that it runs; absent when it did not say.'}
         reader: {type: integer, description: 'The newest version of replicated commands that it reads; absent when it did not say.'}
         fetched_percent: {type: integer, minimum: 1, maximum: 100, description: 'How much of the whole state the node has received, while it fetches it: a new node, or one that was away for long. Absent otherwise.'}
         provisional: {type: integer, description: 'How many provisional entries wait there for a person; absent without any.'}
@@ -11091,7 +11160,7 @@ components:
         recovery_tasks: {type: array, description: 'For administrators: what a restore, a snapshot or a recovery has left to do, and the posts in quarantine.', items: {$ref: '#/components/schemas/TheftTask'}}
         service_flags: {type: array, description: 'For administrators: the services on which somebody must decide.', items: {$ref: '#/components/schemas/OfficeWarning'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
-        reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.'}
+        reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new version of Vigie brings waits until all nodes run it. Older versions refuse the data from then on.'}
         certificate_problem: {type: string, description: 'For administrators: what is wrong with the files of this node''s `api.certificate_file`, and the remedy.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}
     Settings:
@@ -11101,7 +11170,7 @@ components:
       required: [target_fpir, ended_s, traces_s, session_s, audit_s, unrecorded]
       properties:
         target_fpir: {type: number, format: double, description: 'The share of searches for people who are not listed that may show a face.'}
-        ended_s: {type: integer, format: int64, description: 'How long after its end a record is erased; 0 for never.'}
+        ended_s: {type: integer, format: int64, description: 'How long after its end an item is erased; 0 for never.'}
         traces_s: {type: integer, format: int64, description: 'How much longer logs and snapshots may hold it.'}
         session_s: {type: integer, format: int64, description: 'How long a sign-in holds.'}
         audit_s: {type: integer, format: int64, description: 'How long audit events are kept.'}
@@ -11153,7 +11222,7 @@ components:
         remedy: {type: string}
     PostReport:
       type: object
-      description: What a post said of its machine at its last contact. Absent for a post of an older release.
+      description: What a post said of its machine at its last contact. Absent for a post of an older version.
       additionalProperties: false
       required: [release, model, calibration, disk, disk_free_percent, clock_ahead_s, unsent, provisional]
       properties:
@@ -11164,7 +11233,7 @@ components:
         disk: {type: string, description: 'As `DiskState`.'}
         disk_free_percent: {type: integer}
         clock_ahead_s: {type: integer, format: int64, description: 'Negative if its clock is behind the home''s.'}
-        unsent: {type: integer, format: int64, description: 'Verdicts, measures, alerts and overdue audit events that wait for the home.'}
+        unsent: {type: integer, format: int64, description: 'Verdicts, measures, discreet leads and overdue audit events that wait for the home.'}
         provisional: {type: integer, format: int64, description: 'Entries that only this post has.'}
     PostSummary:
       type: object
@@ -11211,7 +11280,7 @@ components:
         key: {type: boolean, description: 'It is an API key.'}
         closed: {type: boolean, description: 'The post itself has disabled or revoked it, or does not hold this member of staff.'}
         staff: {type: boolean, description: 'The home keeps this account. It is changed under `/v1/users`, with the same id.'}
-        not_heard: {type: boolean, description: 'The post has not heard of the last change yet. A post of release 1.1.0 does not tell.'}
+        not_heard: {type: boolean, description: 'The post has not heard of the last change yet. A post of version 1.1.0 does not tell.'}
         renewed: {type: boolean, description: 'It has lost its appointment, because its password was renewed at the post.'}
         decides: {type: boolean, description: 'The home has appointed it to the second line.'}
         disabled: {type: boolean, description: 'The home has shut it out.'}
@@ -11229,10 +11298,10 @@ components:
         removed_at: {type: string, format: date-time}
         records: {type: integer, format: int64, description: 'Entries and reported documents that it is shown, less those that it says it lacks.'}
         size: {type: integer, format: int64, description: 'Steps of the feed.'}
-        verified_size: {type: integer, format: int64, description: 'Steps that the post had at its last contact, less one for each record that it lacks.'}
+        verified_size: {type: integer, format: int64, description: 'Steps that the post had at its last contact, less one for each item that it lacks.'}
         lacks_keys: {type: boolean, description: 'The post has not taken the new keys of this cluster yet.'}
-        late_findings: {type: integer, description: 'Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.'}
-        unconfirmed: {type: boolean, description: 'Since a restore it gets no new records, until somebody confirms it.'}
+        late_findings: {type: integer, description: 'Verdicts and discreet leads that it sent after its removal. They are only in the audit log, as `late_finding`.'}
+        unconfirmed: {type: boolean, description: 'Since a restore it gets no new items, until somebody confirms it.'}
         in_quarantine: {type: boolean, description: 'It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.'}
         clock_in_doubt: {type: boolean, description: 'The post distrusted its own clock at its last contact.'}
         asked_at: {type: string, format: date-time, description: 'Its last contact with any node. For a linked post this is up to two minutes ago.'}
@@ -11244,7 +11313,7 @@ components:
         deciders: {type: integer, x-go-type-skip-optional-pointer: false, description: 'The accounts that can decide there. Absent if it has reported no accounts.'}
         accounts:
           type: array
-          description: Absent for a post of an older release.
+          description: Absent for a post of an older version.
           x-go-type-skip-optional-pointer: false
           items: {$ref: '#/components/schemas/PostAccount'}
     HomeInput:
@@ -11263,7 +11332,7 @@ components:
         addresses: {type: array, items: {type: string}}
         linked: {type: boolean, description: 'Whether it answered the last time that it was asked.'}
         removed: {type: boolean, description: 'It has removed this post, whose list is deleted.'}
-        unconfirmed: {type: boolean, description: 'It was restored, and sends no new records until somebody there confirms this post.'}
+        unconfirmed: {type: boolean, description: 'It was restored, and sends no new items until somebody there confirms this post.'}
         supervisors: {type: integer, description: 'How many accounts the home has appointed to decide here.'}
         photos_held: {type: integer, description: 'The listed photos of which this post has a small copy.'}
         photos_missing: {type: integer, description: 'Those that it has not fetched yet.'}
@@ -11356,8 +11425,8 @@ components:
         state:
           type: string
           description: |
-            `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
-            runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+            `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member runs an
+            older version (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
           enum: [working, done, on_request, upgrading, face_search_off, blocked]
         total: {type: integer, description: 'The sum of the other counts.'}
         done: {type: integer, description: 'Have the values of both encoders.'}
@@ -11452,13 +11521,13 @@ components:
       additionalProperties: false
       required: [version, recorded, used, state, shipped, report, nodes, history]
       properties:
-        version: {type: string, description: 'What is in force. Without a decision each node takes what its release ships.'}
+        version: {type: string, description: 'What is in force. Without a decision each node takes what its version ships.'}
         recorded: {type: boolean, description: 'Whether a decision says so.'}
         used: {type: string, description: 'What this node compares with now; `report` is its.'}
         state: {type: string, description: 'Of this node: it uses what is in force; it projects its gallery anew; it can''t get the file; it can''t use it; its engine is of another model; it failed for a reason that its log has.', enum: [current, changing, no_file, unusable_file, other_model, failed]}
         projected: {type: integer, format: int64, description: 'While `changing`: templates done,'}
         to_project: {type: integer, format: int64, description: 'of how many.'}
-        shipped: {type: string, description: 'What this node''s release ships.'}
+        shipped: {type: string, description: 'What this node''s version ships.'}
         report: {$ref: '#/components/schemas/CalibrationReport'}
         second: {$ref: '#/components/schemas/SecondCalibration'}
         nodes: {type: array, items: {$ref: '#/components/schemas/CalibrationNode'}}
@@ -11500,7 +11569,7 @@ components:
         at: {type: string, format: date-time}
         index: {type: integer, format: int64}
         reason: {type: string}
-        shipped: {type: boolean, description: 'It records what a release brought; nobody chose it.'}
+        shipped: {type: boolean, description: 'The calibration came with a version of Vigie; nobody chose it.'}
     CalibrationReport:
       description: A calibration at the present size of the list.
       type: object
@@ -11513,7 +11582,7 @@ components:
         operating_point: {$ref: '#/components/schemas/OperatingPoint'}
         groups: {type: array, items: {$ref: '#/components/schemas/CalibrationGroup'}}
         folds: {type: array, items: {$ref: '#/components/schemas/CalibrationFold'}}
-        det: {type: array, description: 'The detection error tradeoff per group, and of all groups together as the last one. Absent for a file of an earlier release.', items: {$ref: '#/components/schemas/DetCurve'}}
+        det: {type: array, description: 'The detection error tradeoff per group, and of all groups together as the last one. Absent for a file of an earlier version.', items: {$ref: '#/components/schemas/DetCurve'}}
     CalibrationGroup:
       description: A group of the cohort.
       type: object
@@ -11587,7 +11656,7 @@ components:
       additionalProperties: false
       required: [version, revision, items]
       properties:
-        version: {type: string, description: 'Rules and table of the release, and how many changes were accepted, such as wa-3+1.'}
+        version: {type: string, description: 'The version of the built-in rules and table, and how many changes were accepted, such as wa-3+1.'}
         revision: {type: integer, format: int64, description: 'The accepted changes.'}
         items: {type: array, items: {$ref: '#/components/schemas/NameFamily'}}
     NameFamily:
@@ -11595,11 +11664,11 @@ components:
       additionalProperties: false
       required: [id, part, provenance, frequency, change, spellings]
       properties:
-        id: {type: string, description: 'Of the release: part and first spelling, such as surname/Diallo; of a change: change/ and its number.'}
+        id: {type: string, description: 'Of a built-in family: part and first spelling, such as surname/Diallo; of a change: change/ and its number.'}
         part: {$ref: '#/components/schemas/FamilyPart'}
-        provenance: {type: string, description: 'Who holds that the spellings are one name: own, documented or doubtful for the release''s, the source that was given for the others.'}
+        provenance: {type: string, description: 'Who says that the spellings are one name: own, documented or doubtful for built-in families, the source that was given for the others.'}
         frequency: {type: number, format: double, description: 'The estimated share of names that hold one of the spellings; 0: nothing is known, the name counts as rare.'}
-        change: {type: integer, format: int64, description: 'The change that added the family, 0 for one of the release.'}
+        change: {type: integer, format: int64, description: 'The change that added the family, 0 for a built-in family.'}
         spellings: {type: array, items: {$ref: '#/components/schemas/FamilySpelling'}}
     FamilySpelling:
       type: object
@@ -11607,7 +11676,7 @@ components:
       required: [spelling, change]
       properties:
         spelling: {type: string}
-        change: {type: integer, format: int64, description: 'The change that added it, 0 for the release.'}
+        change: {type: integer, format: int64, description: 'The change that added it, 0 for a built-in spelling.'}
     FamilyPart: {type: string, enum: [surname, given]}
     FamilyChangeKind: {type: string, enum: [add, extend, withdraw]}
     FamilyChangeStatus: {type: string, enum: [proposed, accepted, refused]}

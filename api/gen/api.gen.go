@@ -2617,7 +2617,7 @@ type APIKey struct {
 	Id        KeyId     `json:"id"`
 	Label     string    `json:"label"`
 
-	// MadeBy The account or key that made it, and answers for what is done with it; absent for keys of earlier releases.
+	// MadeBy The account or key that made it, and answers for what is done with it; absent for keys of earlier versions.
 	MadeBy string `json:"made_by,omitempty,omitzero"`
 
 	// MadeByName The login or label of `made_by`.
@@ -2745,7 +2745,7 @@ type Adjudication struct {
 	StolenMachine string `json:"stolen_machine,omitempty,omitzero"`
 
 	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
-	// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+	// record `record_id`, which takes the next verdict or measure. A discreet lead is no part of a stop.
 	Stop *TravellerStop `json:"stop,omitempty"`
 
 	// Unsent Some of it is still in this node's outbox, and unknown to the cluster.
@@ -2802,16 +2802,16 @@ type Advice struct {
 // for an entry that has ended, and for a reader who sees only a part of the entry.
 type AlertCondition string
 
-// AlertCounts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
-// entries the rules between services show the account in full.
+// AlertCounts The active entries by when they raise a lead. Only for accounts that may read entries, and only of
+// owners whose entries the rules between services show the account in full.
 type AlertCounts struct {
 	CountedAt time.Time `json:"counted_at"`
 
-	// Displaced Own entries that would alert under a better condition without partners' entries and public lists.
+	// Displaced Own entries that would raise leads more readily without partners' entries and public lists.
 	Displaced int `json:"displaced"`
 
 	// FloorOverBudget The share of innocent travellers who are expected to have a listed name and its full date of birth. They are always
-	// referred. Present only if they alone exceed the false-alert budget.
+	// referred. Present only if they alone exceed the false-lead budget.
 	FloorOverBudget float64 `json:"floor_over_budget,omitempty,omitzero"`
 
 	// LastChange When one of the own entries was last written, in Unix milliseconds; 0 without any.
@@ -2834,12 +2834,13 @@ type AlertCounts struct {
 	Unchanged AlertTally `json:"unchanged,omitempty,omitzero"`
 }
 
-// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+// AlertOverride The decision, or the proposal, that an entry raises leads on its name however common that is. An
+// edge post knows `state` and `approved_at` alone.
 type AlertOverride struct {
 	ApprovedAt time.Time `json:"approved_at,omitempty,omitzero"`
 	ApprovedBy string    `json:"approved_by,omitempty,omitzero"`
 
-	// NameAlertsPerDay The false alerts a day that were expected at the last step.
+	// NameAlertsPerDay The false leads a day that were expected at the last step.
 	NameAlertsPerDay float64   `json:"name_alerts_per_day,omitempty,omitzero"`
 	ProposedAt       time.Time `json:"proposed_at,omitempty,omitzero"`
 
@@ -2950,7 +2951,7 @@ type AuditEvent struct {
 	// Changes What was changed of it, such as `role=officer`; never a secret or a personal detail.
 	Changes []string `json:"changes,omitempty,omitzero"`
 
-	// Decision The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+	// Decision The threshold that the candidates had to pass. It follows the list's size and make-up, and what the probe contains.
 	Decision LeadDecision `json:"decision,omitempty,omitzero"`
 	Entries  []string     `json:"entries,omitempty,omitzero"`
 	Evidence []string     `json:"evidence,omitempty,omitzero"`
@@ -3187,7 +3188,7 @@ type Calibration struct {
 	// Second The calibration of both encoders together, on a node with a second one; absent without.
 	Second SecondCalibration `json:"second,omitempty,omitzero"`
 
-	// Shipped What this node's release ships.
+	// Shipped What this node's version ships.
 	Shipped string `json:"shipped"`
 
 	// State Of this node: it uses what is in force; it projects its gallery anew; it can't get the file; it can't use it; its engine is of another model; it failed for a reason that its log has.
@@ -3199,7 +3200,7 @@ type Calibration struct {
 	// Used What this node compares with now; `report` is its.
 	Used string `json:"used"`
 
-	// Version What is in force. Without a decision each node takes what its release ships.
+	// Version What is in force. Without a decision each node takes what its version ships.
 	Version string `json:"version"`
 }
 
@@ -3258,7 +3259,7 @@ type CalibrationDecision struct {
 	Previous string `json:"previous,omitempty,omitzero"`
 	Reason   string `json:"reason"`
 
-	// Shipped It records what a release brought; nobody chose it.
+	// Shipped The calibration came with a version of Vigie; nobody chose it.
 	Shipped bool   `json:"shipped"`
 	Version string `json:"version"`
 }
@@ -3304,7 +3305,7 @@ type CalibrationReport struct {
 	// Cohort On whom it was measured.
 	Cohort string `json:"cohort"`
 
-	// Det The detection error tradeoff per group, and of all groups together as the last one. Absent for a file of an earlier release.
+	// Det The detection error tradeoff per group, and of all groups together as the last one. Absent for a file of an earlier version.
 	Det            []DetCurve         `json:"det,omitempty,omitzero"`
 	Folds          []CalibrationFold  `json:"folds"`
 	Groups         []CalibrationGroup `json:"groups"`
@@ -3615,8 +3616,9 @@ type Cleared struct {
 
 // Clock defines model for Clock.
 type Clock struct {
-	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
-	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. If `machine` is later, no time
+	// source supports it, and nothing expires because of it. If `machine` is earlier, entries that are still valid may
+	// be missing.
 	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
 
 	// EntriesEnding How many active entries a confirmation ends, or has just ended.
@@ -3633,8 +3635,9 @@ type ClockConfirmation struct {
 	Date string `json:"date"`
 }
 
-// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
-// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. If `machine` is later, no time
+// source supports it, and nothing expires because of it. If `machine` is earlier, entries that are still valid may
+// be missing.
 type ClockDoubt struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
 	Advice Advice `json:"advice"`
@@ -3654,8 +3657,8 @@ type ClusterStatus struct {
 	// AccessWarnings For administrators: where the second factor is not set up, and keys that have outlived their makers.
 	AccessWarnings []Advice `json:"access_warnings,omitempty,omitzero"`
 
-	// Alerts The active entries by when they alert. Only for accounts that may read entries, and only of owners whose
-	// entries the rules between services show the account in full.
+	// Alerts The active entries by when they raise a lead. Only for accounts that may read entries, and only of
+	// owners whose entries the rules between services show the account in full.
 	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
 	AppliedIndex int64       `json:"applied_index"`
 
@@ -3714,7 +3717,7 @@ type ClusterStatus struct {
 	// Quorum How many voters the cluster can still lose, as this node sees it. No node is ever removed by itself, since one behind a cut link looks like a dead one.
 	Quorum Quorum `json:"quorum,omitempty,omitzero"`
 
-	// Reader The version of replicated commands that every node was able to read, and that may be written: what a new release brings waits until all nodes run it. Older releases refuse the data from then on.
+	// Reader The version of replicated commands that every node was able to read, and that may be written: what a new version of Vigie brings waits until all nodes run it. Older versions refuse the data from then on.
 	Reader int `json:"reader,omitempty,omitzero"`
 
 	// RecoveryTasks For administrators: what a restore, a snapshot or a recovery has left to do, and the posts in quarantine.
@@ -3989,8 +3992,8 @@ type DetPoint struct {
 	Fnmr float64 `json:"fnmr"`
 }
 
-// DisclosedPart A group of fields that the partner country which owns the entry has disclosed of it. It
-// held against the signed leaf of that revision: it is what it was when that was written.
+// DisclosedPart A group of fields that the partner country which owns the entry has disclosed of it. The
+// fields were verified against the signed leaf of that revision, so they are unaltered.
 type DisclosedPart struct {
 	Entry Entry `json:"entry"`
 
@@ -4110,7 +4113,7 @@ type DocumentType string
 
 // EdgePost defines model for EdgePost.
 type EdgePost struct {
-	// Accounts Absent for a post of an older release.
+	// Accounts Absent for a post of an older version.
 	Accounts *[]PostAccount `json:"accounts,omitempty"`
 	AddedAt  time.Time      `json:"added_at"`
 	AddedBy  string         `json:"added_by"`
@@ -4137,7 +4140,7 @@ type EdgePost struct {
 	// LacksKeys The post has not taken the new keys of this cluster yet.
 	LacksKeys bool `json:"lacks_keys,omitempty,omitzero"`
 
-	// LateFindings Verdicts and alerts that it sent after its removal. They are only in the audit log, as `late_finding`.
+	// LateFindings Verdicts and discreet leads that it sent after its removal. They are only in the audit log, as `late_finding`.
 	LateFindings int `json:"late_findings,omitempty,omitzero"`
 
 	// ListCurrentAt When it last had the whole list.
@@ -4150,17 +4153,17 @@ type EdgePost struct {
 	Records   int64     `json:"records"`
 	RemovedAt time.Time `json:"removed_at,omitempty,omitzero"`
 
-	// Report What a post said of its machine at its last contact. Absent for a post of an older release.
+	// Report What a post said of its machine at its last contact. Absent for a post of an older version.
 	Report PostReport `json:"report,omitempty,omitzero"`
 
 	// Size Steps of the feed.
 	Size  int64         `json:"size"`
 	State EdgePostState `json:"state"`
 
-	// Unconfirmed Since a restore it gets no new records, until somebody confirms it.
+	// Unconfirmed Since a restore it gets no new items, until somebody confirms it.
 	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 
-	// VerifiedSize Steps that the post had at its last contact, less one for each record that it lacks.
+	// VerifiedSize Steps that the post had at its last contact, less one for each item that it lacks.
 	VerifiedSize int64 `json:"verified_size"`
 }
 
@@ -4215,7 +4218,8 @@ type EndKind string
 type Entry struct {
 	Action Action `json:"action"`
 
-	// AlertOverride The decision, or the proposal, that an entry alerts on its name however common that is. An edge post knows `state` and `approved_at` alone.
+	// AlertOverride The decision, or the proposal, that an entry raises leads on its name however common that is. An
+	// edge post knows `state` and `approved_at` alone.
 	AlertOverride AlertOverride `json:"alert_override,omitempty,omitzero"`
 
 	// Alerts When the entry raises a lead for its own person, whose papers agree with it. `always`: by the papers, also
@@ -4237,7 +4241,7 @@ type Entry struct {
 	// Disclosed Of a partner country's entry: what it has disclosed beyond what it shares.
 	Disclosed []DisclosedPart `json:"disclosed,omitempty,omitzero"`
 
-	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	// Displaced The entry would raise leads more readily without partners' entries and public lists.
 	Displaced    bool          `json:"displaced,omitempty,omitzero"`
 	DistinctFrom []Distinction `json:"distinct_from,omitempty,omitzero"`
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
@@ -4270,7 +4274,7 @@ type Entry struct {
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
 
-	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
+	// ReleasableTo The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
 
 	// ReliesOnWord The person goes free by naming other parents or another birthplace, like an honest namesake.
@@ -4281,7 +4285,7 @@ type Entry struct {
 	// Sex As in ICAO Doc 9303. Absent means unknown.
 	Sex Sex `json:"sex,omitempty,omitzero"`
 
-	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
@@ -4289,7 +4293,7 @@ type Entry struct {
 	Specimen bool        `json:"specimen"`
 	Status   EntryStatus `json:"status"`
 
-	// ToAdd Of an indistinct entry: what would make it alert, the most telling first.
+	// ToAdd Of an indistinct entry: what would make it raise leads, the most useful first.
 	ToAdd     []Settle  `json:"to_add,omitempty,omitzero"`
 	UpdatedAt time.Time `json:"updated_at"`
 
@@ -4311,7 +4315,7 @@ type EntryChange struct {
 	// Fields Empty for a new entry.
 	Fields []FieldChange `json:"fields"`
 
-	// Operation `undo` took an import back; `alert_…` are the steps of an alert override.
+	// Operation `undo` took an import back; `alert_…` are the steps of an `alert_override`.
 	Operation EntryChangeOperation `json:"operation"`
 	Reason    string               `json:"reason,omitempty,omitzero"`
 
@@ -4319,7 +4323,7 @@ type EntryChange struct {
 	Revision int64 `json:"revision"`
 }
 
-// EntryChangeOperation `undo` took an import back; `alert_…` are the steps of an alert override.
+// EntryChangeOperation `undo` took an import back; `alert_…` are the steps of an `alert_override`.
 type EntryChangeOperation string
 
 // EntryChangeList defines model for EntryChangeList.
@@ -4381,7 +4385,9 @@ type EntryInput struct {
 	Documents    []Document    `json:"documents,omitempty,omitzero"`
 	ExpiresAt    time.Time     `json:"expires_at"`
 
-	// ExtensionAssessment The individual assessment on which a later `review_by` or `expires_at` rests, 20 characters at least; a change that moves one back is refused without. It is kept in `extensions`, and not used otherwise.
+	// ExtensionAssessment The assessment of this case that justifies a later `review_by` or `expires_at`, in at least 20
+	// characters. A change to a later date is refused without an assessment. The text is kept in
+	// `extensions`, and has no other use.
 	ExtensionAssessment string `json:"extension_assessment,omitempty,omitzero"`
 
 	// Faces Only when the entry is created or imported.
@@ -4404,7 +4410,7 @@ type EntryInput struct {
 	// Reason Why it is written, changed, suspended or activated. It is kept in the audit log, not in the entry.
 	Reason string `json:"reason,omitempty,omitzero"`
 
-	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
+	// ReleasableTo The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
 	ReviewBy     time.Time `json:"review_by"`
 
@@ -4513,7 +4519,7 @@ type EntrySearch struct {
 	Text string `json:"text,omitempty,omitzero"`
 }
 
-// EntrySource The record of another service's list that an entry was imported from. A line of an import that has a `source`
+// EntrySource The item of another service's list that an entry was imported from. A line of an import that has a `source`
 // and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 // facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 // only to an entry without any.
@@ -4545,7 +4551,7 @@ type EntrySummary struct {
 	Births   []Birth        `json:"births,omitempty,omitzero"`
 	Category Category       `json:"category"`
 
-	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	// Displaced The entry would raise leads more readily without partners' entries and public lists.
 	Displaced bool      `json:"displaced,omitempty,omitzero"`
 	ExpiresAt time.Time `json:"expires_at"`
 
@@ -4556,7 +4562,7 @@ type EntrySummary struct {
 	Faces int     `json:"faces"`
 	Id    EntryId `json:"id"`
 
-	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.
+	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry raise leads on its name alone.
 	Indistinct bool `json:"indistinct,omitempty,omitzero"`
 
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
@@ -4574,7 +4580,7 @@ type EntrySummary struct {
 	ReviewBy     time.Time `json:"review_by"`
 	Revision     int64     `json:"revision"`
 
-	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
@@ -4616,7 +4622,7 @@ type Erasure struct {
 	Reason string      `json:"reason"`
 	Record EntryId     `json:"record"`
 
-	// Revision The last one that the record had.
+	// Revision The last one that the item had.
 	Revision int64 `json:"revision"`
 
 	// TracesOn Nodes whose log, snapshots or history may still hold it; empty once it has left all.
@@ -4628,7 +4634,7 @@ type ErasureKind string
 
 // ErasureInput defines model for ErasureInput.
 type ErasureInput struct {
-	// Ended All that ended long ago, instead of records.
+	// Ended Erase all items that ended longer ago than `retention.ended`. Use it instead of `records`.
 	Ended   bool      `json:"ended,omitempty,omitzero"`
 	Reason  string    `json:"reason"`
 	Records []EntryId `json:"records,omitempty,omitzero"`
@@ -4662,7 +4668,7 @@ type Evidence struct {
 	Code string       `json:"code"`
 	Kind EvidenceKind `json:"kind"`
 
-	// Llr The evidence of identity: the log10 of how much likelier this is between two records of one person than between records of two; negative speaks against.
+	// Llr The evidence of identity: the log10 of how much likelier this is between two descriptions of one person than between descriptions of two persons; negative speaks against.
 	Llr    float64     `json:"llr,omitempty,omitzero"`
 	Pairs  []TokenPair `json:"pairs,omitempty,omitzero"`
 	Params StringMap   `json:"params,omitempty,omitzero"`
@@ -5047,12 +5053,14 @@ type FamilyReviewed struct {
 
 // FamilySpelling defines model for FamilySpelling.
 type FamilySpelling struct {
-	// Change The change that added it, 0 for the release.
+	// Change The change that added it, 0 for a built-in spelling.
 	Change   int64  `json:"change"`
 	Spelling string `json:"spelling"`
 }
 
-// FeedLoss Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each record that came back is in the audit log (`takeBack`), with the groups that did not.
+// FeedLoss Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The
+// recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each
+// item that came back is in the audit log (`takeBack`), with the groups that did not.
 type FeedLoss struct {
 	// Asked It has handed in what it holds.
 	Asked bool `json:"asked"`
@@ -5060,7 +5068,7 @@ type FeedLoss struct {
 	// At When it did.
 	At time.Time `json:"at,omitempty,omitzero"`
 
-	// Ended Records that were taken away from it after the backup: such entries are suspended, reports withdrawn.
+	// Ended Items that were taken away from it after the backup: such entries are suspended, reports withdrawn.
 	Ended int64 `json:"ended"`
 
 	// Epoch The epoch that began with the loss.
@@ -5069,7 +5077,7 @@ type FeedLoss struct {
 	// Left How many steps of the feed were left.
 	Left int64 `json:"left"`
 
-	// Newer Records that were changed here since the loss, and stay as they are.
+	// Newer Items that were changed here since the loss, and stay as they are.
 	Newer int64 `json:"newer"`
 
 	// Photos Photos of entries that came back, which were here still or which it had looked at and gave back.
@@ -5078,7 +5086,7 @@ type FeedLoss struct {
 	// Returned Entries and reported documents that are on the list again as this country had signed them.
 	Returned int64 `json:"returned"`
 
-	// Unclear Records that were taken away from it by a change of the sharing policy, or since they ended: which can't be told. They stay as they are.
+	// Unclear Items that were taken away from it by a change of the sharing policy, or since they ended: which can't be told. They stay as they are.
 	Unclear int64 `json:"unclear"`
 }
 
@@ -5232,13 +5240,13 @@ type GoneEntry struct {
 	Name          string          `json:"name,omitempty,omitzero"`
 	OtherWarrants *[]OtherWarrant `json:"other_warrants,omitempty"`
 
-	// Reason `absent`; `closed` where a line says so; `unsure` where a held or unread line may be the person's.
+	// Reason `absent`; `closed` where a line says so; `unsure` where a pending or unread line may be the person's.
 	Reason string `json:"reason,omitempty,omitzero"`
 
 	// Returned The entry came back after a restore without its source. It is `unsure`, since it may be of another list.
 	Returned bool `json:"returned,omitempty,omitzero"`
 
-	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
@@ -5356,7 +5364,7 @@ type Home struct {
 	// Supervisors How many accounts the home has appointed to decide here.
 	Supervisors int `json:"supervisors,omitempty,omitzero"`
 
-	// Unconfirmed It was restored, and sends no new records until somebody there confirms this post.
+	// Unconfirmed It was restored, and sends no new items until somebody there confirms this post.
 	Unconfirmed bool `json:"unconfirmed,omitempty,omitzero"`
 }
 
@@ -5381,7 +5389,7 @@ type Impact struct {
 	// Alike Active entries like this one, the most alike first.
 	Alike []Candidate `json:"alike"`
 
-	// Displaced The entry would alert under a better condition without partners' entries and public lists.
+	// Displaced The entry would raise leads more readily without partners' entries and public lists.
 	Displaced bool `json:"displaced,omitempty,omitzero"`
 
 	// Duplicates Those of `alike` that are likely to be the same person.
@@ -5389,16 +5397,16 @@ type Impact struct {
 	EntryId    EntryId      `json:"entry_id"`
 	Faces      []FaceImpact `json:"faces"`
 
-	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry alert anyway.
+	// Indistinct The person could pass with a new passport and no question, unless two administrators have made the entry raise leads on its name alone.
 	Indistinct bool      `json:"indistinct,omitempty,omitzero"`
 	Models     StringMap `json:"models"`
 
-	// NameAlertsPerDay Strangers a day who are expected to bear the entry's name, with no date of birth that contradicts it: its false alerts if it is made to alert anyway.
+	// NameAlertsPerDay Strangers a day who are expected to bear the entry's name, with no date of birth that contradicts it: its false leads if it raises leads on the name alone.
 	NameAlertsPerDay float64        `json:"name_alerts_per_day,omitempty,omitzero"`
 	Notice           string         `json:"notice"`
 	OperatingPoint   OperatingPoint `json:"operating_point"`
 
-	// Population The entry, shown to people who are held for that.
+	// Population The result of comparing the entry with a population of volunteers.
 	Population PopulationImpact `json:"population"`
 
 	// QueryId Ties the answer to its audit event.
@@ -5449,7 +5457,7 @@ type ImportLine struct {
 	// Revision The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 
-	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
@@ -5622,7 +5630,7 @@ type Lead struct {
 	// Cues Signs that a photo or the document may not be what it seems. Advice: they change no candidate.
 	Cues []Cue `json:"cues"`
 
-	// Decision The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+	// Decision The threshold that the candidates had to pass. It follows the list's size and make-up, and what the probe contains.
 	Decision LeadDecision `json:"decision,omitempty,omitzero"`
 
 	// Documents What is reported of the documents, not of the person.
@@ -5675,7 +5683,7 @@ type Lead struct {
 	Truncated bool `json:"truncated"`
 }
 
-// LeadDecision The threshold that the candidates were held to. It follows the list's size and make-up, and what the probe holds.
+// LeadDecision The threshold that the candidates had to pass. It follows the list's size and make-up, and what the probe contains.
 type LeadDecision struct {
 	// FaceThreshold The face score that passes whatever the papers say; absent without a face search.
 	FaceThreshold float64 `json:"face_threshold,omitempty,omitzero"`
@@ -5832,7 +5840,7 @@ type ListLine struct {
 	Report   ReportInput `json:"report,omitempty,omitzero"`
 	Revision int64       `json:"revision,omitempty,omitzero"`
 
-	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
@@ -6278,8 +6286,9 @@ type Member struct {
 	// Calibration What the node compares faces with; absent when it did not say.
 	Calibration string `json:"calibration,omitempty,omitzero"`
 
-	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
-	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. If `machine` is later, no time
+	// source supports it, and nothing expires because of it. If `machine` is earlier, entries that are still valid may
+	// be missing.
 	ClockDoubt  *ClockDoubt `json:"clock_doubt,omitempty"`
 	ClusterAddr string      `json:"cluster_addr"`
 
@@ -6312,7 +6321,7 @@ type Member struct {
 	Reader int      `json:"reader,omitempty,omitzero"`
 	Role   NodeRole `json:"role"`
 
-	// Version The release that it runs; absent when it did not say.
+	// Version The version that it runs; absent when it did not say.
 	Version string `json:"version,omitempty,omitzero"`
 
 	// Voting Whether it counts for the quorum now: a new voter does once it holds the list.
@@ -6329,7 +6338,7 @@ type MergeInput struct {
 type MergedSource struct {
 	EntryId EntryId `json:"entry_id"`
 
-	// Source The record of another service's list that an entry was imported from. A line of an import that has a `source`
+	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
 	// and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
 	// facts. What administrators decided stays, except that a draft becomes active if the line is; photos are added
 	// only to an entry without any.
@@ -6562,23 +6571,23 @@ type NameFamilies struct {
 	// Revision The accepted changes.
 	Revision int64 `json:"revision"`
 
-	// Version Rules and table of the release, and how many changes were accepted, such as wa-3+1.
+	// Version The version of the built-in rules and table, and how many changes were accepted, such as wa-3+1.
 	Version string `json:"version"`
 }
 
 // NameFamily defines model for NameFamily.
 type NameFamily struct {
-	// Change The change that added the family, 0 for one of the release.
+	// Change The change that added the family, 0 for a built-in family.
 	Change int64 `json:"change"`
 
 	// Frequency The estimated share of names that hold one of the spellings; 0: nothing is known, the name counts as rare.
 	Frequency float64 `json:"frequency"`
 
-	// Id Of the release: part and first spelling, such as surname/Diallo; of a change: change/ and its number.
+	// Id Of a built-in family: part and first spelling, such as surname/Diallo; of a change: change/ and its number.
 	Id   string     `json:"id"`
 	Part FamilyPart `json:"part"`
 
-	// Provenance Who holds that the spellings are one name: own, documented or doubtful for the release's, the source that was given for the others.
+	// Provenance Who says that the spellings are one name: own, documented or doubtful for built-in families, the source that was given for the others.
 	Provenance string           `json:"provenance"`
 	Spellings  []FamilySpelling `json:"spellings"`
 }
@@ -6641,10 +6650,10 @@ type OfficeWarning struct {
 	// `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
 	//
 	// An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
-	// `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older release.
-	// `post_unconfirmed`: it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade.
-	// `home_only`: no post gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local
-	// account of that login. `accounts_unknown`: it has not reported its accounts.
+	// `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older version. `post_unconfirmed`:
+	// it waits for its confirmation after a restore. `not_assigned`: the account is older than the upgrade. `home_only`: no post
+	// gets this kind of account. `needs_password`: the password has ended. `namesake`: the post has a local account of that
+	// login. `accounts_unknown`: it has not reported its accounts.
 	Code string `json:"code"`
 	Name string `json:"name"`
 
@@ -6753,7 +6762,7 @@ type Partner struct {
 	// Obstacles Why nothing flows; absent when nothing is known against the exchange. When the partner's list is missing or late, the node tries the partner's addresses to find out, for up to five seconds.
 	Obstacles []PartnerObstacle `json:"obstacles,omitempty,omitzero"`
 
-	// QuotaMb The most that its records take here, in MiB.
+	// QuotaMb The most that its items take here, in MiB.
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
 
 	// Receiving What this cluster holds of a partner country's list.
@@ -6766,7 +6775,7 @@ type Partner struct {
 
 // PartnerAge defines model for PartnerAge.
 type PartnerAge struct {
-	// AgeMs Since the partner signed the list that is held here; 100 years when no whole list has arrived yet, or, with `late`, when the node's or the partner's clock is wrong.
+	// AgeMs Since the partner signed the list that is stored here; 100 years when no whole list has arrived yet, or, with `late`, when the node's or the partner's clock is wrong.
 	AgeMs int64 `json:"age_ms"`
 
 	// Late The partner promised a newer one by now, or a wrong clock may have ended entries early.
@@ -6778,7 +6787,7 @@ type PartnerAge struct {
 	// Quarantine Why nothing newer is taken from the partner; absent when all is well.
 	Quarantine string `json:"quarantine,omitempty,omitzero"`
 
-	// Unusable Records that the partner shows and that can't be found here; absent when all can.
+	// Unusable Items that the partner shows and that can't be found here; absent when all can.
 	Unusable int64 `json:"unusable,omitempty,omitzero"`
 }
 
@@ -6810,14 +6819,14 @@ type PartnerFile struct {
 	File []byte `json:"file"`
 }
 
-// PartnerHeld What was held of a partner's list when it was removed. The partner can check it
-// against its own feed at that size.
+// PartnerHeld What was stored of a partner's list when it was removed. The partner can check it against
+// its own feed at that size.
 type PartnerHeld struct {
 	Entries int64  `json:"entries"`
 	Epoch   int64  `json:"epoch"`
 	Feed    string `json:"feed"`
 
-	// Left Records still to be deleted; this goes on by itself, within seconds.
+	// Left Items still to be deleted; this goes on by itself, within seconds.
 	Left    int64 `json:"left"`
 	Reports int64 `json:"reports"`
 
@@ -6827,10 +6836,10 @@ type PartnerHeld struct {
 	// Size Steps of its feed that were verified.
 	Size int64 `json:"size"`
 
-	// State The root of the records that were held, in hexadecimal.
+	// State The root of the items that were stored, in hexadecimal.
 	State string `json:"state"`
 
-	// VerifiedAt When the partner had signed what was held.
+	// VerifiedAt When the partner had signed what was stored.
 	VerifiedAt time.Time `json:"verified_at,omitempty,omitzero"`
 }
 
@@ -6842,7 +6851,7 @@ type PartnerInput struct {
 	// Follow Fetch the list of the partner, if its card has addresses.
 	Follow bool `json:"follow,omitempty,omitzero"`
 
-	// QuotaMb The most that the partner's records take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.
+	// QuotaMb The most that the partner's items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.
 	QuotaMb int  `json:"quota_mb,omitempty,omitzero"`
 	Replace bool `json:"replace,omitempty,omitzero"`
 }
@@ -6858,7 +6867,7 @@ type PartnerList struct {
 	// Bytes What they take.
 	Bytes int64 `json:"bytes"`
 
-	// Deleting Records still to be deleted after the partner was removed.
+	// Deleting Items still to be deleted after the partner was removed.
 	Deleting int64 `json:"deleting,omitempty,omitzero"`
 
 	// Entries Entries that can be found here.
@@ -6901,7 +6910,7 @@ type PartnerList struct {
 	// SplitWith ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	SplitWith Country `json:"split_with,omitempty,omitzero"`
 
-	// Unusable Records that the partner shows and that can't be found here; absent when all can.
+	// Unusable Items that the partner shows and that can't be found here; absent when all can.
 	Unusable int64 `json:"unusable,omitempty,omitzero"`
 
 	// UnusableReason Why, of the last one: `invalid_record`; `foreign_document` (reported, but issued by another country); `long_run`; `no_room` (the quota is full); `ended_by_clock` (deleted by a time that ran ahead).
@@ -6910,7 +6919,7 @@ type PartnerList struct {
 	// UnusableRecord The id of the last one.
 	UnusableRecord string `json:"unusable_record,omitempty,omitzero"`
 
-	// VerifiedAt When the partner signed the state that is held; absent before the first whole one.
+	// VerifiedAt When the partner signed the state that is stored; absent before the first whole one.
 	VerifiedAt time.Time `json:"verified_at,omitempty,omitzero"`
 
 	// WitnessedAt When the partner last proved that it shows here what it shows to all of its partners.
@@ -6919,7 +6928,7 @@ type PartnerList struct {
 
 // PartnerObstacle One reason why nothing reaches a partner, or nothing comes from it.
 type PartnerObstacle struct {
-	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while records still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`, `keys_retired`. More may be added.
+	// Code Sending: `not_certified`, `another_history`, `lost_history`, `held_back`, `no_address`, `no_listener`, `never_fetched`, `not_fetching`, `no_policy`, `no_entry`, `not_releasable`, `unknown_caveat`, `category_not_granted`, `nothing_left`, `no_report`. Receiving: `quarantine`, `no_file`, `unreachable`, `wrong_key`, `not_paired`, `partner_not_certified`, `waiting`, `unusable`, `shares_nothing`; and, while items still flow, `clock_ahead`, `clock_behind`, `clock_here`, `clock_dropped`. About replaced keys: `keys_unsigned`, `keys_not_taken`, `keys_old_used`, `keys_retired`. More may be added.
 	Code string `json:"code"`
 
 	// Detail The cause, in English.
@@ -6949,8 +6958,8 @@ type PartnerPreview struct {
 
 // PartnerRemoved defines model for PartnerRemoved.
 type PartnerRemoved struct {
-	// Held What was held of a partner's list when it was removed. The partner can check it
-	// against its own feed at that size.
+	// Held What was stored of a partner's list when it was removed. The partner can check it against
+	// its own feed at that size.
 	Held     PartnerHeld `json:"held,omitempty,omitzero"`
 	Index    int64       `json:"index"`
 	Replayed bool        `json:"replayed"`
@@ -6987,7 +6996,9 @@ type PartnerSending struct {
 	KeyGeneration int64     `json:"key_generation"`
 	KeyedAt       time.Time `json:"keyed_at"`
 
-	// Loss Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each record that came back is in the audit log (`takeBack`), with the groups that did not.
+	// Loss Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The
+	// recipient of a feed is then asked for what it holds beyond what is left, as soon as it comes. Each
+	// item that came back is in the audit log (`takeBack`), with the groups that did not.
 	Loss FeedLoss `json:"loss,omitempty,omitzero"`
 
 	// Policy The revision of the sharing policy that it follows.
@@ -7123,7 +7134,7 @@ type PastImport struct {
 	// Undone How many were taken back since.
 	Undone int `json:"undone"`
 
-	// Written How many records it created or changed.
+	// Written How many items it created or changed.
 	Written int `json:"written"`
 }
 
@@ -7212,11 +7223,11 @@ type PlanStep struct {
 	Sheet string `json:"sheet,omitempty,omitzero"`
 }
 
-// PopulationImpact The entry, shown to people who are held for that.
+// PopulationImpact The result of comparing the entry with a population of volunteers.
 type PopulationImpact struct {
 	All GroupImpact `json:"all,omitempty,omitzero"`
 
-	// Basis By which right these people are held, as who made the population wrote it.
+	// Basis The legal basis for storing these people's data, as the population's author wrote it.
 	Basis     string    `json:"basis,omitempty,omitzero"`
 	CreatedAt time.Time `json:"created_at,omitempty,omitzero"`
 
@@ -7265,7 +7276,7 @@ type PostAccount struct {
 	// Login The login, or the label of a key.
 	Login string `json:"login"`
 
-	// NotHeard The post has not heard of the last change yet. A post of release 1.1.0 does not tell.
+	// NotHeard The post has not heard of the last change yet. A post of version 1.1.0 does not tell.
 	NotHeard bool `json:"not_heard,omitempty,omitzero"`
 
 	// Renewed It has lost its appointment, because its password was renewed at the post.
@@ -7315,7 +7326,7 @@ type PostProblem struct {
 	Remedy string `json:"remedy"`
 }
 
-// PostReport What a post said of its machine at its last contact. Absent for a post of an older release.
+// PostReport What a post said of its machine at its last contact. Absent for a post of an older version.
 type PostReport struct {
 	Calibration string `json:"calibration"`
 
@@ -7334,7 +7345,7 @@ type PostReport struct {
 	Release     string `json:"release"`
 	SecondModel string `json:"second_model,omitempty,omitzero"`
 
-	// Unsent Verdicts, measures, alerts and overdue audit events that wait for the home.
+	// Unsent Verdicts, measures, discreet leads and overdue audit events that wait for the home.
 	Unsent int64 `json:"unsent"`
 }
 
@@ -7588,16 +7599,16 @@ type Reencoding struct {
 	// Pending Are still to get them.
 	Pending int `json:"pending"`
 
-	// State `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
-	// runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+	// State `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member runs an
+	// older version (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 	State ReencodingState `json:"state"`
 
 	// Total The sum of the other counts.
 	Total int `json:"total"`
 }
 
-// ReencodingState `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member
-// runs an older release (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
+// ReencodingState `on_request`: the encoder is for evaluation, and does not start by itself. The work waits while a member runs an
+// older version (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 type ReencodingState string
 
 // Referral What the account that searched may know of an adjudication. Once an ending orders the release, even a hit reads `inconclusive`.
@@ -7642,7 +7653,7 @@ type Referral struct {
 	Status Verdict `json:"status"`
 
 	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
-	// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+	// record `record_id`, which takes the next verdict or measure. A discreet lead is no part of a stop.
 	Stop *TravellerStop `json:"stop,omitempty"`
 
 	// Unsettled A mere namesake. Until the second line confirms, officers get no `entry_name`, and nothing of the entry in `entry_now`.
@@ -7861,7 +7872,7 @@ type Report struct {
 	Origin    Origin    `json:"origin"`
 	Reference string    `json:"reference"`
 
-	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
+	// ReleasableTo The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
 
 	// Reported YYYY, YYYY-MM or YYYY-MM-DD.
@@ -7912,7 +7923,7 @@ type ReportInput struct {
 	// Reference Of the report, such as a police file. Not a name.
 	Reference string `json:"reference"`
 
-	// ReleasableTo The countries that the sharing policy may pass the record on to. The field hides nothing from this cluster's own users.
+	// ReleasableTo The countries that the sharing policy may pass the report on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
 
 	// Reported YYYY, YYYY-MM or YYYY-MM-DD.
@@ -7970,7 +7981,7 @@ type ReturnedRecord struct {
 	// Conflict It was changed here since the loss, so the content of a copy was not taken.
 	Conflict bool `json:"conflict,omitempty,omitzero"`
 
-	// From Who held it: countries, and own posts as `post/NAME`.
+	// From Who stored the item: countries, and own posts as `post/NAME`.
 	From []string           `json:"from"`
 	Kind ReturnedRecordKind `json:"kind"`
 
@@ -8245,7 +8256,7 @@ type Settings struct {
 	// AuditS How long audit events are kept.
 	AuditS int64 `json:"audit_s"`
 
-	// EndedS How long after its end a record is erased; 0 for never.
+	// EndedS How long after its end an item is erased; 0 for never.
 	EndedS int64 `json:"ended_s"`
 
 	// SessionS How long a sign-in holds.
@@ -8459,8 +8470,9 @@ type Stamp struct {
 	// AppliedIndex The raft index that the answer includes at least; faces are searched as of it.
 	AppliedIndex int64 `json:"applied_index"`
 
-	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. Where `machine` is the later,
-	// no witness supports it, and nothing ends by it. Where it is the earlier, entries that still hold may be missing.
+	// ClockDoubt A node's clock disagrees with the time that the node goes by; absent otherwise. If `machine` is later, no time
+	// source supports it, and nothing expires because of it. If `machine` is earlier, entries that are still valid may
+	// be missing.
 	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
 	Connected  bool        `json:"connected"`
 
@@ -8504,7 +8516,7 @@ type StatisticsRow struct {
 	HalfWithinS  int   `json:"half_within_s,omitempty,omitzero"`
 	Inconclusive int64 `json:"inconclusive"`
 
-	// Leads Searches whose answer showed a candidate. Discreet alerts are counted nowhere.
+	// Leads Searches whose answer showed a candidate. Discreet leads are counted nowhere.
 	Leads             int64 `json:"leads"`
 	NineTenthsWithinS int   `json:"nine_tenths_within_s,omitempty,omitzero"`
 	NotSamePerson     int64 `json:"not_same_person"`
@@ -8553,7 +8565,7 @@ type Stop struct {
 	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
 	Task bool `json:"task"`
 
-	// Ticket The number of the stop. A partner on an older release reports none.
+	// Ticket The number of the stop. A partner on an older version reports none.
 	Ticket string `json:"ticket,omitempty,omitzero"`
 }
 
@@ -8815,7 +8827,7 @@ type TravellerPhoto struct {
 }
 
 // TravellerStop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
-// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+// record `record_id`, which takes the next verdict or measure. A discreet lead is no part of a stop.
 type TravellerStop struct {
 	// AtPost The traveller waits or is held, or his release is ordered and not yet recorded.
 	AtPost bool `json:"at_post"`
@@ -8881,7 +8893,7 @@ type UndoReport struct {
 
 // UnsettledRecipient defines model for UnsettledRecipient.
 type UnsettledRecipient struct {
-	// Cause `no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds records that are `off_list` because another partner had lost them.
+	// Cause `no_answer`: it has not given back what it holds. `policy_lost`: it was served under a sharing policy that was lost. `unreadable`: see `unread`. `would_lose`: it holds items that are `off_list` because another partner had lost them.
 	Cause string `json:"cause"`
 
 	// HeldBack It keeps what it holds and gets nothing new, not even withdrawals.
@@ -8893,7 +8905,7 @@ type UnsettledRecipient struct {
 	// Recipient A country, or `post/NAME`.
 	Recipient string `json:"recipient"`
 
-	// Unread Up to 200 records that it holds and that came without a readable copy.
+	// Unread Up to 200 items that it holds and that came without a readable copy.
 	Unread []string `json:"unread,omitempty,omitzero"`
 }
 
@@ -8920,7 +8932,7 @@ type User struct {
 	MustChange   bool      `json:"must_change"`
 	Post         string    `json:"post,omitempty,omitzero"`
 
-	// PostWarnings Where the account does not work, or still works, contrary to this record. Given in the list and after a change.
+	// PostWarnings Where the account does not work, or still works, contrary to these settings. Given in the list and after a change.
 	PostWarnings *[]OfficeWarning `json:"post_warnings,omitempty"`
 
 	// Provider The identity provider that the account comes from and that says what it is; absent for one that was made here.
@@ -8930,10 +8942,10 @@ type User struct {
 	// ServiceFlagged In the list: its service is among the cluster's `service_flags`.
 	ServiceFlagged bool `json:"service_flagged,omitempty,omitzero"`
 
-	// StopLiftedAt When an administrator last lifted a stop.
+	// StopLiftedAt When an administrator last lifted a browsing ban.
 	StopLiftedAt time.Time `json:"stop_lifted_at,omitempty,omitzero"`
 
-	// Stopped In the list of accounts: the node that answers has stopped its browsing. Each node counts by itself.
+	// Stopped In the list of accounts: the node that answers has banned the account from browsing. Each node counts by itself.
 	Stopped bool `json:"stopped,omitempty,omitzero"`
 }
 
@@ -9093,13 +9105,13 @@ type VerdictTaken struct {
 	Status Verdict `json:"status"`
 
 	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
-	// record `record_id`, which takes the next verdict or measure. A discreet alert is no part of a stop.
+	// record `record_id`, which takes the next verdict or measure. A discreet lead is no part of a stop.
 	Stop *TravellerStop `json:"stop,omitempty"`
 }
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer alerts anyway.
+	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -9172,7 +9184,7 @@ type WebhookTested struct {
 
 // WebhookWritten defines model for WebhookWritten.
 type WebhookWritten struct {
-	// FormerSecretUntil Until when the replaced secret signs too. Absent if there was none, or while a member runs an older release.
+	// FormerSecretUntil Until when the replaced secret signs too. Absent if there was none, or while a member runs an older version.
 	FormerSecretUntil time.Time `json:"former_secret_until,omitempty,omitzero"`
 	Index             int64     `json:"index"`
 	Name              string    `json:"name"`
@@ -9326,7 +9338,7 @@ type ListAdjudicationsParams struct {
 	// Limit The most items to return.
 	Limit Limit `form:"limit,omitempty" json:"limit,omitempty,omitzero"`
 
-	// Status Only records that stand so; `possible` is the queue of the second line.
+	// Status Only records with this status; `possible` is the queue of the second line.
 	Status Verdict `form:"status,omitempty" json:"status,omitempty,omitzero"`
 
 	// Post Only the records of this post, whatever the case, accents and spacing of its name.
@@ -9655,10 +9667,10 @@ type ListEntriesParams struct {
 	Source ListEntriesParamsSource `form:"source,omitempty" json:"source,omitempty,omitzero"`
 
 	// Indistinct Only entries whose person could pass with a new passport and no question: `alerts` is `with_document` or `never`,
-	// or would be if two administrators had not made the entry alert anyway.
+	// or would be if two administrators had not made the entry raise leads on its name alone.
 	Indistinct bool `form:"indistinct,omitempty" json:"indistinct,omitempty,omitzero"`
 
-	// Displaced Only own entries that would alert under a better condition without partners' entries and public lists.
+	// Displaced Only own entries that would raise leads more readily without partners' entries and public lists.
 	Displaced bool `form:"displaced,omitempty" json:"displaced,omitempty,omitzero"`
 
 	// EndingWithin Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
@@ -10604,25 +10616,25 @@ type SetWebhookJSONRequestBody = WebhookInput
 
 // ServerInterface represents all server handlers.
 type ServerInterface interface {
-	// GetLive Is the process alive
+	// GetLive Check that the process is alive
 	// (GET /health/live)
 	GetLive(ctx echo.Context) error
-	// GetReady Should this node get requests
+	// GetReady Check that this node is ready for requests
 	// (GET /health/ready)
 	GetReady(ctx echo.Context) error
-	// ListAdjudications What people made of candidates, and what waits for the second line
+	// ListAdjudications List the records of leads, including the second line's queue
 	// (GET /v1/adjudications)
 	ListAdjudications(ctx echo.Context, params ListAdjudicationsParams) error
-	// GiveVerdict Say what became of a candidate
+	// GiveVerdict Give a verdict on a candidate of a lead
 	// (POST /v1/adjudications)
 	GiveVerdict(ctx echo.Context, params GiveVerdictParams) error
-	// FollowAdjudications What people make of candidates, told as it happens
+	// FollowAdjudications Follow changes of records as a stream of events
 	// (GET /v1/adjudications/stream)
 	FollowAdjudications(ctx echo.Context, params FollowAdjudicationsParams) error
-	// GetAdjudication Read what people made of one candidate
+	// GetAdjudication Read the record of one lead
 	// (GET /v1/adjudications/{adjudication})
 	GetAdjudication(ctx echo.Context, adjudication AdjudicationId, params GetAdjudicationParams) error
-	// GetAttachment See the traveller of a referral
+	// GetAttachment Read the traveller's photo and data from a referral
 	// (GET /v1/adjudications/{adjudication}/attachment)
 	GetAttachment(ctx echo.Context, adjudication AdjudicationId) error
 	// AttachTraveller Send the traveller's photo and data with a referral
@@ -10631,58 +10643,58 @@ type ServerInterface interface {
 	// CorrectTraveller Correct the traveller's data, or add the second line's photo
 	// (PUT /v1/adjudications/{adjudication}/attachment/correction)
 	CorrectTraveller(ctx echo.Context, adjudication AdjudicationId) error
-	// ClearTraveller Remember that the traveller is another person
+	// ClearTraveller Clear a traveller who is not the wanted person
 	// (POST /v1/adjudications/{adjudication}/clearance)
 	ClearTraveller(ctx echo.Context, adjudication AdjudicationId, params ClearTravellerParams) error
-	// WithdrawClearance Forget the traveller again
+	// WithdrawClearance Revoke a clearance
 	// (POST /v1/adjudications/{adjudication}/clearance/withdraw)
 	WithdrawClearance(ctx echo.Context, adjudication AdjudicationId, params WithdrawClearanceParams) error
-	// ExportDossier The file on a hit, for a court
+	// ExportDossier Export the signed file on a hit for a court
 	// (POST /v1/adjudications/{adjudication}/dossier)
 	ExportDossier(ctx echo.Context, adjudication AdjudicationId) error
-	// AddFollowUp Record what followed a hit
+	// AddFollowUp Record a measure, such as an arrest, after a confirmed hit
 	// (POST /v1/adjudications/{adjudication}/follow-ups)
 	AddFollowUp(ctx echo.Context, adjudication AdjudicationId, params AddFollowUpParams) error
-	// GetHandover The page that goes with a person who is handed over
+	// GetHandover Get the page that goes with a person who is handed over
 	// (GET /v1/adjudications/{adjudication}/handover)
 	GetHandover(ctx echo.Context, adjudication AdjudicationId, params GetHandoverParams) error
-	// DecideAdjudication Decide as the second line
+	// DecideAdjudication Give the second line's verdict on a record
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx echo.Context, adjudication AdjudicationId, params DecideAdjudicationParams) error
-	// CountAlerts Count the active entries by when they alert
+	// CountAlerts Count the active entries by when they raise a lead
 	// (GET /v1/alert-counts)
 	CountAlerts(ctx echo.Context, params CountAlertsParams) error
 	// ListAudit Read this node's audit log
 	// (GET /v1/audit)
 	ListAudit(ctx echo.Context, params ListAuditParams) error
-	// ExportAudit Who saw and did what, for a court
+	// ExportAudit Export audit events of all nodes as a signed file for a court
 	// (POST /v1/audit/exports)
 	ExportAudit(ctx echo.Context) error
-	// ReplaySearch Search the faces of an earlier list again
+	// ReplaySearch Repeat a face search on the list as it was earlier
 	// (POST /v1/audit/replays)
 	ReplaySearch(ctx echo.Context) error
-	// SearchAudit Who saw and did what, on all nodes
+	// SearchAudit Search the audit logs of all nodes
 	// (POST /v1/audit/searches)
 	SearchAudit(ctx echo.Context) error
 	// VerifyAudit Verify this node's audit log
 	// (GET /v1/audit/verification)
 	VerifyAudit(ctx echo.Context) error
-	// GetCalibration The calibration in force, and all decisions on it
+	// GetCalibration Read the current calibration and its history
 	// (GET /v1/calibration)
 	GetCalibration(ctx echo.Context) error
-	// AdoptCalibration Put another calibration in force
+	// AdoptCalibration Make the cluster use another calibration
 	// (PUT /v1/calibration)
 	AdoptCalibration(ctx echo.Context, params AdoptCalibrationParams) error
-	// ListCanaries Entries that nobody has business with
+	// ListCanaries List the decoy entries that expose browsing
 	// (GET /v1/canaries)
 	ListCanaries(ctx echo.Context, params ListCanariesParams) error
-	// MarkCanary Mark an entry as one that nobody has business with, or no more
+	// MarkCanary Mark an entry as a decoy, or remove the mark
 	// (POST /v1/canaries)
 	MarkCanary(ctx echo.Context, params MarkCanaryParams) error
 	// ReadChip Read the data groups of a document's chip without searching
 	// (POST /v1/chip)
 	ReadChip(ctx echo.Context) error
-	// ListClearances Which travellers are cleared of which entries
+	// ListClearances List the clearances of travellers
 	// (GET /v1/clearances)
 	ListClearances(ctx echo.Context, params ListClearancesParams) error
 	// GetClock Show what confirming the date would do
@@ -10691,16 +10703,16 @@ type ServerInterface interface {
 	// ConfirmClock Confirm the date of this node's clock
 	// (POST /v1/clock/confirm)
 	ConfirmClock(ctx echo.Context) error
-	// GetCluster The cluster as this node sees it
+	// GetCluster Read the state of the cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx echo.Context) error
 	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
 	// (POST /v1/cluster/confirmations)
 	ConfirmRestore(ctx echo.Context, params ConfirmRestoreParams) error
-	// MoveHome Tell an edge post where its home is reached
+	// MoveHome Give an edge post the new addresses of its home cluster
 	// (PUT /v1/cluster/home)
 	MoveHome(ctx echo.Context) error
-	// GetDataKeys How the keys and the certificate authority stand
+	// GetDataKeys Read the state of the keys and of the certificate authority
 	// (GET /v1/cluster/keys)
 	GetDataKeys(ctx echo.Context) error
 	// RotateDataKey Replace a key
@@ -10718,28 +10730,28 @@ type ServerInterface interface {
 	// CreateJoinToken Make a join token
 	// (POST /v1/cluster/tokens)
 	CreateJoinToken(ctx echo.Context) error
-	// TransferLeadership Hand leadership to another node
+	// TransferLeadership Make another node the leader
 	// (POST /v1/cluster/transfer)
 	TransferLeadership(ctx echo.Context, params TransferLeadershipParams) error
-	// GetCountry What this country is to its partners
+	// GetCountry Read this country's keys, certificate and card
 	// (GET /v1/country)
 	GetCountry(ctx echo.Context, params GetCountryParams) error
-	// SetUpCountry Set up what this country is to its partners
+	// SetUpCountry Set up this country's keys and card for partners
 	// (PUT /v1/country)
 	SetUpCountry(ctx echo.Context, params SetUpCountryParams) error
-	// CertifyCountry Put a certificate in force
+	// CertifyCountry Install a signed certificate
 	// (PUT /v1/country/certificate)
 	CertifyCountry(ctx echo.Context, params CertifyCountryParams) error
-	// OpenEpoch Open the next epoch of the feeds
+	// OpenEpoch Start a new epoch of the feeds after a loss of data
 	// (POST /v1/country/epoch)
 	OpenEpoch(ctx echo.Context, params OpenEpochParams) error
-	// ReplaceCountryKeys Replace the keys by which partners and edge posts know this country
+	// ReplaceCountryKeys Replace the keys that identify this country to partners and edge posts
 	// (POST /v1/country/keys)
 	ReplaceCountryKeys(ctx echo.Context) error
-	// ResumeFeed Serve a recipient again that is not settled after a loss
+	// ResumeFeed Resume sending the list to a partner after a loss of data
 	// (POST /v1/country/resumptions)
 	ResumeFeed(ctx echo.Context, params ResumeFeedParams) error
-	// ListReturned Records that partners and posts gave back after a loss
+	// ListReturned List the items that partners and posts sent back after a loss of data
 	// (GET /v1/country/returned)
 	ListReturned(ctx echo.Context, params ListReturnedParams) error
 	// ListReports List reported documents
@@ -10763,7 +10775,7 @@ type ServerInterface interface {
 	// WithdrawReport Withdraw a reported document
 	// (POST /v1/documents/{report}/withdraw)
 	WithdrawReport(ctx echo.Context, report ReportId, params WithdrawReportParams) error
-	// ListEdgePosts The own posts that follow the signed feed
+	// ListEdgePosts List this cluster's edge posts
 	// (GET /v1/edge-posts)
 	ListEdgePosts(ctx echo.Context, params ListEdgePostsParams) error
 	// InviteEdgePost Invite a post on a poor link
@@ -10799,7 +10811,7 @@ type ServerInterface interface {
 	// ReplaceEntry Replace an entry
 	// (PUT /v1/entries/{entry})
 	ReplaceEntry(ctx echo.Context, entry EntryId, params ReplaceEntryParams) error
-	// DecideAlertOverride Make an entry that singles nobody out alert anyway
+	// DecideAlertOverride Let an entry raise leads on a common name alone
 	// (POST /v1/entries/{entry}/alert-override)
 	DecideAlertOverride(ctx echo.Context, entry EntryId, params DecideAlertOverrideParams) error
 	// ListEntryChanges List the changes of an entry
@@ -10814,28 +10826,28 @@ type ServerInterface interface {
 	// GetFacePhoto Read an enrolled photo
 	// (GET /v1/entries/{entry}/faces/{face}/photo)
 	GetFacePhoto(ctx echo.Context, entry EntryId, face FaceId, params GetFacePhotoParams) error
-	// RepairFace Turn a photo upright that was enrolled upside down
+	// RepairFace Repair a photo that was enrolled upside down
 	// (POST /v1/entries/{entry}/faces/{face}/repair)
 	RepairFace(ctx echo.Context, entry EntryId, face FaceId) error
-	// ListEntryHolders Which partner countries and edge posts still hold an entry
+	// ListEntryHolders List the partners and edge posts that still store an entry
 	// (GET /v1/entries/{entry}/holders)
 	ListEntryHolders(ctx echo.Context, entry EntryId, params ListEntryHoldersParams) error
-	// EntryImpact What an entry does to the list
+	// EntryImpact Estimate an entry's false leads, and find similar entries
 	// (POST /v1/entries/{entry}/impact)
 	EntryImpact(ctx echo.Context, entry EntryId) error
 	// MergeEntry Merge a duplicate into another entry
 	// (POST /v1/entries/{entry}/merge)
 	MergeEntry(ctx echo.Context, entry EntryId, params MergeEntryParams) error
-	// RelistEntry List the person of an ended entry again
+	// RelistEntry Put a person back on the list after the entry has ended
 	// (POST /v1/entries/{entry}/relist)
 	RelistEntry(ctx echo.Context, entry EntryId, params RelistEntryParams) error
-	// WithdrawEntry Withdraw an entry, or correct its ending
+	// WithdrawEntry Withdraw an entry, or correct how it ended
 	// (POST /v1/entries/{entry}/withdraw)
 	WithdrawEntry(ctx echo.Context, entry EntryId, params WithdrawEntryParams) error
-	// ListErasures List what was erased
+	// ListErasures List the erased items
 	// (GET /v1/erasures)
 	ListErasures(ctx echo.Context, params ListErasuresParams) error
-	// EraseRecords Erase records that have ended
+	// EraseRecords Permanently erase entries and reported documents that have ended
 	// (POST /v1/erasures)
 	EraseRecords(ctx echo.Context) error
 	// ExportList Export the list
@@ -10847,16 +10859,16 @@ type ServerInterface interface {
 	// CheckFaces Find stored photos that were enrolled upside down
 	// (GET /v1/faces/check)
 	CheckFaces(ctx echo.Context, params CheckFacesParams) error
-	// JudgePhoto Judge a photo without searching
+	// JudgePhoto Check the quality of a photo without searching
 	// (POST /v1/faces/quality)
 	JudgePhoto(ctx echo.Context, params JudgePhotoParams) error
 	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
 	// (POST /v1/faces/reencoding)
 	RequestReencoding(ctx echo.Context) error
-	// GetFirstSteps How far a new cluster is set up
+	// GetFirstSteps Show which setup steps of a new cluster are done
 	// (GET /v1/first-steps)
 	GetFirstSteps(ctx echo.Context) error
-	// ListHitReports What became of entries in other countries
+	// ListHitReports List the hit reports received from partners and sent to them
 	// (GET /v1/hit-reports)
 	ListHitReports(ctx echo.Context, params ListHitReportsParams) error
 	// AcknowledgeHitReport Tell a partner that its report was read
@@ -10865,31 +10877,31 @@ type ServerInterface interface {
 	// ListMyImports List the caller's imports that can be undone
 	// (GET /v1/imports)
 	ListMyImports(ctx echo.Context) error
-	// ReadList Read an office's list without writing it
+	// ReadList Read a list file without importing it
 	// (POST /v1/imports/read)
 	ReadList(ctx echo.Context) error
-	// RecognisePersons Find the entries of a list's persons
+	// RecognisePersons Find which persons of a file already have entries
 	// (POST /v1/imports/recognise)
 	RecognisePersons(ctx echo.Context) error
-	// GetListSource Read what a named list remembers
+	// GetListSource Read the saved import settings of a named list
 	// (GET /v1/imports/source)
 	GetListSource(ctx echo.Context, params GetListSourceParams) error
-	// ChangeEntries Change who may get a set of entries, or their review date
+	// ChangeEntries Change the sharing or the review date of many entries
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx echo.Context, batch BatchId, params ChangeEntriesParams) error
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx echo.Context, batch BatchId, params ImportEntriesParams) error
-	// RememberListSource Remember how a list's edition was read
+	// RememberListSource Save the import settings of a named list
 	// (POST /v1/imports/{batch}/source)
 	RememberListSource(ctx echo.Context, batch BatchId, params RememberListSourceParams) error
 	// UndoImport Undo a batch
 	// (POST /v1/imports/{batch}/undo)
 	UndoImport(ctx echo.Context, batch BatchId, params UndoImportParams) error
-	// WithdrawGone Withdraw those who have left a list
+	// WithdrawGone Withdraw the persons who have left a named list
 	// (POST /v1/imports/{batch}/withdrawals)
 	WithdrawGone(ctx echo.Context, batch BatchId) error
-	// ListIncidents Incidents and their clocks
+	// ListIncidents List the incidents and their deadlines
 	// (GET /v1/incidents)
 	ListIncidents(ctx echo.Context, params ListIncidentsParams) error
 	// OpenIncident Record an incident
@@ -10913,31 +10925,31 @@ type ServerInterface interface {
 	// MatchManifest Screen the travellers of a manifest
 	// (POST /v1/match/manifest)
 	MatchManifest(ctx echo.Context) error
-	// GetMe Who am I, and how fresh is the list here
+	// GetMe Read your own account and the age of the list
 	// (GET /v1/me)
 	GetMe(ctx echo.Context) error
-	// ListMyPasskeys One's own passkeys
+	// ListMyPasskeys List your own passkeys
 	// (GET /v1/me/passkeys)
 	ListMyPasskeys(ctx echo.Context) error
-	// AddMyPasskey Add a passkey to one's own account
+	// AddMyPasskey Add a passkey to your own account
 	// (POST /v1/me/passkeys)
 	AddMyPasskey(ctx echo.Context) error
 	// BeginMyPasskey Begin to add a passkey
 	// (POST /v1/me/passkeys/challenge)
 	BeginMyPasskey(ctx echo.Context) error
-	// RemoveMyPasskey Remove a passkey from one's own account
+	// RemoveMyPasskey Remove a passkey from your own account
 	// (DELETE /v1/me/passkeys/{passkey})
 	RemoveMyPasskey(ctx echo.Context, passkey PasskeyId) error
-	// ChangeMyPassword Change one's own password
+	// ChangeMyPassword Change your own password
 	// (PUT /v1/me/password)
 	ChangeMyPassword(ctx echo.Context) error
-	// ConfirmPresence Prove that it is still the same person
+	// ConfirmPresence Unlock a screen with a password or a passkey
 	// (POST /v1/me/presence)
 	ConfirmPresence(ctx echo.Context) error
-	// ListMyReferrals What became of the leads of one's own searches
+	// ListMyReferrals List the results of your own referrals
 	// (GET /v1/me/referrals)
 	ListMyReferrals(ctx echo.Context, params ListMyReferralsParams) error
-	// GetMyShift Count one's own checks
+	// GetMyShift Count your own checks
 	// (GET /v1/me/shift)
 	GetMyShift(ctx echo.Context, params GetMyShiftParams) error
 	// ReadMrz Read a machine-readable zone without searching
@@ -10946,16 +10958,16 @@ type ServerInterface interface {
 	// ScanMrz Read the machine-readable zone in a picture without searching
 	// (POST /v1/mrz/scan)
 	ScanMrz(ctx echo.Context) error
-	// ListNameFamilies The table of spelling families in force
+	// ListNameFamilies Read the table of spelling families
 	// (GET /v1/name-families)
 	ListNameFamilies(ctx echo.Context, params ListNameFamiliesParams) error
-	// ListFamilyChanges Every change that was proposed, and what became of it
+	// ListFamilyChanges List the proposed changes to the spelling families, with their results
 	// (GET /v1/name-families/changes)
 	ListFamilyChanges(ctx echo.Context, params ListFamilyChangesParams) error
-	// ProposeFamilyChange Propose a change to the table
+	// ProposeFamilyChange Propose a change to the spelling families
 	// (POST /v1/name-families/changes)
 	ProposeFamilyChange(ctx echo.Context, params ProposeFamilyChangeParams) error
-	// GetFamilyChange Read a change; what it would do while it waits for a review
+	// GetFamilyChange Read a change to the spelling families, with a preview of its effect
 	// (GET /v1/name-families/changes/{change})
 	GetFamilyChange(ctx echo.Context, change FamilyChangeNumber, params GetFamilyChangeParams) error
 	// ReviewFamilyChange Accept or refuse a proposed change
@@ -10964,7 +10976,7 @@ type ServerInterface interface {
 	// ListOffices List the known posts and services
 	// (GET /v1/offices)
 	ListOffices(ctx echo.Context) error
-	// ListPartners The partner countries
+	// ListPartners List the partner countries
 	// (GET /v1/partners)
 	ListPartners(ctx echo.Context, params ListPartnersParams) error
 	// AddPartner Pair with a country
@@ -10973,52 +10985,52 @@ type ServerInterface interface {
 	// RemovePartner End the pairing with a country
 	// (DELETE /v1/partners/{country})
 	RemovePartner(ctx echo.Context, country PartnerCountry, params RemovePartnerParams) error
-	// GetPartner One partner country
+	// GetPartner Read a partner country
 	// (GET /v1/partners/{country})
 	GetPartner(ctx echo.Context, country PartnerCountry, params GetPartnerParams) error
-	// SetPartnerBodyVersion Say which fields a partner without a link can read
+	// SetPartnerBodyVersion Set which fields a partner without a link can read
 	// (PUT /v1/partners/{country}/body-version)
 	SetPartnerBodyVersion(ctx echo.Context, country PartnerCountry, params SetPartnerBodyVersionParams) error
-	// ListDisclosures What a partner is shown of single entries beyond the sharing policy
+	// ListDisclosures List the entries of which a partner gets more than the policy allows
 	// (GET /v1/partners/{country}/disclosures)
 	ListDisclosures(ctx echo.Context, country PartnerCountry, params ListDisclosuresParams) error
-	// PreviewPartnerEntry What a partner would see of an entry, and why not more
+	// PreviewPartnerEntry Show what a partner sees of an entry, and why
 	// (GET /v1/partners/{country}/entries/{entry})
 	PreviewPartnerEntry(ctx echo.Context, country PartnerCountry, entry EntryId, params PreviewPartnerEntryParams) error
-	// DisclosePartnerEntry Show a partner more of one entry
+	// DisclosePartnerEntry Share more of one entry with a partner than the policy allows
 	// (POST /v1/partners/{country}/entries/{entry}/disclosure)
 	DisclosePartnerEntry(ctx echo.Context, country PartnerCountry, entry EntryId, params DisclosePartnerEntryParams) error
-	// ExportPartnerFeed What a partner may see, as a file for a courier
+	// ExportPartnerFeed Export the list for a partner as a file for a courier
 	// (GET /v1/partners/{country}/feed)
 	ExportPartnerFeed(ctx echo.Context, country PartnerCountry, params ExportPartnerFeedParams) error
-	// ImportPartnerFile Take over a file that a partner country sent by courier
+	// ImportPartnerFile Import the list that a partner sent as a file
 	// (POST /v1/partners/{country}/files)
 	ImportPartnerFile(ctx echo.Context, country PartnerCountry) error
-	// RotatePartner Draw new secrets for the feed to a partner
+	// RotatePartner Replace the secrets of the feed to a partner
 	// (POST /v1/partners/{country}/rotate)
 	RotatePartner(ctx echo.Context, country PartnerCountry, params RotatePartnerParams) error
-	// CreatePasskeyChallenge Ask for a challenge
+	// CreatePasskeyChallenge Get a challenge for a passkey
 	// (POST /v1/passkeys/challenge)
 	CreatePasskeyChallenge(ctx echo.Context) error
 	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
 	// (POST /v1/photos/convert)
 	ConvertPhoto(ctx echo.Context) error
-	// ListPostsToCall The edge posts that lack a withdrawal
+	// ListPostsToCall List the edge posts that have not confirmed a withdrawal
 	// (GET /v1/posts-to-call)
 	ListPostsToCall(ctx echo.Context, params ListPostsToCallParams) error
-	// ListProvisional List the entries that match on this node alone
+	// ListProvisional List this node's provisional entries
 	// (GET /v1/provisional)
 	ListProvisional(ctx echo.Context) error
-	// CreateProvisional Take an entry on this node alone
+	// CreateProvisional Add a provisional entry on this node only
 	// (POST /v1/provisional)
 	CreateProvisional(ctx echo.Context, params CreateProvisionalParams) error
-	// AcceptProvisional Write a provisional entry into the list
+	// AcceptProvisional Add a provisional entry to the list of all nodes
 	// (POST /v1/provisional/{entry}/accept)
 	AcceptProvisional(ctx echo.Context, entry EntryId) error
-	// DiscardProvisional Drop a provisional entry
+	// DiscardProvisional Discard a provisional entry
 	// (POST /v1/provisional/{entry}/discard)
 	DiscardProvisional(ctx echo.Context, entry EntryId) error
-	// GetSearchRules How freely faces may be searched, and all decisions on it
+	// GetSearchRules Read the limits on face search, and their history
 	// (GET /v1/search-rules)
 	GetSearchRules(ctx echo.Context) error
 	// ProposeSearchRules Propose other search rules
@@ -11027,7 +11039,7 @@ type ServerInterface interface {
 	// ReviewSearchRules Accept or refuse proposed search rules
 	// (POST /v1/search-rules/{change}/review)
 	ReviewSearchRules(ctx echo.Context, change int64) error
-	// PreviewServiceEntry What a service of this country sees of an entry, and why not more
+	// PreviewServiceEntry Show what another service of this country sees of an entry, and why
 	// (GET /v1/services/{service}/entries/{entry})
 	PreviewServiceEntry(ctx echo.Context, service string, entry EntryId, params PreviewServiceEntryParams) error
 	// CreateSession Sign in
@@ -11045,43 +11057,43 @@ type ServerInterface interface {
 	// EndProviderSessions End the sessions of a person who is signed out at the provider
 	// (POST /v1/sessions/provider/logout)
 	EndProviderSessions(ctx echo.Context) error
-	// FinishProviderSession Come back from the identity provider
+	// FinishProviderSession Finish a sign-in at the identity provider
 	// (GET /v1/sessions/provider/return)
 	FinishProviderSession(ctx echo.Context, params FinishProviderSessionParams) error
-	// GetSharingPolicy What is shared with whom
+	// GetSharingPolicy Read the sharing policy
 	// (GET /v1/sharing-policy)
 	GetSharingPolicy(ctx echo.Context, params GetSharingPolicyParams) error
-	// SetSharingPolicy Share something else
+	// SetSharingPolicy Replace the sharing policy
 	// (PUT /v1/sharing-policy)
 	SetSharingPolicy(ctx echo.Context, params SetSharingPolicyParams) error
-	// GetSignIn How one signs in here
+	// GetSignIn List the ways to sign in
 	// (GET /v1/sign-in)
 	GetSignIn(ctx echo.Context) error
-	// SkipLead Say that a lead was left without a verdict, or a question without an answer
+	// SkipLead Report that a lead got no verdict, or a question no answer
 	// (POST /v1/skipped-leads)
 	SkipLead(ctx echo.Context) error
 	// ImportStaff Create and change accounts from a staff sheet
 	// (POST /v1/staff-imports)
 	ImportStaff(ctx echo.Context) error
-	// GetStatistics Searches, leads and verdicts per post and month
+	// GetStatistics Count the searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx echo.Context, params GetStatisticsParams) error
-	// ListStops Who waits or is held on the caller's entries
+	// ListStops List the travellers who wait or are held because of your entries
 	// (GET /v1/stops)
 	ListStops(ctx echo.Context, params ListStopsParams) error
-	// ListSubjectRequests Requests of people about their own data
+	// ListSubjectRequests List people's requests about their own data
 	// (GET /v1/subject-requests)
 	ListSubjectRequests(ctx echo.Context, params ListSubjectRequestsParams) error
 	// OpenSubjectRequest Record a request for access, rectification or erasure
 	// (POST /v1/subject-requests)
 	OpenSubjectRequest(ctx echo.Context, params OpenSubjectRequestParams) error
-	// SearchForSubject Look for what is held of whoever asks
+	// SearchForSubject Search for the data that is stored about a requester
 	// (POST /v1/subject-requests/{case}/search)
 	SearchForSubject(ctx echo.Context, pCase CaseId) error
 	// AddSubjectRequestStep Record what was done about a request
 	// (POST /v1/subject-requests/{case}/steps)
 	AddSubjectRequestStep(ctx echo.Context, pCase CaseId, params AddSubjectRequestStepParams) error
-	// GetToday Searches, leads, referrals and hits of the last 24 hours, per post and hour
+	// GetToday Count the searches, leads, referrals and hits of the last 24 hours
 	// (GET /v1/today)
 	GetToday(ctx echo.Context) error
 	// ListUsers List the accounts
@@ -11093,10 +11105,10 @@ type ServerInterface interface {
 	// UpdateUser Change an account
 	// (PATCH /v1/users/{user})
 	UpdateUser(ctx echo.Context, user UserId, params UpdateUserParams) error
-	// LiftStop Let a stopped account go on
+	// LiftStop Lift the browsing ban of an account
 	// (POST /v1/users/{user}/lift-stop)
 	LiftStop(ctx echo.Context, user UserId, params LiftStopParams) error
-	// ListUserPasskeys The passkeys of an account
+	// ListUserPasskeys List the passkeys of an account
 	// (GET /v1/users/{user}/passkeys)
 	ListUserPasskeys(ctx echo.Context, user UserId) error
 	// RemoveUserPasskey Remove a lost passkey
@@ -11105,22 +11117,22 @@ type ServerInterface interface {
 	// ReadValues Read dates, countries and numbers as people type them
 	// (POST /v1/values/read)
 	ReadValues(ctx echo.Context) error
-	// ListWebhooks Who outside is told of the second line's records
+	// ListWebhooks List the webhooks and their delivery problems
 	// (GET /v1/webhooks)
 	ListWebhooks(ctx echo.Context, params ListWebhooksParams) error
-	// RemoveWebhook Tell a system outside no more
+	// RemoveWebhook Remove a webhook
 	// (DELETE /v1/webhooks/{webhook})
 	RemoveWebhook(ctx echo.Context, webhook WebhookName) error
-	// SetWebhook Have a system outside told of the second line's records
+	// SetWebhook Add a webhook, or change its address and secret
 	// (PUT /v1/webhooks/{webhook})
 	SetWebhook(ctx echo.Context, webhook WebhookName) error
-	// RotateWebhookSecret Draw another secret for a webhook
+	// RotateWebhookSecret Replace the secret of a webhook
 	// (POST /v1/webhooks/{webhook}/secret)
 	RotateWebhookSecret(ctx echo.Context, webhook WebhookName) error
-	// ClearWebhook Give up the messages that were set aside
+	// ClearWebhook Discard the messages that were set aside
 	// (DELETE /v1/webhooks/{webhook}/set-aside)
 	ClearWebhook(ctx echo.Context, webhook WebhookName) error
-	// TestWebhook Send a message of type test
+	// TestWebhook Send a test message to a webhook
 	// (POST /v1/webhooks/{webhook}/test)
 	TestWebhook(ctx echo.Context, webhook WebhookName) error
 }
@@ -19525,25 +19537,25 @@ func (response TestWebhook200JSONResponse) VisitTestWebhookResponse(w http.Respo
 
 // StrictServerInterface represents all server handlers.
 type StrictServerInterface interface {
-	// GetLive Is the process alive
+	// GetLive Check that the process is alive
 	// (GET /health/live)
 	GetLive(ctx context.Context, request GetLiveRequestObject) (GetLiveResponseObject, error)
-	// GetReady Should this node get requests
+	// GetReady Check that this node is ready for requests
 	// (GET /health/ready)
 	GetReady(ctx context.Context, request GetReadyRequestObject) (GetReadyResponseObject, error)
-	// ListAdjudications What people made of candidates, and what waits for the second line
+	// ListAdjudications List the records of leads, including the second line's queue
 	// (GET /v1/adjudications)
 	ListAdjudications(ctx context.Context, request ListAdjudicationsRequestObject) (ListAdjudicationsResponseObject, error)
-	// GiveVerdict Say what became of a candidate
+	// GiveVerdict Give a verdict on a candidate of a lead
 	// (POST /v1/adjudications)
 	GiveVerdict(ctx context.Context, request GiveVerdictRequestObject) (GiveVerdictResponseObject, error)
-	// FollowAdjudications What people make of candidates, told as it happens
+	// FollowAdjudications Follow changes of records as a stream of events
 	// (GET /v1/adjudications/stream)
 	FollowAdjudications(ctx context.Context, request FollowAdjudicationsRequestObject) (FollowAdjudicationsResponseObject, error)
-	// GetAdjudication Read what people made of one candidate
+	// GetAdjudication Read the record of one lead
 	// (GET /v1/adjudications/{adjudication})
 	GetAdjudication(ctx context.Context, request GetAdjudicationRequestObject) (GetAdjudicationResponseObject, error)
-	// GetAttachment See the traveller of a referral
+	// GetAttachment Read the traveller's photo and data from a referral
 	// (GET /v1/adjudications/{adjudication}/attachment)
 	GetAttachment(ctx context.Context, request GetAttachmentRequestObject) (GetAttachmentResponseObject, error)
 	// AttachTraveller Send the traveller's photo and data with a referral
@@ -19552,58 +19564,58 @@ type StrictServerInterface interface {
 	// CorrectTraveller Correct the traveller's data, or add the second line's photo
 	// (PUT /v1/adjudications/{adjudication}/attachment/correction)
 	CorrectTraveller(ctx context.Context, request CorrectTravellerRequestObject) (CorrectTravellerResponseObject, error)
-	// ClearTraveller Remember that the traveller is another person
+	// ClearTraveller Clear a traveller who is not the wanted person
 	// (POST /v1/adjudications/{adjudication}/clearance)
 	ClearTraveller(ctx context.Context, request ClearTravellerRequestObject) (ClearTravellerResponseObject, error)
-	// WithdrawClearance Forget the traveller again
+	// WithdrawClearance Revoke a clearance
 	// (POST /v1/adjudications/{adjudication}/clearance/withdraw)
 	WithdrawClearance(ctx context.Context, request WithdrawClearanceRequestObject) (WithdrawClearanceResponseObject, error)
-	// ExportDossier The file on a hit, for a court
+	// ExportDossier Export the signed file on a hit for a court
 	// (POST /v1/adjudications/{adjudication}/dossier)
 	ExportDossier(ctx context.Context, request ExportDossierRequestObject) (ExportDossierResponseObject, error)
-	// AddFollowUp Record what followed a hit
+	// AddFollowUp Record a measure, such as an arrest, after a confirmed hit
 	// (POST /v1/adjudications/{adjudication}/follow-ups)
 	AddFollowUp(ctx context.Context, request AddFollowUpRequestObject) (AddFollowUpResponseObject, error)
-	// GetHandover The page that goes with a person who is handed over
+	// GetHandover Get the page that goes with a person who is handed over
 	// (GET /v1/adjudications/{adjudication}/handover)
 	GetHandover(ctx context.Context, request GetHandoverRequestObject) (GetHandoverResponseObject, error)
-	// DecideAdjudication Decide as the second line
+	// DecideAdjudication Give the second line's verdict on a record
 	// (POST /v1/adjudications/{adjudication}/verdicts)
 	DecideAdjudication(ctx context.Context, request DecideAdjudicationRequestObject) (DecideAdjudicationResponseObject, error)
-	// CountAlerts Count the active entries by when they alert
+	// CountAlerts Count the active entries by when they raise a lead
 	// (GET /v1/alert-counts)
 	CountAlerts(ctx context.Context, request CountAlertsRequestObject) (CountAlertsResponseObject, error)
 	// ListAudit Read this node's audit log
 	// (GET /v1/audit)
 	ListAudit(ctx context.Context, request ListAuditRequestObject) (ListAuditResponseObject, error)
-	// ExportAudit Who saw and did what, for a court
+	// ExportAudit Export audit events of all nodes as a signed file for a court
 	// (POST /v1/audit/exports)
 	ExportAudit(ctx context.Context, request ExportAuditRequestObject) (ExportAuditResponseObject, error)
-	// ReplaySearch Search the faces of an earlier list again
+	// ReplaySearch Repeat a face search on the list as it was earlier
 	// (POST /v1/audit/replays)
 	ReplaySearch(ctx context.Context, request ReplaySearchRequestObject) (ReplaySearchResponseObject, error)
-	// SearchAudit Who saw and did what, on all nodes
+	// SearchAudit Search the audit logs of all nodes
 	// (POST /v1/audit/searches)
 	SearchAudit(ctx context.Context, request SearchAuditRequestObject) (SearchAuditResponseObject, error)
 	// VerifyAudit Verify this node's audit log
 	// (GET /v1/audit/verification)
 	VerifyAudit(ctx context.Context, request VerifyAuditRequestObject) (VerifyAuditResponseObject, error)
-	// GetCalibration The calibration in force, and all decisions on it
+	// GetCalibration Read the current calibration and its history
 	// (GET /v1/calibration)
 	GetCalibration(ctx context.Context, request GetCalibrationRequestObject) (GetCalibrationResponseObject, error)
-	// AdoptCalibration Put another calibration in force
+	// AdoptCalibration Make the cluster use another calibration
 	// (PUT /v1/calibration)
 	AdoptCalibration(ctx context.Context, request AdoptCalibrationRequestObject) (AdoptCalibrationResponseObject, error)
-	// ListCanaries Entries that nobody has business with
+	// ListCanaries List the decoy entries that expose browsing
 	// (GET /v1/canaries)
 	ListCanaries(ctx context.Context, request ListCanariesRequestObject) (ListCanariesResponseObject, error)
-	// MarkCanary Mark an entry as one that nobody has business with, or no more
+	// MarkCanary Mark an entry as a decoy, or remove the mark
 	// (POST /v1/canaries)
 	MarkCanary(ctx context.Context, request MarkCanaryRequestObject) (MarkCanaryResponseObject, error)
 	// ReadChip Read the data groups of a document's chip without searching
 	// (POST /v1/chip)
 	ReadChip(ctx context.Context, request ReadChipRequestObject) (ReadChipResponseObject, error)
-	// ListClearances Which travellers are cleared of which entries
+	// ListClearances List the clearances of travellers
 	// (GET /v1/clearances)
 	ListClearances(ctx context.Context, request ListClearancesRequestObject) (ListClearancesResponseObject, error)
 	// GetClock Show what confirming the date would do
@@ -19612,16 +19624,16 @@ type StrictServerInterface interface {
 	// ConfirmClock Confirm the date of this node's clock
 	// (POST /v1/clock/confirm)
 	ConfirmClock(ctx context.Context, request ConfirmClockRequestObject) (ConfirmClockResponseObject, error)
-	// GetCluster The cluster as this node sees it
+	// GetCluster Read the state of the cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx context.Context, request GetClusterRequestObject) (GetClusterResponseObject, error)
 	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
 	// (POST /v1/cluster/confirmations)
 	ConfirmRestore(ctx context.Context, request ConfirmRestoreRequestObject) (ConfirmRestoreResponseObject, error)
-	// MoveHome Tell an edge post where its home is reached
+	// MoveHome Give an edge post the new addresses of its home cluster
 	// (PUT /v1/cluster/home)
 	MoveHome(ctx context.Context, request MoveHomeRequestObject) (MoveHomeResponseObject, error)
-	// GetDataKeys How the keys and the certificate authority stand
+	// GetDataKeys Read the state of the keys and of the certificate authority
 	// (GET /v1/cluster/keys)
 	GetDataKeys(ctx context.Context, request GetDataKeysRequestObject) (GetDataKeysResponseObject, error)
 	// RotateDataKey Replace a key
@@ -19639,28 +19651,28 @@ type StrictServerInterface interface {
 	// CreateJoinToken Make a join token
 	// (POST /v1/cluster/tokens)
 	CreateJoinToken(ctx context.Context, request CreateJoinTokenRequestObject) (CreateJoinTokenResponseObject, error)
-	// TransferLeadership Hand leadership to another node
+	// TransferLeadership Make another node the leader
 	// (POST /v1/cluster/transfer)
 	TransferLeadership(ctx context.Context, request TransferLeadershipRequestObject) (TransferLeadershipResponseObject, error)
-	// GetCountry What this country is to its partners
+	// GetCountry Read this country's keys, certificate and card
 	// (GET /v1/country)
 	GetCountry(ctx context.Context, request GetCountryRequestObject) (GetCountryResponseObject, error)
-	// SetUpCountry Set up what this country is to its partners
+	// SetUpCountry Set up this country's keys and card for partners
 	// (PUT /v1/country)
 	SetUpCountry(ctx context.Context, request SetUpCountryRequestObject) (SetUpCountryResponseObject, error)
-	// CertifyCountry Put a certificate in force
+	// CertifyCountry Install a signed certificate
 	// (PUT /v1/country/certificate)
 	CertifyCountry(ctx context.Context, request CertifyCountryRequestObject) (CertifyCountryResponseObject, error)
-	// OpenEpoch Open the next epoch of the feeds
+	// OpenEpoch Start a new epoch of the feeds after a loss of data
 	// (POST /v1/country/epoch)
 	OpenEpoch(ctx context.Context, request OpenEpochRequestObject) (OpenEpochResponseObject, error)
-	// ReplaceCountryKeys Replace the keys by which partners and edge posts know this country
+	// ReplaceCountryKeys Replace the keys that identify this country to partners and edge posts
 	// (POST /v1/country/keys)
 	ReplaceCountryKeys(ctx context.Context, request ReplaceCountryKeysRequestObject) (ReplaceCountryKeysResponseObject, error)
-	// ResumeFeed Serve a recipient again that is not settled after a loss
+	// ResumeFeed Resume sending the list to a partner after a loss of data
 	// (POST /v1/country/resumptions)
 	ResumeFeed(ctx context.Context, request ResumeFeedRequestObject) (ResumeFeedResponseObject, error)
-	// ListReturned Records that partners and posts gave back after a loss
+	// ListReturned List the items that partners and posts sent back after a loss of data
 	// (GET /v1/country/returned)
 	ListReturned(ctx context.Context, request ListReturnedRequestObject) (ListReturnedResponseObject, error)
 	// ListReports List reported documents
@@ -19684,7 +19696,7 @@ type StrictServerInterface interface {
 	// WithdrawReport Withdraw a reported document
 	// (POST /v1/documents/{report}/withdraw)
 	WithdrawReport(ctx context.Context, request WithdrawReportRequestObject) (WithdrawReportResponseObject, error)
-	// ListEdgePosts The own posts that follow the signed feed
+	// ListEdgePosts List this cluster's edge posts
 	// (GET /v1/edge-posts)
 	ListEdgePosts(ctx context.Context, request ListEdgePostsRequestObject) (ListEdgePostsResponseObject, error)
 	// InviteEdgePost Invite a post on a poor link
@@ -19720,7 +19732,7 @@ type StrictServerInterface interface {
 	// ReplaceEntry Replace an entry
 	// (PUT /v1/entries/{entry})
 	ReplaceEntry(ctx context.Context, request ReplaceEntryRequestObject) (ReplaceEntryResponseObject, error)
-	// DecideAlertOverride Make an entry that singles nobody out alert anyway
+	// DecideAlertOverride Let an entry raise leads on a common name alone
 	// (POST /v1/entries/{entry}/alert-override)
 	DecideAlertOverride(ctx context.Context, request DecideAlertOverrideRequestObject) (DecideAlertOverrideResponseObject, error)
 	// ListEntryChanges List the changes of an entry
@@ -19735,28 +19747,28 @@ type StrictServerInterface interface {
 	// GetFacePhoto Read an enrolled photo
 	// (GET /v1/entries/{entry}/faces/{face}/photo)
 	GetFacePhoto(ctx context.Context, request GetFacePhotoRequestObject) (GetFacePhotoResponseObject, error)
-	// RepairFace Turn a photo upright that was enrolled upside down
+	// RepairFace Repair a photo that was enrolled upside down
 	// (POST /v1/entries/{entry}/faces/{face}/repair)
 	RepairFace(ctx context.Context, request RepairFaceRequestObject) (RepairFaceResponseObject, error)
-	// ListEntryHolders Which partner countries and edge posts still hold an entry
+	// ListEntryHolders List the partners and edge posts that still store an entry
 	// (GET /v1/entries/{entry}/holders)
 	ListEntryHolders(ctx context.Context, request ListEntryHoldersRequestObject) (ListEntryHoldersResponseObject, error)
-	// EntryImpact What an entry does to the list
+	// EntryImpact Estimate an entry's false leads, and find similar entries
 	// (POST /v1/entries/{entry}/impact)
 	EntryImpact(ctx context.Context, request EntryImpactRequestObject) (EntryImpactResponseObject, error)
 	// MergeEntry Merge a duplicate into another entry
 	// (POST /v1/entries/{entry}/merge)
 	MergeEntry(ctx context.Context, request MergeEntryRequestObject) (MergeEntryResponseObject, error)
-	// RelistEntry List the person of an ended entry again
+	// RelistEntry Put a person back on the list after the entry has ended
 	// (POST /v1/entries/{entry}/relist)
 	RelistEntry(ctx context.Context, request RelistEntryRequestObject) (RelistEntryResponseObject, error)
-	// WithdrawEntry Withdraw an entry, or correct its ending
+	// WithdrawEntry Withdraw an entry, or correct how it ended
 	// (POST /v1/entries/{entry}/withdraw)
 	WithdrawEntry(ctx context.Context, request WithdrawEntryRequestObject) (WithdrawEntryResponseObject, error)
-	// ListErasures List what was erased
+	// ListErasures List the erased items
 	// (GET /v1/erasures)
 	ListErasures(ctx context.Context, request ListErasuresRequestObject) (ListErasuresResponseObject, error)
-	// EraseRecords Erase records that have ended
+	// EraseRecords Permanently erase entries and reported documents that have ended
 	// (POST /v1/erasures)
 	EraseRecords(ctx context.Context, request EraseRecordsRequestObject) (EraseRecordsResponseObject, error)
 	// ExportList Export the list
@@ -19768,16 +19780,16 @@ type StrictServerInterface interface {
 	// CheckFaces Find stored photos that were enrolled upside down
 	// (GET /v1/faces/check)
 	CheckFaces(ctx context.Context, request CheckFacesRequestObject) (CheckFacesResponseObject, error)
-	// JudgePhoto Judge a photo without searching
+	// JudgePhoto Check the quality of a photo without searching
 	// (POST /v1/faces/quality)
 	JudgePhoto(ctx context.Context, request JudgePhotoRequestObject) (JudgePhotoResponseObject, error)
 	// RequestReencoding Re-encode every photo that this node's second encoder has not seen
 	// (POST /v1/faces/reencoding)
 	RequestReencoding(ctx context.Context, request RequestReencodingRequestObject) (RequestReencodingResponseObject, error)
-	// GetFirstSteps How far a new cluster is set up
+	// GetFirstSteps Show which setup steps of a new cluster are done
 	// (GET /v1/first-steps)
 	GetFirstSteps(ctx context.Context, request GetFirstStepsRequestObject) (GetFirstStepsResponseObject, error)
-	// ListHitReports What became of entries in other countries
+	// ListHitReports List the hit reports received from partners and sent to them
 	// (GET /v1/hit-reports)
 	ListHitReports(ctx context.Context, request ListHitReportsRequestObject) (ListHitReportsResponseObject, error)
 	// AcknowledgeHitReport Tell a partner that its report was read
@@ -19786,31 +19798,31 @@ type StrictServerInterface interface {
 	// ListMyImports List the caller's imports that can be undone
 	// (GET /v1/imports)
 	ListMyImports(ctx context.Context, request ListMyImportsRequestObject) (ListMyImportsResponseObject, error)
-	// ReadList Read an office's list without writing it
+	// ReadList Read a list file without importing it
 	// (POST /v1/imports/read)
 	ReadList(ctx context.Context, request ReadListRequestObject) (ReadListResponseObject, error)
-	// RecognisePersons Find the entries of a list's persons
+	// RecognisePersons Find which persons of a file already have entries
 	// (POST /v1/imports/recognise)
 	RecognisePersons(ctx context.Context, request RecognisePersonsRequestObject) (RecognisePersonsResponseObject, error)
-	// GetListSource Read what a named list remembers
+	// GetListSource Read the saved import settings of a named list
 	// (GET /v1/imports/source)
 	GetListSource(ctx context.Context, request GetListSourceRequestObject) (GetListSourceResponseObject, error)
-	// ChangeEntries Change who may get a set of entries, or their review date
+	// ChangeEntries Change the sharing or the review date of many entries
 	// (POST /v1/imports/{batch}/changes)
 	ChangeEntries(ctx context.Context, request ChangeEntriesRequestObject) (ChangeEntriesResponseObject, error)
 	// ImportEntries Write up to 256 entries of a batch
 	// (POST /v1/imports/{batch}/entries)
 	ImportEntries(ctx context.Context, request ImportEntriesRequestObject) (ImportEntriesResponseObject, error)
-	// RememberListSource Remember how a list's edition was read
+	// RememberListSource Save the import settings of a named list
 	// (POST /v1/imports/{batch}/source)
 	RememberListSource(ctx context.Context, request RememberListSourceRequestObject) (RememberListSourceResponseObject, error)
 	// UndoImport Undo a batch
 	// (POST /v1/imports/{batch}/undo)
 	UndoImport(ctx context.Context, request UndoImportRequestObject) (UndoImportResponseObject, error)
-	// WithdrawGone Withdraw those who have left a list
+	// WithdrawGone Withdraw the persons who have left a named list
 	// (POST /v1/imports/{batch}/withdrawals)
 	WithdrawGone(ctx context.Context, request WithdrawGoneRequestObject) (WithdrawGoneResponseObject, error)
-	// ListIncidents Incidents and their clocks
+	// ListIncidents List the incidents and their deadlines
 	// (GET /v1/incidents)
 	ListIncidents(ctx context.Context, request ListIncidentsRequestObject) (ListIncidentsResponseObject, error)
 	// OpenIncident Record an incident
@@ -19834,31 +19846,31 @@ type StrictServerInterface interface {
 	// MatchManifest Screen the travellers of a manifest
 	// (POST /v1/match/manifest)
 	MatchManifest(ctx context.Context, request MatchManifestRequestObject) (MatchManifestResponseObject, error)
-	// GetMe Who am I, and how fresh is the list here
+	// GetMe Read your own account and the age of the list
 	// (GET /v1/me)
 	GetMe(ctx context.Context, request GetMeRequestObject) (GetMeResponseObject, error)
-	// ListMyPasskeys One's own passkeys
+	// ListMyPasskeys List your own passkeys
 	// (GET /v1/me/passkeys)
 	ListMyPasskeys(ctx context.Context, request ListMyPasskeysRequestObject) (ListMyPasskeysResponseObject, error)
-	// AddMyPasskey Add a passkey to one's own account
+	// AddMyPasskey Add a passkey to your own account
 	// (POST /v1/me/passkeys)
 	AddMyPasskey(ctx context.Context, request AddMyPasskeyRequestObject) (AddMyPasskeyResponseObject, error)
 	// BeginMyPasskey Begin to add a passkey
 	// (POST /v1/me/passkeys/challenge)
 	BeginMyPasskey(ctx context.Context, request BeginMyPasskeyRequestObject) (BeginMyPasskeyResponseObject, error)
-	// RemoveMyPasskey Remove a passkey from one's own account
+	// RemoveMyPasskey Remove a passkey from your own account
 	// (DELETE /v1/me/passkeys/{passkey})
 	RemoveMyPasskey(ctx context.Context, request RemoveMyPasskeyRequestObject) (RemoveMyPasskeyResponseObject, error)
-	// ChangeMyPassword Change one's own password
+	// ChangeMyPassword Change your own password
 	// (PUT /v1/me/password)
 	ChangeMyPassword(ctx context.Context, request ChangeMyPasswordRequestObject) (ChangeMyPasswordResponseObject, error)
-	// ConfirmPresence Prove that it is still the same person
+	// ConfirmPresence Unlock a screen with a password or a passkey
 	// (POST /v1/me/presence)
 	ConfirmPresence(ctx context.Context, request ConfirmPresenceRequestObject) (ConfirmPresenceResponseObject, error)
-	// ListMyReferrals What became of the leads of one's own searches
+	// ListMyReferrals List the results of your own referrals
 	// (GET /v1/me/referrals)
 	ListMyReferrals(ctx context.Context, request ListMyReferralsRequestObject) (ListMyReferralsResponseObject, error)
-	// GetMyShift Count one's own checks
+	// GetMyShift Count your own checks
 	// (GET /v1/me/shift)
 	GetMyShift(ctx context.Context, request GetMyShiftRequestObject) (GetMyShiftResponseObject, error)
 	// ReadMrz Read a machine-readable zone without searching
@@ -19867,16 +19879,16 @@ type StrictServerInterface interface {
 	// ScanMrz Read the machine-readable zone in a picture without searching
 	// (POST /v1/mrz/scan)
 	ScanMrz(ctx context.Context, request ScanMrzRequestObject) (ScanMrzResponseObject, error)
-	// ListNameFamilies The table of spelling families in force
+	// ListNameFamilies Read the table of spelling families
 	// (GET /v1/name-families)
 	ListNameFamilies(ctx context.Context, request ListNameFamiliesRequestObject) (ListNameFamiliesResponseObject, error)
-	// ListFamilyChanges Every change that was proposed, and what became of it
+	// ListFamilyChanges List the proposed changes to the spelling families, with their results
 	// (GET /v1/name-families/changes)
 	ListFamilyChanges(ctx context.Context, request ListFamilyChangesRequestObject) (ListFamilyChangesResponseObject, error)
-	// ProposeFamilyChange Propose a change to the table
+	// ProposeFamilyChange Propose a change to the spelling families
 	// (POST /v1/name-families/changes)
 	ProposeFamilyChange(ctx context.Context, request ProposeFamilyChangeRequestObject) (ProposeFamilyChangeResponseObject, error)
-	// GetFamilyChange Read a change; what it would do while it waits for a review
+	// GetFamilyChange Read a change to the spelling families, with a preview of its effect
 	// (GET /v1/name-families/changes/{change})
 	GetFamilyChange(ctx context.Context, request GetFamilyChangeRequestObject) (GetFamilyChangeResponseObject, error)
 	// ReviewFamilyChange Accept or refuse a proposed change
@@ -19885,7 +19897,7 @@ type StrictServerInterface interface {
 	// ListOffices List the known posts and services
 	// (GET /v1/offices)
 	ListOffices(ctx context.Context, request ListOfficesRequestObject) (ListOfficesResponseObject, error)
-	// ListPartners The partner countries
+	// ListPartners List the partner countries
 	// (GET /v1/partners)
 	ListPartners(ctx context.Context, request ListPartnersRequestObject) (ListPartnersResponseObject, error)
 	// AddPartner Pair with a country
@@ -19894,52 +19906,52 @@ type StrictServerInterface interface {
 	// RemovePartner End the pairing with a country
 	// (DELETE /v1/partners/{country})
 	RemovePartner(ctx context.Context, request RemovePartnerRequestObject) (RemovePartnerResponseObject, error)
-	// GetPartner One partner country
+	// GetPartner Read a partner country
 	// (GET /v1/partners/{country})
 	GetPartner(ctx context.Context, request GetPartnerRequestObject) (GetPartnerResponseObject, error)
-	// SetPartnerBodyVersion Say which fields a partner without a link can read
+	// SetPartnerBodyVersion Set which fields a partner without a link can read
 	// (PUT /v1/partners/{country}/body-version)
 	SetPartnerBodyVersion(ctx context.Context, request SetPartnerBodyVersionRequestObject) (SetPartnerBodyVersionResponseObject, error)
-	// ListDisclosures What a partner is shown of single entries beyond the sharing policy
+	// ListDisclosures List the entries of which a partner gets more than the policy allows
 	// (GET /v1/partners/{country}/disclosures)
 	ListDisclosures(ctx context.Context, request ListDisclosuresRequestObject) (ListDisclosuresResponseObject, error)
-	// PreviewPartnerEntry What a partner would see of an entry, and why not more
+	// PreviewPartnerEntry Show what a partner sees of an entry, and why
 	// (GET /v1/partners/{country}/entries/{entry})
 	PreviewPartnerEntry(ctx context.Context, request PreviewPartnerEntryRequestObject) (PreviewPartnerEntryResponseObject, error)
-	// DisclosePartnerEntry Show a partner more of one entry
+	// DisclosePartnerEntry Share more of one entry with a partner than the policy allows
 	// (POST /v1/partners/{country}/entries/{entry}/disclosure)
 	DisclosePartnerEntry(ctx context.Context, request DisclosePartnerEntryRequestObject) (DisclosePartnerEntryResponseObject, error)
-	// ExportPartnerFeed What a partner may see, as a file for a courier
+	// ExportPartnerFeed Export the list for a partner as a file for a courier
 	// (GET /v1/partners/{country}/feed)
 	ExportPartnerFeed(ctx context.Context, request ExportPartnerFeedRequestObject) (ExportPartnerFeedResponseObject, error)
-	// ImportPartnerFile Take over a file that a partner country sent by courier
+	// ImportPartnerFile Import the list that a partner sent as a file
 	// (POST /v1/partners/{country}/files)
 	ImportPartnerFile(ctx context.Context, request ImportPartnerFileRequestObject) (ImportPartnerFileResponseObject, error)
-	// RotatePartner Draw new secrets for the feed to a partner
+	// RotatePartner Replace the secrets of the feed to a partner
 	// (POST /v1/partners/{country}/rotate)
 	RotatePartner(ctx context.Context, request RotatePartnerRequestObject) (RotatePartnerResponseObject, error)
-	// CreatePasskeyChallenge Ask for a challenge
+	// CreatePasskeyChallenge Get a challenge for a passkey
 	// (POST /v1/passkeys/challenge)
 	CreatePasskeyChallenge(ctx context.Context, request CreatePasskeyChallengeRequestObject) (CreatePasskeyChallengeResponseObject, error)
 	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
 	// (POST /v1/photos/convert)
 	ConvertPhoto(ctx context.Context, request ConvertPhotoRequestObject) (ConvertPhotoResponseObject, error)
-	// ListPostsToCall The edge posts that lack a withdrawal
+	// ListPostsToCall List the edge posts that have not confirmed a withdrawal
 	// (GET /v1/posts-to-call)
 	ListPostsToCall(ctx context.Context, request ListPostsToCallRequestObject) (ListPostsToCallResponseObject, error)
-	// ListProvisional List the entries that match on this node alone
+	// ListProvisional List this node's provisional entries
 	// (GET /v1/provisional)
 	ListProvisional(ctx context.Context, request ListProvisionalRequestObject) (ListProvisionalResponseObject, error)
-	// CreateProvisional Take an entry on this node alone
+	// CreateProvisional Add a provisional entry on this node only
 	// (POST /v1/provisional)
 	CreateProvisional(ctx context.Context, request CreateProvisionalRequestObject) (CreateProvisionalResponseObject, error)
-	// AcceptProvisional Write a provisional entry into the list
+	// AcceptProvisional Add a provisional entry to the list of all nodes
 	// (POST /v1/provisional/{entry}/accept)
 	AcceptProvisional(ctx context.Context, request AcceptProvisionalRequestObject) (AcceptProvisionalResponseObject, error)
-	// DiscardProvisional Drop a provisional entry
+	// DiscardProvisional Discard a provisional entry
 	// (POST /v1/provisional/{entry}/discard)
 	DiscardProvisional(ctx context.Context, request DiscardProvisionalRequestObject) (DiscardProvisionalResponseObject, error)
-	// GetSearchRules How freely faces may be searched, and all decisions on it
+	// GetSearchRules Read the limits on face search, and their history
 	// (GET /v1/search-rules)
 	GetSearchRules(ctx context.Context, request GetSearchRulesRequestObject) (GetSearchRulesResponseObject, error)
 	// ProposeSearchRules Propose other search rules
@@ -19948,7 +19960,7 @@ type StrictServerInterface interface {
 	// ReviewSearchRules Accept or refuse proposed search rules
 	// (POST /v1/search-rules/{change}/review)
 	ReviewSearchRules(ctx context.Context, request ReviewSearchRulesRequestObject) (ReviewSearchRulesResponseObject, error)
-	// PreviewServiceEntry What a service of this country sees of an entry, and why not more
+	// PreviewServiceEntry Show what another service of this country sees of an entry, and why
 	// (GET /v1/services/{service}/entries/{entry})
 	PreviewServiceEntry(ctx context.Context, request PreviewServiceEntryRequestObject) (PreviewServiceEntryResponseObject, error)
 	// CreateSession Sign in
@@ -19966,43 +19978,43 @@ type StrictServerInterface interface {
 	// EndProviderSessions End the sessions of a person who is signed out at the provider
 	// (POST /v1/sessions/provider/logout)
 	EndProviderSessions(ctx context.Context, request EndProviderSessionsRequestObject) (EndProviderSessionsResponseObject, error)
-	// FinishProviderSession Come back from the identity provider
+	// FinishProviderSession Finish a sign-in at the identity provider
 	// (GET /v1/sessions/provider/return)
 	FinishProviderSession(ctx context.Context, request FinishProviderSessionRequestObject) (FinishProviderSessionResponseObject, error)
-	// GetSharingPolicy What is shared with whom
+	// GetSharingPolicy Read the sharing policy
 	// (GET /v1/sharing-policy)
 	GetSharingPolicy(ctx context.Context, request GetSharingPolicyRequestObject) (GetSharingPolicyResponseObject, error)
-	// SetSharingPolicy Share something else
+	// SetSharingPolicy Replace the sharing policy
 	// (PUT /v1/sharing-policy)
 	SetSharingPolicy(ctx context.Context, request SetSharingPolicyRequestObject) (SetSharingPolicyResponseObject, error)
-	// GetSignIn How one signs in here
+	// GetSignIn List the ways to sign in
 	// (GET /v1/sign-in)
 	GetSignIn(ctx context.Context, request GetSignInRequestObject) (GetSignInResponseObject, error)
-	// SkipLead Say that a lead was left without a verdict, or a question without an answer
+	// SkipLead Report that a lead got no verdict, or a question no answer
 	// (POST /v1/skipped-leads)
 	SkipLead(ctx context.Context, request SkipLeadRequestObject) (SkipLeadResponseObject, error)
 	// ImportStaff Create and change accounts from a staff sheet
 	// (POST /v1/staff-imports)
 	ImportStaff(ctx context.Context, request ImportStaffRequestObject) (ImportStaffResponseObject, error)
-	// GetStatistics Searches, leads and verdicts per post and month
+	// GetStatistics Count the searches, leads and verdicts per post and month
 	// (GET /v1/statistics)
 	GetStatistics(ctx context.Context, request GetStatisticsRequestObject) (GetStatisticsResponseObject, error)
-	// ListStops Who waits or is held on the caller's entries
+	// ListStops List the travellers who wait or are held because of your entries
 	// (GET /v1/stops)
 	ListStops(ctx context.Context, request ListStopsRequestObject) (ListStopsResponseObject, error)
-	// ListSubjectRequests Requests of people about their own data
+	// ListSubjectRequests List people's requests about their own data
 	// (GET /v1/subject-requests)
 	ListSubjectRequests(ctx context.Context, request ListSubjectRequestsRequestObject) (ListSubjectRequestsResponseObject, error)
 	// OpenSubjectRequest Record a request for access, rectification or erasure
 	// (POST /v1/subject-requests)
 	OpenSubjectRequest(ctx context.Context, request OpenSubjectRequestRequestObject) (OpenSubjectRequestResponseObject, error)
-	// SearchForSubject Look for what is held of whoever asks
+	// SearchForSubject Search for the data that is stored about a requester
 	// (POST /v1/subject-requests/{case}/search)
 	SearchForSubject(ctx context.Context, request SearchForSubjectRequestObject) (SearchForSubjectResponseObject, error)
 	// AddSubjectRequestStep Record what was done about a request
 	// (POST /v1/subject-requests/{case}/steps)
 	AddSubjectRequestStep(ctx context.Context, request AddSubjectRequestStepRequestObject) (AddSubjectRequestStepResponseObject, error)
-	// GetToday Searches, leads, referrals and hits of the last 24 hours, per post and hour
+	// GetToday Count the searches, leads, referrals and hits of the last 24 hours
 	// (GET /v1/today)
 	GetToday(ctx context.Context, request GetTodayRequestObject) (GetTodayResponseObject, error)
 	// ListUsers List the accounts
@@ -20014,10 +20026,10 @@ type StrictServerInterface interface {
 	// UpdateUser Change an account
 	// (PATCH /v1/users/{user})
 	UpdateUser(ctx context.Context, request UpdateUserRequestObject) (UpdateUserResponseObject, error)
-	// LiftStop Let a stopped account go on
+	// LiftStop Lift the browsing ban of an account
 	// (POST /v1/users/{user}/lift-stop)
 	LiftStop(ctx context.Context, request LiftStopRequestObject) (LiftStopResponseObject, error)
-	// ListUserPasskeys The passkeys of an account
+	// ListUserPasskeys List the passkeys of an account
 	// (GET /v1/users/{user}/passkeys)
 	ListUserPasskeys(ctx context.Context, request ListUserPasskeysRequestObject) (ListUserPasskeysResponseObject, error)
 	// RemoveUserPasskey Remove a lost passkey
@@ -20026,22 +20038,22 @@ type StrictServerInterface interface {
 	// ReadValues Read dates, countries and numbers as people type them
 	// (POST /v1/values/read)
 	ReadValues(ctx context.Context, request ReadValuesRequestObject) (ReadValuesResponseObject, error)
-	// ListWebhooks Who outside is told of the second line's records
+	// ListWebhooks List the webhooks and their delivery problems
 	// (GET /v1/webhooks)
 	ListWebhooks(ctx context.Context, request ListWebhooksRequestObject) (ListWebhooksResponseObject, error)
-	// RemoveWebhook Tell a system outside no more
+	// RemoveWebhook Remove a webhook
 	// (DELETE /v1/webhooks/{webhook})
 	RemoveWebhook(ctx context.Context, request RemoveWebhookRequestObject) (RemoveWebhookResponseObject, error)
-	// SetWebhook Have a system outside told of the second line's records
+	// SetWebhook Add a webhook, or change its address and secret
 	// (PUT /v1/webhooks/{webhook})
 	SetWebhook(ctx context.Context, request SetWebhookRequestObject) (SetWebhookResponseObject, error)
-	// RotateWebhookSecret Draw another secret for a webhook
+	// RotateWebhookSecret Replace the secret of a webhook
 	// (POST /v1/webhooks/{webhook}/secret)
 	RotateWebhookSecret(ctx context.Context, request RotateWebhookSecretRequestObject) (RotateWebhookSecretResponseObject, error)
-	// ClearWebhook Give up the messages that were set aside
+	// ClearWebhook Discard the messages that were set aside
 	// (DELETE /v1/webhooks/{webhook}/set-aside)
 	ClearWebhook(ctx context.Context, request ClearWebhookRequestObject) (ClearWebhookResponseObject, error)
-	// TestWebhook Send a message of type test
+	// TestWebhook Send a test message to a webhook
 	// (POST /v1/webhooks/{webhook}/test)
 	TestWebhook(ctx context.Context, request TestWebhookRequestObject) (TestWebhookResponseObject, error)
 }
