@@ -78,7 +78,7 @@ func rootCommand(env *cli.Env) *cobra.Command {
 		admin.TokenCmd(env), admin.ClusterCmd(env),
 		node.ConfigCmd(env), node.DoctorCmd(env), node.FsckCmd(env), node.VersionCmd(env),
 		node.BackupCmd(env), node.RestoreCmd(env), node.RecoverCmd(env),
-		cli.Group("clock", "Deal with a clock that is or was wrong", "", admin.ClockConfirmCmd(env), node.ClockResetCmd(env)))
+		cli.Group("clock", "Confirm a node's date, or correct the cluster's time", "", admin.ClockConfirmCmd(env), node.ClockResetCmd(env)))
 	add("For those who measure accuracy:", eval.ModelsCmd(env), eval.EvaluateCmd(env), eval.CalibrateCmd(env), eval.PopulationCmd(env))
 	root.AddCommand(node.FaceWorkerCmd(env), node.TPMCmd(env))
 	return root

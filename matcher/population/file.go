@@ -27,7 +27,7 @@ const (
 
 var (
 	// ErrFormat: the file is no population, or another release's.
-	ErrFormat = errors.New("this is no population file of this release; 'vigie population build' makes one")
+	ErrFormat = errors.New("this is no population file of this version; 'vigie population build' makes one")
 	// ErrDamaged: the file was changed or cut, or sealed for another cluster. Which
 	// of them can't be told.
 	ErrDamaged = errors.New("the population file is damaged, or was made for another cluster")

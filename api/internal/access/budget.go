@@ -25,8 +25,8 @@ var (
 	browsingStopped = gen.Advice{
 		Fr: "Ce compte a consulté bien plus que le travail d’une journée : sa consultation de la liste est arrêtée. " +
 			"Les contrôles frontaliers et la file de deuxième ligne continuent. Un administrateur peut rétablir la consultation.",
-		En: "This account has looked up far more than a day’s work: its browsing of the list is stopped. " +
-			"Border checks and the second line’s queue go on. An administrator can lift the stop.",
+		En: "This account has looked up far more than a day’s work: its browsing of the list is stopped. Border checks and the second " +
+			"line’s queue go on. An administrator can lift the browsing ban.",
 		Pt: "Esta conta consultou muito mais do que o trabalho de um dia: a sua consulta da lista está parada. " +
 			"Os controlos de fronteira e a fila da segunda linha continuam. Um administrador pode levantar a paragem.",
 	}

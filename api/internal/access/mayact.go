@@ -27,7 +27,7 @@ var (
 	}
 	clearingAtHomeAdvice = gen.Advice{
 		Fr: "Le centre a une version plus ancienne : lui seul peut mémoriser ou oublier un voyageur écarté. Demandez-le à sa deuxième ligne.",
-		En: "The centre runs an older release, so clearances are given and revoked only there. Ask its second line.",
+		En: "The centre runs an older version, so clearances are given and revoked only there. Ask its second line.",
 		Pt: "O centro tem uma versão mais antiga: só ele pode memorizar ou esquecer um viajante excluído. Peça à sua segunda linha.",
 	}
 )
@@ -125,8 +125,8 @@ func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, al
 	case isUnordered:
 		return &request.Error{Code: "forbidden", Detail: unorderedAdvice.En, Advice: unorderedAdvice}
 	default:
-		return request.FailDetail("forbidden", "An officer records measures once every node and the post's home run the new release. "+
-			"Until then, ask the second line.")
+		return request.FailDetail("forbidden",
+			"An officer records measures once every node and the post's home run the new version. Until then, ask the second line.")
 	}
 	if m == watchlist.MeasureArrested {
 		return nil // Every other measure ends the stop.

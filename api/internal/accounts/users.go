@@ -380,7 +380,7 @@ func (h *Handler) LiftStop(ctx context.Context, req gen.LiftStopRequestObject) (
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.User, req.Body)
 	r, err := h.Propose(ctx, idem, command.StopLift{User: watchlist.UserID(req.User)})
 	if request.HasCode(err, "same_person") {
-		const detail = "Nobody lifts their own stop, nor does a key that they made: ask another administrator."
+		const detail = "Nobody lifts their own browsing ban, nor does a key that they made: ask another administrator."
 		return nil, request.FailDetail("self_change", detail)
 	}
 	return gen.LiftStop200JSONResponse(wire.WrittenOut(r)), err

@@ -21,7 +21,7 @@ type Calendar interface {
 var (
 	ErrOtherDate        = errors.New("the clock shows another date")
 	ErrClockJump        = errors.New("the clock is too far ahead")
-	ErrDateContradicted = errors.New("a witness contradicts the date")
+	ErrDateContradicted = errors.New("a time source contradicts the date")
 )
 
 // Expiry is the end of a certificate or key.

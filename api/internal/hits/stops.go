@@ -48,8 +48,8 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 		return "", nil
 	}
 	if !h.Records.HasStops() {
-		return "", request.FailDetail("upgrade_unfinished", "Two searches can be joined once every node and this post's home run the new "+
-			"release. Until then, refer the traveller without same_as and tell the second line.")
+		return "", request.FailDetail("upgrade_unfinished", "Two searches can be joined once every node and this post's home run the "+
+			"new version. Until then, refer the traveller without same_as and tell the second line.")
 	}
 	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
 	if err != nil {

@@ -218,8 +218,8 @@ func refuseIdleUndo(report gen.UndoReport) error {
 	case report.Kept == 0:
 		return request.Fail(codeNothingUndone)
 	}
-	return request.FailDetail(codeNothingUndone, "The batch's records ("+strconv.Itoa(report.Kept)+
-		") were changed, erased or entered anew since. Undo later imports first, or correct each record.")
+	return request.FailDetail(codeNothingUndone, "The batch's items ("+strconv.Itoa(report.Kept)+
+		") were changed, erased or entered anew since. Undo later imports first, or correct each item.")
 }
 
 // resolveID returns the id that a line came with, or draws one if it is "". It refuses an id of another country.

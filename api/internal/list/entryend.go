@@ -65,7 +65,8 @@ func (h *Editor) correctEnding(
 	event.Changes = append(event.Changes, "ending_corrected")
 	w.Warnings = append(w.Warnings, gen.Warning{
 		Pointer: "/kind", Code: "ending_corrected",
-		Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older release, where the old order stays",
+		Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older version, where the old " +
+			"order stays",
 	})
 	return w, nil
 }
@@ -79,7 +80,7 @@ func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p 
 		return w, err
 	}
 	if kind == watchlist.EndExecuted || kind == watchlist.EndMerged {
-		const detail = "A node of an older release would order the person's release. End the entry once the operator has updated the " +
+		const detail = "A node of an older version would order the person's release. End the entry once the operator has updated the " +
 			"nodes that 'vigie cluster members' names."
 		return w, &request.Error{Code: "upgrade_unfinished", Detail: detail, Cause: err}
 	}
@@ -87,7 +88,7 @@ func (h *Editor) putWithdrawal(ctx context.Context, idem request.Idempotency, p 
 	w, err = h.putTerms(ctx, idem, p)
 	w.Warnings = append(w.Warnings, gen.Warning{
 		Pointer: "/kind", Code: "kind_not_kept",
-		Detail: "a node runs an older release, so the entry has ended without its kind: call the posts that hold somebody on it",
+		Detail: "a node runs an older version, so the entry has ended without its kind: call the posts that hold somebody on it",
 	})
 	return w, err
 }

@@ -251,7 +251,7 @@ func shouldRetry(err error, ifMatch string, try int) bool {
 }
 
 // termsNeedUpgrade is the answer to a change of terms that some member could not read yet.
-const termsNeedUpgrade = "The entry is too large for this change until every node runs the new release. Shorten one of its texts in " +
+const termsNeedUpgrade = "The entry is too large for this change until every node runs the new version. Shorten one of its texts in " +
 	"the same change, or ask the operator to update the nodes that 'vigie cluster members' names."
 
 // putTerms proposes a change that touches only the terms of an entry. The whole entry goes first, because older members
@@ -282,7 +282,7 @@ func (h *Editor) withdrawAbridged(ctx context.Context, idem request.Idempotency,
 		if w, err := h.putEntry(ctx, idem, p); !errors.Is(err, watchlist.ErrTooLarge) {
 			w.Warnings = []gen.Warning{{
 				Pointer: "/reason", Code: "entry_abridged",
-				Detail: "to make room for the reason while a node runs an older release, some texts are now only in the entry's history",
+				Detail: "to make room for the reason while a node runs an older version, some texts are now only in the entry's history",
 			}}
 			return w, err
 		}

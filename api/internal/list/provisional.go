@@ -168,7 +168,7 @@ func (h *Editor) EraseRecords(ctx context.Context, req gen.EraseRecordsRequestOb
 		if h.Cluster.Status().Settings.Ended == 0 {
 			// Nothing ended long ago where all is kept; taken as a time, 0 would be everything.
 			return nil, request.FailField("invalid", "/ended", "conflict",
-				"this node keeps what has ended for ever (retention.ended: 0s): name the records")
+				"this node keeps what has ended for ever (retention.ended: 0s): name the items")
 		}
 		if doubt := h.Consistency.Stamp().Clock; !doubt.IsZero() {
 			return nil, &request.Error{Code: "clock_in_doubt", Advice: wire.AdviceOut(doubt.Remedy())}

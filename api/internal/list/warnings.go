@@ -221,9 +221,9 @@ func (h *Editor) estimateNameAlerts(ctx context.Context, id watchlist.EntryID, r
 
 // overrideRefusals explains the refusals of the state machine, by code. It is only read.
 var overrideRefusals = map[string]string{
-	"exists":         "The entry alerts anyway already, or a proposal waits: approve or withdraw that first.",
-	"people_only":    "Administrators decide in person that an entry alerts anyway: sign in with an account.",
-	"same_person":    "Whoever proposed that the entry alerts anyway can't approve it: ask another administrator.",
+	"exists":         "The entry raises leads on its name alone already, or a proposal waits: approve or withdraw that first.",
+	"people_only":    "Administrators decide in person that an entry raises leads on its name alone: sign in with an account.",
+	"same_person":    "Whoever proposed that the entry raises leads on its name alone can't approve it: ask another administrator.",
 	"bad_transition": "The entry is withdrawn, or nothing is proposed for it. A change of its names ends a proposal: propose it again.",
 }
 
@@ -234,8 +234,8 @@ func warnOfEndedOverride(e, before *watchlist.Entry) []gen.Warning {
 	}
 	return []gen.Warning{{
 		Pointer: "/names", Code: "alert_override_ended",
-		Detail: "the names changed, which ends the decision or proposal that the entry alerts anyway: " +
-			"propose it again if it is still needed",
+		Detail: "the names changed, which ends the decision or proposal that the entry raises leads on its name alone: propose it " +
+			"again if it is still needed",
 	}}
 }
 

@@ -88,7 +88,7 @@ func (h *Importer) withdrawSingly(ctx context.Context, items []*entryItem) error
 		}
 		it.result.Warnings = append(written.Warnings, gen.Warning{
 			Pointer: "/entries", Code: "withdrawn_for_good",
-			Detail: "a node runs an older release, so an undo will not list this entry again",
+			Detail: "a node runs an older version, so an undo will not list this entry again",
 		})
 	}
 	return nil

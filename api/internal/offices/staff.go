@@ -26,7 +26,7 @@ var (
 	takesNoStaff = doubt{
 		code: "takes_no_staff",
 		fr:   "POST n’a encore pris aucun compte du centre. Démarrez-le, ou mettez-le à niveau s’il est en version 1.1.0 ou antérieure.",
-		en:   "POST has taken no accounts from its home yet. Start it, or upgrade it if it runs release 1.1.0 or older.",
+		en:   "POST has taken no accounts from its home yet. Start it, or upgrade it if it runs version 1.1.0 or older.",
 		pt:   "POST ainda não recebeu contas do centro. Inicie-o, ou atualize-o se tiver a versão 1.1.0 ou anterior.",
 	}
 	unconfirmed = doubt{
@@ -50,7 +50,7 @@ var (
 	needsPassword = doubt{
 		code: "needs_password",
 		fr:   "Le mot de passe de LOGIN, qu’un poste détenait, n’est plus valable. Renouvelez-le.",
-		en:   "The password of LOGIN, which a post held, has ended. Renew it.",
+		en:   "The password of LOGIN, which a post stored, has ended. Renew it.",
 		pt:   "A palavra-passe de LOGIN, que um posto guardava, deixou de valer. Renove-a.",
 	}
 	namesake = doubt{

@@ -131,8 +131,8 @@ func (env *Env) ProposeWithin(ctx context.Context, patience time.Duration, i Ide
 }
 
 // detailsNeedUpgrade is the answer to an entry that some member could not read yet.
-const detailsNeedUpgrade = "An entry can have parents, warnings and contact once every node runs the new release. " +
-	"Leave them out for now, or ask the operator to update the nodes that 'vigie cluster members' names."
+const detailsNeedUpgrade = "An entry can have parents, warnings and contact once every node runs the new version. Leave them out for " +
+	"now, or ask the operator to update the nodes that 'vigie cluster members' names."
 
 // ownWriteTimeout bounds the wait for a write to come back from the leader.
 const ownWriteTimeout = time.Second

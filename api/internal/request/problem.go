@@ -62,14 +62,14 @@ var problemKinds = map[string]problemKind{
 	"people_only": {403, "For people only", "An API key has no session and no password.", 0},
 	"same_person": {403, "Another administrator must accept it", "Whoever proposed a change can't accept it. " +
 		"Refusing it takes it back.", 0},
-	"foreign_origin": {403, "Another authority owns the record", "Only its origin changes it.", 0},
-	"not_shared": {403, "Another service's record", "The rules between the services show yours less " +
+	"foreign_origin": {403, "Another authority owns the item", "Only its origin changes it.", 0},
+	"not_shared": {403, "Another service's data", "The rules between the services show yours less " +
 		"than that: call its owner.", 0},
 	"at_home": {403, "Changed at home", "This post follows the list of its home cluster: change it there. " +
 		"While the post is cut off, a provisional entry matches here.", 0},
 	"expired": {403, "Expired", "The token is past its end.", 0},
 
-	"not_found":     {404, "Not found", "There is no such record on this node.", 0},
+	"not_found":     {404, "Not found", "This node has nothing with that id.", 0},
 	"unknown_route": {404, "No such address", "The contract at /openapi.json lists all addresses.", 0},
 	"provider_off":  {404, "No identity provider here", "This node is not set up for one: sign_in.provider in its configuration.", 0},
 	"passkeys_off":  {404, "No passkeys here", "This node is not set up for passkeys: sign_in.domain in its configuration.", 0},
@@ -111,7 +111,7 @@ var problemKinds = map[string]problemKind{
 	"provisional_full":  {409, "Too many provisional entries", "This node takes no more: drop some that are over.", 0},
 	"rotating":          {409, "An earlier key is still being replaced", "GET /v1/cluster/keys says how far that is.", 0},
 	"no_second_encoder": {409, "No second encoder", "This node compares by one encoder: ask one that has faces.second configured.", 0},
-	"no_alert_counts":   {409, "Alerts are not counted", "This node does not know when its entries alert: ask another node.", 0},
+	"no_alert_counts":   {409, "Entries are not counted", "This node does not know when its entries raise leads: ask another node.", 0},
 	"not_repairable":    {409, "The photo can't be repaired", "It is not one face upside down: remove it, and enrol a photo again.", 0},
 	"not_rotating": {409, "Nothing is being replaced", "The cluster has one certificate authority: " +
 		"begin with the key authority, without finish.", 0},
@@ -133,10 +133,10 @@ var problemKinds = map[string]problemKind{
 
 	"families_conflict":    {412, "The table has changed", "Look at the effect on the present table again and decide anew.", 0},
 	"calibration_conflict": {412, "Another calibration is in force", "Read it again and decide anew from the one in force.", 0},
-	"revision_conflict":    {412, "The record has changed", "Read it again and repeat the change on its present revision.", 0},
+	"revision_conflict":    {412, "The data has changed", "Read it again and repeat the change on its present revision.", 0},
 
 	"body_too_large":  {413, "The request is too large", "The contract's x-max-body and x-max-multipart say how much is accepted.", 0},
-	"entry_too_large": {413, "The record is too large", "One record takes at most 64 KiB besides its photos: shorten its texts.", 0},
+	"entry_too_large": {413, "The item is too large", "One item takes at most 64 KiB besides its photos: shorten its texts.", 0},
 
 	"unsupported_media_type": {415, "Content type not accepted", "The contract lists the content types of this operation.", 0},
 	"unsupported_encoding":   {415, "Content encoding not accepted", "Send the body without Content-Encoding.", 0},
@@ -173,8 +173,8 @@ var problemKinds = map[string]problemKind{
 	"feed_refused": {422, "The partner's feed is refused", "It does not hold; nothing of it was taken over.", 0},
 
 	"precondition_required": {428, "If-Match is required", "Send the revision that the change starts from.", 0},
-	"budget_spent": {429, "Too much for one day", "This account has searched or been shown far more than a day's work; " +
-		"an incident is open. An administrator can lift the stop.", time.Hour},
+	"budget_spent": {429, "Too much for one day", "This account has searched or been shown far more than a day's work; an incident is " +
+		"open. An administrator can lift the browsing ban.", time.Hour},
 	"too_many_attempts": {429, "Too many attempts", "Wait before the next one.", 5 * time.Second},
 
 	"client_gone": {499, "The client went away", "", 0},
@@ -204,8 +204,10 @@ var problemKinds = map[string]problemKind{
 		"GET /v1/cluster shows which are away.", 5 * time.Second},
 	"leader_stays": {503, "Leadership stays where it is", "The voter that was to lead does not answer, " +
 		"or did not take over in time; nothing was changed. GET /v1/cluster shows how the nodes do.", 5 * time.Second},
-	"upgrade_unfinished": {503, "Upgrade unfinished", "Not every node runs the release that this needs yet. " +
-		"Ask the operator to update the others.", time.Minute},
+	"upgrade_unfinished": {
+		503, "Upgrade unfinished",
+		"Not every node runs the version that this needs yet. Ask the operator to update the others.", time.Minute,
+	},
 	"node_diverged": {503, "Node diverged", "The node's state differs from the majority's. " +
 		"Ask another node, and call the operator.", 10 * time.Second},
 	"disk_stuck": {503, "The disk does not answer", "The node can't promise a write now; nothing was " +

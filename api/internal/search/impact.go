@@ -80,8 +80,8 @@ var populationDetails = map[watchlist.PopulationState]string{
 		"build it anew from the photos, with --recipe for a node that has a second encoder.",
 	watchlist.PopulationNoFace: "No search shows the entry by its faces: it has none that can be compared, " +
 		"or is about a minor whom the search rules leave out.",
-	watchlist.PopulationReplayed: "Counts are of the people held, each once, " +
-		"however many photos; a group says nothing of travellers unlike it.",
+	watchlist.PopulationReplayed: "Counts are of the people in the population, each once, however many photos; a group says nothing of " +
+		"travellers unlike it.",
 }
 
 // populationOut shows what the population says, at a traffic.

@@ -21,12 +21,12 @@ func AlertLines(c *client.AlertCounts) []string {
 	if c.CountedAt.IsZero() {
 		return nil
 	}
-	lines := []string{fmt.Sprintf("Own entries alert: %s (counted %s)", describeTally(c.Own), FormatTime(c.CountedAt))}
+	lines := []string{fmt.Sprintf("Own entries raise leads: %s (counted %s)", describeTally(c.Own), FormatTime(c.CountedAt))}
 	if c.PublicLists != (client.AlertTally{}) {
-		lines = append(lines, "Public lists' entries alert: "+describeTally(c.PublicLists))
+		lines = append(lines, "Public lists' entries raise leads: "+describeTally(c.PublicLists))
 	}
 	if c.Partners != (client.AlertTally{}) {
-		lines = append(lines, "Partners' entries alert: "+describeTally(c.Partners))
+		lines = append(lines, "Partners' entries raise leads: "+describeTally(c.Partners))
 	}
 	if n := c.Own.WithDocument + c.Own.Never; n > 0 {
 		lines = append(lines,
@@ -36,8 +36,8 @@ func AlertLines(c *client.AlertCounts) []string {
 		lines = append(lines, DescribeDisplaced(c))
 	}
 	if c.FloorOverBudget > 0 {
-		lines = append(lines, fmt.Sprintf("FALSE-ALERT BUDGET EXCEEDED: about %.2g %% of innocent travellers have a listed name and date "+
-			"of birth, and are always referred; shorten the list or raise the budget.", 100*c.FloorOverBudget))
+		lines = append(lines, fmt.Sprintf("FALSE-LEAD BUDGET EXCEEDED: about %.2g %% of innocent travellers have a listed name and "+
+			"date of birth, and are always referred; shorten the list or raise the budget.", 100*c.FloorOverBudget))
 	}
 	return lines
 }
@@ -76,7 +76,7 @@ func (env *Env) WatchAlerts(ctx context.Context) (compare func() *AlertChange) {
 		}
 		if err != nil {
 			if ctx.Err() == nil {
-				env.Note("The node has not counted when the entries alert, before and after: see 'vigie status'.")
+				env.Note("The node has not counted when the entries raise leads, before and after: see 'vigie status'.")
 			}
 			return nil
 		}
@@ -103,7 +103,7 @@ func (c *AlertChange) Write(w io.Writer) {
 	if c == nil {
 		return
 	}
-	Head(w, "WHEN ENTRIES ALERT", "ALWAYS", "AFTER A QUESTION", "WITH A LISTED DOCUMENT", "NEVER")
+	Head(w, "WHEN ENTRIES RAISE LEADS", "ALWAYS", "AFTER A QUESTION", "WITH A LISTED DOCUMENT", "NEVER")
 	rows := func(label string, before, after client.AlertTally) {
 		if before != after {
 			Row(w, label+", before", before.Always, before.AfterQuestion, before.WithDocument, before.Never)
@@ -114,7 +114,8 @@ func (c *AlertChange) Write(w io.Writer) {
 	rows("public lists", c.Before.PublicLists, c.After.PublicLists)
 	rows("partners", c.Before.Partners, c.After.Partners)
 	if c.Worse > 0 {
-		Rowf(w, "ENTRIES THAT WERE ALREADY LISTED GOT WORSE: at least %d now alert less readily, because the list is longer.", c.Worse)
+		Rowf(w,
+			"ENTRIES THAT WERE ALREADY LISTED GOT WORSE: at least %d now raise leads less readily, because the list is longer.", c.Worse)
 	}
 	if c.Before.Displaced != c.After.Displaced {
 		Rowf(w, "Own entries displaced by partners' entries and public lists: %d before, %d after ('vigie entry list --displaced').",
@@ -122,6 +123,6 @@ func (c *AlertChange) Write(w io.Writer) {
 	}
 	was, is := c.Before.Own, c.After.Own
 	if c.Worse > 0 || c.After.Displaced > c.Before.Displaced || is.WithDocument+is.Never > was.WithDocument+was.Never {
-		Rowf(w, "To make an entry alert, %s. 'vigie entry list --indistinct' lists those that miss a new passport.", alertRemedy)
+		Rowf(w, "To make an entry raise leads, %s. 'vigie entry list --indistinct' lists those that miss a new passport.", alertRemedy)
 	}
 }

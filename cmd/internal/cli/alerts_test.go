@@ -62,7 +62,7 @@ func TestAlertLinesWarnOnlyOfLosses(t *testing.T) {
 	}
 	counts.Own, counts.Partners, counts.Displaced = tally(4, 2, 1, 2), tally(90, 0, 0, 10), 3
 	text := strings.Join(AlertLines(counts), "\n")
-	for _, want := range []string{"Partners' entries alert: 90 always", "MISS A NEW PASSPORT: 3", "public lists: 3"} {
+	for _, want := range []string{"Partners' entries raise leads: 90 always", "MISS A NEW PASSPORT: 3", "public lists: 3"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in:\n%s", want, text)
 		}

@@ -108,5 +108,5 @@ func AddReasonFlag(cmd *cobra.Command, reason *string, complaint string) {
 // AddPageFlags adds --limit and --cursor to a listing. most begins the help of --limit.
 func AddPageFlags(cmd *cobra.Command, limit *int, cursor *string, most string) {
 	cmd.Flags().IntVar(limit, "limit", 100, most+" to show, 1 to 500")
-	cmd.Flags().StringVar(cursor, "cursor", "", "go on where the last page ended")
+	cmd.Flags().StringVar(cursor, "cursor", "", "continue where the last page ended")
 }

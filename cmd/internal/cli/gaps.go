@@ -10,7 +10,7 @@ import (
 )
 
 // RequireCompleteHelp describes the flag --require-complete of the commands that write a file for a court.
-const RequireCompleteHelp = "fail if the file lacks audit events; it is written all the same"
+const RequireCompleteHelp = "fail if the file lacks audit events; the file is still written"
 
 // WarnOfGaps says what a file for a court lacks, by the answer that brought it. With isRequired, a gap is an error.
 func (env *Env) WarnOfGaps(res *http.Response, isRequired bool) error {

@@ -58,7 +58,7 @@ func (l Language) PartnerAgeLines(partners []client.PartnerAge) []string {
 			text += l.Text("; late")
 		}
 		if p.Unusable > 0 {
-			text += l.Text("; %d record(s) unusable here", p.Unusable)
+			text += l.Text("; %d item(s) unusable here", p.Unusable)
 		}
 		out[i] = Printable(text)
 	}
@@ -96,13 +96,13 @@ func PartnerListLines(partners []client.PartnerList, own string) []string {
 			text += "; the list stays as it was verified last"
 		}
 		if p.UnusableReason == "ended_by_clock" {
-			text += fmt.Sprintf("; %d records are MISSING: they ended by the time here, and are fetched again once that allows", p.Unusable)
+			text += fmt.Sprintf("; %d items are MISSING: they ended by the time here, and are fetched again once that allows", p.Unusable)
 		} else if p.Unusable > 0 {
-			text += fmt.Sprintf("; %d records can't be found here, the last one %s: %s",
+			text += fmt.Sprintf("; %d items can't be found here, the last one %s: %s",
 				p.Unusable, p.UnusableRecord, cmp.Or(unusableAdvice[p.UnusableReason], p.UnusableReason))
 		}
 		if p.Deleting > 0 {
-			text = fmt.Sprintf("%s was removed: %d records are still to be deleted", who, p.Deleting)
+			text = fmt.Sprintf("%s was removed: %d items are still to be deleted", who, p.Deleting)
 		}
 		out[i] = Printable(text)
 	}
@@ -113,7 +113,7 @@ const adviceResetClock = "set the clock, stop the node and run 'vigie clock rese
 
 // unusableAdvice says why a partner's record can't be searched here, and what to do. It is only read.
 var unusableAdvice = map[string]string{
-	"invalid_record":   "it breaks the rules for records; tell the partner, and compare releases",
+	"invalid_record":   "it breaks the rules for items; tell the partner, and compare versions",
 	"foreign_document": "it reports a document that another country has issued; only the issuer can",
 	"long_run":         "it reports more than 10,000 documents at once",
 	"no_room":          "the partner's quota is full; 'vigie partner add CARD --replace --quota-mb' gives more",

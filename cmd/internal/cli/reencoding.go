@@ -10,7 +10,7 @@ var reencodingStates = map[client.ReencodingState]string{
 	client.ReencodingStateWorking:       "under way",
 	client.ReencodingStateDone:          "done",
 	client.ReencodingStateOnRequest:     "not started, since the encoder is for evaluation ('vigie faces reencode --all' starts it)",
-	client.ReencodingStateUpgrading:     "WAITS until every member runs this release",
+	client.ReencodingStateUpgrading:     "WAITS until every member runs this version",
 	client.ReencodingStateFaceSearchOff: "WAITS while face search is off",
 	client.ReencodingStateBlocked:       "WAITS, since this node can't write or encode at present",
 }

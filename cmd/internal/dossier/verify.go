@@ -89,7 +89,7 @@ func Verify(b []byte, trusted ...*x509.Certificate) (*Verified, error) {
 	}
 	var m manifest
 	if err := json.Unmarshal(files[manifestFile], &m); err != nil || m.Format != Format {
-		return nil, fmt.Errorf("manifest.json is missing, damaged, or of another release (format %d, known is %d)", m.Format, Format)
+		return nil, fmt.Errorf("manifest.json is missing, damaged, or of another version (format %d, known is %d)", m.Format, Format)
 	}
 	if err := s.Check(files[manifestFile], authority, s.Cluster, m.MadeAt); err != nil {
 		return nil, fmt.Errorf("manifest.json: %w", err)

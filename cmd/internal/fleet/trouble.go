@@ -47,27 +47,30 @@ var problemKinds = []problemKind{
 		"nobody_decides", api.PostTrouble, "Nobody may decide at POST, so its referrals wait while it is cut off.",
 		"Give it a supervisor, or appoint one of its own: 'vigie cluster post account POST LOGIN --decides'.",
 	},
-	{"unsent", api.PostTrouble, "POST holds unsent verdicts, alerts or audit events.", "Ask it who is held there, and read its log."},
+	{
+		"unsent", api.PostTrouble,
+		"POST holds unsent verdicts, discreet leads or audit events.", "Ask it who is held there, and read its log.",
+	},
 	{
 		"provisional", api.PostTrouble, "POST has provisional entries that no other post finds.",
 		"Read 'vigie provisional list' there, and enter them at home.",
 	},
 	{
 		"models", api.PostTrouble, "POST lacks a face model or calibration that the list needs.",
-		"Run 'vigie doctor' there, and install the home's release and models.",
+		"Run 'vigie doctor' there, and install the home's version and models.",
 	},
 	{
 		"lacks_keys", api.PostTrouble, "POST has not taken the new keys.",
-		"It does when it next asks; on an older release, upgrade it first. If it has a link and this stays, set it up anew.",
+		"It does when it next asks; on an older version, upgrade it first. If it has a link and this stays, set it up anew.",
 	},
 	{"invitation_ended", api.PostTrouble, "The invitation of POST has ended unused.", "Add the post again, or remove it."},
 	{
 		"contact_unknown", api.PostUnknown, "POST has not asked this node lately, and may ask another.",
 		"Upgrade all nodes of the home, which then share their contacts.",
 	},
-	{"not_reported", api.PostUnknown, "POST has not reported its whole state.", "Start it, or upgrade it if it runs an older release."},
+	{"not_reported", api.PostUnknown, "POST has not reported its whole state.", "Start it, or upgrade it if it runs an older version."},
 	{
-		"late_findings", "", "POST sent verdicts or alerts after its removal, which count for nothing.",
+		"late_findings", "", "POST sent verdicts or discreet leads after its removal, which count for nothing.",
 		"Look for late_finding in 'vigie audit list --lines' on the nodes that it asks, and call its officers.",
 	},
 }

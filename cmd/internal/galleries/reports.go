@@ -54,7 +54,7 @@ func (r Reports) Inspect(file []byte) (api.CalibrationReport, error) {
 		return refuse("format", "this is no face calibration; 'vigie calibrate' writes one")
 	}
 	if head.FormatVersion > models.CompositeCalibrationFormat {
-		return refuse("format_version", "a newer release wrote the file than this node runs")
+		return refuse("format_version", "a newer version wrote the file than this node runs")
 	}
 	c, err := parseCalibration(file)
 	switch {

@@ -51,7 +51,7 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 			"'vigie country new-epoch' would give them up",
 	},
 	"held_back": {
-		"since the restore or recovery, the list could take records from PARTNER, so it gets nothing new, not even withdrawals",
+		"since the restore or recovery, the list could take items from PARTNER, so it gets nothing new, not even withdrawals",
 		"'vigie country returned' says what to do",
 	},
 	"no_address": {
@@ -141,11 +141,11 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 		"'vigie status' says what to do",
 	},
 	"clock_dropped": {
-		"records that PARTNER still shows were deleted here while this cluster's clock was ahead",
+		"items that PARTNER still shows were deleted here while this cluster's clock was ahead",
 		"set the clock, stop the node and run 'vigie clock reset': they are then fetched again, or come with a courier's whole list",
 	},
 	"unusable": {
-		"none of the records that PARTNER shows can be used here",
+		"none of the items that PARTNER shows can be used here",
 		"'vigie partner show PARTNER' says why",
 	},
 	"shares_nothing": {
@@ -311,7 +311,7 @@ func (a partnerAdapter) checkEntries(o *obstacles, policy *sharing.Policy) error
 		delete(withheld, sharing.CodeNotReleasable) // Some entries are releasable, and their reasons count.
 	}
 	for _, code := range slices.Sorted(maps.Keys(withheld)) {
-		o.add(string(code), fmt.Sprintf("entries held back: %d", withheld[code]))
+		o.add(string(code), fmt.Sprintf("entries not sent: %d", withheld[code]))
 	}
 	return nil
 }

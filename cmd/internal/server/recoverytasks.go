@@ -11,8 +11,8 @@ import (
 
 // recoveryInstructions has the English text of each task after a loss. Its subject takes the place of SUBJECT.
 var recoveryInstructions = map[string]string{
-	"went_back": "THIS NODE HAS GONE BACK IN TIME, as to a snapshot of its disk: SUBJECT held a later list that it had signed. " +
-		"If nobody put it back, its keys are stolen: see 'vigie country --help'.",
+	"went_back": "THIS NODE HAS GONE BACK IN TIME, as to a snapshot of its disk: SUBJECT had a later list that it had signed. If " +
+		"nobody put it back, its keys are stolen: see 'vigie country --help'.",
 	"accounts": "These accounts can sign in, with their earlier passwords. Disable again those that were shut out since: SUBJECT.",
 	"keys":     "These API keys are not revoked. Revoke again those that were revoked since: SUBJECT.",
 	"partners": "These countries are partners. Remove again those that were removed since: SUBJECT.",

@@ -227,7 +227,8 @@ func explainOpenError(err error) error {
 		return hint.Wrap(err, "Begin with 'vigie init' (new cluster) or 'vigie join' (one more node).")
 	case errors.Is(err, cluster.ErrOlderRelease):
 		return hint.Wrap(err,
-			"'vigie cluster members' on another node shows the releases. There is no way back to an older one but a backup from before the upgrade.")
+			"'vigie cluster members' on another node shows the versions. There is no way back to an older one but a backup from before "+
+				"the upgrade.")
 	case errors.Is(err, cluster.ErrRecovering):
 		return hint.Wrap(err, "'vigie recover' finishes it, or says why it must not.")
 	}

@@ -56,7 +56,7 @@ func TestE2EAlertAnyway(t *testing.T) {
 	if code != exitOK {
 		t.Fatalf("approve: exit %d\n%s", code, shown)
 	}
-	binta.has(shown, "Expected false alerts by name", "Would single the person out", "expected at Rosso this week")
+	binta.has(shown, "Expected false leads by name", "Would single the person out", "expected at Rosso this week")
 	binta.has(binta.ok("audit", "list", "--newest", "--json"), "alert_override=approve", "name_alerts_per_day=")
 
 	mustPatch(`{"facts":"seen again"}`)

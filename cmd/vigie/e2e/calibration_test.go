@@ -253,7 +253,7 @@ func testCalibrationBehind(t *testing.T, c *clustertest.Cluster, v *cli, now, en
 	}
 	v.has(v.ok("calibration", "history"), "a test of the change", "a second test of the change", "shipped with the release")
 	v.has(v.ok("status"), version)
-	v.has(v.ok("doctor", "--config", filepath.Join(c.Dir(0), "vigie.yaml")), version+", in force since", "this release ships")
+	v.has(v.ok("doctor", "--config", filepath.Join(c.Dir(0), "vigie.yaml")), version+", in force since", "this version ships")
 	if r := call(t, c, 0, "GET", "/health/ready", nil); !strings.Contains(string(r.body), `"calibration":"`+version+`"`) {
 		t.Errorf("ready: %s", r.body)
 	}

@@ -57,7 +57,7 @@ func TestE2EDroppedCopiesReturn(t *testing.T) {
 	home.link.to(partnerAddr(t, w.home, 0))
 	homeV.ok("entry", "withdraw", w.entries[2].id, "--reason", "found")
 	w.awaitEntry(2, false, post, partner)
-	postV.until([]string{"1 records are MISSING", "ahead of its home's", "vigie clock reset"}, "status")
+	postV.until([]string{"1 items are MISSING", "ahead of its home's", "vigie clock reset"}, "status")
 	newCLI(t, w.partner).until([]string{"were deleted here", "vigie clock reset"}, "partner", "status")
 	countHeld := func() int64 {
 		var posts client.EdgePostList

@@ -176,7 +176,7 @@ func TestE2ECountryKeysReleasedPartner(t *testing.T) {
 	mali.share("KEITAX")
 	thief.until([]string{"1 entries"}, "partner", "status")
 	sen.replaceKeys()
-	sen.awaitStatus("older release", "--replace")
+	sen.awaitStatus("older version", "--replace")
 	mali.ok("partner", "add", sen.card, "--replace", "--fingerprint", fingerprintRE.FindString(sen.ok("partner", "card", sen.card)))
 	sen.awaitKeysTaken()
 	mali.share("TRAORX")

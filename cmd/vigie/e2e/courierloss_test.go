@@ -86,7 +86,7 @@ func TestE2ECourierLoss(t *testing.T) {
 	v.has(v.ok("country", "returned"), "could not be recovered: "+later)
 	carry(n.maliV, "SEN", v, "--lost-after", left)
 	v.has(v.ok("entry", "get", later), "KEBBEXO", "arrest warrant")
-	v.has(v.ok("partner", "show", "MLI"), "1 records as signed")
+	v.has(v.ok("partner", "show", "MLI"), "1 items as signed")
 
 	partnerSettled(t, v, "MLI", 2)
 	carry(v, "MLI", n.maliV)

@@ -73,7 +73,7 @@ func TestE2EDesk(t *testing.T) {
 	if len(common) != 1 || common[0].Names[0].Full != "Mamadou DIALLO" || !common[0].Indistinct {
 		t.Fatalf("flagged entries: %+v", common)
 	}
-	v.has(v.ok("entry", "impact", common[0].Id, "--reason", "end-to-end"), "SINGLES NOBODY OUT", "date of birth", "false alerts a day")
+	v.has(v.ok("entry", "impact", common[0].Id, "--reason", "end-to-end"), "SINGLES NOBODY OUT", "date of birth", "false leads a day")
 	if lead := check("Mamadou Diallo", "--birth", "1979-08-23"); lead.Outcome != client.LeadOutcomeNone {
 		t.Errorf("a common name without a date: outcome %s", lead.Outcome)
 	}

@@ -106,7 +106,7 @@ func TestE2EFloorHoldsWhileTheListGrows(t *testing.T) {
 		}
 	}
 	until(t, patience, "the status tells of the floor", func() bool {
-		return strings.Contains(admin.ok("status"), "FALSE-ALERT BUDGET EXCEEDED")
+		return strings.Contains(admin.ok("status"), "FALSE-LEAD BUDGET EXCEEDED")
 	})
 }
 

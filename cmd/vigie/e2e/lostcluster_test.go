@@ -156,7 +156,7 @@ func TestE2ELostCluster(t *testing.T) {
 				}
 			}
 			v.has(string(v.get(shared[2])), "arrest warrant") // Only the post had the case.
-			v.has(v.ok("country", "returned"), "not held by MLI", "check releasable_to")
+			v.has(v.ok("country", "returned"), "not stored by MLI", "check releasable_to")
 			checkRestoredAudit(v, 1)
 			checkRestoredAudit(d.backUp(v.env["HOME"])(), 2)
 		})

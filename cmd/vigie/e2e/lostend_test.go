@@ -87,7 +87,7 @@ func TestE2ELostEnd(t *testing.T) {
 	if l := p.Sending.Loss; l.Returned != 3 || l.Photos != 1 || l.Ended != 1 || l.Unclear+l.Newer != 0 || l.Epoch < 2 {
 		t.Errorf("what came back: %+v", l)
 	}
-	v.has(v.ok("partner", "show", "MLI"), "came back on", "3 records as signed, 1 photos, 1 taken off the list")
+	v.has(v.ok("partner", "show", "MLI"), "came back on", "3 items as signed, 1 photos, 1 taken off the list")
 	v.has(v.ok("country", "returned"), later, "write anew: case", photographed, "nobody gave back (1)", gone, "suspended", "MLI")
 	v.has(v.ok("entry", "get", changed), "SPECIMENCHANGE")
 	v.has(v.ok("entry", "get", gone), "suspended")

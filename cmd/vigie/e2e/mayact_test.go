@@ -167,7 +167,7 @@ func TestE2ESmallPostBesideLevel10(t *testing.T) {
 			o.until("the list", func() bool { return strings.Contains(d.match(officer, referredName), referredName) })
 			record := d.referName()
 			if name == "older home" {
-				d.second.fails(exitFailure, "nothing was decided. The centre runs an older release", clearAndDecide(record)...)
+				d.second.fails(exitFailure, "nothing was decided. The centre runs an older version", clearAndDecide(record)...)
 			}
 			centre.until([]string{record}, "hit", "list")
 			centre.until([]string{plantedName}, "hit", "traveller", record)

@@ -76,7 +76,7 @@ func TestE2EPairingByTheGuide(t *testing.T) {
 	awaitObstacles(t, sen.cli, "shares_nothing")
 	awaitObstacles(t, mali.cli, "no_entry")
 	mali.has(mali.typeIn(firstDay[len(firstDay)-1]), "Mamadou SPECIMEN")
-	mali.until([]string{"Partners' entries alert: 1 always"}, "status")
+	mali.until([]string{"Partners' entries raise leads: 1 always"}, "status")
 	mali.has(mali.typeIn(lines[2]), "No own entry is displaced")
 
 	sen.typeIn(strings.Replace(add(mali, maliPrint), "identity,documents,templates,reports", "nothing --replace", 1))

@@ -223,11 +223,12 @@ func (q questioning) publicListDisplacesOwnEntries() {
 		public += fmt.Sprintf("<INDIVIDUAL><FIRST_NAME>%s</FIRST_NAME><REFERENCE_NUMBER>XXi.%d</REFERENCE_NUMBER></INDIVIDUAL>\n",
 			e.Names[0].Full, i)
 	}
-	q.admin.has(q.admin.ok(q.importing("own.csv", own)...), "WHEN ENTRIES ALERT", "own, before", "own, after")
+	q.admin.has(q.admin.ok(q.importing("own.csv", own)...), "WHEN ENTRIES RAISE LEADS", "own, before", "own, after")
 	q.admin.has(q.admin.ok(q.importing("public.xml", public+"</INDIVIDUALS></CONSOLIDATED_LIST>", "--all")...),
 		"public lists, after", "ENTRIES THAT WERE ALREADY LISTED GOT WORSE", "--displaced")
 	displaced := len(q.listed("--displaced"))
 	q.t.Logf("%d own entries are displaced", displaced)
-	q.admin.has(q.admin.ok("status"), "Public lists' entries alert", fmt.Sprintf("partners' entries and public lists: %d (", displaced))
+	q.admin.has(q.admin.ok("status"), "Public lists' entries raise leads",
+		fmt.Sprintf("partners' entries and public lists: %d (", displaced))
 	q.admin.has(exported(q.t, q.c, 0), fmt.Sprintf("vigie_entries_displaced %d\n", displaced))
 }

@@ -126,7 +126,7 @@ func TestE2EReferral(t *testing.T) {
 
 	d.match(d.officer, "Quirinella Wxowatch")
 	alert := d.waits(0, watched, 0)
-	d.officer.until([]string{"3 searches at this node, 2 with an alert", "confirmed, released", referredName}, "hit", "shift")
+	d.officer.until([]string{"3 searches at this node, 2 with a lead", "confirmed, released", referredName}, "hit", "shift")
 	if out := d.officer.ok("hit", "shift", "--json"); strings.Contains(out, alert.Id) || strings.Contains(out, watched) {
 		t.Errorf("the officer learns of a discreet alert:\n%s", out)
 	}

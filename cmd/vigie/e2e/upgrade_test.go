@@ -52,7 +52,7 @@ func TestE2EUpgrade(t *testing.T) {
 				t.Errorf("version %d is allowed while %d of 3 nodes read it", st.Reader, i+1)
 			}
 			if i == 0 {
-				v.until([]string{"UPGRADE UNDER WAY: what the new release brings waits for node2, node3."}, "cluster", "members")
+				v.until([]string{"UPGRADE UNDER WAY: what the new version brings waits for node2, node3."}, "cluster", "members")
 			}
 		}
 		got.waitFor(t, got.count.Load()+30)

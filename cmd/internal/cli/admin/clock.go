@@ -15,9 +15,10 @@ func ClockConfirmCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "confirm YYYY-MM-DD", Short: "Confirm today's date to a node whose clock is in doubt",
 		Args: cli.ExactArgs(1, "today's date, as YYYY-MM-DD"),
-		Long: `Take the date from a calendar, not from the node. It must be the date that the node's clock
-shows. Entries, keys and sessions that have ended by then end for good. The command needs
-no quorum, and is refused while other voters or the post's home go by another time.`,
+		Long: `Take the date from a calendar, not from the node. The node's clock must show the same date.
+Entries, keys and sessions that have expired by that date end permanently. The command needs
+no quorum. It is refused while the other voters, or the post's home cluster, use another
+time.`,
 		Example: "  vigie clock confirm 2027-03-14",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			day, err := time.Parse(time.DateOnly, args[0])

@@ -18,10 +18,10 @@ import (
 func ClusterCmd(env *cli.Env) *cobra.Command {
 	members := &cobra.Command{
 		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: cli.NoArgs,
-		Long: `A voter counts for every write and every election; a nonvoter only receives. Vigie never
-removes a node by itself: one behind a cut link looks like a dead one, and goes on
-matching. This says which silent voters endanger the quorum, and what to do if they are
-gone for good.`,
+		Long: `A voter takes part in every write and every election. A nonvoter only receives the list.
+Vigie never removes a node automatically: a node whose link is cut looks dead, but still
+answers searches. This command shows which silent voters put the quorum at risk, and what to
+do if they will never return.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := cli.Answer[client.ClusterStatus](env.Client().GetCluster(cmd.Context()))
 			if err != nil {
@@ -35,7 +35,7 @@ gone for good.`,
 		},
 	}
 	transfer := &cobra.Command{
-		Use: "transfer [NODE]", Short: "Hand leadership to another node, before maintenance",
+		Use: "transfer [NODE]", Short: "Make another node the leader, before maintenance",
 		Args: cli.Args(cobra.MaximumNArgs(1), "the name or id of a voter, or nothing for the one that is furthest"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := env.Dial()
@@ -52,11 +52,11 @@ gone for good.`,
 		},
 	}
 	remove := &cobra.Command{
-		Use: "remove NODE", Short: "Take a node out of the cluster for good", Args: cli.ExactArgs(1, "the name or id of a node"),
-		Long: `The node loses its vote and its certificate is refused from then on. What was searched and
-decided there stays in the voters' copies of its audit log. If it was cut off, or ran an
-older release, keep its disk and key too. To come back it joins anew, in an empty data
-folder, as another node.`,
+		Use: "remove NODE", Short: "Remove a node from the cluster permanently", Args: cli.ExactArgs(1, "the name or id of a node"),
+		Long: `The node loses its vote, and its certificate is refused from then on. Its searches and
+decisions stay in the voters' copies of its audit log. If the node was cut off, or ran an
+older version, keep its disk and key too. To return, the machine must join as a new node,
+with an empty data folder.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])
 			if err != nil {
@@ -69,9 +69,9 @@ folder, as another node.`,
 	}
 	promote := &cobra.Command{
 		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: cli.ExactArgs(1, "the name or id of a node"),
-		Long: `From then on writes and elections count on the node, so it needs a good link. An odd
-number of voters is best: a fourth one lets no more of them fail than three do. There is
-no way back but 'remove'.`,
+		Long: `Writes and elections then depend on the node, so it needs a good link. An odd number of
+voters is best: four voters survive no more failures than three. The only way to undo a
+promotion is to remove the node.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])
 			if err != nil {
@@ -81,7 +81,7 @@ no way back but 'remove'.`,
 			return env.Confirm(err, "%s votes as soon as it holds the list; 'vigie cluster members' shows it.", args[0])
 		},
 	}
-	cmd := cli.Group("cluster", "List the nodes, remove or promote one, hand leadership over", "", members, transfer, remove,
+	cmd := cli.Group("cluster", "Manage the cluster's nodes, edge posts and keys", "", members, transfer, remove,
 		promote, faceSearchCmd(env), edgePostCmd(env), keysCmd(env), rotateCmd(env), stolenCmd(env), confirmRestoreCmd(env))
 	cmd.Aliases = []string{"node"}
 	return env.WithLinkFlags(cmd)
@@ -107,7 +107,7 @@ func findMember(ctx context.Context, env *cli.Env, name string) (*client.Client,
 }
 
 func writeMembers(w io.Writer, st *client.ClusterStatus) {
-	cli.Head(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", "RELEASE", "API")
+	cli.Head(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", "VERSION", "API")
 	for _, m := range st.Members {
 		answers := "unknown"
 		if m.Reachable || m.LastContactMs > 0 || m.Id == st.Node.Id {
@@ -131,8 +131,9 @@ func faceSearchCmd(env *cli.Env) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
 		Use: "face-search on|off", Short: "Stop face search on all nodes at once, or allow it again", Args: cli.ExactArgs(1, "on or off"),
-		Long: `For when face search does harm. Searches by name and document go on, and every lead
-that left photos out says so. A node that is cut off hears of it when it is back.`,
+		Long: `Turn face search off when it does harm. Searches by name and by document continue, and a
+lead says when its photos were not searched. A node that is cut off gets the change when its
+link returns.`,
 		Example: "  vigie cluster face-search off --reason 'false alerts since the new cameras'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
@@ -151,8 +152,8 @@ func TokenCmd(env *cli.Env) *cobra.Command {
 	role, ttl := "voter", time.Hour
 	create := &cobra.Command{
 		Use: "create", Short: "Make a token that admits one new node", Args: cli.NoArgs,
-		Long: `The token is shown once and works once. It pins the cluster's certificate authority,
-so the new node can't be fooled into another cluster. Treat it as a password.`,
+		Long: `The token is shown once and works once. It identifies the cluster's certificate authority,
+so the new node cannot join another cluster by mistake or by fraud. Treat it as a password.`,
 		Example: "  vigie token create --role voter\n  vigie token create --role nonvoter --ttl 10m",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if ttl < time.Minute || ttl > 24*time.Hour {
@@ -177,7 +178,7 @@ so the new node can't be fooled into another cluster. Treat it as a password.`,
 			})
 		},
 	}
-	create.Flags().StringVar(&role, "role", role, "voter (counts for the majority) or nonvoter (only receives)")
+	create.Flags().StringVar(&role, "role", role, "voter (counts for the majority) or nonvoter (only receives the list)")
 	create.Flags().DurationVar(&ttl, "ttl", ttl, "how long the token works, 1m to 24h")
 	cli.RestrictFlag(create, "role", cli.Choose("voter", "nonvoter"))
 	return cli.Group("token", "Admit new nodes", "", env.WithLinkFlags(create))

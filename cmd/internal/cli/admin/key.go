@@ -63,9 +63,9 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
 	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
 	cmd.Flags().BoolVar(&templates, "templates", false,
-		"let an officer's machine search by face templates that it computes itself: a gate with an encoder of its own")
-	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the machine works for")
-	cmd.Flags().IntVar(&days, "days", 365, "days until the key ends, 0 for never")
+		"let an officer's machine, such as a gate with its own encoder, search with face templates that it computes")
+	cmd.Flags().StringVar(&service, "service", "", "the service that the machine works for, if not the service that runs the cluster")
+	cmd.Flags().IntVar(&days, "days", 365, "days until the key expires, 0 for never")
 	cli.RestrictFlag(cmd, "role", cli.Choose(roles...))
 	return cmd
 }
@@ -119,12 +119,14 @@ func keyRevokeCmd(env *cli.Env) *cobra.Command {
 func keyForgetCmd(env *cli.Env) *cobra.Command {
 	var revoke bool
 	cmd := &cobra.Command{
-		Use: "forget", Short: "Take the API key out of the context file", Args: cli.NoArgs,
-		Long: `'vigie init' leaves an administrator's key in the context file, where a thief finds it. Take it
-out once a person can sign in. The node's address and a session stay in the file.
+		Use: "forget", Short: "Remove the API key from the context file", Args: cli.NoArgs,
+		Long: `'vigie init' leaves an administrator's key in the context file, where a thief could find it.
+Remove the key as soon as a person can sign in. The node's address and any session stay in
+the file.
 
-With --revoke the key stops working everywhere: give scripts that use it their own key first.
-Without it, copies go on working, also one that is recovered from this disk.`,
+With --revoke the key stops working everywhere, so first give your scripts their own keys.
+Without --revoke, copies of the key still work, even a copy that is recovered from this
+disk.`,
 		Example: "  vigie key forget --revoke --context /etc/vigie/context.json",
 		RunE:    func(cmd *cobra.Command, _ []string) error { return runKeyForget(cmd.Context(), env, revoke) },
 	}

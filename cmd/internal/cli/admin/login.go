@@ -20,9 +20,10 @@ func LoginCmd(env *cli.Env) *cobra.Command {
 	logout, change := false, false
 	cmd := &cobra.Command{
 		Use: "login [LOGIN]", Short: "Sign in and remember the session in the context file",
-		Long: `Asks for the password (or reads it as one line from standard input) and keeps the
-session's token in the context file, mode 0600. A one-time password is changed on the
-way. 'vigie logout' ends the session; an API key in that file counts again then.`,
+		Long: `Asks for the password (or reads it as one line from standard input) and keeps the session's
+token in the context file, mode 0600. If you have a one-time password, you are asked to
+change it. 'vigie logout' ends the session. If the file has an API key, commands then use
+that key again.`,
 		Example: "  vigie login a.diop --server https://10.0.0.1:8443 --ca ca.pem",
 		Args:    cli.Args(cobra.MaximumNArgs(1), "at most one login"),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -17,12 +17,13 @@ func postAccountCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "account POST LOGIN", Short: "Appoint or disable an account that was made at a post",
 		Args: cli.ExactArgs(2, "the name of a post, and a login, a key's label or an id from 'vigie cluster post list'"),
-		Long: `Run it at the home cluster, for an account that was made at the post. For the staff that the
-home keeps, use 'vigie user'.
+		Long: `Run this command at the home cluster, for a local account: an account that was made at the
+post. For accounts that were made at the home, use 'vigie user'.
 
-A local account decides on referrals only once it is appointed, and until its password is
-renewed at the post. A disabled account or key stops working, and the post cannot open it
-again. A post that is cut off learns of either when its link returns.`,
+A local account can decide referrals only after you appoint it with --decides. The
+appointment ends when its password is renewed at the post. A disabled account or key stops
+working, and the post cannot enable it again. A post that is cut off gets these changes when
+its link returns.`,
 		Example: "  vigie cluster post account kidira awa --decides\n  vigie cluster post account kidira moussa --disabled",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			isSet := cmd.Flags().Changed

@@ -22,10 +22,11 @@ const (
 
 func edgePostListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "list [NAME]", Short: "Show all posts, those in trouble first, and what to do",
+		Use: "list [NAME]", Short: "List the edge posts, with their problems and what to do",
 		Args: cli.Args(cobra.MaximumNArgs(1), "at most the name of one post"),
-		Long: `Every node gives the same answer. The figures are those of the post's last contact, which for
-a linked post is up to two minutes ago. Accounts are shown for a named post, or for up to three.`,
+		Long: `Posts with problems come first. Every node gives the same answer. The figures come from the
+post's last contact, which is at most two minutes old while its link works. Accounts are
+shown if you name a post, or if there are at most three posts.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			list, err := cli.Answer[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
 			if err != nil {
@@ -43,7 +44,7 @@ a linked post is up to two minutes ago. Accounts are shown for a named post, or 
 }
 
 func writePosts(w io.Writer, posts []client.EdgePost) {
-	cli.Head(w, "POST", "STATE", "CONTACT", "LIST AGE", "RECORDS", "RELEASE", "DISK FREE", "CLOCK", "UNSENT", "DECIDERS", "PHONE")
+	cli.Head(w, "POST", "STATE", "CONTACT", "LIST AGE", "ITEMS", "VERSION", "DISK FREE", "CLOCK", "UNSENT", "DECIDERS", "PHONE")
 	for _, p := range posts {
 		state := string(p.State)
 		if p.Condition == "trouble" {
@@ -107,7 +108,7 @@ func writePostModels(w io.Writer, posts []client.EdgePost) {
 
 func edgePostPhoneCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "phone NAME NUMBER", Short: "Set the number to call when a post is silent or lacks a withdrawal",
+		Use: "phone NAME NUMBER", Short: "Set the number to call when a post is silent or has missed a withdrawal",
 		Args:    cli.ExactArgs(2, "the name of a post and its phone number, in quotes"),
 		Example: "  vigie cluster post phone kidira '+221 33 000 00 00, +221 70 000 00 00'",
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -17,8 +17,9 @@ func edgePostReplaceCmd(env *cli.Env) *cobra.Command {
 	in := client.EdgePostInput{Replace: true}
 	cmd := &cobra.Command{
 		Use: "replace NAME", Short: "Invite a new machine for a post, without a backup", Args: cli.ExactArgs(1, "the name of a post"),
-		Long: `The new machine gets the post's name, phone, list, staff and open referrals. The former one
-works until the new one joins, and is then shut out. An unused invitation ends after a week.
+		Long: `The new machine gets the post's name, phone, list, staff and open referrals. The former
+machine works until the new machine joins, and is refused after that. An unused invitation
+ends after a week.
 
 If the former machine was stolen, run 'vigie cluster stolen NAME' first.`,
 		Example: "  vigie cluster post replace kidira",
@@ -55,7 +56,7 @@ func writeFormerMachine(w io.Writer, p *client.EdgePost) {
 	if !p.AskedAt.IsZero() {
 		since = "its last contact at " + cli.FormatTime(p.AskedAt)
 	}
-	cli.Fieldf(w, "MAY BE LOST", "verdicts, arrests and alerts since %s: ask the post's staff", since)
+	cli.Fieldf(w, "MAY BE LOST", "verdicts, arrests and discreet leads since %s: ask the post's staff", since)
 	if r := p.Report; r.Unsent > 0 || r.Provisional > 0 {
 		cli.Fieldf(w, "", "it then had %d of these unsent, and %d provisional entries", r.Unsent, r.Provisional)
 	}

@@ -12,13 +12,13 @@ import (
 func confirmRestoreCmd(env *cli.Env) *cobra.Command {
 	var in client.RestoreConfirmation
 	cmd := &cobra.Command{
-		Use: "confirm --reason TEXT", Short: "After a restore: confirm a post, or the accounts and keys", Args: cli.NoArgs,
-		Long: `A backup or a snapshot does not know who was shut out after it was made. 'vigie status'
-lists the accounts, API keys and partners that it brought back, until you confirm that you
-have checked them. They work meanwhile.
+		Use: "confirm --reason TEXT", Short: "Confirm an edge post, or the accounts and keys, after a restore", Args: cli.NoArgs,
+		Long: `A backup or a snapshot brings back access that you removed after it was made. 'vigie status'
+lists the restored accounts, API keys and partners until you confirm that you have checked
+them. They work in the meantime.
 
-Each edge post is confirmed by itself, with --post. Until then it keeps what it holds and
-gets changes and withdrawals, but no new entries.`,
+Confirm each edge post separately, with --post. Until then, the post keeps its list and gets
+changes and withdrawals, but no new entries.`,
 		Example: "  vigie cluster confirm --post kidira --reason 'called its chief'\n  vigie cluster confirm --reason 'accounts checked'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if cmd.Flags().Changed("post") && in.Post == "" {
@@ -32,7 +32,7 @@ gets changes and withdrawals, but no new entries.`,
 			return env.Confirm(err, "The accounts, keys and partners are confirmed. 'vigie status' names any posts that still wait.")
 		},
 	}
-	cmd.Flags().StringVar(&in.Post, "post", "", "the edge post that is still in your hands")
+	cmd.Flags().StringVar(&in.Post, "post", "", "the edge post to confirm; check first that it is still under your control")
 	cli.AddReasonFlag(cmd, &in.Reason, "say how you checked: --reason TEXT")
 	return cmd
 }

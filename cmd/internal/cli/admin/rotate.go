@@ -19,11 +19,12 @@ import (
 func keysCmd(env *cli.Env) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
-		Use: "keys", Short: "Show how the keys of the asked node and the cluster's authority stand", Args: cli.NoArgs,
-		Long: `Says which keys are being replaced, how far that is and who holds it up. --out writes the
-certificates that clients need to know the nodes by: two while the authority is replaced.
-The new one is then also written alone, as FILE-new.pem for FILE.pem. Install that file on
-tablets, because Android takes only the first certificate of a file.`,
+		Use: "keys", Short: "Show the state of a node's keys and of the certificate authority", Args: cli.NoArgs,
+		Long: `Shows which keys are being replaced, the progress, and which nodes delay the work. --out
+writes the certificates with which clients verify the nodes. While the authority is being
+replaced, there are two certificates, and the new certificate is also written alone:
+FILE-new.pem beside FILE.pem. Install FILE-new.pem on tablets, because Android reads only
+the first certificate of a file.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := cli.Answer[client.DataKeys](env.Client().GetDataKeys(cmd.Context()))
 			if err != nil {
@@ -98,29 +99,30 @@ func writeKeys(w io.Writer, st *client.DataKeys) {
 	cli.FieldEach(w, "  goes on without", st.Authority.Absent)
 }
 
-const rotateLong = `node: the key of what the asked node stores. cluster: the key of what all nodes share;
-every member must answer. Old data is sealed anew in the background, and the old key is
-destroyed when nothing needs it. A copy of the old key opens nothing that is written from
-now on. Make a backup afterwards.
+const rotateLong = `'node' replaces the key that encrypts this node's own data. 'cluster' replaces the key that
+encrypts the data shared by all nodes; every member must be reachable. Old data is encrypted
+again in the background, and the old key is destroyed when nothing needs it. A copy of the
+old key cannot read new data. Make a backup afterwards.
 
-tls: the key by which the other nodes know the asked one. It is used once all members know
-it; one that is gone for good has to be removed first.
+'tls' replaces the key that identifies this node to the other nodes. The new key is used
+once all members know it, so first remove any member that will never return.
 
-authority: the certificate authority of the whole cluster, in three steps. Members accept
-the next one, then take certificates of it, both by themselves. Clients of the API need its
-certificate too: 'vigie cluster keys --out ca.pem' writes both, and the new one alone as
-ca-new.pem, for tablets. Then --finish ends the old one. Who is away holds up each step,
-unless you decide with --without NODE not to wait: that node finds the new authority by
-itself when it is back.
+'authority' replaces the cluster's certificate authority, in three steps. First the members
+accept the new authority, and then they get certificates from it. These two steps are
+automatic. API clients need the new authority's certificate too:
+'vigie cluster keys --out ca.pem' writes both certificates, and the new certificate alone as
+ca-new.pem, for tablets. In the third step, you retire the old authority with --finish. Each
+step waits for absent nodes, unless you name them with --without NODE. Such a node finds the
+new authority when it returns.
 
-'vigie cluster keys' says how far it is.`
+'vigie cluster keys' shows the progress.`
 
 func rotateCmd(env *cli.Env) *cobra.Command {
 	var reason string
 	var finish bool
 	var without []string
 	cmd := &cobra.Command{
-		Use: "rotate node|cluster|tls|authority", Short: "Replace a key or the certificate authority, while everything works",
+		Use: "rotate node|cluster|tls|authority", Short: "Replace a key or the certificate authority while the cluster runs",
 		Long: rotateLong, Example: `  vigie cluster rotate node --reason 'yearly'
   vigie cluster rotate authority --reason 'a node was stolen'
   vigie cluster rotate authority --without kidira-2 --reason 'its link is cut until May'
@@ -162,8 +164,8 @@ func rotateCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
-	cmd.Flags().BoolVar(&finish, "finish", false, "end the authority that was replaced")
-	cmd.Flags().StringSliceVar(&without, "without", nil, "a node not to wait for, by name or id")
+	cmd.Flags().BoolVar(&finish, "finish", false, "retire the old certificate authority")
+	cmd.Flags().StringSliceVar(&without, "without", nil, "do not wait for this node (name or id)")
 	return env.ReadArg(cmd, 0, "the key", cli.AsUsageReader(cli.Choose("node", "cluster", "tls", "authority").Read))
 }
 

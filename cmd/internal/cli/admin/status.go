@@ -15,7 +15,7 @@ import (
 // StatusCmd returns the command 'vigie status'.
 func StatusCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "status", Short: "Show the cluster as a node sees it, and who you are", Args: cli.NoArgs,
+		Use: "status", Short: "Show the state of the cluster, and the account that you use", Args: cli.NoArgs,
 		Example: "  vigie status\n  vigie status --server https://10.0.0.2:8443 --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
@@ -133,7 +133,7 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 // diskLine describes the health of the node's disk.
 func diskLine(d client.Disk) string {
 	if d.State == "" {
-		return "Disk: the node is of a release that does not say"
+		return "Disk: the node is of a version that does not say"
 	}
 	text := fmt.Sprintf("Disk: %s, %d of %d MiB free, reserve %d MiB, slowest sync %.1f ms",
 		d.State, d.FreeBytes>>20, d.SizeBytes>>20, d.ReserveBytes>>20, d.SyncMs)

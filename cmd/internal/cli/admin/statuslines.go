@@ -107,7 +107,7 @@ func heldPhotosLine(h client.Home) string {
 	if h.PhotosHeld+h.PhotosMissing == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Listed photos held for use without a link: %d of %d.", h.PhotosHeld, h.PhotosHeld+h.PhotosMissing)
+	return fmt.Sprintf("Listed photos stored for use without a link: %d of %d.", h.PhotosHeld, h.PhotosHeld+h.PhotosMissing)
 }
 
 // textLine describes the node's text index.
@@ -184,7 +184,7 @@ func upgradeLine(st *client.ClusterStatus) string {
 		return ""
 	}
 	slices.Sort(behind)
-	return cli.Printable(fmt.Sprintf("UPGRADE UNDER WAY: what the new release brings waits for %s.", strings.Join(behind, ", ")))
+	return cli.Printable(fmt.Sprintf("UPGRADE UNDER WAY: what the new version brings waits for %s.", strings.Join(behind, ", ")))
 }
 
 // authorityLine warns that the certificate authority is being rotated or expires within a year. It returns ""

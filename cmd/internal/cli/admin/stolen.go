@@ -17,20 +17,22 @@ func stolenCmd(env *cli.Env) *cobra.Command {
 	var posts []string
 	since := ""
 	cmd := &cobra.Command{
-		Use: "stolen NAME", Short: "Shut a stolen node or post out, and replace every secret that it held",
-		Long: `Removes the machine, opens the incident, and marks what the machine sent after --since.
-For a node it also replaces the cluster key, the authority, the country's keys and the
-webhooks' secrets. It revokes all API keys but those of officers at other posts, and ends
-the sessions that the node may know. Sign in at another node first, to keep your own.
+		Use: "stolen NAME", Short: "Block a stolen node or post, and replace every secret that it stored",
+		Long: `Removes the machine, opens the incident, and marks what the machine sent after --since. For
+a node it also replaces the cluster key, the authority, the country's keys and the webhooks'
+secrets. It revokes all API keys except those of officers at other posts, and ends the
+sessions that the node may know. Sign in at another node first, to keep your own session.
 
-A node serves its node.post, the post in its name (rosso-1: rosso), and those for which it has
-lately answered a tenth of the searches. The other posts with live keys are listed for you.
+A node's own posts are the post in its setting node.post, the post in its name (rosso for
+rosso-1), and every post for which it recently answered a tenth of the searches. The command
+lists the other posts that have working keys.
 
 For a node it lists what was changed in the list since --since, and disables the administrators
 who were made since. Run it again to give or correct that time.
 
-The cluster goes on by itself if you are interrupted, and running it again does no harm.
-It ends with what people must still do; 'vigie status' shows that until it is done.`,
+If the command is interrupted, the cluster continues the work. It is safe to run the command
+again. At the end it prints the tasks that are left for people. 'vigie status' shows these
+tasks until they are done.`,
 		Example: "  vigie cluster stolen rosso-1 --since 12h\n  vigie cluster stolen kidira --since 2026-11-22T18:00:00Z",
 		Args:    cli.ExactArgs(1, "the name of a node or an edge post"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -58,9 +60,11 @@ It ends with what people must still do; 'vigie status' shows that until it is do
 			return env.Emit(theft, func(w io.Writer) { writeTheft(w, theft) })
 		},
 	}
-	cmd.Flags().StringVar(&since, "since", "", "when it was last in your hands: a day, an RFC 3339 time, or how long ago, such as 12h")
-	cmd.Flags().BoolVar(&report.Removed, "removed", false, "it is a node that is no member any more, as after a recovery or restore")
-	cmd.Flags().StringArrayVar(&posts, "post", nil, "a further post that it served, whose API keys are revoked; may be repeated")
+	cmd.Flags().StringVar(&since, "since", "",
+		"when the machine was last under your control: a day, an RFC 3339 time, or how long ago, such as 12h")
+	cmd.Flags().BoolVar(&report.Removed, "removed", false,
+		"the stolen node is no longer a member, for example after a recovery or a restore")
+	cmd.Flags().StringArrayVar(&posts, "post", nil, "another post that the node served, whose API keys are revoked too; may be repeated")
 	return cmd
 }
 

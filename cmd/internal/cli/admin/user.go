@@ -29,12 +29,12 @@ func userAddCmd(env *cli.Env) *cobra.Command {
 	var role, post, service, name string
 	cmd := &cobra.Command{
 		Use: "add LOGIN", Short: "Create an account with a one-time password",
-		Long: `The password is drawn here and shown once. It must be changed at the first sign-in.
-An officer or supervisor whose --post is an edge post signs in there, also without a link.
+		Long: `The password is generated and shown once. It must be changed at the first sign-in. An
+officer or supervisor whose --post is an edge post signs in there, even without a link.
 
-With --service the person works for another service of the country than the one that runs
-the cluster: what an administrator of it writes belongs to that service, and
-'vigie partner policy' says what it sees of the others' entries.`,
+Use --service if the person does not work for the service that runs the cluster. Entries
+belong to the service of the administrator who writes them. 'vigie partner policy' sets what
+each service sees of the other services' entries.`,
 		Example: "  vigie user add a.diop --role officer --post rosso\n  vigie user add d.fall --role supervisor --service Douanes",
 		Args:    cli.ExactArgs(1, "a login"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -67,7 +67,7 @@ the cluster: what an administrator of it writes belongs to that service, and
 	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
 	cmd.Flags().StringVar(&name, "name", "", "full name, for handover pages and court files")
 	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
-	cmd.Flags().StringVar(&service, "service", "", "another service of the country that the person works for")
+	cmd.Flags().StringVar(&service, "service", "", "the service that the person works for, if not the service that runs the cluster")
 	cli.RestrictFlag(cmd, "role", cli.Choose(roles...))
 	return cmd
 }
@@ -89,7 +89,7 @@ func userListCmd(env *cli.Env) *cobra.Command {
 						writeServiceFlag(w, u.Login, u.Authority)
 					}
 					if u.Stopped {
-						cli.Rowf(w, "STOPPED at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login)
+						cli.Rowf(w, "BROWSING BAN at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login)
 					}
 				}
 			})
@@ -100,13 +100,14 @@ func userListCmd(env *cli.Env) *cobra.Command {
 func userLiftStopCmd(env *cli.Env) *cobra.Command {
 	var in client.ReasonInput
 	cmd := &cobra.Command{
-		Use: "lift-stop LOGIN --reason TEXT", Short: "Let an account go on that was stopped for browsing too much",
+		Use: "lift-stop LOGIN --reason TEXT", Short: "Lift the browsing ban of an account that has read too much",
 		Args: cli.ExactArgs(1, "a login"),
-		Long: `A node stops the browsing of a person who has gone far beyond a limit of 'watch' within a day
-(429 budget_spent). Ask them why first: 'vigie audit list' on that node shows what they did.
+		Long: `A node bans a person from browsing the list when the person goes far beyond a daily limit of
+the 'watch' settings (429 budget_spent). First ask the person why. 'vigie audit list' on
+that node shows what the account did.
 
-After this no node counts what the account did until now; its limits stay as they are. Nobody
-lifts their own stop. The incident stays open: see 'vigie incident list'.`,
+After this command, all nodes count the account's activity from zero. Its limits do not
+change. You cannot lift your own ban. The incident stays open: see 'vigie incident list'.`,
 		Example: "  vigie user lift-stop a.diop --reason 'reviewed the list at my request'",
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, args []string) error {
 			params := &client.LiftStopParams{IdempotencyKey: cli.IdempotencyKey()}
@@ -114,7 +115,7 @@ lifts their own stop. The incident stays open: see 'vigie incident list'.`,
 			return env.Confirm(err, "%s can go on: what the account did until now counts towards no limit.", args[0])
 		}),
 	}
-	cmd.Flags().StringVar(&in.Reason, "reason", "", "why the account may go on (required)")
+	cmd.Flags().StringVar(&in.Reason, "reason", "", "why the ban is lifted (required)")
 	cli.RequireFlags(cmd, "give --reason: it is kept in the audit log", "reason")
 	return cmd
 }

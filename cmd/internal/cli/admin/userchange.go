@@ -56,9 +56,11 @@ func userEditCmd(env *cli.Env) *cobra.Command {
 	var post, role string
 	cmd := &cobra.Command{
 		Use: "edit LOGIN", Short: "Change the post, role, service or name of an account", Args: cli.ExactArgs(1, "a login"),
-		Long: `The change holds at once, also in open sessions. Earlier searches and entries keep their post and owner.
+		Long: `The change applies at once, even in open sessions. Earlier searches and entries keep their
+post and owner.
 
-Who leaves an edge post gets a new one-time password, because that post holds the present one.`,
+A person who leaves an edge post gets a new one-time password, because that post stores the
+current password.`,
 		Example: "  vigie user edit a.diop --post Rosso\n  vigie user edit d.fall --role supervisor --service Douanes",
 	}
 	cmd.RunE = runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
@@ -99,7 +101,8 @@ Who leaves an edge post gets a new one-time password, because that post holds th
 func userDisableCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "disable LOGIN", Short: "Disable an account and end its sessions", Args: cli.ExactArgs(1, "a login"),
-		Long: "It names the edge posts that have not heard yet, and those that have a local account with this login.",
+		Long: `Also lists the edge posts that have not received the change yet, and the posts that have a
+local account with this login.`,
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
 			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": true}, false)
 			if err != nil {
@@ -138,12 +141,13 @@ func (u changedUser) confirm(env *cli.Env, sentence string) error {
 func userRenewCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "renew LOGIN", Short: "Give an account a new one-time password, and end its sessions", Args: cli.ExactArgs(1, "a login"),
-		Long: `For a password that was forgotten, and for a tablet or computer that was lost while somebody
-was signed in there: on every node that the change reaches, that session is over and the old
-password opens nothing. A passkey of the device is removed with 'vigie user passkey remove'.
-A disabled account is opened again. If no administrator can sign in: 'vigie user reset-password'.
+		Long: `Use this command when a password was forgotten, or when a device was lost while somebody was
+signed in on it. On every node that gets the change, the sessions end and the old password
+stops working. Remove the device's passkey with 'vigie user passkey remove'. A disabled
+account is enabled again. If no administrator can sign in, use 'vigie user reset-password'.
 
-At an edge post, a local account that is renewed no longer decides, until the home appoints it again.`,
+If you renew a local account at an edge post, the account cannot decide referrals until the
+home appoints it again.`,
 		RunE: runForUser(env, func(ctx context.Context, c *client.Client, u *client.User, _ []string) error {
 			done, err := changeUser(ctx, c, u.Id, userPatch{"disabled": false}, true)
 			if err != nil {

@@ -25,8 +25,8 @@ const userImportLong = `Reads a table (xlsx, xls, ods, docx or CSV) with headers
   m.fall     Moussa Fall   officer     rosso    disabled
 
 It shows a plan and asks before it writes. Accounts without a row, and values whose cell is
-empty, stay as they are. If a row has a problem, nothing is written. The same sheet changes
-nothing twice, so run an interrupted import again.
+empty, stay as they are. If a row has a problem, nothing is written. If an import is
+interrupted, run it again: no change is made twice.
 
 New, moved and renewed accounts get a one-time password, which is shown once.`
 
@@ -52,10 +52,10 @@ func userImportCmd(env *cli.Env) *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.BoolVar(&s.sheet.DryRun, "dry-run", false, "show the plan, and write nothing")
-	f.BoolVar(&s.yes, "yes", false, "do not ask")
+	f.BoolVar(&s.yes, "yes", false, "do not ask for confirmation")
 	f.StringVar(&s.passwords.path, "passwords", "", "write the one-time passwords into this new .xlsx file, and not to the screen")
-	f.StringVar(&s.sheet.Sheet, "sheet", "", "the sheet to read, if several hold staff")
-	f.StringArrayVar(&s.sheet.NewPosts, "new-post", nil, "a post without a machine that no account has yet; may be repeated")
+	f.StringVar(&s.sheet.Sheet, "sheet", "", "the sheet to read, if several sheets list staff")
+	f.StringArrayVar(&s.sheet.NewPosts, "new-post", nil, "accept this new post, which has no machine and no account yet; may be repeated")
 	return cmd
 }
 

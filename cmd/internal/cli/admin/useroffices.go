@@ -11,7 +11,7 @@ import (
 
 func userOfficesCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "offices", Short: "List the known posts and services, and the doubts about them", Args: cli.NoArgs,
+		Use: "offices", Short: "List the known posts and services, with warnings about their names", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.Offices](env.Client().ListOffices(cmd.Context()))
 			return reply.Emit(env, func(w io.Writer, known *client.Offices) {

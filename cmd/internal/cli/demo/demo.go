@@ -24,11 +24,12 @@ type demoFlags struct {
 func DemoCmd(env *cli.Env) *cobra.Command {
 	f := demoFlags{}
 	cmd := &cobra.Command{
-		Use: "demo", Short: "Three nodes on this machine, with a list, and the main job run on them", Args: cli.NoArgs,
-		Long: `Starts three real nodes and a neighbouring country on 127.0.0.1, with a made-up
-list. An innocent passes; a face, a misspelt name and a passport are found; the
-leader is killed; a man whom the neighbour lists is found, and the neighbour is
-told. Then it prints the console's address and accounts, and waits for Ctrl-C.
+		Use: "demo", Short: "Run a demonstration with three nodes and a sample list on this machine", Args: cli.NoArgs,
+		Long: `Starts three real nodes and a neighbouring country on 127.0.0.1, with a made-up list. An
+innocent traveller passes. Wanted persons are found by a face, a misspelt name and a
+passport. The leader node is killed. A man on the neighbour's list is found, and the
+neighbour is told. Then the demo prints the console's address and accounts, and waits for
+Ctrl-C.
 
 NOT FOR REAL DATA: the credentials are on the screen and everything is thrown away at
 the end, unless --data keeps it. With --json the story goes to standard error, and the
@@ -41,9 +42,9 @@ second, if there is one, is the probe.`,
 			return d.run(cmd.Context())
 		},
 	}
-	cmd.Flags().BoolVar(&f.once, "once", false, "end after the run: exit code 0 when all went as it should, 1 when not")
+	cmd.Flags().BoolVar(&f.once, "once", false, "exit after the demonstration, with code 0 if every step worked and 1 otherwise")
 	cmd.Flags().StringVar(&f.faces, "faces", "", "portraits to enrol: one folder per person")
-	cmd.Flags().StringVar(&f.data, "data", "", "keep the nodes' data in this folder (it must hold no cluster yet)")
+	cmd.Flags().StringVar(&f.data, "data", "", "keep the nodes' data in this folder, which must not contain a cluster yet")
 	_ = cmd.MarkFlagDirname("faces")
 	_ = cmd.MarkFlagDirname("data")
 	return cmd

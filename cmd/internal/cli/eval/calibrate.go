@@ -35,18 +35,20 @@ type calibrateFlags struct {
 func CalibrateCmd(env *cli.Env) *cobra.Command {
 	var f calibrateFlags
 	cmd := &cobra.Command{
-		Use: "calibrate DIR --out FILE", Short: "Fit a face calibration from labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
-		Long: `Reads DIR/<group>/<person>/<photo>, with pairs to leave out in DIR/exclude.csv, and
-writes a calibration: means, covariance, score tables and each group's error rates as a
-curve (DET), no photo and no template.
-It takes 450 persons in one group (west_african, where there is such a group), 150 in the
-others together, 20 in each, and two photos of 30 of them.
-The same folder, models and kind of machine give the same bytes. With --recipe it is one
-for dlib and that second encoder together, weighed as the recipe says.
+		Use:   "calibrate DIR --out FILE",
+		Short: "Compute a face calibration from labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
+		Long: `Reads DIR/<group>/<person>/<photo> and writes a calibration. DIR/exclude.csv lists pairs of
+persons to leave out. The calibration contains means, covariance, score tables and each
+group's error curve (DET). It contains no photo and no template.
 
-With --cache a run that was ended goes on where it was: the folder then holds templates,
-which are BIOMETRIC DATA. It must be yours alone, and the templates are removed when the
-run has succeeded, unless you say --keep-cache.`,
+You need 450 persons in one group (west_african, if that group exists), 150 in the other
+groups together, and 20 in each group. 30 of the persons need two photos. The same folder,
+models and kind of machine always give the same file. With --recipe, the calibration is for
+dlib and that second encoder together, with the recipe's weights.
+
+With --cache, an interrupted run continues where it stopped. The cache folder contains
+templates, which are BIOMETRIC DATA, so only you may have access to it. The templates are
+removed after a successful run, unless you give --keep-cache.`,
 		Example: `  vigie calibrate faces/ --out calibration.json
   vigie calibrate faces/ --recipe sface-2021dec --recipe-dir /usr/share/vigie/models --out both.json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -60,7 +62,7 @@ run has succeeded, unless you say --keep-cache.`,
 	flags.StringVar(&f.out, "out", "", "file to write (required)")
 	flags.StringVar(&f.anchor, "anchor", "", "group whose impostor scores set the false match rates (default: "+
 		"west_african where there is such a group, else the one whose strangers are most alike)")
-	flags.StringVar(&f.models, "models", "", "folder of the models (default: where serve would find them)")
+	flags.StringVar(&f.models, "models", "", "folder of the models (default: the folder that 'vigie serve' uses)")
 	f.cache.add(flags)
 	f.second.add(flags)
 	cmd.AddCommand(calibrateNamesCmd(env))
@@ -175,16 +177,18 @@ func checkWritable(path string) error {
 func calibrateNamesCmd(env *cli.Env) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
-		Use: "names DIR --out FILE", Short: "Fit the calibration of names and dates of birth",
+		Use: "names DIR --out FILE", Short: "Compute the calibration for names and dates of birth",
 		Args: cli.ExactArgs(1, "a folder of labelled names"),
-		Long: `Reads the labelled names of a folder (the test data's names/: OFAC, UN, name_bench,
-West African spellings, counts of Senegalese officials' names, synthetic strangers) and
-writes what a likeness, a frequent word, a conflict and a date of birth are worth: counts
-and likelihood ratios, no name. The same folder gives the same bytes. The program is built
-with such a file (matcher/score/calibration.json); every lead names its version.
+		Long: `Reads the labelled names of a folder (the test data's names/: OFAC, UN, name_bench, West
+African spellings, counts of Senegalese officials' names, synthetic strangers).
+Writes the weight of similar names, a frequent word, a conflict and a date of birth as
+evidence. The file contains counts and likelihood ratios, and no names. The same folder
+always gives the same file. The program is built with such a file
+(matcher/score/calibration.json); every lead names its version.
 
-It is tested on people and surname families that the fit did not see: the bins of the
-posterior, and the expected calibration error.`,
+The calibration is then tested on people and surname families that were not used to compute
+it. The test prints the bins of the posterior probability, and the expected calibration
+error.`,
 		Example: "  vigie calibrate names data/names --out matcher/score/calibration.json",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := fitnames.Fit(cmd.Context(), args[0], fitnames.Options{Progress: func(step string) { env.Note("%s", step) }})

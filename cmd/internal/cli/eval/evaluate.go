@@ -11,18 +11,19 @@ import (
 // EvaluateCmd returns the command 'vigie evaluate'.
 func EvaluateCmd(env *cli.Env) *cobra.Command {
 	return cli.Group("evaluate", "Measure accuracy on labelled data",
-		"Results are aggregates: no name of a person or photo is printed.",
+		"The results are totals. They name no person and no photo.",
 		evaluateFacesCmd(env), evaluateQualityCmd(env), evaluateNamesCmd(env))
 }
 
 func evaluateQualityCmd(env *cli.Env) *cobra.Command {
 	var calibration, modelsDir string
 	cmd := &cobra.Command{
-		Use: "quality DIR", Short: "The photo gate and the quality scores on labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
-		Long: `Reads DIR/<group>/<person>/<photo>, with pairs to leave out in DIR/exclude.csv, and
-prints per group what share of the photos is refused or flagged, as probes and as
-references, and what leaving out the worst tenth of the probes does to the false
-non-match rate. Counts and intervals stand beside every figure.`,
+		Use: "quality DIR", Short: "Measure the photo quality checks on labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
+		Long: `Reads DIR/<group>/<person>/<photo>. DIR/exclude.csv lists pairs of persons to leave out. For
+each group, prints the share of photos that are refused or flagged, both as search photos
+(probes) and as entries' photos (references). It also shows how the false non-match rate
+changes without the worst tenth of the probes. Every figure comes with counts and an
+interval.`,
 		Example: "  vigie evaluate quality faces/",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, err := engine.LoadCalibration(calibration)
@@ -45,6 +46,6 @@ non-match rate. Counts and intervals stand beside every figure.`,
 		},
 	}
 	cmd.Flags().StringVar(&calibration, "calibration", "", "calibration file (default: the built-in one)")
-	cmd.Flags().StringVar(&modelsDir, "models", "", "folder of the models (default: where serve would find them)")
+	cmd.Flags().StringVar(&modelsDir, "models", "", "folder of the models (default: the folder that 'vigie serve' uses)")
 	return cmd
 }

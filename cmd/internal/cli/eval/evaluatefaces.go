@@ -30,7 +30,7 @@ type evaluateFlags struct {
 func evaluateFacesCmd(env *cli.Env) *cobra.Command {
 	var f evaluateFlags
 	cmd := &cobra.Command{
-		Use: "faces DIR", Short: "Error rates of the face pipeline on labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
+		Use: "faces DIR", Short: "Measure the error rates of face search on labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
 		Long: `Measures the face pipeline on your own photos and machine:
 
   DIR/<group>/<person>/<photo>.jpg   also .jpeg, .png, .webp; links are followed
@@ -38,28 +38,28 @@ func evaluateFacesCmd(env *cli.Env) *cobra.Command {
                                      one person and are left out of impostor scores; more
                                      columns, such as a reason, are yours
 
-A photograph that two persons' folders hold makes them look like strangers who are alike.
-Such pairs are found by their pixels and left out at the top of the report; the figures
-with them stand beside it.
+If the same photo is in two persons' folders, they look like two strangers who are very
+alike. Such pairs are found by their pixels and left out of the figures at the top of the
+report. The figures that include them are shown too.
 
-A group is a population to tell apart, such as a country or an age. Two photos of a
-person make a mated pair; persons with one photo still serve as strangers. A name that
-two groups have, such as 1, may be one person or two: the two are not compared. Rates need
-numbers: FMR 1e-3 needs 1,000 pairs of strangers (46 persons) to be given at all, and a
-hundred times that to be worth much. What so few cannot tell is null in the JSON and a
-dash in the tables, never 0.
+A group is a population to measure separately, such as a country or an age. Two photos of
+one person make a mated pair. Persons with one photo still serve as strangers. If two groups
+have a folder of the same name, such as 1, these folders may show one person and are not
+compared. Rates need many photos: an FMR of 1e-3 is printed only from 1,000 pairs of
+strangers (46 persons), and is reliable only with a hundred times more. A rate with too
+little data is null in the JSON and a dash in the tables, never 0.
 
-Per group and pooled: failure to enrol, FMR and FNMR, rank and top 5, FPIR and FNIR,
-differences between groups, error versus discard, whether the threshold holds as the
-gallery grows, what worse probes cost, the time of each stage, with counts and 95 %
-intervals. --out writes a model card with plots. Results are aggregates: no
-name of a person or photo is printed or written. With --recipe, dlib and that second
-encoder are measured together, and each alone.
+The report gives, for each group and for all together: failure to enrol, FMR and FNMR, rank
+and top 5, FPIR and FNIR, differences between groups, error versus discard, whether the
+threshold holds as the gallery grows, the effect of worse photos, the time of each stage,
+with counts and 95 % intervals. --out writes a model card with plots. Results are
+aggregates: no name of a person or photo is printed or written. With --recipe, dlib and that
+second encoder are measured together, and each alone.
 
-Progress goes to standard error. With --cache a run that was ended goes on where it
-was: the folder then holds templates, which are BIOMETRIC DATA. It is made with mode
-0700 and must be yours alone; the templates are removed when the run has succeeded,
-unless you say --keep-cache. Without --cache no template is written anywhere.`,
+Progress goes to standard error. With --cache an interrupted run continues where it stopped.
+The cache folder contains templates, which are BIOMETRIC DATA. It is made with mode 0700 and
+must be yours alone; the templates are removed when the run has succeeded, unless you give
+--keep-cache. Without --cache no template is written anywhere.`,
 		Example: `  vigie evaluate faces faces/ --out card/
   vigie evaluate faces faces/ --calibration mine.json --json
   vigie evaluate faces faces/ --recipe reid-0095
@@ -76,7 +76,7 @@ unless you say --keep-cache. Without --cache no template is written anywhere.`,
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.calibration, "calibration", "", "calibration file (default: the built-in one)")
-	flags.StringVar(&f.models, "models", "", "folder of the models (default: where serve would find them)")
+	flags.StringVar(&f.models, "models", "", "folder of the models (default: the folder that 'vigie serve' uses)")
 	f.second.add(flags)
 	flags.StringVar(&f.out, "out", "", "folder for card.md, its plots (SVG) and report.json")
 	flags.IntVar(&f.degrade, "degrade", 20,

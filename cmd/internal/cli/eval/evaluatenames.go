@@ -18,7 +18,7 @@ func evaluateNamesCmd(env *cli.Env) *cobra.Command {
 	var rulesOnly bool
 	engine := evalnames.Engine{}
 	cmd := &cobra.Command{
-		Use: "names", Short: "Recall, false alerts and speed of name search on labelled lists", Args: cli.NoArgs,
+		Use: "names", Short: "Measure the recall, false leads and speed of name search on labelled lists", Args: cli.NoArgs,
 		Long: `Give --targets and --queries, or --pairs, or all three:
   targets  id<TAB>name<TAB>birth, one name a line; lines of one id are one entry
   queries  name<TAB>id, or an empty id for a person who is on no list
@@ -26,9 +26,9 @@ func evaluateNamesCmd(env *cli.Env) *cobra.Command {
 Under headers with these names, columns may stand in any order, separated by commas or
 semicolons too. Queries with an id that no target has are left out and counted.
 
-With --against another engine is asked the same queries and printed beside ours.
-It must have been given the same targets, and the ids are its own: watchman's
-sourceID, yente's id. Names leave this machine for that address.`,
+With --against the same queries go to another engine, and its results are printed beside
+Vigie's. That engine must have the same targets. Use its ids: watchman's sourceID, or
+yente's id. The names are sent from this machine to that address.`,
 		Example: `  vigie evaluate names --targets list.tsv --queries queries.tsv
   vigie evaluate names --pairs name_bench_cases.csv --json
   vigie evaluate names --targets list.tsv --queries queries.tsv --against http://127.0.0.1:8084 --engine watchman --plot det.svg`,
@@ -76,14 +76,14 @@ sourceID, yente's id. Names leave this machine for that address.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&targets, "targets", "", "the list")
-	f.StringVar(&queries, "queries", "", "the searches")
-	f.StringVar(&pairs, "pairs", "", "labelled pairs")
+	f.StringVar(&targets, "targets", "", "file of the listed names")
+	f.StringVar(&queries, "queries", "", "file of the names to search for")
+	f.StringVar(&pairs, "pairs", "", "file of labelled pairs of names")
 	f.StringVar(&against, "against", "", "the address of another engine with the same targets")
-	f.StringVar(&engine.Name, "engine", evalnames.EngineWatchman, "what answers there: watchman or yente")
+	f.StringVar(&engine.Name, "engine", evalnames.EngineWatchman, "the kind of engine at --against: watchman or yente")
 	cli.ReadFlags(cmd, func(_ *cli.Typed, _, text string) string { return strings.ToLower(text) }, "engine")
-	f.Float64Var(&engine.Threshold, "against-threshold", 0.7, "the score from which its answer is an alert")
-	f.StringVar(&plot, "plot", "", "draw missed against false alerts to this SVG file")
+	f.Float64Var(&engine.Threshold, "against-threshold", 0.7, "the lowest score of the other engine that counts as a lead")
+	f.StringVar(&plot, "plot", "", "plot missed persons against false leads in this SVG file")
 	f.BoolVar(&rulesOnly, "rules-only", false, "search without the table of spelling families")
 	return cmd
 }
@@ -117,6 +117,6 @@ func writeNameReport(w io.Writer, r *evalnames.Report) {
 func writeNameSearches(w io.Writer, r *evalnames.Report) {
 	cli.Fieldf(w, "recall at rank 1, 10, 200", "%.4f  %.4f  %.4f", r.RecallAt1, r.RecallAt10, r.CandidateRecallAt200)
 	cli.Row(w, fmt.Sprintf("recall at score %.2f", r.Threshold), fmt.Sprintf("%.4f", r.RecallAtThreshold))
-	cli.Fieldf(w, "false alerts there", "%.4f of the non-mated", r.FalseAlertRate)
+	cli.Fieldf(w, "false leads there", "%.4f of the non-mated", r.FalseAlertRate)
 	cli.Fieldf(w, "time", "p50 %.2f ms, p99 %.2f ms, max %.2f ms", r.P50Millis, r.P99Millis, r.MaxMillis)
 }

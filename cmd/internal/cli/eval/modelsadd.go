@@ -28,7 +28,7 @@ type addFlags struct{ recipe, file, from, url, to string }
 func modelsAddCmd(env *cli.Env) *cobra.Command {
 	var f addFlags
 	cmd := &cobra.Command{
-		Use: "add RECIPE [--from DIR | --file FILE]", Short: "Add the model file of a second encoder, checked",
+		Use: "add RECIPE [--from DIR | --file FILE]", Short: "Verify and install the model file of a second encoder",
 		Args: cli.Args(cobra.MaximumNArgs(1), "one recipe"),
 		Long: `RECIPE is a built-in name or a file NAME.json. The recommended one is reid-0095: its
 two files are downloaded from Intel (2.6 MB) or taken from the folder of --from, checked
@@ -37,10 +37,11 @@ where 'vigie init', 'vigie join' and 'vigie evaluate faces --recipe' find them. 
 that exists already changes only when its configuration says so: faces.second.
 
 In place of a recipe, yunet names the face detector (323 kB). A node that runs reid-0095
-uses it if it lies in the same folder, and then finds covered and dark faces too.
+uses it if it is in the same folder, and then finds covered and dark faces too.
 
-For other recipes, --file names the ONNX file, which is copied if it is the recipe's.
-'vigie calibrate --recipe' then fits a calibration for dlib and that encoder together.`,
+For other recipes, --file names the ONNX file, which is copied if its digest matches the
+recipe. 'vigie calibrate --recipe' then fits a calibration for dlib and that encoder
+together.`,
 		Example: `  vigie models add reid-0095
   vigie models add yunet
   vigie models add reid-0095 --from /media/usb/intel

@@ -22,9 +22,10 @@ import (
 
 // PopulationCmd returns the command 'vigie population'.
 func PopulationCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("population", "Make the people whom an entry is shown to before it is activated",
-		`A population is people who agreed to be compared with new entries, so that 'vigie
-entry impact' can count who of them would be shown an entry, instead of estimating it.`,
+	return cli.Group("population", "Manage the volunteers' faces on which new entries are tested",
+		`A population is a set of people who agreed to be compared with new entries. With a
+population, 'vigie entry impact' counts how many of these people an entry would raise a lead
+on. Without a population, it can only estimate that number.`,
 		populationBuildCmd(env), populationShowCmd(env))
 }
 
@@ -53,31 +54,32 @@ func populationBuildCmd(env *cli.Env) *cobra.Command {
 	var out, basis, modelsDir string
 	var second secondFlags
 	cmd := &cobra.Command{
-		Use: "build DIR --out FILE --basis TEXT", Short: "Encode photos of consenting people into a sealed population",
+		Use: "build DIR --out FILE --basis TEXT", Short: "Build an encrypted population file from photos of volunteers",
 		Args: cli.ExactArgs(1, "a folder of photos"),
-		Long: `Reads DIR/<group>/<person>/<photo>.jpg (as 'vigie evaluate faces') and writes a file
-that a node holds with match.population: the templates, made and judged as those of
-travellers, and the name of the group. No photo, name or path is kept.
+		Long: `Reads DIR/<group>/<person>/<photo>.jpg, as 'vigie evaluate faces' does, and writes the file
+for the setting match.population. The file contains face templates and the names of the
+groups. The photos are checked and encoded like travellers' photos. No photo, person's name
+or path is kept.
 
-The file is BIOMETRIC DATA of people who are wanted for nothing. Take volunteers or
-officials who consented in writing to this use, or another ground in law that your
-data-protection authority accepts; say which with --basis, without anybody's name: it
-is kept in the file and shown with every answer that rests on it. Who withdraws must be
-taken out: build the file again without them, bring it to all nodes and destroy the old
-one with its copies. Keep it no longer than the consent says; remove the photos when
-the file is made, unless the consent covers them too.
+The file is BIOMETRIC DATA of people who are not wanted. Use volunteers or officials who
+agreed in writing to this use, or another legal basis that your data protection authority
+accepts. State the basis with --basis, without anybody's name: the text is kept in the file
+and shown with every result that uses the file. If a person withdraws consent, build the
+file again without that person, copy it to all nodes, and destroy every copy of the old
+file. Keep the file no longer than the consent allows. Delete the photos once the file is
+made, unless the consent covers them too.
 
-The file is sealed with the cluster's key (node.cluster_key_file of the configuration),
-so it opens on the nodes of this cluster only. Copy it to each node; the user that runs
-the node must be able to read it. It carries the model: after a change of model it is
-refused until it is built anew.
+The file is sealed with the cluster's key (node.cluster_key_file of the configuration), so
+it opens on the nodes of this cluster only. Copy it to each node; the user that runs the
+node must be able to read it. After a change of the face model, the file is refused until
+you build it again.
 
-Take people like the posts' travellers: a group of other people says nothing of them.
-With none of N persons shown, up to 3.7/N of the travellers still may be (95 %): 400
-persons leave 9 in a thousand. One photo a person is best: with several, a person counts
-once when any of them reaches the threshold, and the count comes out high. A group needs
-5 persons at least, a file holds 100,000 photos at most (51 MB of memory with dlib
-alone).`,
+Choose people who are like the posts' travellers: results on other people say nothing about
+those travellers. If an entry matches none of N persons, it may still match up to 3.7/N of
+the travellers (95 % confidence). With 400 persons, that is 9 in a thousand. One photo per
+person is best. With several photos, a person counts once if any photo reaches the
+threshold, so the count is too high. A group needs at least 5 persons. A file takes at most
+100,000 photos (51 MB of memory with dlib alone).`,
 		Example: "  vigie population build volunteers/ --out /var/lib/vigie/population --basis 'written consent, " +
 			"staff of Dakar airport, May 2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -104,11 +106,11 @@ alone).`,
 	}
 	fl := cmd.Flags()
 	fl.StringVar(&out, "out", "", "file to write (required)")
-	fl.StringVar(&basis, "basis", "", "by which right these people are held, 10 to 500 characters, no names (required)")
-	fl.StringVar(&modelsDir, "models", "", "folder of the models (default: where serve would find them)")
+	fl.StringVar(&basis, "basis", "", "the legal basis for storing these people's data, 10 to 500 characters, no names (required)")
+	fl.StringVar(&modelsDir, "models", "", "folder of the models (default: the folder that 'vigie serve' uses)")
 	second.add(fl)
 	env.AddConfigFlag(cmd)
-	cli.RequireFlags(cmd, "say where the file goes and by which right these people are held: --out FILE --basis TEXT", "out", "basis")
+	cli.RequireFlags(cmd, "say where the file goes and on which legal basis it is stored: --out FILE --basis TEXT", "out", "basis")
 	return cmd
 }
 
@@ -159,9 +161,9 @@ func buildPopulation(env *cli.Env, out, basis string, set *evalfaces.Set, key *s
 
 func populationShowCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "show FILE", Short: "Say whom a population file holds, by group", Args: cli.ExactArgs(1, "a population file"),
-		Long: `Opens the file with the cluster's key and prints digest, date, model, basis and the
-counts of its groups: what an answer that rests on it names.`,
+		Use: "show FILE", Short: "Show the groups in a population file, and their sizes", Args: cli.ExactArgs(1, "a population file"),
+		Long: `Opens the file with the cluster's key, and prints its digest, date, model, legal basis and
+the size of each group. Results that use the population quote these details.`,
 		Example: "  vigie population show /var/lib/vigie/population",
 		RunE: func(_ *cobra.Command, args []string) error {
 			key, err := loadClusterKey(env)

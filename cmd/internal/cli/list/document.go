@@ -21,10 +21,10 @@ const keepYears = 10
 // DocumentCmd returns the command 'vigie document'.
 func DocumentCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("document", "Report lost, stolen, revoked and forged documents",
-		`Keeps the list of documents that are not to be accepted as they stand, apart from
-the list of wanted persons: a report has no field for a person. A match says of each
-document of a traveller whether it is reported. That is a finding about the document
-and not about the person, who may be the one from whom it was stolen.`,
+		`Manages the list of documents that must not be accepted without a check. This list is
+separate from the list of wanted persons, and a report names no person. A search shows
+whether each of the traveller's documents is reported. That result is about the document
+only: the traveller may be the person from whom it was stolen.`,
 		documentAddCmd(env), documentListCmd(env), documentShowCmd(env), documentRemoveCmd(env), documentImportCmd(env), documentUndoCmd(env))
 }
 
@@ -32,7 +32,8 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 	in := client.ReportInput{}
 	kind, status, keep, releasable := "passport", "", "", []string(nil)
 	cmd := &cobra.Command{
-		Use: "add NUMBER", Short: "Report a document, or with --to a run of documents", Args: cli.ExactArgs(1, "a document number"),
+		Use:   "add NUMBER",
+		Short: "Report a document, or a range of document numbers with --to", Args: cli.ExactArgs(1, "a document number"),
 		Example: "  vigie document add A00123456 --issuer SEN --status stolen --reported 2026-03-01 --reference 'PV 12/2026'\n" +
 			"  vigie document add A0050000 --to A0050999 --issuer SEN --status stolen_blank --reported 2026-03 --reference 'PV 13/2026'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -53,16 +54,16 @@ func documentAddCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.NumberTo, "to", "", "last number of a run: as long as the first, and different only in the digits at its end")
+	f.StringVar(&in.NumberTo, "to", "", "last number of the range; it has the length of the first number, and only its final digits differ")
 	f.StringVar(&kind, "type", kind, strings.Join(cli.DocumentTypes.Words, ", "))
 	f.StringVar(&in.Issuer, "issuer", "", "who issued it: a country's name or code, or an ICAO code (required)")
 	f.StringVar(&status, "status", "", strings.Join(documentStatuses, ", ")+" (required)")
 	f.StringVar(&in.Reported, "reported", "", "when it was reported: YYYY, YYYY-MM or YYYY-MM-DD (required)")
-	f.StringVar(&in.Reference, "reference", "", "of the report, such as a police file; not a name (required)")
+	f.StringVar(&in.Reference, "reference", "", "the report's reference, such as a police file number; not a name (required)")
 	f.StringVar(&in.Expiry, "expiry", "", "the document's own date of expiry")
-	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: the report counts no more from then on (default: ten years from now)")
+	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: the day on which the report expires (default: ten years from now)")
 	f.StringSliceVar(&releasable, "releasable-to", nil,
-		"countries that may get it, if the sharing policy grants them reports")
+		"countries that may get the report, if the sharing policy gives them reports")
 	f.BoolVar(&in.Specimen, "specimen", false, "mark demonstration data")
 	cli.RequireFlags(cmd, "a report needs --issuer, --status, --reported and --reference", "issuer", "status", "reported", "reference")
 	cli.RestrictFlag(cmd, "status", cli.ChooseTerm(cell.ReportStatuses, documentStatuses...))
@@ -99,7 +100,7 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListReportsParams{}
 	cmd := &cobra.Command{
 		Use: "list", Short: "List reported documents", Args: cli.NoArgs,
-		Long:    "In the order of their ids. To look a number up, use 'vigie match document'.",
+		Long:    "Lists the reports in the order of their ids. To look up a number, use 'vigie match document'.",
 		Example: "  vigie document list --status stolen_blank --issuer SEN",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ReportList](env.Client().ListReports(cmd.Context(), params))
@@ -118,7 +119,7 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&params.Issuer, "issuer", "", "only documents of this issuer")
 	cli.FilterFlag(cmd, "status", cli.ChooseTerm(cell.ReportStatuses, documentStatuses...))
 	cli.ReadFlags(cmd, cli.ReadOrigin, "issuer")
-	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most reports")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of reports")
 	return cmd
 }
 
@@ -157,8 +158,8 @@ func documentShowCmd(env *cli.Env) *cobra.Command {
 func documentRemoveCmd(env *cli.Env) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "remove ID", Short: "Withdraw a report: it stops counting at once, for good", Args: cli.ExactArgs(1, "the id of a report"),
-		Long:    "The report stays on record with the reason and who gave it, and no search finds it any more.",
+		Use: "remove ID", Short: "Withdraw a report at once and permanently", Args: cli.ExactArgs(1, "the id of a report"),
+		Long:    "Searches no longer find the report. It stays stored, with the reason and with who withdrew it.",
 		Example: "  vigie document remove SEN-0192… --reason 'found again by its holder'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.ReportWritten](env.Client().WithdrawReport(cmd.Context(), args[0],

@@ -56,9 +56,9 @@ or their usual French or Portuguese headers; and where needed number_to, expiry,
 releasable_to, specimen. --set supplies a column that it lacks. JSON lines have the same
 fields, one object a line. Run with --dry-run first.
 
-Good lines are written, bad ones listed. The batch is named after the file's content:
-running the command again writes nothing twice. 'vigie document undo BATCH' takes a
-batch back.`,
+Valid lines are imported, and invalid lines are listed. The batch is named after the file's
+content: running the command again writes nothing twice. 'vigie document undo BATCH' undoes
+the import.`,
 		Example: "  vigie document import stolen.csv --dry-run\n  vigie document import stolen.csv --label 'list of March'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error
@@ -76,7 +76,7 @@ batch back.`,
 	f.StringVar(&d.label, "label", "", "what to call the batch (default: the file's name)")
 	f.StringVar(&d.batch, "batch", "", "name the batch; needed to import a file again after its batch was undone")
 	d.read.add(cmd, listfile.ReportKeys)
-	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: end of reports that don't say theirs (default: ten years from now)")
+	f.StringVar(&keep, "keep-until", "", "YYYY-MM-DD: expiry for reports that have no keep_until (default: ten years from now)")
 	f.BoolVar(&d.dryRun, "dry-run", false, "check everything here and send nothing")
 	return cmd
 }
@@ -187,7 +187,7 @@ func documentUndoCmd(env *cli.Env) *cobra.Command {
 	cmd := newUndoCmd(env, "reports", "--batch NAME", func(ctx context.Context, batch string, in client.ReasonInput) (*http.Response, error) {
 		return env.Client().UndoReports(ctx, batch, &client.UndoReportsParams{IdempotencyKey: cli.IdempotencyKey()}, in)
 	})
-	cmd.Short = "Withdraw the reports that a batch created and put back those it changed"
+	cmd.Short = "Undo an import: withdraw its new reports and restore those that it changed"
 	cmd.Example = "  vigie document undo documents-1a2b3c4d5e6f --reason 'wrong file'"
 	return cmd
 }

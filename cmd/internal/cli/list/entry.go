@@ -102,9 +102,9 @@ func entryAddCmd(env *cli.Env) *cobra.Command {
 	flags := &entryFlags{env: env}
 	cmd := &cobra.Command{
 		Use: "add [FILE]", Short: "Create an entry from flags or JSON, with photos if there are any",
-		Long: `Creates an entry from flags, or from a file. As a draft it does not match yet, and what it
-would do to the list is shown as by 'vigie entry impact' (not with --json), which is
-audited like a search; activate it with 'vigie entry edit'.
+		Long: `Creates an entry from flags, or from a file. Searches do not find a draft until you activate
+it with 'vigie entry edit'. For a draft, the command also prints the result of
+'vigie entry impact' (not with --json), which is audited like a search.
 
 "parents" tell namesakes apart. "warnings" (armed, violent, escape_risk) and "contact",
 whom to call, are shown to the officer with a lead. "objects" are boats, vehicles and phones:
@@ -180,7 +180,7 @@ func entryGetCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().BoolVar(&local, "local", false, "this node's own copy, also when it is cut off")
+	cmd.Flags().BoolVar(&local, "local", false, "read this node's own copy, even when the node is cut off")
 	return cmd
 }
 
@@ -204,7 +204,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.OptionalField("whom to call", e.Contact)
 	cli.FieldEach(w, w.Word("caveat"), e.Caveats)
 	if o := e.AlertOverride; o.State != "" {
-		w.Fieldf("alerts anyway", "%s: %s", w.Word(o.State), o.Reason)
+		w.Fieldf("leads on name alone", "%s: %s", w.Word(o.State), o.Reason)
 	}
 	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.ToAdd)
 	for _, n := range e.Names {
@@ -273,9 +273,9 @@ func awaitsActivation(status client.EntryStatus) bool {
 func writeAlerts(
 	w *cli.Printer, status client.EntryStatus, when client.AlertCondition, displaced, reliesOnWord bool, toAdd []client.Settle,
 ) {
-	label := "alerts"
+	label := "leads"
 	if awaitsActivation(status) {
-		w.Fieldf("alerts", "NOBODY until 'vigie entry edit ID --set status=active'")
+		w.Fieldf("leads", "NONE until 'vigie entry edit ID --set status=active'")
 		label = "once active"
 	}
 	if when != "" {
@@ -285,7 +285,7 @@ func writeAlerts(
 		w.Fieldf("", "the person goes free by lying about parents or birthplace: add a photo or a full date of birth")
 	}
 	if displaced {
-		w.Fieldf("", "displaced: it would alert more readily without partners' entries and public lists")
+		w.Fieldf("", "displaced: it would raise leads more readily without partners' entries and public lists")
 	}
 	for _, s := range toAdd {
 		w.Field("add", w.Advice(s.Advice))

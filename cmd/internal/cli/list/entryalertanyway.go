@@ -16,21 +16,21 @@ import (
 )
 
 func alertAnywayCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("alert-anyway", "Make an entry that singles nobody out alert on its name, by two administrators",
-		`A common name alone raises no lead at a border check: it would stop every namesake. A document
-number helps only until the person has a new passport. Add what 'vigie entry impact' names if
-you can. If the person must be looked for all the same, one administrator proposes that and
-another approves it, both signed in with their accounts, and both after seeing the expected
-false alerts a day.
+	return cli.Group("alert-anyway", "Let an entry raise leads on a common name alone (needs two administrators)",
+		`A common name alone raises no lead at a border check, because it would stop every namesake.
+A document number helps only until the person has a new passport. If you can, add the
+details that 'vigie entry impact' suggests. If the name alone must raise leads, one
+administrator proposes this and another approves it. Both must be signed in with their
+accounts, and both first see the expected number of false leads a day.
 
-The decision outlasts other changes of the entry and ends when its names change. It holds at edge
-posts too, and not in partner countries.`,
-		overrideStepCmd(env, client.AlertOverrideInputStepPropose, "Propose that an entry alerts anyway",
+The decision ends when the entry's names change. Other changes do not affect it. It applies
+at edge posts too, but not in partner countries.`,
+		overrideStepCmd(env, client.AlertOverrideInputStepPropose, "Propose that an entry raises leads on its name alone",
 			"Proposed for %s. Another administrator must agree: 'vigie entry alert-anyway approve'."),
 		overrideStepCmd(env, client.AlertOverrideInputStepApprove, "Approve another administrator's proposal",
-			"%s alerts on its name from now on, while it is active."),
+			"%s raises leads on its name from now on, while it is active."),
 		overrideStepCmd(env, client.AlertOverrideInputStepWithdraw, "Withdraw a proposal, or a decision in force",
-			"Withdrawn: %s is held to the same threshold as other entries."))
+			"Withdrawn: %s has the same threshold as other entries."))
 }
 
 // overrideStepCmd returns the command for one step of an override. done is the message on success, with %s for the
@@ -52,7 +52,7 @@ func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, do
 					return err
 				}
 				if !sure && !confirmStep(env, step) {
-					return hint.Wrap(errors.New("nothing was changed"), "Answer yes, or give --yes, once you have seen the false alerts.")
+					return hint.Wrap(errors.New("nothing was changed"), "Answer yes, or give --yes, once you have seen the false leads.")
 				}
 				params.IfMatch = formatETag(revision)
 			}
@@ -62,7 +62,7 @@ func overrideStepCmd(env *cli.Env, step client.AlertOverrideInputStep, short, do
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
 	if !withdraws {
-		cmd.Flags().BoolVar(&sure, "yes", false, "do not ask after showing the expected false alerts")
+		cmd.Flags().BoolVar(&sure, "yes", false, "do not ask for confirmation after showing the expected false leads")
 	}
 	return cmd
 }
@@ -84,7 +84,7 @@ func showOverrideCost(ctx context.Context, env *cli.Env, c *client.Client, id, r
 	if o := e.AlertOverride; o.State != "" {
 		env.Tell("Proposed on %s: %s", cli.FormatDate(o.ProposedAt), o.Reason)
 	}
-	env.Tell("Expected false alerts by name: %.3g a day at %g travellers a day.", impact.NameAlertsPerDay, impact.TravellersPerDay)
+	env.Tell("Expected false leads by name: %.3g a day at %g travellers a day.", impact.NameAlertsPerDay, impact.TravellersPerDay)
 	for _, s := range impact.ToAdd {
 		env.Tell("Would single the person out instead: %s", env.Language().Advice(s.Advice))
 	}
@@ -97,7 +97,7 @@ func showOverrideCost(ctx context.Context, env *cli.Env, c *client.Client, id, r
 
 // confirmStep asks on standard error, and reports whether the answer on standard input is yes.
 func confirmStep(env *cli.Env, step client.AlertOverrideInputStep) bool {
-	env.Tell("Do you %s that the entry alerts anyway? (yes/no)", env.Language().Word(step))
+	env.Tell("Do you %s that the entry raises leads on its name alone? (yes/no)", env.Language().Word(step))
 	line, _ := bufio.NewReader(env.In).ReadString('\n') // without an answer it is no
 	line = strings.TrimSpace(line)
 	return strings.EqualFold(line, "yes") || strings.EqualFold(line, env.Language().Word("yes"))

@@ -32,9 +32,9 @@ func entryEditManyCmd(env *cli.Env) *cobra.Command {
 	var add, remove, only []string
 	review, all := "", false
 	cmd := &cobra.Command{
-		Use: "edit-many", Short: "Change who may get a set of entries, or their review date", Args: cli.NoArgs,
-		Long: `Changes your own entries that pass the filters and have not ended. --dry-run shows what
-would change. 'vigie import undo BATCH' takes the change back.`,
+		Use: "edit-many", Short: "Change the sharing or the review date of many entries", Args: cli.NoArgs,
+		Long: `Changes your own entries that match the filters and have not ended. --dry-run shows what
+would change. 'vigie import undo BATCH' undoes the change.`,
 		Example: "  vigie entry edit-many --category smuggler --add-releasable-to GMB --reason 'agreement of 12 November' --dry-run",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if in.Reason == "" || all == (in.Filter != client.SetFilter{}) {
@@ -61,14 +61,14 @@ would change. 'vigie import undo BATCH' takes the change back.`,
 	f.StringVar((*string)(&in.Filter.Category), "category", "", "only smuggler, trafficker, document_fraud or facilitator")
 	cli.FilterFlag(cmd, "status", entryStatuses)
 	cli.FilterFlag(cmd, "category", categories)
-	f.StringVar(&in.Filter.CaseReference, "case", "", "only entries whose case reference begins so")
-	f.IntVar(&in.Filter.EndingWithin, "ending-within", 0, "only entries that end within so many days")
-	f.IntVar(&in.Filter.ReviewWithin, "review-within", 0, "only entries that must be reviewed within so many days, or should have been")
+	f.StringVar(&in.Filter.CaseReference, "case", "", "only entries whose case reference starts with this text")
+	f.IntVar(&in.Filter.EndingWithin, "ending-within", 0, "only entries that end within this many days")
+	f.IntVar(&in.Filter.ReviewWithin, "review-within", 0, "only entries whose review is overdue, or due within this many days")
 	f.BoolVar(&all, "all", false, "every entry of yours that has not ended")
-	f.StringSliceVar(&only, "releasable-to", nil, "the countries that may get them, in place of those before; none for no country")
-	f.StringSliceVar(&add, "add-releasable-to", nil, "countries that may get them too")
-	f.StringSliceVar(&remove, "remove-releasable-to", nil, "countries that may get them no longer")
-	f.StringVar(&review, "review", "", "when they are looked at next, such as 2027-06-30")
+	f.StringSliceVar(&only, "releasable-to", nil, "replace the countries that may get the entries; none for no country")
+	f.StringSliceVar(&add, "add-releasable-to", nil, "add countries that may get the entries")
+	f.StringSliceVar(&remove, "remove-releasable-to", nil, "remove countries that may get the entries")
+	f.StringVar(&review, "review", "", "date of the next review, such as 2027-06-30")
 	f.StringVar(&in.ExtensionAssessment, "assessment", "", "why these persons are still wanted; needed for a later review date")
 	f.StringVar(&in.Reason, "reason", "", "why (required)")
 	f.BoolVar(&report.DryRun, "dry-run", false, "show what would change, and write nothing")

@@ -34,12 +34,15 @@ func entryWithdrawCmd(env *cli.Env) *cobra.Command {
 	var in client.ReasonInput
 	yes := false
 	cmd := &cobra.Command{
-		Use: "withdraw ID", Short: "Withdraw an entry at once, or correct its ending", Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: `First prints who waits or is held on the entry. --kind decides what their posts are told:
-lifted and mistaken release, unless another alert keeps the person; after executed, a recorded
-arrest goes on to its handover; in every other case the post calls you. A terminal asks for a
-missing kind, and for a confirmation if somebody is held. On an entry that has ended, the command
-corrects kind and reason. For a duplicate, use 'vigie entry merge'.`,
+		Use: "withdraw ID", Short: "Withdraw an entry at once, or correct how it ended", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `First lists the travellers who wait or are held because of the entry. --kind decides what
+their posts are told. With lifted or mistaken, the traveller is released, unless another
+alert applies. With executed, a person whose arrest is recorded is still handed over. In
+every other case, the post calls you.
+
+On a terminal, the command asks for a missing kind, and for a confirmation if somebody is
+held. If the entry has already ended, the command corrects the kind and the reason. For a
+duplicate, use 'vigie entry merge'.`,
 		Example: "  vigie entry withdraw SEN-0192… --kind lifted --reason 'warrant lifted by the court'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			return withdrawEntry(cmd.Context(), newDialogue(env), args[0], in, yes)
@@ -60,7 +63,7 @@ func withdrawEntry(ctx context.Context, d *dialogue, id string, in client.Reason
 	isAnswered := true
 	switch {
 	case isOldNode && (in.Kind == "executed" || in.Kind == "expired"):
-		return errors.New(l.Text("--kind: this node's release would order whoever is held to be released: upgrade the nodes first"))
+		return errors.New(l.Text("--kind: this node's version would order whoever is held to be released: upgrade the nodes first"))
 	case isOldNode:
 		in.Kind = "" // Every withdrawal releases there.
 	case in.Kind == "" && d.isAttended && !yes:
@@ -86,10 +89,10 @@ func entryRelistCmd(env *cli.Env) *cobra.Command {
 	var in client.RelistInput
 	var until, review string
 	cmd := &cobra.Command{
-		Use: "relist ID", Short: "List the person of an ended entry again", Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: `Makes a new, active entry with the same identity, photos, case and dates. If the end date has
-passed, give --until. Posts that hold somebody on the ended entry still go by its kind of
-ending: 'vigie entry withdraw' corrects that.`,
+		Use: "relist ID", Short: "Put a person back on the list after the entry has ended", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `Makes a new, active entry with the same identity, photos, case and dates. If the end date
+has passed, give --until. Posts that hold somebody on the ended entry still follow the way
+in which that entry ended. Correct its ending with 'vigie entry withdraw'.`,
 		Example: "  vigie entry relist SEN-0192… --reason 'the prisoner was another man'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			typed := env.Typed()
@@ -108,7 +111,7 @@ ending: 'vigie entry withdraw' corrects that.`,
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "say with --reason why the person is still wanted")
 	cmd.Flags().StringVar(&until, "until", "", "the last day of the new entry, YYYY-MM-DD")
-	cmd.Flags().StringVar(&review, "review", "", "when the entry is looked at next, YYYY-MM-DD")
+	cmd.Flags().StringVar(&review, "review", "", "date of the next review, YYYY-MM-DD")
 	return cmd
 }
 
@@ -117,8 +120,9 @@ func entryMergeCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "merge DUPLICATE", Short: "Merge a duplicate into the entry that stays", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `Names, papers, photos, source and open referrals pass to the entry that stays, and nobody is
-released. It can't be undone. Where the two differ in sex, parents, category, action or
-countries, correct them first. For two cases of one person, use 'vigie entry link'.`,
+released. A merge cannot be undone. If the two entries differ in sex, parents, category,
+action or countries, correct them first. For two cases of one person, use
+'vigie entry link'.`,
 		Example: "  vigie entry merge SEN-0193… --into SEN-0192… --reason 'same person, entered twice'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			stops, _ := lookForStops(cmd.Context(), env, args[0])

@@ -12,12 +12,15 @@ import (
 func entryEraseCmd(env *cli.Env) *cobra.Command {
 	reason, ended := "", false
 	cmd := &cobra.Command{
-		Use: "erase [ID …]", Short: "Erase records that have ended, for good",
-		Long: `Deletes withdrawn or expired entries and reported documents on all nodes, with their
-photos and the versions that imports keep. There is no way back but a backup. A note
-stays: which id, when, by whom, why. Nodes do this by themselves retention.ended after
-the end, unless unusually many are due: then --ended erases them, once you have looked
-why. 'vigie audit erasures' shows which nodes still hold traces in log and history.`,
+		Use: "erase [ID …]", Short: "Permanently erase entries and reported documents that have ended",
+		Long: `Deletes withdrawn or expired entries and reported documents on all nodes, with their photos
+and the earlier versions that imports keep. Only a backup can bring them back. A note
+remains with the id, the time, the account and the reason.
+
+Nodes erase an ended item automatically after the time in the setting retention.ended. If
+unusually many items are due, the nodes wait: find out why, then erase the items with
+--ended. 'vigie audit erasures' shows which nodes still have traces in their log and
+history.`,
 		Example: "  vigie entry erase SEN-0192… --reason 'court order 12/2026'\n" +
 			"  vigie entry erase --ended --reason 'the import of 2023 ran out'",
 		Args: cobra.ArbitraryArgs,
@@ -38,12 +41,12 @@ why. 'vigie audit erasures' shows which nodes still hold traces in log and histo
 				}
 			})
 			if err == nil && len(out.Refused) > 0 {
-				err = errors.New("some records were not erased")
+				err = errors.New("some items were not erased")
 			}
 			return err
 		},
 	}
 	cli.AddReasonFlag(cmd, &reason, "--reason is required; it is kept for good")
-	cmd.Flags().BoolVar(&ended, "ended", false, "all records whose end lies retention.ended back; none where that is 0s")
+	cmd.Flags().BoolVar(&ended, "ended", false, "erase all items that ended longer ago than retention.ended; nothing if that setting is 0s")
 	return cmd
 }

@@ -10,11 +10,11 @@ import (
 func entryExtendCmd(env *cli.Env) *cobra.Command {
 	var until, review, assessment string
 	cmd := &cobra.Command{
-		Use: "extend ID", Short: "Keep an entry longer, on an individual assessment",
-		Long: `Moves the end of an entry, or its next review, back. That needs an assessment of this
-one case, which is kept with the entry, with who decided it and when; a person who is
-no longer wanted is withdrawn instead. 'vigie entry list --ending-within 122' lists what
-ends within four months.`,
+		Use: "extend ID", Short: "Extend an entry after assessing its case",
+		Long: `Sets a later end date or a later review date. You must give an assessment of this one case.
+The assessment is kept with the entry, with its author and its time. If the person is no
+longer wanted, withdraw the entry instead. 'vigie entry list --ending-within 122' lists the
+entries that end within four months.`,
 		Example: "  vigie entry extend SEN-0192… --until 2029-06-30 --review 2028-06-30 \\\n    --assessment 'warrant renewed by the court in " +
 			"May; seen in Rosso in April'",
 		Args: cli.ExactArgs(1, "the id of an entry"),
@@ -42,7 +42,7 @@ ends within four months.`,
 		},
 	}
 	cmd.Flags().StringVar(&until, "until", "", "the last day, YYYY-MM-DD")
-	cmd.Flags().StringVar(&review, "review", "", "when the entry is looked at next, YYYY-MM-DD")
+	cmd.Flags().StringVar(&review, "review", "", "date of the next review, YYYY-MM-DD")
 	cmd.Flags().StringVar(&assessment, "assessment", "", "why this person is still wanted, 20 characters at least (required)")
 	return cmd
 }

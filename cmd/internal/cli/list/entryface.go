@@ -38,7 +38,8 @@ func faceAddCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().StringVar(&face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the refusal listed them")
+	cmd.Flags().StringVar(&face, "face", "",
+		"LEFT,TOP,RIGHT,BOTTOM: the face to use if the photo has several; the error message lists them")
 	return cmd
 }
 

@@ -50,7 +50,7 @@ func (f *entryFlags) add(cmd *cobra.Command) {
 	fl.StringVar(&f.birth, "birth", "", "date of birth, such as 1984-03-17, 17/03/1984, 1984 or 'vers 1980'")
 	fl.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
 	fl.StringVar(&f.sex, "sex", "", "M, F or X")
-	fl.StringSliceVar(&f.nationalities, "nationality", nil, "a country's code, name or demonym; may be repeated")
+	fl.StringSliceVar(&f.nationalities, "nationality", nil, "a country's code or name, or a word such as Senegalese; may be repeated")
 	fl.StringVar(&in.Parents.Father, "father", "", "the father's name")
 	fl.StringVar(&in.Parents.Mother, "mother", "", "the mother's name")
 	fl.StringArrayVar(&f.passports, "passport", nil, "number of a passport; may be repeated")
@@ -62,14 +62,14 @@ func (f *entryFlags) add(cmd *cobra.Command) {
 	fl.StringVar(&in.LegalBasis, "legal-basis", "", "the warrant or decision")
 	fl.StringVar(&in.Offence, "offence", "", "what the person is wanted for")
 	fl.StringVar(&in.CaseReference, "case", "", "the case's reference")
-	fl.StringVar(&in.Facts, "facts", "", "what is established")
+	fl.StringVar(&in.Facts, "facts", "", "the established facts of the case")
 	fl.StringSliceVar(&f.warnings, "warning", nil, safetyWarnings.String()+"; may be repeated")
 	fl.StringVar(&in.Contact, "contact", "", "whom the officer calls")
 	fl.StringVar(&f.issued, "issued", "", "the day of the warrant (default: today)")
-	fl.StringVar(&f.review, "review", "", "when the entry is looked at next (default: in a year, or its last day)")
+	fl.StringVar(&f.review, "review", "", "date of the next review (default: in a year, or the entry's last day)")
 	fl.StringVar(&f.until, "until", "", "the entry's last day")
 	fl.StringSliceVar(&f.releasableTo, "releasable-to", nil, "the partner countries that may get the entry")
-	fl.BoolVar(&in.Specimen, "specimen", false, "mark the entry as one for an exercise")
+	fl.BoolVar(&in.Specimen, "specimen", false, "mark the entry as made up for an exercise")
 	for _, name := range requiredEntryFlags {
 		fl.Lookup(name).Usage += " (required without FILE)"
 	}

@@ -17,9 +17,9 @@ import (
 func entryHistoryCmd(env *cli.Env) *cobra.Command {
 	params := client.ListEntryChangesParams{}
 	cmd := &cobra.Command{
-		Use: "history ID", Short: "Show who changed an entry, when, why, and from what to what",
-		Long: `The newest change first. Values are kept as long as the entry is, and erased with it;
-the audit log has who looked ('vigie audit list').`,
+		Use: "history ID", Short: "Show who changed an entry, when and why, with the old and new values",
+		Long: `The newest change comes first. The values are erased together with the entry. To see who
+read the entry, use 'vigie audit list'.`,
 		Example: "  vigie entry history SEN-0192…",
 		Args:    cli.ExactArgs(1, "the id of an entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -52,7 +52,7 @@ the audit log has who looked ('vigie audit list').`,
 			})
 		},
 	}
-	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most changes")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of changes")
 	return cmd
 }
 

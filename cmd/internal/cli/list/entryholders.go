@@ -9,13 +9,14 @@ import (
 
 func entryHoldersCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "holders ID", Short: "Show which partners and edge posts still hold an entry", Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: `Each present partner that was shown the entry, with what it has confirmed. After a
-withdrawal it tells who has deleted the copy, and who may not have heard of it yet. That an
-entry was erased here changes nothing about it. Edge posts are named while they lack its withdrawal.
+		Use: "holders ID", Short: "Show which partners and edge posts still store an entry", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `Lists each current partner that received the entry, and what the partner has confirmed.
+After a withdrawal, it shows which partners have deleted their copy, and which may not know
+of the withdrawal yet. This also works after the entry was erased here. An edge post is
+listed until it has received the withdrawal.
 
-Who has confirmed the deletion is left out some months later. A country whose pairing has
-ended is not listed either, and may keep what it had.`,
+A partner that has confirmed the deletion leaves this list some months later. A former
+partner is not listed, and may still have its copy.`,
 		Example: "  vigie entry holders SEN-0192f0c1-3333-7abc-8def-0123456789ab",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params := &client.ListEntryHoldersParams{}

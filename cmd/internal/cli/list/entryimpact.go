@@ -15,24 +15,24 @@ func entryImpactCmd(env *cli.Env) *cobra.Command {
 	var req client.ImpactRequest
 	var purpose string
 	cmd := &cobra.Command{
-		Use: "impact ID", Short: "Say what an entry does to the list", Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: `Says, without changing anything, how many strangers a day the faces of an entry are
-expected to be shown for, and which active entries are like it: look-alikes, and the
-same person listed twice. It also tells when the entry alerts, and what to add if its
-person could pass with a new passport. Look before you activate a draft ("status": "draft" in the
-file of 'vigie entry add').
+		Use: "impact ID", Short: "Estimate an entry's false leads, and find similar entries", Args: cli.ExactArgs(1, "the id of an entry"),
+		Long: `Estimates how many false leads a day the entry's photos will raise, and lists the active
+entries that are similar: look-alikes, and the same person listed twice. It also shows when
+the entry raises a lead, and what to add if the person could pass with a new passport. The
+command changes nothing. Run it before you activate a draft ("status": "draft" in the file
+of 'vigie entry add').
 
-Where the node that is asked holds a population (see 'vigie population'), the entry is
-shown to each of its people by the comparison that searches use. The table tells, per
-group, how many of them reach the threshold, the exact 95 % interval of that share, and
-what it means a day at the traffic. Some may be the listed person: that is a count, and
-nobody is named. The digest names the population; 'vigie population show' prints it.
+If the node has a population (see 'vigie population'), the entry is compared with each of
+those people, as in a search. For each group, the table shows how many people reach the
+threshold, the exact 95 % interval of that share, and the resulting number a day. The listed
+person may be among them: the table only counts, and names nobody. The digest identifies the
+population; 'vigie population show' prints it too.
 
-The expected number is an estimate from the calibration for the traffic that is configured
-(match.travellers_per_day) or given, one photo a search. It knows how strangers'
-scores spread with a face of this direction; it does not know who else resembles this
-person, and real tails are heavier. Only an administrator may ask; it is audited like
-a search.`,
+The estimate comes from the calibration and from the traffic (match.travellers_per_day, or
+--travellers), with one photo per search. It allows for how strangers usually score against
+this kind of face. It cannot know who really resembles this person, and high scores are more
+frequent in reality. Only an administrator may run the command, and it is audited like a
+search.`,
 		Example: "  vigie entry impact SEN-0192f0c1-3333-7abc-8def-0123456789ab --reason 'before activating DKR-2026-0012'\n" +
 			"  vigie entry impact ID --reason 'list review' --travellers 8000 --json",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -61,12 +61,12 @@ func printImpact(ctx context.Context, env *cli.Env, c *client.Client, id string,
 func writeImpact(w *cli.Printer, i *client.Impact) {
 	w.Field("entry", i.EntryId)
 	w.Fieldf("status", "%s, revision %d", w.Word(i.Status), i.Revision)
-	w.Fieldf("expected false alerts", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
+	w.Fieldf("expected false leads", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
 		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
 	writeAlerts(w, i.Status, i.Alerts, i.Displaced, i.ReliesOnWord, i.ToAdd)
 	if i.Indistinct {
 		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit its name and birth")
-		w.Fieldf("if made to alert anyway", "%.3g false alerts a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
+		w.Fieldf("with leads on name alone", "%.3g false leads a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
 	}
 	writePopulationResult(w, i)
 	for _, f := range i.Faces {

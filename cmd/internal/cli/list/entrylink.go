@@ -16,9 +16,10 @@ func entryLinkCmd(env *cli.Env) *cobra.Command {
 	remove := false
 	cmd := &cobra.Command{
 		Use: "link ID", Short: "Link two warrants for one person, or remove a wrong link", Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: `Each entry keeps its case, its owner and its end. A search that finds one shows all, and a
-confirmation on one counts for all, so link only when you are sure. The other entry may be
-another service's. For one warrant that was entered twice, use 'vigie entry merge'.`,
+		Long: `Each entry keeps its case, its owner and its end. A search that finds one linked entry shows
+them all, and a confirmation on one entry counts for all, so link only when you are sure.
+The other entry may belong to another service. For one warrant that was entered twice, use
+'vigie entry merge'.`,
 		Example: "  vigie entry link SEN-0193… --same-person-as SEN-0192… --reason 'same fingerprints'\n" +
 			"  vigie entry link SEN-0193… --remove --reason 'his brother'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -34,7 +35,7 @@ another service's. For one warrant that was entered twice, use 'vigie entry merg
 		},
 	}
 	cmd.Flags().StringVar(&other, "same-person-as", "", "the id of another warrant for this person")
-	cmd.Flags().BoolVar(&remove, "remove", false, "take this entry out; the person's other entries stay linked")
+	cmd.Flags().BoolVar(&remove, "remove", false, "unlink this entry; the person's other entries stay linked")
 	cli.AddReasonFlag(cmd, &reason, "a change of a link needs --reason")
 	return cmd
 }

@@ -19,20 +19,20 @@ type listFlags struct {
 func entryListCmd(env *cli.Env) *cobra.Command {
 	f := &listFlags{}
 	cmd := &cobra.Command{
-		Use: "list", Short: "List entries, or those with a name like --name or with the words of --text", Args: cli.NoArgs,
-		Long: `With --name the most alike come first, in one page; with --text those where its
-words are written, of any status. That is a search of a person: it needs --purpose
-and --reason, which are audited.
+		Use: "list", Short: "List entries, or search them by name or by text", Args: cli.NoArgs,
+		Long: `With --name, the most similar names come first, in one page. With --text, the command finds
+entries of any status that contain the words. Both are searches for a person, so they need
+--purpose and --reason, which are audited.
 
 In --text, all words must be found, in any field, without regard to case, accents
 and punctuation, and with a wrong letter or two unless they have digits:
   faux passeport gao      all three words
   "faux passeport"        these words in this order
-  pass*                   words that begin so, three letters at least
+  pass*                   words that start with these letters (three or more)
   case:DKR-2026-0012      in one field: name, case, offence, basis, facts, assessment,
                           document, nationality, birth, category, authority, caveat,
                           parent, warning, contact, withdrawn, id, action, status
-  faux -status:withdrawn  entries without it`,
+  faux -status:withdrawn  a minus sign excludes entries`,
 		Example: `  vigie entry list --status active --limit 500
   vigie entry list --ending-within 122
   vigie entry list --name 'djallo' --purpose investigation --reason 'review of case 12'
@@ -57,11 +57,13 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	fl.StringVar(&f.category, "category", "", "smuggler, trafficker, document_fraud or facilitator")
 	cli.FilterFlag(cmd, "status", entryStatuses)
 	cli.FilterFlag(cmd, "category", categories)
-	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "most entries")
-	fl.IntVar(&f.ending, "ending-within", 0, "only your own that end within so many days: look at them 122 and 15 days ahead")
-	fl.IntVar(&f.review, "review-within", 0, "only your own that must be reviewed within so many days, or should have been")
-	fl.BoolVar(&f.indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
-	fl.BoolVar(&f.displaced, "displaced", false, "only your own that would alert more readily without partners' entries and public lists")
+	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "maximum number of entries")
+	fl.IntVar(&f.ending, "ending-within", 0, "only your own entries that end within this many days; check them 122 and 15 days ahead")
+	fl.IntVar(&f.review, "review-within", 0, "only your own entries whose review is overdue, or due within this many days")
+	fl.BoolVar(&f.indistinct, "indistinct", false,
+		"only entries whose person could pass with a new passport, without being asked a question")
+	fl.BoolVar(&f.displaced, "displaced", false,
+		"only your own entries that would raise leads more readily without partners' entries and public lists")
 	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
 	return cmd
 }
@@ -120,7 +122,7 @@ func formatEnd(l cli.Language, e *client.EntrySummary) string {
 // formatAlerts says in a few words when an entry alerts.
 func formatAlerts(l cli.Language, e *client.EntrySummary) string {
 	if awaitsActivation(e.Status) {
-		return l.Text("nobody (not active)")
+		return l.Text("none (not active)")
 	}
 	text := cli.Dash(l.Word(e.Alerts))
 	if e.ReliesOnWord {
@@ -130,13 +132,13 @@ func formatAlerts(l cli.Language, e *client.EntrySummary) string {
 	case e.Displaced:
 		text += l.Text(" (displaced)")
 	case e.Indistinct && e.Alerts == client.AlertConditionAlways:
-		text += l.Text(" (made to alert anyway)")
+		text += l.Text(" (leads on name alone)")
 	}
 	return text
 }
 
 func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
-	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", "ALERTS"}
+	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", "LEADS"}
 	byText := list.TextIndex > 0
 	if byText {
 		head = append(head, "FOUND IN")

@@ -35,10 +35,11 @@ func (e dueEntry) explain(l cli.Language) string {
 func entryReviewCmd(env *cli.Env) *cobra.Command {
 	days := 0
 	cmd := &cobra.Command{
-		Use: "review", Short: "Keep or end the entries that are due, one at a time", Args: cli.NoArgs,
-		Long: `Shows each entry whose person was arrested, that ends soon, or whose review is due. Keeping it
-needs an assessment of that one person; it sets the next review, and moves the end date if that
-comes too soon. Without a terminal, or with --json, it only lists them.`,
+		Use: "review", Short: "Review the entries that are due, and keep or end each of them", Args: cli.NoArgs,
+		Long: `Shows each entry whose person was arrested, that ends soon, or whose review is due. To keep
+an entry, give an assessment of that person. The command then sets the next review, and
+extends the end date if it comes too soon. Without a terminal, or with --json, the command
+only lists the entries.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if days < 1 || days > 3660 {
 				return cli.Usagef("--within: give 1 to 3660 days")

@@ -14,10 +14,11 @@ import (
 
 func entryStopsCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "stops [ID]", Short: "List who waits or is held on your entries", Args: cli.Args(cobra.MaximumNArgs(1), "at most one id"),
-		Long: `Lists the last 30 days, and older arrests, here and as partners have reported. A post that is
-cut off may hold somebody who is not listed. Your tasks follow: posts that wait for your word,
-and persons to list again.`,
+		Use:   "stops [ID]",
+		Short: "List the travellers who wait or are held because of your entries", Args: cli.Args(cobra.MaximumNArgs(1), "at most one id"),
+		Long: `Lists the stops of the last 30 days, and older arrests, including those that partners have
+reported. A post that is cut off may hold somebody who is not shown. Your tasks come last:
+posts that wait for your answer, and persons to put back on the list.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			id := strings.Join(args, "")
 			if id != "" {

@@ -36,9 +36,9 @@ func ExportCmd(env *cli.Env) *cobra.Command {
 		Long: `Writes your service's own entries, never a partner's. The export is audited, and the other
 administrators see it for 30 days in 'vigie status' and in the console.
 
-Withdrawn and expired entries are left out unless --status asks for them; no import takes
-them back. With --photos the file is a ZIP archive of the list and its photos.
-'vigie import file' reads every form back, also after corrections in a spreadsheet.`,
+Withdrawn and expired entries are left out unless --status asks for them; they cannot be
+imported again. With --photos the file is a ZIP archive of the list and its photos.
+'vigie import file' can read every export format, even after corrections in a spreadsheet.`,
 		Example: "  vigie export --format xlsx --to list.xlsx --reason 'yearly review'\n" +
 			"  vigie export --format jsonl --photos --encrypt age1… --to list.zip.age --reason 'move to the new cluster'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -57,17 +57,19 @@ them back. With --photos the file is a ZIP archive of the list and its photos.
 	fl.StringVar(&file, "to", "", "file to write (required)")
 	fl.StringVar(&in.Reason, "reason", "", "why; it is audited and shown to the other administrators (required)")
 	fl.BoolVar(&in.Photos, "photos", false, "write a ZIP archive of the list and its photos")
-	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "public key of whoever may read it, age1…; may be repeated")
+	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "encrypt the file for this public key, age1…; may be repeated")
 	fl.StringVar((*string)(&in.Status), "status", "", "only draft, active, suspended, withdrawn or expired")
 	fl.StringVar((*string)(&in.Category), "category", "", "only smuggler, trafficker, document_fraud or facilitator")
 	cli.FilterFlag(cmd, "status", entryStatuses)
 	cli.FilterFlag(cmd, "category", categories)
 	fl.StringVar((*string)(&in.Source), "source", "", "only those imported from another service's list: un, ftm or nist")
 	cli.FilterFlag(cmd, "source", cli.Choose("un", "ftm", "nist"))
-	fl.IntVar(&in.EndingWithin, "ending-within", 0, "only those that end within so many days")
-	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only those that must be reviewed within so many days, or should have been")
-	fl.BoolVar(&in.Indistinct, "indistinct", false, "only those whose person could pass with a new passport and no question")
-	fl.BoolVar(&in.Displaced, "displaced", false, "only those that would alert more readily without partners' entries and public lists")
+	fl.IntVar(&in.EndingWithin, "ending-within", 0, "only entries that end within this many days")
+	fl.IntVar(&in.ReviewWithin, "review-within", 0, "only entries whose review is overdue, or due within this many days")
+	fl.BoolVar(&in.Indistinct, "indistinct", false,
+		"only entries whose person could pass with a new passport, without being asked a question")
+	fl.BoolVar(&in.Displaced, "displaced", false,
+		"only entries that would raise leads more readily without partners' entries and public lists")
 	cli.RequireFlags(cmd, "say how to write it, where and why: --format jsonl|csv|xlsx|ftm --to FILE --reason TEXT",
 		"format", "to", "reason")
 	cli.RestrictFlag(cmd, "format", cli.Choose(exportFormats...))

@@ -15,7 +15,8 @@ import (
 // FacesCmd returns the commands about all stored photos.
 func FacesCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("faces", "Check, repair and re-encode the stored photos",
-		"Runs the photos of the list through the face engine again. Searches go on meanwhile, and go first.",
+		`Runs the photos of the list through the face engine again. Searches continue, and have
+priority.`,
 		facesCheckCmd(env), facesRepairCmd(env), facesReencodeCmd(env))
 }
 
@@ -54,9 +55,10 @@ func facesCheckCmd(env *cli.Env) *cobra.Command {
 	)
 	cmd := &cobra.Command{
 		Use: "check", Short: "List the photos that were enrolled upside down, and repair them on request", Args: cobra.NoArgs,
-		Long: "Encodes every stored photo of your service's entries that have not ended, and lists those that are upside down or\n" +
-			"do not give their template for another reason. Nothing is changed without --repair. A long list takes hours;\n" +
-			"a check that breaks off prints how to go on.",
+		Long: `Encodes every stored photo of your service's entries that have not ended. Lists the photos
+that are upside down, or that do not match their stored template for another reason. Nothing
+changes without --repair. A long list takes hours. If the check is interrupted, it prints
+how to continue.`,
 		Example: "  vigie faces check\n  vigie faces check --repair --reason 'enrolled upside down'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if repair != (reason != "") {
@@ -75,7 +77,7 @@ func facesCheckCmd(env *cli.Env) *cobra.Command {
 	}
 	cmd.Flags().BoolVar(&repair, "repair", false, "turn each photo that is upside down upright, and make its template again")
 	cmd.Flags().StringVar(&reason, "reason", "", "why, with --repair")
-	cmd.Flags().StringVar(&cursor, "cursor", "", "go on where an earlier check broke off")
+	cmd.Flags().StringVar(&cursor, "cursor", "", "continue where an earlier check was interrupted")
 	return cmd
 }
 
@@ -140,7 +142,7 @@ func (k *faceCheck) write(w io.Writer, cmd *cobra.Command, repair bool) {
 func facesRepairCmd(env *cli.Env) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "repair ID FACE", Short: "Turn one photo upright that was enrolled upside down",
+		Use: "repair ID FACE", Short: "Repair one photo that was enrolled upside down",
 		Args: cli.ExactArgs(2, "the ids of an entry and of a face, as 'vigie faces check' lists them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f, err := repairFace(cmd.Context(), env.Client(), args[0], args[1], reason)
@@ -153,7 +155,7 @@ func facesRepairCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().StringVar(&reason, "reason", "", "why")
+	cmd.Flags().StringVar(&reason, "reason", "", "why the photo is repaired")
 	cli.RequireFlags(cmd, "--reason is required: it is kept in the entry's history", "reason")
 	return cmd
 }

@@ -18,10 +18,11 @@ func facesReencodeCmd(env *cli.Env) *cobra.Command {
 		reason    string
 	)
 	cmd := &cobra.Command{
-		Use: "reencode", Short: "Show how far the second encoder has got with the stored photos", Args: cobra.NoArgs,
-		Long: "A node with a second encoder re-encodes the photos that were enrolled without one by itself. --all has the node\n" +
-			"also try again those that failed or were missing, replace the values of another second encoder, and start if its\n" +
-			"encoder is for evaluation only. A restart of the node ends that request.",
+		Use: "reencode", Short: "Show the second encoder's progress on the stored photos", Args: cobra.NoArgs,
+		Long: `A node with a second encoder automatically re-encodes the photos that were enrolled without
+a second encoder. With --all, the node also retries photos that failed or were missing, and
+replaces the values of any other second encoder. --all also starts an encoder that is for
+evaluation only. Restarting the node cancels --all.`,
 		Example: "  vigie faces reencode --wait\n  vigie faces reencode --all --reason 'the encoder was changed'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if all != (reason != "") {
@@ -40,7 +41,7 @@ func facesReencodeCmd(env *cli.Env) *cobra.Command {
 			return env.Emit(r, func(w io.Writer) { cli.Row(w, cli.DescribeReencoding(r)) })
 		},
 	}
-	cmd.Flags().BoolVar(&wait, "wait", false, "follow the progress until nothing is left that the node does by itself")
+	cmd.Flags().BoolVar(&wait, "wait", false, "show the progress until the node has finished its automatic work")
 	cmd.Flags().BoolVar(&all, "all", false, "re-encode every photo that lacks the values of this node's second encoder")
 	cmd.Flags().StringVar(&reason, "reason", "", "why, with --all")
 	return cmd

@@ -23,13 +23,14 @@ import (
 
 // ImportCmd returns the command 'vigie import'.
 func ImportCmd(env *cli.Env) *cobra.Command {
-	cmd := cli.Group("import", "Write many entries from a file, or undo that",
-		`Reads a list, checks every line, and writes the good ones. Run with --dry-run first.
-'vigie import file' takes a list as it is; the others need a mapping or Vigie's own form.
+	cmd := cli.Group("import", "Import many entries from a file, or undo an import",
+		`Reads a list, checks every line, and imports the valid lines. Run with --dry-run first.
+'vigie import file' reads a list as it is. The other commands need a mapping, or Vigie's own
+format.
 
-It may be interrupted at any time (Ctrl-C, a broken link): a journal beside the input
-remembers the batch and what is done, and running the same command again goes on.
-Nothing is written twice. 'vigie import undo BATCH' takes a batch back.`,
+You can interrupt an import at any time (Ctrl-C, a broken link). A journal beside the input
+file remembers the batch and the progress. Run the same command again to continue: nothing
+is written twice. 'vigie import undo BATCH' undoes an import.`,
 		importFileCmd(env),
 		importFormatCmd(env, "csv", "Import a table; --mapping says what its columns mean"),
 		importFormatCmd(env, "jsonl", "Import JSON lines, each an entry as 'vigie entry example' shows, with \"photos\": [\"a.jpg\"]"),
@@ -51,7 +52,7 @@ func (f *importFlags) add(cmd *cobra.Command, dryRun string) {
 	fl.StringVar(&f.label, "label", "", "what to call the batch (default: the file's name)")
 	fl.BoolVar(&f.dryRun, "dry-run", false, dryRun)
 	fl.BoolVar(&f.restart, "restart", false,
-		"begin a new batch although a journal of an earlier one exists; undo that one first")
+		"start a new batch even if an earlier batch has left a journal; undo the earlier batch first")
 }
 
 // importFormatCmd returns 'vigie import csv' or 'vigie import jsonl'.
@@ -86,8 +87,8 @@ func importFormatCmd(env *cli.Env, kind, short string) *cobra.Command {
 		},
 	}
 	if kind == "csv" {
-		cmd.Flags().StringVar(&f.mapping, "mapping", "", "YAML file: which column becomes what; "+
-			"'vigie import mapping' prints one (required)")
+		cmd.Flags().StringVar(&f.mapping, "mapping", "",
+			"YAML file that maps columns to fields; 'vigie import mapping' prints an example (required)")
 		_ = cmd.MarkFlagFilename("mapping", "yaml", "yml")
 	}
 	f.add(cmd, "check everything and write nothing; photos are checked by the node, if one can be reached")
@@ -109,7 +110,7 @@ func importUndoCmd(env *cli.Env) *cobra.Command {
 		tellStopsOfBatch(ctx, env, batch)
 		return env.Client().UndoImport(ctx, batch, &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, in)
 	})
-	cmd.Short = "Withdraw what a batch created and put back what it changed or withdrew"
+	cmd.Short = "Undo an import: withdraw its new entries and restore those that it changed or withdrew"
 	cmd.Example = "  vigie import undo import-20261123-1a2b3c4d --reason 'wrong file'"
 	return env.WithLinkFlags(cmd)
 }

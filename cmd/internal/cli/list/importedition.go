@@ -29,10 +29,10 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	warn := func(detail string) { im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail}) }
 	switch isOldNode := lacksRoute(err); {
 	case isOldNode && source == "":
-		warn("the node's release can't tell who is listed already, so a person without a document may be entered twice")
+		warn("the node's version can't tell who is listed already, so a person without a document may be entered twice")
 		return nil
 	case isOldNode:
-		return hint.Wrap(errors.New("--source: the node's release knows no editions"), "Upgrade the nodes first.")
+		return hint.Wrap(errors.New("--source: the node's version knows no editions"), "Upgrade the nodes first.")
 	case err != nil:
 		return err
 	case known.Stale && !im.flags.dryRun:
@@ -57,7 +57,7 @@ func (im *importRun) askRecognition(ctx context.Context, req client.RecognitionR
 		return known, err
 	}
 	if req.Format != "" {
-		const detail = "the node's release can't tell who was withdrawn, so such a person may be listed again"
+		const detail = "the node's version can't tell who was withdrawn, so such a person may be listed again"
 		im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail})
 		return &client.Recognition{}, nil
 	}

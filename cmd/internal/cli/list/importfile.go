@@ -31,11 +31,11 @@ func (f *readFlags) add(cmd *cobra.Command, keys []string) {
 	fl := cmd.Flags()
 	fl.StringArrayVar(&f.set, "set", nil, "FIELD=VALUE for the lines that lack the field; may be repeated. Fields: "+
 		""+strings.Join(keys, ", "))
-	fl.StringArrayVar(&f.columns, "column", nil, "HEADER=FIELD reads a column otherwise than the report says; HEADER=unused leaves it out")
+	fl.StringArrayVar(&f.columns, "column", nil, "HEADER=FIELD reads a column as this field; HEADER=unused ignores the column")
 	fl.StringArrayVar(&f.values, "value", nil, "CELL=VALUE says what a cell means, such as NIG=NER; may be repeated")
-	fl.StringVar(&f.dates, "dates", "", "day-first or month-first, where the file leaves it open; or a layout such as 02/01/2006")
-	fl.StringArrayVar(&f.sheets, "sheet", nil, "the sheet to read, where several hold a list; may be repeated")
-	fl.BoolVar(&f.allSheets, "all-sheets", false, "read every sheet that holds a list")
+	fl.StringVar(&f.dates, "dates", "", "day-first or month-first, if the file's dates could be either; or a layout such as 02/01/2006")
+	fl.StringArrayVar(&f.sheets, "sheet", nil, "the sheet to read, if several sheets contain a list; may be repeated")
+	fl.BoolVar(&f.allSheets, "all-sheets", false, "read every sheet that contains a list")
 	fl.StringVar(&f.rejects, "rejects", "", "where to write the rejected rows (default: beside the list; in a dry run, nowhere)")
 }
 
@@ -132,27 +132,31 @@ func importFileCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "file LIST", Short: "Import a list as it is: a spreadsheet, a text, " +
 			"or another service's file", Args: cli.ExactArgs(1, "a file"),
-		Long: `Tells the format by content and recognises headers in French, English, Portuguese, Spanish
-and Arabic. --set supplies what the file lacks; "issued" is today and "review_by" in a year
-unless the file or --set says more. Columns that fit no field are kept among the facts.
+		Long: `Detects the format from the content, and recognises headers in French, English, Portuguese,
+Spanish and Arabic. --set supplies what the file lacks; "issued" is today and "review_by" in
+a year unless the file or --set gives these dates. Columns that fit no field are kept among
+the facts.
 
---dry-run prints the plan: each person as read, beside the source row. A row that may not be
-a wanted person's is held, with exit status 3, until --wanted or --not-wanted answers.
+--dry-run prints the plan: each person as read, beside the source row. If a row may not be
+about a wanted person, the row stays pending and the exit status is 3. Answer with --wanted
+or --not-wanted.
 
-With --source NAME, next month's file updates this one's entries and names who is gone. The
-list remembers its flags and answers, so the file and the name are then enough.
+With --source NAME, next month's file updates the entries of this file, and the plan shows
+who has left the list. Vigie remembers the flags and answers, so next month you need only
+the file and the name.
 
 Photos come from the workbook itself, or from --photos: by a column that names them, or by
-files that are called after the case or the document number.
+files that are named after the case or the document number.
 
 It also reads the UN's consolidated list (XML), FollowTheMoney and ANSI/NIST-ITL. Choose
 their persons with --only or --all. They come in as drafts unless --set status=active. A
 newer file updates them, and names those who have left the list.
 
-A file of 'vigie export' is read exactly as it stands, with its photos. Its entries keep
-their ids, so a corrected export updates them.
+A file of 'vigie export' is read exactly as it is, with its photos. Its entries keep their
+ids, so a corrected export updates them.
 
-Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and import that.`,
+Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and import that
+file.`,
 		Example: "  vigie import file list.xlsx --set category=smuggler --set action=locate --set legal_basis='warrant 12/2026' \\\n" +
 			"    --set offence='smuggling of migrants' --set expires_at=2029-12-31 --dry-run",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -172,16 +176,19 @@ Rejected rows are written to LIST.rejected.xlsx with their reasons; correct and 
 			return im.importList(cmd.Context(), opt, &read)
 		},
 	}
-	cmd.Flags().StringVar(&source, "source", "", "the name of the office's list of which this file is the first or the next edition")
-	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false, "withdraw those whom the new edition has dropped or closed")
-	cmd.Flags().IntVar(&f.confirmGone, "confirm-gone", 0, "agree to withdraw up to so many, where more than a fifth of the list is gone")
+	cmd.Flags().StringVar(&source, "source", "", "the name of the list; use the same name for each new edition")
+	cmd.Flags().BoolVar(&f.withdrawGone, "withdraw-gone", false,
+		"withdraw the persons whom the new edition lacks, or marks as no longer wanted")
+	cmd.Flags().IntVar(&f.confirmGone, "confirm-gone", 0, "allow up to this many withdrawals, when more than a fifth of the list is gone")
 	cmd.Flags().BoolVar(&f.forget, "forget", false, "read the file without the flags and answers that --source remembers, and replace them")
 	addYesFlag(cmd, &f.yes)
-	cmd.Flags().StringArrayVar(&wanted, "wanted", nil, "answers a question of the plan, by its id or its text: list these persons")
-	cmd.Flags().StringArrayVar(&notWanted, "not-wanted", nil, "answers a question of the plan: leave these persons out")
+	cmd.Flags().StringArrayVar(&wanted, "wanted", nil, "answer a question of the plan (give its id or its text): these persons are wanted")
+	cmd.Flags().StringArrayVar(&notWanted, "not-wanted", nil,
+		"answer a question of the plan: these persons are not wanted, so leave them out")
 	read.add(cmd, listfile.EntryKeys)
-	cmd.Flags().StringSliceVar(&only, "only", nil, "of another service's list, the persons whose ids fit a pattern such as 'LYi.02[1-6]'")
-	cmd.Flags().BoolVar(&all, "all", false, "of another service's list, every person")
+	cmd.Flags().StringSliceVar(&only, "only", nil,
+		"from another service's list, import only the ids that match a pattern such as 'LYi.02[1-6]'")
+	cmd.Flags().BoolVar(&all, "all", false, "from another service's list, import every person")
 	cmd.Flags().StringVar(&f.identity, "identity", "", "file of the private key, for an export that is encrypted")
 	cmd.MarkFlagsMutuallyExclusive("only", "all")
 	f.add(cmd, "check everything, also on the node, and write nothing")

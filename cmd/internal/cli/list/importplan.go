@@ -117,6 +117,9 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 			continue
 		}
 		outcome := strings.ToUpper(strings.ReplaceAll(string(s.Outcome), "_", " "))
+		if s.Outcome == listfile.Held {
+			outcome = "PENDING" // The plan says HELD of travellers.
+		}
 		cli.Rowf(w, "%-9s %s: %s", outcome, strings.TrimSpace(fmt.Sprint(s.Sheet, " row ", s.Line)), s.Person)
 		if cells := slices.DeleteFunc(slices.Clone(s.Cells), func(text string) bool { return text == "" }); len(cells) > 0 {
 			cli.Rowf(w, "%9s from %s", "", strings.Join(cells, " | "))
@@ -129,7 +132,7 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 	for _, g := range p.Gone {
 		cli.Rowf(w, "%-9s %s: %s (%s)", "GONE", g.EntryId, strings.TrimSpace(cmp.Or(g.Name, g.Source.Id)+" "+g.Birth), g.explain())
 		if p.isOldNode {
-			cli.Rowf(w, "%9s %s", "", "on this node's release, any withdrawal is final and tells the posts to release whoever is held")
+			cli.Rowf(w, "%9s %s", "", "on this node's version, any withdrawal is final and tells the posts to release whoever is held")
 		} else if g.isSure() {
 			cli.Rowf(w, "%9s %s", "", describeEnding(cli.English, g.Kind))
 		}
@@ -150,7 +153,7 @@ const maxShownLines = 12
 // writeSummary prints the counts, and names the flags that answer what is open.
 func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 	n := p.Counts
-	cli.Rowf(w, "Plan: %d added, %d updated, %d unchanged, %d held, %d rejected, %d left out, %d gone from the list.", n[listfile.Add],
+	cli.Rowf(w, "Plan: %d added, %d updated, %d unchanged, %d pending, %d rejected, %d left out, %d gone from the list.", n[listfile.Add],
 		n[listfile.Update], n[listfile.Unchanged], n[listfile.Held], n[listfile.Rejected], n[listfile.LeftOut], len(p.Gone))
 	if unsure := len(p.Gone) - p.Withdrawal.Count; unsure > 0 {
 		cli.Rowf(w, "Of those who seem gone, %d are in doubt and stay listed.", unsure)

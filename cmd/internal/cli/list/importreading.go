@@ -93,7 +93,7 @@ func (r *reading) write(w io.Writer) {
 		cli.Row(w, "It is an export of Vigie, so its texts are taken as they stand.")
 	}
 	if r.Unchosen+r.NoPersons > 0 {
-		cli.Rowf(w, "Left out: %d persons who were not chosen, and %d records that are no persons.", r.Unchosen, r.NoPersons)
+		cli.Rowf(w, "Left out: %d persons who were not chosen, and %d items that are no persons.", r.Unchosen, r.NoPersons)
 	}
 	for _, c := range r.Columns {
 		read := strings.ReplaceAll(string(c.Field), "unused", "NOT USED")

@@ -56,7 +56,7 @@ func (im *importRun) rememberSettings(ctx context.Context, edition *listfile.Edi
 	}
 	cause := err.Error()
 	if lacksRoute(err) || cli.ProblemCode(err) == "upgrade_unfinished" {
-		cause = "a node runs an older release"
+		cause = "a node runs an older version"
 	}
 	im.report.Warnings = append(im.report.Warnings, listfile.Problem{
 		Code: "settings_not_kept", Detail: "the list does not remember this import's flags, so give them again next time: " + cause,
@@ -104,7 +104,7 @@ func (im *importRun) adaptUpdates(ctx context.Context) error {
 			r.Update.Fields, r.Update.FactHeaders = r.Update.ListWholeFields(), nil
 		}
 	}
-	const detail = "the node's release replaces all names, documents, objects or facts at once, also those added by hand: read the plan"
+	const detail = "the node's version replaces all names, documents, objects or facts at once, also those added by hand: read the plan"
 	im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail})
 	return nil
 }

@@ -18,18 +18,20 @@ import (
 // NamesCmd returns the command 'vigie names'.
 func NamesCmd(env *cli.Env) *cobra.Command {
 	return env.NodeGroup("names", "Show or change how names are compared, for the whole cluster",
-		`What the cluster knows of the region's names beside the rules of the program.`, namesFamilyCmd(env))
+		`Manages the cluster's knowledge of the region's names, which adds to the program's built-in
+rules.`, namesFamilyCmd(env))
 }
 
 func namesFamilyCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("family", "The table of spelling families: Diallo, Jallow and Djaló are one name",
-		`A search for one spelling of a family finds the others. The release brings a table;
-administrators add to it: one proposes, with a source and a reason, another looks at
-what the change would do to the list and accepts or refuses it. Each node takes an
-accepted change over at once; no release is needed. Leads and audit events name the
-table that they were made with (models: names), such as wa-4+2.
+	return cli.Group("family", "Manage spelling families, such as Diallo, Jallow and Djaló",
+		`A search for one spelling of a family finds the other spellings. Vigie has a built-in table
+of families, and administrators can add to it. One administrator proposes a change, with a
+source and a reason. Another checks its effect on the list, and accepts or refuses it. Every
+node applies an accepted change at once, without an upgrade. Leads and audit events name the
+table that was used (models: names), such as wa-4+2.
 
-Both steps need an account ('vigie login'): behind an API key there may be anybody.`,
+Both steps need a personal account ('vigie login'), because anybody could be using an API
+key.`,
 		familyListCmd(env), familyShowCmd(env), familyProposeCmd(env), familyWithdrawCmd(env), familyReviewCmd(env), familyHistoryCmd(env))
 }
 
@@ -37,7 +39,7 @@ func familyListCmd(env *cli.Env) *cobra.Command {
 	spelling, added := "", false
 	cmd := &cobra.Command{
 		Use: "list", Short: "List the families in force", Args: cli.NoArgs,
-		Long:    "Spellings that a change added are followed by its number in brackets.",
+		Long:    "If a change added a spelling, the number of that change follows in brackets.",
 		Example: "  vigie names family list --added\n  vigie names family list --spelling Jallow",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			t, err := fetchFamilies(cmd.Context(), env, spelling)
@@ -93,11 +95,11 @@ func familyShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "show FAMILY|SPELLING|NUMBER", Short: "Show a family, or a change and what it would do",
 		Args: cli.ExactArgs(1, "a family, a spelling or the number of a change"),
-		Long: `With a number: the change, and while it waits for a review, what it would do to the
-entries of the node that is asked. Look at that before you accept it:
+		Long: `With a number, shows that change. If the change still waits for a review, the command also
+shows its effect on the node's entries. Check the effect before you accept the change:
 
-  linked   entries with a word that one of the spellings finds as the same name from
-           then on, and takes for another name now
+  linked   entries with a word that counts as a different name today, and will
+           count as the same name as one of the spellings
   nearer   entries with a word that is alike already and will score higher
   parted   entries with a word that will score lower, or count as another name`,
 		Example: "  vigie names family show Jallow\n  vigie names family show surname/Diallo\n  vigie names family show 3",

@@ -32,13 +32,13 @@ func familyProposeCmd(env *cli.Env) *cobra.Command {
 	in := client.FamilyChangeInput{Kind: "add"}
 	part := ""
 	cmd := &cobra.Command{
-		Use: "propose SPELLING...", Short: "Propose a new family, or spellings for one that is there",
+		Use: "propose SPELLING...", Short: "Propose a new family, or new spellings for an existing family",
 		Args: cli.Args(cobra.MinimumNArgs(1), "the spellings"),
-		Long: `Without --family the spellings make a family of their own; with it they join that
-family, which an id or any of its spellings names. A spelling is one word in Latin,
-Arabic or N'Ko script; case and accents make no difference. One that belongs to another
-family already is refused with that family's name; --allow-shared says that it is meant.
-Nothing changes before another administrator has accepted the proposal.`,
+		Long: `Without --family, the spellings make a new family. With --family, they join the family that
+has this id or this spelling. A spelling is one word in Latin, Arabic or N'Ko script; case
+and accents make no difference. A spelling that already belongs to another family is
+refused, and the error names that family. Give --allow-shared to put it in both. Nothing
+changes until another administrator accepts the proposal.`,
 		Example: "  vigie names family propose Djaloo --family Diallo --source 'civil register of Ziguinchor, 2026' --justification 'written " +
 			"so on both sides of the border' --dry-run\n  vigie names family propose Tendeng Tendengue --part surname --per-million 300 --source " +
 			"'partner service, letter 12/2026' --justification 'two spellings in the passports of one family'",
@@ -55,10 +55,10 @@ Nothing changes before another administrator has accepted the proposal.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.Family, "family", "", "the family that the spellings join: its id, or a spelling of it alone")
+	f.StringVar(&in.Family, "family", "", "the family that the spellings join: its id, or a spelling that only this family has")
 	f.StringVar(&part, "part", "", "surname or given, for a new family")
 	f.IntVar(&in.PerMillion, "per-million", 0,
-		"how many of a million names hold one of a new family's spellings; without it the name counts as rare, and weighs more than a common one")
+		"how many names in a million contain a spelling of the new family; by default the name counts as rare, which is stronger evidence")
 	f.BoolVar(&in.AllowShared, "allow-shared", false, "spellings may belong to another family too")
 	addJustificationFlags(cmd, &in, "proposal")
 	cli.ChoiceFlag(cmd, "part", cli.Choose(familyParts...))
@@ -67,7 +67,7 @@ Nothing changes before another administrator has accepted the proposal.`,
 
 // addJustificationFlags adds the flags that every proposal has.
 func addJustificationFlags(cmd *cobra.Command, in *client.FamilyChangeInput, what string) {
-	cmd.Flags().StringVar(&in.Source, "source", "", "where it is attested (required)")
+	cmd.Flags().StringVar(&in.Source, "source", "", "the source that supports this change (required)")
 	cmd.Flags().StringVar(&in.Justification, "justification", "", "why (required)")
 	cmd.Flags().BoolVar(&in.DryRun, "dry-run", false, "only show what would change")
 	cli.RequireFlags(cmd, "a "+what+" needs --source and --justification, at least 10 characters each; both are kept for good",
@@ -77,10 +77,10 @@ func addJustificationFlags(cmd *cobra.Command, in *client.FamilyChangeInput, wha
 func familyWithdrawCmd(env *cli.Env) *cobra.Command {
 	in := client.FamilyChangeInput{Kind: "withdraw"}
 	cmd := &cobra.Command{
-		Use: "withdraw NUMBER", Short: "Propose to take an accepted change back", Args: cli.ExactArgs(1, "the number of an accepted change"),
-		Long: `Only what administrators have added can be withdrawn, not what the release brings. It
-is a proposal like any other: another administrator decides. To take back a proposal of
-your own that waits, refuse it: 'vigie names family review NUMBER --refuse'.`,
+		Use: "withdraw NUMBER", Short: "Propose to undo an accepted change", Args: cli.ExactArgs(1, "the number of an accepted change"),
+		Long: `You can withdraw only what administrators have added, not the built-in families. A
+withdrawal is a proposal too, so another administrator decides. To cancel your own proposal
+before its review, refuse it: 'vigie names family review NUMBER --refuse'.`,
 		Example: "  vigie names family withdraw 3 --source 'partner service, letter 15/2026' --justification 'two families after all'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := parseChange(args[0])
@@ -116,9 +116,9 @@ func familyReviewCmd(env *cli.Env) *cobra.Command {
 	accept, refuse, revision := false, false, int64(-1)
 	cmd := &cobra.Command{
 		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse a proposed change", Args: cli.ExactArgs(1, "the number of a change"),
-		Long: `Look first at what it would do: 'vigie names family show NUMBER'. Who proposed a change
-can't accept it, but may refuse it, which takes it back. --revision is that of the table
-that you saw the effect on; a change accepted meanwhile makes the review fail (412).`,
+		Long: `First check the effect with 'vigie names family show NUMBER'. You cannot accept your own
+proposal, but you can cancel it with --refuse. Give --revision as the preview showed it. If
+another change was accepted since the preview, the review fails (412).`,
 		Example: "  vigie names family show 3\n  vigie names family review 3 --accept --revision 2 --reason 'seen in both registers myself'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := parseChange(args[0])
@@ -138,7 +138,7 @@ that you saw the effect on; a change accepted meanwhile makes the review fail (4
 	}
 	f := cmd.Flags()
 	f.BoolVar(&accept, "accept", false, "put the change in force")
-	f.BoolVar(&refuse, "refuse", false, "don't")
+	f.BoolVar(&refuse, "refuse", false, "refuse the change")
 	f.StringVar(&in.Reason, "reason", "", "why (required)")
 	f.Int64Var(&revision, "revision", revision, "the table's revision in the preview (required to accept)")
 	return cmd
@@ -168,7 +168,8 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListFamilyChangesParams{}
 	cmd := &cobra.Command{
 		Use: "history", Short: "List every change that was proposed, the newest first", Args: cli.NoArgs,
-		Long:    "Who proposed it, who decided, and the table's revision from then on. Nothing is ever removed.",
+		Long: `Shows who proposed each change, who decided, and the resulting revision of the table.
+Nothing is ever removed from this history.`,
 		Example: "  vigie names family history --status proposed",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.FamilyChangeList](env.Client().ListFamilyChanges(cmd.Context(), params))
@@ -184,7 +185,7 @@ func familyHistoryCmd(env *cli.Env) *cobra.Command {
 	}
 	cmd.Flags().StringVar((*string)(&params.Status), "status", "", strings.Join(familyStatuses, ", "))
 	cli.ChoiceFlag(cmd, "status", cli.Choose(familyStatuses...))
-	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most changes")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of changes")
 	return cmd
 }
 

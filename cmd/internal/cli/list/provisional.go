@@ -10,24 +10,24 @@ import (
 	"vigie/cmd/internal/hint"
 )
 
-const provisionalLong = `For a post that is cut off from the cluster and must look out for somebody now. What is
-added here matches on the node that is asked and on no other, for 72 hours at most. Once
-the node has a quorum again, an administrator accepts each entry, and all nodes get it,
-or discards it. 'vigie status' on any node shows where some wait.
+const provisionalLong = `Use a provisional entry when a post is cut off from the cluster and must watch for a person
+now. Only this node finds the entry, for 72 hours at most. When the node has a quorum again,
+an administrator accepts or discards the entry. All nodes get an accepted entry.
+'vigie status' on any node shows where entries wait for this decision.
 
-An edge post writes none into a list: that is its home's. Have the entry added there
-('vigie entry add'), and discard it at the post.`
+An edge post cannot accept an entry, because only its home cluster changes the list. Ask the
+home to add the entry ('vigie entry add'), then discard it at the post.`
 
 // ProvisionalCmd returns the command 'vigie provisional'.
 func ProvisionalCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("provisional", "Look out for somebody on a node that is cut off", provisionalLong,
+	return env.NodeGroup("provisional", "Manage temporary entries on a node that is cut off from the cluster", provisionalLong,
 		provisionalAddCmd(env), provisionalListCmd(env), provisionalAcceptCmd(env), provisionalDiscardCmd(env))
 }
 
 func provisionalAddCmd(env *cli.Env) *cobra.Command {
 	flags := &entryFlags{env: env}
 	cmd := &cobra.Command{
-		Use: "add [FILE]", Short: "Take an entry on this node alone", Long: provisionalLong,
+		Use: "add [FILE]", Short: "Add a provisional entry on this node only", Long: provisionalLong,
 		Example: "  vigie entry example > e.json   # then edit it\n  vigie provisional add e.json --photo front.jpg",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in, files, err := flags.readEntry(args)
@@ -66,7 +66,7 @@ func describeNextStep(ctx context.Context, l cli.Language, c *client.Client, id 
 
 func provisionalListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show what waits on this node for a decision", Args: cli.NoArgs,
+		Use: "list", Short: "List this node's provisional entries, which wait for a decision", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ProvisionalList](env.Client().ListProvisional(cmd.Context()))
 			return reply.Print(env, func(w *cli.Printer, list *client.ProvisionalList) {
@@ -88,7 +88,8 @@ func provisionalListCmd(env *cli.Env) *cobra.Command {
 
 func provisionalAcceptCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "accept ID", Short: "Write a provisional entry into the list of all nodes", Args: cli.ExactArgs(1, "the id of a provisional entry"),
+		Use:   "accept ID",
+		Short: "Add a provisional entry to the list of all nodes", Args: cli.ExactArgs(1, "the id of a provisional entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.EntryWritten](env.Client().AcceptProvisional(cmd.Context(), args[0]))
 			if err := reply.Err; cli.ProblemCode(err) == "at_home" {
@@ -102,7 +103,8 @@ func provisionalAcceptCmd(env *cli.Env) *cobra.Command {
 func provisionalDiscardCmd(env *cli.Env) *cobra.Command {
 	reason := ""
 	cmd := &cobra.Command{
-		Use: "discard ID", Short: "Drop a provisional entry: it stops matching at once", Args: cli.ExactArgs(1, "the id of a provisional entry"),
+		Use:   "discard ID",
+		Short: "Discard a provisional entry, so that searches no longer find it", Args: cli.ExactArgs(1, "the id of a provisional entry"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.Check(env.Client().DiscardProvisional(cmd.Context(), args[0], client.ReasonInput{Reason: reason})); err != nil {
 				return err

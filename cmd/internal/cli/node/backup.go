@@ -19,18 +19,19 @@ import (
 	"vigie/cmd/internal/hint"
 )
 
-const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry of one
-moment, the photos and calibration files that it refers to, and all audit logs that this node holds.
-Run it on the node's machine, as the node's user or root. The node may run and goes on
-answering, or be stopped. The file is encrypted for the recipients (age, X25519): this
-machine can't read it again, and the private key belongs elsewhere.
+const backupLong = `Writes the whole state of the cluster into one encrypted file: the registry as it is at one
+moment, the photos and calibration files that it refers to, and all audit logs that this
+node stores. Run it on the node's machine, as the node's user or root. The node can be
+running or stopped; a running node keeps answering. The file is encrypted for the recipients
+(age, X25519). This machine cannot read the file, and you must keep the private key
+elsewhere.
 
-With --dir the file is named by node and time, and --keep deletes this node's older
-files of such names there, once the new one is good. The package's timer does that daily.
+With --dir the file is named by node and time, and --keep deletes this node's older files of
+such names there, once the new backup is verified. The package's timer does that daily.
 
-The backup is good only when it says so: the file is read back, restored into a
-temporary folder, and the state hash compared. To that end it is also encrypted for a
-key that is drawn for this run and forgotten.`
+Trust a backup only if the command reports success. The command reads the file back,
+restores it into a temporary folder, and compares the state hash. For this test, the file is
+also encrypted for a temporary key, which is not kept.`
 
 // backupReport is what 'vigie backup' and 'vigie backup verify' print.
 type backupReport struct {
@@ -69,7 +70,7 @@ type backupFlags struct {
 func BackupCmd(env *cli.Env) *cobra.Command {
 	var f backupFlags
 	cmd := &cobra.Command{
-		Use: "backup --to FILE --recipient age1…", Short: "Back the cluster up into one encrypted file, and prove that it can be restored",
+		Use: "backup --to FILE --recipient age1…", Short: "Write an encrypted backup of the cluster, and test that it can be restored",
 		Long: backupLong, Args: cli.NoSubcommand,
 		Example: "  vigie backup key --out backup-key.txt           # once, on a machine that is not this one\n" +
 			"  vigie backup --config /etc/vigie/vigie.yaml --to 2026-11-24.vigie --recipient age1…\n" +
@@ -92,7 +93,7 @@ func BackupCmd(env *cli.Env) *cobra.Command {
 	cmd.Flags().StringVar(&f.dir, "dir", "", "folder to write into, in place of --to")
 	cmd.Flags().IntVar(&f.keep, "keep", 0, "with --dir: how many of this node's backups stay there (default all)")
 	cmd.Flags().StringArrayVar(&f.recipients, "recipient", nil, "public key to encrypt for, age1…; may be repeated")
-	cmd.Flags().StringVar(&f.recipientsFile, "recipients-file", "", "file of such keys, one a line")
+	cmd.Flags().StringVar(&f.recipientsFile, "recipients-file", "", "file of public keys, one per line")
 	cmd.Flags().BoolVar(&f.incomplete, "incomplete", false, "leave out photos that are missing or damaged here, and name their entries")
 	cmd.AddCommand(backupKeyCmd(env), backupVerifyCmd(env))
 	return cmd
@@ -220,9 +221,10 @@ func backupKeyCmd(env *cli.Env) *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use: "key --out FILE", Short: "Make a key pair for backups", Args: cli.NoArgs,
-		Long: `Writes a private key (age, X25519), mode 0600, and prints the recipient to back up for.
-Make it on a machine that is not a node, and keep two copies of the file in safes: without
-it no backup can be read, and with it every one can.`,
+		Long: `Writes a private key (age, X25519) with mode 0600, and prints the public key for
+--recipient. Run the command on a machine that is not a node, and keep two copies of the
+file in safes. Nobody can read a backup without this file, and anybody who has it can read
+every backup.`,
 		RunE: func(*cobra.Command, []string) error {
 			k, err := agefile.GenerateX25519Identity()
 			if err != nil {
@@ -253,7 +255,7 @@ it no backup can be read, and with it every one can.`,
 func backupVerifyCmd(env *cli.Env) *cobra.Command {
 	var identity string
 	cmd := &cobra.Command{
-		Use: "verify FILE --identity KEY-FILE", Short: "Prove that a backup can still be restored", Args: cli.ExactArgs(1, "one backup"),
+		Use: "verify FILE --identity KEY-FILE", Short: "Test that a backup can still be restored", Args: cli.ExactArgs(1, "one backup"),
 		Long: `Reads the whole file, restores it into a temporary folder, and compares the state hash,
 the photos and the audit chain. Works anywhere; no node is touched.`,
 		RunE: func(_ *cobra.Command, args []string) error {

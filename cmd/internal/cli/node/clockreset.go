@@ -16,16 +16,18 @@ import (
 	"vigie/cmd/internal/hint"
 )
 
-const clockResetLong = `For a cluster whose time lies in the future, because a node ran with a wrong date or
-somebody confirmed one. Set the clocks of all its machines right, stop one node, and run
-this there. Leave the other nodes running, with this release: they follow.
+const clockResetLong = `Use this command when the cluster's time is in the future, because a node ran with a wrong
+date or somebody confirmed a wrong date. Correct the clocks of all machines, stop one node,
+and run the command on that node. Leave the other nodes running, with this version of Vigie:
+they follow automatically.
 
-Without --today nothing changes, and it lists what the wrong time has done. With today's
-date it sets the cluster's time back to this machine's clock and notes that list in the
-audit log. What had ended only by the wrong time is found and published again. What was
-erased does not come back. Sessions and join tokens end. If it is interrupted, run it again.
+Without --today, the command only lists the effects of the wrong time. With --today, it sets
+the cluster's time back to this machine's clock, and writes that list to the audit log.
+Items that expired only because of the wrong time are searched and shared again. Erased
+items do not come back. Sessions and join tokens end. If the command is interrupted, run it
+again.
 
-Reset a home before its edge posts. Partner countries have nothing to do.`
+Reset a home cluster before its edge posts. Partner countries have nothing to do.`
 
 const todayUsage = "today's date as YYYY-MM-DD, from a calendar and not from this machine"
 
@@ -33,7 +35,8 @@ const todayUsage = "today's date as YYYY-MM-DD, from a calendar and not from thi
 func ClockResetCmd(env *cli.Env) *cobra.Command {
 	var reason, today string
 	cmd := &cobra.Command{
-		Use: "reset", Short: "Set back a cluster's time that a wrong clock has carried ahead", Long: clockResetLong, Args: cli.NoArgs,
+		Use:   "reset",
+		Short: "Correct the cluster's time after a wrong clock moved it into the future", Long: clockResetLong, Args: cli.NoArgs,
 		Example: "  systemctl stop vigie\n  vigie clock reset --config /etc/vigie/vigie.yaml\n" +
 			"  vigie clock reset --config /etc/vigie/vigie.yaml --reason 'year mistyped, ticket 72' --today 2026-12-28\n" +
 			"  systemctl start vigie",

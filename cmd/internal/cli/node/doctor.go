@@ -60,8 +60,8 @@ func (d *doctor) fail(check, do, format string, args ...any) {
 func DoctorCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "doctor", Short: "Check this machine: configuration, models, CPU, disk, clock, ports, keys, cluster", Args: cli.NoArgs,
-		Long: `Each check says ok, warn or fail, and what to do. It changes nothing, and may run
-beside a running node. Exit code 1 when a check failed.`,
+		Long: `Each check says ok, warn or fail, and what to do. The command changes nothing, and you can
+use it while the node runs. The exit code is 1 if a check failed.`,
 		Example: "  vigie doctor --config /etc/vigie/vigie.yaml\n  vigie doctor --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			d := &doctor{env: env}

@@ -115,7 +115,7 @@ func (d *doctor) checkCalibration(ctx context.Context, c *client.Client) {
 		d.warn("calibration", "use an account that may read it", "not asked: %v", err)
 		return
 	case !cal.Recorded:
-		d.ok("calibration", "%s, as this release ships it; no other has been adopted", cal.Used)
+		d.ok("calibration", "%s, as this version ships it; no other has been adopted", cal.Used)
 	case cal.State == "current":
 		d.ok("calibration", "%s, in force since %s", cal.Used, decidedAt(cal.History, cal.Version))
 	case cal.State == "changing":
@@ -144,7 +144,7 @@ func (d *doctor) checkCalibration(ctx context.Context, c *client.Client) {
 	}
 	if cal.Shipped != cal.Version && cal.Recorded {
 		d.warn("calibration", "decide whether to adopt it: vigie calibration adopt --shipped --dry-run --reason …",
-			"this release ships %s, in force is %s", cal.Shipped, cal.Version)
+			"this version ships %s, in force is %s", cal.Shipped, cal.Version)
 	}
 }
 

@@ -20,7 +20,7 @@ func (d *doctor) checkPartners(ctx context.Context, c *client.Client) {
 			d.warn("partners", o.Remedy, "%s: %s", cli.Direction(p.Country, o), o.Detail)
 		}
 		if len(p.Obstacles) == 0 {
-			d.ok("partners", "%s may see %d records; %d of its records are here",
+			d.ok("partners", "%s may see %d items; %d of its items are here",
 				p.Country, p.Sending.Records, p.Receiving.Entries+p.Receiving.Reports)
 		}
 	}

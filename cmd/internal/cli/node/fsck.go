@@ -21,15 +21,16 @@ import (
 // exitNotChecked is fsck's exit code when the folder could not be checked.
 const exitNotChecked = 2
 
-const fsckLong = `Checks everything in the data folder of a node that does not run, and writes nothing
-there: raft log (checksums, gaps, every command), vote, snapshots, registry (pages,
-every sealed value, the state hash added up anew), photos, audit chain, face gallery,
-identity, keys and rights. It also applies the newest snapshot and the log again in
-the system's folder for temporary files (sealed, removed at the end) and compares the
-state hash with the registry's.
+const fsckLong = `Checks everything in the data folder of a stopped node, and writes nothing there. It checks
+the raft log (checksums, gaps, every command), vote, snapshots, registry (pages, every
+sealed value, the state hash computed again), photos, audit chain, face gallery, identity,
+keys and file permissions. It also applies the newest snapshot and the log again in the
+system's folder for temporary files (sealed, removed at the end) and compares the state hash
+with the registry's.
 
-Names, templates and document numbers are never shown. Each finding has a code, says
-what it means and what to do. A note is what a crash leaves and the node deals with.
+Names, templates and document numbers are never shown. Each finding has a code, says what it
+means and what to do. A note describes something that a crash left behind, and that the node
+repairs by itself.
 
 Exit codes: 0 clean, perhaps with notes; 1 damage was found; 2 it could not be
 checked (the node runs, no keys, no data folder).`

@@ -27,15 +27,15 @@ func JoinCmd(env *cli.Env) *cobra.Command {
 	var token, invitation string
 	cmd := &cobra.Command{
 		Use: "join --token TOKEN | --feed INVITATION", Short: "Make this machine one more node of a cluster, or an edge post", Args: cli.NoArgs,
-		Long: `Fetches the node's identity from the cluster with a token of 'vigie token create'. The
-token pins the cluster's certificate authority and works once. Writes the configuration
-when there is none yet. Country and authority come from the cluster: --country and
---authority are not needed, and must agree with it if given.
+		Long: `Gets the node's identity from the cluster, with a token from 'vigie token create'. The token
+identifies the cluster's certificate authority and works once. Writes the configuration when
+there is none yet. Country and authority come from the cluster: --country and --authority
+are not needed, and must agree with it if given.
 
-When the node serves for the first time it fetches the list, in
-pieces, over bad links too, and then becomes a member; 'vigie status' on another node
-shows how far it is. If the other nodes run the second face encoder, install it here first
-('vigie models add reid-0095'): a new configuration then turns it on.
+At its first start, the node downloads the list in pieces, even over a bad link, and then
+becomes a member. 'vigie status' on another node shows the progress. If the other nodes run
+the second face encoder, install it here first ('vigie models add reid-0095'): a new
+configuration then turns it on.
 
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
 The machine becomes an edge post: it follows the cluster's list with little traffic,

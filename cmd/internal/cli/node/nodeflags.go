@@ -198,6 +198,6 @@ func writeEncoders(w io.Writer, faces config.Faces) {
 // irreversibly, by its own retention.ended.
 const (
 	adviceCompareConfig = "compare sign_in, retention, match and watch with another node's configuration: they must be the same on all nodes"
-	adviceRestoreConfig = "the configuration is new: " +
-		"set sign_in, retention, match and watch as they were, before records are erased by the defaults"
+	adviceRestoreConfig = "the configuration is new: set sign_in, retention, match and watch as they were, before items are erased by " +
+		"the defaults"
 )

@@ -17,28 +17,30 @@ import (
 	"vigie/watchlist"
 )
 
-const recoverLong = `For a cluster that has lost the majority of its voters FOR GOOD: burnt, stolen, disks
-dead. While they are only cut off or switched off, wait or start them: matching goes on
-without them, and they bring the writes back.
+const recoverLong = `Use this command only when most of the cluster's voters are PERMANENTLY lost: burnt, stolen,
+or with dead disks. If they are only cut off or switched off, wait for them or start them.
+Searches work without them, and writes work again when they return.
 
-Stop one node that is left and run this on it; leave the others running, so that they
-can be asked. Without --confirm nothing changes. It prints which writes would become
-committed that may never have been acknowledged, and which nodes stay. With the words
-that it asks for, this node becomes the only voter, keeps everything in its log, and
-notes it in the audit log. Members that answered and hold nothing else stay and vote
-again once this node runs; all others are refused from then on: move what their data
-folders hold elsewhere, since their audit logs are there alone, and join them anew ('vigie
-token create').
+Stop one remaining node and run the command on it. Leave the other nodes running, so that
+the command can ask them. Without --confirm, nothing changes. The command prints which nodes
+would stay, which writes would become final although they may never have been acknowledged,
+and the words to give to --confirm.
 
-It refuses while the cluster lives as far as this node can tell, and names the node to
-recover instead when another one's log goes further. It can't see behind a cut link:
-if the nodes that it calls lost run on somewhere, there will be two lists.`
+With --confirm, this node becomes the only voter, keeps everything in its log, and records
+the recovery in the audit log. Members that answered, and have no writes that this node
+lacks, stay and vote again once this node runs. All other members are refused from then on.
+Move the contents of their data folders to a safe place, because their audit logs may exist
+only there. Then join them as new nodes ('vigie token create').
+
+The command refuses if the cluster still seems to work. If another node has a longer log,
+the command tells you to recover that node instead. It cannot see nodes behind a cut link:
+if the lost nodes still run somewhere, there will be two different lists.`
 
 // RecoverCmd returns the command 'vigie recover'.
 func RecoverCmd(env *cli.Env) *cobra.Command {
 	var reason, confirm string
 	cmd := &cobra.Command{
-		Use: "recover", Short: "Carry on with what is left of a cluster that lost its majority for good", Long: recoverLong, Args: cli.NoArgs,
+		Use: "recover", Short: "Recover a cluster that has permanently lost most of its voters", Long: recoverLong, Args: cli.NoArgs,
 		Example: "  systemctl stop vigie\n  vigie recover --config /etc/vigie/vigie.yaml\n" +
 			"  vigie recover --config /etc/vigie/vigie.yaml --reason 'fire in Dakar, " +
 			"ticket 71' --confirm 'commit 2 changes and forget dakar-2 dakar-3'\n  systemctl start vigie",
@@ -51,7 +53,7 @@ func RecoverCmd(env *cli.Env) *cobra.Command {
 	}
 	env.AddConfigFlag(cmd)
 	cmd.Flags().StringVar(&reason, "reason", "", "why, for the audit log")
-	cmd.Flags().StringVar(&confirm, "confirm", "", "the words that a run without it prints")
+	cmd.Flags().StringVar(&confirm, "confirm", "", "the confirmation words, which the command prints when you run it without this flag")
 	return cmd
 }
 

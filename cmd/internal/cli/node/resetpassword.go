@@ -19,13 +19,14 @@ import (
 	"vigie/watchlist"
 )
 
-const resetPasswordLong = `For an administrator whom nobody can help with 'vigie user renew'. Run it on the machine of a
-running node or edge post: access to its data folder and keys takes the place of a sign-in.
-A majority of the voters must run. An edge post has its own accounts, and needs no link.
+const resetPasswordLong = `Use this command when no other administrator can run 'vigie user renew' for you. Run it on
+the machine of a running node or edge post: access to its data folder and keys takes the
+place of a sign-in. A majority of the voters must run. An edge post has its own accounts,
+and needs no link.
 
 It prints a one-time password and ends the account's sessions. The reset goes into the audit
 log, and opens an incident that 'vigie status' and the console show. Another administrator
-closes that; if there is no other, the account's holder does.`
+closes the incident. If there is no other administrator, the account's holder closes it.`
 
 // ResetPasswordCmd returns the command 'vigie user reset-password'.
 func ResetPasswordCmd(env *cli.Env) *cobra.Command {
@@ -74,7 +75,7 @@ func runResetPassword(ctx context.Context, env *cli.Env, req passwordreset.Reque
 	}
 	rep.Result, err = passwordreset.Send(ctx, c.Node.DataDir, key, req)
 	if errors.Is(err, passwordreset.ErrNoNode) {
-		return hint.Wrap(err, "Nothing was changed. Start the node with this release (systemctl restart vigie), and run this again.")
+		return hint.Wrap(err, "Nothing was changed. Start the node with this version (systemctl restart vigie), and run this again.")
 	} else if err != nil {
 		return err
 	}

@@ -21,20 +21,21 @@ import (
 )
 
 const restoreLong = `Makes a new cluster of one node, in an empty data folder, with the state of a backup:
-entries, photos, accounts, API keys, imports, reported documents, calibration decisions.
-It is a new cluster, with new id, authority and keys: nodes of the old one can't join or
-talk to it, and must never run beside it as if they were the same list. Join new nodes
-with 'vigie token create'. Members, join tokens and sessions are not taken over.
+entries, photos, accounts, API keys, imports, reported documents, calibration decisions. The
+new cluster has a new id, certificate authority and keys. Nodes of the old cluster cannot
+join it or talk to it. Never run both clusters as if they had the same list. Join new nodes
+with 'vigie token create'. Members, join tokens and sessions are not restored.
 
-What was written after the backup is lost. The new audit log begins with the restore;
-the old one lies in DATA_DIR/audit-before, its key beside the node's ('vigie audit verify
---dir'), and logs of earlier restores inside it. Passwords and API keys of the old cluster
-work; an API key for you is written into the context file, as 'vigie init' does.
+What was written after the backup is lost. The new audit log begins with the restore. The
+old log is in DATA_DIR/audit-before, with the logs of earlier restores, and its key is
+beside the node's key ('vigie audit verify --dir'). Passwords and API keys of the old
+cluster work; an API key for you is written into the context file, as 'vigie init' does.
 
-Whoever was shut out after the backup is back, so the posts, partners, accounts and keys are
-listed. An edge post gets no new entries before 'vigie cluster confirm --post NAME'.
+Access that you removed after the backup works again, so the command lists the posts,
+partners, accounts and keys for you to check. An edge post gets no new entries before
+'vigie cluster confirm --post NAME'.
 
-A backup whose time lies ahead of this machine's clock needs --today. Its time is then set
+A backup whose time is ahead of this machine's clock needs --today. Its time is then set
 back, as by 'vigie clock reset'.`
 
 // restoreOutput is what restore prints.

@@ -13,10 +13,11 @@ import (
 func ServeCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "serve", Short: "Run a node", Args: cli.NoArgs,
-		Long: `Runs the node of the configuration in the foreground; 'vigie init' or 'vigie join'
-has made it before. It logs to standard error. On SIGTERM or Ctrl-C it accepts no new
-requests, finishes those in flight (node.stop_grace), hands over leadership and ends
-with exit code 0. A second signal ends it at once; nothing acknowledged is lost.`,
+		Long: `Runs the configured node in the foreground. Create the node first, with 'vigie init' or
+'vigie join'. The node logs to standard error. On SIGTERM or Ctrl-C it accepts no new
+requests, finishes the running requests (node.stop_grace), lets another node become the
+leader, and exits with code 0. A second signal stops it at once. No acknowledged write is
+lost.`,
 		Example: "  vigie serve --config /etc/vigie/vigie.yaml",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, err := loadConfigAsOwner(env)

@@ -28,9 +28,9 @@ func VersionCmd(env *cli.Env) *cobra.Command {
 	bill := false
 	cmd := &cobra.Command{
 		Use: "version", Short: "Print the version and what is compiled in", Args: cli.NoArgs,
-		Long: `With --sbom it prints the software bill of materials of this very program (CycloneDX, JSON):
-Go modules, packages of the console, face models and loaded libraries. Hold it against a
-list of known vulnerabilities after each release, and whenever one is in the news.`,
+		Long: `With --sbom it prints the software bill of materials of this program (CycloneDX, JSON): Go
+modules, packages of the console, face models and loaded libraries. Compare it with a list
+of known vulnerabilities after each upgrade, and whenever a new vulnerability is announced.`,
 		Example: "  vigie version\n  vigie version --sbom >vigie.cdx.json",
 		RunE: func(*cobra.Command, []string) error {
 			if bill {

@@ -24,18 +24,18 @@ import (
 
 // AuditCmd returns the command 'vigie audit'.
 func AuditCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("audit", "List and verify the record of who did what, and replay a search", "", auditListCmd(env), auditExportCmd(env),
+	return cli.Group("audit", "Read, verify and export the audit log, and replay a search", "", auditListCmd(env), auditExportCmd(env),
 		auditSearchCmd(env), auditVerifyCmd(env), auditReplayCmd(env), erasuresCmd(env), canaryCmd(env))
 }
 
 func auditListCmd(env *cli.Env) *cobra.Command {
 	params, lines := &client.ListAuditParams{}, false
 	cmd := &cobra.Command{
-		Use: "list", Short: "List the events of the node that is asked", Args: cli.NoArgs,
-		Long: `INDEX is the list that a search or a read saw, or what a write got; THRESHOLD is the
-lowest face score that a search admitted. 'vigie audit replay' takes both, as --as-of
-and --min-score; a second encoder's threshold follows a slash (--second-min-score).
-VERSIONS names the encoder, the calibration and the name rules of a
+		Use: "list", Short: "List the audit events of one node", Args: cli.NoArgs,
+		Long: `INDEX identifies the state of the list that a search or a read saw, or that a write
+produced. THRESHOLD is the lowest face score that a search accepted. 'vigie audit replay'
+takes both, as --as-of and --min-score; a second encoder's threshold follows a slash
+(--second-min-score). VERSIONS names the encoder, the calibration and the name rules of a
 search. --json shows every field; --lines prints all events to the end, one JSON object a
 line, for another system. 'vigie audit search' asks all nodes.`,
 		Example: "  vigie audit list --newest\n  vigie audit list --entry SEN-0192… --json\n  vigie audit list --lines >events.jsonl",
@@ -60,7 +60,7 @@ line, for another system. 'vigie audit search' asks all nodes.`,
 	}
 	cmd.Flags().BoolVar(&params.Newest, "newest", false, "the newest first (default: the oldest)")
 	cmd.Flags().StringVar(&params.Entry, "entry", "", "only events about this entry, the newest first")
-	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most events")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of events")
 	cmd.Flags().BoolVar(&lines, "lines", false, "print every event to the end, as JSON lines")
 	return env.WithLinkFlags(cmd)
 }
@@ -132,14 +132,15 @@ func auditVerifyCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "verify [FILE]", Short: "Verify this machine's audit log, or a file for a court, offline",
 		Args: cli.Args(cobra.MaximumNArgs(1), "at most one file of 'vigie hit export' or 'vigie audit export'"),
-		Long: `Without FILE it reads every event of this machine's log and checks that none was changed,
-dropped, repeated or moved; events that went for their age are no damage, since the log has
-the hash up to there. That needs the node key; it works on a copy of the folder, and beside
-a running node.
+		Long: `Without FILE, the command reads this machine's audit log and checks that no event was
+changed, removed, repeated or moved. Events that were deleted because of their age do not
+count as damage, because the log keeps their hash. The check needs the node key. It works on
+a copy of the folder, and while the node runs.
 
-FILE is what 'vigie hit export' or 'vigie audit export' wrote: everything in it is checked,
-on any machine and without a key. --ca names the certificate of the cluster that it must be from. One that is
-encrypted takes --identity, the private key; --open writes what was in it.`,
+FILE is a file from 'vigie hit export' or 'vigie audit export'. The command checks all of
+its content, on any machine and without the node key. --ca gives the certificate of the
+cluster that the file must come from. For an encrypted file, give the private key with
+--identity. --open writes the decrypted archive.`,
 		Example: "  vigie audit verify --config /etc/vigie/vigie.yaml\n  vigie audit verify --dir backup/audit --key-file node.key\n" +
 			"  vigie audit verify dossier.zip --ca ca.pem\n  vigie audit verify dossier.zip.age --identity key.txt --open dossier.zip",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -198,7 +199,7 @@ encrypted takes --identity, the private key; --open writes what was in it.`,
 	cmd.Flags().StringVar(&key, "key-file", "", "node key that the log is sealed with")
 	cmd.Flags().StringVar(&ca, "ca", "", "certificate of the cluster that FILE must be from (PEM)")
 	cmd.Flags().StringVar(&identity, "identity", "", "file of the private key for an encrypted FILE")
-	cmd.Flags().StringVar(&open, "open", "", "where to write FILE's archive once it is verified, to be read")
+	cmd.Flags().StringVar(&open, "open", "", "write the readable archive to this file, once FILE is verified")
 	_ = cmd.MarkFlagDirname("dir")
 	return cmd
 }

@@ -11,18 +11,19 @@ func auditExportCmd(env *cli.Env) *cobra.Command {
 	in, file, period := client.AuditExport{}, "", periodFlags{}
 	requiresComplete := false
 	cmd := &cobra.Command{
-		Use: "export", Short: "Write who saw and did what, on all nodes, as a signed file for a court", Args: cli.NoArgs,
-		Long: `One ZIP archive of what the audit logs of all nodes say of a time: who searched, read or
-changed an entry (--entry), what somebody did (--account), or what was done at a post
-(--post), such as for a traveller who was stopped there. journal.html is to be read,
-events.jsonl has one event a line. Whoever gets it checks with 'vigie audit verify FILE',
-without a network, that nothing was changed or taken out; it names the logs that are missing.
-The disclosure is recorded with its recipient.
+		Use: "export", Short: "Export audit events of all nodes as a signed file for a court", Args: cli.NoArgs,
+		Long: `Writes a ZIP archive with the audit events of all nodes for a period. You can select who
+searched, read or changed an entry (--entry), what one person did (--account), or what was
+done at a post (--post), for example when a traveller was stopped there. journal.html is for
+people to read, and events.jsonl has one event per line. The archive names any missing logs.
+The recipient can check offline, with 'vigie audit verify FILE', that nothing was changed or
+removed. The export is audited with its recipient.
 
-Without --entry it is silent on entries that ask for a discreet check, since a traveller's
-lawyer will read it. With --entry it is not: whoever asks for one must be allowed to know.
+Without --entry, the archive does not mention entries that ask for a discreet check, because
+a traveller's lawyer will read it. With --entry, it does show such an entry, so make sure
+that the recipient is allowed to know.
 
-Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
+Days begin and end at midnight UTC. --until 2026-03-03 includes that whole day.`,
 		Example: `  vigie audit export --entry SEN-0192… --since 2026-03-03 --until 2026-03-03 \
     --to journal.zip --recipient 'Tribunal de Dakar, 3e cabinet' --reason 'requisition 112/2026'
   vigie audit export --post rosso --since 2026-03-03T14:00 --until 2026-03-03T16:00 …`,
@@ -46,11 +47,11 @@ Days begin and end at midnight UTC; --until 2026-03-03 has all of that day.`,
 	}
 	f := cmd.Flags()
 	period.add(cmd)
-	f.StringVar(&in.EntryId, "entry", "", "only what concerns this entry")
-	f.StringVar(&in.Account, "account", "", "only what this login, or the API key of this id, did")
-	f.StringVar(&in.Post, "post", "", "only what was done at this post")
+	f.StringVar(&in.EntryId, "entry", "", "only events about this entry")
+	f.StringVar(&in.Account, "account", "", "only events of this login, or of the API key with this id")
+	f.StringVar(&in.Post, "post", "", "only events at this post")
 	f.StringVar(&file, "to", "", "file to write (required)")
-	f.StringVar(&in.Recipient, "recipient", "", "who gets it: the office, not a person (required)")
+	f.StringVar(&in.Recipient, "recipient", "", "the office that gets the file; not a person (required)")
 	f.StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
 	f.BoolVar(&requiresComplete, "require-complete", false, cli.RequireCompleteHelp)
 	_ = cmd.MarkFlagFilename("to", "zip")

@@ -15,8 +15,9 @@ import (
 func auditSearchCmd(env *cli.Env) *cobra.Command {
 	in, period := client.AuditSearch{}, periodFlags{}
 	cmd := &cobra.Command{
-		Use: "search", Short: "Find who saw and did what, on all nodes", Args: cli.NoArgs,
-		Long:    "It names missing logs, sums up by person, then lists the events. Automatic refreshes stand on the first look's line.",
+		Use: "search", Short: "Search the audit logs of all nodes", Args: cli.NoArgs,
+		Long: `Prints the missing logs, a summary for each person, and then the events. Automatic refreshes
+of a screen are counted on the line of the first read.`,
 		Example: "  vigie audit search --entry DKR-2026-12 --since 2026-03-01 --reason 'complaint 17/2026'",
 		RunE: func(cmd *cobra.Command, _ []string) (err error) {
 			if in.Since, in.Until, err = period.read(); err != nil {
@@ -27,9 +28,9 @@ func auditSearchCmd(env *cli.Env) *cobra.Command {
 	}
 	period.add(cmd)
 	f := cmd.Flags()
-	f.StringVar(&in.Entry, "entry", "", "only what concerns the entry with this id, case reference or name")
-	f.StringVar(&in.Account, "account", "", "only what this login, or the API key of this id, did")
-	f.StringVar(&in.Post, "post", "", "only what was done at this post")
+	f.StringVar(&in.Entry, "entry", "", "only events about the entry with this id, case reference or name")
+	f.StringVar(&in.Account, "account", "", "only events of this login, or of the API key with this id")
+	f.StringVar(&in.Post, "post", "", "only events at this post")
 	f.StringVar(&in.Reason, "reason", "", "why; needed with a case reference or a name")
 	cli.RequireFlags(cmd, "say since when: --since DAY", "since")
 	return env.WithLinkFlags(cmd)

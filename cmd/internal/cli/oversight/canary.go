@@ -12,11 +12,12 @@ import (
 func canaryCmd(env *cli.Env) *cobra.Command {
 	in := client.CanaryInput{}
 	cmd := &cobra.Command{
-		Use: "canary [ENTRY]", Short: "Mark an entry that nobody has business with, or list them",
+		Use: "canary [ENTRY]", Short: "Mark an entry as a decoy that exposes browsing, or list the decoys",
 		Args: cli.Args(cobra.MaximumNArgs(1), "at most the id of an entry"),
-		Long: `Enter a person who does not exist, with a name that nobody has, and mark the entry: whoever
-is shown it by a search, or opens it, was looking through the list, and an incident is
-opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
+		Long: `Add an entry for an invented person, with a name that nobody has, and mark it with this
+command. Only somebody who browses the list will find or open that entry. When this happens,
+an incident is opened ('vigie incident list'). Without ENTRY, the command lists the marked
+entries.`,
 		Example: "  vigie audit canary SEN-0192f0c1-… --reason 'made up for this'\n" +
 			"  vigie audit canary SEN-0192f0c1-… --drop --reason 'known by now'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -48,6 +49,6 @@ opened ('vigie incident list'). Without ENTRY the marked ones are listed.`,
 		},
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why (required)")
-	cmd.Flags().BoolVar(&in.Drop, "drop", false, "watch it no more")
+	cmd.Flags().BoolVar(&in.Drop, "drop", false, "remove the mark from the entry")
 	return env.WithLinkFlags(cmd)
 }

@@ -19,19 +19,19 @@ import (
 
 // DossierCmd returns the command 'vigie dossier'.
 func DossierCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("dossier", "Write what an authority asks for about this installation",
-		"The file on one hit, for a court, is 'vigie hit export'.", dossierPrivacyCmd(env), dossierPublicCmd(env))
+	return env.NodeGroup("dossier", "Write reports on this installation, for an authority or for the public",
+		"To write the court file on one hit, use 'vigie hit export'.", dossierPrivacyCmd(env), dossierPublicCmd(env))
 }
 
 func dossierPrivacyCmd(env *cli.Env) *cobra.Command {
 	in, file := dossier.Privacy{}, ""
 	cmd := &cobra.Command{
-		Use: "privacy", Short: "Write the file for the data protection authority, from what is in force now", Args: cli.NoArgs,
-		Long: `One page of HTML in French, to be read and printed: purposes, people and data, recipients and
-the sharing policy, how long what is kept, accuracy with the people whom it was measured
-on, security, rights and risks. It asks a node and fills in what is in force there; what no
-machine knows you give, and the page says what is missing. It holds no personal data of
-travellers or of wanted people. --json prints the facts instead.`,
+		Use: "privacy", Short: "Write the report for the data protection authority, from the current settings", Args: cli.NoArgs,
+		Long: `Writes one HTML page in French, to read and print. It covers the purposes, the people and
+data, the recipients and the sharing policy, the retention periods, the accuracy and on whom
+it was measured, security, rights and risks. The current settings come from a node. Give the
+other facts with the flags; the page shows which facts are missing. It contains no personal
+data of travellers or wanted persons. --json prints the facts instead.`,
 		Example: "  vigie dossier privacy --to cdp.html --controller 'DPAF, " +
 			"Dakar' --contact 'donnees@dpaf.example' --authorisation 'en cours' --processors aucun",
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -63,7 +63,7 @@ travellers or of wanted people. --json prints the facts instead.`,
 	f := cmd.Flags()
 	f.StringVar(&file, "to", "", "file to write (HTML)")
 	f.StringVar(&in.Controller, "controller", "", "who is responsible: office and address")
-	f.StringVar(&in.Contact, "contact", "", "where people write to about their data")
+	f.StringVar(&in.Contact, "contact", "", "the address to which people can write about their data")
 	f.StringVar(&in.Authorisation, "authorisation", "", "number of the authorisation or declaration")
 	f.StringVar(&in.Processors, "processors", "", "companies that have access to the machines")
 	_ = cmd.MarkFlagFilename("to", "html")

@@ -17,11 +17,12 @@ import (
 func dossierPublicCmd(env *cli.Env) *cobra.Command {
 	params, contact, file, year := &client.GetStatisticsParams{}, "", "", false
 	cmd := &cobra.Command{
-		Use: "public", Short: "Write the page for the public: what the system does, and how often it errs", Args: cli.NoArgs,
-		Long: `One page of HTML in French, to be published: what is done and what is not, searches, leads
-and verdicts of the periods that are over, and how accurate face comparison was measured to
-be, per group of people. It names no account, post, machine, partner or person, and numbers
-are rounded as in 'vigie statistics'. --json prints the facts instead.`,
+		Use: "public", Short: "Write the public page on what the system does and how often it is wrong", Args: cli.NoArgs,
+		Long: `Writes one HTML page in French, for publication. It says what the system does and does not
+do, counts the searches, leads and verdicts of completed periods, and gives the measured
+accuracy of face comparison for each group of people. It names no account, post, machine,
+partner or person, and numbers are rounded as in 'vigie statistics'. --json prints the facts
+instead.`,
 		Example: "  vigie dossier public --to transparence.html --since 2026-01 --contact 'donnees@dpaf.example'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if file == "" && !env.JSON {
@@ -57,10 +58,10 @@ are rounded as in 'vigie statistics'. --json prints the facts instead.`,
 	}
 	f := cmd.Flags()
 	f.StringVar(&file, "to", "", "file to write (HTML)")
-	f.StringVar(&contact, "contact", "", "where people write to about their data")
+	f.StringVar(&contact, "contact", "", "the address to which people can write about their data")
 	f.StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
 	cli.ReadFlags(cmd, cli.ReadMonth, "since")
-	f.BoolVar(&year, "by-year", false, "whole years")
+	f.BoolVar(&year, "by-year", false, "count by year instead of by month")
 	_ = cmd.MarkFlagFilename("to", "html")
 	return cmd
 }

@@ -14,11 +14,11 @@ import (
 func erasuresCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListErasuresParams{}
 	cmd := &cobra.Command{
-		Use: "erasures", Short: "List what was erased, and where traces may be left", Args: cli.NoArgs,
+		Use: "erasures", Short: "List the erased items, and the nodes that may still have traces of them", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ErasureList](env.Client().ListErasures(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, page *client.ErasureList) {
-				cli.Head(w, "RECORD", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
+				cli.Head(w, "ITEM", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
 				for _, e := range page.Items {
 					cli.Row(w, e.Record, e.Kind, cli.FormatTime(e.ErasedAt), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason,
 						cli.Dash(strings.Join(e.TracesOn, " ")))
@@ -27,6 +27,6 @@ func erasuresCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of items")
 	return env.WithLinkFlags(cmd)
 }

@@ -18,19 +18,20 @@ var incidentActs = []string{"note", "measure", "notified", "harmless", "subjects
 
 // IncidentCmd returns the command 'vigie incident'.
 func IncidentCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("incident", "Record that data was seen, changed or lost by whom it must not, with its 72-hour clock",
-		`From when somebody noticed there are 72 hours to tell the data protection authority, or to
-record why nobody is at risk. 'vigie status' shows the clock until then. Nodes open an
-incident by themselves for an account that looks through the list.`,
+	return env.NodeGroup("incident", "Record data breaches and follow their 72-hour deadline",
+		`An incident means that data was lost, or was seen or changed without permission. Once
+somebody notices it, you have 72 hours to tell the data protection authority, or to record
+why nobody is at risk. 'vigie status' shows the deadline until then. A node opens an
+incident automatically when an account browses the list too much.`,
 		incidentOpenCmd(env), incidentListCmd(env), incidentShowCmd(env), incidentAddCmd(env))
 }
 
 func incidentOpenCmd(env *cli.Env) *cobra.Command {
 	in, known := client.IncidentInput{}, ""
 	cmd := &cobra.Command{
-		Use: "open TITLE", Short: "Record an incident and start its clock", Args: cli.ExactArgs(1, "what happened, in a line"),
-		Long: "The clock begins when somebody noticed (--known), not when it is recorded. The title is\n" +
-			"shown to all who see the cluster's status: name nobody in it.",
+		Use: "open TITLE", Short: "Record an incident and start its 72-hour deadline", Args: cli.ExactArgs(1, "what happened, in a line"),
+		Long: `The 72 hours start when somebody noticed the incident (--known), not when you record it.
+Everybody who sees the cluster's status sees the title, so put no person's name in it.`,
 		Example: "  vigie incident open 'a tablet was stolen at Rosso' --known 2026-11-24T08:00 --text 'signed " +
 			"in as an officer; no photos on it'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -69,7 +70,7 @@ func parseTimeFlag(text string, otherwise time.Time) (time.Time, error) {
 
 func incidentListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List incidents, those whose clock runs first", Args: cli.NoArgs,
+		Use: "list", Short: "List incidents, starting with those that have an open deadline", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.CaseList](env.Client().ListIncidents(cmd.Context(), &client.ListIncidentsParams{}))
 			return reply.Emit(env, writeCases)
@@ -147,8 +148,8 @@ func incidentAddCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "add ID ACT TEXT", Short: "Record what was done about an incident",
 		Args: cli.ExactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
-		Long: `notified (the authority was told) and harmless (why nobody is at risk) stop the clock; after
-that it can be closed.`,
+		Long: `Two acts meet the deadline: notified (you told the authority) and harmless (you explain why
+nobody is at risk). After either act, you can close the incident.`,
 		Example: "  vigie incident add I-2026-0001 measure 'session ended, password changed'\n" +
 			"  vigie incident add I-2026-0001 notified 'letter 12 to the CDP'",
 		ValidArgsFunction: func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {

@@ -12,8 +12,8 @@ import (
 type periodFlags struct{ since, until string }
 
 func (p *periodFlags) add(cmd *cobra.Command) {
-	cmd.Flags().StringVar(&p.since, "since", "", "from when on: a day, or a time such as 2026-03-03T14:00, UTC (required)")
-	cmd.Flags().StringVar(&p.until, "until", "", "until when, at most 92 days later (default: now)")
+	cmd.Flags().StringVar(&p.since, "since", "", "start of the period: a day, or a time such as 2026-03-03T14:00, UTC (required)")
+	cmd.Flags().StringVar(&p.until, "until", "", "end of the period, at most 92 days after its start (default: now)")
 	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "since", "until")
 }
 

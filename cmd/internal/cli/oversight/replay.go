@@ -25,16 +25,17 @@ type replayFlags struct {
 func auditReplayCmd(env *cli.Env) *cobra.Command {
 	f := &replayFlags{}
 	cmd := &cobra.Command{
-		Use: "replay --photo FILE --as-of N", Short: "Search the faces of an earlier list again", Args: cli.NoArgs,
-		Long: `Searches the faces that the list held at an earlier index, with the search and the
-scores of a match: what an officer could be shown then, and what was withdrawn since.
-'vigie audit list' shows the index and the threshold of every search; a node can answer
-for a limited span, which 'vigie status' shows. Ask the node that the event is from.
-A search under an earlier calibration is replayed under that one.
+		Use: "replay --photo FILE --as-of N", Short: "Repeat a face search on the list as it was earlier", Args: cli.NoArgs,
+		Long: `Searches the faces that were on the list at an earlier index, with the same method and
+scores as a normal search. The result shows what an officer could see then, and which
+entries were withdrawn since. 'vigie audit list' shows the index and the threshold of every
+search. Ask the node that recorded the event. A node can go back only a limited distance,
+which 'vigie status' shows. The replay uses the calibration of the original search.
 
-Entries are named by id, with their status now. One whose end date had passed at the
-time is listed too: end dates go by the clock. Only auditors and administrators may
-replay, and each replay is audited with purpose and reason.`,
+Entries are shown by id, with their current status. Entries that had already expired are
+listed too, because expiry depends on the time and not on the index.
+
+Only auditors and administrators may replay. Each replay is audited with purpose and reason.`,
 		Example: "  vigie audit list\n" +
 			"  vigie audit replay --photo probe.jpg --as-of 812 --min-score 0.6912 --purpose investigation --reason 'complaint 2026-17'\n" +
 			"  vigie audit replay --photo a.jpg --photo b.jpg --as-of 812 --fmr 1e-6 --purpose investigation --reason 'complaint 2026-17' --json",
@@ -57,10 +58,10 @@ replay, and each replay is audited with purpose and reason.`,
 	fl.Float64Var(&f.minScore, "min-score", 0, "lowest score to list: the threshold of the audit event")
 	fl.Float64Var(&f.secondScore, "second-min-score", 0, "the same for scores of a second encoder: the second_threshold of the audit event")
 	fl.Float64Var(&f.fmr, "fmr", 0,
-		"take the threshold of this false match rate per comparison instead; without both: the node's present operating point")
+		"use the threshold of this false match rate per comparison, instead of --min-score (default: the node's current threshold)")
 	fl.StringVar(&f.calibration, "calibration", "",
 		"the calibration of the audit event (default: the one that the node searched with at that index)")
-	fl.IntVar(&f.limit, "limit", 20, "most entries to list, 1 to 200")
+	fl.IntVar(&f.limit, "limit", 20, "maximum number of entries to list, 1 to 200")
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	fl.StringVar(&f.reason, "reason", "", "why the search is looked at again (required)")
 	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)

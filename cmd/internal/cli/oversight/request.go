@@ -16,12 +16,13 @@ import (
 
 // RequestCmd returns the command 'vigie request'.
 func RequestCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("request", "Keep what people ask about their own data, search for it, and answer in time",
-		`Whoever asks what is held of them, or to have it put right or erased, must have an answer by
-a deadline. Record the request, search by their own data, put right what is wrong, answer.
+	return env.NodeGroup("request", "Handle people's requests to see, correct or erase their own data",
+		`Anybody may ask which data is stored about them, or ask to have it corrected or erased. You
+must answer before a deadline. Record the request, search with the person's data, correct
+any errors, and then answer.
 
-The restricted answer says the same to everybody, whether they are listed or not: an
-answer that nothing is held would tell all others that they are wanted.`,
+The restricted answer is the same for everybody, listed or not. If some people were told
+that nothing is stored, all the others would know that they are wanted.`,
 		requestOpenCmd(env), requestListCmd(env), requestShowCmd(env), requestSearchCmd(env), requestExtendCmd(env),
 		requestAnswerCmd(env), requestCloseCmd(env))
 }
@@ -62,15 +63,15 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar((*string)(&in.Kind), "kind", "access", "access, or rectification for putting right and erasing")
-	f.StringVar(&in.Title, "title", "by letter", "how it came in; names nobody")
-	f.StringArrayVar(&names, "name", nil, "a name of whoever asks (required); may be repeated")
+	f.StringVar((*string)(&in.Kind), "kind", "access", "access (to see data) or rectification (to correct or erase data)")
+	f.StringVar(&in.Title, "title", "by letter", "how the request arrived; write no person's name")
+	f.StringArrayVar(&names, "name", nil, "the requester's name (required); may be repeated")
 	f.StringVar(&birth, "birth", "", "date of birth, such as 1984-05-17 or 1984")
-	f.StringArrayVar(&documents, "document", nil, "number of a document of theirs; may be repeated")
+	f.StringArrayVar(&documents, "document", nil, "number of one of the requester's documents; may be repeated")
 	f.StringVar(&in.Claimant.Contact, "contact", "", "where the answer goes (required)")
-	f.StringVar(&in.Claimant.Proof, "proof", "", "how their identity was checked (required)")
-	f.StringVar(&received, "received", "", "when it came in (default: now)")
-	f.StringVar(&due, "due", "", "deadline (default: 30 days after it came in)")
+	f.StringVar(&in.Claimant.Proof, "proof", "", "how the requester's identity was checked (required)")
+	f.StringVar(&received, "received", "", "when the request arrived (default: now)")
+	f.StringVar(&due, "due", "", "deadline (default: 30 days after the request arrived)")
 	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadTime), "received", "due")
 	cli.RestrictFlag(cmd, "kind", cli.Choose("access", "rectification"))
 	return cmd
@@ -78,7 +79,7 @@ func requestOpenCmd(env *cli.Env) *cobra.Command {
 
 func requestListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List requests, those whose clock runs first", Args: cli.NoArgs,
+		Use: "list", Short: "List requests, starting with those that have an open deadline", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.CaseList](env.Client().ListSubjectRequests(cmd.Context(), &client.ListSubjectRequestsParams{}))
 			return reply.Emit(env, writeCases)
@@ -100,12 +101,12 @@ func requestShowCmd(env *cli.Env) *cobra.Command {
 func requestSearchCmd(env *cli.Env) *cobra.Command {
 	var photos []string
 	cmd := &cobra.Command{
-		Use: "search ID", Short: "Search for what is held of whoever asks, by their own data", Args: cli.ExactArgs(1, "the id of a request"),
-		Long: `Searches by the names, birth and documents of the request, and by a photo of them if they
-brought one, which is not kept: also drafts, suspended entries and ended ones that are not
-erased yet, which match no traveller. What comes up may be about somebody else: a person
-decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry edit' or
-'withdraw'.`,
+		Use: "search ID", Short: "Search for the data that is stored about a requester", Args: cli.ExactArgs(1, "the id of a request"),
+		Long: `Searches with the names, date of birth and documents in the request, and with a photo if the
+requester brought one. The photo is not kept. Unlike a border check, this search also finds
+drafts, suspended entries, and ended entries that are not erased yet. A result may be about
+somebody else, so a person must decide. Read an entry with 'vigie entry get', and correct it
+with 'vigie entry edit' or 'vigie entry withdraw'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := client.SubjectSearch{}
 			for _, file := range photos {
@@ -122,7 +123,7 @@ decides. Look at an entry with 'vigie entry get', put it right with 'vigie entry
 			return env.PrintLead(lead)
 		},
 	}
-	cmd.Flags().StringArrayVar(&photos, "photo", nil, "photo of whoever asks; may be repeated")
+	cmd.Flags().StringArrayVar(&photos, "photo", nil, "photo of the requester; may be repeated")
 	cmd.Flags().BoolVar(&env.Explain, "explain", false, cli.FiguresUsage)
 	_ = cmd.MarkFlagFilename("photo", "jpg", "jpeg", "png")
 	return cmd
@@ -138,7 +139,7 @@ func addToRequest(env *cli.Env, cmd *cobra.Command, id string, in client.CaseSte
 func requestExtendCmd(env *cli.Env) *cobra.Command {
 	until, reason := "", ""
 	cmd := &cobra.Command{
-		Use: "extend ID", Short: "Put the deadline off, with the reason", Args: cli.ExactArgs(1, "the id of a request"),
+		Use: "extend ID", Short: "Extend the deadline of a request", Args: cli.ExactArgs(1, "the id of a request"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			due, err := parseTimeFlag(until, time.Time{})
 			if err != nil {
@@ -159,9 +160,10 @@ func requestAnswerCmd(env *cli.Env) *cobra.Command {
 	reply, text, file, office := "restricted", "", "", ""
 	cmd := &cobra.Command{
 		Use: "answer ID", Short: "Write the letter, and record the answer", Args: cli.ExactArgs(1, "the id of a request"),
-		Long: `restricted: the letter says that the checks were made and what was wrong was put right, and
-nothing of whether anything is held; it is the same for everybody. disclosed: it also says
-what --text says; use it when telling harms no investigation, and the owner agrees.`,
+		Long: `With --reply restricted, the letter says that the checks were made and that any errors were
+corrected. It does not say whether data is stored, and is the same for everybody. With
+--reply disclosed, the letter also contains --text. Use disclosed only if it harms no
+investigation and the entry's owner agrees.`,
 		Example: "  vigie request answer D-2026-0001 --to letter.html --office 'DPAF, Dakar'\n" +
 			"  vigie request answer D-2026-0001 --reply disclosed --text 'Votre fiche a été effacée.' --to letter.html --office 'DPAF, Dakar'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -211,6 +213,6 @@ func requestCloseCmd(env *cli.Env) *cobra.Command {
 			return addToRequest(env, cmd, args[0], client.CaseStepInput{Act: "closed", Text: text}, "closed")
 		},
 	}
-	cmd.Flags().StringVar(&text, "text", "nothing more to do", "how it ended")
+	cmd.Flags().StringVar(&text, "text", "nothing more to do", "how the request ended")
 	return cmd
 }

@@ -16,10 +16,11 @@ func StatisticsCmd(env *cli.Env) *cobra.Command {
 	params, year := &client.GetStatisticsParams{}, false
 	cmd := &cobra.Command{
 		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: cli.NoArgs,
-		Long: `Sums over all nodes, without personal data. Numbers are rounded to multiples of five, so
-that 2 reads "<3" and 6 "~5"; sums are rounded by themselves. Publish a period once it is over.
-With --exact a supervisor or administrator gets the counts as they are; do not publish those.
-What a node that is cut off has answered is added when it is back; the last lines name it.`,
+		Long: `Prints totals over all nodes, without personal data. Numbers are rounded to multiples of
+five, so that 2 reads "<3" and 6 "~5"; sums are rounded separately. Publish a period once it
+is over. With --exact a supervisor or administrator gets the counts as they are; do not
+publish those. The searches of a node that is cut off are added when its link returns. The
+last lines name such nodes.`,
 		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if year {
@@ -30,7 +31,7 @@ What a node that is cut off has answered is added when it is back; the last line
 	}
 	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
 	cli.ReadFlags(cmd, cli.ReadMonth, "since")
-	cmd.Flags().BoolVar(&year, "by-year", false, "whole years")
+	cmd.Flags().BoolVar(&year, "by-year", false, "count by year instead of by month")
 	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (supervisors and administrators; not for publication)")
 	return env.WithLinkFlags(cmd)
 }

@@ -18,9 +18,10 @@ func TodayCmd(env *cli.Env) *cobra.Command {
 	byHour := false
 	cmd := &cobra.Command{
 		Use: "today", Short: "Count the searches, leads, referrals and hits of the last 24 hours", Args: cli.NoArgs,
-		Long: `Exact counts per post, over all nodes, for the running hour and the 23 before it. They are for
-supervisors and administrators of the service that runs the cluster; do not publish them.
-Where a node could not be counted, ">=12" means at least 12 and "?" means unknown.`,
+		Long: `Prints exact counts per post, over all nodes, for the current hour and the 23 before it.
+They are for supervisors and administrators of the service that runs the cluster; do not
+publish them. Where a node could not be counted, ">=12" means at least 12 and "?" means
+unknown.`,
 		Example: "  vigie today\n  vigie today --by-hour",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			write := func(w io.Writer, day *client.Today) {
@@ -60,7 +61,7 @@ func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 
 var missingReasons = map[client.MissingActivityReason]string{
 	"unreachable":    "does not answer; its figures are added when it is back",
-	"older_release":  "runs an older release; upgrade it to count its searches",
+	"older_release":  "runs an older version; upgrade it to count its searches",
 	"log_incomplete": "could not count its whole audit log; ask again, then run 'vigie audit verify' there",
 	"removed":        "was removed, with the count of its searches",
 	"edge_post":      "has not sent all its audit log; 'vigie today' there counts its searches",

@@ -11,21 +11,23 @@ import (
 
 func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "body-version COUNTRY 1|2|3|4", Short: "Say whether a partner without a link can read parents, warnings and contact",
+		Use: "body-version COUNTRY 1|2|3|4", Short: "Set which fields a partner without a link can read",
 		Args: cli.ExactArgs(2, "a country code, such as MLI, and 1, 2, 3 or 4"),
-		Long: `A partner gets entries without parents, warnings and contact (version 1) until it is known to
-read them (version 2). One with a link says so by itself once all of its nodes are upgraded, and
-what it says holds.
+		Long: `A partner gets entries without parents, warnings and contact (body version 1) until Vigie
+knows that the partner can read these fields. A partner with a link reports its body version
+automatically once all its nodes are upgraded. That report overrides this command.
 
-For one that is served by courier, ask its operator what 'vigie version' prints on its oldest node.
-Releases before 1.0.0 print only a commit, whose number is in the changelog.
+If a partner gets its files by courier, ask its operator what 'vigie version' prints on its
+oldest node. Versions of Vigie before 1.0.0 print only a commit, whose number is in the
+changelog.
 
-  2  from release 0.2.0: parents, warnings and contact
-  3  from release 1.0.0: boats, vehicles and phones, where the policy grants them
-  4  from release 1.1.0: how an alert ended; measures and clearances in hit reports
+  2  from Vigie 0.2.0: parents, warnings and contact
+  3  from Vigie 1.0.0: boats, vehicles and phones, where the policy grants them
+  4  from Vigie 1.1.0: how an alert ended; measures and clearances in hit reports
 
-Never set a higher version: an older release sets aside every entry that has a field it does not
-know, and does not find that person. After a change, the next file brings the affected entries again.`,
+Never set a higher body version than the partner can read: an older Vigie sets aside every
+entry that has a field it does not know, and does not find that person. After a change, the
+next file brings the affected entries again.`,
 		Example: "  vigie partner body-version MLI 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			version, err := strconv.Atoi(args[1])

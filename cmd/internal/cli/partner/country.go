@@ -30,21 +30,22 @@ func CountryCmd(env *cli.Env) *cobra.Command {
 	for _, cmd := range online {
 		env.WithLinkFlags(cmd)
 	}
-	return cli.Group("country", "What this country is to its partners: its keys and its certificate",
-		`Partner countries believe this country's offline keys, which never touch a node. They
-sign a certificate that says which online keys may speak for the country:
+	return cli.Group("country", "Manage the keys and the certificate that identify this country to partners",
+		`Partner countries trust this country's offline keys, which are never stored on a node. The
+offline keys sign a certificate that lists the online keys that may sign for the country:
 
   vigie country key COUNTRY.key                      on a machine without a network
   vigie country setup --name … --country-key COUNTRY.key.pub
-  vigie country request request.txt                  what is to be signed
+  vigie country request request.txt                  writes the text to sign
   vigie country sign request.txt --with COUNTRY.key  on the machine without a network
   vigie country install request.txt
 
-Then exchange cards with partners: 'vigie partner card', 'vigie partner add'. If one key
-will do and may touch a networked machine, 'vigie partner init' does all of this at once.
+Then exchange cards with partners: 'vigie partner card', 'vigie partner add'. If one key is
+enough and may be used on a networked machine, 'vigie partner init' does all of this at
+once.
 
-When a node's keys may be in other hands, revoke them. 'vigie cluster stolen' takes the first
-step by itself. The second is needed if 'vigie partner status' says that a partner holds a
+When a node's keys may have been stolen, revoke them. 'vigie cluster stolen' takes the first
+step by itself. The second is needed if 'vigie partner status' says that a partner has a
 history that this country never signed.
 
   vigie country replace-keys --reason …
@@ -57,10 +58,10 @@ func countryKeyCmd(env *cli.Env) *cobra.Command {
 	name := ""
 	cmd := &cobra.Command{
 		Use: "key FILE", Short: "Make an offline key of the country", Args: cli.ExactArgs(1, "the file to write"),
-		Long: `Writes the secret key to FILE and its public part to FILE.pub. Keep FILE on a medium
-that lies in a safe, and a copy in another. With several keys, of which two must sign
-(--threshold at 'vigie country setup'), no one person can speak for the country, and one
-lost key is no harm.`,
+		Long: `Writes the secret key to FILE and its public part to FILE.pub. Keep FILE on a disk or USB
+stick in a safe, and a copy in another safe. You can make several keys and require two
+signatures (--threshold of 'vigie country setup'). Then no single person can sign for the
+country, and losing one key does no harm.`,
 		Example: "  vigie country key /media/usb/senegal-1.key --name SEN/country/1",
 		RunE: func(_ *cobra.Command, args []string) error {
 			err := writeCountryKey(args[0], name)
@@ -91,10 +92,10 @@ func writeCountryKey(file, name string) error {
 func countrySetupCmd(env *cli.Env) *cobra.Command {
 	in, keys := client.CountryInput{}, []string{}
 	cmd := &cobra.Command{
-		Use: "setup", Short: "Draw this cluster's keys for partners, or change its card", Args: cli.NoArgs,
-		Long: `The first time, --country-key names the public parts of the offline keys. Later it
-changes name and addresses, and --new-key draws another online key: have it certified
-next. Changed addresses reach partners with a new card.`,
+		Use: "setup", Short: "Create this cluster's keys for partners, or change its card", Args: cli.NoArgs,
+		Long: `The first time, give the public parts of the offline keys with --country-key. Later, use the
+command to change the name and the addresses. --new-key creates another online key, which
+the offline keys must then certify. After a change of address, send the partners a new card.`,
 		Example: "  vigie country setup --name 'Police nationale, DPAF' --address sn1.example:8445 --country-key senegal-1.key.pub",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			for _, f := range keys {
@@ -109,12 +110,12 @@ next. Changed addresses reach partners with a new card.`,
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.Name, "name", "", "the service as partners shall know it (required)")
+	f.StringVar(&in.Name, "name", "", "the name of your service, as partners will see it (required)")
 	f.StringArrayVar(&in.Addresses, "address", nil,
-		"HOST:PORT of a node that partners may ask (listen.partners there); several times for several")
-	f.StringArrayVar(&keys, "country-key", nil, "file with the public part of an offline key; several times for several")
-	f.IntVar(&in.Threshold, "threshold", 1, "how many offline keys sign together")
-	f.BoolVar(&in.NewKey, "new-key", false, "draw another online key")
+		"HOST:PORT at which partners reach a node's listen.partners; may be repeated")
+	f.StringArrayVar(&keys, "country-key", nil, "file with the public part of an offline key; may be repeated")
+	f.IntVar(&in.Threshold, "threshold", 1, "how many offline keys must sign a certificate")
+	f.BoolVar(&in.NewKey, "new-key", false, "create another online key")
 	cli.RequireFlags(cmd, "give --name, the service as partners shall know it", "name")
 	return cmd
 }
@@ -175,9 +176,10 @@ func describeCertificate(st *client.CountryStatus) string {
 func countryRequestCmd(env *cli.Env) *cobra.Command {
 	var without []string
 	cmd := &cobra.Command{
-		Use: "request FILE", Short: "Write the certificate that the offline keys are to sign", Args: cli.ExactArgs(1, "the file to write"),
-		Long: "It certifies this cluster's online keys for two years and for the present epoch: " +
-			"after a restored backup the offline keys are asked again. --without leaves a key out, which revokes it.",
+		Use: "request FILE", Short: "Write a certificate for the offline keys to sign", Args: cli.ExactArgs(1, "the file to write"),
+		Long: `The certificate covers this cluster's online keys for two years, and only in the current
+epoch. After a restore, the offline keys must sign again. --without leaves a key out, which
+revokes that key.`,
 		Example: "  vigie country request request.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			st, err := fetchCountryStatus(env, cmd)
@@ -195,7 +197,7 @@ func countryRequestCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringArrayVar(&without, "without",
-		nil, "an online key to revoke, or its name up to the first plus sign; several times for several")
+		nil, "an online key to revoke, or its name up to the first plus sign; may be repeated")
 	return cmd
 }
 
@@ -306,8 +308,8 @@ func signCertificate(b []byte, secret string) ([]byte, feed.Certificate, error) 
 
 func countryInstallCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "install FILE", Short: "Put a signed certificate in force", Args: cli.ExactArgs(1, "the signed file"),
-		Long:    "From then on partners believe the online keys that it lists, and no others.",
+		Use: "install FILE", Short: "Install a signed certificate", Args: cli.ExactArgs(1, "the signed file"),
+		Long:    "Partners then trust only the online keys that the certificate lists.",
 		Example: "  vigie country install request.txt",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			b, err := os.ReadFile(args[0])
@@ -324,13 +326,15 @@ func countryInstallCmd(env *cli.Env) *cobra.Command {
 func countryEpochCmd(env *cli.Env) *cobra.Command {
 	in := client.EpochInput{}
 	cmd := &cobra.Command{
-		Use: "new-epoch --reason TEXT", Short: "After a loss: open the next epoch of what partners are told", Args: cli.NoArgs,
-		Long: `Partners refuse a list that says less than it did: that is how they find a forger, and
-also how a cluster looks that lost the end of its history. 'vigie
-partner status' shows it. In a new epoch they take this cluster's word again, once the
-offline key has signed for it: 'vigie country request', 'sign', 'install'. 'vigie restore'
-and 'vigie recover' open a new epoch by themselves, and so does a sole voter that was put
-back to a snapshot. Those take back what partners and posts hold. This command gives it up.`,
+		Use: "new-epoch --reason TEXT", Short: "Start a new epoch of the feeds after a loss of data", Args: cli.NoArgs,
+		Long: `Partners refuse a feed that lacks changes which they have already verified, because it could
+be forged. They also refuse the feed of a cluster that has lost its latest changes.
+'vigie partner status' shows this. In a new epoch, partners accept the feed again once the
+offline key has signed: 'vigie country request', 'sign', 'install'.
+
+'vigie restore' and 'vigie recover' start a new epoch automatically, and so does a sole
+voter that was put back to a snapshot. In those cases, partners and posts send the lost
+changes back. With this command, you give up the lost changes.`,
 		Example: "  vigie country new-epoch --reason 'the list was put back by hand after the fire in Tambacounda'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := fetchCountryStatus(env, cmd)
@@ -349,16 +353,20 @@ back to a snapshot. Those take back what partners and posts hold. This command g
 func countryReplaceKeysCmd(env *cli.Env) *cobra.Command {
 	in := client.CountryKeysInput{}
 	cmd := &cobra.Command{
-		Use: "replace-keys --reason TEXT", Short: "Replace the keys by which partners and posts know this country", Args: cli.NoArgs,
-		Long: `Draws new TLS, recipient and online keys, and new secrets for all feeds. The offline keys stay.
+		Use:   "replace-keys --reason TEXT",
+		Short: "Replace the keys that identify this country to partners and edge posts", Args: cli.NoArgs,
+		Long: `Creates new TLS, recipient and online keys, and new secrets for all feeds. The offline keys
+stay.
 
-Edge posts move to the new keys when they next ask; unused invitations end. Partners move once
-the offline key has signed: 'vigie country request', 'sign', 'install'. A post on an older
-release gets nothing new until it is upgraded, and such a partner until it has the new card.
-'vigie partner status' and 'vigie cluster post list' show who is missing.
+Edge posts move to the new keys at their next contact; unused invitations end. Partners move
+once the offline key has signed: 'vigie country request', 'sign', 'install'. A post on an
+older version gets nothing new until it is upgraded. A partner on an older version gets
+nothing new until it has the new card. 'vigie partner status' and 'vigie cluster post list'
+show who is missing.
 
-Then make a backup: earlier ones hold keys that nobody accepts any more. After a restore,
-let partners and posts give back what was lost first, since that rests on the old keys.`,
+Then make a backup: earlier backups contain keys that nobody accepts any more. After a
+restore, let partners and posts give back what was lost first, because they need the old
+keys.`,
 		Example: "  vigie country replace-keys --reason 'a disk was sent for repair without being erased'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			st, err := cli.Answer[client.CountryStatus](env.Client().GetCountry(cmd.Context(), &client.GetCountryParams{}))

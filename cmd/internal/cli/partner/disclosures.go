@@ -14,13 +14,15 @@ func partnerDiscloseCmd(env *cli.Env) *cobra.Command {
 	var groups []string
 	end := false
 	cmd := &cobra.Command{
-		Use: "disclose ENTRY --partner COUNTRY --group GROUP --reason TEXT", Short: "Show a partner more of one entry than the policy does",
-		Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: `For instance after a confirmed hit. The partner must be shown the entry already. Its nodes
-check what comes against the signed feed: it is what it was when the entry was written, and
-not what somebody made of it since.
+		Use:   "disclose ENTRY --partner COUNTRY --group GROUP --reason TEXT",
+		Short: "Share more of one entry with a partner than the policy allows",
+		Args:  cli.ExactArgs(1, "the id of an entry"),
+		Long: `Use this command after a confirmed hit, for example. The entry must already be shared with
+the partner. The partner's nodes check the extra fields against the signed feed, which
+proves that nobody has altered them since the entry was written.
 
-Later versions of the entry are disclosed likewise, until --end. What was told stays told.`,
+Later versions of the entry are disclosed too, until you give --end. You cannot take back
+what the partner has received.`,
 		Example: "  vigie partner disclose SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI --group case " +
 			"--reason 'hit confirmed at Kidira'",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -48,14 +50,15 @@ Later versions of the entry are disclosed likewise, until --end. What was told s
 	cli.ReadFlags(cmd, cli.ReadOrigin, "partner")
 	f.StringSliceVar(&groups, "group", nil, "identity, templates, documents, photo or case (required)")
 	cli.ChoiceFlag(cmd, "group", cli.Choose("identity", "templates", "documents", "photo", "case"))
-	f.StringVar(&reason, "reason", "", "why; kept, and in the audit log (required)")
-	f.BoolVar(&end, "end", false, "disclose later versions no more")
+	f.StringVar(&reason, "reason", "", "why; stored with the disclosure and in the audit log (required)")
+	f.BoolVar(&end, "end", false, "stop disclosing later versions of the entry")
 	return cmd
 }
 
 func partnerDisclosuresCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "disclosures COUNTRY", Short: "List what a partner is shown of single entries", Args: cli.ExactArgs(1, "a country code"),
+		Use:   "disclosures COUNTRY",
+		Short: "List the entries of which a partner gets more than the policy allows", Args: cli.ExactArgs(1, "a country code"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params := &client.ListDisclosuresParams{}
 			reply := cli.Receive[client.PartnerDisclosureList](env.Client().ListDisclosures(cmd.Context(), args[0], params))

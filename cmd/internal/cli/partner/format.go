@@ -64,7 +64,7 @@ func writeHeld(w io.Writer, h *client.PartnerHeld) {
 	}
 	cli.Fieldf(w, "deleted here", "%d entries and %d reported documents", h.Entries, h.Reports)
 	if h.Left > 0 {
-		cli.Fieldf(w, "", "%d records go within the next seconds", h.Left)
+		cli.Fieldf(w, "", "%d items go within the next seconds", h.Left)
 	}
 	cli.Fieldf(w, "as signed", "%s, step %d of epoch %d", cli.FormatTime(h.VerifiedAt), h.Size, h.Epoch)
 	cli.Row(w, "feed", h.Feed)
@@ -94,7 +94,7 @@ func describeLoss(l client.FeedLoss, lost bool) string {
 		return fmt.Sprintf("the end of its feed was lost here: when it comes next, it hands in what it holds. "+
 			"One without a link writes that into its file: 'vigie partner export … --lost-after %d'", l.Left)
 	}
-	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d records as signed, %d photos, %d taken off the list",
+	text := fmt.Sprintf("the end of its feed was lost here, and came back on %s: %d items as signed, %d photos, %d taken off the list",
 		cli.FormatTime(l.At), l.Returned, l.Photos, l.Ended)
 	if l.Unclear+l.Newer > 0 {
 		text += fmt.Sprintf("; %d to be looked at ('vigie country returned', and feed_ending_unclear in the log)", l.Unclear+l.Newer)

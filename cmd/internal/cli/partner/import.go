@@ -21,18 +21,18 @@ const maxRequestBytes = 4 << 20
 
 func partnerImportCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "import FILE", Short: "Take over the list that a partner sent as a file",
-		Long: `Takes over what 'vigie partner export' wrote at the partner: its list, or the changes
-since an earlier file. The file is encrypted to this country and signed by the partner;
-every node checks it as it checks what comes over the network, and what does not hold
-changes nothing. The partner must have been added here before ('vigie partner add').
+		Use: "import FILE", Short: "Import the list that a partner sent as a file",
+		Long: `Imports a file that the partner wrote with 'vigie partner export': its whole list, or the
+changes since an earlier file. The file is encrypted for this country and signed by the
+partner. Every node verifies it like data from the network, and data that fails changes
+nothing. Add the partner first ('vigie partner add').
 
-The file also says how far the partner has verified what this country told it and, if the
-end of that was lost here, gives back what the partner was asked for ('vigie partner
-export --lost-after').
+The file also says how much of this country's feed the partner has verified. If this country
+has lost its latest changes, the file can bring them back
+('vigie partner export --lost-after').
 
-When the file does not begin where the list here ends, the refusal says which one to ask
-the partner for. To send the same file again does no harm.`,
+If changes are missing between the stored list and the file, the error says which file to
+ask the partner for. It is safe to import the same file twice.`,
 		Example: "  vigie partner import /media/usb/MLI-2026-12-18.feed",
 		Args:    cli.ExactArgs(1, "one file"),
 		RunE: func(cmd *cobra.Command, args []string) error {

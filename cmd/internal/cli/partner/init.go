@@ -26,9 +26,9 @@ func partnerInitCmd(env *cli.Env) *cobra.Command {
 		Args: cli.ExactArgs(1, "the file to write the card to"),
 		Long: `Once per country, this does the work of 'vigie country key', 'setup', 'request', 'sign',
 'install' and 'vigie partner card'. The country key is written to --key, unless it is there
-already, and is never sent to a node. Whoever has it speaks for the country: run this on a
-machine that is no node, and keep the key in a safe. It is needed again in two years, and
-after a restore.
+already, and is never sent to a node. Anybody who has the key can sign for the country: run
+this on a machine that is not a node, and keep the key in a safe. You need the key again in
+two years, and after a restore.
 
 For a key that never touches a networked machine, or for several keys: 'vigie country --help'.`,
 		Example: "  vigie partner init senegal.card --name 'Police nationale' --address sn1.example:8445 --key /media/usb/senegal.key",
@@ -63,8 +63,8 @@ For a key that never touches a networked machine, or for several keys: 'vigie co
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.Name, "name", "", "the service as partners shall know it (required)")
-	f.StringArrayVar(&in.Addresses, "address", nil, "HOST:PORT at which partners reach listen.partners; several times for several")
+	f.StringVar(&in.Name, "name", "", "the name of your service, as partners will see it (required)")
+	f.StringArrayVar(&in.Addresses, "address", nil, "HOST:PORT at which partners reach listen.partners; may be repeated")
 	f.BoolVar(&courier, "courier", false, "no address: partners get the list by file")
 	f.StringVar(&keyFile, "key", "", "file of the country key, made if it does not exist (required)")
 	cmd.MarkFlagsMutuallyExclusive("address", "courier")

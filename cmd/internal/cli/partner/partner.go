@@ -17,19 +17,19 @@ import (
 
 // PartnerCmd returns the command 'vigie partner'.
 func PartnerCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("partner", "Partner countries: pairing, what they are told, files for a courier",
-		`Two countries pair by exchanging cards. A card is a file without secrets; its
-fingerprint is read out over a telephone, so that nobody can put another in its place:
+	return env.NodeGroup("partner", "Pair with partner countries, and manage what is shared with them",
+		`Two countries pair by exchanging cards. A card is a file without secrets. Read its
+fingerprint to the partner by telephone, so that nobody can replace the card on the way:
 
   vigie partner init senegal.card --name … --address … --key …   once; send the card to the partner
-  vigie partner add mali.card --fingerprint … --share …          its card, and what its people read out
-  vigie partner status                                           what flows, or why nothing does
+  vigie partner add mali.card --fingerprint … --share …          its card, and the fingerprint from the call
+  vigie partner status                                           what is shared, or why nothing is
 
-What a partner sees is the sharing policy ('vigie partner policy'), and never more than
-an entry's releasable_to allows. 'vigie country' sets a country up with offline keys.`,
+The sharing policy ('vigie partner policy') decides what a partner sees, within the limits
+of each entry's releasable_to. 'vigie country' sets a country up with offline keys.`,
 		partnerInitCmd(env), partnerCardCmd(env), partnerAddCmd(env),
 		partnerListCmd(env, "list", "List the partners"), partnerListCmd(env, "status",
-			"What each partner is told, and how far it has got"),
+			"Show what is shared with each partner, and any problems"),
 		partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env), partnerImportCmd(env),
 		readCountryArg(env, partnerShowCmd(env)), readCountryArg(env, partnerRotateCmd(env)), readCountryArg(env, partnerRemoveCmd(env)),
 		readCountryArg(env, partnerDisclosuresCmd(env)), readCountryArg(env, partnerExportCmd(env)),
@@ -44,7 +44,8 @@ func readCountryArg(env *cli.Env, cmd *cobra.Command) *cobra.Command {
 func partnerCardCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "card FILE", Short: "Write this country's card", Args: cli.ExactArgs(1, "the file to write"),
-		Long:    "Send the file by any way, then read the fingerprint to the partner over another.",
+		Long: `Send the file in any way. Then give the partner the fingerprint in a different way, such as
+by telephone.`,
 		Example: "  vigie partner card senegal.card",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			st, err := fetchCountryStatus(env, cmd)
@@ -69,16 +70,16 @@ func partnerAddCmd(env *cli.Env) *cobra.Command {
 	in, courier := client.PartnerInput{}, false
 	var share []string
 	cmd := &cobra.Command{
-		Use: "add CARD --fingerprint F", Short: "Pair with the country whose card this is",
+		Use: "add CARD --fingerprint F", Short: "Pair with a country, using its card",
 		Args: cli.ExactArgs(1, "the file with the partner's card"),
-		Long: `--fingerprint is what the partner's people read out, not what came with the file. From
-then on the partner gets what the sharing policy grants it. Its own list is fetched from
-the addresses on its card, unless --courier says that it comes by file.
+		Long: `Give the fingerprint that the partner's staff read to you, not a fingerprint that came with
+the file. From then on the partner gets what the sharing policy grants it. Its own list is
+fetched from the addresses on its card, unless --courier says that it comes by file.
 
 --share replaces the policy's grants to this partner. It takes identity (names, birth,
-parents), documents, templates (to search by face), photo, case, objects (boats, vehicles and
-phones, beside another group) and reports (reported
-documents), or nothing. Only entries whose releasable_to names the partner leave.`,
+parents), documents, templates (to search by face), photo, case, objects (boats, vehicles
+and phones, beside another group) and reports (reported documents), or nothing. Only entries
+whose releasable_to names the partner are sent.`,
 		Example: "  vigie partner add mali.card --fingerprint ABCD-EFGH-IJKL-MNOP-QRST --share identity,documents,templates,reports",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			grant, err := parseShare(share)
@@ -111,12 +112,13 @@ documents), or nothing. Only entries whose releasable_to names the partner leave
 		},
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.Fingerprint, "fingerprint", "", "as the partner's people read it out (required)")
-	f.StringSliceVar(&share, "share", nil, "what the partner gets, between commas: "+strings.Join(shareWords, ", "))
+	f.StringVar(&in.Fingerprint, "fingerprint", "", "the card's fingerprint, as the partner's staff read it to you (required)")
+	f.StringSliceVar(&share, "share", nil, "what the partner gets, separated by commas: "+strings.Join(shareWords, ", "))
 	cli.ChoiceFlag(cmd, "share", cli.Choose(shareWords...))
-	f.BoolVar(&in.Replace, "replace", false, "the card of a partner that is there already has changed")
+	f.BoolVar(&in.Replace, "replace", false, "replace the card of an existing partner")
 	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
-	f.IntVar(&in.QuotaMb, "quota-mb", 0, "the most that the partner's records take here, in MiB (256 unless said otherwise)")
+	f.IntVar(&in.QuotaMb, "quota-mb", 0,
+		"the maximum space for the partner's items here, in MiB (default: unchanged, or 256 for a new partner)")
 	cli.RequireFlags(cmd, "give --fingerprint, as the partner's people read it out", "fingerprint")
 	return cmd
 }
@@ -126,7 +128,7 @@ func sayPaired(ctx context.Context, env *cli.Env, gets string) error {
 	if err := env.Say("paired; %s; next: vigie partner status", gets); err != nil {
 		return err
 	}
-	env.Note("Its entries arrive later and share the false-alert budget: 'vigie partner status' says how many of yours they displace.")
+	env.Note("Its entries arrive later and share the false-lead budget: 'vigie partner status' says how many of yours they displace.")
 	if counts := fetchAlertCounts(ctx, env); !counts.CountedAt.IsZero() {
 		env.Note("%s", cli.DescribeDisplaced(&counts))
 	}
@@ -187,8 +189,9 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 func partnerShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "show COUNTRY", Short: "Show a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
-		Long: `'history' stands for all that one country has told the other. Read it to the partner over
-a telephone: at the same step both see the same, or somebody else speaks for one of them.`,
+		Long: `'history' is a digest of everything that one country has sent to the other. Compare it with
+the partner by telephone. At the same step, both countries must see the same value. If they
+do not, somebody is pretending to be one of them.`,
 		Example: "  vigie partner show MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.Partner](env.Client().GetPartner(cmd.Context(), args[0], &client.GetPartnerParams{}))
@@ -225,9 +228,10 @@ a telephone: at the same step both see the same, or somebody else speaks for one
 
 func partnerRotateCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "rotate COUNTRY", Short: "Draw new secrets for the feed to a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
-		Long: "The key that its content is encrypted with, and what hides withheld parts. It happens by itself every 30 days; " +
-			"do it when a medium with a file for the partner was lost.",
+		Use: "rotate COUNTRY", Short: "Replace the secrets of the feed to a partner", Args: cli.ExactArgs(1, "a country code, such as MLI"),
+		Long: `Replaces the key that encrypts the feed, and the secret that hides the fields that are not
+shared. This happens automatically every 30 days. Run the command if a disk or USB stick
+with a file for the partner was lost.`,
 		Example: "  vigie partner rotate MLI",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params := &client.RotatePartnerParams{IdempotencyKey: cli.IdempotencyKey()}
@@ -241,10 +245,10 @@ func partnerRemoveCmd(env *cli.Env) *cobra.Command {
 	sure := false
 	cmd := &cobra.Command{
 		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: cli.ExactArgs(1, "a country code, such as MLI"),
-		Long: `It gets nothing more from here on. What it holds already stays there until it deletes
-it. Its own list is deleted here; the answer says what it was. To withdraw everything
-first, take its grants out of the sharing policy and wait until 'vigie partner status'
-shows that it has verified all steps.`,
+		Long: `The partner gets nothing more, but keeps what it has received until it deletes that data
+itself. The partner's list is deleted here, and the command describes the deleted list. To
+withdraw all your entries first, remove the partner's grants from the sharing policy. Then
+wait until 'vigie partner status' shows that the partner has verified all steps.`,
 		Example: "  vigie partner remove MLI --yes",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if !sure {
@@ -258,22 +262,23 @@ shows that it has verified all steps.`,
 			})
 		},
 	}
-	cmd.Flags().BoolVar(&sure, "yes", false, "I mean it")
+	cmd.Flags().BoolVar(&sure, "yes", false, "confirm that the pairing ends")
 	return cmd
 }
 
 func partnerExportCmd(env *cli.Env) *cobra.Command {
 	params := &client.ExportPartnerFeedParams{}
 	cmd := &cobra.Command{
-		Use: "export COUNTRY FILE", Short: "Write what a partner may see to a file for a courier",
+		Use: "export COUNTRY FILE", Short: "Export the list for a partner as a file for a courier",
 		Args: cli.ExactArgs(2, "a country code and the file to write"),
-		Long: `The file is encrypted to the partner and signed: it may travel on any medium. Without
---from it holds the whole state; with it only what came after that many steps, which is
-smaller: the partner's status says how many it has. There: 'vigie partner import FILE'.
+		Long: `The file is signed, and encrypted for the partner, so it can travel on any medium. Without
+--from, it contains everything that the partner may see. With --from, it contains only the
+changes after that step, and is smaller. The partner's status shows how many steps it has.
+The partner reads the file with 'vigie partner import FILE'.
 
-The file also tells the partner how far its own list was verified here. If the partner was
-restored from a backup and has no link, --lost-after gives back what this country holds of
-that list beyond the steps that are left there.`,
+The file also tells the partner how much of its own list was verified here. If the partner
+was restored from a backup and has no link, --lost-after sends back the part of its list
+that it has lost.`,
 		Example: "  vigie partner export MLI /media/usb/mali.vigie\n  vigie partner export MLI /media/usb/mali.vigie --from 1200",
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			body, err := cli.Download(env.Client().ExportPartnerFeed(cmd.Context(), args[0], params))

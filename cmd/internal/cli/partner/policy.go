@@ -17,8 +17,8 @@ import (
 )
 
 func partnerPolicyCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("policy", "What is shared with whom",
-		`The policy is one file. Change it so:
+	return cli.Group("policy", "Show or change what is shared with partners and other services",
+		`The policy is one file. To change it:
 
   vigie partner policy show > policy.yaml
   vigie partner policy set policy.yaml
@@ -40,18 +40,18 @@ func partnerPolicyCmd(env *cli.Env) *cobra.Command {
 An entry goes only to countries that its releasable_to names, and to none if it has a
 caveat that the policy does not list.
 
-The services of this country see each other's entries whole, until a rule names two. A
-search finds every entry all the same: an officer who may see nothing of it is told that the
-traveller may be wanted, what to do, and whom to call. Only alerts that are to stay discreet
-are kept from services that may see nothing of them; their owner is told.
+The services of this country see each other's entries in full, unless a rule under
+'services' limits this. A search still finds every entry. An officer who may not see the
+entry is told that the traveller may be wanted, what to do, and whom to call. Only discreet
+checks are hidden from a service that may not see them; their owner is told of the lead.
 
-'vigie partner preview' shows what comes of it.`, policyShowCmd(env), policySetCmd(env))
+'vigie partner preview' shows the effect of the policy on an entry.`, policyShowCmd(env), policySetCmd(env))
 }
 
 func policyShowCmd(env *cli.Env) *cobra.Command {
 	params := &client.GetSharingPolicyParams{}
 	cmd := &cobra.Command{
-		Use: "show", Short: "Print the policy in force, as 'set' reads it, or an earlier one", Args: cli.NoArgs,
+		Use: "show", Short: "Print the current or an earlier policy, in the format that 'set' reads", Args: cli.NoArgs,
 		Example: "  vigie partner policy show > policy.yaml\n  vigie partner policy show --revision 3",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			pol, err := cli.Answer[client.SharingPolicy](env.Client().GetSharingPolicy(cmd.Context(), params))
@@ -64,7 +64,7 @@ func policyShowCmd(env *cli.Env) *cobra.Command {
 			return writePolicy(env.Out, pol)
 		},
 	}
-	cmd.Flags().Int64Var(&params.Revision, "revision", 0, "an earlier policy, who put it in force and when")
+	cmd.Flags().Int64Var(&params.Revision, "revision", 0, "print this earlier revision, with who set it and when")
 	return cmd
 }
 
@@ -132,9 +132,9 @@ func readPolicy(b []byte) (client.SharingPolicy, error) {
 
 func policySetCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "set FILE", Short: "Put a policy in force", Args: cli.ExactArgs(1, "a file with the policy, - for standard input"),
-		Long: "The file's revision must be that of the policy in force, as 'show' printed it: " +
-			"what somebody else changed meanwhile is not overwritten. Partners are told within seconds.",
+		Use: "set FILE", Short: "Replace the sharing policy", Args: cli.ExactArgs(1, "a file with the policy, - for standard input"),
+		Long: `The file must have the revision of the current policy, as 'show' printed it. This protects
+changes that somebody else made in the meantime. Partners get the change within seconds.`,
 		Example: "  vigie partner policy set policy.yaml",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			b, err := env.ReadText(args[0])
@@ -178,9 +178,10 @@ func warnOfUnknownServices(ctx context.Context, env *cli.Env, c *client.Client, 
 func partnerPreviewCmd(env *cli.Env) *cobra.Command {
 	partner, service := "", ""
 	cmd := &cobra.Command{
-		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "What a partner, or another service, sees of an entry, and why not more",
+		Use: "preview ENTRY --partner COUNTRY | --service NAME", Short: "Show what a partner or another service sees of an entry, and why",
 		Args: cli.ExactArgs(1, "the id of an entry"),
-		Long: "By the policy in force and the entry as it is now. --json has what the partner or service gets.",
+		Long: `Uses the current policy and the current entry. --json prints the data that the partner or
+the service gets.`,
 		Example: "  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --partner MLI\n" +
 			"  vigie partner preview SEN-0192f0c1-3333-7abc-8def-0123456789ab --service Douanes",
 		RunE: func(cmd *cobra.Command, args []string) error {

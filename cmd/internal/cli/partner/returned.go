@@ -14,17 +14,18 @@ import (
 func countryReturnedCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListReturnedParams{}
 	cmd := &cobra.Command{
-		Use: "returned", Short: "After a loss: the records that partners and posts gave back", Args: cli.NoArgs,
-		Long: `After 'vigie restore' and 'vigie recover', partner countries and edge posts hand in what
-this country had signed for them since, as soon as they come. Entries are on the list
-again as they were signed; what was withheld from all who held them is as in the backup,
-or empty, and is named here: write it anew. Photos come back from whoever had looked at
-them; those that nobody has are counted here. Entries that had been taken away from a
-partner are suspended: withdraw them, or put them in force again. The list has what
-nobody has changed since.
+		Use: "returned", Short: "List the items that partners and posts sent back after a loss of data", Args: cli.NoArgs,
+		Long: `After 'vigie restore' or 'vigie recover', partners and edge posts send back the lost changes
+at their next contact. The entries return to the list as this country had signed them.
+Fields that nobody had received are as in the backup, or empty. The command names these
+fields, so that you can enter them again. Photos come back from those who had opened them,
+and the missing photos are counted. Entries that had been removed from a partner's copy are
+suspended: withdraw them, or activate them again. An item leaves this list when somebody
+changes it.
 
-It begins with who has not answered yet. Such a partner keeps what it holds and gets nothing
-new; so does one that was served under a sharing policy that is lost. See 'vigie country resume'.`,
+The output starts with the partners and posts that have not answered. Such a partner keeps
+its copy and gets nothing new. The same applies to a partner whose sharing policy was lost.
+See 'vigie country resume'.`,
 		Example: "  vigie country returned",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ReturnedList](env.Client().ListReturned(cmd.Context(), params))
@@ -32,7 +33,7 @@ new; so does one that was served under a sharing policy that is lost. See 'vigie
 				for _, u := range page.Unsettled {
 					writeUnsettled(w, &u)
 				}
-				cli.Head(w, "RECORD", "REVISION", "FROM", "CAME BACK", "TO DO")
+				cli.Head(w, "ITEM", "REVISION", "FROM", "CAME BACK", "TO DO")
 				for _, r := range page.Items {
 					cli.Row(w, r.Record, r.Revision, cli.Dash(strings.Join(r.From, " ")), cli.FormatTime(r.At), describeReturned(&r))
 				}
@@ -40,7 +41,7 @@ new; so does one that was served under a sharing policy that is lost. See 'vigie
 			})
 		},
 	}
-	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "most")
+	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of items")
 	return cmd
 }
 
@@ -62,7 +63,7 @@ func describeReturned(r *client.ReturnedRecord) string {
 		words = append(words, "no longer shown to "+strings.Join(r.Leaves, ", ")+": check the sharing policy")
 	}
 	if len(r.NotHeldBy) > 0 {
-		words = append(words, "not held by "+strings.Join(r.NotHeldBy, ", ")+": check whether it was withdrawn, and its releasable_to")
+		words = append(words, "not stored by "+strings.Join(r.NotHeldBy, ", ")+": check whether it was withdrawn, and its releasable_to")
 	} else if r.ReleaseUnknown {
 		words = append(words, "check releasable_to: no partner has given it back")
 	}
@@ -78,12 +79,12 @@ func writeUnsettled(w io.Writer, u *client.UnsettledRecipient) {
 	case "policy_lost":
 		cli.Row(w, u.Recipient+" was served under a sharing policy that is lost. Set it again: 'vigie partner policy --help'.")
 	case "would_lose":
-		cli.Row(w, u.Recipient+" holds records that are off the list because another partner had lost them. Decide on each.")
+		cli.Row(w, u.Recipient+" holds items that are off the list because another partner had lost them. Decide on each.")
 	case "no_answer":
 		cli.Row(w, u.Recipient+" has not answered yet with what it holds. If this cluster has a new address, see 'vigie status'.")
 	}
 	if len(u.Unread) > 0 {
-		cli.Row(w, u.Recipient+" holds records that could not be recovered: "+strings.Join(u.Unread, " "))
+		cli.Row(w, u.Recipient+" holds items that could not be recovered: "+strings.Join(u.Unread, " "))
 	}
 	if !u.HeldBack {
 		return
@@ -98,11 +99,11 @@ func writeUnsettled(w io.Writer, u *client.UnsettledRecipient) {
 func countryResumeCmd(env *cli.Env) *cobra.Command {
 	var in client.FeedResumption
 	cmd := &cobra.Command{
-		Use: "resume COUNTRY", Short: "After a loss: serve a partner the list as it is now",
+		Use: "resume COUNTRY", Short: "Resume sending the list to a partner after a loss of data",
 		Args: cli.ExactArgs(1, "a country code, such as MLI, or post/NAME"),
-		Long: `Read 'vigie country returned' first. The partner loses the records that it has not given
-back, and gets what the sharing policy in force shows it. For an edge post,
-post/NAME only ends the wait for its answer; 'vigie cluster confirm' gives it new entries.`,
+		Long: `Read 'vigie country returned' first. The partner loses the items that it has not given back,
+and gets what the sharing policy now allows. For an edge post, post/NAME only ends the wait
+for its answer; 'vigie cluster confirm' gives it new entries.`,
 		Example: "  vigie country resume MLI --reason 'the sharing policy is as before the fire'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in.Recipient = args[0]

@@ -7,7 +7,7 @@ import (
 	"vigie/cmd/internal/cli"
 )
 
-const fromDocumentUsage = "what was read from a document, and not just stated: parents, birth_place"
+const fromDocumentUsage = "the answers that you read in a document, and did not only hear: parents, birth_place"
 
 // The values of --cannot-answer and --from-document.
 var (

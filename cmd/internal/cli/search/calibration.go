@@ -16,16 +16,16 @@ import (
 
 // CalibrationCmd returns the command 'vigie calibration'.
 func CalibrationCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("calibration", "Show or change what a face score is worth, for the whole cluster",
-		`The calibration turns face scores into evidence and thresholds. The one in force is
-part of the replicated state; putting another in force is a decision with a reason,
-recorded for good. 'vigie calibrate' makes a file.`,
+	return env.NodeGroup("calibration", "Show or change the calibration of face scores, for the whole cluster",
+		`The calibration turns face scores into evidence and thresholds. All nodes share the same
+calibration. A change needs a reason, and is recorded permanently. 'vigie calibrate' makes a
+calibration file.`,
 		calibrationShowCmd(env), calibrationAdoptCmd(env), calibrationHistoryCmd(env))
 }
 
 func calibrationShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "show", Short: "Show the calibration in force and which node uses it", Args: cli.NoArgs,
+		Use: "show", Short: "Show the current calibration, and which nodes use it", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			return cli.Receive[client.Calibration](env.Client().GetCalibration(cmd.Context())).Emit(env, writeCalibration)
 		},
@@ -34,7 +34,7 @@ func calibrationShowCmd(env *cli.Env) *cobra.Command {
 
 func calibrationHistoryCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "history", Short: "List all decisions, the newest first", Args: cli.NoArgs,
+		Use: "history", Short: "List all changes of the calibration, the newest first", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			cal, err := cli.Answer[client.Calibration](env.Client().GetCalibration(cmd.Context()))
 			if err != nil {
@@ -46,7 +46,7 @@ func calibrationHistoryCmd(env *cli.Env) *cobra.Command {
 					cli.Row(w, d.Number, cli.FormatTime(d.At), d.Index, d.Version, cli.Dash(d.Previous), d.Model, fmt.Sprintf("%.13s", d.By), d.Reason)
 				}
 				if !cal.Recorded {
-					cli.Row(w, "no decision yet: each node takes what its release ships")
+					cli.Row(w, "no decision yet: each node takes what its version ships")
 				}
 			})
 		},
@@ -57,17 +57,18 @@ func calibrationAdoptCmd(env *cli.Env) *cobra.Command {
 	var reason, previous string
 	var dry, shipped, second bool
 	cmd := &cobra.Command{
-		Use: "adopt FILE --reason TEXT", Short: "Put a calibration file in force", Args: cli.Args(cobra.MaximumNArgs(1), "one file"),
-		Long: `Checks the file, brings it to a majority of the nodes and records the decision with who,
-when and why. Every node then projects its gallery anew; until that is done it answers
-with the earlier calibration, holds both galleries in memory, and every lead names the
-one that was used. The answer shows the threshold and the groups now and then; --dry-run
-shows that alone. Bring all nodes to a release with this command first: an older one
-stops at the decision, which it does not know.
+		Use:   "adopt FILE --reason TEXT",
+		Short: "Make the cluster use another calibration", Args: cli.Args(cobra.MaximumNArgs(1), "one file"),
+		Long: `Checks the file, copies it to a majority of the nodes, and records who decided, when and
+why. Every node then rebuilds its face gallery. Until it has finished, the node answers with
+the earlier calibration and keeps both galleries in memory. Every lead names the calibration
+that was used. The command prints the threshold and the groups before and after the change;
+--dry-run only prints them. First upgrade all nodes to a version that has this command: an
+older node stops when it receives the change.
 
-A file for two encoders (from 'vigie calibrate DIR --recipe') takes the place of what
-the nodes with that second encoder compare by; ask one of them. The others keep it and
-go on with dlib's.`,
+A file for two encoders (from 'vigie calibrate DIR --recipe') applies to the nodes that run
+that second encoder, so send the command to one of those nodes. The other nodes store the
+file, and keep using dlib's calibration.`,
 		Example: `  vigie calibration adopt calibration.json --reason 'fitted on 400 more officials' --dry-run
   vigie calibration adopt --shipped --reason 'the release of May brings a larger cohort'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -89,10 +90,11 @@ go on with dlib's.`,
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why, in at least 10 characters (required)")
-	cmd.Flags().StringVar(&previous, "previous", "", "the version that must be in force (default: the one that is)")
+	cmd.Flags().StringVar(&previous, "previous", "",
+		"refuse the change unless this calibration version is in use (default: the current version)")
 	cmd.Flags().BoolVar(&dry, "dry-run", false, "only show what would change")
-	cmd.Flags().BoolVar(&shipped, "shipped", false, "take the calibration that this program brings")
-	cmd.Flags().BoolVar(&second, "second", false, "with --shipped: the one for dlib and the recommended second encoder")
+	cmd.Flags().BoolVar(&shipped, "shipped", false, "use the program's built-in calibration")
+	cmd.Flags().BoolVar(&second, "second", false, "with --shipped: use the calibration for dlib and the recommended second encoder")
 	return cmd
 }
 
@@ -142,12 +144,12 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 	cli.Row(w, "in force", cal.Version)
 	cli.Row(w, "used here", cal.Used+" ("+calibrationState(string(cal.State), cal.Projected, cal.ToProject)+")")
 	if !cal.Recorded {
-		cli.Row(w, "decision", "none: each node takes what its release ships")
+		cli.Row(w, "decision", "none: each node takes what its version ships")
 	} else {
 		writeDecision(w, "decided", cal.History, cal.Version)
 	}
 	if cal.Shipped != cal.Version {
-		cli.Row(w, "shipped", cal.Shipped, "this node's release brings another; it takes effect only when it is adopted")
+		cli.Row(w, "shipped", cal.Shipped, "this node's version brings another; it takes effect only when it is adopted")
 	}
 	if s := cal.Second; s.Version != "" {
 		cli.Row(w, "both encoders", s.Version)
@@ -158,7 +160,7 @@ func writeCalibration(w io.Writer, cal *client.Calibration) {
 			writeDecision(w, "  decided", cal.History, s.Version)
 		}
 		if !s.Recorded && s.Configured != s.Version {
-			cli.Row(w, "  shipped", s.Configured, "this node's release brings another: 'vigie calibration adopt --shipped --second'")
+			cli.Row(w, "  shipped", s.Configured, "this node's version brings another: 'vigie calibration adopt --shipped --second'")
 		}
 		if s.Recorded && s.Configured != s.Version {
 			cli.Row(w, "  configured", s.Configured, "this node's configuration names another; the decision counts")

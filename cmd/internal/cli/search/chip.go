@@ -20,11 +20,11 @@ func matchChipCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	var live []string
 	var dg1, dg2 string
 	cmd := &cobra.Command{
-		Use: "chip FILE…", Short: "Match the zone and the portrait from a document's chip",
-		Long: `Takes the files DG1 (the zone) and DG2 (the portrait) as a desk reader saves them, or the
-folder that holds them. They are told apart by their content, and the chip's other files
-are passed over. The chip's signature is not verified: its data does not prove that the
-document is genuine.`,
+		Use: "chip FILE…", Short: "Search with the MRZ and the portrait from a document's chip",
+		Long: `Takes the files DG1 (the machine-readable zone, or MRZ) and DG2 (the portrait) as a desk
+reader saves them, or the folder that contains them. The files are recognised by their
+content, and the chip's other files are ignored. The chip's signature is not verified: its
+data does not prove that the document is genuine.`,
 		Example: "  vigie match chip DG1.bin DG2.bin --photo traveller.jpg --purpose border_check --reason 'primary inspection'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			req, err := f.request()

@@ -19,12 +19,12 @@ var (
 
 // HitCmd returns the command 'vigie hit'.
 func HitCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("hit", "Say what became of a lead, and follow the second line's queue",
-		`A lead becomes a hit when a person confirms it: two, where the entry asks to hold,
-refuse or search somebody. Every verdict is kept with who, when, where and on what
-ground. A referral can carry the traveller's photo and data, for the second line alone.
-Entries that ask for a discreet check are not shown to officers; what was found on them
-waits here for the second line.`,
+	return env.NodeGroup("hit", "Give verdicts on leads, and follow the second line's queue",
+		`A lead becomes a hit when a person confirms it. Two people must confirm if the entry asks to
+hold, refuse or search somebody. Every verdict is stored with its author, time, post and
+grounds. A referral can include the traveller's photo and data, for the second line only.
+Officers do not see entries that ask for a discreet check: those leads wait here for the
+second line.`,
 		hitReportCmd(env), hitListCmd(env), hitWatchCmd(env), hitShowCmd(env), hitDecideCmd(env), hitClearCmd(env), hitExportCmd(env),
 		hitTravellerCmd(env), hitFollowUpCmd(env), hitAwaitCmd(env), hitShiftCmd(env), hitAnswerCmd(env), hitSkipCmd(env),
 		hitHandoverCmd(env), hitCorrectCmd(env), hitClearancesCmd(env),
@@ -39,8 +39,8 @@ type verdictFlags struct {
 
 func (f *verdictFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
-	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "what it rests on: "+strings.Join(grounds, ", ")+"; may be repeated")
-	cmd.Flags().StringVar(&f.note, "note", "", "more, if need be; never who the traveller is")
+	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "the ground for the verdict: "+strings.Join(grounds, ", ")+"; may be repeated")
+	cmd.Flags().StringVar(&f.note, "note", "", "an optional note; never write who the traveller is")
 	cli.ChoiceFlag(cmd, "verdict", cli.Choose(verdicts...))
 	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
 }
@@ -63,16 +63,16 @@ func hitReportCmd(env *cli.Env) *cobra.Command {
 	f, traveller, file, entry, rank := &verdictFlags{}, &travellerFlags{}, "", "", 1
 	var sameAs string
 	cmd := &cobra.Command{
-		Use: "report --lead FILE", Short: "Say what became of a candidate of a lead", Args: cli.NoArgs,
-		Long: `Reads a lead as 'vigie match … --json' printed it; any node takes it. The verdict
-possible passes the traveller on to the second line, with all the leads of the search
-and a ticket number. A node that is cut off keeps the
-verdict and sends it on when the link is back. Reported documents are ranked after the
-candidates: confirmed says that it is the reported document, not_same_person that it is
-another.
+		Use: "report --lead FILE", Short: "Give a verdict on a candidate of a lead", Args: cli.NoArgs,
+		Long: `Reads a lead that 'vigie match … --json' printed. You can send the verdict to any node. The
+verdict 'possible' refers the traveller to the second line, with all the leads of the search
+and a ticket number. A node that is cut off stores the verdict, and sends it when the link
+returns. Reported documents are ranked after the candidates. For a document, 'confirmed'
+means that it is the reported document, and 'not_same_person' means that it is a different
+document.
 
-A referral carries what the lead's MRZ says of the traveller, and what --photo, --name,
---father and the like add. It stands if they can't be sent.`,
+A referral includes the traveller's data from the lead's MRZ, and from flags such as
+--photo, --name and --father. The referral is valid even if this data cannot be sent.`,
 		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'lane 3' --json >lead.json
   vigie hit report --lead lead.json --rank 1 --verdict not_same_person --ground face_compared,document_examined
   vigie hit report --lead lead.json --verdict possible --photo probe.jpg`,
@@ -108,7 +108,7 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo, 
 	f.add(cmd)
 	traveller.add(cmd)
 	cmd.Flags().StringVar(&file, "lead", "", "file with the lead, - for standard input (required)")
-	cmd.Flags().IntVar(&rank, "rank", rank, "which candidate")
+	cmd.Flags().IntVar(&rank, "rank", rank, "the candidate's rank in the lead")
 	cmd.Flags().StringVar(&entry, "entry", "", "which candidate, by the id of its entry; or which document, by the id of its report")
 	cmd.Flags().StringVar(&sameAs, "same-as", "", "the ticket under which this traveller already waits or is held at this post")
 	_ = cmd.MarkFlagFilename("lead", "json")
@@ -118,7 +118,7 @@ A referral carries what the lead's MRZ says of the traveller, and what --photo, 
 func hitSkipCmd(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
-		Use: "skip --lead FILE", Short: "Tell the second line that a lead or a question was left open", Args: cli.NoArgs,
+		Use: "skip --lead FILE", Short: "Tell the second line that a lead got no verdict, or a question no answer", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			lead, err := readLead(env, file)
 			if err != nil {
@@ -198,9 +198,10 @@ func hitDecideCmd(env *cli.Env) *cobra.Command {
 	f := &verdictFlags{}
 	var revision int64
 	cmd := &cobra.Command{
-		Use: "decide RECORD", Short: "Decide as the second line", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
-		Long: `The account that has confirmed already does not count twice. The verdict possible opens a
-decided record again; what was said before stays in it.
+		Use:   "decide RECORD",
+		Short: "Give the second line's verdict on a record", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
+		Long: `The same account cannot confirm twice. The verdict 'possible' reopens a decided record, and
+the earlier verdicts stay in the record.
 
 A decision erases the traveller's data unless it confirms the hit. To decide not_same_person
 and clear the traveller by the referral's document number, use 'vigie hit clear --decide'.`,

@@ -107,10 +107,10 @@ func hitTravellerCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "traveller RECORD", Short: "Show the photo and data that came with a referral",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
-		Long: `For the second line, and for an officer while the traveller is at his post.
-Each look is audited. The node erases the attachment with
-the decision unless the hit is confirmed, and after 72 hours without a decision. It can't
-erase what --photos or --json wrote: delete that yourself.`,
+		Long: `The second line can use this command, and so can an officer while the traveller is at his
+post. Each use is audited. The node erases the photo and data at the decision, unless the
+hit is confirmed. Without a decision, it erases them after 72 hours. The node cannot erase
+what you saved with --photos or --json: delete those files yourself.`,
 		Example: "  vigie hit traveller SEN-0192f0c1-… --photos /dev/shm",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			a, err := cli.Answer[client.Attachment](env.Client().GetAttachment(cmd.Context(), args[0]))
@@ -124,7 +124,7 @@ erase what --photos or --json wrote: delete that yourself.`,
 			return env.Print(a, func(w *cli.Printer) { writeAttachment(w, a, files) })
 		},
 	}
-	cmd.Flags().StringVar(&dir, "photos", "", "folder to write the photos to, unsealed")
+	cmd.Flags().StringVar(&dir, "photos", "", "folder to write the photos to, not encrypted")
 	_ = cmd.MarkFlagDirname("photos")
 	return cmd
 }

@@ -30,21 +30,21 @@ type clearFlags struct {
 func hitClearCmd(env *cli.Env) *cobra.Command {
 	f := &clearFlags{env: env}
 	cmd := &cobra.Command{
-		Use: "clear RECORD", Short: "Remember that a traveller is another person, so that no post holds them up again",
+		Use: "clear RECORD", Short: "Clear a traveller who is not the wanted person, to prevent further stops",
 		Args: cli.ExactArgs(1, "the id of a record that says not_same_person"),
-		Long: `With the traveller's agreement. Whoever shows one of the documents then gets no lead for
-this entry, unless the face says otherwise; one line tells the officer when they were ruled
-out. Where the entry has a photo, the officer is asked for one first. Kept are hashes of
-the numbers, until the end date.
+		Long: `Get the traveller's agreement first. This entry then raises no lead on a person who shows
+one of the cleared documents, unless the face matches the entry. One line tells the officer
+when the traveller was cleared. If the entry has a photo, the officer is first asked to take
+a photo. Only hashes of the document numbers are stored, until the end date.
 
 A decision erases the document number that came with the referral. --decide reads that
 number first, gives the verdict not_same_person, and clears. After a decision, give the
 number with --document.
 
---misused-identity: the wanted person uses this traveller's name or document. Then the
-entry is left out of the traveller's leads, if a photo is searched and the face speaks
-against the entry's. A document that the entry lists can be cleared only so, and only by an
-administrator of the entry's owner.`,
+Give --misused-identity if the wanted person uses this traveller's name or document. The
+entry is then left out of the traveller's leads, if a photo is searched and the face differs
+from the entry's face. A document that the entry lists can be cleared only with this flag,
+and only by an administrator of the entry's owner.`,
 		Example: `  vigie hit clear SEN-0192f0c1-… --decide --ground face_compared --until 2027-06-30 --reason 'stopped twice for a resemblance'
   vigie hit clear SEN-0192f0c1-… --document A00123456 --until 2027-06-30 --reason 'stopped twice for a resemblance'
   vigie hit clear SEN-0192f0c1-… --withdraw --reason "at the traveller's wish"`,
@@ -64,11 +64,11 @@ administrator of the entry's owner.`,
 	fl := cmd.Flags()
 	fl.StringSliceVar(&f.in.Documents, "document", nil, "number of a document of the traveller; may be repeated")
 	fl.BoolVar(&f.decide, "decide", false, "first decide not_same_person; without --document, take the numbers from the referral")
-	fl.StringSliceVar(&f.grounds, "ground", nil, "with --decide, what the verdict rests on: "+strings.Join(grounds, ", "))
+	fl.StringSliceVar(&f.grounds, "ground", nil, "with --decide, the ground for the verdict: "+strings.Join(grounds, ", "))
 	fl.StringVar(&f.until, "until", "", "the last day, such as 31/12/2027, less than a year ahead")
 	cli.ReadFlags(cmd, cli.AsUsageReader(cli.ReadDay), "until")
 	fl.BoolVar(&f.in.MisusedIdentity, "misused-identity", false, "the wanted person uses the traveller's identity")
-	fl.BoolVar(&f.withdraw, "withdraw", false, "forget the traveller again")
+	fl.BoolVar(&f.withdraw, "withdraw", false, "revoke the clearance")
 	fl.StringVar(&f.in.Reason, "reason", "", "why (required); never who the traveller is")
 	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
 	cmd.MarkFlagsMutuallyExclusive("decide", "withdraw")
@@ -109,7 +109,7 @@ func (f *clearFlags) clearTraveller(ctx context.Context, record string) error {
 		return err
 	}
 	return f.env.Print(out, func(w *cli.Printer) {
-		w.Rowf("The holder of the document is not held up for this entry again, until %s, unless the face says otherwise.", f.until)
+		w.Rowf("The holder of the document is not stopped for this entry again, until %s, unless the face says otherwise.", f.until)
 	})
 }
 

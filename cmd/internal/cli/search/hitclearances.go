@@ -14,14 +14,14 @@ func hitClearancesCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListClearancesParams{}
 	cmd := &cobra.Command{
 		Use: "clearances", Short: "List the travellers who are cleared of an entry, here or by a partner", Args: cli.NoArgs,
-		Long: "'vigie hit clear RECORD --withdraw' revokes one.",
+		Long: "To revoke a clearance, use 'vigie hit clear RECORD --withdraw'.",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ClearanceList](env.Client().ListClearances(cmd.Context(), params))
 			return reply.Print(env, writeClearances)
 		},
 	}
-	cmd.Flags().StringVar(&params.EntryId, "entry", "", "only those on this entry")
-	cmd.Flags().IntVar(&params.Limit, "limit", 0, "only so many of the newest")
+	cmd.Flags().StringVar(&params.EntryId, "entry", "", "only clearances for this entry")
+	cmd.Flags().IntVar(&params.Limit, "limit", 0, "show only this many clearances, the newest")
 	return cmd
 }
 

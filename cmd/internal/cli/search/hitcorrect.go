@@ -21,8 +21,8 @@ func hitCorrectCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "correct RECORD", Short: "Correct a referred traveller's data, or add your photo",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
-		Long: `For people of the second line. Each flag replaces one field, and the others stay. What the
-officer sent is kept, and the handover page shows both.`,
+		Long: `Only the second line can use this command. Each flag replaces one field, and the others
+stay. What the officer sent is kept, and the handover page shows both.`,
 		Example: "  vigie hit correct SEN-0192f0c1-… --name 'Landing SAMBOU' --father Ansou --photo second-line.jpg",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if *f == (correctionFlags{}) {
@@ -43,7 +43,7 @@ officer sent is kept, and the handover page shows both.`,
 	}
 	f.add(cmd)
 	cmd.Flags().StringVar(&f.sex, "sex", "", "M, F or X")
-	cmd.Flags().StringVar(&f.nationality, "nationality", "", "a country's code, name or demonym")
+	cmd.Flags().StringVar(&f.nationality, "nationality", "", "a country's code or name, or a word such as Senegalese")
 	cli.ReadFlags(cmd, func(t *cli.Typed, flag, text string) string { return string(t.Sex(flag, text)) }, "sex")
 	cli.ReadFlags(cmd, (*cli.Typed).Country, "nationality")
 	return cmd

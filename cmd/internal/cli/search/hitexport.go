@@ -24,14 +24,15 @@ func hitExportCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "export RECORD", Short: "Write the signed file on a hit for a court",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list --status confirmed' shows hits"),
-		Long: `One ZIP archive: the traveller, the entry as it stood, the verdicts, who saw and did what,
-and what the score of a face was worth; dossier.html is to be read. All nodes are asked for
-their audit logs; the file names those that are cut off. Whoever gets it checks it with
-'vigie audit verify FILE', without a network. The disclosure is recorded with its recipient.
+		Long: `Writes a ZIP archive with the traveller's data, the entry as it was at the search, the
+verdicts, the audit events, and the meaning of the face score. Open dossier.html to read it.
+All nodes are asked for their audit logs; the file names the nodes that are cut off. The
+recipient checks the file with 'vigie audit verify FILE', without a network. The disclosure
+is recorded with its recipient.
 
-It holds names and photos. With --encrypt it is readable only by whoever has the private key
-(age, X25519): the court makes one with 'vigie backup key' or age-keygen, and opens the file
-with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
+The file contains names and photos. With --encrypt it is readable only by whoever has the
+private key (age, X25519): the court makes a key with 'vigie backup key' or age-keygen, and
+opens the file with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 		Example: "  vigie hit export SEN-0192f0c1-… --to dossier.zip --recipient 'Tribunal de Dakar, " +
 			"3e cabinet' --reason 'requisition 112/2026'\n" +
 			"  vigie hit export SEN-0192f0c1-… --to dossier.zip.age --encrypt age1… --recipient 'Tribunal de Dakar' --reason 'requisition 112/2026'",
@@ -61,10 +62,11 @@ with 'vigie audit verify FILE --identity KEY-FILE --open dossier.zip'.`,
 		},
 	}
 	cmd.Flags().StringVar(&file, "to", "", "file to write (required)")
-	cmd.Flags().StringVar(&in.Recipient, "recipient", "", "who gets it: the office, not a person (required)")
-	cmd.Flags().StringArrayVar(&encrypt, "encrypt", nil, "public key of whoever may read it, age1…; may be repeated")
+	cmd.Flags().StringVar(&in.Recipient, "recipient", "", "the office that gets the file; not a person (required)")
+	cmd.Flags().StringArrayVar(&encrypt, "encrypt", nil, "encrypt the file for this public key, age1…; may be repeated")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, such as the number of the requisition (required)")
-	cmd.Flags().BoolVar(&in.Unconfirmed, "unconfirmed", false, "also for a record that nobody has confirmed: a court looks into a mistake")
+	cmd.Flags().BoolVar(&in.Unconfirmed, "unconfirmed", false,
+		"allow a record that nobody has confirmed, for a court that examines a mistake")
 	cmd.Flags().BoolVar(&requiresComplete, "require-complete", false, cli.RequireCompleteHelp)
 	_ = cmd.MarkFlagFilename("to", "zip")
 	cli.RequireFlags(cmd, "say where to write it, who gets it and why: --to FILE --recipient OFFICE --reason TEXT",

@@ -19,7 +19,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	var atPost bool
 	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
-		Use: "list", Short: "List what waits for the second line, or the hits", Args: cli.NoArgs,
+		Use: "list", Short: "List the records that wait for the second line, or the hits", Args: cli.NoArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if all || attention || atPost || ticket != "" {
@@ -46,10 +46,11 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&post, "post", "", "only the records of this post")
 	f.StringVar(&ticket, "ticket", "", "all records of the traveller with this ticket, such as 482-913")
 	f.BoolVar(&all, "all", false, "records of every status")
-	f.BoolVar(&attention, "attention", false, "releases, calls to an owner, skipped leads, and strong leads dismissed alone")
+	f.BoolVar(&attention, "attention", false,
+		"only releases, calls to an owner, skipped leads, and strong leads that officers dismissed alone")
 	f.BoolVar(&atPost, "at-post", false, "travellers who wait, are held or are to be released")
-	f.IntVar(&limit, "limit", limit, "most records to show, 1 to 500")
-	f.StringVar(&before, "before", "", "go on where the last page ended")
+	f.IntVar(&limit, "limit", limit, "maximum number of records to show, 1 to 500")
+	f.StringVar(&before, "before", "", "continue where the last page ended")
 	return cmd
 }
 
@@ -116,10 +117,9 @@ func describeSubject(l cli.Language, name string, d *client.ReferredDocument) st
 func hitWatchCmd(env *cli.Env) *cobra.Command {
 	since := ""
 	cmd := &cobra.Command{
-		Use: "watch", Short: "Print what changes, as it changes, until interrupted", Args: cli.NoArgs,
-		Long: `Waits at the node and prints a line for each record that is new or has changed. The place
-at the end of a line is where --since goes on after an interruption, so that nothing is
-missed.`,
+		Use: "watch", Short: "Print new and changed records until you interrupt the command", Args: cli.NoArgs,
+		Long: `Prints a line for each record that is new or has changed. Each line ends with a position.
+After an interruption, give the last position to --since, so that you miss nothing.`,
 		Example: "  vigie hit watch\n  vigie hit watch --since 4711.1",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
@@ -150,7 +150,7 @@ missed.`,
 			}
 		},
 	}
-	cmd.Flags().StringVar(&since, "since", "", "the place to go on from (default: what is new from now on)")
+	cmd.Flags().StringVar(&since, "since", "", "the position to continue from (default: now)")
 	return cmd
 }
 
@@ -165,7 +165,7 @@ func printChange(env *cli.Env, a *client.Adjudication) error {
 
 func hitShowCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "show RECORD", Short: "Show what people made of a candidate",
+		Use: "show RECORD", Short: "Show a record with its verdicts and measures",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
@@ -229,11 +229,12 @@ func describeAccount(id, login string) string { return strings.TrimSpace(login +
 func hitReportsCmd(env *cli.Env) *cobra.Command {
 	waiting := false
 	cmd := &cobra.Command{
-		Use: "reports", Short: "List what partner countries report on our entries, and we on theirs", Args: cli.NoArgs,
-		Long: `When a lead on a partner's entry is decided here, its owner is told: entry, verdict, post,
-time, and a pseudonym of the officer, nothing of the traveller. It goes with the feed to
-that partner, also by courier, however long the link is down. The owner acknowledges it
-within 12 hours; after that it is LATE.`,
+		Use: "reports", Short: "List the hit reports received from partners and sent to them", Args: cli.NoArgs,
+		Long: `When a lead on a partner's entry is decided here, the partner gets a report. The report
+gives the entry, the verdict, the post, the time and a pseudonym of the officer, but nothing
+about the traveller. It travels with the feed, by link or by courier, and waits for as long
+as the link is down. The partner must acknowledge the report within 12 hours. After that,
+the report is marked LATE.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			params := &client.ListHitReportsParams{Waiting: waiting, Limit: 500}
 			reply := cli.Receive[client.HitReportList](env.Client().ListHitReports(cmd.Context(), params))
@@ -256,7 +257,7 @@ within 12 hours; after that it is LATE.`,
 			})
 		},
 	}
-	cmd.Flags().BoolVar(&waiting, "waiting", false, "only those that nobody has acknowledged")
+	cmd.Flags().BoolVar(&waiting, "waiting", false, "only reports that nobody has acknowledged")
 	return cmd
 }
 

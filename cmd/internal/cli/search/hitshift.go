@@ -29,7 +29,7 @@ type shiftOutput struct {
 func hitShiftCmd(env *cli.Env) *cobra.Command {
 	hours := 12
 	cmd := &cobra.Command{
-		Use: "shift", Short: "Count your own checks, and list what became of your leads", Args: cli.NoArgs,
+		Use: "shift", Short: "Count your own checks, and list the results of your leads", Args: cli.NoArgs,
 		Example: "  vigie hit shift --hours 8",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if hours < 1 || hours > maxShiftHours {
@@ -48,12 +48,12 @@ func hitShiftCmd(env *cli.Env) *cobra.Command {
 			return env.Print(out, func(w *cli.Printer) { writeShift(w, &out) })
 		},
 	}
-	cmd.Flags().IntVar(&hours, "hours", hours, "how far to look back")
+	cmd.Flags().IntVar(&hours, "hours", hours, "how many hours to look back")
 	return cmd
 }
 
 func writeShift(w *cli.Printer, s *shiftOutput) {
-	w.Rowf("Since %s: %d searches at this node, %d with an alert.", cli.FormatTime(s.Since), s.Searches, s.Alerts)
+	w.Rowf("Since %s: %d searches at this node, %d with a lead.", cli.FormatTime(s.Since), s.Searches, s.Alerts)
 	if s.Skipped > 0 {
 		w.Rowf("Leads and questions skipped: %d.", s.Skipped)
 	}
@@ -78,7 +78,8 @@ func hitAwaitCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
 		Use: "await RECORD", Short: "Wait until the second line has answered your referral",
 		Args: cli.ExactArgs(1, "the id of a record, as 'vigie hit report' printed it"),
-		Long: "Ends with a decision, or when somebody has confirmed and another person must.",
+		Long: `The command ends when the referral is decided, or when one person has confirmed it and a
+second confirmation is needed.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, ctx := env.Client(), cmd.Context()
 			for seen, warned := "", false; ; {

@@ -37,11 +37,11 @@ func matchManifestCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 or ods) of at most 5,000 persons; - reads standard input. Each traveller is one audited
 search, and nothing of the file is kept. --timeout is 10 minutes unless it is given.
 
-Alerts are printed first, then travellers who are not screened, those to check at the desk
+Leads are printed first, then travellers who are not screened, those to check at the desk
 (need_more in --json), and those with warnings or who were ruled out before; --json lists
 everybody in the order of the file. A traveller whose name, birth or document could not be
-read in full is not screened, unless the rest is enough for an alert.
-The exit code is 1 if the node broke off before it had searched everybody.`,
+read in full is not screened, unless the rest is enough for a lead. The exit code is 1 if
+the node was interrupted before it had searched everybody.`,
 		Example: "  vigie match manifest ferry.xlsx --purpose border_check --reason 'ferry from Banjul, 14:00'",
 		Args:    cli.ExactArgs(1, "the file of the manifest"),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -28,13 +28,15 @@ type probeFlags struct {
 // MatchCmd returns the command 'vigie match'.
 func MatchCmd(env *cli.Env) *cobra.Command {
 	f := &probeFlags{env: env}
-	cmd := cli.Group("match", "Ask who a traveller may be",
-		`Sends a probe to a node and prints the lead: its outcome (none, refer, need more or not
-checked) and the candidates with the evidence for and against each. A border check lists
-those that pass the threshold; second_line_check and investigation list the others too.
-Need more is a routine question: repeat the search with the flags that it names.
-An empty list is not a clearance, and a first rank is not an identification; a person
-decides. Every search is audited with purpose and reason.`,
+	cmd := cli.Group("match", "Search the list for a traveller, a document or an object",
+		`Sends the traveller's data to a node and prints the lead: its outcome (none, refer, need
+more or not checked), and the candidates with the evidence for and against each. A border
+check lists only the candidates that pass the threshold. The purposes second_line_check and
+investigation list the other candidates too. 'Need more' is a routine question: repeat the
+search with the flags that the answer names.
+
+An empty list does not prove that the traveller is not wanted, and the first candidate is
+not an identification. A person decides. Every search is audited with purpose and reason.`,
 		matchPhotoCmd(env, f), matchNameCmd(env, f), matchMRZCmd(env, f), matchDocumentCmd(env, f),
 		matchManifestCmd(env, f), matchScanCmd(env, f), matchChipCmd(env, f),
 		matchObjectCmd(f, client.ObjectKindBoat, "NAME|REGISTRATION", "Look up a boat by its name or registration", "SL-1234"),
@@ -44,15 +46,15 @@ decides. Every search is audited with purpose and reason.`,
 	pf.StringVar(&f.birth, "birth", "", "date of birth, such as 1984-03-17, 17/03/1984, 1984 or 'vers 1980'")
 	pf.StringVar(&f.birthTo, "birth-to", "", "end of a range of dates of birth")
 	pf.StringVar(&f.birthPlace, "birth-place", "", "place of birth; goes with --birth")
-	pf.StringVar(&f.father, "father", "", "the father's name; the given name will do")
+	pf.StringVar(&f.father, "father", "", "the father's name; the given name is enough")
 	pf.StringVar(&f.mother, "mother", "", "the mother's name")
 	pf.StringSliceVar(&f.fromDocument, "from-document", nil, fromDocumentUsage)
 	pf.StringSliceVar(&f.cannotAnswer, "cannot-answer", nil, "what the traveller cannot give: "+strings.Join(questions, ", "))
 	pf.StringVar(&f.sex, "sex", "", "M, F or X")
-	pf.StringVar(&f.nationality, "nationality", "", "a country's code, name or demonym")
+	pf.StringVar(&f.nationality, "nationality", "", "a country's code or name, or a word such as Senegalese")
 	pf.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required)")
 	pf.StringVar(&f.reason, "reason", "", "why this person is searched now (required)")
-	pf.IntVar(&f.limit, "limit", 10, "most candidates to show, 1 to 50")
+	pf.IntVar(&f.limit, "limit", 10, "maximum number of candidates to show, 1 to 50")
 	pf.BoolVar(&env.Explain, "explain", false, cli.FiguresUsage+", and how names were compared, word by word")
 	pf.Int64Var(&f.minIndex, "min-index", 0, "wait until the node has applied this index")
 	cli.ChoiceFlag(cmd, "purpose", cli.Purposes)
@@ -64,7 +66,7 @@ decides. Every search is audited with purpose and reason.`,
 
 func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "photo FILE…", Short: "Match one to four photos of the same person",
+		Use: "photo FILE…", Short: "Search with one to four photos of the same person",
 		Example: `  vigie match photo probe.jpg --purpose border_check --reason 'primary inspection, lane 3'
   vigie match photo a.jpg b.jpg --name 'Mamadu Djallo' --birth 1984 --purpose second_line_check --reason 'forged visa'`,
 		Args: cli.Args(cobra.RangeArgs(1, 4), "one to four photos"),
@@ -98,9 +100,10 @@ func matchPhotoCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 			return runMatch(cmd.Context(), env, req, nil)
 		},
 	}
-	cmd.Flags().StringVar(&f.face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the refusal listed them")
+	cmd.Flags().StringVar(&f.face, "face", "",
+		"LEFT,TOP,RIGHT,BOTTOM: the face to use if the photo has several; the error message lists them")
 	cmd.Flags().StringVar(&f.document, "document", "",
-		"a photo of the portrait in the document; the others then show the person present, and both are compared")
+		"a photo of the document's portrait; the other photos then show the traveller, who is also compared with the portrait")
 	cmd.Flags().StringArrayVar(&f.names, "name", nil, "a name to compare as well; may be repeated")
 	f.addPhotoFlag(cmd)
 	return cmd
@@ -132,7 +135,7 @@ func readPicturesOf(source client.PhotoInputSource, files ...string) (pictures [
 
 func matchNameCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "name NAME…", Short: "Match a name, in any spelling",
+		Use: "name NAME…", Short: "Search for a name, in any spelling",
 		Long:    "All arguments together are one name: quotes are not needed.",
 		Example: "  vigie match name Mamadu Djallo --birth 1984-05 --purpose border_check --reason 'primary inspection'",
 		Args:    cli.Args(cobra.MinimumNArgs(1), "a name"),

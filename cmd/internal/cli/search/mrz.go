@@ -14,13 +14,13 @@ import (
 func matchMRZCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	proposal := 0
 	cmd := &cobra.Command{
-		Use: "mrz LINE LINE [LINE]", Short: "Match the machine readable zone of a document",
+		Use: "mrz LINE LINE [LINE]", Short: "Search with the machine-readable zone (MRZ) of a document",
 		Long: `Give each line of the zone as one argument, in quotes: '<' means something to a
 shell. With '-' the lines are read from standard input. They may also come in one
 string, as readers deliver them. A national number in the zone is searched too.
 
-When check digits are wrong, 'vigie mrz read' shows other readings of the zone. Hold
-them against the document; --proposal N searches with the one that it shows.`,
+When check digits are wrong, 'vigie mrz read' shows other readings of the zone. Compare the
+readings with the document, and search with the right reading by giving --proposal N.`,
 		Example: "  vigie match mrz 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10' " +
 			"--purpose border_check --reason 'primary inspection'",
 		Args: cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
@@ -52,9 +52,9 @@ them against the document; --proposal N searches with the one that it shows.`,
 func matchDocumentCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	kind, issuer := "", ""
 	cmd := &cobra.Command{
-		Use: "document NUMBER", Short: "Match a document number typed by hand",
-		Long: `Looks the number up among the documents of wanted persons and among those that are
-reported lost, stolen, revoked or forged. Give the issuer: a number alone names no
+		Use: "document NUMBER", Short: "Search for a document number",
+		Long: `Looks the number up among the documents of wanted persons and among those that are reported
+lost, stolen, revoked or forged. Give the issuer: a number alone does not identify a
 document.`,
 		Example: "  vigie match document A00123456 --issuer SEN --type passport --purpose border_check --reason 'primary inspection'",
 		Args:    cli.ExactArgs(1, "a document number"),
@@ -122,18 +122,18 @@ func chooseProposal(ctx context.Context, env *cli.Env, lines []string, n int) ([
 
 // MRZCmd returns the command 'vigie mrz'.
 func MRZCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("mrz", "Read the machine readable zone of a document", "", mrzReadCmd(env), mrzScanCmd(env))
+	return env.NodeGroup("mrz", "Read the machine-readable zone (MRZ) of a document", "", mrzReadCmd(env), mrzScanCmd(env))
 }
 
 func mrzReadCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "read LINE LINE [LINE]", Short: "Say what a zone says, which check digits hold, and how else it may read",
-		Long: `Nothing is searched and nothing is kept. Give each line as one argument, in quotes,
-or '-' to read them from standard input. Other readings are proposed when check
-digits are wrong or characters can't stand where they are; none is taken unless you
-give its number to 'vigie match mrz --proposal'. The exit code is 1 when something
-is wrong with the zone. An expired document is marked EXPIRED; since its zone was
-read right, that does not change the exit code.`,
+		Use: "read LINE LINE [LINE]", Short: "Decode an MRZ, test its check digits, and suggest corrections",
+		Long: `Nothing is searched and nothing is kept. Give each line as one argument, in quotes, or '-'
+to read them from standard input. Other readings are proposed when check digits are wrong or
+a character is not allowed in its position. No such reading is used unless you give its
+number to 'vigie match mrz --proposal'. The exit code is 1 when something is wrong with the
+zone. An expired document is marked EXPIRED; since its zone was read right, that does not
+change the exit code.`,
 		Example: "  vigie mrz read 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<' 'L898902C36UTO7408122F1204159ZE184226B<<<<<10'",
 		Args:    cli.Args(cobra.RangeArgs(1, 3), "two or three lines, or -"),
 		RunE: func(cmd *cobra.Command, args []string) error {

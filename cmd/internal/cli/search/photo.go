@@ -20,17 +20,17 @@ type photoResult struct {
 
 // PhotoCmd returns the command 'vigie photo'.
 func PhotoCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("photo", "Judge photos before they are used", "", photoCheckCmd(env))
+	return env.NodeGroup("photo", "Check the quality of photos before you use them", "", photoCheckCmd(env))
 }
 
 func photoCheckCmd(env *cli.Env) *cobra.Command {
 	var enrol bool
 	face := ""
 	cmd := &cobra.Command{
-		Use: "check FILE…", Short: "Say whether photos are good enough, and what to mend",
-		Long: `Asks a node to judge each photo as a search would (or, with --enrol, as an
-enrolment would, which asks more). Nothing is searched and nothing is kept. The exit
-code is 1 when a photo would be refused.`,
+		Use: "check FILE…", Short: "Show whether photos are good enough, and how to improve them",
+		Long: `Asks a node to check each photo as for a search. With --enrol, the node uses the stricter
+rules for an entry's photo. Nothing is searched and nothing is kept. The exit code is 1 when
+a photo would be refused.`,
 		Example: "  vigie photo check probe.jpg\n  vigie photo check portraits/*.jpg --enrol --json",
 		Args:    cli.Args(cobra.MinimumNArgs(1), "at least one photo"),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -75,8 +75,8 @@ code is 1 when a photo would be refused.`,
 		},
 	}
 	f := cmd.Flags()
-	f.BoolVar(&enrol, "enrol", false, "judge as a photo that an entry keeps")
-	f.StringVar(&face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: which of several faces, as the verdict listed them")
+	f.BoolVar(&enrol, "enrol", false, "use the stricter rules for an entry's photo")
+	f.StringVar(&face, "face", "", "LEFT,TOP,RIGHT,BOTTOM: the face to use if the photo has several; the result lists them")
 	return cmd
 }
 

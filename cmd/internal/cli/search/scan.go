@@ -22,9 +22,9 @@ import (
 func mrzScanCmd(env *cli.Env) *cobra.Command {
 	portrait, local := "", false
 	cmd := &cobra.Command{
-		Use: "scan IMAGE", Short: "Read the zone in a photo or scan of a data page",
-		Long: `Nothing is searched and nothing is kept. The page may lie in any direction. Characters
-that the picture leaves open are marked with ^: compare them with the document.
+		Use: "scan IMAGE", Short: "Read the MRZ in a photo or scan of a data page",
+		Long: `Nothing is searched and nothing is kept. The page may be turned in any direction. Uncertain
+characters are marked with ^: compare them with the document.
 
 A node reads the picture. With --local, or when no node is set up, this program reads it
 itself, and finds no portrait. The exit code is 1 when no zone is found or a check digit
@@ -134,7 +134,7 @@ func describeDoubt(l cli.Language, d client.MrzDoubt) string {
 func matchScanCmd(env *cli.Env, f *probeFlags) *cobra.Command {
 	var live []string
 	cmd := &cobra.Command{
-		Use: "scan IMAGE", Short: "Match the zone and the portrait in a picture of a data page",
+		Use: "scan IMAGE", Short: "Search with the MRZ and the portrait in a picture of a data page",
 		Long: `Reads the picture as 'vigie mrz scan' does, and searches the zone together with the page's
 portrait. Where characters are doubtful, the other readings are searched too, and the
 characters are named: compare them with the document.`,

@@ -13,12 +13,14 @@ import (
 
 // SearchRulesCmd returns the command 'vigie search-rules'.
 func SearchRulesCmd(env *cli.Env) *cobra.Command {
-	return env.NodeGroup("search-rules", "Show or change how freely faces may be searched, for the whole cluster",
-		`match.target_fpir is each node's own setting: the share of travellers who are on no
-list and may be shown a candidate all the same. The search rules bound it. A higher
-share is a lower threshold, with more innocent people stopped: beyond 0.01 that takes two
-administrators and a reason. So does finding minors by their faces, which is off at first;
-names and documents find them, for the second line alone.`,
+	return env.NodeGroup("search-rules", "Show or change the limits on face search, for the whole cluster",
+		`Each node has a setting match.target_fpir: the share of unlisted travellers who may get a
+false lead. The search rules set the maximum for that setting. A higher share means a lower
+threshold, so more innocent people are stopped. A share above 0.01 needs two administrators
+and a reason.
+
+Face search for minors is off at first, and also needs two administrators and a reason.
+Minors are still found by name and by document, and only the second line sees those leads.`,
 		searchRulesShowCmd(env), searchRulesProposeCmd(env), searchRulesReviewCmd(env))
 }
 
@@ -59,7 +61,7 @@ func writeRuleChange(w io.Writer, c *client.RuleChange) {
 func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 	in := client.SearchRulesInput{}
 	cmd := &cobra.Command{
-		Use: "propose", Short: "Propose other rules; stricter ones hold at once", Args: cli.NoArgs,
+		Use: "propose", Short: "Propose new rules; stricter rules apply at once", Args: cli.NoArgs,
 		Example: "  vigie search-rules propose --target-fpir 0.02 --reason 'second look at each traveller during the trial in Rosso'",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c := env.Client()
@@ -76,9 +78,9 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 			return cli.Receive[client.RuleChange](c.ProposeSearchRules(cmd.Context(), in)).Emit(env, writeRuleChange)
 		},
 	}
-	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the highest target FPIR that counts of a node's setting; default: as it is")
+	cmd.Flags().Float64Var(&in.TargetFpir, "target-fpir", 0, "the maximum for each node's match.target_fpir (default: unchanged)")
 	cmd.Flags().Float64Var(&in.MinorsFpir, "minors-fpir", 0,
-		"that for entries about minors, at most a tenth of it; 0: not by face; default: as it is")
+		"the target for entries about minors, at most a tenth of --target-fpir; 0 turns their face search off (default: unchanged)")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
 	cli.RequireFlags(cmd, "give --reason: it is kept for good", "reason")
 	return cmd
@@ -88,7 +90,7 @@ func searchRulesReviewCmd(env *cli.Env) *cobra.Command {
 	in, refuse := client.RuleReviewInput{}, false
 	cmd := &cobra.Command{
 		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse proposed rules", Args: cli.ExactArgs(1, "the number of a change"),
-		Long: "Who proposed rules can't accept them, but may refuse them, which takes them back.",
+		Long: "You cannot accept your own proposal, but you can cancel it with --refuse.",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			n, err := strconv.ParseInt(args[0], 10, 64)
 			if err != nil || n < 1 {
@@ -100,8 +102,8 @@ func searchRulesReviewCmd(env *cli.Env) *cobra.Command {
 			return cli.Receive[client.RuleChange](env.Client().ReviewSearchRules(cmd.Context(), n, in)).Emit(env, writeRuleChange)
 		},
 	}
-	cmd.Flags().BoolVar(&in.Accept, "accept", false, "put them in force")
-	cmd.Flags().BoolVar(&refuse, "refuse", false, "leave everything as it is")
+	cmd.Flags().BoolVar(&in.Accept, "accept", false, "apply the proposed rules")
+	cmd.Flags().BoolVar(&refuse, "refuse", false, "keep the current rules")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
 	return cmd
 }

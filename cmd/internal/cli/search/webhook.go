@@ -13,21 +13,22 @@ import (
 )
 
 func hitWebhookCmd(env *cli.Env) *cobra.Command {
-	return cli.Group("webhook", "Have a system outside told of what waits for the second line",
-		`A command room's own system, a messenger's gateway or whatever takes Standard Webhooks is
-told within seconds when a record of the second line opens or changes, a discreet alert
-among them. A message holds the record's id, how it stands and the post, and no name, face
-or entry: whoever may read the record opens it here.`,
+	return cli.Group("webhook", "Notify another system of the second line's records",
+		`Vigie can notify any system that accepts Standard Webhooks, such as a command room or a
+messaging gateway. It sends a message within seconds when a record opens or changes,
+including the record of a discreet lead. The message contains the record's id, its status
+and the post, but no name, face or entry. People who may read the record open it in Vigie.`,
 		webhookSetCmd(env), webhookListCmd(env), webhookTestCmd(env), webhookRotateCmd(env), webhookClearCmd(env), webhookRemoveCmd(env))
 }
 
 func webhookSetCmd(env *cli.Env) *cobra.Command {
 	file := ""
 	cmd := &cobra.Command{
-		Use: "set NAME URL", Short: "Tell a system, or change where and by what secret",
+		Use: "set NAME URL", Short: "Add a webhook, or change its address and secret",
 		Args: cli.ExactArgs(2, "a name of small letters, and an https address"),
-		Long: "Prints the secret that the receiver verifies messages with, once. Setting a webhook again\n" +
-			"draws another one, as 'rotate' does, and enables a webhook that an answer of 410 disabled.",
+		Long: `Prints the secret with which the receiver verifies messages. The secret is shown only once.
+Setting a webhook again creates a new secret, as 'rotate' does. It also enables a webhook
+that was disabled because the receiver answered 410.`,
 		Example: "  vigie hit webhook set command-room https://alerts.example/vigie",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			in := client.WebhookInput{Url: args[1]}
@@ -46,7 +47,7 @@ func webhookSetCmd(env *cli.Env) *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&file, "certificates", "",
-		"PEM `FILE` that the receiver's certificate must rest on; without it those that the nodes' machines trust")
+		"PEM `FILE` of the authorities that verify the receiver's certificate (default: those that the nodes' machines trust)")
 	return cmd
 }
 
@@ -59,7 +60,7 @@ func writeWebhookSecret(w io.Writer, out *client.WebhookWritten) {
 
 func webhookRotateCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "rotate NAME", Short: "Draw another secret", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Use: "rotate NAME", Short: "Replace the secret of a webhook", Args: cli.ExactArgs(1, "the name of a webhook"),
 		Long: "Prints the new secret, once. For 24 hours messages are signed with the old one too, so\n" +
 			"the receiver can change over at any time in between.",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -68,7 +69,7 @@ func webhookRotateCmd(env *cli.Env) *cobra.Command {
 				return err
 			}
 			if out.FormerSecretUntil.IsZero() {
-				env.Note("warning: the old secret may have ended at once, as it does while a member runs an older release")
+				env.Note("warning: the old secret may have ended at once, as it does while a member runs an older version")
 			}
 			return env.Emit(out, func(w io.Writer) { writeWebhookSecret(w, out) })
 		},
@@ -77,10 +78,11 @@ func webhookRotateCmd(env *cli.Env) *cobra.Command {
 
 func webhookClearCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "clear NAME", Short: "Give up the messages that were set aside", Args: cli.ExactArgs(1, "the name of a webhook"),
-		Long: "A message that the receiver refuses while it takes later ones is set aside, and tried\n" +
-			"again now and then. 'list' names its record. Clear it once the receiver's people know of\n" +
-			"that record: it is not tried again, and the warning ends.",
+		Use: "clear NAME", Short: "Discard the messages that were set aside", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Long: `If the receiver refuses a message but accepts later messages, the refused message is set
+aside and retried from time to time. 'list' shows its record. Tell the receiver's staff
+about that record, then run this command. The message is not sent again, and the warning
+ends.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			err := cli.Check(env.Client().ClearWebhook(cmd.Context(), args[0]))
 			return env.Confirm(err, "Nothing is set aside for %s any more.", args[0])
@@ -112,7 +114,7 @@ func writeWebhookTrouble(w io.Writer, x *client.Webhook) {
 
 func webhookListCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show who is told, and who does not take it", Args: cli.NoArgs,
+		Use: "list", Short: "List the webhooks and their delivery problems", Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.WebhookList](env.Client().ListWebhooks(cmd.Context(), &client.ListWebhooksParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.WebhookList) {
@@ -130,8 +132,9 @@ func webhookListCmd(env *cli.Env) *cobra.Command {
 
 func webhookTestCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "test NAME", Short: "Send a message of type test", Args: cli.ExactArgs(1, "the name of a webhook"),
-		Long: "From the node that answers this command. Try each node that may lead: it is the leader\nthat sends.",
+		Use: "test NAME", Short: "Send a test message to a webhook", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Long: `The node that answers this command sends the test message. Real messages come from the
+leader, so test from each node that can become the leader.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.WebhookTested](env.Client().TestWebhook(cmd.Context(), args[0]))
 			if out := reply.Value; reply.Err == nil && !out.Taken {
@@ -155,7 +158,7 @@ func faultHint(fault string) string {
 
 func webhookRemoveCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "remove NAME", Short: "Tell a system no more", Args: cli.ExactArgs(1, "the name of a webhook"),
+		Use: "remove NAME", Short: "Remove a webhook", Args: cli.ExactArgs(1, "the name of a webhook"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			err := cli.Check(env.Client().RemoveWebhook(cmd.Context(), args[0]))
 			return env.Confirm(err, "%s is told nothing more.", args[0])
