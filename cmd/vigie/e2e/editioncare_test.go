@@ -82,20 +82,6 @@ func TestE2ECutEditionAsksAndIsUndone(t *testing.T) {
 	o.listQuestions(o.makeEdition("mbour", rows...), 2)
 }
 
-func TestE2EEditionKeepsHandEditsAndTellsTwinsApart(t *testing.T) {
-	t.Parallel()
-	o, row := newListOffice(t), makeRows(1)[0]
-	o.ok(o.makeEdition("mbour", row, "Assane XOL;1988-06-15;;PV3;")...)
-	id, brother := o.findActive("Ali XARR"), o.findActive("Assane XOL")
-	o.ok("entry", "edit", id, "--set", `names=[{"kind":"primary","full":"Ali XARR"},{"kind":"alias","full":"Baye Zal"}]`,
-		"--set", `documents=[{"type":"passport","number":"A01937461"},{"type":"identity_card","number":"1751198401238"}]`)
-	o.has(o.ok(o.makeEdition("mbour", row, "Ousseynou XOL;1988-06-15;;PV3;")...), "1 added", "1 gone", brother)
-	o.has(o.ok("entry", "show", id), "Baye Zal", "1751198401238")
-
-	writeFile(t, o.path, []byte("Prénoms et nom;Né le;Pirogue;Plaque;Téléphone\nAwa XUM;1985-06-17;Teranga;DK 4471 AB;+221765550192"))
-	o.has(o.ok("import", "file", o.path, "--source", "mbour", "--dry-run"), "boat Teranga", "vehicle DK", "phone +221")
-}
-
 func TestE2EAnUnansweredQuestionChangesNothing(t *testing.T) {
 	t.Parallel()
 	o, rows, random := newListOffice(t), makeRows(12), rand.New(rand.NewPCG(2026, 2))

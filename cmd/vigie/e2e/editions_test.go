@@ -5,7 +5,6 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
-	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -75,36 +74,4 @@ func TestE2EEditions(t *testing.T) {
 	checkActiveRows(t, c, first)
 	v.ok(append(command, "--withdraw-gone")...)
 	checkActiveRows(t, c, second[:3])
-}
-
-// The persons share few names, so that namesakes abound, and half of them have no document or no reference.
-func TestE2ERandomEditions(t *testing.T) {
-	t.Parallel()
-	c, random, serial := startNodes(t, clustertest.Options{Nodes: 1}), rand.New(rand.NewPCG(2026, 1)), 0
-	v, path := newCLI(t, c), filepath.Join(t.TempDir(), "list.csv")
-	pick := func(words ...string) string { return words[random.IntN(len(words))] }
-	drawRow := func() []string {
-		serial++
-		return []string{
-			pick("Ali", "Aly", "Awa", "Omar", "Omar Ibou") + " " + pick("XARR", "XAR", "XOL", "XUM"),
-			time.Date(1960, 1, 37*serial, 0, 0, 0, 0, time.UTC).Format(time.DateOnly),
-			pick("", fmt.Sprint("A0", 1000000+serial*7919)), pick("", "", "PV 1", fmt.Sprint("D-", serial)), pick("", "cicatrice", "barbu"),
-		}
-	}
-	var rows []string
-	for range 15 {
-		rows = slices.DeleteFunc(rows, func(string) bool { return random.IntN(8) == 0 })
-		for i := range rows {
-			if cells, at := strings.Split(rows[i], ";"), random.IntN(15); at < len(cells) {
-				cells[at] = drawRow()[at]
-				rows[i] = strings.Join(cells, ";")
-			}
-		}
-		for range max(random.IntN(5), 20-len(rows)) {
-			rows = append(rows, strings.Join(drawRow(), ";"))
-		}
-		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
-		v.ok(makeImport(t, path, rows, "--source", "random", "--withdraw-gone", "--confirm-gone", "20", "--wanted", "withdrawn")...)
-		checkActiveRows(t, c, rows)
-	}
 }

@@ -1,10 +1,15 @@
 package list
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
@@ -138,4 +143,49 @@ func TestEditionsAreUndoneInReverseOrder(t *testing.T) {
 	o.OK(undos[0]...)
 	o.checkActiveRows(nil)
 	o.Fails(cli.ExitFailure, "undone already", undos[0]...)
+}
+
+// The persons share few names, so that namesakes abound, and half of them have no document or no reference.
+func TestRandomEditions(t *testing.T) {
+	t.Parallel()
+	o, random, serial := newListOffice(t), rand.New(rand.NewPCG(2026, 1)), 0
+	pick := func(words ...string) string { return words[random.IntN(len(words))] }
+	drawRow := func() []string {
+		serial++
+		return []string{
+			pick("Ali", "Aly", "Awa", "Omar", "Omar Ibou") + " " + pick("XARR", "XAR", "XOL", "XUM"),
+			time.Date(1960, 1, 37*serial, 0, 0, 0, 0, time.UTC).Format(time.DateOnly),
+			pick("", fmt.Sprint("A0", 1000000+serial*7919)), pick("", "", "PV 1", fmt.Sprint("D-", serial)), pick("", "cicatrice", "barbu"),
+		}
+	}
+	var rows []string
+	for range 15 {
+		rows = slices.DeleteFunc(rows, func(string) bool { return random.IntN(8) == 0 })
+		for i := range rows {
+			if cells, at := strings.Split(rows[i], ";"), random.IntN(15); at < len(cells) {
+				cells[at] = drawRow()[at]
+				rows[i] = strings.Join(cells, ";")
+			}
+		}
+		for range max(random.IntN(5), 20-len(rows)) {
+			rows = append(rows, strings.Join(drawRow(), ";"))
+		}
+		random.Shuffle(len(rows), func(i, j int) { rows[i], rows[j] = rows[j], rows[i] })
+		o.OK(o.makeImport("list.csv", rows, "--source", "random", "--withdraw-gone", "--confirm-gone", "20", "--wanted", "withdrawn")...)
+		o.checkActiveRows(rows)
+	}
+}
+
+func TestEditionKeepsHandEditsAndTellsTwinsApart(t *testing.T) {
+	t.Parallel()
+	o, row := newListOffice(t), "Ali XARR;1960-01-13;A01937461;D-0;"
+	o.OK(o.makeEdition("mbour", row, "Assane XOL;1988-06-15;;PV3;")...)
+	id, brother := o.findActive("Ali XARR"), o.findActive("Assane XOL")
+	o.OK("entry", "edit", id, "--set", `names=[{"kind":"primary","full":"Ali XARR"},{"kind":"alias","full":"Baye Zal"}]`,
+		"--set", `documents=[{"type":"passport","number":"A01937461"},{"type":"identity_card","number":"1751198401238"}]`)
+	o.Has(o.OK(o.makeEdition("mbour", row, "Ousseynou XOL;1988-06-15;;PV3;")...), "1 added", "1 gone", brother)
+	o.Has(o.OK("entry", "show", id), "Baye Zal", "1751198401238")
+
+	path := o.WriteFile("list", "Prénoms et nom;Né le;Pirogue;Plaque;Téléphone\nAwa XUM;1985-06-17;Teranga;DK 4471 AB;+221765550192")
+	o.Has(o.OK("import", "file", path, "--source", "mbour", "--dry-run"), "boat Teranga", "vehicle DK", "phone +221")
 }
