@@ -1,19 +1,16 @@
-//go:build e2e
-
-package e2e
+package search
 
 import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"vigie/api/client"
-	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/cli/clitest"
 	"vigie/watchlist/mrz"
 )
 
@@ -37,30 +34,33 @@ func drawCommoners(r *rand.Rand) (out []commoner) {
 // isAmong reports whether the person's own entry is one of the candidates.
 func (p commoner) isAmong(t *testing.T, candidates []client.Candidate) bool {
 	return slices.ContainsFunc(candidates, func(c client.Candidate) bool {
-		shown := string(mustJSON(t, c))
+		encoded, err := json.Marshal(c)
+		if err != nil {
+			t.Fatal(err)
+		}
+		shown := string(encoded)
 		return strings.Contains(shown, p.given+" "+p.surname) && strings.Contains(shown, p.birth)
 	})
 }
 
 // listRows imports the rows of a CSV file as warrants.
-func listRows(t *testing.T, admin *cli, content string) {
+func listRows(t *testing.T, admin *clitest.User, content string) {
 	t.Helper()
-	admin.ok("import", "file", writeFile(t, filepath.Join(t.TempDir(), "list.csv"), []byte(content)),
+	admin.OK("import", "file", admin.WriteFile("list.csv", content),
 		"--set", "category=smuggler", "--set", "action=arrest", "--set", "legal_basis=test", "--set", "offence=test",
 		"--set", "case_reference=1/26", "--set", "expires_at="+time.Now().AddDate(1, 0, 0).Format(time.DateOnly))
 }
 
 // checkAtBorder runs a command of 'vigie match' and decodes its answer.
-func checkAtBorder[Answer any](t *testing.T, officer *cli, args ...string) (answer Answer) {
+func checkAtBorder[Answer any](t *testing.T, officer *clitest.User, args ...string) (answer Answer) {
 	t.Helper()
-	out := officer.ok(slices.Concat([]string{"match"}, args, []string{"--purpose", "border_check", "--reason", "bus", "--json"})...)
-	must(t, json.Unmarshal([]byte(out), &answer))
+	officer.Decode(&answer, slices.Concat([]string{"match"}, args, []string{"--purpose", "border_check", "--reason", "bus"})...)
 	return answer
 }
 
-func screenRows(t *testing.T, officer *cli, content string) client.ManifestResult {
+func screenRows(t *testing.T, officer *clitest.User, content string) client.ManifestResult {
 	t.Helper()
-	file := writeFile(t, filepath.Join(t.TempDir(), "bus.csv"), []byte(content))
+	file := officer.WriteFile("bus.csv", content)
 	result := checkAtBorder[client.ManifestResult](t, officer, "manifest", file)
 	if want := strings.Count(content, "\n") - 1; len(result.Travellers) != want {
 		t.Fatalf("%d travellers, want %d", len(result.Travellers), want)
@@ -68,11 +68,11 @@ func screenRows(t *testing.T, officer *cli, content string) client.ManifestResul
 	return result
 }
 
-// TestE2EFloorHoldsWhileTheListGrows: the listed name with the listed date is referred when it is typed, read from an MRZ
+// TestFloorHoldsWhileTheListGrows: the listed name with the listed date is referred when it is typed, read from an MRZ
 // or on a manifest, under any nationality, until the floor alone exceeds the budget and the status says so.
-func TestE2EFloorHoldsWhileTheListGrows(t *testing.T) {
+func TestFloorHoldsWhileTheListGrows(t *testing.T) {
 	t.Parallel()
-	admin := newCLI(t, startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"match.target_fpir": "0.001"}}))
+	admin := newAdministrator(t, "match.target_fpir=0.001")
 	r := rand.New(rand.NewPCG(2026, 1))
 	persons, listed := drawCommoners(r), 0
 	for _, size := range []int{10, 80, len(persons)} {
@@ -91,7 +91,9 @@ func TestE2EFloorHoldsWhileTheListGrows(t *testing.T) {
 				Code: "P", Issuer: nationality, Nationality: nationality, Surname: p.surname, Given: p.given,
 				Number: "B07718204", Birth: strings.ReplaceAll(p.birth, "-", "")[2:], Expiry: "350808", Sex: "M",
 			})
-			must(t, err)
+			if err != nil {
+				t.Fatal(err)
+			}
 			typed := []string{"name", p.given + " " + p.surname, "--birth", p.birth, "--nationality", nationality}
 			for _, search := range [][]string{typed, append([]string{"mrz"}, zone...)} {
 				if lead := checkAtBorder[client.Lead](t, admin, search...); lead.Outcome != "refer" || !p.isAmong(t, lead.Candidates) {
@@ -105,15 +107,15 @@ func TestE2EFloorHoldsWhileTheListGrows(t *testing.T) {
 			}
 		}
 	}
-	until(t, patience, "the status tells of the floor", func() bool {
-		return strings.Contains(admin.ok("status"), "FALSE-LEAD BUDGET EXCEEDED")
+	clitest.Await(t, "the status tells of the floor", func() bool {
+		return strings.Contains(admin.OK("status"), "FALSE-LEAD BUDGET EXCEEDED")
 	})
 }
 
-// TestE2EPublishedNamesAreFound: a rare name that is listed with a nationality, and a clan's name that is listed as a weak alias.
-func TestE2EPublishedNamesAreFound(t *testing.T) {
+// TestPublishedNamesAreFound: a rare name that is listed with a nationality, and a clan's name that is listed as a weak alias.
+func TestPublishedNamesAreFound(t *testing.T) {
 	t.Parallel()
-	admin := newCLI(t, startNodes(t, clustertest.Options{Nodes: 1}))
+	admin := newAdministrator(t)
 	listRows(t, admin, "Name;Nationality\nOsagie EHIGIATOR;NGA\nKibrom GHEBREHIWET;ERI\n")
 	for _, screened := range screenRows(t, admin, "Name;Seat\nOsagie Ehigiator;1\nKibrom Ghebrehiwet;2\n").Travellers {
 		if screened.Outcome != "refer" {
