@@ -4,18 +4,20 @@ FUZZ ?= .
 # Property tests draw the same cases in every run; at 0, as in test-long, they draw new ones.
 export RAPID_SEED ?= 2026
 
-# These four lists divide the short tests between `make test` and `make test-slow`. Each quick stage and its slow stage
+# These five lists divide the short tests between `make test` and `make test-slow`. Each quick stage and its slow stage
 # take opposite sides of one list, so every test runs in one of them. To move a test, add or remove its name here.
-# Unit tests that are slow, without "Test". Those of the benchmark drivers are slow too.
-SLOW_UNIT := AgainstPlainScan CodesGiveWay DetailsAfterALoss FitIsDeterministic FitPadded ForgottenTree LongScans LostEndComesBack \
-  MarginRaisesThresholds PullWhileBehind ScanCameraPictures SmallFaceIsCutFromTheFinestPixels
+# Packages whose tests are slow as a whole: they run benchmark drivers, the face engine, whole nodes or large indexes.
+SLOW_PACKAGES := ./benchmarks/... ./matcher/face ./matcher/face/apart ./matcher/face/dlib ./models/calibrate ./index/text \
+  ./index/face/codes ./cluster ./cluster/backup ./cluster/feedpull ./cluster/feedserve ./cluster/fsck ./cluster/sim ./cluster/transfer \
+  ./cmd/internal/cli/... ./cmd/internal/engine ./cmd/internal/reencode
+# Slow tests of the other packages, without "Test".
+SLOW_UNIT := AgainstPlainScan CodesGiveWay ForgottenTree LongScans
 # Packages that `make test` runs under the race detector, and only so.
-QUICK_RACE := ./cluster/audit ./cluster/feedserve ./cluster/internal/... ./cluster/transport
+QUICK_RACE := ./cluster/internal/replica ./cluster/transport
 # End-to-end tests that are quick, without "Test".
-QUICK_E2E := AlertRulesAndDashboard DemoOnce E2EDesk E2EEndedEntry E2EEntryFields E2EFirstDay E2EGoldenLeads E2EPartners \
-  E2EQuestions E2ETerminalFitsTheCommonCommands ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
+QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenLeads ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
 # The console's test files that are quick, without ".test.js". The longest comes first.
-QUICK_CONSOLE := desk start reach words
+QUICK_CONSOLE := start reach words
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
 RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1
@@ -99,11 +101,11 @@ lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
 quick-unit: deps bin/vigie-decode $(CONSOLE) models demo-faces mrz-oracle test-asm
-	@$(SHORT) -skip $(call pattern,$(SLOW_UNIT)) $(call packages,./...,./benchmarks/... $(QUICK_RACE))
+	@$(SHORT) -skip $(call pattern,$(SLOW_UNIT)) $(call packages,./...,$(SLOW_PACKAGES) $(QUICK_RACE))
 
 # Only the folders that hold a slow test are linked again.
 slow-unit: deps bin/vigie-decode $(CONSOLE) models demo-faces mrz-oracle
-	$(SHORT) ./benchmarks/...
+	$(SHORT) $(SLOW_PACKAGES)
 	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
 	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))
 
