@@ -71,7 +71,8 @@ func (n *Node) ownProgress() progressReply {
 		Applied: st.AppliedIndex, StateHash: st.StateHash, Received: n.rep.Raft.LastIndex(),
 		AgeMs: st.AgeMillis, Connected: st.Connected, AuditCount: count, AuditHead: head,
 		Clock: clock.Now.UnixMilli(), ClockDistrusted: clock.InDoubt || clock.Behind, Doubt: st.Clock, Disk: n.disk.State().String(),
-		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.transfers.Progress().Percent(),
+		Reader: command.Reader, Version: n.cfg.Version, Provisional: len(n.provisional.All()), Horizon: n.Horizon(),
+		Fetched: n.transfers.Progress().Percent(),
 	}
 	p.ClusterKey, p.OldKey, p.Repairing = n.id.ClusterKey.Name(), n.rotation.HoldsOldKey(), n.quarantine.IsRepairing()
 	p.ClusterAddr = n.cfg.ClusterAdvertise
@@ -302,14 +303,23 @@ func (n *Node) Status() Status {
 func (n *Node) memberStatus(m watchlist.Member, voting bool, commit uint64) MemberStatus {
 	if m.ID == n.id.Node {
 		st := n.Stamp()
-		out := MemberStatus{Member: m, Voting: voting, Reachable: true, AppliedIndex: st.AppliedIndex, StateHash: st.StateHash, Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.disk.State().String(), Version: n.cfg.Version, Reader: command.Reader, Provisional: len(n.provisional.All()), Horizon: n.Horizon(), Fetched: n.transfers.Progress().Percent()}
+		out := MemberStatus{
+			Member: m, Voting: voting, Reachable: true, AppliedIndex: st.AppliedIndex, StateHash: st.StateHash,
+			Lag: n.lag(st.AppliedIndex, commit), ListAge: time.Duration(st.AgeMillis) * time.Millisecond, Disk: n.disk.State().String(),
+			Version: n.cfg.Version, Reader: command.Reader, Provisional: len(n.provisional.All()), Horizon: n.Horizon(),
+			Fetched: n.transfers.Progress().Percent(),
+		}
 		if n.cfg.Calibration != nil {
 			out.Calibration = n.cfg.Calibration()
 		}
 		return out
 	}
 	p := n.progress.get(m.ID)
-	out := MemberStatus{Member: m, Voting: voting, Reachable: p.ok, SeenMillis: -1, ListAge: -1, AppliedIndex: p.Applied, StateHash: p.StateHash, Calibration: p.Calibration, Disk: p.Disk, Version: p.Version, Reader: p.Reader, Provisional: p.Provisional, Horizon: p.Horizon, Fetched: p.Fetched, Repairing: p.Repairing}
+	out := MemberStatus{
+		Member: m, Voting: voting, Reachable: p.ok, SeenMillis: -1, ListAge: -1, AppliedIndex: p.Applied, StateHash: p.StateHash,
+		Calibration: p.Calibration, Disk: p.Disk, Version: p.Version, Reader: p.Reader, Provisional: p.Provisional, Horizon: p.Horizon,
+		Fetched: p.Fetched, Repairing: p.Repairing,
+	}
 	if !p.at.IsZero() {
 		out.SeenMillis = time.Since(p.at).Milliseconds()
 		out.Lag = n.lag(p.Applied, commit)

@@ -18,7 +18,10 @@ func (b *Bench) Markdown() string {
 	fmt.Fprintf(&s, "\nDifferent surname families linked by the rules: %.2f %% of %d pairs (%d families; by key %.2f %%, by score %.2f %%).\n", 100*b.Links.Linked, b.Links.Pairs, b.Links.Families, 100*b.Links.ByKey, 100*b.Links.ByScore)
 	fmt.Fprintf(&s, "\nLabelled Person pairs (name_bench, %d of which %d match): F1 %s over %d folds, each judged by the others' threshold; %.3f with one threshold on all.\n", b.Pairs.Pairs, b.Pairs.Matches, b.Pairs.F1, folds, b.Pairs.InSample)
 	a := b.Alerts
-	fmt.Fprintf(&s, "\nLeads at the threshold, against %d OFAC rows: false leads %s of %d strangers. With %d persons listed besides and asked for as documents may write them (last name first, no middle name, a typing mistake): found %s; precision %s among them and %d strangers for each. What an omitted word costs, and how names in Han and Hangul are met, was chosen on the same strangers.\n",
+	fmt.Fprintf(&s, "\nLeads at the threshold, against %d OFAC rows: false leads %s of %d strangers. "+
+		"With %d persons listed besides and asked for as documents may write them (last name first, no middle name, a typing mistake): "+
+		"found %s; precision %s among them and %d strangers for each. What an omitted word costs, and how names in Han and Hangul are "+
+		"met, was chosen on the same strangers.\n",
 		a.ListRows, a.FalseAlerts, a.Strangers, a.Mated, a.Found, a.Precision, strangersPerMated)
 	s.WriteString(benchmarks.Details)
 	b.writeRecalls(&s, true)

@@ -96,10 +96,15 @@ var catalogue = map[Code]kind{
 	StrangeFile:     {Note, "A file that vigie does not make.", "Look at what it is; nothing reads it."},
 	SetAside:        {Damage, "The node has found this damaged, and has not finished making it anew.", "Start the node, and have the other voters run: it goes on by itself, and deletes this in the end. Check the disk."},
 
-	LogMeta:    {Damage, "The list of log files (wal-meta.db) is damaged.", doRepair},
-	LogSegment: {Damage, "A file of the raft log is missing or damaged. The node may start all the same, without the entries behind the damage, and it may have acknowledged those.", doRepair},
-	LogGap:     {Damage, "Raft indexes are missing between two log files, or between snapshot and log.", doRepair},
-	LogEntry:   {Damage, "A log entry has a sound checksum and a content that can't be: wrong index, falling term, or no raft entry.", doRepair},
+	LogMeta: {Damage, "The list of log files (wal-meta.db) is damaged.", doRepair},
+	LogSegment: {
+		Damage, "A file of the raft log is missing or damaged. The node may start all the same, without the entries behind the damage, " +
+			"and it may have acknowledged those.", doRepair,
+	},
+	LogGap: {Damage, "Raft indexes are missing between two log files, or between snapshot and log.", doRepair},
+	LogEntry: {
+		Damage, "A log entry has a sound checksum and a content that can't be: wrong index, falling term, or no raft entry.", doRepair,
+	},
 	LogCommand: {Damage, "A command in the log does not open or decode: the node would stop at it.", doReplace},
 	LogNewer: {
 		Damage, "The log holds a command of a newer version: this one would stop at it.",

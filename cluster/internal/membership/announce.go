@@ -59,7 +59,8 @@ func (s *Service) Run(ctx context.Context, hasState <-chan struct{}) {
 				isRefused = true
 			} else if unknown && ctx.Err() == nil {
 				pause = 10 * s.Heartbeat
-				s.Log.Error("the members have another authority than this node knows, and none of them tells it: if that goes on, have this node join anew", "event", "authority_unknown", "error", err)
+				s.Log.Error("the members have another authority than this node knows, and none of them tells it: "+
+					"if that goes on, have this node join anew", "event", "authority_unknown", "error", err)
 			}
 		}
 		if !isRefused {
@@ -88,7 +89,10 @@ func (s *Service) Run(ctx context.Context, hasState <-chan struct{}) {
 var errShutOut = errors.New("no member that answers counts this node among them")
 
 // ShutOutAdvice is for the operator of a node that was removed, perhaps while it was off.
-const ShutOutAdvice = "the other nodes refuse this one, whose list only gets older. If 'vigie cluster members' on another one does not show it, it was taken out: stop it, move what its data folder holds elsewhere, since its audit log is there alone, and join it again. If it does, look at this machine's clock"
+const ShutOutAdvice = "the other nodes refuse this one, whose list only gets older. " +
+	"If 'vigie cluster members' on another one does not show it, it was taken out: " +
+	"stop it, move what its data folder holds elsewhere, since its audit log is there alone, and join it again. " +
+	"If it does, look at this machine's clock"
 
 // tellShutOut notes whether this node is a member no more, and tells the log of a change.
 func (s *Service) tellShutOut(is bool) {

@@ -142,7 +142,8 @@ func (s *Service) quorumWithout(ctx context.Context, id watchlist.NodeID) error 
 		return errors.New("the last voter can't be removed")
 	}
 	if alive <= voters/2 {
-		return fmt.Errorf("only %d of the %d remaining voters answer; removing one now would stop the cluster: %w", alive, voters, watchlist.ErrMemberAway)
+		return fmt.Errorf("only %d of the %d remaining voters answer; removing one now would stop the cluster: %w", alive, voters,
+			watchlist.ErrMemberAway)
 	}
 	return nil
 }

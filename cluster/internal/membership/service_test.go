@@ -67,8 +67,10 @@ func TestLostAnswerToAJoin(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if who, err := pki.IdentityOf(leaf); err != nil || who.Node != got[0].Node || got[i].Node != got[0].Node || len(got[i].Roster.Members) != 2 {
-			t.Errorf("answer %d makes it %s of %d members, with a certificate of %s, %v", i, got[i].Node, len(got[i].Roster.Members), who.Node, err)
+		if who, err := pki.IdentityOf(leaf); err != nil || who.Node != got[0].Node || got[i].Node != got[0].Node ||
+			len(got[i].Roster.Members) != 2 {
+			t.Errorf("answer %d makes it %s of %d members, with a certificate of %s, %v", i, got[i].Node, len(got[i].Roster.Members),
+				who.Node, err)
 		}
 	}
 	if _, err := s.admit(t.Context(), makeRequest(t, tok)); !errors.Is(err, rpc.ErrTokenRefused) {

@@ -75,7 +75,8 @@ func Recover(ctx context.Context, cfg *Config, reason, confirm string) (plan *Re
 		return nil, false, err
 	}
 	if dir.Quarantined(dir.Raft()) {
-		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: recover another one, or take a 'vigie backup' here and restore that", repair.ErrRepairing)
+		return nil, false, fmt.Errorf("this node can't carry the cluster on, %w: "+
+			"recover another one, or take a 'vigie backup' here and restore that", repair.ErrRepairing)
 	}
 	// Raft and the state machine wait for room without end, and a recovery cannot be taken back once it has begun.
 	if err := disk.MakeRoom(cfg.DataDir); err != nil {
@@ -182,13 +183,15 @@ func (r *recovery) begun(ctx context.Context, dir datadir.Layout, cfg *Config, i
 	}
 	for _, a := range answers {
 		if errors.Is(a.err, errDistrusted) {
-			return true, fmt.Errorf("%w: %s (%s) answers, but %w. If that is right, %s", ErrQuorumLives, a.member.Name, a.member.ID, a.err, repair.RejoinSteps)
+			return true, fmt.Errorf("%w: %s (%s) answers, but %w. If that is right, %s", ErrQuorumLives, a.member.Name, a.member.ID,
+				a.err, repair.RejoinSteps)
 		}
 		if a.err == nil && !a.end.Repairing && a.member.Role == watchlist.NodeVoter {
 			there++
 		}
 		if a.refusedUs() || a.err == nil && a.end.Leader != "" && a.end.Leader != id.Node || there > voters/2 {
-			return true, fmt.Errorf("%w: it goes on with %s (%s), and the recovery that was begun here would make a second list. Instead, %s", ErrQuorumLives, a.member.Name, a.member.ID, repair.RejoinSteps)
+			return true, fmt.Errorf("%w: it goes on with %s (%s), and the recovery that was begun here would make a second list. "+
+				"Instead, %s", ErrQuorumLives, a.member.Name, a.member.ID, repair.RejoinSteps)
 		}
 	}
 	return true, nil

@@ -28,7 +28,10 @@ func TestRecoverNeedsALoss(t *testing.T) {
 		{"a", "b+", lives},
 		{"edge", "a+", ahead},
 	} {
-		p := &planner{id: &datadir.Identity{NodeRecord: datadir.NodeRecord{Node: watchlist.NodeID(tc.self)}}, voters: map[raft.ServerID]bool{"a": true, "b": true, "c": true}}
+		p := &planner{
+			id:     &datadir.Identity{NodeRecord: datadir.NodeRecord{Node: watchlist.NodeID(tc.self)}},
+			voters: map[raft.ServerID]bool{"a": true, "b": true, "c": true},
+		}
 		var answers []surveyed
 		for _, id := range strings.Fields(tc.answer) {
 			end := LogEnd{Index: 7, Term: 2}
@@ -39,7 +42,8 @@ func TestRecoverNeedsALoss(t *testing.T) {
 			answers = append(answers, surveyed{member: watchlist.Member{ID: watchlist.NodeID(id)}, end: end})
 		}
 		err := p.judge(&RecoverPlan{Applied: 9, LogIndex: 9, LogTerm: 2}, answers)
-		if (err == nil) != (tc.want == "") || err != nil && !strings.Contains(err.Error(), tc.want) || errors.Is(err, ErrQuorumLives) != (tc.want == lives) {
+		if (err == nil) != (tc.want == "") || err != nil && !strings.Contains(err.Error(), tc.want) ||
+			errors.Is(err, ErrQuorumLives) != (tc.want == lives) {
 			t.Errorf("%s, while %q answer: %v", tc.self, tc.answer, err)
 		}
 	}

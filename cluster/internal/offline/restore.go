@@ -265,7 +265,8 @@ func (c *lostCluster) listCommands(backup, now time.Time) (out []command.Envelop
 	for _, m := range c.Members {
 		logs = append(logs, command.FormerLog{Node: m.ID, Name: m.Name, Backup: backup.UnixMilli(), Until: now.UnixMilli()})
 	}
-	return append(out, command.New(replica.NodeActor, command.LogsLost{Logs: logs}), command.New(replica.NodeActor, command.StateRestored{}))
+	return append(out, command.New(replica.NodeActor, command.LogsLost{Logs: logs}),
+		command.New(replica.NodeActor, command.StateRestored{}))
 }
 
 // restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.

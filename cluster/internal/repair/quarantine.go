@@ -119,6 +119,7 @@ func (q *Quarantine) giveUp(path, part string, why error) error {
 	if err := q.dir.Quarantine(path); err != nil {
 		return errors.Join(why, err)
 	}
-	q.log.Error("data on the disk is damaged; it is set aside and made anew. Check the disk", "event", "disk_set_aside", "part", part, "error", why)
+	q.log.Error("data on the disk is damaged; it is set aside and made anew. Check the disk",
+		"event", "disk_set_aside", "part", part, "error", why)
 	return fmt.Errorf("%w: %w", ErrSetAside, why)
 }

@@ -52,8 +52,8 @@ func (s *Scrubber) AwaitRegistry(ctx context.Context) error {
 		}
 		if time.Since(told) > 10*time.Second {
 			told = time.Now()
-			s.Log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it", "event", "repair_waits", "index",
-				s.Replica.FSM.Applied(), "error", err)
+			s.Log.Error("the registry is being made anew; nobody is answered until a leader has confirmed it",
+				"event", "repair_waits", "index", s.Replica.FSM.Applied(), "error", err)
 		}
 		if !rpc.Pause(ctx, s.Heartbeat/4) {
 			return fmt.Errorf("making the registry anew: %w", errors.Join(ctx.Err(), err))
@@ -79,7 +79,8 @@ func (s *Scrubber) scrubLog(ctx context.Context) error {
 			err = s.Replica.Log.Verify(ctx)
 		}
 		if err == nil {
-			s.Quarantine.reportRepair("a snapshot has taken the place of the damaged raft log", disk.PartLog, s.Replica.FSM.Applied(), begin)
+			s.Quarantine.reportRepair("a snapshot has taken the place of the damaged raft log", disk.PartLog, s.Replica.FSM.Applied(),
+				begin)
 		}
 	}
 	if err != nil {

@@ -104,7 +104,8 @@ func (t *Transfers) receive(ctx context.Context) {
 	for pause := t.Heartbeat; t.Replica.FSM.Applied() < t.least.Load(); pause = min(2*pause, time.Minute) {
 		st, err := t.fetcher.Fetch(ctx, func() uint64 { return max(t.least.Load(), t.Replica.FSM.Applied()+1) })
 		if errors.Is(err, transfer.ErrUnsupported) {
-			t.Log.Info("the members' releases can't hand over their state in pieces; the leader sends all of it", "event", "transfer_unsupported")
+			t.Log.Info("the members' releases can't hand over their state in pieces; the leader sends all of it",
+				"event", "transfer_unsupported")
 			return
 		}
 		fetched := time.Since(begin)
@@ -112,8 +113,8 @@ func (t *Transfers) receive(ctx context.Context) {
 			err = t.install(ctx, st)
 		}
 		if err == nil {
-			t.Log.Info("the state has arrived", "event", "transfer_done", "index", st.State.Index, "entries", st.State.Entries, "bytes", t.fetcher.Progress().Bytes,
-				"fetched_ms", fetched.Milliseconds(), "took_ms", time.Since(begin).Milliseconds())
+			t.Log.Info("the state has arrived", "event", "transfer_done", "index", st.State.Index, "entries", st.State.Entries,
+				"bytes", t.fetcher.Progress().Bytes, "fetched_ms", fetched.Milliseconds(), "took_ms", time.Since(begin).Milliseconds())
 			break
 		}
 		if ctx.Err() != nil {

@@ -27,7 +27,8 @@ const (
 )
 
 // RejoinSteps is the way back for a node that can't repair itself.
-const RejoinSteps = "take this node out ('vigie cluster remove' on another one), move what its data folder holds elsewhere, since its audit log is there alone, and join it again; 'vigie fsck' tells more"
+const RejoinSteps = "take this node out ('vigie cluster remove' on another one), move what its data folder holds elsewhere, since its " +
+	"audit log is there alone, and join it again; 'vigie fsck' tells more"
 
 // firstScrub is how long after the start the first scrub begins, so that it does not
 // hold up what the start still has to do, and how long after one that could not mend.
@@ -76,7 +77,8 @@ func (s *Scrubber) Run(ctx context.Context) {
 		}
 		begin := time.Now()
 		if err := s.Scrub(ctx); err == nil {
-			s.Log.Info("everything on the disk was read back", "event", "disk_scrub", "took", time.Since(begin).Round(time.Millisecond).String())
+			s.Log.Info("everything on the disk was read back",
+				"event", "disk_scrub", "took", time.Since(begin).Round(time.Millisecond).String())
 		} else if ctx.Err() == nil {
 			s.Log.Error("not everything on the disk could be read back", "event", "disk_scrub_failed", "error", err)
 		}
@@ -113,7 +115,8 @@ func (s *Scrubber) scrubRegistry(ctx context.Context) error {
 		err = s.verifyRegistry(ctx)
 	}
 	if errors.Is(err, registry.ErrCorrupt) {
-		s.Disk.Damage(partRegistry, "the registry is damaged. The node makes it anew as soon as it hears a leader and has room for a second one; it starts again for that")
+		s.Disk.Damage(partRegistry, "the registry is damaged. The node makes it anew as soon as it hears a leader and has room for a "+
+			"second one; it starts again for that")
 		err = errors.Join(err, s.askRemake(ctx))
 	}
 	return err
@@ -178,5 +181,6 @@ func RejoinAdvice(err error) string {
 	if !logDamaged(err) && !errors.Is(err, registry.ErrCorrupt) {
 		return ""
 	}
-	return "Check the disk. If other nodes hold the list: " + RejoinSteps + ". If no other node is left, keep the folder: 'vigie backup' still saves what a sound registry holds, for 'vigie restore'."
+	return "Check the disk. If other nodes hold the list: " + RejoinSteps + ". If no other node is left, keep the folder: " +
+		"'vigie backup' still saves what a sound registry holds, for 'vigie restore'."
 }
