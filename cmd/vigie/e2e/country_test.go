@@ -158,8 +158,8 @@ func (te *technician) signIn(machine, login, password string) *cli {
 	return person
 }
 
-// hasHeard reports whether a working post lists an account, and no such post lacks its last change.
-func (te *technician) hasHeard(login string) (isListed bool) {
+// hasHeard reports whether a working post holds an account, and no such post lacks its last change.
+func (te *technician) hasHeard(login string) (isHeld bool) {
 	var posts client.EdgePostList
 	must(te.t, json.Unmarshal([]byte(te.shell("office").ok("cluster", "post", "list", "--json")), &posts))
 	for _, post := range posts.Items {
@@ -170,10 +170,11 @@ func (te *technician) hasHeard(login string) (isListed bool) {
 			if account.Login == login && account.NotHeard {
 				return false
 			}
-			isListed = isListed || account.Login == login
+			// Until a new post has confirmed its first accounts, they are listed as closed.
+			isHeld = isHeld || (account.Login == login && !account.Closed)
 		}
 	}
-	return isListed
+	return isHeld
 }
 
 // awaitWord repeats a command, which may fail, until it says a word.

@@ -55,9 +55,10 @@ func TestE2EHomeDisablesPostAccounts(t *testing.T) {
 	o.homeV.fails(exitFailure, "key never decides", account("kiosk", "--decides")...)
 	o.homeV.ok(account("post.chief", "--decides")...)
 	o.untilSays(o.postV, "decide at this post: 1", "status")
-	if out := o.homeV.ok("cluster", "post", "list"); strings.Contains(out, "Nobody may decide") {
-		t.Errorf("the warning stays:\n%s", out)
-	}
+	// The home warns until the post's confirmation has come back.
+	o.until("the end of the warning", func() bool {
+		return !strings.Contains(o.homeV.ok("cluster", "post", "list"), "Nobody may decide")
+	})
 
 	o.homeV.ok(account("post.chief", "--disabled")...)
 	o.homeV.ok(account("kiosk", "--disabled")...)
