@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"fmt"
@@ -14,8 +15,11 @@ import (
 // event is a line of 'go test -json'.
 type event struct{ Action, Package, Test, Output string }
 
-// logPrefix is the file and line with which t.Skip begins its reason.
+// logPrefix is the file and line with which a test begins a message, such as the reason of a skip.
 var logPrefix = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (?:SKIPPED: )?(.*)$`)
+
+// maxContinuedLines is how many further lines a test's messages may have together, and still be found at a glance.
+const maxContinuedLines = 10
 
 func main() {
 	skips, err := os.OpenFile(cmp.Or(os.Getenv("VIGIE_SKIPS"), os.DevNull), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
@@ -48,6 +52,7 @@ func filterEvents(in io.Reader, out, skips io.Writer) error {
 			continue
 		case e.Action == "fail":
 			fmt.Fprintf(out, "%s", held[test])
+			repeatMessages(out, held[test])
 		case e.Action == "skip":
 			fmt.Fprintln(skips, readSkipReason(held[test]))
 		case e.Action != "pass":
@@ -61,6 +66,15 @@ func filterEvents(in io.Reader, out, skips io.Writer) error {
 		fmt.Fprintf(out, "%s", text)
 	}
 	return lines.Err()
+}
+
+// repeatMessages prints the first line of each of a test's messages again, if long ones such as the nodes' logs have buried them.
+func repeatMessages(out io.Writer, output []byte) {
+	messages := logPrefix.FindAll(output, -1)
+	if bytes.Count(output, []byte("\n"))-len(messages) <= maxContinuedLines {
+		return
+	}
+	fmt.Fprintf(out, "In short:\n%s\n", bytes.Join(messages, []byte("\n")))
 }
 
 // readSkipReason returns the last thing that a skipped test logged.

@@ -25,3 +25,16 @@ no JSON
 		t.Errorf("printed %q, skips %q", &out, &skips)
 	}
 }
+
+func TestBuriedMessagesAreRepeated(t *testing.T) {
+	events := `{"Action":"output","Test":"A","Output":"    a_test.go:3: wrong answer\n"}` + "\n"
+	events += strings.Repeat(`{"Action":"output","Test":"A","Output":"        a node's log\n"}`+"\n", maxContinuedLines+1)
+	events += `{"Action":"fail","Test":"A"}`
+	var out, skips strings.Builder
+	if err := filterEvents(strings.NewReader(events), &out, &skips); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.HasSuffix(out.String(), "a node's log\nIn short:\n    a_test.go:3: wrong answer\n") {
+		t.Errorf("printed %q", &out)
+	}
+}
