@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"vigie/cluster/internal/level10"
+	"vigie/cluster/planted"
 	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -65,7 +66,7 @@ func (s *step) finding(f *watchlist.Finding) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
-	if found && lifecycle.Knows(&a, f) {
+	if found && lifecycle.Knows(&a, f) && !planted.Alive(planted.DoubleVerdict) {
 		return s.adjudicated(&a, true), nil
 	}
 	signed := *f
@@ -192,7 +193,8 @@ func (s *step) signs(v *watchlist.VerdictStep) (command.Code, error) {
 	if !found && s.reader >= command.StopsReader {
 		return s.signReferralOfKey(v)
 	}
-	if !found || u.Disabled || u.Role != watchlist.RoleOfficer && !u.Role.SecondLine() {
+	isShutOut := u.Disabled && !planted.Alive(planted.DisabledDecides)
+	if !found || isShutOut || u.Role != watchlist.RoleOfficer && !u.Role.SecondLine() {
 		return command.PeopleOnly, nil
 	}
 	v.Role, v.At = u.Role, s.now

@@ -358,6 +358,9 @@ func (f *FSM) adopt(fill func(index uint64) error) error {
 	if f.partners, err = loadPublishing(f.reg); err != nil {
 		return err
 	}
+	if planted.Alive(planted.ForgottenFeeds) {
+		f.partners.feeds = nil
+	}
 	if err := f.readBetween(); err != nil {
 		return err
 	}

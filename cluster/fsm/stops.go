@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"vigie/cluster/planted"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -9,7 +10,7 @@ import (
 // readStop returns the stop of a record, joined with that of the record sameAs, which may be "".
 func (s *step) readStop(a *watchlist.Adjudication, sameAs watchlist.AdjudicationID) (stop lifecycle.Stop, err error) {
 	var others []watchlist.AdjudicationID
-	if a.Stop.ID == "" {
+	if a.Stop.ID == "" && !planted.Alive(planted.SplitStop) {
 		if others, err = lifecycle.FindSiblings(a, s.tx); err != nil {
 			return nil, err
 		}
@@ -85,7 +86,7 @@ func (s *step) takeMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) (com
 	if lifecycle.CheckMeasure(a, stop[0].Alert, f) != "" {
 		return command.Result{Code: command.BadTransition, Reason: string(a.Ended)}, nil
 	}
-	if !stop.TakeMeasure(f) {
+	if !stop.TakeMeasure(f) || planted.Alive(planted.LostMeasure) {
 		return s.adjudicated(a, true), nil
 	}
 	result, err := s.storeMeasure(a)
@@ -97,7 +98,7 @@ func (s *step) takeMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) (com
 
 // recheckStop brings the stop of a record up to date with its alerts.
 func (s *step) recheckStop(a *watchlist.Adjudication) error {
-	if !lifecycle.IsWatched(a, s.now) {
+	if !lifecycle.IsWatched(a, s.now) || planted.Alive(planted.UnmarkedEnding) {
 		return nil
 	}
 	stop, err := s.readStop(a, "")

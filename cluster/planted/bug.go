@@ -25,4 +25,16 @@ const (
 	RestoreKeeps
 	// EarlyCursor: the position is published before the command is applied.
 	EarlyCursor
+	// DoubleVerdict: a verdict that is sent again is recorded again.
+	DoubleVerdict
+	// LostMeasure: a measure is acknowledged and not stored.
+	LostMeasure
+	// SplitStop: the records of one search do not become one stop.
+	SplitStop
+	// UnmarkedEnding: a record never learns that its alert has ended.
+	UnmarkedEnding
+	// DisabledDecides: a disabled account's verdict counts.
+	DisabledDecides
+	// ForgottenFeeds: a node that starts or restores a snapshot does not load its feeds.
+	ForgottenFeeds
 )

@@ -1,4 +1,4 @@
-// Package planted holds ten faults that the tests of the cluster must find. A
+// Package planted holds the faults that the tests of the cluster must find. A
 // harness that never failed proves nothing.
 //
 // In a normal build there is nothing here but functions that return at once and

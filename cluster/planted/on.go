@@ -20,7 +20,7 @@ import (
 // whoever runs the gate, not to be taken for a bug that was not found.
 var chosen = sync.OnceValue(func() Bug {
 	name := os.Getenv("VIGIE_PLANTED_BUG")
-	for b := NoFsync; b <= EarlyCursor; b++ {
+	for b := NoFsync; b <= ForgottenFeeds; b++ {
 		if b.String() == name {
 			return b
 		}
@@ -36,6 +36,7 @@ func (b Bug) String() string {
 	names := []string{
 		"none", "no-fsync", "clock-in-apply", "map-order", "no-term-check", "dropped-tombstone",
 		"rollback", "short-snapshot", "no-dedup", "restore-keeps", "early-cursor",
+		"double-verdict", "lost-measure", "split-stop", "unmarked-ending", "disabled-decides", "forgotten-feeds",
 	}
 	if b < 0 || int(b) >= len(names) {
 		return strconv.Itoa(int(b))

@@ -106,6 +106,9 @@ func (cl *client) patience() time.Duration {
 
 // write puts or withdraws an entry with compare-and-set.
 func (cl *client) write(m *member, id watchlist.EntryID) {
+	if cl.c.plan.IsPost {
+		return
+	}
 	cl.n++
 	in := act{Entry: id, Op: command.OpReplace, If: cl.known[id], Text: fmt.Sprintf("c%d-%d", cl.i, cl.n)}
 	if in.If == 0 {
@@ -161,6 +164,8 @@ func (cl *client) propose(m *member, env command.Envelope) (res command.Result, 
 	case err == nil:
 		return res, outcome{Code: res.Code, Found: value{Rev: res.Revision}}, false
 	case errors.Is(err, watchlist.ErrNoLeader), errors.Is(err, watchlist.ErrOverloaded), errors.Is(err, watchlist.ErrDiskFull):
+		return res, out, true
+	case errors.Is(err, watchlist.ErrUpgrading): // A node without a state knows no feature level yet.
 		return res, out, true
 	default:
 		cl.c.history.violated("a proposal failed in an undocumented way: %v", err)
@@ -258,7 +263,9 @@ func (cl *client) churn(m *member) {
 		command.SessionDrop{TokenHash: session},
 		command.SessionPut{Session: watchlist.Session{TokenHash: session, User: simUser, ExpiresAt: 1 << 52}},
 		command.SessionDrop{TokenHash: session},
-		command.EntryBatch{Batch: watchlist.BatchID(fmt.Sprint("b", cl.i, "-", cl.n)), Items: items},
+	}
+	if !cl.c.plan.IsPost {
+		bodies = append(bodies, command.EntryBatch{Batch: watchlist.BatchID(fmt.Sprint("b", cl.i, "-", cl.n)), Items: items})
 	}
 	r, ctx, cancel := cl.alive(m, cl.patience())
 	defer cancel()

@@ -9,6 +9,9 @@ import (
 	"vigie/cluster/planted"
 )
 
+// lastBug is the planted bug with the highest number.
+const lastBug = planted.ForgottenFeeds
+
 // TestNothingPlantedInANormalBuild searches this binary, which holds the whole
 // cluster, for what only the planted bugs need. In the tagged build it must be
 // there: a search that finds nothing anywhere proves nothing.
@@ -30,7 +33,7 @@ func TestNothingPlantedInANormalBuild(t *testing.T) {
 		}
 	}
 	if !plantedBuild {
-		for bug := planted.NoFsync; bug <= planted.EarlyCursor; bug++ {
+		for bug := planted.NoFsync; bug <= lastBug; bug++ {
 			if planted.Alive(bug) {
 				t.Errorf("bug %d is alive", bug)
 			}

@@ -19,6 +19,7 @@ type total struct {
 	Repairs      int     `json:"repairs"`
 	Starts       int     `json:"starts"`
 	Acked        int     `json:"acked"`
+	Scripted     int     `json:"scripted"`
 	AckedLost    int     `json:"acked_lost"`
 	Refused      int     `json:"refused"`
 	Conflicts    int     `json:"conflicts"`
@@ -45,6 +46,9 @@ func (s *total) add(r *result) {
 	s.Repairs += r.Repairs
 	s.Starts += r.Starts
 	s.Acked += r.Acked
+	for _, n := range r.Effects {
+		s.Scripted += n
+	}
 	s.AckedLost += r.AckedLost
 	s.Refused += r.Refused
 	s.Conflicts += r.Conflicts
@@ -65,8 +69,11 @@ func (s *total) add(r *result) {
 
 // String sums up for people.
 func (s *total) String() string {
-	return fmt.Sprintf("%d seeds, %.1f cluster-hours, %d faults, %d crashes, %d logs lost: %d writes acknowledged, %d lost; %d linearizable reads; %d of %d matches unavailable; %d hashes compared, %d differ; %d violations",
-		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.AckedLost, s.Reads, s.Unavailable, s.Matches, s.Hashes, s.Mismatches, s.Violations)
+	return fmt.Sprintf("%d seeds, %.1f cluster-hours, %d faults, %d crashes, %d logs lost: "+
+		"%d writes and %d scripted commands acknowledged, %d lost; "+
+		"%d linearizable reads; %d of %d matches unavailable; %d hashes compared, %d differ; %d violations",
+		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.Scripted, s.AckedLost,
+		s.Reads, s.Unavailable, s.Matches, s.Hashes, s.Mismatches, s.Violations)
 }
 
 // bugsFile is where the mutation gate leaves its table, below the repository.
@@ -126,9 +133,21 @@ func report(m benchmarks.Machine, s *total) error {
 	}
 	var b strings.Builder
 	b.WriteString(m.Heading("Results", "make sim"))
-	fmt.Fprintf(&b, "| | |\n|---|---:|\n| seeds | %d |\n| virtual cluster-hours | %.1f |\n| faults, of them crashes, and raft logs lost and repaired | %d, %d, %d |\n| writes acknowledged | %d |\n| **acknowledged writes lost** | **%d** |\n| writes of unknown outcome, refused for certain | %d, %d |\n| linearizable reads | %d |\n| histories of one entry found linearizable, undecided | %d, %d |\n| **violations** | **%d** |\n| state hashes compared | %d |\n| **hash mismatches** | **%d** |\n| matches on living nodes | %d |\n| **matches unavailable, unstamped** | **%d, %d** |\n",
-		s.Runs, s.ClusterHours, s.Faults, s.Crashes, s.Repairs, s.Acked, s.AckedLost, s.Unknown, s.Refused, s.Reads, s.Histories, s.Undecided,
-		s.Violations, s.Hashes, s.Mismatches, s.Matches, s.Unavailable, s.Unstamped)
+	b.WriteString("| | |\n|---|---:|\n")
+	fmt.Fprintf(&b, "| seeds | %d |\n", s.Runs)
+	fmt.Fprintf(&b, "| virtual cluster-hours | %.1f |\n", s.ClusterHours)
+	fmt.Fprintf(&b, "| faults, of them crashes, and raft logs lost and repaired | %d, %d, %d |\n", s.Faults, s.Crashes, s.Repairs)
+	fmt.Fprintf(&b, "| writes of contended entries acknowledged | %d |\n", s.Acked)
+	fmt.Fprintf(&b, "| commands on cases, accounts, imports and posts acknowledged and read back | %d |\n", s.Scripted)
+	fmt.Fprintf(&b, "| **acknowledged writes lost** | **%d** |\n", s.AckedLost)
+	fmt.Fprintf(&b, "| writes of unknown outcome, refused for certain | %d, %d |\n", s.Unknown, s.Refused)
+	fmt.Fprintf(&b, "| linearizable reads | %d |\n", s.Reads)
+	fmt.Fprintf(&b, "| histories of one entry found linearizable, undecided | %d, %d |\n", s.Histories, s.Undecided)
+	fmt.Fprintf(&b, "| **violations** | **%d** |\n", s.Violations)
+	fmt.Fprintf(&b, "| state hashes compared | %d |\n", s.Hashes)
+	fmt.Fprintf(&b, "| **hash mismatches** | **%d** |\n", s.Mismatches)
+	fmt.Fprintf(&b, "| matches on living nodes | %d |\n", s.Matches)
+	fmt.Fprintf(&b, "| **matches unavailable, unstamped** | **%d, %d** |\n", s.Unavailable, s.Unstamped)
 	if len(g.Bugs) > 0 {
 		fmt.Fprintf(&b, "\nMutation gate (`make sim-bugs`, commit %s, %s): %d of %d planted bugs caught, each within %d seeds.\n",
 			g.Commit, g.Date, g.Caught, len(g.Bugs), gateSeeds)

@@ -78,7 +78,8 @@ func TestSimulation(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Logf("%s in %s", &sum, time.Since(began).Round(time.Second))
-	if sum.Runs != len(list) || sum.Acked == 0 || sum.Reads == 0 || sum.Matches == 0 || sum.Histories == 0 {
+	lacksWrites := sum.Acked == 0 && !plan(list[0]).IsPost
+	if sum.Runs != len(list) || lacksWrites || sum.Scripted == 0 || sum.Reads == 0 || sum.Matches == 0 || sum.Histories == 0 {
 		t.Errorf("the ring did not do its work: %+v", sum)
 	}
 	if sum.Undecided > 0 {

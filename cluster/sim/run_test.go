@@ -31,6 +31,8 @@ type result struct {
 	Conflicts int `json:"conflicts"`
 	Refused   int `json:"refused"`
 	Unknown   int `json:"unknown"`
+	// Effects counts by kind the commands of scripts that were acknowledged and found stored.
+	Effects map[string]int `json:"effects"`
 	// Reads are linearizable, Matches local and stamped.
 	Reads   int `json:"reads"`
 	Matches int `json:"matches"`
@@ -64,6 +66,7 @@ type simulation struct {
 	base    time.Duration // from the bubble's clock to the nodes'
 	net     *network
 	members []*member
+	scripts []*script
 	history *history
 	diary   diary
 	rng     *rand.Rand
@@ -79,6 +82,12 @@ func (h *history) refused() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.res.Refused++
+}
+
+func (h *history) countEffect(kind string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.res.Effects[kind]++
 }
 
 // matched records a match: it must be answered at once.
@@ -111,7 +120,7 @@ func (c *simulation) reached(i int) uint64 {
 
 // simulate runs one seed from a template in a bubble of virtual time.
 func simulate(t *testing.T, from *template, p schedule) *result {
-	res := &result{Seed: p.Seed, Profile: string(p.Profile), Nodes: p.Nodes}
+	res := &result{Seed: p.Seed, Profile: string(p.Profile), Nodes: p.Nodes, Effects: map[string]int{}}
 	began := time.Now()
 	dir, err := os.MkdirTemp(scratch(), "seed")
 	if err != nil {
@@ -173,6 +182,7 @@ func (c *simulation) run() {
 	}
 	c.wg.Wait()
 	stop := make(chan struct{})
+	finishScripts := c.startScripts(stop)
 	var clients sync.WaitGroup
 	for i := range c.plan.Clients {
 		cl := c.client(i)
@@ -187,6 +197,9 @@ func (c *simulation) run() {
 	close(stop)
 	clients.Wait()
 	c.recover()
+	c.awaitSettled()
+	finishScripts(c.plan.limitRecovery())
+	c.awaitSettled()
 	c.wg.Wait()
 	c.verify()
 	var ends sync.WaitGroup
@@ -199,7 +212,7 @@ func (c *simulation) run() {
 	c.net.wg.Wait()
 }
 
-// recover ends all faults, starts everybody, and waits until the cluster is one.
+// recover ends all faults and starts everybody.
 func (c *simulation) recover() {
 	c.wg.Wait() // each fault ends by itself
 	c.net.heal()
@@ -214,7 +227,11 @@ func (c *simulation) recover() {
 		}
 	}
 	c.wg.Wait()
-	patience := time.Now().Add(100*unit(c.plan.Profile) + 10*time.Minute)
+}
+
+// awaitSettled waits until the cluster is one.
+func (c *simulation) awaitSettled() {
+	patience := time.Now().Add(c.plan.limitRecovery())
 	for why := ""; ; time.Sleep(unit(c.plan.Profile)) {
 		if why = c.settled(); why == "" {
 			return
@@ -273,6 +290,9 @@ func (c *simulation) verify() {
 			}
 			return valueOf(e)
 		})
+		for _, s := range c.scripts {
+			s.verify(m.i, r)
+		}
 		stored := 0
 		for e, err := range r.node.Registry().Each() {
 			if err != nil {

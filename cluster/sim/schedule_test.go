@@ -16,6 +16,8 @@ import (
 type schedule struct {
 	Seed    uint64
 	Profile cluster.Profile
+	// IsPost tells that the cluster is an edge post, to which no client writes entries.
+	IsPost bool
 	// Nodes run from the start; Spares have joined and never started.
 	Nodes, Spares int
 	Length        time.Duration
@@ -81,10 +83,14 @@ func unit(p cluster.Profile) time.Duration {
 	}
 }
 
+// limitRecovery returns how long the cluster may take to recover from the last fault.
+func (s *schedule) limitRecovery() time.Duration { return 100*unit(s.Profile) + 10*time.Minute }
+
 // plan draws the schedule of a seed.
 func plan(seed uint64) schedule {
 	r := rand.New(rand.NewPCG(seed, 0x7669676965))
 	s := schedule{Seed: seed, Nodes: 3, Spares: 2, Entries: 4 + r.IntN(6), Clients: 3 + r.IntN(4)}
+	s.IsPost = seed%10 == 7
 	if r.IntN(4) == 0 {
 		s.Nodes, s.Spares = 5, 1
 	}
@@ -174,6 +180,9 @@ func (s schedule) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "seed %d: %d nodes, %s, %s, snapshot each %d keeping %d, %d clients on %d entries\n",
 		s.Seed, s.Nodes, s.Profile, s.Length.Round(time.Second), s.SnapshotEvery, s.Trailing, s.Clients, s.Entries)
+	if s.IsPost {
+		b.WriteString("  the cluster is an edge post\n")
+	}
 	for _, e := range s.Events {
 		a := fmt.Sprint(e.A)
 		if e.A == leader {

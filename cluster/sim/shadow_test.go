@@ -44,6 +44,10 @@ func (s *shadow) Apply(changes []watchlist.Change, index uint64) error {
 		return fmt.Errorf("index %d after %d", index, s.applied)
 	}
 	for _, c := range changes {
+		if c.Entry == nil {
+			delete(s.entries, c.ID)
+			continue
+		}
 		s.entries[c.ID] = c.Entry.Clone()
 	}
 	s.applied = index
