@@ -25,6 +25,9 @@ const (
 // TestPlantedBugs runs the ring against each planted bug; two at a time, one
 // worker each. Without a bug the same binary must find nothing.
 func TestPlantedBugs(t *testing.T) {
+	if testing.Short() {
+		t.Skip("the mutation gate takes minutes")
+	}
 	template := newTemplate(t)
 	control := hunt(t, template, "", controlSeeds)
 	if control.Caught {

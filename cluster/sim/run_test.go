@@ -197,9 +197,11 @@ func (c *simulation) run() {
 	close(stop)
 	clients.Wait()
 	c.recover()
-	c.awaitSettled()
+	hasRecovered := c.awaitSettled()
 	finishScripts(c.plan.limitRecovery())
-	c.awaitSettled()
+	if hasRecovered {
+		c.awaitSettled() // The scripts may have written since.
+	}
 	c.wg.Wait()
 	c.verify()
 	var ends sync.WaitGroup
@@ -229,16 +231,16 @@ func (c *simulation) recover() {
 	c.wg.Wait()
 }
 
-// awaitSettled waits until the cluster is one.
-func (c *simulation) awaitSettled() {
+// awaitSettled waits until the cluster is one, and reports whether that happened in time.
+func (c *simulation) awaitSettled() bool {
 	patience := time.Now().Add(c.plan.limitRecovery())
 	for why := ""; ; time.Sleep(unit(c.plan.Profile)) {
 		if why = c.settled(); why == "" {
-			return
+			return true
 		}
 		if time.Now().After(patience) {
 			c.history.violated("the cluster does not recover: %s", why)
-			return
+			return false
 		}
 	}
 }
