@@ -4,9 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
+	"strings"
 	"testing"
+
+	"vigie/benchmarks/chaos/internal/casework"
+	"vigie/benchmarks/internal/harness"
 )
 
 // TestChaos is the short form: one round of each fault, on real processes.
@@ -14,14 +16,11 @@ func TestChaos(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped by -short: needs the built binary and real processes")
 	}
-	binary := filepath.Join(t.TempDir(), "vigie")
-	// The face engine has no part in this, and the build is quicker without.
-	cmd := exec.Command("go", "build", "-tags", "nodlib", "-o", binary, "vigie/cmd/vigie")
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("go build: %v\n%s", err, out)
+	binary, err := harness.ProvideBinary(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
 	}
-	res, err := Run(t.Context(), Options{Binary: binary, Dir: t.TempDir(), Rounds: 13, Seed: 1, Say: func(s string) { t.Log(s) }})
+	res, err := Run(t.Context(), Options{Binary: binary, Dir: t.TempDir(), Rounds: len(faults()), Seed: 1, Say: func(s string) { t.Log(s) }})
 	if errors.Is(err, ErrRights) {
 		fmt.Fprintf(os.Stderr, "\n*** SKIPPED %s: %v\n\n", t.Name(), err)
 		t.Skip(err)
@@ -35,6 +34,16 @@ func TestChaos(t *testing.T) {
 	}
 	if res.Failed() || res.Acked == 0 || res.Searches == 0 {
 		t.Errorf("result %+v", res)
+	}
+}
+
+func TestFindingOnACaseFailsTheTotal(t *testing.T) {
+	one, total := NewResult(1), NewResult(1)
+	one.Casework.Findings = casework.Counts{"measures lost": 1}
+	total.Add(one)
+	total.Add(one)
+	if !total.Failed() || !strings.Contains(total.Table(), "| measures lost | 2 |") {
+		t.Errorf("failed: %t\n%s", total.Failed(), total.Table())
 	}
 }
 

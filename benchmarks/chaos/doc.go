@@ -15,6 +15,9 @@
 // acknowledged entry, each once. After a power cut `vigie fsck` must find the folder
 // sound before the node starts again.
 //
+// Each cluster has an edge post, which is killed, loses power, disk space, syncs and its link too. Officers work on cases there and at
+// the voters all the time; package casework plays and checks these.
+//
 // Searches of a node are not counted while its process is down, nor while its
 // syncs are made to fail: it can't record them then, and refuses.
 //

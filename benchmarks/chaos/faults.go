@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"syscall"
 	"time"
 
@@ -17,7 +18,7 @@ import (
 )
 
 // kind is one kind of fault; do makes it, ends it, and has all nodes run again. share is
-// how many of 22 rounds it has, after each kind had one: 16 clusters of 79 rounds make the 500
+// how many of 27 rounds it has, after each kind had one: 16 clusters of 101 rounds make the 500
 // kills, 300 power cuts, 100 full disks and 100 flipped bits that the product is to survive.
 type kind struct {
 	name  string
@@ -26,12 +27,15 @@ type kind struct {
 	do    func(context.Context, *run, int) error
 }
 
-// need is what a fault needs besides the rights.
+// strikesPost reports whether the fault is for the edge post, and not for a voter.
+func (k kind) strikesPost() bool { return strings.HasPrefix(k.name, "post_") }
+
+// need is the set of what a fault needs besides the rights.
 type need int
 
 const (
-	nothing need = iota
-	strace
+	nothing need = 0
+	strace  need = 1 << iota
 	ext4
 	network
 )
@@ -51,12 +55,19 @@ func faults() []kind {
 		{"leader_cut_off", network, 1, onLeader(cutOff)}, // The leader must not acknowledge anything alone.
 		{"half_a_link", network, 0, halfLink},
 		{"slow_link", network, 0, slowLink},
+		{"post_kill", nothing, 1, kill},
+		{"post_power_cut", ext4, 1, powerCut},
+		{"post_disk_full", nothing, 1, diskFull},
+		{"post_sync_error", strace, 0, syncError},
+		{"post_cut_off", network, 1, cutOff},
+		{"post_cut_off_power_cut", network | ext4, 1, cutOffPowerCut},
+		{"post_slow_link", network, 0, slowLink},
 	}
 }
 
 func kill(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node)
-	r.c.Kill9(node)
+	r.machines[node].kill()
 	if err := harness.Sleep(ctx, time.Duration(r.rnd.IntN(1000))*time.Millisecond); err != nil {
 		return err
 	}
@@ -86,8 +97,8 @@ func (r *run) leader(ctx context.Context) (int, error) {
 
 // restart starts a node that is marked down.
 func (r *run) restart(ctx context.Context, node int) error {
-	if err := r.c.Restart(ctx, node); err != nil {
-		return fmt.Errorf("starting %s again: %w", r.c.Name(node), err)
+	if err := r.machines[node].restart(ctx); err != nil {
+		return fmt.Errorf("starting %s again: %w", r.machines[node].name, err)
 	}
 	r.traffic.up(node)
 	return nil
@@ -103,11 +114,11 @@ func allFull(ctx context.Context, r *run, _ int) error {
 func fill(ctx context.Context, r *run, list ...int) error {
 	var errs []error
 	for _, i := range list {
-		errs = append(errs, ballast(filepath.Join(r.c.Dir(i), "data", "ballast")))
+		errs = append(errs, ballast(filepath.Join(r.machines[i].dataDir, "ballast")))
 	}
 	errs = append(errs, harness.Sleep(ctx, time.Second+time.Duration(r.rnd.IntN(1000))*time.Millisecond))
 	for _, i := range list {
-		errs = append(errs, os.Remove(filepath.Join(r.c.Dir(i), "data", "ballast")))
+		errs = append(errs, os.Remove(filepath.Join(r.machines[i].dataDir, "ballast")))
 	}
 	return errors.Join(errs...)
 }
@@ -145,8 +156,8 @@ func ballast(path string) error {
 // with the others by itself.
 func bitFlip(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node)
-	r.c.Kill9(node)
-	segments, err := filepath.Glob(filepath.Join(r.c.Dir(node), "data", "raft", "*.wal"))
+	r.machines[node].kill()
+	segments, err := filepath.Glob(filepath.Join(r.machines[node].dataDir, "raft", "*.wal"))
 	if err != nil || len(segments) == 0 {
 		return fmt.Errorf("no raft log to damage: %w", errors.Join(err, os.ErrNotExist))
 	}
@@ -196,7 +207,7 @@ func flip(path string, at int64, b byte) error {
 // it is started again, as a service manager would.
 func syncError(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node) // its searches can't be audited
-	cmd := exec.Command("strace", "-f", "-qq", "-p", fmt.Sprint(r.c.PID(node)), "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:error=EIO", "-o", os.DevNull)
+	cmd := exec.Command("strace", "-f", "-qq", "-p", fmt.Sprint(r.machines[node].getPID()), "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:error=EIO", "-o", os.DevNull)
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting strace: %w", err)
 	}
@@ -206,7 +217,7 @@ func syncError(ctx context.Context, r *run, node int) error {
 	if err != nil {
 		return err
 	}
-	if !r.c.Running(node) {
+	if !r.machines[node].isRunning() {
 		r.res.Died++
 		return r.restart(ctx, node)
 	}
@@ -222,16 +233,16 @@ func (r *run) searches(ctx context.Context, node int) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	for {
-		status, _, err := harness.Send(ctx, r.c, node, "POST", "/v1/match", []byte(probe), "")
+		status, _, err := r.machines[node].search(ctx)
 		if err == nil && status == 200 {
 			return nil
 		}
-		if !r.c.Running(node) {
+		if !r.machines[node].isRunning() {
 			r.res.Died++
-			return r.c.Restart(ctx, node) // it says which
+			return r.machines[node].restart(ctx) // it says which
 		}
 		if nerr := harness.Sleep(ctx, 50*time.Millisecond); nerr != nil {
-			return fmt.Errorf("%s answers no searches (%d): %w", r.c.Name(node), status, errors.Join(err, nerr))
+			return fmt.Errorf("%s answers no searches (%d): %w", r.machines[node].name, status, errors.Join(err, nerr))
 		}
 	}
 }

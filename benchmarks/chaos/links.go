@@ -20,6 +20,21 @@ func cutOff(ctx context.Context, r *run, node int) error {
 	return errors.Join(err, r.net.Mend(node))
 }
 
+// cutOffPowerCut takes the power from a node whose outbox has filled without a link. The node starts again before the link returns.
+func cutOffPowerCut(ctx context.Context, r *run, node int) (err error) {
+	defer func() { err = errors.Join(err, r.net.Mend(node)) }()
+	if err := r.net.Cut(node); err != nil {
+		return err
+	}
+	if err := harness.Sleep(ctx, 2*time.Second); err != nil {
+		return err
+	}
+	if err := powerCut(ctx, r, node); err != nil {
+		return err
+	}
+	return harness.Sleep(ctx, time.Second)
+}
+
 // halfLink lets the leader and another node not reach each other, while both reach the
 // rest: the other node must not unseat leader after leader.
 func halfLink(ctx context.Context, r *run, node int) error {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
-	"path/filepath"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
@@ -26,7 +25,7 @@ func (r *run) cut(ctx context.Context, list ...int) error {
 	}
 	if err := each(func(i int) error {
 		err := r.disks[i].cut()
-		r.c.Kill9(i)
+		r.machines[i].kill()
 		return err
 	}); err != nil {
 		return err
@@ -48,17 +47,17 @@ func (r *run) cut(ctx context.Context, list ...int) error {
 
 // fsck has the program check the folder of a stopped node; damage is counted, and said.
 func (r *run) fsck(ctx context.Context, node int) error {
-	out, err := exec.CommandContext(ctx, r.opt.Binary, "fsck", filepath.Join(r.c.Dir(node), "data")).CombinedOutput()
+	out, err := exec.CommandContext(ctx, r.opt.Binary, "fsck", r.machines[node].dataDir).CombinedOutput()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.res.Checked++
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 {
 		r.res.Damaged++
-		r.opt.Say(fmt.Sprintf("%s after a power cut:\n%s", r.c.Name(node), out))
+		r.opt.Say(fmt.Sprintf("%s after a power cut:\n%s", r.machines[node].name, out))
 		return nil
 	}
 	if err != nil {
-		return fmt.Errorf("checking the folder of %s: %w: %s", r.c.Name(node), err, out)
+		return fmt.Errorf("checking the folder of %s: %w: %s", r.machines[node].name, err, out)
 	}
 	return nil
 }
@@ -75,7 +74,7 @@ func pause(ctx context.Context, r *run, node int) error {
 	}
 	r.traffic.down(node)
 	defer r.traffic.up(node)
-	pid := r.c.PID(node)
+	pid := r.machines[node].getPID()
 	if err := stopProcess(pid); err != nil {
 		return fmt.Errorf("halting a node: %w", err)
 	}

@@ -7,11 +7,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os/exec"
-	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
+	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/cluster/clustertest"
 )
 
@@ -19,14 +20,14 @@ import (
 type Options struct {
 	// Binary is the vigie executable, Dir an empty folder.
 	Binary, Dir string
-	// Nodes is how many there are, 3 (default) to 9.
+	// Nodes is how many voters there are, 3 (default) to 9. They have one edge post.
 	Nodes int
-	// Rounds is how many faults are made, Seed draws them.
+	// Rounds is how many faults are made, Seed draws them. More follow until each kind of case was completed under faults.
 	Rounds int
 	Seed   uint64
 	// Say, when not nil, is told each round in one line.
 	Say func(string)
-	// only names the one kind of fault that is made, "" for all.
+	// only names the one kind of fault that is made, "" for all. Such a run plays no cases.
 	only string
 }
 
@@ -65,6 +66,8 @@ type Result struct {
 	// found damage in.
 	Checked int `json:"fsck_checked"`
 	Damaged int `json:"fsck_damaged"`
+	// Casework is what became of the verdicts, measures, endings and disabled accounts.
+	Casework casework.Report `json:"casework"`
 	// PlantedBugs and PlantedBugsCaught are those of Hunt.
 	PlantedBugs       int `json:"planted_bugs"`
 	PlantedBugsCaught int `json:"planted_bugs_caught"`
@@ -85,6 +88,7 @@ func (r *Result) Add(o *Result) {
 	r.Runs, r.Acked, r.AckedLost, r.Violations = r.Runs+o.Runs, r.Acked+o.Acked, r.AckedLost+o.AckedLost, r.Violations+o.Violations
 	r.HashMismatches, r.Searches, r.MatchUnavailable, r.Unstamped = r.HashMismatches+o.HashMismatches, r.Searches+o.Searches, r.MatchUnavailable+o.MatchUnavailable, r.Unstamped+o.Unstamped
 	r.FlipsRepaired, r.FlipsHarmless, r.Died, r.Checked, r.Damaged = r.FlipsRepaired+o.FlipsRepaired, r.FlipsHarmless+o.FlipsHarmless, r.Died+o.Died, r.Checked+o.Checked, r.Damaged+o.Damaged
+	r.Casework.Add(&o.Casework)
 	r.RecoveryMillis = max(r.RecoveryMillis, o.RecoveryMillis)
 	r.PlantedBugs, r.PlantedBugsCaught = r.PlantedBugs+o.PlantedBugs, r.PlantedBugsCaught+o.PlantedBugsCaught
 	r.Skipped = slices.Compact(slices.Sorted(slices.Values(append(r.Skipped, o.Skipped...))))
@@ -101,22 +105,28 @@ func (r *Result) Add(o *Result) {
 
 // Failed tells whether something was found that must never be.
 func (r *Result) Failed() bool {
-	return r.AckedLost+r.Violations+r.HashMismatches+r.MatchUnavailable+r.Unstamped+r.Damaged > 0
+	return r.AckedLost+r.Violations+r.HashMismatches+r.MatchUnavailable+r.Unstamped+r.Damaged+len(r.Casework.Findings) > 0
 }
 
 // settleTime is how long the nodes get to agree after a fault.
 const settleTime = 120 * time.Second
 
+// extraRounds bounds the rounds that are added for a kind of case that is still missing.
+const extraRounds = 100
+
 // run is one Run.
 type run struct {
-	opt     Options
-	c       *clustertest.Cluster
-	rnd     *rand.Rand
-	res     Result
-	traffic *traffic
-	disks   []*smallDisk
-	net     *clustertest.Network // nil for loopback
-	mu      sync.Mutex           // held where several nodes are mended at once
+	opt      Options
+	c        *clustertest.Cluster
+	post     *clustertest.Cluster
+	machines []machine         // the voters, then the post
+	staff    *casework.Country // nil if no cases are played
+	rnd      *rand.Rand
+	res      Result
+	traffic  *traffic
+	disks    []*smallDisk
+	net      *clustertest.Network // nil for loopback
+	mu       sync.Mutex           // held where several nodes are mended at once
 }
 
 // Run breaks a cluster for Options.Rounds rounds. The error is of the harness, or
@@ -129,9 +139,9 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 	r := &run{opt: opt, rnd: rand.New(rand.NewPCG(opt.Seed, 1)), res: *NewResult(opt.Seed)}
 	r.res.Clusters[opt.Nodes]++
 	kinds := slices.DeleteFunc(faults(), func(k kind) bool { return opt.only != "" && k.name != opt.only })
-	r.disks = make([]*smallDisk, opt.Nodes)
-	for i := range opt.Nodes {
-		d, why, derr := newDisk(filepath.Join(opt.Dir, fmt.Sprintf("node%d", i+1), "data"))
+	r.disks = make([]*smallDisk, opt.Nodes+1)
+	for i := range r.disks {
+		d, why, derr := newDisk(r.locateData(i))
 		if derr != nil {
 			return nil, derr
 		}
@@ -140,40 +150,85 @@ func Run(ctx context.Context, opt Options) (_ *Result, err error) {
 		}
 		defer func() { err = errors.Join(err, d.release()) }()
 	}
-	if r.net, err = clustertest.NewNetwork(opt.Nodes); err != nil {
+	if r.net, err = clustertest.NewNetwork(len(r.disks)); err != nil {
 		r.skip(&kinds, network, "broken links: "+err.Error())
 	} else {
 		defer func() { err = errors.Join(err, r.net.Close()) }()
 	}
-	if r.c, err = clustertest.Start(ctx, clustertest.Options{Binary: opt.Binary, Dir: opt.Dir, Nodes: opt.Nodes, Network: r.net}); err != nil {
+	if err := r.startVoters(ctx); err != nil {
 		return nil, fmt.Errorf("starting the nodes: %w", err)
 	}
 	defer func() { err = errors.Join(err, r.c.Close()) }()
+	if err := r.startPost(ctx); err != nil {
+		return nil, fmt.Errorf("starting the edge post: %w", err)
+	}
+	defer func() { err = errors.Join(err, r.post.Close()) }()
 	if _, err := exec.LookPath("strace"); err != nil {
 		r.skip(&kinds, strace, "failing syncs: no strace")
 	}
 	if len(kinds) == 0 {
 		return nil, fmt.Errorf("%w: %v", ErrRights, r.res.Skipped)
 	}
-	r.traffic = startTraffic(ctx, r.c)
+	if opt.only == "" {
+		if err := r.signInStaff(ctx); err != nil {
+			return nil, err
+		}
+		r.staff.Start(ctx)
+		defer r.staff.Stop()
+	}
+	r.traffic = startTraffic(ctx, r.c, r.machines)
 	err = r.rounds(ctx, kinds)
 	r.traffic.stop()
 	if err != nil {
 		return &r.res, err
 	}
-	return &r.res, r.finish(ctx)
+	return &r.res, errors.Join(r.finishCases(ctx), r.finish(ctx))
+}
+
+func (r *run) signInStaff(ctx context.Context) (err error) {
+	ctx, cancel := context.WithTimeout(ctx, settleTime)
+	defer cancel()
+	opt := casework.Options{Home: r.c, Post: r.post, Binary: r.opt.Binary, Dir: r.opt.Dir, Seed: r.opt.Seed, Pace: time.Second}
+	r.staff, err = casework.Open(ctx, opt)
+	return err
+}
+
+// needsRound reports whether another fault is due after so many.
+func (r *run) needsRound(done int) bool {
+	if done < r.opt.Rounds {
+		return true
+	}
+	return r.staff != nil && len(r.staff.ListMissing()) > 0 && done < r.opt.Rounds+extraRounds
+}
+
+// finishCases checks the cases. It fails if a kind of case has not met the faults, since the run then proves nothing about that kind.
+func (r *run) finishCases(ctx context.Context) error {
+	if r.staff == nil {
+		return nil
+	}
+	begin := time.Now()
+	var findings []casework.Finding
+	r.res.Casework, findings = r.staff.Finish(ctx, settleTime)
+	r.opt.Say(fmt.Sprintf("cases finished and checked after %v", time.Since(begin).Round(time.Second)))
+	for _, f := range findings {
+		r.opt.Say(fmt.Sprintf("%s: %s", f.Kind, f.Detail))
+	}
+	if missing := r.staff.ListMissing(); len(missing) > 0 {
+		return fmt.Errorf("no case of these kinds was completed under faults: %s", strings.Join(missing, ", "))
+	}
+	return nil
 }
 
 // skip leaves out the faults that need what is not here.
 func (r *run) skip(kinds *[]kind, what need, why string) {
 	r.res.Skipped = append(r.res.Skipped, why)
-	*kinds = slices.DeleteFunc(*kinds, func(k kind) bool { return k.needs == what })
+	*kinds = slices.DeleteFunc(*kinds, func(k kind) bool { return k.needs&what != 0 })
 }
 
 func (r *run) rounds(ctx context.Context, kinds []kind) error {
 	deck := slices.Clone(kinds) // at first one of each, then by their shares
 	r.rnd.Shuffle(len(deck), func(i, j int) { deck[i], deck[j] = deck[j], deck[i] })
-	for n := range r.opt.Rounds {
+	for n := 0; r.needsRound(n); n++ {
 		if len(deck) == 0 {
 			for _, k := range kinds {
 				deck = append(deck, slices.Repeat([]kind{k}, k.share)...)
@@ -183,28 +238,35 @@ func (r *run) rounds(ctx context.Context, kinds []kind) error {
 		k := deck[0]
 		deck = deck[1:]
 		node := r.rnd.IntN(r.opt.Nodes)
+		if k.strikesPost() {
+			node = r.opt.Nodes
+		}
 		begin := time.Now()
 		if err := k.do(ctx, r, node); err != nil {
-			return fmt.Errorf("round %d, %s on %s: %w", n+1, k.name, r.c.Name(node), err)
+			return fmt.Errorf("round %d, %s on %s: %w", n+1, k.name, r.machines[node].name, err)
 		}
 		healed := time.Now()
 		if err := r.agree(ctx); err != nil {
-			return fmt.Errorf("after round %d, %s on %s: %w", n+1, k.name, r.c.Name(node), err)
+			return fmt.Errorf("after round %d, %s on %s: %w", n+1, k.name, r.machines[node].name, err)
 		}
 		r.res.Runs++
 		r.res.Kinds[k.name]++
 		r.res.RecoveryMillis = max(r.res.RecoveryMillis, time.Since(healed).Milliseconds())
-		r.opt.Say(fmt.Sprintf("%3d %-16s %s: %v, agreed after %v, %d writes acknowledged", n+1, k.name, r.c.Name(node), healed.Sub(begin).Round(time.Millisecond), time.Since(healed).Round(time.Millisecond), r.traffic.count()))
+		r.opt.Say(fmt.Sprintf("%3d %-22s %s: %v, agreed after %v, %d writes acknowledged", n+1, k.name, r.machines[node].name, healed.Sub(begin).Round(time.Millisecond), time.Since(healed).Round(time.Millisecond), r.traffic.count()))
 	}
 	return nil
 }
 
-// agree pauses the writers until all nodes are at one index with one hash.
+// agree pauses the writers and the staff until all voters are at one index with one hash.
 func (r *run) agree(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTime)
 	defer cancel()
 	resume := r.traffic.pause()
 	defer resume()
+	if r.staff != nil {
+		resumeStaff := r.staff.Pause()
+		defer resumeStaff()
+	}
 	_, err := r.c.Converge(ctx, r.traffic.last())
 	if err != nil && ctx.Err() == nil {
 		r.res.HashMismatches++
@@ -222,8 +284,10 @@ func (r *run) finish(ctx context.Context) error {
 	for i := range r.opt.Nodes {
 		held, err := list(ctx, r.c, i)
 		if err != nil {
-			return fmt.Errorf("listing the entries of %s: %w", r.c.Name(i), err)
+			return fmt.Errorf("listing the entries of %s: %w", r.machines[i].name, err)
 		}
+		// A person of the cases has one name on all his warrants.
+		held = slices.DeleteFunc(held, func(e entry) bool { return !strings.HasPrefix(e.name, writerPrefix) })
 		lost, wrong := check(acked, held)
 		r.res.AckedLost += lost
 		r.res.Violations += wrong

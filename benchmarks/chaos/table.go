@@ -37,6 +37,9 @@ func (r *Result) Table() string {
 	line("nodes that ended under sync errors", "%d", r.Died)
 	line("folders that fsck found damaged", "%d of %d after a power cut", r.Damaged, r.Checked)
 	line("longest time until all agreed", "%d ms", r.RecoveryMillis)
+	for _, row := range r.Casework.ListRows() {
+		line(row.Name, "%s", formatTotal(row.Total, row.Parts))
+	}
 	line("planted bugs caught", "%d of %d", r.PlantedBugsCaught, r.PlantedBugs)
 	for _, s := range r.Skipped {
 		line("SKIPPED", "%s", s)

@@ -14,15 +14,19 @@ import (
 
 const writers = 2
 
+// writerPrefix begins the name of each entry that a writer makes.
+const writerPrefix = "CHAOS-"
+
 // probe is what the searchers ask.
 const probe = `{"purpose":"test","reason":"chaos","names":[{"full":"Specimen Nobody"}]}`
 
 // traffic is the clients: writers, and a searcher per node.
 type traffic struct {
-	c    *clustertest.Cluster
-	wg   sync.WaitGroup
-	end  context.CancelFunc
-	gate sync.RWMutex // writers hold it for reading during a write
+	c        *clustertest.Cluster
+	machines []machine
+	wg       sync.WaitGroup
+	end      context.CancelFunc
+	gate     sync.RWMutex // writers hold it for reading during a write
 
 	mu        sync.Mutex
 	ids       map[string]string
@@ -36,18 +40,21 @@ type traffic struct {
 	epoch  []int
 }
 
-func startTraffic(ctx context.Context, c *clustertest.Cluster) *traffic {
+func startTraffic(ctx context.Context, c *clustertest.Cluster, machines []machine) *traffic {
 	ctx, cancel := context.WithCancel(ctx)
-	t := &traffic{c: c, end: cancel, ids: map[string]string{}, failed: map[string]int{}, broken: make([]int, c.Len()), epoch: make([]int, c.Len())}
+	t := &traffic{
+		c: c, machines: machines, end: cancel, ids: map[string]string{}, failed: map[string]int{},
+		broken: make([]int, len(machines)), epoch: make([]int, len(machines)),
+	}
 	for w := range writers {
 		t.wg.Go(func() {
 			for n := 0; ctx.Err() == nil; n++ {
-				t.write(ctx, w, fmt.Sprintf("CHAOS-%d-%06d", w, n))
+				t.write(ctx, w, fmt.Sprintf("%s%d-%06d", writerPrefix, w, n))
 			}
 		})
 	}
 	t.wg.Go(func() { t.watchHalts(ctx) })
-	for i := range c.Len() {
+	for i := range machines {
 		t.wg.Go(func() {
 			tick := time.NewTicker(50 * time.Millisecond)
 			defer tick.Stop()
@@ -69,7 +76,7 @@ func (t *traffic) watchHalts(ctx context.Context) {
 	defer tick.Stop()
 	for last := time.Now(); harness.Await(ctx, tick.C) == nil; {
 		if time.Since(last) > halted {
-			for i := range t.c.Len() {
+			for i := range t.machines {
 				t.mark(i, 0)
 			}
 		}
@@ -141,7 +148,7 @@ func (t *traffic) search(ctx context.Context, node int) {
 	if before < 0 {
 		return
 	}
-	status, answer, err := harness.Send(ctx, t.c, node, "POST", "/v1/match", []byte(probe), "")
+	status, answer, err := t.machines[node].search(ctx)
 	if err != nil {
 		_ = harness.Sleep(ctx, halted/10) // until a halt would have been seen
 	}

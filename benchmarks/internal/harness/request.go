@@ -23,7 +23,9 @@ func (r Request) Send(ctx context.Context, client *http.Client) (int, []byte, er
 	if err != nil {
 		return 0, nil, fmt.Errorf("make a request: %w", err)
 	}
-	if r.Body != nil {
+	if r.Method == http.MethodPatch {
+		req.Header.Set("Content-Type", "application/merge-patch+json")
+	} else if r.Body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
 	if r.IdempotencyKey != "" {
