@@ -22,7 +22,7 @@ func (s *step) copyHomeStaff(c command.HomeStaff) (command.Result, error) {
 		}
 	}
 	for _, sent := range c.Staff {
-		if err := s.putStaffCopy(sent); err != nil {
+		if err := s.putStaffCopy(sent, slices.Contains(c.Reopened, sent.ID)); err != nil {
 			return command.Result{}, err
 		}
 	}
@@ -69,10 +69,14 @@ func (s *step) takeAnnouncedOrders(h, told *watchlist.Home) error {
 	return s.takeOrders(h, told.Accounts)
 }
 
-func (s *step) putStaffCopy(sent watchlist.User) error {
+func (s *step) putStaffCopy(sent watchlist.User, mayReopen bool) error {
 	old, found, err := optional(s.tx.User(sent.ID))
 	if err != nil || (!found && sent.Disabled) {
 		return err
+	}
+	reopens := old.Posting.FromHome && old.Disabled && !sent.Disabled
+	if reopens && !mayReopen {
+		return nil
 	}
 	u := staff.MergeCopy(old, sent)
 	u.CreatedAt = cmp.Or(old.CreatedAt, s.now)
@@ -121,7 +125,7 @@ func (s *step) makeLocal(id watchlist.UserID) error {
 		return err
 	}
 	if isTaken || u.PasswordHash == "" {
-		return s.putStaffCopy(watchlist.User{ID: id, Disabled: true})
+		return s.putStaffCopy(watchlist.User{ID: id, Disabled: true}, false)
 	}
 	u.Posting = watchlist.Posting{}
 	return s.tx.PutUser(u)

@@ -34,6 +34,9 @@ type HomeStaff struct {
 	// Orders say who decides and which local accounts are disabled. They count only with Version.
 	Orders  []watchlist.PostAccount `cbor:"3,keyasint,omitempty"`
 	Version int64                   `cbor:"4,keyasint,omitempty"`
+	// Reopened are the Staff that the home sends as working although the post has reported them as disabled. The post fills it in.
+	// Any other disabled copy stays so: it was disabled after the report, and the home has yet to hear of that.
+	Reopened []watchlist.UserID `cbor:"5,keyasint,omitempty"`
 }
 
 // Kind implements Body.

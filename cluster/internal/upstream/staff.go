@@ -88,21 +88,42 @@ func (c *staffCopier) exchange(ctx context.Context, h *watchlist.Home, q feedser
 			return err
 		}
 	}
-	if err := c.storeCopies(ctx, answer.Staff); err != nil {
-		return err
-	}
-	return c.s.applyAtPost(ctx, command.HomeStaff{Orders: answer.Orders, Version: answer.Version})
+	return c.storeAnswer(ctx, answer, held)
 }
 
-func (c *staffCopier) storeCopies(ctx context.Context, copies []watchlist.User) error {
-	for len(copies) > 0 {
-		part := copies[:countFitting(copies)]
-		if err := c.s.applyAtPost(ctx, command.HomeStaff{Staff: part}); err != nil {
+func (c *staffCopier) storeAnswer(ctx context.Context, answer command.HomeStaff, reported []watchlist.HeldAccount) error {
+	for _, part := range splitAnswer(answer, reported) {
+		if err := c.s.applyAtPost(ctx, part); err != nil {
 			return err
 		}
-		copies = copies[len(part):]
 	}
 	return nil
+}
+
+// splitAnswer returns the commands that store the home's answer to a report. If it fits, that is one command: the home would take no
+// dismissal of a new account from a post that had stopped between the copy and the version.
+func splitAnswer(answer command.HomeStaff, reported []watchlist.HeldAccount) []command.HomeStaff {
+	answer.Reopened = listReopened(reported, answer.Staff)
+	encoded, _ := command.Marshal(answer) // An answer that does not encode fails when it is applied.
+	fits := len(encoded) <= maxBatchBytes && len(answer.Staff) <= command.MaxItems
+	if fits || len(answer.Staff) <= 1 {
+		return []command.HomeStaff{answer}
+	}
+	half := len(answer.Staff) / 2
+	first := command.HomeStaff{Staff: answer.Staff[:half]}
+	answer.Staff = answer.Staff[half:]
+	return append(splitAnswer(first, reported), splitAnswer(answer, reported)...)
+}
+
+// listReopened returns the accounts that the home sends as working although they were reported as disabled.
+func listReopened(reported []watchlist.HeldAccount, sent []watchlist.User) (ids []watchlist.UserID) {
+	for _, u := range sent {
+		wasDisabled := func(h watchlist.HeldAccount) bool { return h.Account.ID == string(u.ID) && h.Account.Disabled }
+		if !u.Disabled && slices.ContainsFunc(reported, wasDisabled) {
+			ids = append(ids, u.ID)
+		}
+	}
+	return ids
 }
 
 // closeAll deletes the staff's passwords from a post that its home has removed.
@@ -120,7 +141,9 @@ func (c *staffCopier) closeAll(ctx context.Context) error {
 			closed = append(closed, watchlist.User{ID: u.ID, Disabled: true})
 		}
 	}
-	err = c.storeCopies(ctx, closed)
+	if len(closed) > 0 {
+		err = c.storeAnswer(ctx, command.HomeStaff{Staff: closed}, nil)
+	}
 	c.hasClosed = err == nil
 	return err
 }
