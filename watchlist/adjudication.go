@@ -74,6 +74,8 @@ type Encounter struct {
 	Discreet bool `json:"discreet,omitempty" cbor:"10,keyasint,omitempty"`
 	// Restricted tells that the second line found the candidate in an investigation, or that it is a minor. No officer is shown the record.
 	Restricted bool `json:"restricted,omitempty" cbor:"11,keyasint,omitempty"`
+	// ForDesk marks every other candidate that the second line has found. A search from before feature level 11 has neither mark.
+	ForDesk bool `json:"for_desk,omitempty" cbor:"12,keyasint,omitempty"`
 }
 
 // VerdictStep is one verdict of one person.
@@ -126,7 +128,8 @@ type Finding struct {
 func (f *Finding) NeedsStops() bool {
 	hasNewStep := f.Step != nil && (f.Step.Corrected || f.Step.GivenOn != "")
 	hasNewMeasure := f.Measure != nil && f.Measure.ByFirstLine
-	return hasNewStep || hasNewMeasure || f.Encounter.Restricted || f.SameAs != "" || f.IsOtherLead || f.Search != nil
+	hasNewMark := f.Encounter.Restricted || f.Encounter.ForDesk
+	return hasNewStep || hasNewMeasure || hasNewMark || f.SameAs != "" || f.IsOtherLead || f.Search != nil
 }
 
 // Adjudication is what people made of one candidate of one lead.

@@ -25,11 +25,12 @@ func ConcernsDesk(a *watchlist.Adjudication, q *watchlist.ReferralQuery, isEdgeP
 		return true
 	case a.Compared != nil && a.Compared.Minor(e.At):
 		return false
+	case !e.ForDesk: // An earlier release did not note whether it was an investigation, so that release's rule holds.
+		return a.Ended != "" || (q.Open && a.Status == watchlist.VerdictPossible)
 	}
-	// The second line's own search concerns the desk once an officer has something to do. A record without a stop does not say
-	// whether it is of an investigation.
+	// The second line's own search concerns the desk once an officer has something to do.
 	isConfirmed := slices.ContainsFunc(a.Steps, func(s watchlist.VerdictStep) bool { return s.Verdict == watchlist.VerdictConfirmed })
-	return q.Open || a.Ended != "" || (isConfirmed && a.Stop.ID != "")
+	return q.Open || a.Ended != "" || isConfirmed
 }
 
 // IsSamePost reports whether the account of a query works at the post of a search.

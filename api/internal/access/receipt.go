@@ -44,18 +44,21 @@ type receiptItem struct {
 	CarriedBy []watchlist.EvidenceKind
 }
 
-// restrictedMark follows the kinds of an item whose encounter is Restricted. A receipt is an array, and takes no further field.
-const restrictedMark watchlist.EvidenceKind = "restricted"
+// One of these marks follows the kinds of an item that the second line has found. A receipt is an array, and takes no further field.
+const (
+	restrictedMark watchlist.EvidenceKind = "restricted"
+	forDeskMark    watchlist.EvidenceKind = "for_desk"
+)
 
 // makeEncounter returns what is recorded of a candidate.
 func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
-	mark := slices.Index(c.CarriedBy, restrictedMark)
-	if mark >= 0 {
-		c.CarriedBy = c.CarriedBy[:mark]
+	isRestricted, isForDesk := slices.Contains(c.CarriedBy, restrictedMark), slices.Contains(c.CarriedBy, forDeskMark)
+	if isRestricted || isForDesk {
+		c.CarriedBy = c.CarriedBy[:len(c.CarriedBy)-1]
 	}
 	return watchlist.Encounter{
 		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy,
-		At: r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: mark >= 0,
+		At: r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: isRestricted, ForDesk: isForDesk,
 	}
 }
 
@@ -97,20 +100,22 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	if len(r.Shown) == 0 {
 		return "", nil
 	}
-	rc.markRestricted(c, r, l)
+	rc.markAudience(c, r, l)
 	return rc.sealReceipt(r)
 }
 
-// markRestricted marks what the second line has found and no officer may be shown: a minor, and everything of an investigation.
-func (rc *Receipts) markRestricted(c *request.Call, r *receipt, l *watchlist.Lead) {
+// markAudience says of all that the second line has found whether officers may be shown it: no minor, and nothing of an investigation.
+func (rc *Receipts) markAudience(c *request.Call, r *receipt, l *watchlist.Lead) {
 	if !c.Caller.Role.SecondLine() || rc.HasStops == nil || !rc.HasStops() {
 		return
 	}
 	for i := range r.Shown {
 		isMinor := i < len(l.Candidates) && l.Candidates[i].Entry.Minor(r.At)
+		mark := forDeskMark
 		if isMinor || c.Event.Purpose == watchlist.PurposeInvestigation {
-			r.Shown[i].CarriedBy = append(r.Shown[i].CarriedBy, restrictedMark)
+			mark = restrictedMark
 		}
+		r.Shown[i].CarriedBy = append(r.Shown[i].CarriedBy, mark)
 	}
 }
 
@@ -182,7 +187,7 @@ func (rc *Receipts) ListLeads(text string) (leads []watchlist.Encounter, err err
 func MakeEncounter(search watchlist.Encounter, c watchlist.Candidate) watchlist.Encounter {
 	r := receipt{Query: search.Query, At: search.At, Node: search.Node, Post: search.Post, By: search.By}
 	e := r.makeEncounter(makeCandidateItem(c))
-	e.Restricted = search.Restricted
+	e.Restricted, e.ForDesk = search.Restricted, search.ForDesk
 	return e
 }
 
