@@ -72,11 +72,14 @@ func NewStop(
 
 // digestRecord returns the digest of a record's search and of the verdicts that counted when they were given.
 func digestRecord(record *watchlist.Adjudication) (string, error) {
+	// A post or a verifier of release 1.1.0 must get the same digest, so the fields that it does not know are left out.
 	encounter := record.Encounter
+	encounter.Restricted, encounter.ForDesk = false, false
 	counted := slices.DeleteFunc(slices.Clone(record.Steps), func(v watchlist.VerdictStep) bool { return v.Late })
 	for i := range counted {
 		step := &counted[i]
 		step.Void = false
+		step.GivenOn, step.Corrected = "", false
 		// An edge post prints its accounts without its own name. Verdicts of earlier releases name no revision, and keep their digest.
 		if step.Revision != 0 {
 			_, step.By = watchlist.SplitAccount(step.By)
