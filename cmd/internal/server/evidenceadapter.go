@@ -67,7 +67,8 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	}
 	if at := &h.Record.Encounter; h.Nodes[at.Node] == "" { // An edge post, or a node that was removed since.
 		h.Nodes[at.Node] = cmp.Or(asked.Post, at.Post, string(at.Node))
-		if h.LacksSearch && !slices.ContainsFunc(h.Logs, func(l cluster.NodeEvidence) bool { return l.Node == at.Node }) {
+		isItsLog := func(l cluster.NodeEvidence) bool { return l.Node == at.Node || (l.Post != "" && l.Post == asked.Post) }
+		if h.LacksSearch && !slices.ContainsFunc(h.Logs, isItsLog) {
 			h.Logs = append(h.Logs, cluster.NodeEvidence{Node: at.Node, Missing: true})
 		}
 	}
