@@ -9975,13 +9975,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '4 when the partner also gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 4}
+        version: {type: integer, minimum: 1, maximum: 5}
     FeedLoss:
       description: |
         Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The

@@ -655,6 +655,7 @@ const en: Words = {
   'courier.fields.2': '2: also parents, warnings and contact',
   'courier.fields.3': '3: also linked objects',
   'courier.fields.4': '4: also kinds of ending, measures and clearances',
+  'courier.fields.5': '5: also linked warrants and tickets',
   'partner.kinds': 'Does not learn how an entry ends: phone it if it holds somebody.',
 }
 

@@ -643,6 +643,7 @@ const fr = {
   'courier.fields.2': '2 : aussi parents, dangers et contact',
   'courier.fields.3': '3 : aussi les objets liés',
   'courier.fields.4': '4 : aussi fins, mesures et mises hors de cause',
+  'courier.fields.5': '5 : aussi mandats liés et tickets',
   'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
 }
 

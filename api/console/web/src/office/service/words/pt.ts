@@ -648,6 +648,7 @@ const pt: Words = {
   'courier.fields.2': '2: também pais, avisos e contacto',
   'courier.fields.3': '3: também objetos ligados',
   'courier.fields.4': '4: também tipos de fim, medidas e ilibações',
+  'courier.fields.5': '5: também mandados ligados e senhas',
   'partner.kinds': 'Não sabe como um registo termina: telefone-lhe se retiver alguém.',
 }
 
