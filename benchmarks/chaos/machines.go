@@ -38,9 +38,13 @@ func (r *run) locateData(i int) string {
 	return filepath.Join(r.opt.Dir, fmt.Sprintf("node%d", i+1), "data")
 }
 
-// makeOptions returns what voters and post share. A few accounts do the work of many, so none is banned for browsing.
+// makeOptions returns what voters and post share.
 func (r *run) makeOptions(dir string, nodes int) clustertest.Options {
-	return clustertest.Options{Binary: r.opt.Binary, Dir: dir, Nodes: nodes, Network: r.net, Set: map[string]string{"watch.stop_at": "0"}}
+	settings := map[string]string{
+		"watch.stop_at": "0",  // A few accounts do the work of many.
+		"sign_in.idle":  "0s", // Some sessions are not used until the last check.
+	}
+	return clustertest.Options{Binary: r.opt.Binary, Dir: dir, Nodes: nodes, Network: r.net, Set: settings}
 }
 
 func (r *run) startVoters(ctx context.Context) (err error) {

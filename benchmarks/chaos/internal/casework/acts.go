@@ -173,12 +173,16 @@ func (t *trial) hire(ctx context.Context, role, office string) account {
 	return account{id: made.User.ID, token: session.Token, side: t.here.side}
 }
 
-// disable has a desk's administrator disable an account.
-func (t *trial) disable(ctx context.Context, d *desk, a account) {
-	t.repeat(ctx, d, func(at *site) error {
+// awaitAtPost waits until the post holds an account. It would never get one that was disabled before.
+func (t *trial) awaitAtPost(ctx context.Context, a account) {
+	t.repeat(ctx, &desk{side: t.country.post}, func(at *site) error {
 		_, err := at.isDisabled(ctx, a.id)
 		return err
 	})
+}
+
+// disable has a desk's administrator disable an account.
+func (t *trial) disable(ctx context.Context, d *desk, a account) {
 	r := request{token: d.adminKey, method: http.MethodPatch, path: "/v1/users/" + a.id, body: object{"disabled": true}}
 	if t.write(ctx, d, r, nil) {
 		t.disabled = append(t.disabled, a)

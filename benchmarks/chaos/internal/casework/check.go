@@ -156,8 +156,9 @@ func (k *checker) checkDisabling(ctx context.Context, at *site, a account) {
 		k.fail(disablingLost, "%s lists %s as enabled", at.name, a.id)
 	case at.side == a.side:
 		err := at.send(ctx, request{token: a.token, method: http.MethodGet, path: "/v1/me"}, nil)
-		if !hasStatus(err, http.StatusUnauthorized) {
-			k.fail(disablingLost, "%s does not refuse the session of %s", at.name, a.id)
+		// After many invalid credentials from one address, a node refuses further ones with 429. Valid ones still work.
+		if !hasStatus(err, http.StatusUnauthorized) && !hasStatus(err, http.StatusTooManyRequests) {
+			k.fail(disablingLost, "%s does not refuse the session of %s: %v", at.name, a.id, err)
 		}
 	}
 }

@@ -84,6 +84,7 @@ func playTwoDesksDiffer(ctx context.Context, t *trial) {
 	s := t.refer(ctx, t.here, t.here.officer, t.listPerson(ctx, 1))
 	t.giveVerdict(ctx, s, t.here.officer, client.VerdictConfirmed)
 	t.awaitAtCentre(ctx, s)
+	t.awaitOrder(ctx, t.here, s, client.OrderConfirm)
 	t.decide(ctx, t.here, s, client.VerdictConfirmed)
 	switch isTaken, isInDoubt := t.tryToDecide(ctx, t.centre, s, client.VerdictNotSamePerson); {
 	case isTaken:
@@ -99,6 +100,7 @@ func playTwoDesksDiffer(ctx context.Context, t *trial) {
 func playDisabled(ctx context.Context, t *trial, by *desk) {
 	p := t.listPerson(ctx, 1)
 	officer := t.hire(ctx, "officer", PostName)
+	t.awaitAtPost(ctx, officer)
 	s := t.refer(ctx, t.here, officer.token, p)
 	t.disable(ctx, by, officer)
 	s.expect(client.OrderDecide)
