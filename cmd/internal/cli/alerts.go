@@ -103,7 +103,8 @@ func (c *AlertChange) Write(w io.Writer) {
 	if c == nil {
 		return
 	}
-	Head(w, "WHEN ENTRIES RAISE LEADS", "ALWAYS", "AFTER A QUESTION", "WITH A LISTED DOCUMENT", "NEVER")
+	title := ChooseLabel(w, "WHEN ENTRIES RAISE LEADS", "WHEN ENTRIES ALERT")
+	Head(w, title, "ALWAYS", "AFTER A QUESTION", "WITH A LISTED DOCUMENT", "NEVER")
 	rows := func(label string, before, after client.AlertTally) {
 		if before != after {
 			Row(w, label+", before", before.Always, before.AfterQuestion, before.WithDocument, before.Never)

@@ -54,6 +54,17 @@ func findPage(w io.Writer) *terminal.Page {
 	return page
 }
 
+// IsPiped reports whether the writer that Emit has given leads to a pipe or a file, and not to a terminal.
+func IsPiped(w io.Writer) bool { return findPage(w) == nil }
+
+// ChooseLabel returns a heading, label or marker that was renamed after its release. Scripts may look for it, so a pipe gets the old one.
+func ChooseLabel(w io.Writer, present, released string) string {
+	if IsPiped(w) {
+		return released
+	}
+	return present
+}
+
 // Fit returns text without control characters, and within the width of w if w is a terminal.
 func (env *Env) Fit(w io.Writer, text string) string {
 	text = plaintext.Neutralise(text)

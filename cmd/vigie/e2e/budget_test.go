@@ -62,7 +62,7 @@ func TestE2ELiftStop(t *testing.T) {
 	second.ok("hit", "decide", referred.Id, "--verdict", "not_same_person", "--ground", "fingerprints")
 
 	lift := []string{"user", "lift-stop", "lift.codou", "--reason", "asked to review the list"}
-	boss.has(boss.ok("user", "list"), "BROWSING BAN at this node: lift.codou")
+	boss.has(boss.ok("user", "list"), "STOPPED at this node: lift.codou")
 	second.fails(exitFailure, "403", lift...)
 	boss.fails(exitFailure, "self_change", "user", "lift-stop", "lift.bineta", "--reason", "my own")
 	boss.ok(lift...)

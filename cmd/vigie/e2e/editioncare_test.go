@@ -183,5 +183,5 @@ func TestE2EEditionRemembersTheMostAnswers(t *testing.T) {
 		rows = append(rows, fmt.Sprintf("Ali XARR;1980-03-14;A0%d;;levé", 1000000+i*719))
 	}
 	o.ok(append(o.makeEdition("mbour", rows...), "--not-wanted", "levé")...)
-	o.fails(exitHeld, "1 pending, 0 rejected, 2000 left out", "import", "file", o.path, "--source", "mbour")
+	o.fails(exitHeld, "1 held, 0 rejected, 2000 left out", "import", "file", o.path, "--source", "mbour")
 }

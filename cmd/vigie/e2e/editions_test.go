@@ -62,7 +62,7 @@ func TestE2EEditions(t *testing.T) {
 	v.fails(exitHeld, "add --source NAME", append(command, "--dry-run")...)
 	command = append(command, "--source", "Mbour")
 	_, plan, _ := v.run(t.Context(), "", append(command, "--dry-run", "--withdraw-gone")...)
-	v.has(plan, "1 added, 1 updated, 1 unchanged, 1 pending, 0 rejected, 0 left out, 2 gone", "Awa XOL -> Awa XOLL",
+	v.has(plan, "1 added, 1 updated, 1 unchanged, 1 held, 0 rejected, 0 left out, 2 gone", "Awa XOL -> Awa XOLL",
 		"from Ibou XIT | 1990-02-13", "--not-wanted arrete-le-3-juin")
 	checkActiveRows(t, c, first)
 

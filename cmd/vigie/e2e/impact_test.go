@@ -49,9 +49,9 @@ func testE2EImpact(t *testing.T, c *clustertest.Cluster) {
 		t.Errorf("event %+v", e)
 	}
 	v := newCLI(t, c)
-	v.has(v.ok("entry", "impact", draft.Id, "--reason", "end-to-end test"), "draft, revision 1", "expected false leads", "at 1000 travellers a day", "vigie population build", "LIKELY DUPLICATE", active.Id)
+	v.has(v.ok("entry", "impact", draft.Id, "--reason", "end-to-end test"), "draft, revision 1", "expected false alerts", "at 1000 travellers a day", "vigie population build", "LIKELY DUPLICATE", active.Id)
 	v.has(v.ok("entry", "impact", draft.Id, "--reason", "end-to-end test", "--travellers", "50", "--json"), `"travellers_per_day": 50`)
 	file := writeFile(t, filepath.Join(t.TempDir(), "draft.json"), mustJSON(t, in))
-	v.has(v.ok("entry", "add", file), "revision", "expected false leads", "LIKELY DUPLICATE", active.Id)
+	v.has(v.ok("entry", "add", file), "revision", "expected false alerts", "LIKELY DUPLICATE", active.Id)
 	v.fails(exitUsage, "--reason", "entry", "impact", draft.Id)
 }

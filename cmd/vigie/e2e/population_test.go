@@ -171,7 +171,7 @@ func TestE2EPopulation(t *testing.T) {
 	if e := lastEvent(t, c, 0, "entryImpact"); e.Models["population"] != p.About().Digest {
 		t.Errorf("the audit event names %v", e.Models)
 	}
-	v.has(v.ok("entry", "impact", draft.Id, "--reason", "end-to-end test"), "expected false leads", "of 5 persons shown; 1 OF THEM MAY BE THIS PERSON", "of 300 persons shown", p.About().Digest, populationBasis)
+	v.has(v.ok("entry", "impact", draft.Id, "--reason", "end-to-end test"), "expected false alerts", "of 5 persons shown; 1 OF THEM MAY BE THIS PERSON", "of 300 persons shown", p.About().Digest, populationBasis)
 	v.has(v.ok("population", "show", path, "--config", conf), p.About().Digest, "strangers", "300", "600", model, populationBasis)
 	v.has(v.ok("doctor", "--config", conf), "305 persons in 2 groups")
 

@@ -223,7 +223,7 @@ func (q questioning) publicListDisplacesOwnEntries() {
 		public += fmt.Sprintf("<INDIVIDUAL><FIRST_NAME>%s</FIRST_NAME><REFERENCE_NUMBER>XXi.%d</REFERENCE_NUMBER></INDIVIDUAL>\n",
 			e.Names[0].Full, i)
 	}
-	q.admin.has(q.admin.ok(q.importing("own.csv", own)...), "WHEN ENTRIES RAISE LEADS", "own, before", "own, after")
+	q.admin.has(q.admin.ok(q.importing("own.csv", own)...), "WHEN ENTRIES ALERT", "own, before", "own, after")
 	q.admin.has(q.admin.ok(q.importing("public.xml", public+"</INDIVIDUALS></CONSOLIDATED_LIST>", "--all")...),
 		"public lists, after", "ENTRIES THAT WERE ALREADY LISTED GOT WORSE", "--displaced")
 	displaced := len(q.listed("--displaced"))

@@ -199,10 +199,16 @@ func TestE2ETerminalAloneGetsColourAndShortLeads(t *testing.T) {
 	}
 }
 
+func newOfficeWithInvitedPost(t *testing.T) *listOffice {
+	o := newOutpost(t)
+	o.homeV.invitePostAt("kidira", o.served)
+	return &listOffice{cli: o.homeV, test: t, nodes: o.home}
+}
+
 func TestE2EPipesGetWhatTheLastReleasePrinted(t *testing.T) {
 	released := findRelease(t, thirdRelease)
 	t.Parallel()
-	o := newListOffice(t)
+	o := newOfficeWithInvitedPost(t)
 	entry := o.addLongName()
 	varying := regexp.MustCompile(`(?m)^(Query|Stages|Recherche|Étapes).*|[\d.]+ m?s\b|index \d+, \S+ \w+`)
 	const search = "match document A04817297 --purpose test --reason comparison"
@@ -212,14 +218,35 @@ func TestE2EPipesGetWhatTheLastReleasePrinted(t *testing.T) {
 		"entry list --status x", "entry list --category x", "document list --status x", "document list --issuer xxxx", "hit list --status x",
 		"user add a --role x", "entry add", "entry edit --set action=x " + entry, "partner show xxxx", "statistics --since x",
 		"clock confirm x", "incident open a --text b --known x", search + " --birth x", search + " --cannot-answer x",
+		"entry list --lang fr", "entry show --lang pt " + entry, "cluster post list", "cluster members", "hit list", "country returned",
 	} {
 		old := exec.CommandContext(t.Context(), released, strings.Fields(command)...)
 		old.Env = []string{"VIGIE_CONTEXT=" + o.env["VIGIE_CONTEXT"]}
 		want, _ := old.Output()
 		code, got, _ := o.run(t.Context(), "", strings.Fields(command)...)
-		if code != old.ProcessState.ExitCode() || varying.ReplaceAllString(got, "") != varying.ReplaceAllString(string(want), "") {
+		isKept := keepsCells(varying.ReplaceAllString(got, ""), varying.ReplaceAllString(string(want), ""))
+		if code != old.ProcessState.ExitCode() || !isKept {
 			t.Errorf("vigie %s: exit %d\n%s\nreleased: exit %d\n%s", command, code, got, old.ProcessState.ExitCode(), want)
 		}
+	}
+}
+
+// keepsCells reports whether a text has a release's lines, to which it adds at most further cells at their ends.
+func keepsCells(text, released string) bool {
+	return slices.EqualFunc(strings.Split(text, "\n"), strings.Split(released, "\n"), func(line, old string) bool {
+		return line == old || strings.HasPrefix(line, old+"  ")
+	})
+}
+
+func TestE2EOnlyATerminalGetsRenamedLabels(t *testing.T) {
+	t.Parallel()
+	o := newOfficeWithInvitedPost(t)
+	o.addLongName()
+	for command, labels := range map[string]struct{ present, released string }{
+		"entry list": {"LEADS", "ALERTS"}, "cluster members": {"VERSION", "RELEASE"}, "cluster post list": {"ITEMS", "RECORDS"},
+	} {
+		o.has(strings.ToUpper(o.see(exitOK, strings.Fields(command)...)), labels.present)
+		o.has(o.ok(strings.Fields(command)...), labels.released)
 	}
 }
 

@@ -105,7 +105,7 @@ func TestE2EMergedEntryTakesWhatItsRowsAgreeOn(t *testing.T) {
 	o.ok(command...)
 	o.mergeAndErase("Baye XOL", "Ali XARR")
 	write("locate;mandat 2", "arrest;mandat 2")
-	o.has(o.expectRefusal(command...), "1 updated", "1 pending", "differs in action")
+	o.has(o.expectRefusal(command...), "1 updated", "1 held", "differs in action")
 	check("arrest", "mandat 2")
 	write("locate;mandat 2", "locate;mandat 2")
 	o.ok(command...)

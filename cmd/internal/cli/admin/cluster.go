@@ -107,7 +107,7 @@ func findMember(ctx context.Context, env *cli.Env, name string) (*client.Client,
 }
 
 func writeMembers(w io.Writer, st *client.ClusterStatus) {
-	cli.Head(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", "VERSION", "API")
+	cli.Head(w, "NODE", "ID", "ROLE", "VOTES", "ANSWERS", "LIST AGE", cli.ChooseLabel(w, "VERSION", "RELEASE"), "API")
 	for _, m := range st.Members {
 		answers := "unknown"
 		if m.Reachable || m.LastContactMs > 0 || m.Id == st.Node.Id {

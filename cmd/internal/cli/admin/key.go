@@ -76,11 +76,7 @@ func keyListCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.KeyList](env.Client().ListKeys(cmd.Context(), &client.ListKeysParams{}))
 			return reply.Emit(env, func(w io.Writer, list *client.KeyList) {
-				cli.Head(w, "ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY")
-				for _, k := range list.Items {
-					cli.Row(w, k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt),
-						k.Revoked, cli.Dash(cmp.Or(k.MadeByName, k.MadeBy)))
-				}
+				writeKeyTable(w, list.Items)
 				for _, k := range list.Items {
 					if k.MakerGone {
 						cli.Rowf(w, "MAKER GONE: key %s (%s) still works. Replace it, or run 'vigie key revoke %s'.", k.Id, k.Label, k.Id)
@@ -179,4 +175,22 @@ func revokeKey(ctx context.Context, c *client.Client, id string) (left string, e
 		left = describeKeysLeft(&made.Items)
 	}
 	return left, cli.Check(c.RevokeKey(ctx, id))
+}
+
+// writeKeyTable names each key's maker. A pipe gets his id in that column, as released, and his name after it.
+func writeKeyTable(w io.Writer, keys []client.APIKey) {
+	head := []any{"ID", "LABEL", "ROLE", "POST", "CREATED", "ENDS", "REVOKED", "MADE BY"}
+	if cli.IsPiped(w) {
+		head = append(head, "MAKER'S NAME")
+	}
+	cli.Head(w, head...)
+	for _, k := range keys {
+		cells := []any{k.Id, k.Label, k.Role, cli.Dash(k.Post), cli.FormatDate(k.CreatedAt), cli.FormatDate(k.ExpiresAt), k.Revoked}
+		if cli.IsPiped(w) {
+			cells = append(cells, cli.Dash(k.MadeBy), cli.Dash(k.MadeByName))
+		} else {
+			cells = append(cells, cli.Dash(cmp.Or(k.MadeByName, k.MadeBy)))
+		}
+		cli.Row(w, cells...)
+	}
 }

@@ -16,7 +16,7 @@ import (
 
 const (
 	notReported = "not reported"
-	// maxPostsInFull is up to how many posts the list includes their accounts.
+	// maxPostsInFull is up to how many posts a terminal shows their accounts.
 	maxPostsInFull = 3
 )
 
@@ -25,8 +25,8 @@ func edgePostListCmd(env *cli.Env) *cobra.Command {
 		Use: "list [NAME]", Short: "List the edge posts, with their problems and what to do",
 		Args: cli.Args(cobra.MaximumNArgs(1), "at most the name of one post"),
 		Long: `Posts with problems come first. Every node gives the same answer. The figures come from the
-post's last contact, which is at most two minutes old while its link works. Accounts are
-shown if you name a post, or if there are at most three posts.`,
+post's last contact, which is at most two minutes old while its link works. A terminal shows
+accounts if you name a post, or if there are at most three posts.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			list, err := cli.Answer[client.EdgePostList](env.Client().ListEdgePosts(cmd.Context(), &client.ListEdgePostsParams{}))
 			if err != nil {
@@ -44,13 +44,10 @@ shown if you name a post, or if there are at most three posts.`,
 }
 
 func writePosts(w io.Writer, posts []client.EdgePost) {
-	cli.Head(w, "POST", "STATE", "CONTACT", "LIST AGE", "ITEMS", "VERSION", "DISK FREE", "CLOCK", "UNSENT", "DECIDERS", "PHONE")
-	for _, p := range posts {
-		state := string(p.State)
-		if p.Condition == "trouble" {
-			state += ", TROUBLE"
-		}
-		cli.Row(w, slices.Concat([]any{p.Name, state}, listPostFigures(p), []any{cli.Dash(p.Phone)})...)
+	if cli.IsPiped(w) {
+		writePipedPostTable(w, posts)
+	} else {
+		writePostTable(w, posts)
 	}
 	for _, p := range posts {
 		cli.Lines(w, cli.DescribePostProblems(p)...)
@@ -58,31 +55,66 @@ func writePosts(w io.Writer, posts []client.EdgePost) {
 	writePostModels(w, posts)
 	isRemoved := func(p client.EdgePost) bool { return p.State == "removed" }
 	present := slices.DeleteFunc(slices.Clone(posts), isRemoved)
-	if len(present) <= maxPostsInFull {
+	if len(present) <= maxPostsInFull || cli.IsPiped(w) {
 		writePostAccounts(w, posts)
 	}
 }
 
-// listPostFigures returns the cells from CONTACT to DECIDERS.
-func listPostFigures(p client.EdgePost) []any {
+// healthHeadings are those of listPostHealth's cells.
+var healthHeadings = []any{"LIST AGE", "VERSION", "DISK FREE", "CLOCK", "UNSENT", "DECIDERS", "PHONE"}
+
+func writePostTable(w io.Writer, posts []client.EdgePost) {
+	cli.Head(w, slices.Concat([]any{"POST", "STATE", "ITEMS", "CONTACT"}, healthHeadings)...)
+	for _, p := range posts {
+		state, items, contact := string(p.State), "-", "-"
+		if p.Condition == "trouble" {
+			state += ", TROUBLE"
+		}
+		if p.State == client.EdgePostStateJoined {
+			items, contact = fmt.Sprint(p.Records), formatAge(p.AskedAt)
+		}
+		if p.InQuarantine {
+			items = "-"
+		}
+		cli.Row(w, slices.Concat([]any{p.Name, state, items, contact}, listPostHealth(p))...)
+	}
+}
+
+// writePipedPostTable keeps the five released columns first, for the scripts that read them.
+func writePipedPostTable(w io.Writer, posts []client.EdgePost) {
+	cli.Head(w, slices.Concat([]any{"POST", "STATE", "RECORDS", "STEPS BEHIND", "ASKED", "CONDITION"}, healthHeadings)...)
+	for _, p := range posts {
+		behind, asked := "-", "-"
+		if !p.AskedAt.IsZero() {
+			behind, asked = fmt.Sprint(max(0, p.Size-p.VerifiedSize)), formatAge(p.AskedAt)+" ago"
+		}
+		if p.ClockInDoubt {
+			asked += ", CLOCK IN DOUBT: see 'vigie status' there"
+		}
+		state, records := string(p.State), fmt.Sprint(p.Records)
+		if p.InQuarantine {
+			state, records, behind = "IN QUARANTINE", "-", "-"
+		}
+		cli.Row(w, slices.Concat([]any{p.Name, state, records, behind, asked, cli.Dash(p.Condition)}, listPostHealth(p))...)
+	}
+}
+
+func listPostHealth(p client.EdgePost) []any {
 	if p.State != client.EdgePostStateJoined {
-		return []any{"-", "-", "-", "-", "-", "-", "-", "-"}
+		return []any{"-", "-", "-", "-", "-", "-", cli.Dash(p.Phone)}
 	}
-	records := fmt.Sprint(p.Records)
-	if p.InQuarantine {
-		records = "-"
-	}
-	cells := []any{formatAge(p.AskedAt), formatAge(p.ListCurrentAt), records}
+	cells := []any{formatAge(p.ListCurrentAt)}
 	if r := p.Report; r == (client.PostReport{}) {
 		cells = append(cells, notReported, "?", "?", "?")
 	} else {
 		cells = append(cells, r.Release, fmt.Sprintf("%d%%", r.DiskFreePercent), fmt.Sprintf("%+d s", r.ClockAheadS),
 			r.Unsent+r.Provisional)
 	}
-	if p.Deciders == nil {
-		return append(cells, "?")
+	deciders := "?"
+	if p.Deciders != nil {
+		deciders = fmt.Sprint(*p.Deciders)
 	}
-	return append(cells, *p.Deciders)
+	return append(cells, deciders, cli.Dash(p.Phone))
 }
 
 func formatAge(at time.Time) string {

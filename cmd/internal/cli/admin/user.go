@@ -89,7 +89,8 @@ func userListCmd(env *cli.Env) *cobra.Command {
 						writeServiceFlag(w, u.Login, u.Authority)
 					}
 					if u.Stopped {
-						cli.Rowf(w, "BROWSING BAN at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", u.Login)
+						marker := cli.ChooseLabel(w, "BROWSING BAN", "STOPPED")
+						cli.Rowf(w, "%s at this node: %s has browsed too much. See 'vigie user lift-stop --help'.", marker, u.Login)
 					}
 				}
 			})

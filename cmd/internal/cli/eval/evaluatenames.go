@@ -117,6 +117,6 @@ func writeNameReport(w io.Writer, r *evalnames.Report) {
 func writeNameSearches(w io.Writer, r *evalnames.Report) {
 	cli.Fieldf(w, "recall at rank 1, 10, 200", "%.4f  %.4f  %.4f", r.RecallAt1, r.RecallAt10, r.CandidateRecallAt200)
 	cli.Row(w, fmt.Sprintf("recall at score %.2f", r.Threshold), fmt.Sprintf("%.4f", r.RecallAtThreshold))
-	cli.Fieldf(w, "false leads there", "%.4f of the non-mated", r.FalseAlertRate)
+	cli.Fieldf(w, cli.ChooseLabel(w, "false leads there", "false alerts there"), "%.4f of the non-mated", r.FalseAlertRate)
 	cli.Fieldf(w, "time", "p50 %.2f ms, p99 %.2f ms, max %.2f ms", r.P50Millis, r.P99Millis, r.MaxMillis)
 }

@@ -204,7 +204,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.OptionalField("whom to call", e.Contact)
 	cli.FieldEach(w, w.Word("caveat"), e.Caveats)
 	if o := e.AlertOverride; o.State != "" {
-		w.Fieldf("leads on name alone", "%s: %s", w.Word(o.State), o.Reason)
+		w.Fieldf(cli.ChooseLabel(w, "leads on name alone", "alerts anyway"), "%s: %s", w.Word(o.State), o.Reason)
 	}
 	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.ToAdd)
 	for _, n := range e.Names {
@@ -273,9 +273,9 @@ func awaitsActivation(status client.EntryStatus) bool {
 func writeAlerts(
 	w *cli.Printer, status client.EntryStatus, when client.AlertCondition, displaced, reliesOnWord bool, toAdd []client.Settle,
 ) {
-	label := "leads"
+	label := cli.ChooseLabel(w, "leads", "alerts")
 	if awaitsActivation(status) {
-		w.Fieldf("leads", "NONE until 'vigie entry edit ID --set status=active'")
+		w.Fieldf(label, "NONE until 'vigie entry edit ID --set status=active'")
 		label = "once active"
 	}
 	if when != "" {

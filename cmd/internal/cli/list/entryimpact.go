@@ -61,12 +61,14 @@ func printImpact(ctx context.Context, env *cli.Env, c *client.Client, id string,
 func writeImpact(w *cli.Printer, i *client.Impact) {
 	w.Field("entry", i.EntryId)
 	w.Fieldf("status", "%s, revision %d", w.Word(i.Status), i.Revision)
-	w.Fieldf("expected false leads", "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
+	expected := cli.ChooseLabel(w, "expected false leads", "expected false alerts")
+	w.Fieldf(expected, "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
 		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
 	writeAlerts(w, i.Status, i.Alerts, i.Displaced, i.ReliesOnWord, i.ToAdd)
 	if i.Indistinct {
 		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit its name and birth")
-		w.Fieldf("with leads on name alone", "%.3g false leads a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
+		overridden := cli.ChooseLabel(w, "with leads on name alone", "if made to alert anyway")
+		w.Fieldf(overridden, "%.3g false leads a day ('vigie entry alert-anyway')", i.NameAlertsPerDay)
 	}
 	writePopulationResult(w, i)
 	for _, f := range i.Faces {

@@ -138,7 +138,8 @@ func formatAlerts(l cli.Language, e *client.EntrySummary) string {
 }
 
 func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
-	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", "LEADS"}
+	leads := cli.ChooseLabel(w, "LEADS", "ALERTS")
+	head := []string{"ENTRY", "NAME", "BORN", "CATEGORY", "ACTION", "STATUS", "FACES", "REVIEW", "ENDS", leads}
 	byText := list.TextIndex > 0
 	if byText {
 		head = append(head, "FOUND IN")

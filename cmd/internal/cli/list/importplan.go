@@ -118,7 +118,7 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 		}
 		outcome := strings.ToUpper(strings.ReplaceAll(string(s.Outcome), "_", " "))
 		if s.Outcome == listfile.Held {
-			outcome = "PENDING" // The plan says HELD of travellers.
+			outcome = cli.ChooseLabel(w, "PENDING", outcome) // The plan says HELD of travellers.
 		}
 		cli.Rowf(w, "%-9s %s: %s", outcome, strings.TrimSpace(fmt.Sprint(s.Sheet, " row ", s.Line)), s.Person)
 		if cells := slices.DeleteFunc(slices.Clone(s.Cells), func(text string) bool { return text == "" }); len(cells) > 0 {
@@ -153,8 +153,9 @@ const maxShownLines = 12
 // writeSummary prints the counts, and names the flags that answer what is open.
 func (p *plan) writeSummary(w io.Writer, problems []listfile.Problem) {
 	n := p.Counts
-	cli.Rowf(w, "Plan: %d added, %d updated, %d unchanged, %d pending, %d rejected, %d left out, %d gone from the list.", n[listfile.Add],
-		n[listfile.Update], n[listfile.Unchanged], n[listfile.Held], n[listfile.Rejected], n[listfile.LeftOut], len(p.Gone))
+	pending := cli.ChooseLabel(w, "pending", "held")
+	cli.Rowf(w, "Plan: %d added, %d updated, %d unchanged, %d %s, %d rejected, %d left out, %d gone from the list.", n[listfile.Add],
+		n[listfile.Update], n[listfile.Unchanged], n[listfile.Held], pending, n[listfile.Rejected], n[listfile.LeftOut], len(p.Gone))
 	if unsure := len(p.Gone) - p.Withdrawal.Count; unsure > 0 {
 		cli.Rowf(w, "Of those who seem gone, %d are in doubt and stay listed.", unsure)
 	}

@@ -18,7 +18,7 @@ func erasuresCmd(env *cli.Env) *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ErasureList](env.Client().ListErasures(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, page *client.ErasureList) {
-				cli.Head(w, "ITEM", "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
+				cli.Head(w, cli.ChooseLabel(w, "ITEM", "RECORD"), "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
 				for _, e := range page.Items {
 					cli.Row(w, e.Record, e.Kind, cli.FormatTime(e.ErasedAt), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason,
 						cli.Dash(strings.Join(e.TracesOn, " ")))

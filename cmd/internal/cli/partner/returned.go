@@ -33,7 +33,7 @@ See 'vigie country resume'.`,
 				for _, u := range page.Unsettled {
 					writeUnsettled(w, &u)
 				}
-				cli.Head(w, "ITEM", "REVISION", "FROM", "CAME BACK", "TO DO")
+				cli.Head(w, cli.ChooseLabel(w, "ITEM", "RECORD"), "REVISION", "FROM", "CAME BACK", "TO DO")
 				for _, r := range page.Items {
 					cli.Row(w, r.Record, r.Revision, cli.Dash(strings.Join(r.From, " ")), cli.FormatTime(r.At), describeReturned(&r))
 				}
