@@ -152,7 +152,9 @@ func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 	isLateHit := a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0 // It joined the stop after the arrest.
 	isArrested := isInCustody(a) || (isLateHit && IsCustody(FindMeasure(a)))
 	isOfOtherStop := func(x watchlist.Arrest) bool { return x.Record != a.ID && !slices.Contains(a.Siblings, x.Record) }
-	a.EndUnclear = a.EndUnclear || !isArrested || slices.ContainsFunc(alert.Arrests, isOfOtherStop)
+	// Without the entry, a new comparison sees only the record's extract, which may be of the identity that the owner has corrected.
+	isOutdated := alert.Entry == nil && a.Status == watchlist.VerdictPossible && findOpenState(a) == Voided
+	a.EndUnclear = a.EndUnclear || !isArrested || isOutdated || slices.ContainsFunc(alert.Arrests, isOfOtherStop)
 }
 
 // updateUndecided closes an undecided record on which nothing is left to decide, and opens it again when there is.

@@ -111,6 +111,26 @@ func TestOnlyTheSecondLineFreesAPrisoner(t *testing.T) {
 	s.expect(OrderRelease)
 }
 
+func TestNoHandoverOnAnOutdatedExtract(t *testing.T) {
+	s := newArrest(t)
+	s.rename()
+	s.expect(OrderCompareAgain)
+	s.end(watchlist.EndExecuted)
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictConfirmed, 1)
+	s.give(watchlist.RoleOfficer, watchlist.VerdictConfirmed, 1)
+	s.expect(OrderCallOwner)
+	s.take(watchlist.FollowUp{Measure: watchlist.MeasureHandedOver, OwnerAgreed: true}, "")
+}
+
+func TestHandoverOnACorrectedExtract(t *testing.T) {
+	s := newArrest(t)
+	s.rename()
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictConfirmed, 2)
+	s.end(watchlist.EndExecuted)
+	s.give(watchlist.RoleOfficer, watchlist.VerdictConfirmed, 2)
+	s.expect(OrderHandOver)
+}
+
 func TestDismissalOfAnotherIdentityLetsNobodyGo(t *testing.T) {
 	s := newReferral(t)
 	s.rename()

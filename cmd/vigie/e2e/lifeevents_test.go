@@ -359,6 +359,9 @@ func (s *lifeStory) confirm(c *modelCase) {
 	} else if _, done := s.listConfirmations(c)["officer"]; done || c.receipt == "" {
 		who = "supervisor"
 	}
+	if c.alert.ending != "" && (s.owner != s.desk || c.alert.erased) {
+		seen.name = c.record.EntryName // The entry has left the desk, which shows the record's extract.
+	}
 	s.note("confirmation by the "+who, c)
 	if who == "supervisor" {
 		s.decide(c, "confirmed")
