@@ -20,7 +20,8 @@ func TestChaos(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	res, err := Run(t.Context(), Options{Binary: binary, Dir: t.TempDir(), Rounds: len(faults()), Seed: 1, Say: func(s string) { t.Log(s) }})
+	say := func(s string) { t.Log(s) }
+	res, err := Run(t.Context(), Options{Binary: binary, Dir: t.TempDir(), Rounds: len(faults()), Seed: 1, Say: say})
 	if errors.Is(err, ErrRights) {
 		fmt.Fprintf(os.Stderr, "\n*** SKIPPED %s: %v\n\n", t.Name(), err)
 		t.Skip(err)

@@ -207,7 +207,8 @@ func flip(path string, at int64, b byte) error {
 // it is started again, as a service manager would.
 func syncError(ctx context.Context, r *run, node int) error {
 	r.traffic.down(node) // its searches can't be audited
-	cmd := exec.Command("strace", "-f", "-qq", "-p", fmt.Sprint(r.machines[node].getPID()), "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:error=EIO", "-o", os.DevNull)
+	cmd := exec.Command("strace", "-f", "-qq", "-p", fmt.Sprint(r.machines[node].getPID()),
+		"-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:error=EIO", "-o", os.DevNull)
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("starting strace: %w", err)
 	}

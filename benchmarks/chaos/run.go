@@ -252,7 +252,8 @@ func (r *run) rounds(ctx context.Context, kinds []kind) error {
 		r.res.Runs++
 		r.res.Kinds[k.name]++
 		r.res.RecoveryMillis = max(r.res.RecoveryMillis, time.Since(healed).Milliseconds())
-		r.opt.Say(fmt.Sprintf("%3d %-22s %s: %v, agreed after %v, %d writes acknowledged", n+1, k.name, r.machines[node].name, healed.Sub(begin).Round(time.Millisecond), time.Since(healed).Round(time.Millisecond), r.traffic.count()))
+		r.opt.Say(fmt.Sprintf("%3d %-22s %s: %v, agreed after %v, %d writes acknowledged", n+1, k.name, r.machines[node].name,
+			healed.Sub(begin).Round(time.Millisecond), time.Since(healed).Round(time.Millisecond), r.traffic.count()))
 	}
 	return nil
 }

@@ -23,7 +23,8 @@ func TestEntryByFlags(t *testing.T) {
 	o := newListOffice(t)
 	var added client.EntryWritten
 	o.Decode(&added, makeEntryFlags("Chérif N'GUESSAN-DIÉDHIOU", "--birth", "17 mai 1984", "--birth-place", "Ziguinchor", "--sex", "homme",
-		"--nationality", "Sénégalaise", "--passport", "A04817297", "--issuer", "sénégal", "--alias", "Baye Zal", "--releasable-to", "Gambie")...)
+		"--nationality", "Sénégalaise", "--passport", "A04817297", "--issuer", "sénégal", "--alias", "Baye Zal",
+		"--releasable-to", "Gambie")...)
 	stored, err := json.Marshal(o.readEntry(added.Id))
 	if err != nil {
 		t.Fatal(err)
