@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -89,19 +90,24 @@ func TestEveryPrintedTextIsTranslated(t *testing.T) {
 		"OptionalField": 1,
 	}
 	word := regexp.MustCompile(`[a-zA-Z]`)
+	hasPlainWriter := false // A function that takes a plain writer prints English only.
 	inspectSources(t, func(n ast.Node) {
+		if function, ok := n.(*ast.FuncDecl); ok {
+			hasPlainWriter = strings.Contains(types.ExprString(function.Type), "w io.Writer")
+		}
 		call, ok := n.(*ast.CallExpr)
 		if !ok {
 			return
 		}
-		method, ok := call.Fun.(*ast.SelectorExpr)
-		if !ok {
-			return
+		name := types.ExprString(call.Fun)
+		method, isMethod := call.Fun.(*ast.SelectorExpr)
+		var texts []ast.Expr
+		if strings.HasSuffix(name, "ChooseLabel") && !hasPlainWriter {
+			texts = call.Args
+		} else if isMethod && types.ExprString(method.X) != "cli" {
+			texts = call.Args[:min(len(call.Args), translated[method.Sel.Name])]
 		}
-		if pkg, ok := method.X.(*ast.Ident); ok && pkg.Name == "cli" {
-			return
-		}
-		for _, arg := range call.Args[:min(len(call.Args), translated[method.Sel.Name])] {
+		for _, arg := range texts {
 			if key := strings.TrimSpace(joinLiteral(arg)); word.MatchString(verbs.ReplaceAllString(key, "")) && translations()[key] == nil {
 				t.Errorf("translations.tsv lacks: %s", key)
 			}
