@@ -35,10 +35,23 @@ func ThisMachine(now time.Time) Machine {
 	if b, err := os.ReadFile("/proc/loadavg"); err == nil {
 		m.LoadAvg = strings.Join(strings.Fields(string(b))[:3], " ")
 	}
-	if b, err := exec.Command("git", "describe", "--always", "--dirty").Output(); err == nil {
-		m.Commit = strings.TrimSpace(string(b))
-	}
+	m.Commit = describeCommit()
 	return m
+}
+
+// describeCommit returns the commit of the working folder, with "-dirty" if a file differs from it. The pages of results do not count,
+// because each benchmark of a series rewrites one.
+func describeCommit() string {
+	out, err := exec.Command("git", "describe", "--always").Output()
+	if err != nil {
+		return ""
+	}
+	commit := strings.TrimSpace(string(out))
+	changes, err := exec.Command("git", "status", "--porcelain", "--untracked-files=no", ":/", ":(top,exclude)docs/benchmarks").Output()
+	if err != nil || len(changes) > 0 {
+		return commit + "-dirty"
+	}
+	return commit
 }
 
 // Heading opens a section of results with its title, its command and the machine.

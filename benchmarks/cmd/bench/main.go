@@ -36,7 +36,7 @@ type flags struct {
 	clients, entries, rounds       int
 	within                         time.Duration
 	seed                           uint64
-	// machine is read at the start: the first result changes its page, and the tree would count as dirty.
+	// machine is read at the start, before the benchmark adds its own load.
 	machine benchmarks.Machine
 }
 
