@@ -8,8 +8,8 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// patience is how long a client waits for one answer.
-const patience = 20 * time.Second
+// patience is how long a request may take. It is longer than the 30 seconds that a node allows a photo.
+const patience = 45 * time.Second
 
 // ask sends a request with the administrator's key, and fails unless it succeeds. What is
 // sent may be nil, out too; a *[]byte receives the answer as it is.
