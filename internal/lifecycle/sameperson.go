@@ -28,10 +28,7 @@ func (l *Lead) speaksFor(other *Lead) bool {
 
 // takeShared adds a verdict that was given on another lead. A refused one changes nothing.
 func (l *Lead) takeShared(v watchlist.VerdictStep, from *Lead, now int64) {
-	v.GivenOn, v.Revision = from.Record.ID, l.Record.Encounter.Revision
-	if e := l.Alert.Entry; e != nil {
-		v.Revision = e.Revision
-	}
+	v.GivenOn, v.Revision = from.Record.ID, FindShownRevision(l.Record, l.Alert)
 	next := *l.Record
 	if takeVerdict(&next, l.Alert, v, now) == "" {
 		*l.Record = next

@@ -131,6 +131,17 @@ func TestHandoverOnACorrectedExtract(t *testing.T) {
 	s.expect(OrderHandOver)
 }
 
+func TestFormerIdentityIsNotConfirmedAfterTheEntryHasLeft(t *testing.T) {
+	s := newArrest(t)
+	s.rename()
+	s.give(watchlist.RoleSupervisor, watchlist.VerdictConfirmed, 2)
+	s.end(watchlist.EndExecuted)
+	s.give(watchlist.RoleOfficer, watchlist.VerdictConfirmed, 1)
+	s.expect(OrderCallOwner)
+	s.give(watchlist.RoleOfficer, watchlist.VerdictConfirmed, 2)
+	s.expect(OrderHandOver)
+}
+
 func TestDismissalOfAnotherIdentityLetsNobodyGo(t *testing.T) {
 	s := newReferral(t)
 	s.rename()

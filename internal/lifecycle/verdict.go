@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/watchlist"
@@ -51,6 +52,10 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 	decides := v.Verdict == watchlist.VerdictConfirmed || (dismisses && !v.Kept && alert.Ended == "")
 	if decides && !v.Late && a.DecidedAt == 0 {
 		CheckComparison(a, alert, &v, now)
+		// Where the entry has left the list, the record's extract stands for it.
+		if alert.Entry == nil && a.Compared != nil && v.Revision < a.ComparedSince {
+			voidVerdict(a, &v, now)
+		}
 	}
 	refusal := a.Take(v, now)
 	if refusal == "" && bringsBack(a) {
@@ -86,10 +91,7 @@ func CheckComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.Verdic
 	}
 	seen := findSeenVersion(a, alert, v.Revision)
 	if seen == nil || alert.Contradicts(seen) {
-		v.Late, v.Void = true, true
-		if !a.Awaits {
-			a.VoidedAt = now
-		}
+		voidVerdict(a, v, now)
 		return
 	}
 	if v.Verdict != watchlist.VerdictConfirmed {
@@ -102,6 +104,21 @@ func CheckComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.Verdic
 	if startsAnew || !a.Awaits || seen.Revision > a.Compared.Revision {
 		a.Compared = alert.Extract(seen)
 	}
+}
+
+func voidVerdict(a *watchlist.Adjudication, v *watchlist.VerdictStep, now int64) {
+	v.Late, v.Void = true, true
+	if !a.Awaits {
+		a.VoidedAt = now
+	}
+}
+
+// FindShownRevision returns the revision that somebody who opens a record now compares with: the entry's, or else the extract's.
+func FindShownRevision(a *watchlist.Adjudication, alert Alert) uint64 {
+	if e := cmp.Or(alert.Entry, a.Compared); e != nil {
+		return e.Revision
+	}
+	return a.Encounter.Revision
 }
 
 // findSeenVersion returns a version of the entry that has all that a revision said of the identity, or nil if none is known.

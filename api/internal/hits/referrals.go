@@ -101,7 +101,11 @@ func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchl
 		out.EntryName = access.NameAlert(v, alert, compared)
 	}
 	if r.Details.Confirmable && out.EntryNow != nil {
-		out.Receipt, err = h.Receipts.Reissue(c, &r, cmp.Or(uint64(out.EntryNow.Revision), r.Details.Revision))
+		revision := cmp.Or(uint64(out.EntryNow.Revision), r.Details.Revision)
+		if lead.Record != nil && lead.Alert.Entry == nil {
+			revision = lifecycle.FindShownRevision(lead.Record, lead.Alert)
+		}
+		out.Receipt, err = h.Receipts.Reissue(c, &r, revision)
 	}
 	return out, err
 }

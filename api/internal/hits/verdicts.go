@@ -61,10 +61,8 @@ func (h *Handler) DecideAdjudication(
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, in)
 	// A finding names the revision that was compared in its encounter. The record keeps that of the lead.
 	compared := a.Encounter
-	if e := h.Records.FindAlert(&a).Entry; e != nil {
-		compared.Revision = e.Revision
-	}
-	compared.Revision = cmp.Or(uint64(in.Revision), compared.Revision)
+	shown := lifecycle.FindShownRevision(&a, h.Records.FindAlert(&a))
+	compared.Revision = cmp.Or(uint64(in.Revision), shown)
 	out, err := h.recordVerdict(ctx, compared, verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note}, idem)
 	return gen.DecideAdjudication200JSONResponse(out), err
 }

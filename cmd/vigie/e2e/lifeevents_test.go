@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -276,7 +277,12 @@ func (s *lifeStory) resume(a *modelAlert) {
 	s.note("resumption", a)
 	a.ending = ""
 	for _, c := range s.cases {
-		if c.alert == a && s.owner == s.partner {
+		if c.alert != a {
+			continue
+		}
+		// While the entry was away, people may have confirmed an outdated extract.
+		maps.DeleteFunc(c.confirmed, func(_ string, seen modelAlert) bool { return seen.name != a.name })
+		if s.owner == s.partner {
 			c.cleared = false // Nobody can tell how a copy has changed while it was away.
 		}
 	}
@@ -362,6 +368,7 @@ func (s *lifeStory) confirm(c *modelCase) {
 	if c.alert.ending != "" && (s.owner != s.desk || c.alert.erased) {
 		seen.name = c.record.EntryName // The entry has left the desk, which shows the record's extract.
 	}
+	presentName := seen.name
 	s.note("confirmation by the "+who, c)
 	if who == "supervisor" {
 		s.decide(c, "confirmed")
@@ -374,7 +381,7 @@ func (s *lifeStory) confirm(c *modelCase) {
 		}
 		s.expect(s.send("officer", "POST", "/v1/adjudications", in), nil)
 	}
-	if c.isOpen() && seen.identity == c.alert.identity {
+	if c.isOpen() && seen.name == presentName {
 		c.confirmed[who] = seen
 	}
 }
