@@ -2,6 +2,7 @@ package clustertest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -28,14 +29,22 @@ func pollUntil(ctx context.Context, every time.Duration, failure string, done fu
 func (c *Cluster) Leader(ctx context.Context) (int, error) {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
+	limit := poll
 	for {
+		hasTimedOut := false
 		for i := range c.nodes {
 			if !c.Running(i) {
 				continue
 			}
-			if s, err := c.status(ctx, i, poll); err == nil && s.State == "leader" && s.Stamp.Connected {
+			s, err := c.status(ctx, i, limit)
+			if err == nil && s.State == "leader" && s.Stamp.Connected {
 				return i, nil
 			}
+			hasTimedOut = hasTimedOut || errors.Is(err, context.DeadlineExceeded)
+		}
+		// The node that did not answer in time may be the leader on a busy machine.
+		if hasTimedOut {
+			limit = min(2*limit, patience)
 		}
 		if !wait.Until(ctx, tick.C) {
 			return -1, fmt.Errorf("no leader: %w", ctx.Err())
