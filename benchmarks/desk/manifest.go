@@ -101,8 +101,13 @@ func (n *node) timeManifest(ctx context.Context, role string, travellers []paper
 			return pass, err
 		}
 	}
-	if fmt.Sprint(together.Travellers) != fmt.Sprint(singles) {
-		return pass, errors.New("the manifest and the single requests gave different outcomes or candidates")
+	if len(together.Travellers) != len(singles) {
+		return pass, fmt.Errorf("the manifest has answers for %d of %d travellers", len(together.Travellers), len(singles))
+	}
+	for i, alone := range singles {
+		if fmt.Sprint(together.Travellers[i]) != fmt.Sprint(alone) {
+			return pass, fmt.Errorf("traveller %d got %+v in the manifest, but %+v alone", i+1, together.Travellers[i], alone)
+		}
 	}
 	pass.Alerts = harness.Count(singles, lead.alerts)
 	return pass, nil
@@ -113,11 +118,17 @@ func writePAXLST(travellers []papers) []byte {
 	const segmentsPerTraveller, otherSegments = 5, 4
 	escape := strings.NewReplacer("?", "??", "'", "?'", "+", "?+", ":", "?:")
 	out := []byte("UNH+1+PAXLST:D:05B:UN:IATA'\nBGM+745'\n")
+	segments := segmentsPerTraveller*len(travellers) + otherSegments
 	for _, p := range travellers {
-		out = fmt.Appendf(out, "NAD+FL+++%s'DTM+329:%s:102'NAT+2+%s'DOC+P+%s'LOC+91+%[3]s'\n",
-			escape.Replace(p.written), strings.ReplaceAll(p.birth.String(), "-", ""), p.nationality, p.passport)
+		out = fmt.Appendf(out, "NAD+FL+++%s'", escape.Replace(p.written))
+		if p.isWoman {
+			out = append(out, "ATT+2++F'"...)
+			segments++
+		}
+		out = fmt.Appendf(out, "DTM+329:%s:102'NAT+2+%s'DOC+P+%s'LOC+91+%[2]s'\n",
+			strings.ReplaceAll(p.birth.String(), "-", ""), p.nationality, p.passport)
 	}
-	return fmt.Appendf(out, "CNT+42:%d'\nUNT+%d+1'\n", len(travellers), segmentsPerTraveller*len(travellers)+otherSegments)
+	return fmt.Appendf(out, "CNT+42:%d'\nUNT+%d+1'\n", len(travellers), segments)
 }
 
 func (p ManifestPass) ratio() float64 { return p.Manifest.Seconds() / p.Singles.Seconds() }
