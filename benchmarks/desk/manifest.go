@@ -52,6 +52,10 @@ func MeasureManifest(ctx context.Context, o ManifestOptions) (report *ManifestRe
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
+	// Building the text index would take one core from the first passes.
+	if err := n.awaitTextIndex(ctx); err != nil {
+		return nil, err
+	}
 	report = &ManifestReport{Entries: o.Entries, Travellers: o.Travellers}
 	for _, role := range manifestRoles {
 		for pass := range o.Passes {
