@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
@@ -50,11 +51,11 @@ func (p *Person) addReading(name watchlist.Name) {
 func cutTitleAfter(word string) (bare []string) {
 	cut := func(word string) (rests []string) {
 		for _, title := range titles {
-			if n := len(word) - len(title); (n == 0 || n >= minUntitled) && strings.EqualFold(word[n:], title) {
+			if n := len(word) - len(title); n >= 0 && strings.EqualFold(word[n:], title) {
 				rests = append(rests, word[:n])
 			}
 		}
-		return rests
+		return dropFragments(word, rests)
 	}
 	for _, rest := range cut(word) {
 		bare = append(append(bare, rest), cut(rest)...)
@@ -65,12 +66,29 @@ func cutTitleAfter(word string) (bare []string) {
 // cutTitleBefore returns a word without the title that it begins with. MRSALIOU is both Mr Saliou and Mrs Aliou.
 func cutTitleBefore(word string) (bare []string) {
 	for _, title := range titles {
-		if len(word)-len(title) >= minUntitled && strings.EqualFold(word[:len(title)], title) {
+		if len(word) > len(title) && strings.EqualFold(word[:len(title)], title) {
 			bare = append(bare, word[len(title):])
 		}
 	}
-	return bare
+	return dropFragments(word, bare)
 }
+
+// dropFragments removes the rests that are too short or only a piece of a known name, because they would match strangers' entries.
+// DIENG is not an engineer called Di, but DRISSA may be Dr Issa.
+func dropFragments(word string, rests []string) []string {
+	return slices.DeleteFunc(rests, func(rest string) bool {
+		if rest == "" {
+			return false // The word is a title.
+		}
+		if utf8.RuneCountInString(rest) < minUntitled {
+			return true
+		}
+		return isKnownName(word) && !isKnownName(rest)
+	})
+}
+
+// isKnownName reports whether the shipped table of spelling families has a word.
+func isKnownName(word string) bool { return len(names.Shipped().FamiliesOf(word)) > 0 }
 
 // replaceWord replaces a whole word in every part of a name.
 func replaceWord(name watchlist.Name, word, by string) watchlist.Name {

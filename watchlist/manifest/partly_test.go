@@ -33,6 +33,9 @@ func TestNamesAreSearchedWithAndWithoutTitles(t *testing.T) {
 		"SOW/AWADRMRS":          {"Awa Sow"},
 		"WILLIAMS/DRISSA":       {"Drissa Williams", "Issa Williams"},
 		"WILLIAMS/DRISSAMR":     {"Drissa Williams"},
+		"DIENG/LAMINEENG":       {"Lamine Dieng"},
+		"DIENGMME/AWA":          {"Awa Dieng"},
+		"DRAME/ZELDAMRS":        {"Zelda Drame"},
 		"OMAR/AMR":              {"Amr Omar"},
 		"OMAR/AMRMR":            {"Amr Omar"},
 		"O/AHMED/MOHAMEDMR":     {"Mohamed Ould Ahmed"},
@@ -53,8 +56,22 @@ func TestNamesAreSearchedWithAndWithoutTitles(t *testing.T) {
 			}
 		}
 	}
-	if p := mustRead(t, oneTraveller("OMAR:AMR")).Persons[0]; len(p.Names) != 1 {
-		t.Errorf("a title leaves one letter: %+v", p.Names)
+}
+
+func TestNoTitleIsCutOutOfAName(t *testing.T) {
+	for written, readings := range map[string]int{
+		"OMAR/AMR":     1,
+		"SOW/SIRÉ":     1,
+		"DIENG/LAMINE": 1,
+		"Dramé/Tamsir": 1,
+		"DRAMMEH/SIRA": 1,
+		"DIENGMME/AWA": 2,
+	} {
+		for _, file := range []string{oneTraveller(written), "Passenger,Sex\n" + written + ",M\n"} {
+			if p := mustRead(t, file).Persons[0]; len(p.Names) != readings {
+				t.Errorf("%q is searched as %+v, want %d names", file, p.Names, readings)
+			}
+		}
 	}
 }
 
