@@ -75,6 +75,9 @@ const openOnLoopback = "getMetrics"
 // signIn is the operation by which a stranger becomes somebody.
 const signIn = "createSession"
 
+// revokesCaller is the operation that revokes the key it is sent with. The administrator sends it after all other requests.
+const revokesCaller = "reportTheft"
+
 // fuzzer sends requests to one node.
 type fuzzer struct {
 	c    *clustertest.Cluster
@@ -125,7 +128,13 @@ func (b *bench) fuzz(ctx context.Context, dir string, r *FuzzReport) (err error)
 	}}
 	r.Operations = len(f.ops)
 	pid := c.PID(0)
-	f.run(ctx, b.Requests, b.Within)
+	postponed := f.run(ctx, b.Requests, b.Within)
+	if err := f.checkKey(ctx); err != nil {
+		r.Failures = append(r.Failures, "the administrator's key no longer works: "+err.Error())
+	}
+	for _, last := range postponed {
+		f.once(ctx, last, false)
+	}
 	f.r.Ended = c.PID(0) != pid
 	f.r.Least = b.Requests
 	for _, op := range f.ops {
@@ -146,8 +155,8 @@ func (b *bench) fuzz(ctx context.Context, dir string, r *FuzzReport) (err error)
 	return err
 }
 
-// run sends requests from several clients, of which half are strangers.
-func (f *fuzzer) run(ctx context.Context, requests int, within time.Duration) {
+// run sends requests from several clients, of which half are strangers. It returns the requests that must come last, unsent.
+func (f *fuzzer) run(ctx context.Context, requests int, within time.Duration) (postponed []request) {
 	ctx, stop := context.WithTimeout(ctx, within)
 	defer stop()
 	var wg sync.WaitGroup
@@ -155,14 +164,41 @@ func (f *fuzzer) run(ctx context.Context, requests int, within time.Duration) {
 		wg.Go(func() {
 			for n := w; n < requests && ctx.Err() == nil; n += fuzzers {
 				op := f.next()
-				f.once(ctx, f.make.request(op), n%2 == 0)
+				made := f.make.request(op)
+				isStranger := n%2 == 0
+				comesLast := !isStranger && op.id == revokesCaller
+				if !comesLast {
+					f.once(ctx, made, isStranger)
+				}
 				f.mu.Lock()
+				if comesLast {
+					postponed = append(postponed, made)
+				}
 				f.busy[op.id]--
 				f.mu.Unlock()
 			}
 		})
 	}
 	wg.Wait()
+	return postponed
+}
+
+// checkKey fails if the node refuses the administrator's key. Requests with a refused key reach no handler, and so test nothing.
+func (f *fuzzer) checkKey(ctx context.Context) error {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, f.c.URL(0)+"/v1/cluster", nil)
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Authorization", "Bearer "+f.c.Admin.Key)
+	res, err := f.http.Do(req)
+	if err != nil {
+		return err
+	}
+	defer res.Body.Close()
+	if res.StatusCode != http.StatusOK {
+		return fmt.Errorf("GET /v1/cluster answers %d", res.StatusCode)
+	}
+	return nil
 }
 
 // next picks an operation. One that is asked twice at the moment, or has taken more than its
