@@ -26,6 +26,8 @@ type bucket struct {
 	note bool
 	// since is the format that brought the bucket, 0 for the first one.
 	since uint16
+	// hiddenSince is the format that hid the keys of a bucket that began with keys in the clear, and otherwise 0.
+	hiddenSince uint16
 }
 
 // BucketEntries names the bucket of the watchlist entries in a Record.
@@ -118,7 +120,7 @@ var (
 	bucketTakenOff    = bucket{name: "taken_off", since: 20}
 	bucketMergedParts = bucket{name: "merged_parts", since: 20}
 	// How the editions of each named list are read.
-	bucketListSources = bucket{name: "list_sources", since: 20}
+	bucketListSources = bucket{name: "list_sources", hidden: true, since: 20, hiddenSince: 22}
 	// The posts that each node serves.
 	bucketNodePosts = bucket{name: "node_posts", since: 20}
 )
@@ -188,7 +190,7 @@ var errUndoKey = errors.New("malformed key in bucket undo")
 // and bucketReportUndo begin with the hash of their batch and end with the entry's
 // or report's id, so that one batch is one range in the order of ids.
 func (g *generation) fileKey(b bucket, key []byte) ([]byte, error) {
-	if !b.hidden {
+	if !g.hidesKeys(b) {
 		return key, nil
 	}
 	if b.name != bucketUndo.name && b.name != bucketReportUndo.name {

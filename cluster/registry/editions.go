@@ -1,6 +1,11 @@
 package registry
 
-import "vigie/watchlist"
+import (
+	"bytes"
+	"slices"
+
+	"vigie/watchlist"
+)
 
 // keyDigestKey names the only record of bucketDigestKey.
 var keyDigestKey = []byte("key")
@@ -70,7 +75,10 @@ func (s *Store) ListSources() ([]watchlist.ListSource, error) { return read(s, (
 
 // ListSources returns what the named lists of all owners remember.
 func (v *View) ListSources() ([]watchlist.ListSource, error) {
-	return allAs[watchlist.ListSource](v, bucketListSources)
+	all, err := allAs[watchlist.ListSource](v, bucketListSources)
+	// Hidden keys lie in another order on each node, but the state machine must see the same everywhere.
+	slices.SortFunc(all, func(a, b watchlist.ListSource) int { return bytes.Compare(listSourceKey(a), listSourceKey(b)) })
+	return all, err
 }
 
 // PutListSource stores what a list remembers.

@@ -224,12 +224,9 @@ func (l *loader) putOne(b bucket, x placed) error {
 	if err := l.begin(); err != nil {
 		return err
 	}
-	bb := l.tx.Bucket([]byte(b.name))
-	if bb == nil {
-		var err error
-		if bb, err = extend(l.tx, b); err != nil {
-			return fmt.Errorf("bucket %s: %w", b.name, err)
-		}
+	bb, err := openForWriting(l.tx, b)
+	if err != nil {
+		return fmt.Errorf("bucket %s: %w", b.name, err)
 	}
 	bb.FillPercent = b.fill()
 	if bytes.Compare(x.key, l.last[b.name]) > 0 {

@@ -35,8 +35,8 @@ import (
 // head of a feed to a partner, format 19 with the first feed whose beginning will be
 // forgotten, or the first photo that is missing after a loss, format 20 with the first arrest,
 // or the first note of how an entry ended that is gone, format 21 with the first note of a
-// traveller who was ruled out.
-const Format uint16 = 21
+// traveller who was ruled out, format 22 with the first named list under a hidden key.
+const Format uint16 = 22
 
 // firstFormat is the layout of a file without such records.
 const firstFormat uint16 = 1
@@ -144,6 +144,8 @@ type generation struct {
 	accounts accounts
 	notes    notesCache
 	index    *index
+	// clearKeys names the buckets whose keys an older release left in the clear. It is empty once a file is open for writing.
+	clearKeys map[string]bool
 	// torn: the lines of the touched bucket were found damaged.
 	torn atomic.Bool
 	// users counts the readers, and one for being current. At 0 the file is
@@ -221,6 +223,11 @@ func openFile(path string, sealer Sealer, opt *bolt.Options) (g *generation, err
 	if err := db.View(g.load); err != nil {
 		return nil, err
 	}
+	if len(g.clearKeys) > 0 && !opt.ReadOnly {
+		if err := db.Update(g.hideClearKeys); err != nil {
+			return nil, fmt.Errorf("registry: upgrade the file: %w", err)
+		}
+	}
 	return g, nil
 }
 
@@ -277,22 +284,31 @@ func (g *generation) format(tx *bolt.Tx) error {
 	return g.putState(tx, State{})
 }
 
+// openForWriting returns a bucket, and first raises the file's format if the bucket's records need that.
+func openForWriting(tx *bolt.Tx, b bucket) (*bolt.Bucket, error) {
+	if bb := tx.Bucket([]byte(b.name)); bb != nil && b.hiddenSince == 0 {
+		return bb, nil
+	}
+	return extend(tx, b)
+}
+
 // extend makes the bucket of a newer format, with all others that the file lacks
 // up to that format, and raises the file's number, so that an older release
 // refuses the file from now on.
 func extend(tx *bolt.Tx, b bucket) (*bolt.Bucket, error) {
+	format := max(b.since, b.hiddenSince)
 	for _, x := range buckets() {
-		if x.since > firstFormat && x.since <= b.since {
+		if x.since > firstFormat && x.since <= format {
 			if _, err := tx.CreateBucketIfNotExists([]byte(x.name)); err != nil {
 				return nil, err
 			}
 		}
 	}
 	bb, meta := tx.Bucket([]byte(b.name)), tx.Bucket(metaBucket)
-	if b.since <= binary.BigEndian.Uint16(meta.Get(metaFormat)) {
+	if format <= binary.BigEndian.Uint16(meta.Get(metaFormat)) {
 		return bb, nil
 	}
-	return bb, meta.Put(metaFormat, binary.BigEndian.AppendUint16(nil, b.since))
+	return bb, meta.Put(metaFormat, binary.BigEndian.AppendUint16(nil, format))
 }
 
 // load reads what the generation keeps in memory.
@@ -309,6 +325,7 @@ func (g *generation) load(tx *bolt.Tx) error {
 			return fmt.Errorf("registry bucket %s is missing: %w", b.name, ErrCorrupt)
 		}
 	}
+	g.clearKeys = findClearKeys(tx, format)
 	st, err := g.getState(tx)
 	if err != nil {
 		return err

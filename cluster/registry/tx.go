@@ -114,11 +114,9 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 	if err != nil {
 		return err
 	}
-	bb := t.tx.Bucket([]byte(b.name))
-	if bb == nil {
-		if bb, err = extend(t.tx, b); err != nil {
-			return fmt.Errorf("registry bucket %s: %w", b.name, err)
-		}
+	bb, err := openForWriting(t.tx, b)
+	if err != nil {
+		return fmt.Errorf("registry bucket %s: %w", b.name, err)
 	}
 	if missed, ok := t.absent[b.name]; ok && bytes.Equal(missed, fk) {
 		delete(t.absent, b.name)

@@ -111,7 +111,7 @@ func (v *View) open(b bucket, fileKey, sealed []byte) (Record, error) {
 		wait.Wake(v.doubts) // one is enough
 		return Record{}, corrupt(b, err)
 	}
-	if !b.hidden {
+	if !v.g.hidesKeys(b) {
 		return Record{Bucket: b.name, Key: append([]byte(nil), fileKey...), Value: plain}, nil
 	}
 	key, value, ok := cutPrefixed(plain)
