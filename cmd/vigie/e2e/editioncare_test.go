@@ -185,3 +185,24 @@ func TestE2EEditionRemembersTheMostAnswers(t *testing.T) {
 	o.ok(append(o.makeEdition("mbour", rows...), "--not-wanted", "levé")...)
 	o.fails(exitHeld, "1 held, 0 rejected, 2000 left out", "import", "file", o.path, "--source", "mbour")
 }
+
+// Release 1.1.0 stored the name of a list as a key in the clear, which the upgrade hides.
+func TestE2ENamedListOutlastsTheUpgrade(t *testing.T) {
+	t.Parallel()
+	c, rows := startRelease(t, fourthRelease, clustertest.Options{Nodes: 1}), makeRows(4)
+	awaitReader(t, c)
+	o := &listOffice{newCLI(t, c), t, c, filepath.Join(t.TempDir(), "list")}
+	o.ok(o.makeEdition("mbour", rows...)...)
+	// Without --set, the import works only if the list remembers its settings.
+	again := []string{"import", "file", o.path, "--source", "mbour"}
+	restored := restoreAfterFsck(t, c)
+	o.has(restored.ok(again...), "4 unchanged")
+
+	c.Install(0, vigieBinary(t))
+	must(t, c.Restart(t.Context(), 0))
+	_, err := c.Leader(t.Context())
+	must(t, err)
+	o.has(o.ok(again...), "4 unchanged")
+	must(t, c.Stop(0))
+	o.fsck(0, filepath.Join(c.Dir(0), "data"))
+}
