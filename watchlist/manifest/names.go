@@ -21,6 +21,8 @@ var (
 	titles = strings.Fields(`MR MRS MS MISS MSTR MST MASTER MISTER MX MME MLLE MLE MELLE MDM MADAM MADAME MONSIEUR SR SRA SRTA
 		DR DRA PROF REV SIR LADY CAPT ENG ENGR HON CHD INF`)
 	nameWord = regexp.MustCompile(`[\pL\pM'’]+`)
+	// syllabicLetter matches a character that can be a whole name.
+	syllabicLetter = regexp.MustCompile(`[\p{Han}\p{Hangul}]`)
 )
 
 // addUntitledNames adds the readings of the person's names without a title that is joined to a word: AWA for AWAMRS. The
@@ -80,7 +82,7 @@ func dropFragments(word string, rests []string) []string {
 		if rest == "" {
 			return false // The word is a title.
 		}
-		if utf8.RuneCountInString(rest) < minUntitled {
+		if utf8.RuneCountInString(rest) < minUntitled && !syllabicLetter.MatchString(rest) {
 			return true
 		}
 		return isKnownName(word) && !isKnownName(rest)

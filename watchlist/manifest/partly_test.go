@@ -185,3 +185,12 @@ func TestFullListOfWarningsKeepsTheReason(t *testing.T) {
 		t.Errorf("%+v", p.Warnings)
 	}
 }
+
+func TestOneCharacterCanBeANameBesideATitle(t *testing.T) {
+	for written, given := range map[string]string{"伟MR": "伟", "MR伟": "伟", "민MRS": "민"} {
+		p := mustRead(t, "Nom;Prénom\nLI;"+written+"\n").Persons[0]
+		if !slices.ContainsFunc(p.Names, func(n watchlist.Name) bool { return n.Given == given }) {
+			t.Errorf("%s is not searched as %s: %+v", written, given, p.Names)
+		}
+	}
+}
