@@ -197,10 +197,7 @@ func TestE2EClockResetOfThree(t *testing.T) {
 	const name, later = "Zerbinetta Wxohalt", "Quirinella Wxowatch"
 	hidden := enrolForDays(t, c, name, 15)
 	startLeap(t, c).stop()
-	started := make(chan error, 1) // Neither node is ready without the other.
-	go func() { started <- c.Restart(t.Context(), 1) }()
-	must(t, c.Restart(t.Context(), 2))
-	must(t, <-started)
+	restartTogether(t, c, 1, 2)
 	newCLI(t, c).has(resetClockAt(t, c), hidden, c.Name(1))
 	awaitSureMatch(t, later, enrolForDays(t, c, later, 5), c)
 	awaitSureMatch(t, name, hidden, c)

@@ -53,7 +53,6 @@ func TestE2E(t *testing.T) {
 	t.Run("Families", func(t *testing.T) { testE2EFamilies(t, c) })
 	t.Run("Hits", func(t *testing.T) { testE2EHits(t, c) })
 	t.Run("Webhooks", func(t *testing.T) { testE2EWebhooks(t, c) })
-	t.Run("Statistics", func(t *testing.T) { testE2EStatistics(t, c) })
 	t.Run("Evidence", func(t *testing.T) { testE2EEvidence(t, c) })
 	t.Run("L22L30Cases", func(t *testing.T) { testE2EL22L30Cases(t, c) })
 	t.Run("L25Sweeps", func(t *testing.T) { testE2EL25Sweeps(t, c) })

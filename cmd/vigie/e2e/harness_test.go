@@ -22,6 +22,8 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
+
 	"vigie/cluster/clustertest"
 	"vigie/internal/testdir"
 	"vigie/matcher/face/dlib"
@@ -181,6 +183,16 @@ func startNodes(t *testing.T, opt clustertest.Options) *clustertest.Cluster {
 		}
 	})
 	return c
+}
+
+// restartTogether starts nodes side by side, since none is ready before they make a quorum.
+func restartTogether(t *testing.T, c *clustertest.Cluster, nodes ...int) {
+	t.Helper()
+	var starting errgroup.Group
+	for _, node := range nodes {
+		starting.Go(func() error { return c.Restart(t.Context(), node) })
+	}
+	must(t, starting.Wait())
 }
 
 // reply is an HTTP answer, read whole.

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -198,15 +197,7 @@ func (h *hitWorld) cutOff(wanted string) {
 		h.t.Errorf("a post that is cut off: %+v", kept)
 	}
 	h.c.Kill9(0)
-	var started sync.WaitGroup // none is ready before another is
-	for n := range h.c.Len() {
-		started.Go(func() {
-			if err := h.c.Restart(h.t.Context(), n); err != nil {
-				h.t.Error(err)
-			}
-		})
-	}
-	started.Wait()
+	restartTogether(h.t, h.c, 0, 1, 2)
 	for deadline := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
 		var a client.Adjudication
 		if r := call(h.t, h.c, 1, "GET", "/v1/adjudications/"+kept.Id, nil); r.status == 200 {

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"golang.org/x/sync/errgroup"
-
 	"vigie/cluster/clustertest"
 )
 
@@ -70,13 +68,7 @@ func provisionalEntries(t *testing.T, c *clustertest.Cluster, v *cli, other int)
 	v.fails(exitFailure, "no_leader", "provisional", "accept", made.Entry.ID)
 
 	c.Kill9(0) // it outlives that
-	var both errgroup.Group
-	for _, i := range []int{0, other} { // each is ready once it hears the other
-		both.Go(func() error { return c.Restart(t.Context(), i) })
-	}
-	if err := both.Wait(); err != nil {
-		t.Fatal(err)
-	}
+	restartTogether(t, c, 0, other)
 	v.has(v.ok(lead...), made.Entry.ID, "PROVISIONAL")
 	v.has(v.ok("status"), "1 PROVISIONAL ENTRIES of "+c.Name(0)+" wait for a decision")
 	v.has(v.ok("provisional", "accept", made.Entry.ID), made.Entry.ID)

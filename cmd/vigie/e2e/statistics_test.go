@@ -4,70 +4,74 @@ package e2e
 
 import (
 	"encoding/json"
+	"net/http"
+	"slices"
 	"testing"
-	"time"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 )
 
-// testE2EStatistics: any node tells what all have answered; what one that is cut off holds
-// is said to be missing, and is there when it is back.
-func testE2EStatistics(t *testing.T, c *clustertest.Cluster) {
-	ask := func() (st client.Statistics, all client.StatisticsRow) {
+// TestE2EStatistics checks that one node counts the searches of all. The searches that a node answered while it was cut off are
+// reported as missing, and are counted once when it is back.
+func TestE2EStatistics(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 3})
+	v := newCLI(t, c)
+	search := func(node, count int) {
 		t.Helper()
-		v := newCLI(t, c)
-		if err := json.Unmarshal([]byte(v.ok("statistics", "--json", "--server", c.URL(2))), &st); err != nil {
-			t.Fatal(err)
-		}
-		for _, r := range st.Rows {
-			if r.AllPosts {
-				all = r
-			}
-		}
-		return st, all
-	}
-	search := func(node, n int) {
-		t.Helper()
-		for range n {
+		for range count {
 			body := `{"names":[{"full":"Zerbinetta Wxohalt"}],"purpose":"test","reason":"end-to-end test"}`
-			if r := call(t, c, node, "POST", "/v1/match", []byte(body)); r.status != 200 {
+			if r := call(t, c, node, "POST", "/v1/match", []byte(body)); r.status != http.StatusOK {
 				t.Fatalf("match: %d %s", r.status, r.body)
 			}
 		}
 	}
-	whole := func() client.StatisticsRow {
+	checkCount := func(want int64, missing ...string) {
 		t.Helper()
-		for late := time.Now().Add(patience); ; time.Sleep(100 * time.Millisecond) { // a busy node is left out
-			st, all := ask()
-			if st.Complete && len(st.Nodes) == c.Len() {
-				return all
-			}
-			if time.Now().After(late) {
-				t.Fatalf("%+v", st.Nodes)
-			}
+		var st client.Statistics
+		// A node that is busy is reported as missing too, so the question is repeated.
+		until(t, patience, "other nodes are missing than expected", func() bool {
+			st = client.Statistics{}
+			must(t, json.Unmarshal([]byte(v.ok("statistics", "--exact", "--json", "--server", c.URL(2))), &st))
+			return len(st.Nodes) == c.Len() && slices.Equal(listMissingNodes(st), missing)
+		})
+		if got := sumSearches(st); got != want || st.Complete != (len(missing) == 0) {
+			t.Errorf("without %v: %d searches, want %d; complete: %t", missing, got, want, st.Complete)
 		}
 	}
-	before := whole()
 	search(0, 10)
-	search(1, 15)
-	if after := whole(); after.Searches != before.Searches+25 {
-		t.Errorf("25 searches on two nodes: %+v, then %+v", before, after)
-	}
+	search(2, 15)
+	checkCount(25)
+
+	// A node copies its audit log to the other voters within seconds. Only what it answers while both are down is sure to be missing.
+	must(t, c.Stop(0))
+	must(t, c.Stop(2))
 	search(1, 10)
-	if err := c.Stop(1); err != nil {
-		t.Fatal(err)
+	must(t, c.Stop(1))
+	restartTogether(t, c, 0, 2)
+	checkCount(25, c.Name(1))
+	v.has(v.ok("statistics", "--server", c.URL(2)), "MISSING: "+c.Name(1), "all posts")
+
+	must(t, c.Restart(t.Context(), 1))
+	checkCount(35)
+}
+
+func listMissingNodes(st client.Statistics) (names []string) {
+	for _, node := range st.Nodes {
+		if !node.Complete {
+			names = append(names, node.Name)
+		}
 	}
-	st, cut := ask()
-	if st.Complete || cut.Searches < 10 || cut.Searches >= before.Searches+35 {
-		t.Errorf("with a node cut off: %+v of %+v", cut, st.Nodes)
+	return names
+}
+
+// sumSearches adds up all periods, since a test may run across the end of a month.
+func sumSearches(st client.Statistics) (sum int64) {
+	for _, row := range st.Rows {
+		if row.AllPosts {
+			sum += row.Searches
+		}
 	}
-	v := newCLI(t, c)
-	v.has(v.ok("statistics", "--server", c.URL(2)), "MISSING: ", "all posts")
-	if err := c.Restart(t.Context(), 1); err != nil {
-		t.Fatal(err)
-	}
-	if back := whole(); back.Searches != before.Searches+35 {
-		t.Errorf("back again: %+v, at first %+v", back, before)
-	}
+	return sum
 }

@@ -28,15 +28,10 @@ func (c *cli) exportHit(hit string) string {
 	return said
 }
 
-func (c *cli) countSearches() (sum int64) {
+func (c *cli) countSearches() int64 {
 	var st client.Statistics
 	must(c.t, json.Unmarshal([]byte(c.ok("statistics", "--exact", "--json")), &st))
-	for _, row := range st.Rows {
-		if row.AllPosts {
-			sum += row.Searches
-		}
-	}
-	return sum
+	return sumSearches(st)
 }
 
 func destroyNode(t *testing.T, c *clustertest.Cluster, i int) {
