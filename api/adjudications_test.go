@@ -144,8 +144,9 @@ func TestVerdicts(t *testing.T) {
 		e.Subject != "adjudication:"+got.Id || e.Query != "q-1" || e.Post != "Rosso" || e.Entries[0] != "SEN-0192f0c1-3333-7abc-8def-0123456789ab" || len(e.Findings) > 0 {
 		t.Errorf("%+v, event %+v", got, e)
 	}
-	if p := r.problem("same_person", ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")}); p.Advice.Fr == "" {
-		t.Error("no advice")
+	twice := r.problem("same_person", ask{method: "POST", path: judgedPath, token: awa, body: verdictOn(&lead, "confirmed")})
+	if twice.Advice.Fr == "" || twice.Detail != twice.Advice.En || strings.Contains(twice.Title, "administrator") {
+		t.Errorf("a second confirmation by one officer is explained as %+v", twice)
 	}
 	one := judgedPath + "/" + got.Id
 	decision := map[string]any{"verdict": "confirmed", "grounds": []string{"fingerprints"}}

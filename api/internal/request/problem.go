@@ -60,7 +60,7 @@ var problemKinds = map[string]problemKind{
 	"cross_origin": {403, "Cross-origin request refused", "A request with the session cookie must come " +
 		"from this node's own pages.", 0},
 	"people_only": {403, "For people only", "An API key has no session and no password.", 0},
-	"same_person": {403, "Another administrator must accept it", "Whoever proposed a change can't accept it. " +
+	"same_person": {403, "Another person must agree", "Whoever proposed a change can't accept it. " +
 		"Refusing it takes it back.", 0},
 	"foreign_origin": {403, "Another authority owns the item", "Only its origin changes it.", 0},
 	"not_shared": {403, "Another service's data", "The rules between the services show yours less " +
@@ -493,6 +493,8 @@ func FailWithAdvice(code string) *Error {
 	switch code {
 	case "people_only":
 		e.Detail = "Only a person may do this, not an API key: sign in with an account."
+	case "same_person":
+		e.Detail = "You have confirmed already: another person must do so too."
 	case "bad_transition":
 		e.Detail = "This record is decided. The second line can open it again with the verdict possible, and then decide anew."
 	}
