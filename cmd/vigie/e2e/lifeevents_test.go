@@ -281,7 +281,7 @@ func (s *lifeStory) resume(a *modelAlert) {
 			continue
 		}
 		// While the entry was away, people may have confirmed an outdated extract.
-		maps.DeleteFunc(c.confirmed, func(_ string, seen modelAlert) bool { return seen.name != a.name })
+		maps.DeleteFunc(c.confirmed, func(_ string, seen modelConfirmation) bool { return seen.name != a.name })
 		if s.owner == s.partner {
 			c.cleared = false // Nobody can tell how a copy has changed while it was away.
 		}
@@ -326,7 +326,8 @@ func (s *lifeStory) stopTraveller(a *modelAlert) {
 		s.expect(s.send("officer", "PUT", "/v1/adjudications/"+taken.Id+"/attachment",
 			object{"token": taken.AttachToken, "traveller": traveller}), nil)
 		s.cases = append(s.cases, &modelCase{
-			id: taken.Id, receipt: lead.Receipt, query: lead.QueryId, alert: shown, shown: *shown, confirmed: map[string]modelAlert{},
+			id: taken.Id, receipt: lead.Receipt, query: lead.QueryId, alert: shown, shown: *shown,
+			confirmed: map[string]modelConfirmation{},
 		})
 	}
 }
@@ -337,7 +338,7 @@ func (s *lifeStory) searchPlate(a *modelAlert) {
 	s.expect(s.send("officer", "POST", "/v1/match", object{
 		"objects": []object{{"kind": "vehicle", "value": s.plate}}, "purpose": "border_check", "reason": "lane 3",
 	}), &lead)
-	c := &modelCase{query: lead.QueryId, alert: a, shown: *a, confirmed: map[string]modelAlert{}}
+	c := &modelCase{query: lead.QueryId, alert: a, shown: *a, confirmed: map[string]modelConfirmation{}}
 	s.await("the discreet alert does not arrive", func() bool {
 		var list client.AdjudicationList
 		s.expect(s.send("supervisor", "GET", "/v1/adjudications?entry_id="+a.id, nil), &list)
@@ -382,7 +383,7 @@ func (s *lifeStory) confirm(c *modelCase) {
 		s.expect(s.send("officer", "POST", "/v1/adjudications", in), nil)
 	}
 	if c.isOpen() && seen.name == presentName {
-		c.confirmed[who] = seen
+		c.confirmed[who] = modelConfirmation{modelAlert: seen, event: len(s.events)}
 	}
 }
 

@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"maps"
 	"slices"
 
 	"vigie/api/client"
@@ -24,6 +23,12 @@ type modelAlert struct {
 	withdrawn, erased bool
 }
 
+// modelConfirmation is the alert as a person saw it who confirmed. event is the number of the story's events until then.
+type modelConfirmation struct {
+	modelAlert
+	event int
+}
+
 // modelCase is one traveller's referral on one alert.
 type modelCase struct {
 	id, receipt string
@@ -32,7 +37,9 @@ type modelCase struct {
 	shown modelAlert
 	query string
 	// confirmed holds what each person saw whose confirmation counts.
-	confirmed map[string]modelAlert
+	confirmed map[string]modelConfirmation
+	// disputedAt is the event at which the centre last decided against the post, or 0.
+	disputedAt int
 	// measure is the last one on the traveller, and hadCustody tells that he was arrested or handed over in this case.
 	measure    string
 	hadCustody bool
@@ -74,10 +81,15 @@ func (m *lifeModel) listAlike(c *modelCase) []*modelCase {
 	return slices.DeleteFunc(m.listStop(c), func(other *modelCase) bool { return other.alert != c.alert })
 }
 
-func (m *lifeModel) listConfirmations(c *modelCase) map[string]modelAlert {
-	all := map[string]modelAlert{}
+// listConfirmations returns the confirmations that count for a case. A merge brings none that is older than the case's dispute.
+func (m *lifeModel) listConfirmations(c *modelCase) map[string]modelConfirmation {
+	all := map[string]modelConfirmation{}
 	for _, other := range m.listAlike(c) {
-		maps.Copy(all, other.confirmed)
+		for who, confirmation := range other.confirmed {
+			if confirmation.event > c.disputedAt {
+				all[who] = confirmation
+			}
+		}
 	}
 	return all
 }

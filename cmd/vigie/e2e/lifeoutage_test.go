@@ -100,6 +100,7 @@ func (s *lifeStory) playAtHome(before map[*modelCase]modelCase) {
 		in := object{"verdict": "not_same_person", "grounds": []string{"face_compared"}}
 		s.expect(s.send("centre", "POST", "/v1/adjudications/"+s.cases[i].id+"/verdicts", in), nil)
 		clear(s.cases[i].confirmed)
+		s.cases[i].disputedAt = len(s.events)
 	case choice == 0 && s.list == "" && !slices.ContainsFunc(s.cases, hasGone):
 		s.correctIdentity(a)
 	case choice == 1:
