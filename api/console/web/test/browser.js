@@ -6,6 +6,7 @@ import { once } from 'node:events'
 import { readFile, writeFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from 'node:tls'
 import { chromium } from 'playwright-core'
 import { patience } from './cluster.js'
@@ -13,6 +14,8 @@ import { patience } from './cluster.js'
 const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 /** The folder for screenshots. Without VIGIE_SHOTS none is taken. */
 const shots = process.env.VIGIE_SHOTS
+/** VIGIE_LATENCY_MS delays every request, which exposes a test that reads a page before it is ready. */
+const latency = Number(process.env.VIGIE_LATENCY_MS ?? 0)
 /** The headless shell renders as the whole browser does, and spares each page the cost of a window. */
 export const program = process.env.CHROMIUM ?? '/usr/bin/chromium-headless-shell'
 export const sizes = { phone: { width: 390, height: 844 }, tablet: { width: 800, height: 1280 }, desktop: { width: 1280, height: 800 } }
@@ -52,9 +55,15 @@ async function open(page, url, how) {
   }
 }
 
+async function delayRequest(route) {
+  await sleep(latency)
+  await route.fallback()
+}
+
 /** A tablet of its own: a page, and what it did wrong; first is done before the page is opened, which is not waited for then. */
 export async function tablet(browser, url, { clock, first, ...options } = {}) {
   const context = await browser.newContext({ locale: 'fr-SN', viewport: sizes.phone, hasTouch: true, ignoreHTTPSErrors: true, serviceWorkers: 'block', permissions: ['camera'], ...options })
+  if (latency) await context.route('**/*', delayRequest)
   const page = await context.newPage()
   page.setDefaultTimeout(patience)
   const wrong = []
@@ -80,6 +89,8 @@ export async function tablet(browser, url, { clock, first, ...options } = {}) {
 
 /** Fails on any rule of WCAG 2.2 AA that axe can check, and on small touch targets. */
 export async function accessible(page, where) {
+  // A screen has no heading until its scripts and its record have arrived. One that never gets any fails here.
+  await page.locator('h1:visible').first().waitFor()
   // As a function of the driver's own world: the page's policy allows no inline script.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe)
   // A card that is still being faded in has too little contrast for a moment.
