@@ -20,7 +20,7 @@ QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenLeads ReleasedData Rele
 QUICK_CONSOLE := start reach words
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
-RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1
+RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src

@@ -10,12 +10,13 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// The commits of the releases, with the feature levels 7 to 10.
+// The commits of the releases, with the feature levels 7 to 11.
 const (
 	firstRelease  = "0060e6d0"
 	secondRelease = "53427f55"
 	thirdRelease  = "a905abc0"
 	fourthRelease = "cf1cf5e1"
+	fifthRelease  = "3f5d3178"
 )
 
 // findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.
