@@ -84,14 +84,15 @@ func (j *journal) write(n int, seed uint64) {
 // TestReplicasAgree: two nodes with keys of their own, given the same log cut
 // into different transactions, one of them restarted and restored on the way,
 // have the same results and the same state hash. The hash is pinned: when it
-// changes, nodes of two releases in one cluster drift apart.
+// changes, nodes of two releases in one cluster drift apart. A new feature level fails until it has its pin.
 func TestReplicasAgree(t *testing.T) {
 	t.Run("first reader", func(t *testing.T) { pin(t, "state.golden", replicasAgree(t, 0)) })
 	t.Run("creations", func(t *testing.T) {
 		pin(t, "creations.golden", replicasAgree(t, command.CreationsReader))
 	})
-	t.Run("level 9", func(t *testing.T) { pin(t, "level9.golden", replicasAgree(t, command.EndingsReader)) })
-	t.Run("level 10", func(t *testing.T) { pin(t, "level10.golden", replicasAgree(t, command.LifecycleReader)) })
+	for level := command.EndingsReader; level <= command.Reader; level++ {
+		t.Run(fmt.Sprint("level ", level), func(t *testing.T) { pin(t, fmt.Sprintf("level%d.golden", level), replicasAgree(t, level)) })
+	}
 }
 
 func replicasAgree(t *testing.T, level uint16) string {

@@ -96,7 +96,10 @@ func referLead(l *Lead, v watchlist.VerdictStep, now int64) {
 
 // referSkipped refers the skipped and withheld leads that ask for the arrest of a referred traveller.
 func (s Stop) referSkipped(now int64) {
-	i := slices.IndexFunc(s, func(l *Lead) bool { return IsPresent(l.Record, now) || IsHeld(l.Record) })
+	i := slices.IndexFunc(s, func(l *Lead) bool {
+		isStopped := IsPresent(l.Record, now) || IsHeld(l.Record)
+		return isStopped && len(l.Record.Steps) > 0 // An arrest may have arrived without its verdicts.
+	})
 	if i < 0 {
 		return
 	}
