@@ -68,17 +68,14 @@ func chooseShortest(conditions [][]term, all postings) (shortest [][]posting) {
 
 // walkAll iterates over the keys and sealed values of all records, from beyond a query's place and in its direction.
 func (v *View) walkAll(q watchlist.AdjudicationQuery) iter.Seq2[[]byte, []byte] {
+	bb, at := v.tx.Bucket([]byte(bucketAdjudications.name)), adjudicationKey(q.From.Index, q.From.Place)
+	if q.Newest {
+		return walkBackward(bb, at)
+	}
 	return func(yield func(key, sealed []byte) bool) {
-		c, at := v.tx.Bucket([]byte(bucketAdjudications.name)).Cursor(), adjudicationKey(q.From.Index, q.From.Place)
-		k, sealed := c.Seek(at)
-		step := c.Next
-		if q.Newest {
-			if step = c.Prev; k == nil {
-				k, sealed = c.Last()
-			}
-		}
-		for ; k != nil; k, sealed = step() {
-			if past := string(k) > string(at); past == q.Newest || string(k) == string(at) {
+		c := bb.Cursor()
+		for k, sealed := c.Seek(at); k != nil; k, sealed = c.Next() {
+			if string(k) == string(at) {
 				continue // the place itself was seen before
 			}
 			if !yield(k, sealed) {

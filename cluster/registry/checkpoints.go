@@ -27,12 +27,10 @@ func (v *View) LastCheckpoint(node watchlist.NodeID) (watchlist.AuditCheckpoint,
 	if bb == nil {
 		return watchlist.AuditCheckpoint{}, none
 	}
-	c := bb.Cursor()
-	before := c.Prev
-	if k, _ := c.Seek(checkpointKey(node, ^uint64(0))); k == nil {
-		before = c.Last
+	var k, sealed []byte
+	for k, sealed = range walkBackward(bb, checkpointKey(node, ^uint64(0))) {
+		break
 	}
-	k, sealed := before()
 	if k == nil {
 		return watchlist.AuditCheckpoint{}, none
 	}
