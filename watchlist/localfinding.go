@@ -29,6 +29,8 @@ const (
 	ConflictDecided Conflict = "decided_otherwise"
 	// ConflictAccount means that the home had disabled the account, or no longer let it decide.
 	ConflictAccount Conflict = "account_revoked"
+	// ConflictMissing means that the record lacks verdicts on which the post has acted.
+	ConflictMissing Conflict = "verdicts_missing"
 )
 
 // LocalState says how a node's view of a record differs from a replicated record. It is never stored.

@@ -33,6 +33,9 @@ type PostAccount struct {
 	GrantedAt int64 `cbor:"13,keyasint,omitempty"`
 	// Renewed tells that the account has lost its appointment, because somebody else has set its password at the post.
 	Renewed bool `cbor:"14,keyasint,omitempty"`
+
+	// AppointedAt takes the place of GrantedAt for an appointment, from feature level 12 on. GrantedAt then dates the opening alone.
+	AppointedAt int64 `cbor:"15,keyasint,omitempty"`
 }
 
 // MaxPostAccounts bounds the accounts that a post reports, and also those that its home appoints or disables.

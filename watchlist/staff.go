@@ -75,4 +75,6 @@ type HeldAccount struct {
 	PasswordHash string `cbor:"2,keyasint,omitempty"`
 	IssuedAt     int64  `cbor:"3,keyasint,omitempty"`
 	LastSignInAt int64  `cbor:"4,keyasint,omitempty"`
+	// DisabledAt is set while a dismissal is the post's own, and not yet the home's. It needs feature level 12.
+	DisabledAt int64 `cbor:"5,keyasint,omitempty"`
 }

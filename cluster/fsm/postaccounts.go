@@ -34,7 +34,7 @@ func (s *step) putPostAccount(c command.PostAccountPut) (command.Result, error) 
 	account.Decides, account.Disabled = c.Decides, c.Disabled
 	account.Renewed = false
 	if s.keepsStaff() {
-		staff.Order(&p, account, s.now)
+		staff.Order(&p, account, s.now, s.reader)
 	} else {
 		p.Accounts[i] = account
 	}
@@ -63,7 +63,7 @@ func (s *step) recordPostAccounts(c command.PostAccountsReport) (command.Result,
 		isReported[a.ID] = true
 		known := watchlist.FindPostAccount(p.Accounts, a.ID)
 		a.Decides, a.Disabled, a.Renewed = known.Decides, known.Disabled, known.Renewed
-		a.ChangedAt, a.GrantedAt = known.ChangedAt, known.GrantedAt
+		a.ChangedAt, a.GrantedAt, a.AppointedAt = known.ChangedAt, known.GrantedAt, known.AppointedAt
 		a.Staff, a.Left = false, false
 		if known.Staff {
 			a = known

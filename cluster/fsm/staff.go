@@ -36,7 +36,7 @@ func (s *step) trackStaff(u, old *watchlist.User) error {
 		return err
 	}
 	for _, p := range posts {
-		if p.JoinedAt == 0 || p.RemovedAt > 0 || !staff.Track(&p, old, u, s.now) {
+		if p.JoinedAt == 0 || p.RemovedAt > 0 || !staff.Track(&p, old, u, s.now, s.reader) {
 			continue
 		}
 		if err := s.tx.PutEdgePost(p); err != nil {
@@ -71,7 +71,7 @@ func (s *step) recordStaffReport(c command.StaffReport) (command.Result, error) 
 			return command.Result{}, err
 		}
 		u := old
-		staff.TakeReport(&p, &u, held, s.now)
+		staff.TakeReport(&p, &u, held, s.now, s.reader)
 		if u != old {
 			changed = append(changed, u)
 		}
@@ -106,7 +106,7 @@ func (s *step) storeReportedUser(u watchlist.User) error {
 func (s *step) gatherStaff(p *watchlist.EdgePost) error {
 	users, err := s.tx.Users()
 	for i := range users {
-		staff.Track(p, &users[i], &users[i], s.now)
+		staff.Track(p, &users[i], &users[i], s.now, s.reader)
 	}
 	return err
 }

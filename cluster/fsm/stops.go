@@ -60,7 +60,11 @@ func (s *step) takeFinding(a *watchlist.Adjudication, f *watchlist.Finding) (com
 	if err != nil {
 		return command.Result{}, err
 	}
-	if refusal := stop.Take(f, s.now); refusal != "" {
+	take := stop.TakeInOrder
+	if s.reader < command.ChronologyReader {
+		take = stop.Take
+	}
+	if refusal := take(f, s.now); refusal != "" {
 		return refuseVerdict(refusal)
 	}
 	if f.Search != nil {

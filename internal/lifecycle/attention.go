@@ -50,7 +50,8 @@ func mustTellAuthority(a *watchlist.Adjudication) bool {
 func hasOpenConflict(a *watchlist.Adjudication) bool {
 	last := findLastFollowUp(a)
 	hasActedSince := a.ConflictAt != 0 && last.At > a.ConflictAt
-	return a.Conflict != "" && a.Status != watchlist.VerdictPossible && isLastWordKept(a) && !hasActedSince
+	isNews := isLastWordKept(a) || a.ConflictAt > max(last.At, a.Steps[len(a.Steps)-1].At)
+	return a.Conflict != "" && a.Status != watchlist.VerdictPossible && isNews && !hasActedSince
 }
 
 // isLastWordKept reports whether a record's last verdict or measure came from an outbox.

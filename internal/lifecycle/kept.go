@@ -179,8 +179,7 @@ func dispute(a *watchlist.Adjudication, v watchlist.VerdictStep, now int64) {
 func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowUp, now int64) {
 	refresh(a, alert, now)
 	m.At, m.AfterSteps = min(m.At, now), len(a.Steps)
-	// A node that got no answer from the leader keeps a measure that the cluster may have taken all the same.
-	if last := findLastFollowUp(a); last.ID == "" && last.Measure == m.Measure && last.By == m.By && last.OwnerAgreed == m.OwnerAgreed {
+	if isSameMeasure(findLastFollowUp(a), m) {
 		a.FollowUps[len(a.FollowUps)-1] = m
 		noteMeasure(a, m.Measure)
 		return
@@ -194,6 +193,11 @@ func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowU
 	}
 	a.FollowUps = append(a.FollowUps, m)
 	noteMeasure(a, m.Measure)
+}
+
+// isSameMeasure reports whether the cluster has taken a measure that its node has kept too, because the leader's answer got lost.
+func isSameMeasure(taken, kept watchlist.FollowUp) bool {
+	return taken.ID == "" && taken.Measure == kept.Measure && taken.By == kept.By && taken.OwnerAgreed == kept.OwnerAgreed
 }
 
 func explainConflict(a *watchlist.Adjudication) watchlist.Conflict {

@@ -95,6 +95,11 @@ var conflictWords = map[watchlist.Conflict]watchlist.Advice{
 		English:    "The post and the centre decided in opposite ways. Both decisions stay on record.",
 		Portuguese: "O posto e o centro decidiram em sentidos opostos. Ambas as decisões ficam registadas.",
 	},
+	watchlist.ConflictMissing: {
+		French:     "Des avis sur lesquels le poste a agi manquent au dossier. Si la personne est encore là, comparez de nouveau.",
+		English:    "Verdicts on which the post has acted are missing from the record. If the person is still there, compare again.",
+		Portuguese: "Faltam no registo pareceres com base nos quais o posto agiu. Se a pessoa ainda estiver lá, compare de novo.",
+	},
 	watchlist.ConflictAccount: {
 		French:     "Un compte du poste a agi alors que le centre lui avait retiré ce droit.",
 		English:    "An account of the post acted although the centre had taken that right from it.",

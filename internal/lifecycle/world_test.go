@@ -124,7 +124,7 @@ func (w *world) take(s *site, f watchlist.Finding) bool {
 		f.Basis.Compared = stop[0].Alert.Entry
 		w.outbox = append(slices.Clip(w.outbox), f)
 	}
-	if stop.Take(&f, w.now) != "" {
+	if stop.TakeInOrder(&f, w.now) != "" {
 		return false
 	}
 	s.store(stop)

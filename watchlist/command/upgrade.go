@@ -67,6 +67,11 @@ func fieldsReader(b Body) uint16 {
 		for _, a := range v.Accounts {
 			hasHomesFields := a.Staff || a.Left || a.Renewed || a.ChangedAt != 0 || a.GrantedAt != 0
 			least = max(least, since(a.Service != "" || a.FullName != "" || hasHomesFields, StopsReader))
+			least = max(least, since(a.AppointedAt != 0, ChronologyReader))
+		}
+	case StaffReport:
+		for _, h := range v.Held {
+			least = max(least, since(h.DisabledAt != 0 || h.Account.AppointedAt != 0, ChronologyReader))
 		}
 	case TheftReport:
 		return since(v.Posts != nil, LifecycleReader)
@@ -213,3 +218,7 @@ const AuthorityReader uint16 = 5
 // EpochsReader is the reader version from which on an epoch of the feeds may have any number
 // that is higher than those before it.
 const EpochsReader uint16 = 7
+
+// ChronologyReader is the feature level from which measures and dismissals count in the order in which they happened, and from which
+// the copies of an audit log carry and mend its gaps.
+const ChronologyReader uint16 = 12

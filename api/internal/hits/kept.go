@@ -55,6 +55,7 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	if h.Records.HasStops() {
 		stop.Unite()
 	}
+	f.Step.At = stop.DateNext(f.Step.At)
 	switch lifecycle.PrepareKeptVerdict(a, stop[0].Alert, f) {
 	case watchlist.VerdictSamePerson:
 		return out, nil, request.FailWithAdvice("same_person")
@@ -71,6 +72,7 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 			return out, nil, err
 		}
 		lead := &lifecycle.Lead{Record: &record, Alert: h.Records.FindAlert(&record)}
+		other.Step.At = f.Step.At
 		other.Step.Kept, other.Basis = true, lifecycle.NewBasis(&record, lead.Alert)
 		stop = stop.AddLead(lead, other, f.Step.At)
 	}
@@ -82,9 +84,10 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 func (h *Handler) keepMeasure(
 	c *request.Call, a watchlist.Adjudication, alert lifecycle.Alert, add command.FollowUpAdd, i request.Idempotency,
 ) (out gen.AddFollowUp200JSONResponse, err error) {
+	stop := h.Records.GatherStop(&a)
 	m := watchlist.FollowUp{
-		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: h.Now().UnixMilli(), AfterSteps: len(a.Steps),
-		ByFirstLine: h.Records.IsFirstLine(c),
+		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: stop.DateNext(h.Now().UnixMilli()),
+		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c),
 	}
 	m.ID, err = h.DeriveID(c, i, "measure")
 	if err != nil {
@@ -93,7 +96,7 @@ func (h *Handler) keepMeasure(
 	f := watchlist.Finding{Encounter: a.Encounter, Measure: &m, Basis: lifecycle.NewBasis(&a, alert)}
 	out = gen.AddFollowUp200JSONResponse{Id: string(a.ID), Kept: true}
 	switch {
-	case lifecycle.Knows(&a, &f) || !h.Records.GatherStop(&a).TakeMeasure(m):
+	case lifecycle.Knows(&a, &f) || !stop.TakeMeasure(m):
 		out.Replayed = true
 	case len(a.FollowUps) > watchlist.MaxFollowUps:
 		return out, request.FailField("invalid", "/measure", "too_many", "a hit takes at most 10 measures")

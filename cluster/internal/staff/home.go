@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // MakeCopy returns an account as an edge post gets it. Of an account that must not work there, the post gets only the id.
@@ -20,7 +21,7 @@ func MakeCopy(u *watchlist.User, post string) watchlist.User {
 
 // Track notes in a post's record that an account has changed from old to u, and reports whether that concerns the post. Who has left the
 // post stays in its record, so that verdicts which are still on their way count, and court files name their authors.
-func Track(p *watchlist.EdgePost, old, u *watchlist.User, now int64) bool {
+func Track(p *watchlist.EdgePost, old, u *watchlist.User, now int64, level uint16) bool {
 	if u.Provider != "" {
 		return false // A post that uses the same identity provider has a local account with the same id.
 	}
@@ -44,20 +45,23 @@ func Track(p *watchlist.EdgePost, old, u *watchlist.User, now int64) bool {
 		putAccount(p, account) // The post has nothing to learn.
 		return account != before
 	}
-	Order(p, account, now)
+	Order(p, account, now, level)
 	return true
 }
 
 // Order stores what the home has decided about an account of a post, under a new version that the post has yet to hear of.
-func Order(p *watchlist.EdgePost, account watchlist.PostAccount, now int64) {
+func Order(p *watchlist.EdgePost, account watchlist.PostAccount, now int64, level uint16) {
 	before := watchlist.FindPostAccount(p.Accounts, account.ID)
 	p.AccountsVersion = max(now, p.AccountsVersion+1)
 	account.ChangedAt = p.AccountsVersion
 	wasShut := before.ID == "" || before.Disabled || before.Left
 	isOpened := wasShut && !account.Disabled && !account.Left
 	isAppointed := account.Decides && !before.Decides
-	if isOpened || isAppointed {
+	switch {
+	case isOpened, isAppointed && level < command.ChronologyReader:
 		account.GrantedAt = p.AccountsVersion
+	case isAppointed:
+		account.AppointedAt = p.AccountsVersion
 	}
 	putAccount(p, account)
 }
@@ -84,7 +88,7 @@ func Acknowledge(p *watchlist.EdgePost, heard int64) {
 
 // TakeReport applies what a post holds of one account. u is the home's account with that id, or zero; the caller stores and tracks it.
 // A right that the post has heard of and no longer holds was taken away, at the post or before a restore of the home, and ends here too.
-func TakeReport(p *watchlist.EdgePost, u *watchlist.User, held watchlist.HeldAccount, now int64) {
+func TakeReport(p *watchlist.EdgePost, u *watchlist.User, held watchlist.HeldAccount, now int64, level uint16) {
 	account := watchlist.FindPostAccount(p.Accounts, held.Account.ID)
 	isDismissed := u.Disabled && u.Provider == ""
 	if isDismissed && !account.Staff {
@@ -92,30 +96,32 @@ func TakeReport(p *watchlist.EdgePost, u *watchlist.User, held watchlist.HeldAcc
 		Order(p, watchlist.PostAccount{
 			ID: string(u.ID), Login: u.Login, FullName: u.FullName, Role: u.Role, Service: u.Authority,
 			Staff: true, Left: true, Disabled: true,
-		}, now)
+		}, now, level)
 		return
 	}
-	knowsRights := p.AccountsHeard > 0 && account.GrantedAt <= p.AccountsHeard
-	if !account.Staff && !held.Account.Staff && knowsRights {
-		narrowLocalAccount(p, account, held.Account, now)
+	knowsOpening := p.AccountsHeard > 0 && account.GrantedAt <= p.AccountsHeard
+	if !account.Staff && !held.Account.Staff && knowsOpening {
+		narrowLocalAccount(p, account, held.Account, now, level)
 	}
 	if !account.Staff || !held.Account.Staff || !u.IsStaffOf(p.Name) {
 		return
 	}
 	takeChosenPassword(u, p.Name, held)
 	u.LastSignInAt = max(u.LastSignInAt, min(held.LastSignInAt, now))
-	if !knowsRights || account.Left {
+	if account.Left {
 		return
 	}
-	u.Disabled = u.Disabled || held.Account.Disabled
-	if held.Account.Role == watchlist.RoleOfficer {
+	if knowsOpening || held.DisabledAt > account.GrantedAt {
+		u.Disabled = u.Disabled || held.Account.Disabled
+	}
+	if knowsOpening && account.AppointedAt <= p.AccountsHeard && held.Account.Role == watchlist.RoleOfficer {
 		u.Role = watchlist.RoleOfficer
 	}
 }
 
-func narrowLocalAccount(p *watchlist.EdgePost, account, held watchlist.PostAccount, now int64) {
+func narrowLocalAccount(p *watchlist.EdgePost, account, held watchlist.PostAccount, now int64, level uint16) {
 	isShutOut := held.Disabled && !account.Disabled
-	isUnappointed := account.Decides && (!held.Decides || held.Renewed)
+	isUnappointed := account.Decides && account.AppointedAt <= p.AccountsHeard && (!held.Decides || held.Renewed)
 	if !isShutOut && !isUnappointed {
 		return
 	}
@@ -130,7 +136,7 @@ func narrowLocalAccount(p *watchlist.EdgePost, account, held watchlist.PostAccou
 		account.Decides = false
 		account.Renewed = held.Renewed
 	}
-	Order(p, account, now)
+	Order(p, account, now, level)
 }
 
 // ListOrders returns who decides at a post, and which of its local accounts are disabled.

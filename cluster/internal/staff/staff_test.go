@@ -6,6 +6,7 @@ import (
 
 	"vigie/cluster/internal/staff"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // country is a home with one account, and two posts with their copies of it.
@@ -37,7 +38,7 @@ func (c *country) change(edit func(*watchlist.User)) {
 	edit(&c.user)
 	staff.Assign(&c.user, staff.Change{Old: old, Posts: c.posts, Now: c.now})
 	for i := range c.posts {
-		staff.Track(&c.posts[i], &old, &c.user, c.now)
+		staff.Track(&c.posts[i], &old, &c.user, c.now, command.Reader)
 	}
 }
 
@@ -47,10 +48,10 @@ func (c *country) link() {
 		p, old := &c.posts[i], c.user
 		c.now++
 		staff.Acknowledge(p, c.heard[i])
-		for _, held := range staff.ListHeld(c.copies[i:i+1], nil, nil) {
-			staff.TakeReport(p, &c.user, held, c.now)
+		for _, held := range staff.ListHeld(c.copies[i:i+1], nil, nil, command.Reader) {
+			staff.TakeReport(p, &c.user, held, c.now, command.Reader)
 		}
-		staff.Track(p, &old, &c.user, c.now)
+		staff.Track(p, &old, &c.user, c.now, command.Reader)
 		if len(p.Accounts) > 0 {
 			c.copies[i] = staff.MergeCopy(c.copies[i], staff.MakeCopy(&c.user, p.Name))
 		}
@@ -89,6 +90,10 @@ func TestWhichPasswordOpensWhichMachine(t *testing.T) {
 		"a dismissal":                        {[]string{"choose", "disable"}, [3]string{}},
 		"a dismissal that is taken back":     {[]string{"choose", "disable", "link", "enable"}, [3]string{"", "chosen", ""}},
 		"a dismissal by radio":               {[]string{"radio", "rename"}, [3]string{}},
+		"a dismissal after an appointment":   {[]string{"demote", "link", "appoint", "radio"}, [3]string{}},
+		"a dismissal before an appointment":  {[]string{"demote", "link", "radio", "appoint"}, [3]string{}},
+		"a dismissal after an opening":       {[]string{"disable", "enable", "radio"}, [3]string{}},
+		"an opening after a dismissal":       {[]string{"radio", "disable", "enable"}, [3]string{"once", "once", ""}},
 		"a replaced post":                    {[]string{"choose", "link", "replace"}, [3]string{"", "chosen", ""}},
 		"a restore after a dismissal":        {[]string{"disable", "link", "restore", "rename"}, [3]string{}},
 		"a restore, and an explicit opening": {[]string{"disable", "link", "restore", "link", "enable"}, [3]string{"once", "once", ""}},
@@ -107,7 +112,9 @@ func TestWhichPasswordOpensWhichMachine(t *testing.T) {
 			"promote":      edit(func(u *watchlist.User) { u.Role = watchlist.RoleAdministrator }),
 			"disable":      edit(func(u *watchlist.User) { u.Disabled = true }),
 			"enable":       edit(func(u *watchlist.User) { u.Disabled = false }),
-			"radio":        func() { c.copies[kidira].Disabled = true },
+			"demote":       edit(func(u *watchlist.User) { u.Role = watchlist.RoleOfficer }),
+			"appoint":      edit(func(u *watchlist.User) { u.Role = watchlist.RoleSupervisor }),
+			"radio":        func() { c.copies[kidira].Disabled, c.copies[kidira].DisabledAt = true, c.now+1 },
 			"replace":      func() { c.copies[kidira], c.heard[kidira] = watchlist.User{}, 0 },
 			"restore post": func() { c.copies, c.heard = copies, heard },
 		}
@@ -150,9 +157,9 @@ func TestAReportGivesNoRights(t *testing.T) {
 	c.link()
 	before := c.user
 	claim := watchlist.HeldAccount{Account: watchlist.PostAccount{ID: "u1", Staff: true, Role: watchlist.RoleSupervisor, Decides: true}}
-	staff.TakeReport(&c.posts[kidira], &c.user, claim, c.now)
+	staff.TakeReport(&c.posts[kidira], &c.user, claim, c.now, command.Reader)
 	claim.PasswordHash, claim.IssuedAt, claim.Account.Disabled = "planted", c.now, true
-	staff.TakeReport(&c.posts[rosso], &c.user, claim, c.now)
+	staff.TakeReport(&c.posts[rosso], &c.user, claim, c.now, command.Reader)
 	if c.user != before || c.posts[kidira].Accounts[0].Decides || len(c.posts[rosso].Accounts) > 0 {
 		t.Errorf("the reports have changed %+v at %+v", c.user, c.posts)
 	}
@@ -194,7 +201,7 @@ func TestAProvidersAccountAtAPostStaysLocal(t *testing.T) {
 	u := watchlist.User{ID: "u1", Login: "chief", Role: watchlist.RoleSupervisor, Post: "kidira", Provider: "https://id.example"}
 	local := watchlist.PostAccount{ID: "u1", Login: "chief", Role: u.Role, Decides: true}
 	p := watchlist.EdgePost{Name: "kidira", Accounts: []watchlist.PostAccount{local}}
-	if staff.Track(&p, &u, &u, 5) || p.Accounts[0] != local {
+	if staff.Track(&p, &u, &u, 5, command.Reader) || p.Accounts[0] != local {
 		t.Errorf("the home's account has changed the post's: %+v", p.Accounts)
 	}
 }

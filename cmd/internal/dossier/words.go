@@ -118,6 +118,7 @@ var words = map[string]string{
 	"executed": "exécution", "lifted": "mainlevée", "mistaken": "erreur", "merged": "fusion", "kind": "nature",
 	"alert_ended": "la fiche avait pris fin", "alert_changed": "la fiche avait changé",
 	"decided_otherwise": "le centre avait décidé autrement", "account_revoked": "le centre avait retiré ses droits à un compte",
+	"verdicts_missing": "des avis sur lesquels le poste a agi manquent",
 	"setPostAccount":   "compte d'un poste désigné ou désactivé",
 	"ending_corrected": "fin rectifiée",
 	"relistEntry":      "personne inscrite de nouveau",

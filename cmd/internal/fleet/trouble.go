@@ -134,7 +134,7 @@ func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map
 // countDeciders counts the persons who can decide at a post. A key never decides.
 func countDeciders(p *watchlist.EdgePost) (count int) {
 	for _, a := range p.Accounts {
-		isOnItsWay := p.HasNotHeard(a) && a.GrantedAt > p.AccountsHeard
+		isOnItsWay := p.HasNotHeard(a) && max(a.GrantedAt, a.AppointedAt) > p.AccountsHeard
 		isThere := !a.Closed && !a.Left && !isOnItsWay
 		if isThere && a.MayDecide() && !a.Key && a.Role.SecondLine() {
 			count++

@@ -13,6 +13,7 @@ const en: Words = {
   'conflict.alert_ended': 'Conflict: the alert had ended',
   'conflict.alert_changed': 'Conflict: the alert had changed',
   'conflict.decided_otherwise': 'Conflict: opposite decisions',
+  'conflict.verdicts_missing': 'Conflict: verdicts are missing',
   'conflict.account_revoked': 'Conflict: the account had lost that right',
   'queue.discreet.short': 'Discreet check',
   'queue.discreet': 'The traveller must notice nothing',

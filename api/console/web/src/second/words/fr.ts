@@ -11,6 +11,7 @@ const fr = {
   'conflict.alert_ended': 'Conflit : le signalement avait pris fin',
   'conflict.alert_changed': 'Conflit : le signalement avait changé',
   'conflict.decided_otherwise': 'Conflit : décisions contraires',
+  'conflict.verdicts_missing': 'Conflit : des avis manquent',
   'conflict.account_revoked': 'Conflit : le compte n’avait plus ce droit',
   'queue.discreet.short': 'Contrôle discret',
   'queue.discreet': 'Le voyageur ne doit rien remarquer',

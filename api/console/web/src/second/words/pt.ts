@@ -13,6 +13,7 @@ const pt: Words = {
   'conflict.alert_ended': 'Conflito: a indicação tinha terminado',
   'conflict.alert_changed': 'Conflito: a indicação tinha mudado',
   'conflict.decided_otherwise': 'Conflito: decisões opostas',
+  'conflict.verdicts_missing': 'Conflito: faltam pareceres',
   'conflict.account_revoked': 'Conflito: a conta já não tinha esse direito',
   'queue.discreet.short': 'Controlo discreto',
   'queue.discreet': 'O viajante não deve notar nada',
