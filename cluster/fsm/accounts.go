@@ -93,6 +93,10 @@ func (s *step) storeUser(u, old *watchlist.User) (command.Result, error) {
 			return r, err
 		}
 	}
+	// The login's key follows from the posting, which need not be the command's. Two accounts under one key would fail every snapshot.
+	if owner, isTaken, err := optional(s.tx.LoginOwner(u.LoginKey())); err != nil || (isTaken && owner != u.ID) {
+		return command.Result{Code: command.Exists}, err
+	}
 	if err := s.tx.PutUser(*u); err != nil {
 		return command.Result{}, err
 	}

@@ -31,6 +31,9 @@ const (
 	maxBatchFields = 1024
 )
 
+// errUnstorable ends a transaction, which takes back all that a command has written. The next try refuses that command.
+var errUnstorable = errors.New("a command can't be stored")
+
 // setup is what the rules need of the ClusterSetup.
 type setup struct {
 	origin watchlist.Origin
@@ -60,6 +63,8 @@ type batch struct {
 	// holders are as of the transaction before, written is what this one adds.
 	holders, written *holders
 	senders          senders
+	// unstorable holds the commands that an earlier try of this transaction could not store.
+	unstorable map[*command.Envelope]bool
 }
 
 func newBatch(tx *registry.Tx, s setup, p publishing, h *holders) (*batch, error) {
@@ -139,7 +144,16 @@ func (s *step) run() (command.Result, error) {
 			return r, err
 		}
 	}
+	if s.unstorable[s.env] {
+		r, _ := invalid("", "malformed", "an id or a name is empty or far too long")
+		r.Index = s.index
+		return r, nil
+	}
 	r, err := s.dispatch()
+	if errors.Is(err, registry.ErrBadKey) {
+		s.unstorable[s.env] = true
+		return command.Result{}, errUnstorable
+	}
 	if err != nil {
 		return command.Result{}, err
 	}

@@ -2,6 +2,7 @@ package fsm_test
 
 import (
 	"errors"
+	"fmt"
 	"testing"
 
 	"vigie/watchlist"
@@ -108,6 +109,7 @@ func TestEdgePostClears(t *testing.T) {
 	border := &watchlist.Border{TLSCert: []byte("cert")}
 	for _, name := range []string{"kidira", "diama"} {
 		in := invite(name, o.now+1000)
+		in.Post.Feed = fmt.Sprintf("SEN/post/%s/%.8x", name, seeded(name))
 		in.Border, border = border, nil
 		o.want(command.OK, in)
 		o.want(command.OK, joins(in))

@@ -110,6 +110,8 @@ func (s *step) edgePostJoin(c *command.EdgePostJoin) (command.Result, error) {
 		return refused(command.Expired)
 	case c.Keys.Feed != p.Feed || c.Keys.Epoch != 1 || c.Keys.Generation != 1 || !soundKeys(&c.Keys) || len(c.SPKI) != 2*sha256.Size || len(c.Recipient) == 0 || len(c.Recipient) > feed.MaxWrapped:
 		return invalid("/keys", "malformed", "a feed begins with keys of the first generation")
+	case s.isFeedIDTaken(feed.ID(p.Feed)):
+		return invalid("/keys/feed", "malformed", "not a new id of a feed of this country")
 	}
 	if isSuccessor {
 		if err := s.retirePost(p.Name); err != nil {

@@ -239,11 +239,7 @@ func (f *FSM) applyBatch(logs []*raft.Log) ([]any, error) {
 	if planted.Alive(planted.EarlyCursor) {
 		f.progress.set(position{index: last.Index})
 	}
-	err = f.reg.Update(last.Index, last.Term, func(tx *registry.Tx) error {
-		b, err := newBatch(tx, setup, f.partners, f.holders)
-		if err != nil {
-			return err
-		}
+	err = f.runBatch(last, func(b *batch) error {
 		for i, l := range logs {
 			if envs[i] == nil {
 				continue
@@ -288,6 +284,24 @@ func (f *FSM) applyBatch(logs []*raft.Log) ([]any, error) {
 	}
 	f.publish()
 	return answers, nil
+}
+
+// runBatch calls apply in one transaction, and again for each command that turns out to be unstorable.
+func (f *FSM) runBatch(last *raft.Log, apply func(*batch) error) error {
+	unstorable := map[*command.Envelope]bool{}
+	for {
+		err := f.reg.Update(last.Index, last.Term, func(tx *registry.Tx) error {
+			b, err := newBatch(tx, f.about, f.partners, f.holders)
+			if err != nil {
+				return err
+			}
+			b.unstorable = unstorable
+			return apply(b)
+		})
+		if !errors.Is(err, errUnstorable) {
+			return err
+		}
+	}
 }
 
 // sameHistory checks that the registry's last command is the one that the log

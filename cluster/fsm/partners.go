@@ -3,6 +3,7 @@ package fsm
 import (
 	"bytes"
 	"cmp"
+	"path"
 	"slices"
 
 	"vigie/cluster/feed"
@@ -276,7 +277,7 @@ func (s *step) beginFeed(c *command.PartnerPut) (command.Result, error) {
 		return invalid("/keys", "malformed", "a feed begins with keys of the first generation")
 	}
 	id := feed.ID(c.Keys.Feed)
-	if !id.Valid() || id.Origin() != s.setup.origin.Country || slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return f.ID == id }) {
+	if !id.Valid() || id.Origin() != s.setup.origin.Country || s.isFeedIDTaken(id) {
 		return invalid("/keys/feed", "malformed", "not a new id of a feed of this country")
 	}
 	f := &outFeed{Feed: registry.Feed{ID: id, Country: c.Card.Country, Epoch: b.Epoch, Frontier: [][]byte{}, Began: s.now, Policy: s.inForce().Version}}
@@ -337,4 +338,9 @@ func (s *step) partnerDrop(c watchlist.Country) (command.Result, error) {
 		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK, More: true, Held: held}, s.tx.DropPartner(c)
+}
+
+// isFeedIDTaken reports whether a feed has the random end of an id. Feeds are stored under that end, so one would replace the other.
+func (s *step) isFeedIDTaken(id feed.ID) bool {
+	return slices.ContainsFunc(s.feeds, func(f *outFeed) bool { return path.Base(string(f.ID)) == path.Base(string(id)) })
 }

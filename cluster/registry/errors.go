@@ -38,3 +38,6 @@ func (missing) Unwrap() error { return watchlist.ErrNotFound }
 func corrupt(b bucket, cause error) error {
 	return fmt.Errorf("registry bucket %s: %w: %w", b.name, ErrCorrupt, cause)
 }
+
+// ErrBadKey means that a record's key is empty or too long to be stored. That depends on the key alone, so all nodes find the same.
+var ErrBadKey = errors.New("the record's key is empty or too long")

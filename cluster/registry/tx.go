@@ -114,6 +114,9 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 	if err != nil {
 		return err
 	}
+	if len(fk) == 0 || len(fk) > bolt.MaxKeySize {
+		return fmt.Errorf("registry bucket %s: %w", b.name, ErrBadKey)
+	}
 	bb, err := openForWriting(t.tx, b)
 	if err != nil {
 		return fmt.Errorf("registry bucket %s: %w", b.name, err)
