@@ -1,6 +1,12 @@
 package registry
 
-import bolt "go.etcd.io/bbolt"
+import (
+	"encoding/binary"
+	"errors"
+	"syscall"
+
+	bolt "go.etcd.io/bbolt"
+)
 
 // findClearKeys names the buckets that hold records from before their keys were hidden, in a file of the given format.
 func findClearKeys(tx *bolt.Tx, format uint16) map[string]bool {
@@ -29,7 +35,7 @@ func (g *generation) hideClearKeys(tx *bolt.Tx) error {
 			return err
 		}
 	}
-	return nil
+	return tx.Bucket(metaBucket).SetSequence(0)
 }
 
 func (g *generation) hideKeysOf(tx *bolt.Tx, b bucket) error {
@@ -52,4 +58,39 @@ func (g *generation) hideKeysOf(tx *bolt.Tx, b bucket) error {
 		}
 	}
 	return nil
+}
+
+// A file of format firstClearFormat or later may have clear keys in its free pages, also after they were hidden or deleted, unless
+// the sequence of its meta bucket is neverClear. Earlier releases ignore that number.
+const (
+	firstClearFormat = 20
+	neverClear       = 1
+)
+
+// shedClearKeys writes a file anew that may have clear keys in its free pages. Without room it leaves that to the next start.
+func (s *Store) shedClearKeys() (err error) {
+	v, err := s.View()
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	meta := v.tx.Bucket(metaBucket)
+	if meta.Sequence() == neverClear || binary.BigEndian.Uint16(meta.Get(metaFormat)) < firstClearFormat {
+		return nil
+	}
+	err = s.Replace(func(add func(Record) error) (State, error) {
+		for r, err := range v.Records() {
+			if err == nil {
+				err = add(r)
+			}
+			if err != nil {
+				return State{}, err
+			}
+		}
+		return v.State(), nil
+	})
+	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
+		return nil
+	}
+	return err
 }

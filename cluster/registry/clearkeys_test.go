@@ -81,12 +81,24 @@ func (f *listFile) check(open func(string, Sealer) (*Store, error), wantFormat u
 }
 
 func TestNamesOfListsAreNotInTheFile(t *testing.T) {
-	f := writeListFile(t, bucketListSources, 30)
-	f.check(Open, 22)
-	content, err := os.ReadFile(f.path)
-	f.must(err)
-	if bytes.Contains(content, []byte("specimen")) {
-		t.Error("the file shows the name of a list")
+	hiddenInPlace := writeListFile(t, listsOfFormat20, 30)
+	g, err := openGeneration(hiddenInPlace.path, hiddenInPlace.key)
+	hiddenInPlace.must(err)
+	hiddenInPlace.must(g.release())
+	for name, f := range map[string]*listFile{
+		"new": writeListFile(t, bucketListSources, 30), "of 1.1.0": writeListFile(t, listsOfFormat20, 30),
+		"upgraded by 1.2.0": hiddenInPlace,
+	} {
+		f.check(Open, 22)
+		content, err := os.ReadFile(f.path)
+		f.must(err)
+		if bytes.Contains(content, []byte("specimen")) {
+			t.Errorf("a file that is %s shows the name of a list", name)
+		}
+		f.check(Open, 22)
+		if again, err := os.ReadFile(f.path); err != nil || !bytes.Equal(again, content) {
+			t.Errorf("a file that is %s is written anew at each start: %v", name, err)
+		}
 	}
 }
 

@@ -107,6 +107,9 @@ func Open(path string, sealer Sealer) (*Store, error) {
 	}
 	s := &Store{path: path, sealer: sealer, doubts: make(chan struct{}, 1), watch: func(bool) func(error) { return func(error) {} }}
 	s.current.Store(g)
+	if err := s.shedClearKeys(); err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
 	return s, nil
 }
 
@@ -276,6 +279,9 @@ func (g *generation) format(tx *bolt.Tx) error {
 		return err
 	}
 	if err := meta.Put(metaFormat, binary.BigEndian.AppendUint16(nil, firstFormat)); err != nil {
+		return err
+	}
+	if err := meta.SetSequence(neverClear); err != nil {
 		return err
 	}
 	if err := g.resetTouched(tx, 0); err != nil {
