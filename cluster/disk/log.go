@@ -18,7 +18,6 @@ import (
 	"github.com/hashicorp/raft-wal/types"
 
 	"vigie/cluster/planted"
-	"vigie/cluster/registry"
 )
 
 // ErrLost: the log ends before entries that this node has acknowledged. Its vote
@@ -123,9 +122,7 @@ func OpenLog(opt Options) (*Log, error) {
 func (l *Log) open() (*wal.WAL, error) {
 	meta := l.meta
 	if meta == nil {
-		if err := registry.Whole(filepath.Join(l.dir, metadb.FileName)); errors.Is(err, registry.ErrCut) {
-			return nil, fmt.Errorf("opening the raft log: %w: %w", ErrCorrupt, err)
-		} else if err != nil {
+		if err := checkMeta(l.dir); err != nil {
 			return nil, fmt.Errorf("opening the raft log: %w", err)
 		}
 		meta = &metadb.BoltMetaDB{}
@@ -136,7 +133,8 @@ func (l *Log) open() (*wal.WAL, error) {
 	if err == nil {
 		w, err = wal.Open(l.dir, wal.WithSegmentSize(l.size), wal.WithLogger(l.logger), wal.WithMetaStore(meta), wal.WithSegmentFiler(filer))
 	}
-	if errors.Is(err, types.ErrCorrupt) || errors.Is(err, os.ErrNotExist) { // a file of it is gone
+	isUnreadable := errors.Is(err, types.ErrCorrupt) || (l.meta == nil && isAboutContent(err))
+	if isUnreadable || errors.Is(err, os.ErrNotExist) { // a file of it is gone
 		err = fmt.Errorf("%w: %w", ErrCorrupt, err)
 	}
 	if err != nil {

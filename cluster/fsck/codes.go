@@ -77,10 +77,12 @@ type kind struct {
 
 const (
 	doReplace = "Keep a copy of the folder: its last audit events may be nowhere else. If other voters are healthy: remove this node " +
-		"('vigie cluster remove'), empty the folder and join again. Else save what a sound registry holds ('vigie backup') and restore " +
+		"('vigie cluster remove'), empty the folder and join again. For an edge post, run 'vigie cluster post replace' at its home. " +
+		"Else save what a sound registry holds ('vigie backup') and restore " +
 		"that, or an earlier backup. Check the disk (smartctl, kernel log)."
-	doAnew     = "Start the node: it makes the registry anew from snapshot and log when it comes across the damage, five minutes later at most. If it refuses to start: " + doReplace
-	doRepair   = "Start the node: where there are other voters it sets a log aside that it can't trust, and gets their state. If it refuses to start, or this finding stays: " + doReplace
+	doAnew   = "Start the node: it makes the registry anew from snapshot and log. If it refuses to start: " + doReplace
+	doRepair = "Start the node: where there are other voters it sets a log aside that it can't trust, and gets their state. " +
+		"An edge post makes a new one. If it refuses to start, or this finding stays: " + doReplace
 	doNothing  = ""
 	doSnapshot = "Leave it where it is and start the node: some minutes later it has made a new snapshot and removed this one. A node that lacks the log before it can't catch up from here until then. If this one can't do without it, it refuses to start and says what to do. Check the disk."
 )
@@ -141,14 +143,18 @@ var catalogue = map[Code]kind{
 
 	AuditCopyDamaged: {
 		Damage, "The copy of another machine's audit log is broken.",
-		"Move its folder out of the data folder. That machine or another voter sends the log again; if neither exists, keep the folder.",
+		"Keep the folder, and start the node: it mends the copy from that machine or another voter, if they have the events.",
 	},
 	AuditDamaged: {Damage, "The audit chain is broken: events were changed, dropped, repeated or moved, or the disk damaged them.", "Keep the folder as it is: it is evidence. Other members hold the last count and hash of this node's log ('vigie status')."},
 	AuditMissing: {Damage, "There is no audit log though the node has served.", "Keep the folder as it is, and find out who removed it."},
 	AuditHead:    {Note, "One of the two slots of the audit head is not sound. A power cut leaves this; the other one counts.", doNothing},
 	AuditTorn:    {Note, "Bytes behind the last event: an event that was never acknowledged.", doNothing},
 
-	ProvisionalDamaged: {Damage, "An entry that this node took without a quorum can't be read: it matches no more, and can't be accepted.", "Write it again from the case file, then remove the file. Check the disk."},
+	ProvisionalDamaged: {
+		Damage, "An entry that this node took without a quorum can't be read.",
+		"Start the node, which mends it from its mirror. If 'vigie status' names it still, write it again and remove the file. " +
+			"Check the disk.",
+	},
 
 	GalleryDamaged: {Damage, "A file of the face gallery is damaged. It is a cache: the node builds it anew from the registry.", "Nothing for the list; but a disk that changes bytes here changes them elsewhere: check the disk."},
 	GalleryDiffers: {Damage, "The face gallery's files hold other entries than the registry at the same index.", "Delete the gallery folder (it is built anew) and report it."},

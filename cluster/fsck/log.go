@@ -19,6 +19,7 @@ import (
 	bolt "go.etcd.io/bbolt"
 
 	"vigie/cluster/disk"
+	"vigie/cluster/internal/boltfile"
 )
 
 // maxSegment bounds the file of one segment that is read into memory: 16 MiB and one
@@ -44,7 +45,7 @@ func (c *checker) openLog() (l *raftLog, ok bool) {
 		c.rep.Add(LogMeta, c.rel(path), 0, "the file is missing")
 		return l, false
 	}
-	_, bad, err := walkBolt(path)
+	_, bad, err := boltfile.Walk(path)
 	if err != nil {
 		c.rep.Add(LogMeta, c.rel(path), 0, "%v", err)
 		return l, false

@@ -7,6 +7,7 @@ import (
 	"os"
 	"time"
 
+	"vigie/cluster/internal/boltfile"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 )
@@ -19,7 +20,7 @@ func (c *checker) registry(ctx context.Context) error {
 		return nil
 	}
 	c.step("registry", 0, 0)
-	_, bad, err := walkBolt(c.paths.Registry)
+	_, bad, err := boltfile.Walk(c.paths.Registry)
 	if err != nil {
 		c.rep.Add(RegistryPages, "registry.db", 0, "%v", err)
 		return nil

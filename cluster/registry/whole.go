@@ -6,15 +6,18 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"syscall"
+
+	"vigie/cluster/internal/boltfile"
 
 	bolt "go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 )
 
-// ErrCut: a database file has lost its end, or its beginning.
-var ErrCut = errors.New("a part of the file is gone")
+// ErrCut: a database file has lost its end, or its beginning, or has damaged pages.
+var ErrCut = errors.New("a part of the file is gone or damaged")
 
-// Whole refuses, with ErrCut, a bbolt file that has lost its end or both its head pages. bbolt
+// Whole refuses, with ErrCut, a bbolt file that has lost its end or both its head pages, or whose pages make no tree. bbolt
 // reads from mapped memory, and what lies behind the end of a file there ends the process. A
 // file that does not exist yet is whole.
 func Whole(path string) error {
@@ -37,16 +40,12 @@ func Whole(path string) error {
 	if err != nil {
 		return fmt.Errorf("open %s: %w", name, err)
 	}
-	size := int64(0)
-	err = db.View(func(tx *bolt.Tx) error {
-		size = tx.Size()
-		return nil
-	})
+	_, _, err = boltfile.Walk(path) // The open file keeps writers out meanwhile.
+	if errors.Is(err, boltfile.ErrPages) || errors.Is(err, syscall.EIO) {
+		err = fmt.Errorf("%w: %w", ErrCut, err)
+	}
 	if err = errors.Join(err, db.Close()); err != nil {
 		return fmt.Errorf("open %s: %w", name, err)
-	}
-	if size > st.Size() {
-		return fmt.Errorf("%s has %d bytes of %d: %w", name, st.Size(), size, ErrCut)
 	}
 	return nil
 }

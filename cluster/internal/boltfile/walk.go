@@ -1,6 +1,7 @@
-package fsck
+package boltfile
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -25,8 +26,8 @@ const (
 	boltMaxDepth   = 64
 )
 
-// errPages: the pages of a file make no whole tree.
-var errPages = errors.New("damaged pages")
+// ErrPages: the pages of a file make no whole tree.
+var ErrPages = errors.New("damaged pages")
 
 // boltFile walks the pages of a bbolt file without mapping it: bbolt itself trusts
 // every number it reads, and a wrong one can end the process.
@@ -42,11 +43,11 @@ type boltFile struct {
 	badMetas int
 }
 
-// walkBolt checks that the pages of a bbolt file lie within it, are of the right
-// kind, are referred to once, that what they hold lies within them, and that every
+// Walk checks that the pages of a bbolt file lie within it, are of the right
+// kind, are referred to once, that what they hold lies within them and is in order, and that every
 // page is either in the tree or free. It returns how many pages are in use, and how
-// many of the two head pages are not sound. The error wraps errPages on damage.
-func walkBolt(path string) (pages, badMetas int, err error) {
+// many of the two head pages are not sound. The error wraps ErrPages on damage.
+func Walk(path string) (pages, badMetas int, err error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return 0, 0, fmt.Errorf("open database: %w", err)
@@ -61,7 +62,7 @@ func walkBolt(path string) (pages, badMetas int, err error) {
 	if err := b.meta(); err != nil {
 		return 0, b.badMetas, err
 	}
-	if err := b.tree(b.root, 0); err != nil {
+	if err := b.tree(b.root, 0, keyRange{}); err != nil {
 		return len(b.used), b.badMetas, err
 	}
 	return len(b.used), b.badMetas, b.freelist()
@@ -105,9 +106,9 @@ func (b *boltFile) meta() error {
 	switch {
 	case !found:
 		b.badMetas = 2
-		return fmt.Errorf("no sound head page: %w", errPages)
+		return fmt.Errorf("no sound head page: %w", ErrPages)
 	case b.pageSize < 1<<10 || b.pageSize > 1<<16 || b.high < 2 || b.high > uint64(b.size)/b.pageSize:
-		return fmt.Errorf("the file has %d bytes, its head asks for %d pages of %d: %w", b.size, b.high, b.pageSize, errPages)
+		return fmt.Errorf("the file has %d bytes, its head asks for %d pages of %d: %w", b.size, b.high, b.pageSize, ErrPages)
 	}
 	return nil
 }
@@ -115,7 +116,7 @@ func (b *boltFile) meta() error {
 // page reads a page with its overflow and marks it as used.
 func (b *boltFile) page(id uint64) ([]byte, error) {
 	if id < 2 || id >= b.high {
-		return nil, fmt.Errorf("page %d of %d: %w", id, b.high, errPages)
+		return nil, fmt.Errorf("page %d of %d: %w", id, b.high, ErrPages)
 	}
 	var h [boltHeaderLen]byte
 	if _, err := b.f.ReadAt(h[:], int64(id*b.pageSize)); err != nil {
@@ -123,11 +124,11 @@ func (b *boltFile) page(id uint64) ([]byte, error) {
 	}
 	over := uint64(binary.LittleEndian.Uint32(h[12:]))
 	if binary.LittleEndian.Uint64(h[:]) != id || over >= b.high-id {
-		return nil, fmt.Errorf("page %d has another's head: %w", id, errPages)
+		return nil, fmt.Errorf("page %d has another's head: %w", id, ErrPages)
 	}
 	for i := id; i <= id+over; i++ {
 		if b.used[i] {
-			return nil, fmt.Errorf("page %d is used twice: %w", i, errPages)
+			return nil, fmt.Errorf("page %d is used twice: %w", i, ErrPages)
 		}
 		b.used[i] = true
 	}
@@ -138,31 +139,47 @@ func (b *boltFile) page(id uint64) ([]byte, error) {
 	return p, nil
 }
 
-func (b *boltFile) tree(id uint64, depth int) error {
+// keyRange is what a page's parent says of it: its keys lie from first to before end. Each may be nil. A search for a key
+// that breaks this goes to another page, and finds nothing.
+type keyRange struct{ first, end []byte }
+
+func (b *boltFile) tree(id uint64, depth int, keys keyRange) error {
 	if depth > boltMaxDepth {
-		return fmt.Errorf("page %d lies too deep: %w", id, errPages)
+		return fmt.Errorf("page %d lies too deep: %w", id, ErrPages)
 	}
 	p, err := b.page(id)
 	if err != nil {
 		return err
 	}
-	return b.content(p, id, depth)
+	return b.content(p, id, depth, keys)
 }
 
 // content follows what a branch or leaf page refers to.
-func (b *boltFile) content(p []byte, id uint64, depth int) error {
+func (b *boltFile) content(p []byte, id uint64, depth int, keys keyRange) error {
 	flags, count := binary.LittleEndian.Uint16(p[8:]), int(binary.LittleEndian.Uint16(p[10:]))
 	if flags != boltBranch && flags != boltLeaf || boltHeaderLen+count*16 > len(p) {
-		return fmt.Errorf("page %d is neither branch nor leaf: %w", id, errPages)
+		return fmt.Errorf("page %d is neither branch nor leaf: %w", id, ErrPages)
 	}
-	for i := range count {
+	takeKey := func(i int, key []byte) error {
+		isTooHigh := keys.end != nil && bytes.Compare(key, keys.end) >= 0
+		if isTooHigh || bytes.Compare(key, keys.first) < 0 {
+			return fmt.Errorf("page %d: key %d is out of order: %w", id, i, ErrPages)
+		}
+		keys.end = key
+		return nil
+	}
+	for i := count - 1; i >= 0; i-- {
 		at := boltHeaderLen + i*16
 		e := p[at : at+16]
 		if flags == boltBranch {
 			if !within(p, at, binary.LittleEndian.Uint32(e), binary.LittleEndian.Uint32(e[4:]), 0) {
-				return fmt.Errorf("page %d: a key lies outside: %w", id, errPages)
+				return fmt.Errorf("page %d: a key lies outside: %w", id, ErrPages)
 			}
-			if err := b.tree(binary.LittleEndian.Uint64(e[8:]), depth+1); err != nil {
+			child := keyRange{p[at+int(binary.LittleEndian.Uint32(e)):][:binary.LittleEndian.Uint32(e[4:])], keys.end}
+			if err := takeKey(i, child.first); err != nil {
+				return err
+			}
+			if err := b.tree(binary.LittleEndian.Uint64(e[8:]), depth+1, child); err != nil {
 				return err
 			}
 			continue
@@ -170,7 +187,10 @@ func (b *boltFile) content(p []byte, id uint64, depth int) error {
 		kind, pos := binary.LittleEndian.Uint32(e), binary.LittleEndian.Uint32(e[4:])
 		klen, vlen := binary.LittleEndian.Uint32(e[8:]), binary.LittleEndian.Uint32(e[12:])
 		if kind > boltBucketLeaf || !within(p, at, pos, klen, vlen) {
-			return fmt.Errorf("page %d: a value lies outside: %w", id, errPages)
+			return fmt.Errorf("page %d: a value lies outside: %w", id, ErrPages)
+		}
+		if err := takeKey(i, p[at+int(pos):][:klen]); err != nil {
+			return err
 		}
 		if kind == boltBucketLeaf {
 			v := at + int(pos) + int(klen)
@@ -189,18 +209,18 @@ func within(p []byte, at int, pos, klen, vlen uint32) bool {
 // bucket follows a bucket's value: a root page elsewhere, or a small page inside.
 func (b *boltFile) bucket(v []byte, id uint64, depth int) error {
 	if len(v) < 16 {
-		return fmt.Errorf("page %d: a bucket is cut short: %w", id, errPages)
+		return fmt.Errorf("page %d: a bucket is cut short: %w", id, ErrPages)
 	}
 	if root := binary.LittleEndian.Uint64(v); root != 0 {
-		return b.tree(root, depth+1)
+		return b.tree(root, depth+1, keyRange{})
 	}
 	if len(v) < 16+boltHeaderLen || depth > boltMaxDepth {
-		return fmt.Errorf("page %d: a bucket is cut short: %w", id, errPages)
+		return fmt.Errorf("page %d: a bucket is cut short: %w", id, ErrPages)
 	}
 	if binary.LittleEndian.Uint16(v[16+8:]) != boltLeaf {
-		return fmt.Errorf("page %d: a bucket inside is no leaf: %w", id, errPages)
+		return fmt.Errorf("page %d: a bucket inside is no leaf: %w", id, ErrPages)
 	}
-	return b.content(v[16:], id, depth+1)
+	return b.content(v[16:], id, depth+1, keyRange{})
 }
 
 // freelist checks that the free pages are the ones that nothing uses.
@@ -217,19 +237,19 @@ func (b *boltFile) freelist() error {
 		count, at = binary.LittleEndian.Uint64(p[boltHeaderLen:]), boltHeaderLen+8
 	}
 	if binary.LittleEndian.Uint16(p[8:]) != boltFreelist || count > uint64(len(p)-at)/8 {
-		return fmt.Errorf("the list of free pages is damaged: %w", errPages)
+		return fmt.Errorf("the list of free pages is damaged: %w", ErrPages)
 	}
 	free := uint64(len(b.used))
 	for i := range count {
 		id := binary.LittleEndian.Uint64(p[uint64(at)+8*i:])
 		if id >= b.high || b.used[id] {
-			return fmt.Errorf("page %d is free and in use: %w", id, errPages)
+			return fmt.Errorf("page %d is free and in use: %w", id, ErrPages)
 		}
 		b.used[id] = true
 		free++
 	}
 	if free != b.high {
-		return fmt.Errorf("%d pages are neither free nor in use: %w", b.high-free, errPages)
+		return fmt.Errorf("%d pages are neither free nor in use: %w", b.high-free, ErrPages)
 	}
 	return nil
 }
