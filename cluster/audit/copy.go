@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -21,10 +20,9 @@ const maxCopySpan = 30 * 24 * time.Hour
 // and no reserve on the disk. It is safe for concurrent use.
 type Copy struct {
 	*Log
-	// writing guards head and the fields of the log's writer.
-	writing sync.Mutex
-	head    *headFile
-	size    atomic.Int64
+	// head is guarded by writing.
+	head *headFile
+	size atomic.Int64
 }
 
 func newCopy(dir string, opt Options) *Copy {
@@ -44,16 +42,17 @@ func CreateCopy(dir string, opt Options, first uint64, prev []byte) (err error) 
 		return fmt.Errorf("make the folder of an audit copy: %w", diskError(err))
 	}
 	c := newCopy(dir, opt)
+	c.start = start{First: first, Prev: prev}
 	if first > 1 {
-		if err := c.writeStart(start{First: first, Prev: prev}); err != nil {
+		if err := c.writeStart(c.start); err != nil {
 			return err
 		}
 	}
-	if c.head, err = openHead(dir, opt.Sealer, -1); err != nil {
+	if c.head, err = openHead(c.Log, -1); err != nil {
 		return err
 	}
 	c.end = position{seq: first - 1, hash: prev}
-	return errors.Join(c.firstHead(c.head), c.begin(first), c.Close())
+	return errors.Join(c.fillHead(c.head), c.begin(first), c.Close())
 }
 
 // OpenCopy opens a copy, and checks it as Open does.
@@ -83,35 +82,17 @@ func (c *Copy) Size() int64 { return c.size.Load() }
 func (c *Copy) Extend(events [][]byte) error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
-	var buf []byte
-	at := c.end
-	for _, plain := range events {
-		e, err := decodeEvent(at.seq+1, plain)
-		if err != nil || !bytes.Equal(e.Prev, at.hash) || !bytes.Equal(FindPrev(plain), at.hash) {
-			return cmp.Or(err, errUnchained)
-		}
-		sealed, err := c.opt.Sealer.Seal(plain, []byte(adEvent))
-		if err != nil || len(sealed) > maxRecord {
-			return cmp.Or(err, watchlist.ErrTooLarge)
-		}
-		buf = frame(buf, sealed)
-		at = position{seq: e.Seq, hash: chain(at.hash, plain), time: e.Time}
-	}
-	if c.off >= c.opt.SegmentSize {
+	if c.turn.Swap(false) || c.off >= c.opt.SegmentSize {
 		if err := c.turnSegment(); err != nil {
 			return err
 		}
 	}
-	if err := c.store(buf); err != nil {
+	before := c.off
+	if err := c.extend(events); err != nil {
 		return err
 	}
-	c.end = at
-	c.off += int64(len(buf))
-	c.size.Add(int64(len(buf)))
-	c.mu.Lock()
-	c.durable, c.tailOff = c.end, c.off
-	c.mu.Unlock()
-	return c.head.write(at)
+	c.size.Add(c.off - before)
+	return c.head.write(c.end)
 }
 
 func (c *Copy) turnSegment() error {
@@ -166,31 +147,21 @@ func (c *Copy) Expire(before, now int64) (err error) {
 		return err
 	}
 	defer c.measure()
-	return c.moveStart(next)
+	return errors.Join(c.moveStart(next), c.renewHead())
 }
 
 // Reseal seals everything anew that current does not accept.
 func (c *Copy) Reseal(ctx context.Context, current func(sealed []byte) bool) error {
-	if err := c.resealTail(current); err != nil {
+	if err := c.renewHead(); err != nil {
 		return err
 	}
 	return c.resealFiles(ctx, current, func(int) {})
 }
 
-func (c *Copy) resealTail(current func([]byte) bool) error {
+func (c *Copy) renewHead() error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
-	if err := c.turnSegment(); err != nil {
-		return err
-	}
-	failed := c.resealSegment(c.end.seq+1, current) // An empty segment has a sealed header too.
-	f, err := os.OpenFile(segmentPath(c.dir, c.end.seq+1), os.O_RDWR, 0)
-	failed = errors.Join(failed, err, c.f.Close())
-	c.f = f
-	for range slots {
-		failed = errors.Join(failed, c.head.write(c.end))
-	}
-	return failed
+	return c.fillHead(c.head)
 }
 
 // Close closes the copy's files.

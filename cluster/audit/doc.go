@@ -7,7 +7,8 @@
 //
 // DESIGN.md describes the format and what is detected: any changed byte, a
 // dropped, repeated or reordered event, a gap between segments, and, through
-// the head file, a shortened end.
+// the head file, a shortened end. Readers get a placeholder for each lost event and
+// go on after it; Gaps lists the losses, and Mend fills them from another copy.
 //
 // A Log may be used from any goroutine. Verify works on a folder, also while a
 // Log writes to it.

@@ -34,7 +34,7 @@ func (s start) before() position { return position{seq: s.First - 1, hash: s.Pre
 
 // readStart gives event 1 when nothing was ever dropped.
 func readStart(dir string, o Opener) (start, error) {
-	b, err := os.ReadFile(filepath.Join(dir, startName))
+	b, err := readSectors(filepath.Join(dir, startName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return start{First: 1, Prev: genesis()}, nil
 	}
@@ -156,15 +156,15 @@ func (l *Log) any(from, to uint64, f func(watchlist.AuditEvent) bool) (bool, err
 // dropBefore deletes the segments before the one that begins with an event: those of a
 // Drop, also of one that was cut short.
 func dropBefore(dir string, first uint64) error {
-	firsts, err := segments(dir)
+	files, err := ListFiles(dir)
 	if err != nil {
 		return err
 	}
-	for _, n := range firsts {
-		if n >= first {
+	for _, f := range files {
+		if f.Name >= segmentName(first) { // The damaged files of a segment begin with its name.
 			break
 		}
-		if err := os.Remove(segmentPath(dir, n)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := os.Remove(filepath.Join(dir, f.Name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("deleting an old audit segment: %w", err)
 		}
 	}

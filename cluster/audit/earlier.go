@@ -39,35 +39,28 @@ func OpenEarlier(dir string, loadKey func() (Sealer, error)) (out []Earlier) {
 	}
 }
 
-// openFinished opens a log that nobody writes any more. Like Open, it verifies the last segment and the head.
+// openFinished opens a log that nobody writes any more.
 func openFinished(dir string, key Sealer) (Earlier, error) {
-	l := &Log{dir: dir, opt: Options{Sealer: key}, closed: true}
-	l.once.Do(func() {}) // Close has nothing to do.
-	firsts, err := segments(dir)
+	l, s, err := openForReading(dir, key)
 	if err != nil {
 		return Earlier{}, err
 	}
-	if l.start, err = readStart(dir, key); err != nil {
-		return Earlier{}, err
+	if s.badEnd != nil {
+		return Earlier{}, s.badEnd
 	}
-	h, slot, err := readHead(dir, key)
+	l.opt.Node = s.head.Node
+	for i := len(l.firsts) - 1; i >= 0 && l.opt.Node == ""; i-- { // Heads of earlier releases name no node.
+		if file, err := readSegment(dir, l.firsts[i], key); err == nil && file.header != nil {
+			l.opt.Node = file.header.Node
+		}
+	}
+	e := Earlier{Log: l, Node: l.opt.Node}
+	last, err := l.Read(l.Count(), 1)
 	if err != nil {
 		return Earlier{}, err
 	}
-	for l.firsts = kept(firsts, l.start); slot >= 0 && len(l.firsts) > 0; l.firsts = l.firsts[:len(l.firsts)-1] {
-		first := l.firsts[len(l.firsts)-1]
-		res, _, err := verifySegment(dir, first, nil, key, nil)
-		if err != nil {
-			return Earlier{}, err
-		}
-		if res.good == 0 || res.end.seq < first && len(l.firsts) > 1 {
-			continue // The segment has no event.
-		}
-		if err := checkHead(res.end, h, first, res.good); err != nil {
-			return Earlier{}, err
-		}
-		l.durable, l.tailOff = res.end, res.good
-		return Earlier{Log: l, Node: res.header.Node, LastTime: res.end.time}, nil
+	if len(last) > 0 {
+		e.LastTime = last[0].Time
 	}
-	return Earlier{}, &CorruptError{Segment: headName, Reason: "the head or all segments are missing"}
+	return e, nil
 }

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 )
 
 // File is one file of a copy of a log.
@@ -17,7 +18,7 @@ type File struct {
 
 func newFile(dir, name string) File {
 	return File{name, func() ([]byte, error) {
-		b, err := os.ReadFile(filepath.Join(dir, name))
+		b, err := readSectors(filepath.Join(dir, name))
 		if err != nil {
 			return nil, fmt.Errorf("read audit log: %w", err)
 		}
@@ -37,7 +38,9 @@ func ListFiles(dir string) ([]File, error) {
 	var out []File
 	for _, e := range list {
 		// The folder holds spare space too.
-		if name := e.Name(); e.Type().IsRegular() && (name == headName || name == startName || filepath.Ext(name) == segSuffix) {
+		name, ext := e.Name(), filepath.Ext(e.Name())
+		isOfLog := name == headName || name == startName || ext == segSuffix || ext == damagedSuffix
+		if isOfLog && e.Type().IsRegular() {
 			out = append(out, newFile(dir, name))
 		}
 	}
@@ -50,24 +53,47 @@ func (l *Log) Snapshot() (files []File, release func(), err error) {
 	l.dropping.Lock()
 	// The head is read first, so that it vouches for no event beyond the end taken below.
 	head, err := newFile(l.dir, headName).Read()
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		l.dropping.Unlock()
+		return nil, nil, err
+	}
+	l.mu.RLock()
+	tail, end := segmentName(l.firsts[len(l.firsts)-1]), l.tailOff
+	l.mu.RUnlock()
+	present, err := ListFiles(l.dir)
 	if err != nil {
 		l.dropping.Unlock()
 		return nil, nil, err
 	}
-	files = []File{{headName, func() ([]byte, error) { return head, nil }}}
-	l.mu.RLock()
-	defer l.mu.RUnlock()
-	if l.start.First > 1 {
-		files = append(files, newFile(l.dir, startName))
+	for _, f := range present {
+		switch readWhole := f.Read; {
+		case f.Name == headName:
+			f.Read = func() ([]byte, error) { return head, nil }
+		case f.Name == tail:
+			f.Read = func() ([]byte, error) {
+				b, err := readWhole()
+				return b[:min(int64(len(b)), end)], err
+			}
+		case f.Name > tail && filepath.Ext(f.Name) == segSuffix:
+			continue // The segment was begun just now.
+		}
+		files = append(files, f)
 	}
-	for _, first := range l.firsts {
-		files = append(files, newFile(l.dir, segmentName(first)))
+	return append(files, l.listLeavesOfGaps()...), l.dropping.Unlock, nil
+}
+
+// listLeavesOfGaps returns the files of KeepLeaves that a gap has made irreplaceable.
+func (l *Log) listLeavesOfGaps() (files []File) {
+	gaps := l.Gaps()
+	if len(gaps) == 0 {
+		return nil
 	}
-	tail := &files[len(files)-1]
-	readWhole, end := tail.Read, l.tailOff
-	tail.Read = func() ([]byte, error) {
-		b, err := readWhole()
-		return b[:min(int64(len(b)), end)], err
+	for _, path := range l.listIndexFiles(treeSuffix) {
+		var first, last uint64
+		_, err := fmt.Sscanf(filepath.Base(path), "%d-%d"+leavesSuffix, &first, &last)
+		if err == nil && slices.ContainsFunc(gaps, func(g Gap) bool { return g.First <= last && g.Last >= first }) {
+			files = append(files, newFile(l.dir, filepath.Join(indexFolder, filepath.Base(path))))
+		}
 	}
-	return files, l.dropping.Unlock, nil
+	return files
 }

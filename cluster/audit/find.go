@@ -18,7 +18,7 @@ type posting struct {
 }
 
 // Find yields the events from first to last that may have one of the terms, or all without a term, the newest first. It yields an
-// error for each damaged part and goes on, and ends with the error of ctx.
+// error for each damaged part, with Gap set for a gap, and goes on, and ends with the error of ctx.
 //
 // The events serve to choose from, and must not be changed. One that repeats a long list has the chain hash and list stamp of the
 // event that it repeats; Read and Prove give it exactly.
@@ -43,24 +43,39 @@ func (l *Log) Find(ctx context.Context, first, last uint64, terms ...Term) iter.
 			if !f.yieldEvents(found) {
 				return
 			}
+			for _, g := range l.Gaps() {
+				if g.First <= to && g.Last >= from && !yield(nil, g.makeError(p.First, 0)) {
+					return
+				}
+			}
 		}
 	}
 }
 
-// ListEntryEvents returns at most limit events that have an entry among their Entries, from the event last backwards.
+// ListEntryEvents returns at most limit events that have an entry among their Entries, from the event last backwards. A gap comes
+// as its first placeholder.
 func (l *Log) ListEntryEvents(ctx context.Context, id watchlist.EntryID, last uint64, limit int) (out []watchlist.AuditEvent, _ error) {
+	var seqs []uint64
 	for e, err := range l.Find(ctx, 1, last, ByEntry(id)) {
-		if len(out) >= limit {
+		if len(seqs) >= limit {
 			break
 		}
-		if err != nil {
-			return out, err
+		if err != nil && FindGap(err) == nil {
+			return nil, err
 		}
-		if !slices.Contains(e.Entries, id) {
-			continue
+		if err == nil && slices.Contains(e.Entries, id) {
+			seqs = append(seqs, e.Seq)
 		}
-		exact, err := l.Read(e.Seq, 1)
-		if err != nil || e.Seq < l.First() { // The event may have expired meanwhile.
+	}
+	for _, g := range l.Gaps() {
+		if g.First <= last {
+			seqs = append(seqs, g.First)
+		}
+	}
+	slices.Sort(seqs)
+	for _, seq := range slices.Backward(seqs) {
+		exact, err := l.Read(seq, 1)
+		if err != nil || len(out) >= limit || seq < l.First() { // The event may have expired meanwhile.
 			return out, err
 		}
 		out = append(out, exact...)
@@ -109,7 +124,7 @@ func (f *finder) lookUpRuns(p Part, isClosed bool) (found []posting, _ error) {
 		runs = append(runs, rest)
 	}
 	for _, r := range slices.Backward(runs) {
-		if f.later != nil && !bytes.Equal(f.later.Prev, r.Head) {
+		if f.later != nil && !bytes.Equal(f.later.Prev, r.Head) && !r.HasGap && !f.later.HasGap {
 			return nil, &CorruptError{Segment: segmentName(p.First), Seq: r.Last + 1, Reason: errUnchained.Error()}
 		}
 		f.later = r
@@ -207,7 +222,7 @@ func (l *Log) readPostings(list []posting) (events []*watchlist.AuditEvent, err 
 	})
 	for _, p := range list {
 		e := read[cmp.Or(p.original, p.seq)]
-		if e == nil {
+		if e == nil || IsLost(e) {
 			continue
 		}
 		if p.original != 0 {

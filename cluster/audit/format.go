@@ -52,6 +52,8 @@ type CorruptError struct {
 	// Seq is the event expected there.
 	Seq    uint64
 	Reason string
+	// Gap is set if events are lost.
+	Gap *Gap
 }
 
 // Error implements error.
@@ -83,27 +85,46 @@ func must[T any](m T, err error) T {
 }
 
 // chain is the hash of an event: SHA-256 over the hash before it and the
-// event's canonical bytes.
+// event's canonical bytes. A placeholder states its hash.
 func chain(prev, canonical []byte) []byte {
+	if IsPlaceholder(canonical) {
+		return hashPlaceholder(canonical)
+	}
 	h := sha256.New()
 	h.Write(prev)
 	h.Write(canonical)
 	return h.Sum(nil)
 }
 
-// FindPrev returns the part of an event's canonical bytes that holds the hash before it, or nil if they are malformed.
-func FindPrev(canonical []byte) []byte {
-	// The map's head, the key 1, the event's number, the key 2 and the string's head come first.
-	at := 0
-	for range 5 {
-		if at >= len(canonical) {
-			return nil
-		}
-		if width := canonical[at] & 0x1f; width >= 24 {
+// An event's canonical bytes begin with these CBOR heads: that of the map, the key 1, the event's number, the key 2, and that of
+// the hash before the event.
+const (
+	headsBeforeSeq  = 2
+	headsBeforePrev = 5
+)
+
+// skipHeads returns the offset after count CBOR heads, which lies at or past the end of malformed bytes.
+func skipHeads(b []byte, at, count int) int {
+	for ; count > 0 && at < len(b); count-- {
+		if width := b[at] & 0x1f; width >= 24 {
 			at += 1 << (width - 24)
 		}
 		at++
 	}
+	return at
+}
+
+// hasSeq reports whether canonical bytes are those of the event with a number.
+func hasSeq(canonical []byte, want uint64) bool {
+	var seq uint64
+	at := min(skipHeads(canonical, 0, headsBeforeSeq), len(canonical))
+	_, err := decMode.UnmarshalFirst(canonical[at:], &seq)
+	return err == nil && seq == want
+}
+
+// FindPrev returns the part of an event's canonical bytes that holds the hash before it, or nil if they are malformed.
+func FindPrev(canonical []byte) []byte {
+	at := skipHeads(canonical, 0, headsBeforePrev)
 	if at+hashLen > len(canonical) {
 		return nil
 	}

@@ -8,6 +8,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"vigie/watchlist"
 )
 
 // The head file says how many events were surely on disk, so that a log whose
@@ -24,19 +26,22 @@ const (
 type head struct {
 	Count uint64 `cbor:"1,keyasint"`
 	Hash  []byte `cbor:"2,keyasint"`
+	// Start repeats the file of that name, and Node the segments' headers, for the case that those are damaged.
+	Start *start           `cbor:"3,keyasint,omitempty"`
+	Node  watchlist.NodeID `cbor:"4,keyasint,omitempty"`
 }
 
 // headFile writes heads. It belongs to the writer goroutine.
 type headFile struct {
 	f    *os.File
-	seal Sealer
+	log  *Log
 	slot int64
 }
 
 // readHead returns the newest sound head in dir, or a zero head when there is
 // none. A head file whose two slots are both unreadable is an error.
 func readHead(dir string, o Opener) (head, int64, error) {
-	b, err := os.ReadFile(filepath.Join(dir, headName))
+	b, err := readSectors(filepath.Join(dir, headName))
 	if errors.Is(err, fs.ErrNotExist) {
 		return head{}, -1, nil
 	}
@@ -59,7 +64,8 @@ func readHead(dir string, o Opener) (head, int64, error) {
 		if !ok {
 			continue
 		}
-		if slot < 0 || h.Count > best.Count {
+		beginsLater := h.Start != nil && (best.Start == nil || h.Start.First > best.Start.First)
+		if slot < 0 || h.Count > best.Count || beginsLater {
 			best, slot = h, i
 		}
 	}
@@ -70,24 +76,27 @@ func readHead(dir string, o Opener) (head, int64, error) {
 }
 
 // openHead opens the head file for writing, after the slot last used.
-func openHead(dir string, s Sealer, last int64) (*headFile, error) {
-	f, err := os.OpenFile(filepath.Join(dir, headName), os.O_RDWR|os.O_CREATE, 0o600)
+func openHead(l *Log, last int64) (*headFile, error) {
+	f, err := os.OpenFile(filepath.Join(l.dir, headName), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return nil, fmt.Errorf("opening the audit head: %w", err)
 	}
 	if err := f.Truncate(headSize); err != nil {
 		return nil, errors.Join(fmt.Errorf("sizing the audit head: %w", err), f.Close())
 	}
-	return &headFile{f: f, seal: s, slot: (last + 1) % slots}, nil
+	return &headFile{f: f, log: l, slot: (last + 1) % slots}, nil
 }
 
 // write makes the head durable in the slot that holds the older one.
 func (h *headFile) write(p position) error {
-	plain, err := encMode.Marshal(head{Count: p.seq, Hash: p.hash})
+	h.log.mu.RLock()
+	begins := h.log.start
+	h.log.mu.RUnlock()
+	plain, err := encMode.Marshal(head{Count: p.seq, Hash: p.hash, Start: &begins, Node: h.log.opt.Node})
 	if err != nil {
 		return fmt.Errorf("encoding the audit head: %w", err)
 	}
-	sealed, err := h.seal.Seal(plain, []byte(adHead))
+	sealed, err := h.log.opt.Sealer.Seal(plain, []byte(adHead))
 	if err != nil {
 		return fmt.Errorf("sealing the audit head: %w", err)
 	}

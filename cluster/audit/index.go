@@ -132,13 +132,16 @@ func (l *Log) loadIndex() {
 	l.index.setRuns(runs)
 }
 
-// checkRun fails unless the run's last event is in the log, at the place that the run remembers.
+// checkRun fails unless the run's last event is in the log.
 func (l *Log) checkRun(r *run) error {
-	p, size, err := l.findPart(r.Last)
+	if r.HasGap {
+		return errors.New("the segment may have been replaced by a sound copy")
+	}
+	p, err := l.findPart(r.Last)
 	if err != nil {
 		return err
 	}
-	return l.scanPart(p.First, size, r.findBookmark(r.Last), r.Last, func(seq uint64) bool { return seq == r.Last },
+	return l.scanPart(p, r.findBookmark(r.Last), r.Last, func(seq uint64) bool { return seq == r.Last },
 		func(_ bookmark, plain []byte) error {
 			if !bytes.Equal(HashEvent(plain), r.Head) {
 				return errUnchained

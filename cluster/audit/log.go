@@ -45,6 +45,8 @@ type Options struct {
 	Behind func() bool
 	// OnHit, when not nil, is called once an event for which IsOfHit holds is on disk. It must not block.
 	OnHit func()
+	// PassesDamage lets a damaged log open. The caller must then report its Gaps.
+	PassesDamage bool
 }
 
 // Log is an open audit log. One process at a time may hold a folder open.
@@ -63,7 +65,8 @@ type Log struct {
 	// isCopy tells that the log needs no reserve on the disk.
 	isCopy bool
 
-	// Writer goroutine only.
+	// writing guards the fields of the writer, down to plain.
+	writing   sync.Mutex
 	f         *os.File
 	end       position
 	off       int64
@@ -83,6 +86,9 @@ type Log struct {
 	// reading is held for reading while a segment is open, so that Reseal can wait for the readers of replaced files.
 	reading sync.RWMutex
 	index   index
+	// salvaging guards salvaged, the damaged segment that was read last.
+	salvaging sync.Mutex
+	salvaged  *content
 
 	mu      sync.RWMutex
 	durable position // what Append has promised
@@ -91,12 +97,13 @@ type Log struct {
 	start   start    // where the log begins
 	broken  error    // set once a write can't be taken back
 	cut     int64
+	gaps    []Gap
 }
 
 // Open opens or makes the log in dir. It verifies the last segment and the
 // head; Verify checks all. Bytes of a record that was never acknowledged (power
 // cut) are cut off, logged and counted by Cut; any other damage is a
-// *CorruptError, and the log does not open.
+// *CorruptError, and the log does not open unless Options.PassesDamage is set.
 func Open(dir string, opt Options) (*Log, error) {
 	opt.SegmentSize = cmp.Or(opt.SegmentSize, defaultSegment)
 	if opt.Now == nil {
@@ -198,6 +205,8 @@ func (l *Log) Close() error {
 		l.gate.Unlock()
 		close(l.stop)
 		l.wg.Wait()
+		l.writing.Lock()
+		defer l.writing.Unlock()
 		err = l.f.Close()
 	})
 	return err

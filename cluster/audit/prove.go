@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"slices"
+	"sync"
 
 	"github.com/transparency-dev/merkle/rfc6962"
 
@@ -17,7 +18,9 @@ const (
 	// minTiles is the number of tiles from which their roots are worth a file.
 	minTiles   = 4
 	treeSuffix = ".tree"
-	adTree     = "vigie/audit/tree/1"
+	// leavesSuffix ends a file that holds the hash of every event of a checkpoint.
+	leavesSuffix = ".leaves" + treeSuffix
+	adTree       = "vigie/audit/tree/1"
 )
 
 func newMismatch(c *watchlist.AuditCheckpoint) error {
@@ -36,12 +39,13 @@ func (l *Log) HashRange(first, last uint64) (root, head []byte, err error) {
 
 func (l *Log) hashTiles(first, last uint64) (tiles [][]byte, head []byte, err error) {
 	var leaves [][]byte
+	hashLeaf := l.newLeafHasher(first, last)
 	err = l.scan(first, last, nil, func(at bookmark, plain []byte) error {
-		if head != nil && !bytes.Equal(FindPrev(plain), head) {
+		if head != nil && !continuesChain(head, plain) {
 			return errUnchained
 		}
 		head = HashEvent(plain)
-		leaves = append(leaves, rfc6962.DefaultHasher.HashLeaf(plain))
+		leaves = append(leaves, hashLeaf(at.seq, plain))
 		if len(leaves) < tileLen && at.seq < last {
 			return nil
 		}
@@ -50,6 +54,35 @@ func (l *Log) hashTiles(first, last uint64) (tiles [][]byte, head []byte, err er
 		return err
 	})
 	return tiles, head, err
+}
+
+// KeepLeaves stores the hash of each event of a checkpoint, so that the loss of one event leaves the others provable. It is for a log
+// that no other copy may be there to mend.
+func (l *Log) KeepLeaves(c *watchlist.AuditCheckpoint) error {
+	var leaves [][]byte
+	err := l.scan(c.First, c.Last, nil, func(_ bookmark, plain []byte) error {
+		leaves = append(leaves, rfc6962.DefaultHasher.HashLeaf(plain))
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	l.index.mu.Lock()
+	defer l.index.mu.Unlock()
+	return l.saveTiles(l.makeIndexPath(c.First, c.Last, leavesSuffix), leaves)
+}
+
+// newLeafHasher returns the function that hashes a checkpoint's events. For a lost event it gives the hash that KeepLeaves has stored.
+func (l *Log) newLeafHasher(first, last uint64) func(seq uint64, plain []byte) []byte {
+	loadLeaves := sync.OnceValues(func() ([][]byte, error) { return l.loadTiles(l.makeIndexPath(first, last, leavesSuffix)) })
+	return func(seq uint64, plain []byte) []byte {
+		if IsPlaceholder(plain) {
+			if leaves, err := loadLeaves(); err == nil && seq-first < uint64(len(leaves)) {
+				return leaves[seq-first]
+			}
+		}
+		return rfc6962.DefaultHasher.HashLeaf(plain)
+	}
 }
 
 func (l *Log) saveTiles(path string, tiles [][]byte) error {
@@ -111,11 +144,12 @@ type tile struct {
 	events [][]byte
 }
 
-func (l *Log) readTile(first, last uint64) (t tile, err error) {
+func (l *Log) readTile(c *watchlist.AuditCheckpoint, first uint64) (t tile, err error) {
 	var leaves [][]byte
-	err = l.scan(first, last, nil, func(_ bookmark, plain []byte) error {
+	hashLeaf := l.newLeafHasher(c.First, c.Last)
+	err = l.scan(first, min(first+tileLen-1, c.Last), nil, func(at bookmark, plain []byte) error {
 		t.events = append(t.events, plain)
-		leaves = append(leaves, rfc6962.DefaultHasher.HashLeaf(plain))
+		leaves = append(leaves, hashLeaf(at.seq, plain))
 		return nil
 	})
 	t.Page = newTree(first, leaves)
@@ -123,7 +157,7 @@ func (l *Log) readTile(first, last uint64) (t tile, err error) {
 }
 
 // Prove returns events of a checkpoint with their proofs. seqs must rise, and trim is as for Extract. It fails with a *CorruptError
-// if one of the events is not the one that the checkpoint covers.
+// if one of the events is not the one that the checkpoint covers, and returns those that it can prove all the same.
 func (l *Log) Prove(c *watchlist.AuditCheckpoint, seqs []uint64, trim func(*watchlist.AuditEvent) bool) ([]Proved, error) {
 	top, err := l.openTree(c)
 	if err != nil {
@@ -131,10 +165,11 @@ func (l *Log) Prove(c *watchlist.AuditCheckpoint, seqs []uint64, trim func(*watc
 	}
 	out := make([]Proved, len(seqs))
 	var t tile
+	var mismatch error
 	for i, seq := range slices.Backward(seqs) {
 		nth := (seq - c.First) / tileLen
 		if first := c.First + nth*tileLen; t.Page == nil || t.First != first {
-			if t, err = l.readTile(first, min(first+tileLen-1, c.Last)); err != nil {
+			if t, err = l.readTile(c, first); err != nil {
 				return nil, err
 			}
 		}
@@ -142,14 +177,15 @@ func (l *Log) Prove(c *watchlist.AuditCheckpoint, seqs []uint64, trim func(*watc
 		upper, errUpper := top.Proof(nth)
 		out[i] = Proved{Event: t.events[seq-t.First], Seq: seq, Checkpoint: c.Number, Proof: append(lower, upper...)}
 		if errLower != nil || errUpper != nil || out[i].Check(c) != nil {
-			return nil, newMismatch(c)
+			out[i], mismatch = Proved{}, newMismatch(c)
+			continue
 		}
 		precedesExcerpt := i+1 < len(out) && out[i+1].Seq == seq+1 && out[i+1].Leaf != nil
 		if err := out[i].trimEvent(trim, precedesExcerpt); err != nil {
 			return nil, err
 		}
 	}
-	return out, nil
+	return slices.DeleteFunc(out, func(p Proved) bool { return p.Seq == 0 }), mismatch
 }
 
 // trimEvent makes an excerpt of the event if trim says so. An excerpt lacks the chain hash, which nobody can guess: without it, the

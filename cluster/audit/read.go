@@ -1,12 +1,8 @@
 package audit
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
-	"fmt"
-	"io"
-	"math"
 	"os"
 	"sort"
 
@@ -18,7 +14,7 @@ const MaxRead = 10_000
 
 // Read returns at most limit durable events from number from on, in order; 0
 // means 1, and events that were dropped are passed over. limit is bounded by MaxRead. An
-// empty result means that there are no later events.
+// empty result means that there are no later events. A lost event comes as a placeholder: see IsLost.
 func (l *Log) Read(from uint64, limit int) ([]watchlist.AuditEvent, error) {
 	from = max(from, l.First())
 	count := l.Count()
@@ -77,10 +73,10 @@ func (l *Log) ReadHash(seq uint64) (hash []byte, err error) {
 	return hash, err
 }
 
-// Holds reports whether the log's chain has this hash at an event.
+// Holds reports whether the log's chain has this hash at an event, as far as a gap lets it tell.
 func (l *Log) Holds(seq uint64, hash []byte) bool {
 	own, err := l.ReadHash(seq)
-	return err == nil && bytes.Equal(own, hash)
+	return err == nil && len(hash) == hashLen && HashesAgree(own, hash)
 }
 
 // Part is a file of the log, by the numbers of its events.
@@ -124,33 +120,33 @@ func decodeEvent(seq uint64, plain []byte) (ev watchlist.AuditEvent, _ error) {
 	return ev, nil
 }
 
-// findPart returns the segment of an event, and how many of its bytes may be read.
-func (l *Log) findPart(seq uint64) (p Part, size int64, err error) {
+// findPart returns the segment of an event.
+func (l *Log) findPart(seq uint64) (Part, error) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	i := sort.Search(len(l.firsts), func(i int) bool { return l.firsts[i] > seq }) - 1
 	switch {
 	case i < 0 || seq > l.durable.seq:
-		return p, 0, &CorruptError{Segment: segmentName(1), Seq: seq, Reason: "the segment is missing"}
+		return Part{}, &CorruptError{Segment: segmentName(1), Seq: seq, Reason: "the segment is missing"}
 	case i+1 < len(l.firsts):
-		return Part{l.firsts[i], l.firsts[i+1] - 1}, math.MaxInt64, nil
+		return Part{l.firsts[i], l.firsts[i+1] - 1}, nil
 	}
-	return Part{l.firsts[i], l.durable.seq}, l.tailOff, nil
+	return Part{l.firsts[i], l.durable.seq}, nil
 }
 
-// scan visits the events from first to last for which isWanted holds, or all if it is nil.
+// scan visits the events from first to last for which isWanted holds, or all if it is nil. Lost events come as placeholders.
 func (l *Log) scan(first, last uint64, isWanted func(seq uint64) bool, visit visitor) error {
 	isVisited := func(seq uint64) bool { return seq >= first && (isWanted == nil || isWanted(seq)) }
 	for next := first; next <= last; {
-		p, size, err := l.findPart(next)
+		p, err := l.findPart(next)
 		if err != nil {
 			return err
 		}
-		from := bookmark{seq: p.First}
+		var from bookmark
 		if runs := l.index.listRuns(p.First, next); len(runs) > 0 {
 			from = runs[len(runs)-1].findBookmark(next)
 		}
-		if err := l.scanPart(p.First, size, from, min(last, p.Last), isVisited, visit); err != nil {
+		if err := l.scanPart(p, from, min(last, p.Last), isVisited, visit); err != nil {
 			return err
 		}
 		next = p.Last + 1
@@ -158,43 +154,67 @@ func (l *Log) scan(first, last uint64, isWanted func(seq uint64) bool, visit vis
 	return nil
 }
 
-func (l *Log) scanPart(segment uint64, size int64, from bookmark, last uint64, isWanted func(uint64) bool, visit visitor) error {
+func (l *Log) scanPart(p Part, from bookmark, last uint64, isWanted func(uint64) bool, visit visitor) error {
+	visitHere := func(at bookmark, plain []byte) error {
+		err := visit(at, plain)
+		if err == nil || errors.Is(err, errEnough) {
+			return err
+		}
+		return &CorruptError{Segment: segmentName(p.First), Offset: at.offset, Seq: at.seq, Reason: err.Error()}
+	}
+	next, err := l.scanSound(p.First, from, last, isWanted, visitHere)
+	if err != nil || next > last {
+		return err
+	}
+	c, err := l.salvage(p, false)
+	for seq := next; seq <= last && err == nil; seq++ {
+		if isWanted(seq) {
+			err = visitHere(bookmark{seq: seq}, bytes.Clone(c.events[seq-p.First]))
+		}
+	}
+	return err
+}
+
+// scanSound is the fast way through a segment. It returns the event at which it has met anything but a sound event, or the one after
+// last. An error is that of visit.
+func (l *Log) scanSound(segment uint64, from bookmark, last uint64, isWanted func(uint64) bool, visit visitor) (next uint64, _ error) {
 	l.reading.RLock()
 	defer l.reading.RUnlock()
 	f, err := os.Open(segmentPath(l.dir, segment))
 	if err != nil {
-		return fmt.Errorf("opening an audit segment: %w", err)
+		return segment, nil
 	}
 	defer f.Close()
-	rest := io.NewSectionReader(f, from.offset, size-from.offset)
-	s := &scanner{name: segmentName(segment), r: bufio.NewReaderSize(rest, 32<<10), off: from.offset, size: size}
-	if from.offset == 0 && (s.magic() != nil || s.skip() != nil) {
-		return &CorruptError{Segment: s.name, Seq: segment, Reason: "the segment has no header"}
-	}
-	for seq := from.seq; seq <= last; seq++ {
-		at := bookmark{seq, s.off}
-		if isWanted(seq) {
-			err = l.visitNext(s, at, visit)
-		} else {
-			err = s.skip()
-		}
-		if errors.Is(err, errEnough) {
-			return err
-		} else if err != nil {
-			return &CorruptError{Segment: s.name, Offset: at.offset, Seq: seq, Reason: err.Error()}
+	s := newScanner(f, from.offset)
+	if from.offset == 0 {
+		from.seq = segment
+		if _, err := s.header(); err != nil {
+			return segment, nil
 		}
 	}
-	return nil
+	for next = from.seq; next <= last; next++ {
+		at := bookmark{next, s.off}
+		if !isWanted(next) {
+			if s.skip() != nil {
+				break
+			}
+			continue
+		}
+		plain, err := l.openNext(s)
+		if err != nil || !hasSeq(plain, next) || IsPlaceholder(plain) {
+			break
+		}
+		if err := visit(at, plain); err != nil {
+			return next, err
+		}
+	}
+	return next, nil
 }
 
-func (l *Log) visitNext(s *scanner, at bookmark, visit visitor) error {
+func (l *Log) openNext(s *scanner) ([]byte, error) {
 	sealed, err := s.next()
 	if err != nil {
-		return err
+		return nil, err
 	}
-	plain, err := l.opt.Sealer.Open(sealed, []byte(adEvent))
-	if err != nil {
-		return errors.New("the event's seal is broken")
-	}
-	return visit(at, plain)
+	return l.opt.Sealer.Open(sealed, []byte(adEvent))
 }

@@ -1,17 +1,14 @@
 package audit
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"path/filepath"
 
 	"vigie/cluster/internal/wait"
 
-	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -32,7 +29,7 @@ func (l *Log) Reseal(ctx context.Context, why watchlist.AuditEvent, current func
 	return l.resealHead(ctx, current)
 }
 
-// resealFiles seals all but the head anew. The last segment must be under the new key already.
+// resealFiles seals all but the head anew.
 func (l *Log) resealFiles(ctx context.Context, current func(sealed []byte) bool, told func(n int)) error {
 	l.mu.RLock()
 	firsts := append([]uint64(nil), l.firsts...)
@@ -56,63 +53,14 @@ func (l *Log) resealFiles(ctx context.Context, current func(sealed []byte) bool,
 }
 
 // resealSegment rewrites a whole segment, unless its header, the oldest part, is current.
-func (l *Log) resealSegment(first uint64, current func([]byte) bool) (err error) {
-	l.dropping.Lock()
-	defer l.dropping.Unlock()
-	path := segmentPath(l.dir, first)
-	in, err := os.Open(path)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil // dropped for its age
-	} else if err != nil {
-		return err
-	}
-	defer in.Close()
-	info, err := in.Stat()
-	if err != nil {
-		return err
-	}
-	s := newScanner(in, segmentName(first), info.Size())
-	if err := s.magic(); err != nil {
-		return err
-	}
-	sealed, err := s.next()
-	if err != nil || current(sealed) {
-		return err
-	}
-	out, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return diskError(err)
-	}
-	defer func() {
-		if err != nil {
-			err = errors.Join(diskError(err), out.Close(), os.Remove(out.Name()))
+func (l *Log) resealSegment(first uint64, current func([]byte) bool) error {
+	if f, err := os.Open(segmentPath(l.dir, first)); err == nil {
+		defer f.Close()
+		if header, err := newScanner(f, 0).header(); err == nil && current(header) {
+			return nil
 		}
-	}()
-	w := bufio.NewWriterSize(out, 256<<10)
-	_, err = w.WriteString(magic)
-	for ad := adSegment; err == nil; ad = adEvent {
-		var plain []byte
-		if plain, err = l.opt.Sealer.Open(sealed, []byte(ad)); err != nil {
-			break
-		}
-		if sealed, err = l.opt.Sealer.Seal(plain, []byte(ad)); err != nil {
-			break
-		}
-		if _, err = w.Write(frame(nil, sealed)); err != nil {
-			break
-		}
-		sealed, err = s.next()
 	}
-	if !errors.Is(err, io.EOF) {
-		return err
-	}
-	if err = errors.Join(w.Flush(), out.Sync()); err != nil {
-		return err
-	}
-	if err = os.Rename(out.Name(), path); err != nil {
-		return err
-	}
-	return errors.Join(out.Close(), durable.SyncDir(l.dir))
+	return l.rewriteSegment(first, func(*content) bool { return true })
 }
 
 func (l *Log) resealStart(current func([]byte) bool) error {

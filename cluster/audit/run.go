@@ -1,7 +1,6 @@
 package audit
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 
@@ -36,6 +35,8 @@ type run struct {
 	SealedPage int `cbor:"7,keyasint"`
 	// Filter is a Bloom filter of the terms. It spares most lookups the file.
 	Filter []byte `cbor:"8,keyasint"`
+	// HasGap tells that some of the events were lost. Such a run is made again after each start, whereby the gap is met again.
+	HasGap bool `cbor:"9,keyasint,omitempty"`
 
 	// postings is nil once they are in a file, from the byte pagesAt on.
 	postings []byte
@@ -109,10 +110,11 @@ func (b *runBuilder) addEvent(at bookmark, plain []byte) error {
 	nth := at.seq - b.First
 	if nth == 0 {
 		b.Prev = e.Prev
-	} else if !bytes.Equal(e.Prev, b.Head) {
+	} else if !continuesChain(b.Head, plain) {
 		return errUnchained
 	}
 	b.Head = chain(e.Prev, plain)
+	b.HasGap = b.HasGap || IsLost(&e)
 	if nth%offsetStride == 0 {
 		b.Offsets = append(b.Offsets, uint32(at.offset))
 	}

@@ -75,7 +75,7 @@ func (l *Log) loadRun(path string) (*run, error) {
 		return nil, err
 	}
 	defer f.Close()
-	s := newScanner(f, path, maxRecord)
+	s := newScanner(f, 0)
 	sealed, err := s.next()
 	if err != nil {
 		return nil, err

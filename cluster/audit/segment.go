@@ -1,145 +1,167 @@
 package audit
 
 import (
-	"bytes"
+	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"os"
 
 	"vigie/internal/durable"
+	"vigie/watchlist"
 )
 
 // recover brings a freshly made Log to the end of what is on disk, and returns
 // the head file to write on.
 func (l *Log) recover() (*headFile, error) {
-	firsts, err := segments(l.dir)
+	s, err := l.surveyFolder()
 	if err != nil {
 		return nil, err
 	}
-	if l.start, err = readStart(l.dir, l.opt.Sealer); err != nil {
+	isNew := s.isEmpty && s.slot < 0 && l.start.First == 1
+	if isNew {
+		s.badEnd = nil
+	}
+	if err := l.checkTail(&s); err != nil {
 		return nil, err
 	}
-	if all := len(firsts); len(kept(firsts, l.start)) < all {
-		if err := dropBefore(l.dir, l.start.First); err != nil {
-			return nil, err
-		}
-		firsts = kept(firsts, l.start)
-	}
-	h, slot, err := readHead(l.dir, l.opt.Sealer)
+	hf, err := openHead(l, s.slot)
 	if err != nil {
 		return nil, err
 	}
-	if len(firsts) > 0 && slot < 0 {
-		return nil, &CorruptError{Segment: headName, Reason: "the head is missing"}
-	}
-	hf, err := openHead(l.dir, l.opt.Sealer, slot)
-	if err != nil {
-		return nil, err
-	}
-	if slot < 0 {
+	if isNew {
 		// Before the first segment, so that no log ever lacks a head.
-		if err := l.firstHead(hf); err != nil {
-			return nil, errors.Join(err, hf.f.Close())
-		}
+		err = l.fillHead(hf)
 	}
-	if err := l.openTail(firsts, h); err != nil {
+	if err == nil {
+		err = l.openTail(&s)
+	}
+	if err != nil {
 		return nil, errors.Join(err, hf.f.Close())
 	}
-	l.durable, l.tailOff = l.end, l.off
+	if err := l.mendEnds(&s, hf); err != nil {
+		return nil, errors.Join(err, hf.f.Close(), l.f.Close())
+	}
 	return hf, nil
 }
 
-// firstHead fills both slots and makes the file itself durable.
-func (l *Log) firstHead(hf *headFile) error {
+// checkTail notes the gaps of the last segment, and returns the damage that keeps the log closed.
+func (l *Log) checkTail(s *survey) error {
+	if l.isCopy && s.isUnreadable() {
+		return &CorruptError{Segment: headName, Reason: "neither the head nor the last segment can be read"}
+	}
+	tail, err := l.salvage(Part{s.tail.first, l.end.seq}, true)
+	if err != nil || l.opt.PassesDamage {
+		return err
+	}
+	if tail.isFileDamaged() {
+		return tail.damage[0]
+	}
+	return cmp.Or(s.badStart, s.badEnd)
+}
+
+// mendEnds replaces a damaged start or head. Without its head nobody can tell whether the log was shortened, so a placeholder says
+// that first. A copy needs none: its source sends again what the copy lacks.
+func (l *Log) mendEnds(s *survey, hf *headFile) error {
+	if damage := errors.Join(s.badStart, s.badEnd); damage != nil {
+		l.opt.Logger.Error("a damaged file of an audit log is written anew. Check the disk", "event", "audit_unread", "error", damage)
+	}
+	if s.badStart != nil && l.start.First > 1 {
+		if err := l.writeStart(l.start); err != nil {
+			l.opt.Logger.Warn("audit log: its beginning is in its head alone", "error", err)
+		}
+	}
+	if s.badEnd == nil {
+		return nil
+	}
+	if !l.isCopy {
+		g := Gap{First: l.end.seq + 1, Last: l.end.seq + 1, From: l.end.time, Until: max(l.end.time, l.opt.Now().UnixMilli())}
+		g.Hash = sha256.Sum256(l.end.hash) // No event has this hash, so a copy that holds more does not take the gap for its own.
+		if err := l.extend(g.makePlaceholders(l.end.hash)); err != nil {
+			return err
+		}
+	}
+	return l.fillHead(hf)
+}
+
+// fillHead fills both slots and makes the file itself durable.
+func (l *Log) fillHead(hf *headFile) error {
 	for range slots {
-		if err := hf.write(position{hash: genesis()}); err != nil {
+		if err := hf.write(l.end); err != nil {
 			return err
 		}
 	}
 	return durable.SyncDir(l.dir)
 }
 
-// openTail verifies the last segment, cuts off a torn end, and opens it for
-// writing; without any segment it begins the first.
-func (l *Log) openTail(firsts []uint64, h head) error {
-	torn := int64(0)
-	for {
-		if len(firsts) == 0 {
-			if h.Count > 0 {
-				return &CorruptError{Segment: headName, Seq: 1, Reason: fmt.Sprintf("the head knows %d events, the log is gone", h.Count)}
-			}
-			l.end = position{hash: genesis()}
-			return l.begin(1)
-		}
-		first := firsts[len(firsts)-1]
-		res, size, err := verifySegment(l.dir, first, nil, l.opt.Sealer, nil)
-		if err != nil {
-			return err
-		}
-		if res.good > 0 {
-			torn += size - res.good
-			l.firsts = firsts
-			return l.adopt(first, res, torn, h)
-		}
-		// Not even the header is whole: a power cut while the segment was begun.
-		if first-1 < h.Count {
-			return &CorruptError{Segment: segmentName(first), Seq: first, Reason: "the segment has no header"}
-		}
-		torn += size
-		if err := os.Remove(segmentPath(l.dir, first)); err != nil {
-			return fmt.Errorf("removing a torn audit segment: %w", err)
-		}
-		firsts = firsts[:len(firsts)-1]
-	}
-}
-
-// adopt takes a scanned segment over as the tail.
-func (l *Log) adopt(first uint64, res scanResult, torn int64, h head) error {
-	if err := checkHead(res.end, h, first, res.good); err != nil {
+// openTail deletes what a power cut has left unfinished, and opens the last segment for writing. Damaged bytes stay in it.
+func (l *Log) openTail(s *survey) error {
+	if err := dropBefore(l.dir, l.start.First); err != nil {
 		return err
 	}
-	f, err := os.OpenFile(segmentPath(l.dir, first), os.O_RDWR, 0)
+	l.cut = s.countTorn()
+	if l.cut > 0 {
+		l.opt.Logger.Warn("audit log: cut off an event that was never acknowledged", "bytes", l.cut, "last_event", l.end.seq)
+	}
+	if s.unfinished != nil {
+		if err := os.Remove(segmentPath(l.dir, s.unfinished.first)); err != nil {
+			return fmt.Errorf("removing a torn audit segment: %w", err)
+		}
+	}
+	path := segmentPath(l.dir, s.tail.first)
+	if l.off == 0 && !l.filled() {
+		if err := os.RemoveAll(path); err != nil {
+			return fmt.Errorf("removing a torn audit segment: %w", err)
+		}
+		l.firsts = l.firsts[:len(l.firsts)-1]
+		return l.begin(s.tail.first)
+	}
+	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
 		return fmt.Errorf("opening an audit segment: %w", err)
 	}
-	if torn > 0 {
-		l.opt.Logger.Warn("audit log: cut off an event that was never acknowledged", "bytes", torn, "last_event", res.end.seq)
-		if err := errors.Join(f.Truncate(res.good), f.Sync()); err != nil {
+	if s.torn > 0 {
+		if err := errors.Join(f.Truncate(l.off), f.Sync()); err != nil {
 			return errors.Join(fmt.Errorf("cutting a torn audit event: %w", err), f.Close())
 		}
-		l.cut = torn
 	}
 	l.setAside(f)
-	l.f, l.end, l.off = f, res.end, res.good
+	l.f = f
 	return nil
 }
 
-// checkHead holds the end of the log against the head.
-func checkHead(end position, h head, segment uint64, off int64) error {
-	if end.seq < h.Count {
-		return &CorruptError{
-			Segment: segmentName(segment), Offset: off, Seq: end.seq + 1,
-			Reason: fmt.Sprintf("the log ends here or is damaged, but %d events were written", h.Count),
+// encodeHeader returns the beginning of a segment's file.
+func (l *Log) encodeHeader(first uint64, prev []byte) ([]byte, error) {
+	plain, err := encMode.Marshal(segmentHeader{First: first, Prev: prev, Node: l.opt.Node})
+	if err != nil {
+		return nil, fmt.Errorf("encoding an audit segment header: %w", err)
+	}
+	sealed, err := l.opt.Sealer.Seal(plain, []byte(adSegment))
+	if err != nil {
+		return nil, fmt.Errorf("sealing an audit segment header: %w", err)
+	}
+	return frame([]byte(magic), sealed), nil
+}
+
+// appendSealed appends the records of events to buf.
+func (l *Log) appendSealed(buf []byte, events [][]byte) ([]byte, error) {
+	for _, plain := range events {
+		sealed, err := l.opt.Sealer.Seal(plain, []byte(adEvent))
+		if err != nil || len(sealed) > maxRecord {
+			return nil, cmp.Or(err, watchlist.ErrTooLarge)
 		}
+		buf = frame(buf, sealed)
 	}
-	if end.seq == h.Count && !bytes.Equal(end.hash, h.Hash) {
-		return &CorruptError{Segment: segmentName(segment), Offset: off, Seq: end.seq, Reason: "the last event is not the one that the head names"}
-	}
-	return nil
+	return buf, nil
 }
 
 // begin makes the segment that starts with event first, durable with its
 // header, and makes it the tail.
 func (l *Log) begin(first uint64) error {
-	plain, err := encMode.Marshal(segmentHeader{First: first, Prev: l.end.hash, Node: l.opt.Node})
+	buf, err := l.encodeHeader(first, l.end.hash)
 	if err != nil {
-		return fmt.Errorf("encoding an audit segment header: %w", err)
+		return err
 	}
-	sealed, err := l.opt.Sealer.Seal(plain, []byte(adSegment))
-	if err != nil {
-		return fmt.Errorf("sealing an audit segment header: %w", err)
-	}
-	buf := frame([]byte(magic), sealed)
 	path := segmentPath(l.dir, first)
 	f, err := l.make(path)
 	if err != nil {

@@ -1,9 +1,12 @@
 package audit
 
 import (
+	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"runtime/debug"
+	"slices"
 	"syscall"
 	"time"
 
@@ -48,6 +51,8 @@ func (l *Log) write() {
 
 // commit writes a batch, syncs, and answers every request in it.
 func (l *Log) commit(batch []*request) {
+	l.writing.Lock()
+	defer l.writing.Unlock()
 	defer func() {
 		if v := recover(); v != nil {
 			l.opt.Logger.Error("audit log: writer panicked", "stack", string(debug.Stack()))
@@ -135,6 +140,36 @@ func (l *Log) encode(batch []*request) ([]byte, position, []response) {
 		l.buf, l.plain = buf, plain
 	}
 	return buf, at, out
+}
+
+// extend appends events that have their places already. It takes none unless all continue the chain. The caller holds writing.
+func (l *Log) extend(events [][]byte) error {
+	at := l.end
+	for _, plain := range events {
+		e, err := decodeEvent(at.seq+1, plain)
+		isCanonical := bytes.Equal(e.Prev, FindPrev(plain)) && len(e.Prev) == hashLen && IsLost(&e) == IsPlaceholder(plain)
+		if err != nil || !isCanonical || !continuesChain(at.hash, plain) {
+			return cmp.Or(err, errUnchained)
+		}
+		at = position{seq: e.Seq, hash: HashEvent(plain), time: e.Time}
+	}
+	buf, err := l.appendSealed(nil, events)
+	if err != nil {
+		return err
+	}
+	if err := l.store(buf); err != nil {
+		return err
+	}
+	l.end = at
+	l.off += int64(len(buf))
+	l.mu.Lock()
+	l.durable, l.tailOff = l.end, l.off
+	tail := Part{l.firsts[len(l.firsts)-1], at.seq}
+	l.mu.Unlock()
+	if slices.ContainsFunc(events, IsPlaceholder) {
+		_, err = l.salvage(tail, true)
+	}
+	return err
 }
 
 // store appends bytes and syncs them. When that fails, what was written is cut off
