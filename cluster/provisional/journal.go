@@ -36,6 +36,8 @@ type Sealer interface {
 type Journal struct {
 	dir    string
 	sealer Sealer
+	// damaged names the files of which Open could read neither copy.
+	damaged []string
 
 	mu   sync.Mutex // held by writers
 	list atomic.Pointer[[]watchlist.ProvisionalEntry]
@@ -44,22 +46,13 @@ type Journal struct {
 // newPattern names files that are being written.
 const newPattern = "new-*"
 
-// Open reads the journal in dir, which need not exist. A file that can't be read is
+// Open reads the journal in dir, which need not exist. An entry of which neither copy can be read is
 // logged and left where it is: the node serves without it.
 func Open(dir string, sealer Sealer, log *slog.Logger) (*Journal, error) {
 	j := &Journal{dir: dir, sealer: sealer}
-	var list []watchlist.ProvisionalEntry
-	err := Each(dir, sealer, func(name string, p *watchlist.ProvisionalEntry, err error) {
-		if err != nil {
-			log.Error("a provisional entry can't be read; 'vigie fsck' tells more", "file", name, "error", err)
-			return
-		}
-		list = append(list, *p)
-	})
-	if err != nil {
+	if err := j.load(log); err != nil {
 		return nil, err
 	}
-	j.publish(list)
 	// What a crash left half-written was never acknowledged.
 	half, err := filepath.Glob(filepath.Join(dir, newPattern))
 	for _, path := range half {
@@ -70,6 +63,43 @@ func Open(dir string, sealer Sealer, log *slog.Logger) (*Journal, error) {
 	}
 	return j, nil
 }
+
+func (j *Journal) load(log *slog.Logger) error {
+	files, err := os.ReadDir(j.dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("reading the provisional entries: %w", err)
+	}
+	var ids []watchlist.EntryID
+	for _, file := range files {
+		if id, ok := strings.CutSuffix(strings.TrimSuffix(file.Name(), durable.MirrorSuffix), ext); ok {
+			ids = append(ids, watchlist.EntryID(id))
+		} else if strings.HasPrefix(file.Name(), ".") {
+			_ = os.Remove(filepath.Join(j.dir, file.Name())) // A crash has left a copy half-written. The next start tries again.
+		}
+	}
+	var list []watchlist.ProvisionalEntry
+	for _, id := range slices.Compact(ids) {
+		name := filepath.Base(j.path(id))
+		usedMirror, err := durable.ReadMirrored(j.path(id), func(sealed []byte) error {
+			p, err := decode(sealed, id, j.sealer)
+			if err == nil {
+				list = append(list, *p)
+			}
+			return err
+		})
+		if err != nil {
+			log.Error("a provisional entry can't be read; 'vigie fsck' tells more", "file", name, "error", err)
+			j.damaged = append(j.damaged, name)
+		} else if usedMirror {
+			log.Warn("a provisional entry was mended from its second copy. Check the disk", "event", "disk_mended", "part", "provisional")
+		}
+	}
+	j.publish(list)
+	return nil
+}
+
+// ListDamaged names the files of the entries that Open could not read.
+func (j *Journal) ListDamaged() []string { return j.damaged }
 
 // Each reads the files in dir in the order of their names and calls f with each
 // entry, or with the error of a file that is damaged or another's.
@@ -97,6 +127,10 @@ func read(path string, id watchlist.EntryID, sealer Sealer) (*watchlist.Provisio
 	if err != nil {
 		return nil, err
 	}
+	return decode(sealed, id, sealer)
+}
+
+func decode(sealed []byte, id watchlist.EntryID, sealer Sealer) (*watchlist.ProvisionalEntry, error) {
 	plain, err := sealer.Open(sealed, associated(id))
 	if err != nil {
 		return nil, fmt.Errorf("opening the seal: %w", err)
@@ -176,7 +210,10 @@ func (j *Journal) Remove(id watchlist.EntryID) error {
 	if len(rest) == len(j.All()) {
 		return fmt.Errorf("provisional entry: %w", watchlist.ErrNotFound)
 	}
-	err := os.Remove(j.path(id))
+	err := durable.RemoveMirror(j.path(id))
+	if err == nil {
+		err = os.Remove(j.path(id))
+	}
 	if errors.Is(err, fs.ErrNotExist) { // by a try before, whose end did not reach the disk
 		err = nil
 	}
@@ -212,5 +249,5 @@ func (j *Journal) write(id watchlist.EntryID, sealed []byte) error {
 	if err := durable.Commit(f, j.path(id), err); err != nil {
 		return err
 	}
-	return errors.Join(durable.SyncDir(j.dir), durable.SyncDir(filepath.Dir(j.dir)))
+	return errors.Join(durable.WriteMirror(j.path(id), sealed), durable.SyncDir(j.dir), durable.SyncDir(filepath.Dir(j.dir)))
 }

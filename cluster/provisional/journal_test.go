@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"vigie/cluster/seal"
+	"vigie/internal/durable"
 	"vigie/watchlist"
 )
 
@@ -83,6 +84,9 @@ func TestJournal(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
 			t.Fatal(err)
 		}
+	}
+	if err := os.Remove(files[1] + durable.MirrorSuffix); err != nil {
+		t.Fatal(err)
 	}
 	if log.Len() > 0 {
 		t.Errorf("logged without a reason: %s", log)
