@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/internal/localrecords"
 	"vigie/cluster/internal/nodetime"
 	"vigie/cluster/internal/photocopies"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/retention"
 	"vigie/cluster/internal/rotation"
@@ -301,3 +302,6 @@ func LogSetAside(dir string) bool { return datadir.Layout(dir).Quarantined(datad
 // RejoinAdvice says what to do about an error of Open that means that the node's
 // data can't be trusted any more and that it can't repair them, "" for others.
 func RejoinAdvice(err error) string { return repair.RejoinAdvice(err) }
+
+// Travellers gives a backup the attachments of hits.
+func (n *Node) Travellers() referral.Exporter { return n.referrals.Export }

@@ -36,6 +36,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/cluster/transport"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -69,6 +70,7 @@ type Node struct {
 	quarantine *repair.Quarantine
 	transfers  *repair.Transfers
 	scrubber   *repair.Scrubber
+	losses     *repair.Losses
 
 	proposals *replica.Proposer
 	fresh     *freshness
@@ -137,8 +139,8 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	rc := n.cfg.replicaConfig(n.dir, n.id, timing, n.log)
 	rc.Indexes = append(slices.Clone(indexes), watch)
 	rc.OnRegistry = func(reg *registry.Store) { watch.follow(reg, n.id.Setup.Origin.Country) }
-	rc.Disk, rc.Observer, rc.Repairing, rc.PreloadLog = n.disk, n.tel, n.quarantine.IsRepairing(), true
-	if n.rep, err = replica.Open(rc); err != nil {
+	rc.Disk, rc.Observer = n.disk, n.tel
+	if n.rep, err = n.quarantine.OpenReplica(rc); err != nil {
 		return nil, n.quarantine.HandleRegistryError(err)
 	}
 	if err := n.wireClock(); err != nil {
@@ -181,6 +183,8 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "observing", n.observeLoop)
 	n.background(life, "disk", n.diskLoop)
 	n.background(life, "scrub", n.scrubber.Run)
+	n.background(life, "losses", n.losses.Run)
+	n.background(life, "replaced log", func(ctx context.Context) { n.quarantine.DropReplacedLog(ctx, n.losses) })
 	n.background(life, "receiving", n.transfers.Run)
 	n.background(life, "announce", func(ctx context.Context) { n.members.Run(ctx, n.transfers.HasState()) })
 	n.background(life, "housekeeping", n.housekeeping)
@@ -202,7 +206,7 @@ func (n *Node) startLoops(life context.Context) {
 // openDir takes the lock and reads the identity.
 func openDir(n *Node) (*datadir.Identity, error) {
 	if _, err := datadir.LoadNodeRecord(n.dir); err != nil {
-		return nil, err
+		return nil, datadir.ExplainFailure(n.dir, err)
 	}
 	release, err := datadir.Lock(n.dir)
 	if err != nil {
@@ -218,8 +222,11 @@ func openDir(n *Node) (*datadir.Identity, error) {
 		}
 	}
 	id, err := datadir.LoadIdentity(n.dir, n.cfg.NodeKeyFile, n.cfg.ClusterKeyFile)
+	if err == nil {
+		err = id.Check()
+	}
 	if err != nil {
-		return nil, err
+		return nil, datadir.ExplainFailure(n.dir, err)
 	}
 	if n.cfg.Name != "" {
 		id.Name = n.cfg.Name
@@ -244,7 +251,7 @@ func openDir(n *Node) (*datadir.Identity, error) {
 func (n *Node) openNetwork(ctx context.Context, control, join http.Handler) error {
 	var err error
 	if n.directory, err = membership.LoadDirectory(n.dir, n.rep.Registry, n.id.Node, n.cfg.Moved); err != nil {
-		return err
+		n.log.Error("the node goes by the members in its registry. Check the disk", "event", "disk_set_aside", "error", err)
 	}
 	n.directory.SaveTo(n.dir, n.log)
 	for _, name := range n.directory.ListMisnamed() {
@@ -284,13 +291,20 @@ func (n *Node) openBlobs() error {
 }
 
 func (n *Node) openStores() error {
-	var err error
+	n.losses = newLosses(n)
+	err := n.losses.Load()
+	if err != nil {
+		return err
+	}
 	if n.provisional, err = provisional.Open(n.dir.Provisional(), n.id.NodeKey, n.log); err != nil {
 		return err
 	}
+	for _, name := range n.provisional.ListDamaged() {
+		n.losses.Report(loss.Loss{Kind: loss.Provisional, Place: name})
+	}
 	n.audit, err = audit.Open(n.dir.Audit(), audit.Options{
 		Sealer: n.id.NodeKey, Node: n.id.Node, Logger: n.log, Now: n.Now, Behind: n.clock.IsBehind,
-		Watch: n.disk.Begin, Ready: n.disk.Answers, OnHit: func() { n.trails.NoteHit() },
+		Watch: n.disk.Begin, Ready: n.disk.Answers, OnHit: func() { n.trails.NoteHit() }, PassesDamage: true,
 	})
 	return err
 }
@@ -322,7 +336,7 @@ func (n *Node) startRaft() error {
 	n.proposals.OnNewTerm = n.clock.LearnClocks
 	n.proposals.Writable = n.writable
 	n.proposals.Observe = n.tel.proposed
-	return nil
+	return n.quarantine.CheckPostVotes(n.rep, n.id.Node)
 }
 
 // ID is the node's id.

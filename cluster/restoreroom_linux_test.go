@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
 )
 
@@ -44,6 +45,7 @@ func TestStartWithoutRoomToRestore(t *testing.T) {
 	}
 	n.waitEntry(9)
 	c.leader()
+	c.eventually("the node notices the room", func() bool { return n.node.Disk().State != disk.Full })
 	n.mustPut(10)
 }
 

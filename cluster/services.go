@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"vigie/cluster/internal/evidence"
 	"vigie/cluster/internal/localrecords"
@@ -18,6 +19,7 @@ import (
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/internal/upstream"
 	"vigie/internal/lifecycle"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -233,7 +235,13 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	local := localrecords.Config{
 		Log: n.log, Country: n.id.Setup.Origin.Country, Registry: n.rep.Registry,
 		Copies:      localrecords.OpenCopies(filepath.Join(n.dir.Referrals(), "records"), n.id.NodeKey, n.log),
-		Provisional: n.provisional.All, Home: n.Home, Stamp: n.Stamp, Now: n.Now,
+		Provisional: n.provisional.All, Home: n.Home, Stamp: n.Stamp, Now: n.Now, Losses: n.losses.List,
+	}
+	store.OnDamage = func(id watchlist.AdjudicationID) {
+		n.losses.Report(loss.Loss{Kind: loss.Traveller, Place: "record " + string(id)})
+	}
+	if local.Copies.WereLost {
+		n.losses.Report(loss.Loss{Kind: loss.Records, Place: "the records on " + n.Now().UTC().Format(time.DateOnly)})
 	}
 	n.records = localrecords.NewView(local)
 	n.records.Follower = &localrecords.Follower{Config: local, Announced: n.upstream.Puller().RecordsMark, Fetch: n.upstream.AskRecords}

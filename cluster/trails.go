@@ -2,14 +2,11 @@ package cluster
 
 import (
 	"cmp"
-	"context"
-	"fmt"
 	"net/http"
 
 	"vigie/cluster/audit"
 	"vigie/cluster/internal/trail"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // Trails copies audit logs between this node and the other machines.
@@ -17,7 +14,7 @@ func (n *Node) Trails() *trail.Service { return n.trails }
 
 func wireTrails(n *Node, control *http.ServeMux, earlier []audit.Earlier) *trail.Service {
 	s := &trail.Service{
-		Store:     &trail.Store{Dir: n.dir.AuditCopies(), Key: n.id.NodeKey, Log: n.log},
+		Store:     &trail.Store{Dir: n.dir.AuditCopies(), Key: n.id.NodeKey, Log: n.log, ReportLoss: n.losses.Report},
 		Self:      n.id.Node,
 		Own:       []trail.OwnLog{{Node: n.id.Node, Log: n.audit}},
 		Uplink:    &n.upstream.Trail,
@@ -30,20 +27,14 @@ func wireTrails(n *Node, control *http.ServeMux, earlier []audit.Earlier) *trail
 			return cmp.Or(m.Name, string(id))
 		},
 		SpareBytes: n.countSpareBytes,
-		OpenCase: func(ctx context.Context, c watchlist.Case) error {
-			r, err := n.Propose(ctx, command.New(string(n.id.Node), command.CaseOpen{Case: c}))
-			if err == nil && r.Code != command.OK {
-				return fmt.Errorf("the incident was refused: %s", r.Code)
-			}
-			return err
-		},
+		OpenCase:   n.losses.OpenCase,
+		ScrubEvery: n.cfg.ScrubEvery,
 	}
 	for _, e := range earlier {
 		if e.Log != nil {
 			s.Own = append(s.Own, trail.OwnLog{Node: e.Node, Log: e.Log})
 		}
 	}
-	s.Uplink.Init(s.Own)
 	s.Register(control)
 	return s
 }

@@ -136,8 +136,12 @@ func Open(dir string, opt Options) (*Store, error) {
 		dir: dir, opt: opt, wanted: make(map[watchlist.BlobID]bool), wake: make(chan struct{}, 1),
 		slots: make(map[watchlist.NodeID]chan struct{}), syncDir: durable.SyncDir,
 	}
-	if err := os.RemoveAll(s.tmpDir()); err != nil {
-		return nil, fmt.Errorf("clearing temporary blobs: %w", err)
+	// The folder itself stays, because a full disk may not let it be made again.
+	left, _ := os.ReadDir(s.tmpDir())
+	for _, file := range left {
+		if err := os.RemoveAll(filepath.Join(s.tmpDir(), file.Name())); err != nil {
+			return nil, fmt.Errorf("clearing temporary blobs: %w", err)
+		}
 	}
 	for _, d := range []string{s.tmpDir(), s.partialDir()} {
 		if err := os.MkdirAll(d, 0o700); err != nil {

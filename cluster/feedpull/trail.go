@@ -38,7 +38,11 @@ func addTrail(req *http.Request) {
 
 // SendTrail sends this edge post's audit events over a connection of their own, if they should not wait.
 func (p *Puller) SendTrail(ctx context.Context, h *watchlist.Home) error {
-	if p.opt.Trail == nil || h.Removed || !p.Linked() || p.RecordsMark().Level < command.StopsReader || !p.opt.Trail.IsDue() {
+	if p.opt.Trail == nil || h.Removed || !p.Linked() || p.RecordsMark().Level < command.StopsReader {
+		return nil
+	}
+	p.opt.Trail.HomeMends.Store(p.RecordsMark().Level >= command.ChronologyReader)
+	if !p.opt.Trail.IsDue() {
 		return nil
 	}
 	c, err := homeClient(p.preferLinked(*h), &p.opt)
@@ -52,7 +56,7 @@ func (p *Puller) SendTrail(ctx context.Context, h *watchlist.Home) error {
 			return receipt, err
 		}
 		c.idle = p.opt.Idle + time.Duration(len(body))*time.Millisecond // The slowest link carries a kilobyte a second.
-		b, err := c.ask(ctx, http.MethodPost, "trail", body, maxSmall)
+		b, err := c.ask(ctx, http.MethodPost, "trail", body, trail.MaxBatch)
 		if err == nil {
 			err = rpc.Decode(b, &receipt)
 		}

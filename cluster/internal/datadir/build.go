@@ -134,7 +134,9 @@ func undoBuild(dir Layout, note string) error {
 
 // parts lists what a build moves into place. The identity comes last, because it makes the folder a node.
 func parts(dir Layout) []string {
-	return []string{dir.Raft(), dir.Registry(), dir.Blobs(), dir.Audit(), dir.AuditBefore(), dir.AuditCopies(), dir.Identity()}
+	return []string{
+		dir.Raft(), dir.Registry(), dir.Blobs(), dir.Audit(), dir.AuditBefore(), dir.AuditCopies(), dir.Referrals(), dir.Identity(),
+	}
 }
 
 // Vacant checks that Build would accept the folder and the key files. The folder may be missing, or hold the lock,

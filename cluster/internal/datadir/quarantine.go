@@ -48,3 +48,14 @@ func (l Layout) DropQuarantined(part string) error {
 	_ = os.Remove(l.Damaged()) // fails while another part is quarantined
 	return nil
 }
+
+// RenameQuarantined ends the repair of a part, but keeps the damaged one under another name, in the place of an earlier one.
+func (l Layout) RenameQuarantined(part, name string) error {
+	if err := os.RemoveAll(l.quarantinePath(name)); err != nil {
+		return fmt.Errorf("deleting what was damaged: %w", err)
+	}
+	if err := os.Rename(l.quarantinePath(part), l.quarantinePath(name)); err != nil {
+		return fmt.Errorf("setting aside what is damaged: %w", err)
+	}
+	return durable.SyncDir(l.Damaged())
+}

@@ -1,12 +1,13 @@
 package evidence
 
 import (
-	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
+	"vigie/cluster/audit"
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -109,11 +110,15 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 		return nil, err
 	}
 	c, err := s.nextCheckpoint(log, last, upTo)
+	if slices.ContainsFunc(log.Gaps(), func(g audit.Gap) bool { return g.First == last.Last+1 }) {
+		s.Trails.Mend(ctx) // An event that comes back after its checkpoint can't be proved.
+		c, err = s.nextCheckpoint(log, last, upTo)
+	}
 	if err != nil {
 		return nil, err
 	}
 	p := &c.Checkpoint
-	canWait := p.Root == nil && !all && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies
+	canWait := p.Root == nil && !all && p.Last >= upTo && p.Last-p.First+1 < checkpointPage && len(c.Tallies) < watchlist.MaxTallies
 	if p.Last == 0 || canWait {
 		index, _ := s.Replica.FSM.Stamp()
 		return &CheckpointReply{Index: index, After: last.Number, Since: c.Tallies}, nil
@@ -122,6 +127,9 @@ func (s *Service) advanceCheckpoints(ctx context.Context, log heldLog, upTo uint
 	if p.Root == nil {
 		if p.Root, p.Head, err = log.HashRange(p.First, p.Last); err != nil {
 			return nil, err
+		}
+		if !s.Replica.HasOtherVoter() {
+			_ = log.KeepLeaves(p) // A full disk must not keep evidence back.
 		}
 	}
 	r, err := s.Propose(ctx, command.New(string(s.Self), c))
@@ -152,7 +160,7 @@ func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, up
 	if err != nil {
 		return c, err
 	}
-	breaksChain := len(events) > 0 && last.Last > 0 && !bytes.Equal(events[0].Prev, last.Head)
+	breaksChain := len(events) > 0 && last.Last > 0 && !audit.HashesAgree(events[0].Prev, last.Head)
 	if last.Last > log.Count() || breaksChain {
 		s.Log.Error("THE AUDIT LOG IS NOT THE ONE THAT THE OTHER NODES REMEMBER: it was begun anew, or changed",
 			"event", "audit_changed", "remembered", last.Last)
@@ -164,10 +172,21 @@ func (s *Service) nextCheckpoint(log heldLog, last watchlist.AuditCheckpoint, up
 	if len(events) == 0 {
 		return c, nil
 	}
-	events = tallySearches(events, &c)
+	events = tallySearches(cutAtGap(events), &c)
 	end := &events[len(events)-1]
 	c.Checkpoint = watchlist.AuditCheckpoint{Node: log.id, First: events[0].Seq, Last: end.Seq, Until: end.Time}
 	return c, nil
+}
+
+// cutAtGap returns the first events, which are all sound or all lost. A gap gets checkpoints of its own, because another copy may hold
+// the true events, and could then prove none of their neighbours.
+func cutAtGap(events []watchlist.AuditEvent) []watchlist.AuditEvent {
+	for i := range events {
+		if audit.IsLost(&events[i]) != audit.IsLost(&events[0]) {
+			return events[:i]
+		}
+	}
+	return events
 }
 
 // tallySearches adds the searches among events to c, per month and post. It returns the events that fit into c.

@@ -32,6 +32,7 @@ func (s *Service) nextCopyCheckpoint(log heldLog, last watchlist.AuditCheckpoint
 	if err != nil || len(events) == 0 {
 		return c, err
 	}
+	events = cutAtGap(events)
 	if log.post != "" {
 		now := s.Trails.Now()
 		earliest := now.AddDate(-maxTallyYears, 0, 0).UnixMilli()

@@ -26,6 +26,11 @@ type inquiry struct {
 	isJournal bool
 }
 
+// mayLieIn reports whether a gap may have held events of the period.
+func (q *inquiry) mayLieIn(g *audit.Gap) bool {
+	return g.Until >= q.from && (q.until == 0 || g.From < q.until)
+}
+
 // lookup takes the newest events that have one of the terms and match.
 type lookup struct {
 	terms   []audit.Term
@@ -80,6 +85,9 @@ func (x *excerpt) pickEvents(ctx context.Context) {
 	for _, l := range x.lookups(x.log.post) {
 		chosen := newSelection(x.entry, l.limit)
 		for e, err := range x.log.Find(ctx, x.first, x.last, l.terms...) {
+			if gap := audit.FindGap(err); gap != nil && !x.mayLieIn(gap) {
+				continue
+			}
 			if err != nil {
 				x.damage = err
 			} else if l.matches(e) && !chosen.add(e) {

@@ -45,6 +45,9 @@ type copiesFile struct {
 
 // Copies stores an edge post's copies of its records at home. On other nodes it stays empty. It is safe for concurrent use.
 type Copies struct {
+	// WereLost tells that OpenCopies could read neither the file nor its mirror.
+	WereLost bool
+
 	path   string
 	sealer registry.Sealer
 
@@ -56,18 +59,17 @@ type Copies struct {
 // OpenCopies reads the file, which need not exist. A file that can't be read is fetched from the home again.
 func OpenCopies(path string, sealer registry.Sealer, log *slog.Logger) *Copies {
 	c := &Copies{path: path, sealer: sealer}
-	if err := c.read(); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		c.file = copiesFile{}
+	usedMirror, err := durable.ReadMirrored(path, c.decode)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		c.file, c.WereLost = copiesFile{}, true
 		log.Error("this post's copies of its records can't be read; it decides no case until its home has sent them again", "error", err)
+	} else if usedMirror {
+		log.Warn("this post's records were mended from their second copy. Check the disk", "event", "disk_mended", "part", "records")
 	}
 	return c
 }
 
-func (c *Copies) read() error {
-	sealed, err := os.ReadFile(c.path)
-	if err != nil {
-		return err
-	}
+func (c *Copies) decode(sealed []byte) error {
 	plain, err := c.sealer.Open(sealed, []byte(copiesLabel))
 	if err != nil {
 		return err
@@ -116,7 +118,10 @@ func (c *Copies) write(plain []byte) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	return errors.Join(durable.WriteFile(c.path, sealed, 0o600), durable.SyncDir(filepath.Dir(dir)))
+	if err := durable.WriteFile(c.path, sealed, 0o600); err != nil {
+		return err
+	}
+	return errors.Join(durable.WriteMirror(c.path, sealed), durable.SyncDir(filepath.Dir(dir)))
 }
 
 // Reseal writes the file again with the sealer's present key, if there is one.

@@ -8,6 +8,7 @@ import (
 
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // placesEpoch is the Unix time from which local places are counted, two a second. They then lie above every replicated place at the
@@ -96,7 +97,9 @@ func (v *View) applyFinding(records recordSet, f *watchlist.Finding) error {
 	if err != nil {
 		return err
 	}
-	if f.Basis != nil {
+	if f.Basis != nil && v.hasLevel(command.ChronologyReader) {
+		stop.TakeInOrder(f, at)
+	} else if f.Basis != nil {
 		stop.Take(f, at)
 	} else if f.Step != nil {
 		// The verdict takes effect only in the cluster. Until then it shows that somebody waits, or has been let go.

@@ -9,12 +9,16 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // Config is what a View needs of its node.
 type Config struct {
+	// Losses lists what damage may have cost the node lately.
+	Losses func() []loss.Loss
+
 	Log      *slog.Logger
 	Country  watchlist.Country
 	Registry *registry.Store
@@ -157,12 +161,14 @@ func (v *View) DecidesAlone() bool {
 }
 
 // HasStops reports whether this node and the cluster that stores its records have both reached command.StopsReader.
-func (v *View) HasStops() bool {
-	if v.IsEdgePost() && v.Copies.snapshot().HomeLevel < command.StopsReader {
+func (v *View) HasStops() bool { return v.hasLevel(command.StopsReader) }
+
+func (v *View) hasLevel(least uint16) bool {
+	if v.IsEdgePost() && v.Copies.snapshot().HomeLevel < least {
 		return false
 	}
 	level, err := v.Registry.Reader()
-	return err == nil && level >= command.StopsReader
+	return err == nil && level >= least
 }
 
 // IsAppointed reports whether an account with a role of the second line counts as such. At an edge post the home decides that.
@@ -208,3 +214,6 @@ func (v *View) findPostAccount(post, id string) watchlist.PostAccount {
 	}
 	return watchlist.PostAccount{}
 }
+
+// ListLosses says what the records may lack because of damage.
+func (v *View) ListLosses() []loss.Loss { return v.Losses() }

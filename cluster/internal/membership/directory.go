@@ -54,6 +54,7 @@ type Directory struct {
 
 // LoadDirectory returns the directory of the node self, with the member list that a peer sent in an earlier run, or at the join.
 // moved is cluster.Config.Moved. The directory writes nothing before SaveTo.
+// With an error the directory is usable, and goes by the registry alone.
 func LoadDirectory(dir datadir.Layout, reg Registry, self watchlist.NodeID, moved map[string]string) (*Directory, error) {
 	d := &Directory{reg: reg, self: self, unknown: make(chan struct{}, 1), moved: moved}
 	raw, err := os.ReadFile(dir.IdentityFile(datadir.RosterFile))
@@ -61,11 +62,11 @@ func LoadDirectory(dir datadir.Layout, reg Registry, self watchlist.NodeID, move
 		return d, nil
 	}
 	if err != nil {
-		return nil, fmt.Errorf("reading the saved member list: %w", err)
+		return d, fmt.Errorf("reading the saved member list: %w", err)
 	}
 	var saved datadir.Roster
 	if err := command.Unmarshal(raw, &saved); err != nil {
-		return nil, fmt.Errorf("the saved member list is damaged: %w", err)
+		return d, fmt.Errorf("the saved member list is damaged: %w", err)
 	}
 	d.Adopt(saved)
 	return d, nil

@@ -15,6 +15,7 @@ import (
 
 	"vigie/cluster/blob"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/internal/wallclock"
@@ -22,6 +23,7 @@ import (
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/internal/durable"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -33,6 +35,11 @@ type RestoreSource interface {
 	// Rest hands over the blobs, and the files of the audit log with the key that
 	// opens them (AuditKeyName). Files of the logs of earlier restores have a folder in their name.
 	Rest(blob func(plain []byte) error, auditFile func(name string, b []byte) error) error
+}
+
+// travellerSource is a RestoreSource whose Rest also hands over the travellers of hits.
+type travellerSource interface {
+	OnTraveller(take func(encoded []byte) error)
 }
 
 // AuditKeyName names the key among the files of an audit log that was backed up.
@@ -199,7 +206,7 @@ func listAdmitted(tmp datadir.Layout, id *datadir.Identity) (*registry.Admitted,
 	return admitted, errors.Join(err, reg.Close())
 }
 
-// restoreFiles takes over the blobs and the old audit log, and gives that one's key.
+// restoreFiles takes over the blobs, the travellers of hits and the old audit log, and gives that one's key.
 func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, log *slog.Logger) (key []byte, err error) {
 	blobs, err := blob.Open(tmp.Blobs(), blob.Options{Sealer: id.NodeKey, Logger: log})
 	if err != nil {
@@ -208,6 +215,13 @@ func restoreFiles(tmp datadir.Layout, id *datadir.Identity, src RestoreSource, l
 	defer blobs.Close()
 	if err := os.MkdirAll(tmp.AuditBefore(), 0o700); err != nil {
 		return nil, fmt.Errorf("making a folder: %w", err)
+	}
+	if source, ok := src.(travellerSource); ok {
+		travellers, err := referral.OpenStore(tmp.Referrals(), id.NodeKey)
+		if err != nil {
+			return nil, err
+		}
+		source.OnTraveller(travellers.Restore)
 	}
 	err = src.Rest(
 		func(plain []byte) error { return blobs.Accept(blob.Name(plain), plain) },
@@ -281,6 +295,6 @@ func restoreCopies(ctx context.Context, dir datadir.Layout, id *datadir.Identity
 	if err != nil {
 		return err
 	}
-	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log}
+	store := &trail.Store{Dir: dir.AuditCopies(), Key: key, Log: log, ReportLoss: func(loss.Loss) {}} // The store logs it.
 	return errors.Join(store.Reseal(ctx, key.Current), store.Close())
 }

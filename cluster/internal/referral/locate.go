@@ -169,9 +169,13 @@ func (s *Service) askMember(ctx context.Context, member watchlist.NodeID, st sto
 	if !hasSearched && !s.Reachable(member) {
 		return nil, watchlist.ErrMemberAway
 	}
-	const maxCorrected = 2 * watchlist.MaxAttachment
 	return collectFiles(st, member, func(id watchlist.AdjudicationID) (*watchlist.Attachment, error) {
-		a := &watchlist.Attachment{}
-		return a, rpc.PostLimit(ctx, s.Net.Client(), member, pathAttachment, id, a, maxCorrected)
+		return s.fetchFile(ctx, member, id)
 	})
+}
+
+func (s *Service) fetchFile(ctx context.Context, member watchlist.NodeID, id watchlist.AdjudicationID) (*watchlist.Attachment, error) {
+	const maxCorrected = 2 * watchlist.MaxAttachment
+	a := &watchlist.Attachment{}
+	return a, rpc.PostLimit(ctx, s.Net.Client(), member, pathAttachment, id, a, maxCorrected)
 }

@@ -59,6 +59,9 @@ func parseName(name string) (f file, ok bool) {
 
 // Store holds attachments as sealed files in one folder. It is safe for concurrent use.
 type Store struct {
+	// OnDamage is told of each file that turns out damaged or gone. Set it before the store is shared.
+	OnDamage func(watchlist.AdjudicationID)
+
 	dir    string
 	sealer Sealer
 
@@ -68,8 +71,10 @@ type Store struct {
 }
 
 // OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
-func OpenStore(dir string, sealer Sealer) (*Store, error) {
-	s := &Store{dir: dir, sealer: sealer, files: map[watchlist.AdjudicationID]file{}}
+func OpenStore(dir string, sealer Sealer) (*Store, error) { return openStore(dir, sealer, shred) }
+
+func openStore(dir string, sealer Sealer, eraseLeftover func(path string) error) (*Store, error) {
+	s := &Store{dir: dir, sealer: sealer, files: map[watchlist.AdjudicationID]file{}, OnDamage: func(watchlist.AdjudicationID) {}}
 	list, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("listing the attachments of referrals: %w", err)
@@ -79,7 +84,7 @@ func OpenStore(dir string, sealer Sealer) (*Store, error) {
 			s.files[f.record] = f
 			s.corrected = append(s.corrected, f.record)
 		} else if strings.HasPrefix(item.Name(), ".") && item.Type().IsRegular() { // a temporary file of durable.WriteFile
-			if err := shred(filepath.Join(dir, item.Name())); err != nil {
+			if err := eraseLeftover(filepath.Join(dir, item.Name())); err != nil {
 				return nil, fmt.Errorf("erasing a half-written attachment: %w", err)
 			}
 		}
@@ -140,6 +145,9 @@ func (s *Store) add(a *watchlist.Attachment) error {
 	}
 	if f, ok := s.files[a.Record]; ok {
 		stored, err := s.read(f)
+		if errors.Is(err, errDamaged) {
+			return s.write(f, a)
+		}
 		if err != nil || !addPart(stored, a) {
 			return err
 		}
@@ -191,14 +199,18 @@ func (s *Store) get(id watchlist.AdjudicationID) (*watchlist.Attachment, error) 
 	return s.read(f)
 }
 
+// errDamaged lets a case go on as one without an attachment.
+var errDamaged = fmt.Errorf("the attachment is damaged: %w", watchlist.ErrNotFound)
+
 func (s *Store) read(f file) (*watchlist.Attachment, error) {
 	sealed, err := os.ReadFile(s.path(f))
-	if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, syscall.EIO) {
 		return nil, fmt.Errorf("reading an attachment: %w", err)
 	}
 	plain, err := s.sealer.Open(sealed, associatedData(f.record))
 	if err != nil {
-		return nil, fmt.Errorf("opening the seal of attachment %s: %w", f.name(), err)
+		s.OnDamage(f.record)
+		return nil, errDamaged
 	}
 	a := &watchlist.Attachment{}
 	return a, rpc.Decode(plain, a)

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"log/slog"
+	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -88,6 +90,40 @@ func (q *Quarantine) reportRepair(text, part string, index uint64, begin time.Ti
 	q.log.Warn(text, "event", "repaired", "part", part, "index", index, "took_ms", time.Since(begin).Milliseconds())
 }
 
+// OpenReplica is replica.Open for a node that starts. It gives no replica whose registry is missing or damaged. The caller
+// must stop a replica that comes with an error.
+func (q *Quarantine) OpenReplica(rc replica.Config) (*replica.Replica, error) {
+	if err := q.checkRegistryExists(); err != nil {
+		return nil, err
+	}
+	rc.Repairing = q.IsRepairing()
+	rc.PreloadLog = !rc.Repairing
+	rc.VerifyRegistry = true
+	rep, err := replica.Open(rc)
+	if err != nil {
+		return nil, err
+	}
+	if setup, err := rep.Registry.Cluster(); err == nil && setup.Origin.Country != rc.Identity.Setup.Origin.Country {
+		return rep, fmt.Errorf("%w: it names another country than the registry", datadir.ErrIdentityDamaged)
+	}
+	if !rc.Repairing || !q.canReplaceLog(rep.Registry) {
+		return rep, nil
+	}
+	return rep, q.replaceLog(rc, rep.Registry)
+}
+
+// checkRegistryExists fails for a node that has run, and whose registry is gone or empty. It would otherwise answer from each state
+// that it passes while it reads its log again.
+func (q *Quarantine) checkRegistryExists() error {
+	info, err := os.Stat(q.dir.Registry())
+	isGone := errors.Is(err, fs.ErrNotExist) || (err == nil && info.Size() == 0)
+	if _, err := os.Stat(q.dir.Audit()); err != nil || !isGone || q.dir.Quarantined(q.dir.Registry()) {
+		return nil
+	}
+	// The empty file is what goes into quarantine.
+	return errors.Join(fmt.Errorf("the registry is missing or empty: %w", registry.ErrCorrupt), os.WriteFile(q.dir.Registry(), nil, 0o600))
+}
+
 // HandleRegistryError sets a registry aside that a start found damaged: snapshot and log hold all of it.
 func (q *Quarantine) HandleRegistryError(err error) error {
 	if !errors.Is(err, registry.ErrCorrupt) {
@@ -97,10 +133,11 @@ func (q *Quarantine) HandleRegistryError(err error) error {
 }
 
 // HandleRaftError sets log and snapshots aside that a start found damaged, if there are other voters
-// to get the state from.
+// to get the state from, or if the node is an edge post.
 func (q *Quarantine) HandleRaftError(ctx context.Context, rep *replica.Replica, others []watchlist.Member, err error) error {
 	voter := func(m watchlist.Member) bool { return m.Role == watchlist.NodeVoter }
-	if !slices.ContainsFunc(others, voter) {
+	isPost := len(others) == 0 && q.canReplaceLog(rep.Registry)
+	if !slices.ContainsFunc(others, voter) && !isPost {
 		return err
 	}
 	if logDamaged(err) || rep.Snapshots != nil && rep.VerifySnapshot(ctx) != nil && ctx.Err() == nil {

@@ -42,6 +42,7 @@ func (s *Scrubber) askRemake(ctx context.Context) error {
 // holds all that is committed.
 func (s *Scrubber) AwaitRegistry(ctx context.Context) error {
 	if !s.Dir.Quarantined(s.Dir.Registry()) {
+		s.awaitOwnLog(ctx)
 		return nil
 	}
 	begin := time.Now()
@@ -64,6 +65,20 @@ func (s *Scrubber) AwaitRegistry(ctx context.Context) error {
 	}
 	s.Quarantine.reportRepair("the registry was made anew", partRegistry, s.Replica.FSM.Applied(), begin)
 	return nil
+}
+
+// awaitOwnLog lets the only voter apply the commands that its registry lacks before it answers, as when bbolt has fallen back to the
+// transaction before a damaged one. If it can't, as on a full disk, it answers from the earlier state, under that state's stamp.
+func (s *Scrubber) awaitOwnLog(ctx context.Context) {
+	last, err := s.Replica.LastCommand(s.Replica.Raft.LastIndex())
+	if err != nil || s.Replica.HasOtherVoter() || last <= s.Replica.FSM.Applied() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, 10*s.Heartbeat)
+	defer cancel()
+	if err := s.Replica.FSM.WaitApplied(ctx, last); err != nil {
+		s.Log.Warn("the last changes in the raft log are not applied yet", "index", last, "error", err)
+	}
 }
 
 // scrubLog reads the raft log back, and has a snapshot take the place of a damaged one. That is

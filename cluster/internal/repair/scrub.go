@@ -28,7 +28,11 @@ const (
 
 // RejoinSteps is the way back for a node that can't repair itself.
 const RejoinSteps = "take this node out ('vigie cluster remove' on another one), move what its data folder holds elsewhere, since its " +
-	"audit log is there alone, and join it again; 'vigie fsck' tells more"
+	"last audit events may be there alone, and join it again; 'vigie fsck' tells more"
+
+// replaceSteps is the way back for an edge post.
+const replaceSteps = "If this is an edge post: keep its data folder, which may hold unsent verdicts, run " +
+	"'vigie cluster post replace NAME' at its home, and join again with the invitation that it prints."
 
 // firstScrub is how long after the start the first scrub begins, so that it does not
 // hold up what the start still has to do, and how long after one that could not mend.
@@ -178,9 +182,13 @@ func (s *Scrubber) snapshotAnew(ctx context.Context) error {
 // RejoinAdvice says what to do about an error of Open that means that the node's
 // data can't be trusted any more and that it can't repair them, "" for others.
 func RejoinAdvice(err error) string {
+	if errors.Is(err, datadir.ErrIdentityDamaged) {
+		return "Put the file back from a copy, if you have one. " + replaceSteps + " If it is one of several nodes: " + RejoinSteps +
+			". If it is the only one: 'vigie restore'."
+	}
 	if !logDamaged(err) && !errors.Is(err, registry.ErrCorrupt) {
 		return ""
 	}
 	return "Check the disk. If other nodes hold the list: " + RejoinSteps + ". If no other node is left, keep the folder: " +
-		"'vigie backup' still saves what a sound registry holds, for 'vigie restore'."
+		"'vigie backup' still saves what a sound registry holds, for 'vigie restore'. " + replaceSteps
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+	"golang.org/x/sync/errgroup"
 
 	"vigie/cluster/disk"
 	"vigie/cluster/fsm"
@@ -70,6 +71,8 @@ type Config struct {
 	SegmentSize int
 	// PreloadLog makes Open read the raft log while it rebuilds the indexes.
 	PreloadLog bool
+	// VerifyRegistry makes Open compare all records with the state hash meanwhile.
+	VerifyRegistry bool
 	// Repairing means that the log was quarantined, so the log may end before the registry does.
 	Repairing bool
 }
@@ -129,8 +132,12 @@ func Open(rc Config) (r *Replica, err error) {
 	if rc.OnRegistry != nil {
 		rc.OnRegistry(reg)
 	}
+	var verifying errgroup.Group
+	if rc.VerifyRegistry {
+		verifying.Go(func() error { return reg.Verify(context.Background()) })
+	}
 	f, err := fsm.New(reg, rc.Identity.ClusterKey, rc.Indexes, rc.Logger)
-	if err != nil {
+	if err := errors.Join(err, verifying.Wait()); err != nil {
 		return nil, errors.Join(err, reg.Close())
 	}
 	return &Replica{FSM: f, Registry: reg, cfg: rc, opening: opening}, nil

@@ -58,7 +58,10 @@ func (a *advance) addHits(ctx context.Context, log *audit.Log, unsent uint64) er
 	var seqs []uint64
 	var queries []audit.Term
 	for e, err := range log.Find(ctx, max(unsent, a.seen+1), count, audit.ByHit()) {
-		if err != nil || len(seqs) == maxAdvance {
+		if err != nil {
+			continue // The backlog brings what is known of a gap.
+		}
+		if len(seqs) == maxAdvance {
 			break
 		}
 		seqs, queries = append(seqs, e.Seq), append(queries, audit.ByQuery(e.Query))

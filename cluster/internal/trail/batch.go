@@ -40,6 +40,8 @@ type Batch struct {
 	IsOldest bool `cbor:"7,keyasint,omitempty"`
 	// IsAdvance tells that the events are those of hits, sent ahead of a backlog in a chain of their own.
 	IsAdvance bool `cbor:"8,keyasint,omitempty"`
+	// Repair takes the place of all other fields. Only a home of feature level 12 takes it.
+	Repair *Repair `cbor:"9,keyasint,omitempty"`
 
 	// next is the number after the last event. Only the sender knows it.
 	next uint64
@@ -52,6 +54,9 @@ type Receipt struct {
 	IsExpired bool `cbor:"2,keyasint,omitempty"`
 	// Marks are places in what the receiver holds. The sender goes on after the last one that is in its own log.
 	Marks []Mark `cbor:"3,keyasint,omitempty"`
+	// Gaps changes with the gaps in a home's copies of a post's log, and is 0 without any. Repair answers that of the batch.
+	Gaps   uint32 `cbor:"4,keyasint,omitempty"`
+	Repair Repair `cbor:"5,keyasint,omitzero"`
 }
 
 // Mark is an event's number with the beginning of its chain hash.
@@ -77,12 +82,16 @@ func joinEvents(events [][]byte) (joined []byte) {
 	return joined
 }
 
-func (b *Batch) readDictionary(log chain) ([]byte, error) {
+// readDictionary also reports whether the dictionary is usable. With a gap it is not, since the other side may hold the true event.
+func (b *Batch) readDictionary(log chain) (dictionary []byte, isUsable bool, _ error) {
 	if b.Context == 0 {
-		return nil, nil
+		return nil, true, nil
 	}
 	events, err := log.ReadCanonical(b.First-b.Context, b.First-1, maxPlain)
-	return joinEvents(events), err
+	if err != nil || slices.ContainsFunc(events, audit.IsPlaceholder) {
+		return nil, false, err
+	}
+	return joinEvents(events), true, nil
 }
 
 func (b *Batch) pack(events [][]byte, dictionary []byte) error {

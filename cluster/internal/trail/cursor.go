@@ -1,10 +1,12 @@
 package trail
 
 import (
-	"bytes"
 	"errors"
+	"slices"
 	"sync"
 	"time"
+
+	"vigie/cluster/audit"
 )
 
 // maxRefusals is how often in a row a receiver may name another place before that is an error.
@@ -25,12 +27,6 @@ func (c *cursor) forget() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.isKnown = c.log.Count() == 0 // Nobody holds anything of an empty log.
-}
-
-func (c *cursor) skipRest() {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.next, c.isKnown = c.log.Count()+1, true
 }
 
 // findNext returns the first event that the receiver is not known to hold.
@@ -67,11 +63,19 @@ func (c *cursor) makeBatch(maxBytes int) (b Batch, err error) {
 	if c.refusals == 0 {
 		b.Context = min(maxContext, b.First-oldest)
 	}
-	dictionary, errDictionary := b.readDictionary(c.log)
+	dictionary, isUsable, errDictionary := b.readDictionary(c.log)
 	events, err := c.log.ReadCanonical(b.First, count, maxBytes)
 	if err := errors.Join(errDictionary, err); err != nil {
 		return b, err
 	}
+	if !isUsable {
+		b.Context = 0
+	}
+	// A gap travels in batches of its own. A receiver of an earlier release refuses those, and so still gets all before the gap.
+	if end := slices.IndexFunc(events, func(e []byte) bool { return audit.IsPlaceholder(e) != audit.IsPlaceholder(events[0]) }); end > 0 {
+		events = events[:end]
+	}
+	b.Prev = audit.FindPrev(events[0])
 	b.next += uint64(len(events))
 	b.IsOldest, b.Rest = b.First == oldest, count+1-b.next
 	err = b.pack(events, dictionary)
@@ -99,7 +103,7 @@ func (c *cursor) takeReceipt(b Batch, r Receipt) error {
 		if m.Seq < c.next || m.Seq > c.log.Count() {
 			continue
 		}
-		if own, err := c.log.ReadHash(m.Seq); err == nil && bytes.HasPrefix(own, m.Hash) {
+		if own, err := c.log.ReadHash(m.Seq); err == nil && audit.HashesAgree(own, m.Hash) {
 			c.next = m.Seq + 1
 		}
 	}

@@ -63,6 +63,10 @@ func (s *Service) ReceiveFromPost(ctx context.Context, post *watchlist.EdgePost,
 		return Receipt{}, errors.New("the post is not in service")
 	}
 	d := delivery{Source: watchlist.NodeID(post.Feed), Batch: b, CurrentAt: s.Now().UnixMilli()}
+	if b.Repair != nil {
+		answer, err := s.serveRepair(ctx, repairRequest{d.Source, *b.Repair})
+		return Receipt{Repair: answer, Gaps: s.listHoldings(&d).markGaps()}, err
+	}
 	var size int64
 	for _, c := range s.List() {
 		if c.Source == d.Source {
@@ -78,7 +82,9 @@ func (s *Service) ReceiveFromPost(ctx context.Context, post *watchlist.EdgePost,
 		return Receipt{}, errors.New("the other nodes may hold the post's earlier events")
 	}
 	defer wait.Wake(s.news)
-	return s.receive(ctx, d)
+	receipt, err := s.receive(ctx, d)
+	receipt.Gaps = s.listHoldings(&delivery{Source: d.Source}).markGaps()
+	return receipt, err
 }
 
 func (s *Service) receive(ctx context.Context, d delivery) (Receipt, error) {
@@ -146,9 +152,9 @@ func (s *Service) placeBatch(ctx context.Context, d *delivery) (Receipt, error) 
 	if len(b.Events) == 0 {
 		return Receipt{IsTaken: true}, nil
 	}
-	dictionary, err := b.readDictionary(anchor)
-	if err != nil {
-		return Receipt{}, err
+	dictionary, isUsable, err := b.readDictionary(anchor)
+	if !isUsable {
+		return Receipt{Marks: held.listMarks()}, err
 	}
 	events, err := b.unpack(dictionary)
 	if err != nil {
@@ -169,6 +175,9 @@ func (s *Service) storeEvents(ctx context.Context, d *delivery, seq uint64, even
 	first, err := (&audit.Proved{Event: events[0], Seq: seq}).Open()
 	if err != nil {
 		return Receipt{}, ErrMalformed
+	}
+	if err := s.reportSentGap(ctx, d.Source, seq, events); err != nil {
+		return Receipt{}, err
 	}
 	copies := s.listOf(d.Source, d.Batch.IsAdvance)
 	for _, c := range copies {
@@ -230,15 +239,35 @@ func (s *Service) reportBreak(ctx context.Context, c *Copy, first *watchlist.Aud
 	return s.openIncident(ctx, c, what)
 }
 
-func (s *Service) openIncident(ctx context.Context, c *Copy, what string) error {
-	name := feed.ID(c.Source).Post()
-	if name == "" {
-		name = s.NameMember(c.Source)
+// reportSentGap opens an incident if events hold placeholders. It does not rely on their sender to report its own loss.
+func (s *Service) reportSentGap(ctx context.Context, source watchlist.NodeID, seq uint64, events [][]byte) error {
+	i := slices.IndexFunc(events, audit.IsPlaceholder)
+	if i < 0 {
+		return nil
 	}
-	s.Log.Error("AN AUDIT LOG HAS A GAP OR WAS REWRITTEN", "event", "audit_changed", "machine", name, "detail", what)
+	first := seq + uint64(i)
+	text := fmt.Sprintf("Its audit log has a gap from event %d on. Later events are kept. Check its disk, and who could reach it.", first)
+	return s.noteIncident(ctx, source, fmt.Sprint("gap-", first), text)
+}
+
+func (s *Service) openIncident(ctx context.Context, c *Copy, what string) error {
 	const advice = ". Both parts are kept. Find out who has replaced the machine's disk, its data folder or its audit folder."
+	return s.noteIncident(ctx, c.Source, c.Branch, what+advice)
+}
+
+// noteIncident adds a text to the incident about a machine's log, once for each id.
+func (s *Service) noteIncident(ctx context.Context, source watchlist.NodeID, id, text string) error {
+	name := s.nameMachine(source)
+	s.Log.Error("AN AUDIT LOG HAS A GAP OR WAS REWRITTEN", "event", "audit_changed", "machine", name, "detail", text)
 	return s.OpenCase(ctx, watchlist.Case{
-		Kind: watchlist.CaseIncident, Title: name + ": the audit log has a gap or was rewritten", Watch: "audit_trail:" + string(c.Source),
-		KnownAt: s.Now().UnixMilli(), Steps: []watchlist.CaseStep{{ID: c.Branch, Act: watchlist.CaseNote, Text: what + advice}},
+		Kind: watchlist.CaseIncident, Title: name + ": the audit log has a gap or was rewritten", Watch: "audit_trail:" + string(source),
+		KnownAt: s.Now().UnixMilli(), Steps: []watchlist.CaseStep{{ID: id, Act: watchlist.CaseNote, Text: text}},
 	})
+}
+
+func (s *Service) nameMachine(source watchlist.NodeID) string {
+	if post := feed.ID(source).Post(); post != "" {
+		return post
+	}
+	return s.NameMember(source)
 }

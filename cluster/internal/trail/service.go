@@ -49,6 +49,8 @@ type Service struct {
 	SpareBytes func() int64
 	OpenCase   func(context.Context, watchlist.Case) error
 	Now        func() time.Time
+	// ScrubEvery is that of cluster.Config.
+	ScrubEvery time.Duration
 
 	sources      sync.Map // of *sourceState
 	relays       sync.Map // of *relay
@@ -79,6 +81,8 @@ type flushRequest struct {
 func (s *Service) Register(control *http.ServeMux) {
 	s.news, s.contradicted = make(chan struct{}, 1), map[*Copy]bool{}
 	rpc.Handle(control, pathBatch, s.receive)
+	rpc.Handle(control, pathRepair, s.serveRepair)
+	s.Uplink.Init(s.Own, s.reportGaps)
 	rpc.Handle(control, pathFlush, func(ctx context.Context, in flushRequest) (bool, error) {
 		if !s.isOtherVoter(in.To) {
 			return false, nil
@@ -118,10 +122,12 @@ func (s *Service) findRelay(id watchlist.NodeID) *relay {
 	return r.(*relay)
 }
 
-// Run keeps the voters supplied until ctx ends.
+// Run keeps the voters supplied, and the logs on this node whole, until ctx ends.
 func (s *Service) Run(ctx context.Context) {
 	var relays sync.WaitGroup
 	defer relays.Wait()
+	relays.Go(func() { s.keepScrubbing(ctx) })
+	relays.Go(func() { s.keepMending(ctx) })
 	tick, review := time.NewTicker(relayEvery), time.NewTicker(reviewEvery)
 	defer tick.Stop()
 	defer review.Stop()

@@ -18,6 +18,7 @@ import (
 	"vigie/cluster/audit"
 	"vigie/cluster/feed"
 	"vigie/internal/durable"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -68,6 +69,8 @@ type Store struct {
 	Dir string
 	Key audit.Sealer
 	Log *slog.Logger
+	// ReportLoss is told of damage to any log on this node.
+	ReportLoss func(loss.Loss)
 
 	loading sync.Once
 	// unread is why a copy is neither open nor set aside.
@@ -91,10 +94,10 @@ func ListFolders(dir string) (names []string, _ error) {
 }
 
 func (s *Store) makeOptions(c *Copy) audit.Options {
-	return audit.Options{Sealer: s.Key, Node: c.Source, Logger: s.Log}
+	return audit.Options{Sealer: s.Key, Node: c.Source, Logger: s.Log, PassesDamage: true}
 }
 
-// load opens the copies. A damaged one is set aside, so that the other machines send it again.
+// load opens the copies. One of which nothing can be read is set aside, so that the other machines send it again.
 func (s *Store) load() {
 	scratch, _ := filepath.Glob(filepath.Join(s.Dir, scratchPrefix+"*"))
 	for _, dir := range scratch {
@@ -115,6 +118,7 @@ func (s *Store) load() {
 		if errors.As(err, new(*audit.CorruptError)) {
 			aside := DamagedPrefix + name + "-" + rand.Text() // The same copy may have been damaged before.
 			err = os.Rename(dir, filepath.Join(s.Dir, aside))
+			s.ReportLoss(loss.Loss{Kind: loss.AuditCopy, Place: fmt.Sprintf("%.150s", aside)})
 		}
 		s.unread = errors.Join(s.unread, err)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/audit"
 	"vigie/cluster/seal"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -27,6 +28,7 @@ type world struct {
 	uplink    *Uplink
 	now       time.Time
 	incidents int
+	losses    []loss.Loss
 }
 
 func (w *world) check(err error) {
@@ -45,6 +47,8 @@ func newWorld(t *testing.T) *world {
 		SpareBytes: func() int64 { return 1 << 30 }, Others: func() []watchlist.Member { return nil },
 		OpenCase: func(context.Context, watchlist.Case) error { w.incidents++; return nil },
 	}
+	w.home.Uplink = &Uplink{}
+	w.home.ReportLoss = func(l loss.Loss) { w.losses = append(w.losses, l) }
 	w.home.Register(http.NewServeMux())
 	t.Cleanup(func() { w.home.Close() })
 	w.startPost(t.TempDir())
@@ -53,13 +57,14 @@ func newWorld(t *testing.T) *world {
 
 func (w *world) startPost(dir string) {
 	log, err := audit.Open(dir, audit.Options{
-		Sealer: w.key, Logger: w.home.Log, SegmentSize: 8 << 10,
+		Sealer: w.key, Logger: w.home.Log, SegmentSize: 8 << 10, PassesDamage: true,
 		Now: func() time.Time { return w.now },
 	})
 	w.check(err)
 	w.Cleanup(func() { log.Close() })
 	w.dir, w.log, w.uplink = dir, log, &Uplink{}
-	w.uplink.Init([]OwnLog{{Log: log}})
+	w.uplink.Init([]OwnLog{{Log: log}}, func() {})
+	w.uplink.HomeMends.Store(true)
 }
 
 func (w *world) search(count int) (last watchlist.QueryID) {
@@ -208,7 +213,7 @@ func TestDamagedCopiesAreSentAgainAndExpire(t *testing.T) {
 		for _, f := range files {
 			w.check(os.WriteFile(filepath.Join(dir, f.Name), make([]byte, 4096), 0o600))
 		}
-		w.home.Store = &Store{Dir: w.home.Dir, Key: w.key, Log: w.home.Log}
+		w.home.Store = &Store{Dir: w.home.Dir, Key: w.key, Log: w.home.Log, ReportLoss: w.home.ReportLoss}
 		w.uplink.Forget()
 		w.expect(1, 3, 0)
 	}

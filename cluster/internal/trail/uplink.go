@@ -3,7 +3,6 @@ package trail
 import (
 	"context"
 	"encoding/base64"
-	"errors"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -55,16 +54,27 @@ type Uplink struct {
 	misses   atomic.Int32
 	isUrgent atomic.Bool
 
+	// logs are those of cursors. reportGaps is called before they are mended.
+	logs       holdings
+	reportGaps func()
+	// homeGaps is the last Receipt.Gaps, and tried the result of markGaps after the last repair.
+	homeGaps atomic.Uint32
+	tried    atomic.Uint64
+	// HomeMends tells that the home has the feature level for a Repair.
+	HomeMends atomic.Bool
+
 	size    batchSize
 	advance *advance
 	ahead   *cursor
 }
 
 // Init sets the logs, of which the first is the one that is written.
-func (u *Uplink) Init(logs []OwnLog) {
+func (u *Uplink) Init(logs []OwnLog, reportGaps func()) {
+	u.reportGaps = reportGaps
 	for _, l := range slices.Backward(logs) {
 		u.log, u.own = l.Log, &cursor{log: l.Log}
 		u.cursors = append(u.cursors, u.own)
+		u.logs = append(u.logs, l.Log)
 	}
 	u.Forget()
 }
@@ -96,6 +106,7 @@ func (u *Uplink) CountOverdue() (count uint64) {
 // Forget has the home asked again what it holds. After a failure another of its nodes may answer, or a restored one.
 func (u *Uplink) Forget() {
 	u.carried.Store(0)
+	u.tried.Store(0)
 	for _, c := range u.cursors {
 		c.forget()
 	}
@@ -123,6 +134,7 @@ func (u *Uplink) Carry() (header string, settle func(answer string)) {
 			u.misses.Add(1)
 		} else {
 			u.misses.Store(0)
+			u.homeGaps.Store(r.Gaps)
 		}
 	}
 }
@@ -131,7 +143,26 @@ func (u *Uplink) Carry() (header string, settle func(answer string)) {
 func (u *Uplink) IsDue() bool {
 	next, _ := u.own.findNext()
 	areMany := u.log.Count()+1 >= max(next, u.carried.Load())+manyEvents
-	return areMany || u.isUrgent.Load() || u.misses.Load() >= maxMisses || u.findEarlier() != nil
+	return areMany || u.isUrgent.Load() || u.misses.Load() >= maxMisses || u.findEarlier() != nil || u.hasNewGaps()
+}
+
+// markGaps returns a number that changes with the gaps at this post and at its home, or 0 without any.
+func (u *Uplink) markGaps() uint64 { return uint64(u.homeGaps.Load())<<32 | uint64(u.logs.markGaps()) }
+
+func (u *Uplink) hasNewGaps() bool {
+	mark := u.markGaps()
+	return u.HomeMends.Load() && mark != 0 && mark != u.tried.Load()
+}
+
+// mend has post and home fill each other's gaps. After a failure it waits for the next Forget, so that it holds back no event.
+func (u *Uplink) mend(send func(Batch) (Receipt, error)) error {
+	u.reportGaps()
+	err := u.logs.mendWith(func(out Repair) (Repair, error) {
+		r, err := send(Batch{Repair: &out})
+		return r.Repair, err
+	})
+	u.tried.Store(u.markGaps())
+	return err
 }
 
 // Send sends all that waits, and what follows shortly. It leaves the link idle for half of the time.
@@ -160,7 +191,17 @@ func (u *Uplink) Send(ctx context.Context, send func(Batch) (Receipt, error)) er
 }
 
 // sendNext sends one batch of the backlog, after the events of hits that lie far behind it.
-func (u *Uplink) sendNext(ctx context.Context, send func(Batch) (Receipt, error)) error {
+func (u *Uplink) sendNext(ctx context.Context, sendHome func(Batch) (Receipt, error)) error {
+	send := func(b Batch) (Receipt, error) {
+		r, err := sendHome(b)
+		if err == nil {
+			u.homeGaps.Store(r.Gaps)
+		}
+		return r, err
+	}
+	if u.hasNewGaps() {
+		return u.mend(send)
+	}
 	wasUrgent := u.isUrgent.Swap(false)
 	next, isKnown := u.own.findNext()
 	if isKnown && u.CountOverdue() > longBacklog {
@@ -169,9 +210,6 @@ func (u *Uplink) sendNext(ctx context.Context, send func(Batch) (Receipt, error)
 	c := u.findEarlier()
 	if c != nil && isKnown {
 		err := u.size.sendBatch(c, send)
-		if errors.As(err, new(*audit.CorruptError)) {
-			c.skipRest() // Damage in an old log must not hold the present one back.
-		}
 		u.hurry()
 		return err
 	}

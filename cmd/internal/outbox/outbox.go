@@ -3,12 +3,14 @@ package outbox
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"sync"
 	"time"
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
+	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -41,6 +43,8 @@ type Outbox struct {
 	// writing counts the running appends by the length that the log had when each began. Events beyond such a length may
 	// have findings that are not in pending yet. It is guarded by mu.
 	writing map[uint64]int
+	// gaps may have held unsent findings. It is guarded by mu.
+	gaps []audit.Gap
 }
 
 // item is an event with findings, or the last of a run of events without any.
@@ -53,12 +57,11 @@ type item struct {
 
 // New returns the outbox of a node, with the findings that earlier runs left. Call New before this run appends an event to the
 // audit log.
-func New(n *cluster.Node, log *slog.Logger) *Outbox {
+func New(n *cluster.Node, log *slog.Logger) (*Outbox, error) {
 	o := &Outbox{
 		Log: n.Audit(), node: n, log: log, wake: make(chan struct{}, 1), writing: map[uint64]int{}, isEdgePost: n.Home() != nil,
 	}
-	o.queueBacklog()
-	return o
+	return o, o.queueBacklog()
 }
 
 // Append implements api.Auditor.
@@ -92,10 +95,11 @@ func (o *Outbox) Append(ctx context.Context, ev watchlist.AuditEvent) (uint64, e
 
 // Run forwards findings until ctx ends, beginning with those that earlier runs left.
 func (o *Outbox) Run(ctx context.Context) {
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
+	tasks.Go(func() { o.watchGaps(ctx) })
 	if o.isEdgePost {
-		var home sync.WaitGroup
-		home.Go(func() { o.forwardToHome(ctx) })
-		defer home.Wait()
+		tasks.Go(func() { o.forwardToHome(ctx) })
 	}
 	for {
 		select {
@@ -118,22 +122,23 @@ func (o *Outbox) Run(ctx context.Context) {
 
 // queueBacklog queues the findings of earlier runs that the cluster has not received. Each start of an edge post records how far the
 // log was processed, whether or not there are findings.
-func (o *Outbox) queueBacklog() {
+func (o *Outbox) queueBacklog() error {
 	from, err := o.node.Registry().SentOn(o.node.ID())
 	if err != nil {
 		o.log.Error("the registry does not tell what of the audit log the cluster has got, so all is sent again", "error", err)
 	}
 	if from > o.Count() {
+		o.node.Losses().Report(loss.Loss{Kind: loss.Findings, Place: fmt.Sprint("the audit log after event ", from)})
 		from = 0 // The log was replaced. The cluster ignores duplicates.
 	}
-	backlog, read := o.readFindings(from+1, o.Count())
-	var findings []watchlist.Finding
-	for _, x := range backlog {
-		findings = append(findings, x.findings...)
+	backlog, read, err := o.readFindings(from+1, o.Count())
+	if err != nil {
+		return fmt.Errorf("read the unsent verdicts: %w", err)
 	}
-	o.node.LocalRecords().Backlog.Add(findings)
-	o.pending, o.searched = backlog, o.isEdgePost || read >= checkpointStride
-	o.wake <- struct{}{}
+	o.reportGaps(func(g audit.Gap) bool { return g.Last > from })
+	o.searched = o.isEdgePost || read >= checkpointStride
+	o.queue(backlog)
+	return nil
 }
 
 // forwardToHome sends an edge post's findings to its home cluster until ctx ends. Their arrival is recorded only with
@@ -144,10 +149,9 @@ func (o *Outbox) forwardToHome(ctx context.Context) {
 		next, n := takeBatch(o.pending)
 		o.mu.Unlock()
 		// What a restored home has lost is older than what is pending, and goes first.
-		if o.resendNext(ctx) || n == 0 {
+		if o.resendNext(ctx) || n == 0 || !o.deliver(ctx, next) {
 			continue
 		}
-		o.deliver(ctx, next)
 		o.mu.Lock()
 		o.pending = o.pending[n:]
 		o.mu.Unlock()
@@ -181,36 +185,16 @@ func (o *Outbox) nextProposal() (out item, n int, ok bool) {
 	return out, n, ok
 }
 
-// readFindings returns the events in a range that have findings, and how many events follow the last of them. An
-// unreadable part of the log is reported and skipped, so that it can't hold back later alerts.
-func (o *Outbox) readFindings(from, to uint64) (out []item, read uint64) {
-	for _, part := range o.Parts() {
-		last := min(part.Last, to)
-		for at := max(part.First, from); at <= last; {
-			events, err := o.Read(at, min(audit.MaxRead, int(last-at)+1))
-			if err != nil || len(events) == 0 {
-				o.log.Error("a part of the audit log can't be searched for what the cluster has not got; 'vigie audit verify' tells more",
-					"event", "audit_unread", "from", at, "to", last, "error", err)
-				break
-			}
-			for _, ev := range events {
-				if read++; len(ev.Findings) > 0 {
-					out = append(out, item{ev.Seq, ev.Findings, ev.Time})
-					read = 0
-				}
-			}
-			at = events[len(events)-1].Seq + 1
-		}
-	}
-	return out, read
-}
-
-// deliver brings findings to the cluster, and retries until that succeeds or ctx ends.
-func (o *Outbox) deliver(ctx context.Context, x item) {
+// deliver brings findings to the cluster, and retries until that succeeds. It reports false if ctx has ended first, or if a restored
+// home must get earlier findings first.
+func (o *Outbox) deliver(ctx context.Context, x item) bool {
 	backlog := o.node.LocalRecords().Backlog
 	c := command.Adjudicate{Node: o.node.ID(), Seq: x.seq, Findings: backlog.AddExtracts(x.findings)}
 	wait := interval
 	for first := true; ctx.Err() == nil; first = false {
+		if o.isEdgePost && len(c.Findings) > 0 && o.isHomeRestored() {
+			break
+		}
 		r, err := o.send(ctx, c)
 		if err == nil {
 			backlog.Remove(x.findings)
@@ -219,7 +203,7 @@ func (o *Outbox) deliver(ctx context.Context, x item) {
 					o.log.Error("a verdict that was kept here was refused", "event", "verdict_refused", "audit_event", c.Seq, "code", string(it.Code))
 				}
 			}
-			return
+			return true
 		}
 		if o.isEdgePost && errors.Is(err, watchlist.ErrNotFound) {
 			for _, f := range c.Findings {
@@ -227,7 +211,7 @@ func (o *Outbox) deliver(ctx context.Context, x item) {
 					"It is in this post's audit log alone", "event", "finding_lost", "query", string(f.Encounter.Query))
 			}
 			backlog.Remove(x.findings)
-			return
+			return true
 		}
 		if n := countVerdicts(c.Findings); first && n > 0 {
 			o.log.Warn("verdicts that were given at this post wait for the cluster", "verdicts", n, "error", err)
@@ -236,9 +220,10 @@ func (o *Outbox) deliver(ctx context.Context, x item) {
 			wait = homeBackoff(wait, h.Removed, err)
 		}
 		if !sleep(ctx, wait) {
-			return
+			break
 		}
 	}
+	return false
 }
 
 // homeBackoff returns how long a post waits before it tries its home cluster again, given the last wait. Each try

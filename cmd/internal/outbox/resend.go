@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/cluster/audit"
 	"vigie/watchlist"
 )
 
@@ -28,11 +29,18 @@ type resendState struct {
 // last batch, so a post that stops earlier begins again.
 func (o *Outbox) resendNext(ctx context.Context) (hasMore bool) {
 	l := &o.resend
-	if l.epoch == 0 && !o.beginResend() {
+	if o.isHomeRestored() {
+		if err := o.beginResend(); err != nil {
+			o.log.Error("what the restored home has lost can't be read; it is tried again", "event", "audit_unread", "error", err)
+			sleep(ctx, time.Minute)
+			return true
+		}
+	}
+	if l.epoch == 0 {
 		return false
 	}
 	if next, n := takeBatch(l.pending); n > 0 {
-		if o.deliver(ctx, next); ctx.Err() != nil {
+		if !o.deliver(ctx, next) {
 			return true // The batch may not have arrived.
 		}
 		if l.pending = l.pending[n:]; len(l.pending) > 0 {
@@ -48,22 +56,28 @@ func (o *Outbox) resendNext(ctx context.Context) (hasMore bool) {
 	return false
 }
 
-// beginResend reports whether the home cluster has lost data since it last had everything. If so, beginResend loads
-// the findings to resend from the audit log.
-func (o *Outbox) beginResend() bool {
-	l, now := &o.resend, o.node.HomeEpoch()
-	if now <= max(l.confirmed, 1) {
-		return false
-	}
+// isHomeRestored reports whether the home cluster has lost data since it last had everything, or since the resending began.
+func (o *Outbox) isHomeRestored() bool {
+	l := &o.resend
 	if l.confirmed == 0 {
 		l.confirmed = o.node.ToldHome()
+		if l.confirmed == 0 || l.confirmed > o.node.HomeEpoch() {
+			l.confirmed = 1 // The file is damaged. Sending a finding twice is harmless.
+		}
 	}
-	if now <= l.confirmed {
-		return false
-	}
+	return o.node.HomeEpoch() > max(l.confirmed, l.epoch)
+}
+
+// beginResend loads the findings to resend from the audit log.
+func (o *Outbox) beginResend() error {
+	epoch := o.node.HomeEpoch()
 	// Events after this point reach the restored home cluster in the ordinary way.
-	list, _ := o.readFindings(1, o.Count())
+	list, _, err := o.readFindings(1, o.Count())
+	if err != nil {
+		return err
+	}
 	oldest := o.node.Now().Add(-maxResendAge).UnixMilli()
-	l.epoch, l.pending = now, slices.DeleteFunc(list, func(x item) bool { return x.at < oldest })
-	return true
+	o.reportGaps(func(g audit.Gap) bool { return g.Until >= oldest })
+	o.resend.epoch, o.resend.pending = epoch, slices.DeleteFunc(list, func(x item) bool { return x.at < oldest })
+	return nil
 }

@@ -1,9 +1,11 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
+	"strings"
 	"time"
 
 	"github.com/google/uuid"
@@ -196,7 +198,7 @@ func (a auditAdapter) Verify() (api.AuditProof, error) {
 	r, err := a.Log.Verify()
 	var bad *audit.CorruptError
 	if errors.As(err, &bad) {
-		return api.AuditProof{Events: max(bad.Seq, 1) - 1, Damage: bad.Reason}, nil
+		return api.AuditProof{Events: max(bad.Seq, 1) - 1, Damage: describeDamage(err)}, nil
 	}
 	out := api.AuditProof{Events: r.Events, LastTime: r.LastTime, Head: r.Head}
 	if err != nil || !known {
@@ -259,4 +261,13 @@ func (a edgeAdapter) Invite(name string, addresses []string) (put command.EdgePo
 	put.Post = post
 	invitation, err = inv.Text()
 	return put, invitation, err
+}
+
+// describeDamage names each damaged place, so that an old gap hides no new one.
+func describeDamage(err error) string {
+	var reasons []string
+	for _, place := range audit.ListDamage(err) {
+		reasons = append(reasons, place.Reason)
+	}
+	return cmp.Or(strings.Join(reasons, "; "), err.Error())
 }

@@ -250,7 +250,10 @@ func (s *server) openAuditor(ctx context.Context) error {
 	var loops sync.WaitGroup
 	s.onStop(func() error { cancel(); loops.Wait(); return nil })
 
-	out := outbox.New(s.node, s.log)
+	out, err := outbox.New(s.node, s.log)
+	if err != nil {
+		return err
+	}
 	s.detector = abuse.NewDetector(s.node, out, s.conf.Watch, s.log, s.metrics)
 	s.auditor = s.detector
 	loops.Go(func() { out.Run(ctx) })
