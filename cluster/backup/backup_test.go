@@ -209,6 +209,13 @@ func TestForgedArchive(t *testing.T) {
 			return b, true
 		}
 	}
+	t.Run("changed audit", func(t *testing.T) {
+		a, err := backup.Open(bytes.NewReader(forge(t, sound.Bytes(), key, change("audit/00"))), key)
+		must(t, err)
+		if _, err := backup.Verify(a); err != nil || len(a.ListGaps()) != 1 {
+			t.Errorf("%v, with the gaps %q", err, a.ListGaps())
+		}
+	})
 	for name, c := range map[string]struct {
 		edit func(string, []byte) ([]byte, bool)
 		want error
@@ -220,12 +227,11 @@ func TestForgedArchive(t *testing.T) {
 		"no blob":              {drop("blob/"), backup.ErrDamaged},
 		"no blob, and counted": {both(drop("blob/"), manifest(func(m *backup.Manifest) { m.Blobs = 0 })), backup.ErrDamaged},
 		"changed blob":         {change("blob/"), backup.ErrDamaged},
-		"changed audit":        {change("audit/00"), errAny},
 		"no audit head":        {drop("audit/head"), backup.ErrDamaged},
 		"other hash":           {manifest(func(m *backup.Manifest) { m.StateHash = strings.Repeat("0", 64) }), backup.ErrDamaged},
 		"other index":          {manifest(func(m *backup.Manifest) { m.Index++ }), backup.ErrDamaged},
 		"no key":               {manifest(func(m *backup.Manifest) { m.StateKey = nil }), backup.ErrDamaged},
-		"a newer format":       {manifest(func(m *backup.Manifest) { m.Format += 3 }), backup.ErrVersion},
+		"a newer format":       {manifest(func(m *backup.Manifest) { m.Format += 4 }), backup.ErrVersion},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, err := verify(forge(t, sound.Bytes(), key, c.edit), key)

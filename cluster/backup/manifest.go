@@ -19,11 +19,19 @@ const formatEarlierLogs = 2
 // formatCopies is the version of an archive that also holds copies of other machines' audit logs.
 const formatCopies = 3
 
+// formatTravellers is the version of an archive that also holds the travellers of hits, or files with prefixIndex.
+const formatTravellers = 4
+
 const (
 	nameManifest = "manifest.json"
 	prefixState  = "state/"
 	prefixBlob   = "blob/"
 	prefixAudit  = "audit/"
+	// prefixTraveller begins the attachment of a hit, or a part of it. nameLacking says which may be missing, one a line.
+	prefixTraveller = "traveller/"
+	nameLacking     = "lacking.txt"
+	// prefixIndex begins, inside the folder of an audit log, the hashes that prove the neighbours of a gap.
+	prefixIndex = "index/"
 	// earlierLog is the folder, inside that of an audit log, of the log that came before it.
 	earlierLog = "audit-before"
 	// piece is the size of one part of the state, bytes.
@@ -72,8 +80,8 @@ func parseManifest(b []byte) (Manifest, error) {
 	if err := json.Unmarshal(b, &m); err != nil {
 		return m, fmt.Errorf("manifest: %w", ErrDamaged)
 	}
-	if m.Format > formatCopies {
-		return m, fmt.Errorf("format %d, this release reads up to %d: %w", m.Format, formatCopies, ErrVersion)
+	if m.Format > formatTravellers {
+		return m, fmt.Errorf("format %d, this release reads up to %d: %w", m.Format, formatTravellers, ErrVersion)
 	}
 	if m.Format < 1 {
 		return m, fmt.Errorf("format %d: %w", m.Format, ErrDamaged)

@@ -25,6 +25,9 @@ type Archive struct {
 	plain    io.Reader // what age gives
 	tar      *tar.Reader
 	next     *tar.Header // read ahead; nil at the end
+	// onTraveller may be nil. gaps is the result of ListGaps.
+	onTraveller func([]byte) error
+	gaps        []string
 }
 
 // Open begins to read a backup with the private keys that it was made for. An error
@@ -155,8 +158,12 @@ func (a *Archive) Rest(onBlob func(plain []byte) error, onAudit func(name string
 				audits++
 			}
 			err = onAudit(file, b)
-		} else {
+		} else if name == nameLacking {
+			a.gaps = append(a.gaps, strings.Split(string(b), "\n")...)
+		} else if !strings.HasPrefix(name, prefixTraveller) {
 			err = fmt.Errorf("an unknown file: %w", ErrDamaged)
+		} else if a.onTraveller != nil {
+			err = a.onTraveller(b)
 		}
 		if err != nil {
 			return err
@@ -178,9 +185,9 @@ func isAuditName(name string) bool {
 	}
 	if inner, ok := strings.CutPrefix(name, trail.BackupFolder+"/"); ok {
 		folder, file, _ := strings.Cut(inner, "/")
-		return isPlainName(folder) && isPlainName(file)
+		return isPlainName(folder) && isPlainName(strings.TrimPrefix(file, prefixIndex))
 	}
-	return isPlainName(name)
+	return isPlainName(strings.TrimPrefix(name, prefixIndex))
 }
 
 func isPlainName(name string) bool {

@@ -117,6 +117,7 @@ func (s *Server) sendArchive(ctx context.Context, req request, out *sender) erro
 	src := source{
 		node: node.ID(), name: node.Status().Name, current: now.Add(-time.Duration(stamp.AgeMillis) * time.Millisecond),
 		registry: node.Registry(), readBlob: node.Blobs().Get, audit: files, copies: copies, auditKey: s.cfg.NodeKey,
+		travellers: node.Travellers(),
 	}
 	opt := Options{Dir: s.cfg.Dir, NodeKeyFile: s.cfg.NodeKeyFile, Version: s.cfg.Version, Now: now}
 	if req.Incomplete {

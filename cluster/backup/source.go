@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
 	"vigie/watchlist"
@@ -23,12 +24,13 @@ type source struct {
 	node watchlist.NodeID
 	name string
 	// current is when the node last knew that its list was current, or zero.
-	current  time.Time
-	registry *registry.Store
-	readBlob func(context.Context, watchlist.BlobID) ([]byte, error)
-	audit    []audit.File
-	copies   []audit.File
-	auditKey *seal.Key
+	current    time.Time
+	registry   *registry.Store
+	readBlob   func(context.Context, watchlist.BlobID) ([]byte, error)
+	audit      []audit.File
+	copies     []audit.File
+	auditKey   *seal.Key
+	travellers referral.Exporter
 }
 
 // addEarlierLogs adds the audit logs that restores have left in the data folder, and their key. Each lies inside the

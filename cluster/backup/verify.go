@@ -17,8 +17,8 @@ import (
 
 // Verify restores a whole backup into a temporary folder, sealed with a key that is
 // forgotten, and checks that the state hash is the manifest's, that every blob is
-// there that the state refers to, but for Manifest.Lacks, and that the audit chain is whole. events is the
-// number of audit events.
+// there that the state refers to, but for Manifest.Lacks, and that the audit log opens. events is the
+// number of audit events. Damage that the node's logs had is no fault of the backup: ListGaps names it.
 func Verify(a *Archive) (events uint64, err error) {
 	tmp, err := os.MkdirTemp("", "vigie-verify-")
 	if err != nil {
@@ -95,20 +95,34 @@ func verifyFiles(a *Archive, reg *registry.Store, dir string) (events uint64, er
 		return 0, err
 	}
 	for _, name := range copies {
-		if _, err := audit.Verify(filepath.Join(dir, trail.BackupFolder, name), k); err != nil {
-			return 0, fmt.Errorf("audit-copies/%s: %w", name, err)
+		if _, err := a.verifyLog(filepath.Join(dir, trail.BackupFolder, name), "audit-copies/"+name, k); err != nil {
+			return 0, err
 		}
 	}
-	return verifyLogs(dir, k)
+	for name := earlierLog; ; name = filepath.Join(name, earlierLog) {
+		if _, err := os.Stat(filepath.Join(dir, name)); err != nil {
+			break
+		}
+		if _, err := a.verifyLog(filepath.Join(dir, name), name, k); err != nil {
+			return 0, err
+		}
+	}
+	rep, err := a.verifyLog(dir, "audit", k)
+	if err == nil && rep.Segments == 0 {
+		return 0, fmt.Errorf("nothing of the audit log opens with its key: %w", ErrDamaged)
+	}
+	return rep.Events, err
 }
 
-// verifyLogs checks the audit log in dir and the earlier ones inside it, and counts the events of the first.
-func verifyLogs(dir string, key *seal.Key) (events uint64, err error) {
-	if _, err := os.Stat(filepath.Join(dir, earlierLog)); err == nil {
-		if _, err := verifyLogs(filepath.Join(dir, earlierLog), key); err != nil {
-			return 0, fmt.Errorf("%s: %w", earlierLog, err)
-		}
-	}
+// verifyLog reads one audit log, and notes its damage under a name.
+func (a *Archive) verifyLog(dir, name string, key *seal.Key) (audit.Report, error) {
 	rep, err := audit.Verify(dir, key)
-	return rep.Events, err
+	damage := audit.ListDamage(err)
+	if err != nil && len(damage) == 0 {
+		return rep, fmt.Errorf("%s: %w", name, err)
+	}
+	for _, place := range damage {
+		a.gaps = append(a.gaps, name+": "+place.Reason)
+	}
+	return rep, nil
 }

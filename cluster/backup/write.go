@@ -9,6 +9,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"filippo.io/age"
@@ -18,6 +19,7 @@ import (
 	"vigie/cluster/blob"
 	"vigie/cluster/fsm"
 	"vigie/cluster/internal/datadir"
+	"vigie/cluster/internal/referral"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/registry"
 	"vigie/cluster/seal"
@@ -78,6 +80,14 @@ func Write(ctx context.Context, opt Options, w io.Writer, recipients ...age.Reci
 	if src.copies, err = trail.ListFiles(datadir.Layout(opt.Dir).AuditCopies()); err != nil {
 		return m, err
 	}
+	members, err := reg.Members()
+	if err != nil {
+		return m, err
+	}
+	others := slices.DeleteFunc(members, func(m watchlist.Member) bool { return m.ID == id.Node })
+	if src.travellers, err = referral.NewStoppedExporter(datadir.Layout(opt.Dir).Referrals(), key, others); err != nil {
+		return m, err
+	}
 	err = encrypt(w, recipients, func(plain io.Writer) (err error) {
 		m, err = writeArchive(ctx, opt, src, plain)
 		return err
@@ -105,6 +115,8 @@ type writer struct {
 	opt Options
 	src source
 	tar *tar.Writer
+	// evidence is set by writeState: see listEvidence.
+	evidence []watchlist.AdjudicationID
 }
 
 // writeArchive writes the tar that is inside a backup.
@@ -126,6 +138,9 @@ func writeArchive(ctx context.Context, opt Options, src source, w io.Writer) (m 
 	if err := b.files(ctx, blobs); err != nil {
 		return m, err
 	}
+	if err := b.writeTravellers(ctx); err != nil {
+		return m, err
+	}
 	if err := b.tar.Close(); err != nil {
 		return m, fmt.Errorf("write backup: %w", err)
 	}
@@ -145,6 +160,17 @@ func (b *writer) writeState(ctx context.Context, m *Manifest) (blobs []watchlist
 	}
 	if m.Lacks, err = b.leaveOut(ctx, wanted); err != nil {
 		return nil, err
+	}
+	now, err := v.Clock() // A machine's clock that is years ahead must not leave evidence out.
+	if err != nil {
+		return nil, err
+	}
+	if b.evidence, err = listEvidence(v, now); err != nil {
+		return nil, err
+	}
+	hasIndex := slices.ContainsFunc(b.src.audit, func(f audit.File) bool { return strings.Contains(f.Name, prefixIndex) })
+	if len(b.evidence) > 0 || hasIndex {
+		m.Format = formatTravellers
 	}
 	key, err := seal.NewKey()
 	if err != nil {

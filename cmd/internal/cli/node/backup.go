@@ -55,6 +55,8 @@ type backupReport struct {
 	Bytes       int64    `json:"bytes"`
 	// Deleted names the older backups that --keep removed.
 	Deleted []string `json:"deleted,omitempty"`
+	// Gaps names the evidence that the node could not give.
+	Gaps []string `json:"gaps,omitempty"`
 }
 
 // backupFlags are the flags of 'vigie backup'.
@@ -170,7 +172,7 @@ func verifyBackup(path string, keys ...agefile.Identity) (rep backupReport, err 
 	return backupReport{
 		File: path, Verified: err == nil, Cluster: m.Cluster, Node: string(m.Node), Taken: m.Taken, Current: m.Current,
 		Index: m.Index, StateHash: m.StateHash,
-		Entries: m.Entries, Blobs: m.Blobs, Lacks: m.Lacks, AuditEvents: events, Bytes: st.Size(),
+		Entries: m.Entries, Blobs: m.Blobs, Lacks: m.Lacks, AuditEvents: events, Bytes: st.Size(), Gaps: a.ListGaps(),
 	}, err
 }
 
@@ -213,6 +215,7 @@ func emitBackup(env *cli.Env, rep backupReport) error {
 			cli.Row(w, "INCOMPLETE", fmt.Sprintf("%d photos or files that the list refers to are not in it", rep.Lacks), "enrol the photos again")
 		}
 		cli.FieldEach(w, "lacks one of", rep.LackedBy)
+		cli.FieldEach(w, "MISSING", rep.Gaps)
 		cli.FieldEach(w, "deleted", rep.Deleted)
 	})
 }
