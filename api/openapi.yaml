@@ -7486,6 +7486,7 @@ components:
       additionalProperties: false
       required: [id, name, kind, role, permissions, must_change, stamp]
       properties:
+        losses: {$ref: '#/components/schemas/Losses'}
         id: {type: string}
         name: {type: string}
         kind: {type: string, enum: [user, key]}
@@ -8277,7 +8278,7 @@ components:
         its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
     RecordConflict:
       type: string
-      enum: [alert_ended, alert_changed, decided_otherwise, account_revoked]
+      enum: [alert_ended, alert_changed, decided_otherwise, account_revoked, verdicts_missing]
       description: What a post did not know when it decided without the cluster. The instruction's `notice` says it in words.
     Order:
       type: string
@@ -9031,6 +9032,23 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Adjudication'}}
         next: {type: string, description: 'Where to go on; absent at the end.'}
+        losses: {$ref: '#/components/schemas/Losses'}
+    Losses:
+      description: |
+        What a damaged file may have cost this node. Each loss has an incident, and is listed for seven days or until this cluster
+        closes that. `/v1/cluster` lists all; elsewhere the second line gets those that it must make up for.
+      type: array
+      items: {$ref: '#/components/schemas/Loss'}
+    Loss:
+      type: object
+      additionalProperties: false
+      required: [kind, place, notice]
+      properties:
+        kind:
+          type: string
+          description: '`audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry` or `traveller`.'
+        place: {type: string, description: 'The file or the events.'}
+        notice: {$ref: '#/components/schemas/Advice'}
     ReportStatus: {type: string, description: 'Why the document is not to be accepted as it stands.', enum: [lost, stolen, stolen_blank, revoked, forged_series]}
     ReportInput:
       description: A document, or with `number_to` a run of documents. Nothing here names a person.
@@ -11119,6 +11137,7 @@ components:
       additionalProperties: false
       required: [node, state, term, commit_index, applied_index, version, origin, stamp, members, gallery, text]
       properties:
+        losses: {$ref: '#/components/schemas/Losses'}
         node: {$ref: '#/components/schemas/Node'}
         state: {type: string, description: '`leader`, `follower`, `candidate` or `stopped`.'}
         leader: {type: string, description: 'The id of the leader; absent when there is none.'}

@@ -1654,6 +1654,7 @@ const (
 	RecordConflictAlertChanged     RecordConflict = "alert_changed"
 	RecordConflictAlertEnded       RecordConflict = "alert_ended"
 	RecordConflictDecidedOtherwise RecordConflict = "decided_otherwise"
+	RecordConflictVerdictsMissing  RecordConflict = "verdicts_missing"
 )
 
 // Valid indicates whether the value is a known member of the RecordConflict enum.
@@ -1666,6 +1667,8 @@ func (e RecordConflict) Valid() bool {
 	case RecordConflictAlertEnded:
 		return true
 	case RecordConflictDecidedOtherwise:
+		return true
+	case RecordConflictVerdictsMissing:
 		return true
 	default:
 		return false
@@ -2768,6 +2771,10 @@ type AdjudicationAttention string
 type AdjudicationList struct {
 	Items []Adjudication `json:"items"`
 
+	// Losses What a damaged file may have cost this node. Each loss has an incident, and is listed for seven days or until this cluster
+	// closes that. `/v1/cluster` lists all; elsewhere the second line gets those that it must make up for.
+	Losses Losses `json:"losses,omitempty,omitzero"`
+
 	// Next Where to go on; absent at the end.
 	Next string `json:"next,omitempty,omitzero"`
 }
@@ -3706,7 +3713,11 @@ type ClusterStatus struct {
 	LastBackup LastBackup `json:"last_backup,omitempty,omitzero"`
 
 	// Leader The id of the leader; absent when there is none.
-	Leader  string   `json:"leader,omitempty,omitzero"`
+	Leader string `json:"leader,omitempty,omitzero"`
+
+	// Losses What a damaged file may have cost this node. Each loss has an incident, and is listed for seven days or until this cluster
+	// closes that. `/v1/cluster` lists all; elsewhere the second line gets those that it must make up for.
+	Losses  Losses   `json:"losses,omitempty,omitzero"`
 	Members []Member `json:"members"`
 	Node    Node     `json:"node"`
 	Origin  Origin   `json:"origin"`
@@ -6052,6 +6063,22 @@ type ListedPerson struct {
 // Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
 type Login = string
 
+// Loss defines model for Loss.
+type Loss struct {
+	// Kind `audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry` or `traveller`.
+	Kind string `json:"kind"`
+
+	// Notice One short instruction for whoever takes the photo or reads the document.
+	Notice Advice `json:"notice"`
+
+	// Place The file or the events.
+	Place string `json:"place"`
+}
+
+// Losses What a damaged file may have cost this node. Each loss has an incident, and is listed for seven days or until this cluster
+// closes that. `/v1/cluster` lists all; elsewhere the second line gets those that it must make up for.
+type Losses = []Loss
+
 // ManifestColumn defines model for ManifestColumn.
 type ManifestColumn struct {
 	// Field What the column was read as. Absent: it was not used.
@@ -6242,6 +6269,10 @@ type Me struct {
 	// an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
 	KeyExpiry *Expiry `json:"key_expiry,omitempty"`
 	Kind      MeKind  `json:"kind"`
+
+	// Losses What a damaged file may have cost this node. Each loss has an incident, and is listed for seven days or until this cluster
+	// closes that. `/v1/cluster` lists all; elsewhere the second line gets those that it must make up for.
+	Losses Losses `json:"losses,omitempty,omitzero"`
 
 	// MustChange A new password is due before anything else.
 	MustChange bool `json:"must_change"`

@@ -6,6 +6,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
+	"vigie/internal/loss"
 )
 
 // maxSendDelay is how long the outbox may take on a link that works.
@@ -31,4 +32,12 @@ func (rs *Records) RequireAppointed(c *request.Call) error {
 	var next lifecycle.Instruction
 	next.NoteNotAppointed()
 	return &request.Error{Code: "not_appointed", Advice: wire.AdviceOut(next.Notice)}
+}
+
+// ListLosses returns what damage may have cost this node lately, as far as its records say so.
+func (rs *Records) ListLosses() []loss.Loss {
+	if local, ok := rs.Local.(interface{ ListLosses() []loss.Loss }); ok {
+		return local.ListLosses()
+	}
+	return nil
 }

@@ -188,6 +188,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 		MustChange: who.MustChange, MustEnrol: owes, NodeName: status.Node.Name, OtherNodes: others,
 		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
 		UsualPurpose: gen.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
+		Losses: wire.DeskLossesOut(status.Losses, who.Role),
 	}, nil
 }
 

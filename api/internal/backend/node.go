@@ -5,6 +5,7 @@ import (
 	"crypto/x509"
 	"time"
 
+	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -73,6 +74,8 @@ type ClusterStatus struct {
 	Text TextStatus
 	// Disk is the disk of the node that is asked.
 	Disk DiskStatus
+	// Losses are what damage on that disk may have cost lately.
+	Losses []loss.Loss
 	// Replication is how replication does on it.
 	Replication Replication
 	// Partners are the lists received of partner countries.

@@ -106,6 +106,7 @@ func (h *Handler) ListAdjudications(
 	}
 	c.SetStamp(h.Consistency.Stamp())
 	out := gen.AdjudicationList{Items: []gen.Adjudication{}, Next: p.Since}
+	out.Losses = wire.DeskLossesOut(h.Records.ListLosses(), c.Caller.Role)
 	for _, a := range found {
 		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.
 			h.Releases.SearchIfDue(ctx, &a)

@@ -102,6 +102,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		Stamp:  wire.StampOut(stamp), Members: wire.Map(st.Members, memberOut), Gallery: galleryOut(st.Gallery),
 		SecondEncoder: secondOut(st.Second, h.StoredPhotos.Reencoding()),
 		Text:          textOut(st.Text), Divergence: st.Divergence, Clock: st.Clock, Disk: diskOut(st.Disk),
+		Losses:      wire.Map(st.Losses, wire.LossOut),
 		Replication: replicationOut(&st.Replication),
 		Partners:    wire.MapOrNil(st.Partners, wire.PartnerListOut), Incidents: running, Exports: exports, Alerts: alerts, Thefts: thefts,
 		Settings: gen.Settings{

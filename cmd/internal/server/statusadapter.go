@@ -38,6 +38,7 @@ func (a *statusAdapter) Status() api.ClusterStatus {
 		TargetFPIR: a.policy.targetFPIR(), Unrecorded: a.conf.Match.Unrecorded,
 		Audit: a.conf.Retention.Audit.Std(), Ended: a.conf.Retention.Ended.Std(), Traces: a.conf.Retention.Traces.Std(),
 	}
+	out.Losses = a.node.Losses().List()
 	out.Disk = api.DiskStatus{
 		State: st.Disk.State.String(), Problem: st.Disk.Problem, Since: st.Disk.Since,
 		Free: st.Disk.Free, Size: st.Disk.Size, Reserve: st.Disk.Reserve, Sync: st.Disk.Worst, Errors: st.Disk.Errors,

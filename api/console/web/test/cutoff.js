@@ -1,5 +1,6 @@
 // A crossing finishes its cases without a link, across power cuts and changes of shift.
 import assert from 'node:assert/strict'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after, afterEach, test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
@@ -238,6 +239,16 @@ test('a decision that met a changed alert reaches the queue, Today and the offic
   await shot(office, 'cutoff-conflict-queue')
   await openScreen(office, 'today')
   await office.getByRole('link', { name: 'le signalement avait changé' }).waitFor()
+})
+
+test('a post whose audit log was damaged tells its supervisor what may be lost', async () => {
+  await post.stop(0)
+  await rm(join(post.dir, post.nodes[0].name, 'data/audit/head'))
+  await post.run(0)
+  const page = await openSeat('damage.chief', { role: 'supervisor', at: post, ...phone })
+  await openScreen(page, 'second')
+  await page.getByRole('alert').getByText('Un avis ou une mesure a pu être perdu').waitFor()
+  await inspect(page, 'loss')
 })
 
 test('a referral that could not leave is offered to the next shift, and a colleague follows the same traveller', async () => {

@@ -83,6 +83,9 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	}
 	cli.Lines(w, cli.StampLine(st.Stamp), homeLine(st.Home), supervisorsLine(st.Home), heldPhotosLine(st.Home))
 	cli.Lines(w, galleryLine(st.Gallery), diskLine(st.Disk))
+	for _, l := range st.Losses {
+		cli.Rowf(w, "DAMAGE in %s. %s", l.Place, l.Notice.En)
+	}
 	cli.Lines(w, replicationLines(&st.Replication, time.Now())...)
 	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)

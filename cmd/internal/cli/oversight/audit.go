@@ -125,6 +125,8 @@ type auditReport struct {
 	// Restored means that the log begins with a restore, so that events before it are missing.
 	Restored bool            `json:"restored,omitempty"`
 	Earlier  []earlierReport `json:"before_restore,omitempty"`
+	// CopyGaps names what the copies of other machines' logs lack.
+	CopyGaps []string `json:"gaps_in_copies,omitempty"`
 }
 
 func auditVerifyCmd(env *cli.Env) *cobra.Command {
@@ -132,9 +134,9 @@ func auditVerifyCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "verify [FILE]", Short: "Verify this machine's audit log, or a file for a court, offline",
 		Args: cli.Args(cobra.MaximumNArgs(1), "at most one file of 'vigie hit export' or 'vigie audit export'"),
-		Long: `Without FILE, the command reads this machine's audit log and checks that no event was
-changed, removed, repeated or moved. Events that were deleted because of their age do not
-count as damage, because the log keeps their hash. The check needs the node key. It works on
+		Long: `Without FILE, the command reads this machine's audit log, and its copies of others, and checks
+that no event was changed, removed, repeated or moved. It names each gap. Events that were deleted
+because of their age do not count as damage. The check needs the node key. It works on
 a copy of the folder, and while the node runs.
 
 FILE is a file from 'vigie hit export' or 'vigie audit export'. The command checks all of
@@ -151,12 +153,14 @@ cluster that the file must come from. For an encrypted file, give the private ke
 				return cli.Usagef("give --dir and --key-file together, or neither")
 			}
 			var before []audit.Earlier
+			var dataDir string
 			if dir == "" {
 				c, err := env.LoadConfig()
 				if err != nil {
 					return err
 				}
 				dir, key = filepath.Join(c.Node.DataDir, "audit"), c.Node.NodeKeyFile
+				dataDir = c.Node.DataDir
 				before = cluster.OpenEarlierLogs(c.Node.DataDir, key)
 			}
 			k, err := seal.Load(key)
@@ -174,10 +178,14 @@ cluster that the file must come from. For an encrypted file, give the private ke
 			if err != nil {
 				return err
 			}
+			gaps, err := verifyCopies(dataDir, k)
+			if err != nil {
+				return err
+			}
 			restored := beginsWithRestore(dir, k)
 			return env.Emit(auditReport{
 				r.Segments, r.Events, r.First, r.Before, time.UnixMilli(r.LastTime).UTC(), r.Head, r.HeadCount, r.TornBytes, restored,
-				earlier,
+				earlier, gaps,
 			}, func(w io.Writer) {
 				cli.Fieldf(w, "ok", "%d events in %d segments, none changed, dropped, repeated or moved", r.Events-r.First+1, r.Segments)
 				if r.First > 1 {
@@ -191,6 +199,7 @@ cluster that the file must come from. For an encrypted file, give the private ke
 					cli.Fieldf(w, "unfinished", "%d bytes at the end, never acknowledged", r.TornBytes)
 				}
 				writeEarlier(w, restored, earlier)
+				cli.FieldEach(w, "MISSING", gaps)
 			})
 		},
 	}

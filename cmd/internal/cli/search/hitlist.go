@@ -36,6 +36,9 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 					writeHitRow(w, &a)
 				}
 				cli.MoreRow(w, cmd, "before", list.Next)
+				for _, l := range list.Losses {
+					cli.Row(w, "! "+w.Language.Advice(l.Notice))
+				}
 			})
 		},
 	}

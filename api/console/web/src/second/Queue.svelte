@@ -3,6 +3,7 @@
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findStopId, type Standing } from '../standing'
+  import { advice } from '../words.svelte'
   import { chime } from './chime.svelte'
   import PostChoice from './PostChoice.svelte'
   import { postFilter } from './postfilter.svelte'
@@ -18,6 +19,7 @@
 
   const isCutOff = $derived(session.me?.stamp.connected === false)
   const isLive = $derived(queue.live && session.reachable)
+  const losses = $derived(new Set(session.me?.losses?.map((loss) => advice(loss.notice))))
   const listShown = (group: Group) => queue.list(group, (a) => postFilter.admits(a))
 
   // What the cards say of the link changes with it.
@@ -60,6 +62,7 @@
         </label>
       {/if}
     </div>
+    {#each losses as notice (notice)}<p class="problem" role="alert">{notice}</p>{/each}
     <PostChoice />
     {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
     <div aria-live="assertive">{@render rows('call_owner')}{@render rows('release')}</div>

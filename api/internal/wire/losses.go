@@ -1,0 +1,22 @@
+package wire
+
+import (
+	"vigie/api/gen"
+	"vigie/internal/loss"
+	"vigie/watchlist"
+)
+
+// LossOut converts a loss.
+func LossOut(l loss.Loss) gen.Loss {
+	return gen.Loss{Kind: string(l.Kind), Place: l.Place, Notice: AdviceOut(l.Describe())}
+}
+
+// DeskLossesOut returns the losses that somebody with a role must make up for.
+func DeskLossesOut(losses []loss.Loss, role watchlist.Role) (out gen.Losses) {
+	for _, l := range losses {
+		if l.ConcernsDesk() && role.SecondLine() {
+			out = append(out, LossOut(l))
+		}
+	}
+	return out
+}
