@@ -59,19 +59,9 @@ func (s *Store) EdgePosts() ([]watchlist.EdgePost, error) { return read(s, (*Vie
 
 // EdgePosts lists the edge posts by name, those that were removed among them.
 func (v *View) EdgePosts() ([]watchlist.EdgePost, error) {
-	var out []watchlist.EdgePost
-	for r, err := range v.scan(bucketEdge, nil) {
-		if err != nil {
-			return nil, err
-		}
-		if !bytes.HasPrefix(r.Key, prefixEdgePost) {
-			continue
-		}
-		p, err := decodeAs[watchlist.EdgePost](bucketEdge, r)
-		if err != nil {
-			return nil, err
-		}
-		out = append(out, p)
+	out, err := allWithPrefix[watchlist.EdgePost](v, bucketEdge, prefixEdgePost)
+	if err != nil {
+		return nil, err
 	}
 	slices.SortFunc(out, func(a, b watchlist.EdgePost) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), cmp.Compare(a.AddedAt, b.AddedAt), strings.Compare(a.Feed, b.Feed))

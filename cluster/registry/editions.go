@@ -1,9 +1,6 @@
 package registry
 
 import (
-	"bytes"
-	"slices"
-
 	"vigie/watchlist"
 )
 
@@ -75,10 +72,7 @@ func (s *Store) ListSources() ([]watchlist.ListSource, error) { return read(s, (
 
 // ListSources returns what the named lists of all owners remember.
 func (v *View) ListSources() ([]watchlist.ListSource, error) {
-	all, err := allAs[watchlist.ListSource](v, bucketListSources)
-	// Hidden keys lie in another order on each node, but the state machine must see the same everywhere.
-	slices.SortFunc(all, func(a, b watchlist.ListSource) int { return bytes.Compare(listSourceKey(a), listSourceKey(b)) })
-	return all, err
+	return allAs[watchlist.ListSource](v, bucketListSources)
 }
 
 // PutListSource stores what a list remembers.

@@ -2,8 +2,6 @@ package registry
 
 import (
 	"encoding/binary"
-	"slices"
-	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -62,11 +60,7 @@ func (s *Store) Partners() ([]watchlist.Partner, error) { return read(s, (*View)
 
 // Partners lists the partners by country.
 func (v *View) Partners() ([]watchlist.Partner, error) {
-	list, err := allAs[watchlist.Partner](v, bucketPartners)
-	slices.SortFunc(list, func(a, b watchlist.Partner) int {
-		return strings.Compare(string(a.Card.Country), string(b.Card.Country))
-	})
-	return list, err
+	return allAs[watchlist.Partner](v, bucketPartners)
 }
 
 // PutPartner stores the record of a partner under its country.

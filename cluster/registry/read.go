@@ -144,11 +144,9 @@ func (s *Store) Users() ([]watchlist.User, error) {
 	return slices.Clone(users), err
 }
 
-// Users lists the accounts by id, which the order in the file hides.
+// Users lists the accounts by id.
 func (v *View) Users() ([]watchlist.User, error) {
-	all, err := allAs[watchlist.User](v, bucketUsers)
-	slices.SortFunc(all, func(a, b watchlist.User) int { return cmp.Compare(a.ID, b.ID) })
-	return all, err
+	return allAs[watchlist.User](v, bucketUsers)
 }
 
 // Session gives the session with that token hash, also when it is past its end,
@@ -174,7 +172,6 @@ func (v *View) SessionsOf(user watchlist.UserID) ([]string, error) {
 			out = append(out, s.TokenHash)
 		}
 	}
-	slices.Sort(out)
 	return out, nil
 }
 
@@ -192,11 +189,9 @@ func (v *View) APIKey(id watchlist.KeyID) (watchlist.APIKey, error) {
 // APIKeys lists the API keys by id.
 func (s *Store) APIKeys() ([]watchlist.APIKey, error) { return read(s, (*View).APIKeys) }
 
-// APIKeys lists the API keys by id, which the order in the file hides.
+// APIKeys lists the API keys by id.
 func (v *View) APIKeys() ([]watchlist.APIKey, error) {
-	all, err := allAs[watchlist.APIKey](v, bucketAPIKeys)
-	slices.SortFunc(all, func(a, b watchlist.APIKey) int { return cmp.Compare(a.ID, b.ID) })
-	return all, err
+	return allAs[watchlist.APIKey](v, bucketAPIKeys)
 }
 
 // Member gives the record of one node, or watchlist.ErrNotFound.
@@ -211,10 +206,10 @@ func (v *View) Member(id watchlist.NodeID) (watchlist.Member, error) {
 
 // Members lists the nodes by id.
 func (s *Store) Members() ([]watchlist.Member, error) {
-	return sorted(s, bucketMembers, func(a, b watchlist.Member) int { return cmp.Compare(a.ID, b.ID) })
+	return read(s, (*View).Members)
 }
 
-// Members lists the nodes, in no order.
+// Members lists the nodes by id.
 func (v *View) Members() ([]watchlist.Member, error) {
 	return allAs[watchlist.Member](v, bucketMembers)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"iter"
+	"slices"
 
 	bolt "go.etcd.io/bbolt"
 
@@ -175,11 +176,36 @@ func decodeAs[T any](b bucket, r Record) (T, error) {
 	return out, nil
 }
 
-// allAs reads and decodes a whole bucket.
+// allAs reads and decodes a whole bucket, in the order of the keys.
 func allAs[T any](v *View, b bucket) ([]T, error) { return allWithPrefix[T](v, b, nil) }
+
+// allHidden is allWithPrefix for a bucket with hidden keys. Its file is in another order on each node, which no command may depend on.
+func allHidden[T any](v *View, b bucket, prefix []byte) (out []T, _ error) {
+	var records []Record
+	for r, err := range v.scan(b, nil) {
+		if err != nil {
+			return nil, err
+		}
+		if bytes.HasPrefix(r.Key, prefix) {
+			records = append(records, r)
+		}
+	}
+	slices.SortFunc(records, func(a, b Record) int { return bytes.Compare(a.Key, b.Key) })
+	for _, r := range records {
+		x, err := decodeAs[T](b, r)
+		if err != nil {
+			return nil, err
+		}
+		out = append(out, x)
+	}
+	return out, nil
+}
 
 // allWithPrefix reads and decodes the records whose keys begin with a prefix.
 func allWithPrefix[T any](v *View, b bucket, prefix []byte) (out []T, err error) {
+	if v.g.hidesKeys(b) {
+		return allHidden[T](v, b, prefix)
+	}
 	for x, err := range scanAs[T](v, b, prefix, prefix) {
 		if err != nil {
 			return nil, err
