@@ -70,6 +70,20 @@ const spoiltReason = "the disk loses this search"
 
 func isSpoilt(e watchlist.AuditEvent) bool { return e.Reason == spoiltReason }
 
+// holdsCopyOfSpoilt reports whether a running node has the event of searchToSpoil in its copy of another log.
+func holdsCopyOfSpoilt(t *testing.T, c *clustertest.Cluster, node int) (isHeld bool) {
+	key, err := seal.Load(filepath.Join(c.Dir(node), "data", "keys", "node.key"))
+	must(t, err)
+	dirs, _ := filepath.Glob(filepath.Join(c.Dir(node), "data", "audit-copies", "*"))
+	for _, dir := range dirs {
+		_, _ = audit.Walk(dir, key, func(e watchlist.AuditEvent) error { // A copy may just be begun.
+			isHeld = isHeld || isSpoilt(e)
+			return nil
+		})
+	}
+	return isHeld
+}
+
 func (d *desk) searchToSpoil() {
 	d.officer.ok("match", "name", "Personne Wxonone", "--purpose", "test", "--reason", spoiltReason)
 }
@@ -226,6 +240,7 @@ func TestE2EVotersMendAndBackUpEachOther(t *testing.T) {
 	restored.has(restored.ok("hit", "traveller", hit), plantedName)
 	restored.has(restored.ok("hit", "traveller", waiting, "--json"), `"absent"`)
 
+	until(t, patience, "the search is not copied", func() bool { return holdsCopyOfSpoilt(t, c, 1) || holdsCopyOfSpoilt(t, c, 2) })
 	must(t, c.Stop(0))
 	spoilEvents(t, c, "audit", isSpoilt)
 	must(t, c.Restart(t.Context(), 0))
