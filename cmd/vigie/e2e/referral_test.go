@@ -195,8 +195,8 @@ func (d *desk) referWhileCutOff(earlier string) {
 	d.awaitTraveller(earlier)
 }
 
-// checkNoOtherCopy searches the nodes' disks for the traveller in the clear, and a backup for room that a sealed copy
-// would take.
+// checkNoOtherCopy searches the nodes' disks for the traveller in the clear. A backup must have room for the photo
+// of the hit, and none for that of the open referral.
 func (d *desk) checkNoOtherCopy() {
 	t, photo := d.t, readFile(d.t, d.photo)
 	for i := range d.c.Len() {
@@ -211,8 +211,8 @@ func (d *desk) checkNoOtherCopy() {
 	must(t, d.c.Stop(0))
 	config, backup := filepath.Join(d.c.Dir(0), "vigie.yaml"), filepath.Join(dir, "post.vigie")
 	admin.ok("backup", "--config", config, "--to", backup, "--recipient", key.Recipient)
-	if size := len(readFile(t, backup)); size > len(photo) {
-		t.Errorf("the backup has %d bytes, and may hold a photo of %d", size, len(photo))
+	if size := len(readFile(t, backup)); size/len(photo) != 1 {
+		t.Errorf("the backup has %d bytes, but must hold exactly one photo of %d", size, len(photo))
 	}
 	if out := admin.ok("fsck", "--config", config); strings.Contains(out, "referrals") {
 		t.Errorf("the check of the disk does not know the folder:\n%s", out)
