@@ -48,6 +48,7 @@ type (
 	CountryStatus      = backend.CountryStatus
 	DETCurve           = backend.DETCurve
 	Deadlines          = backend.Deadlines
+	PartnerToCall      = backend.PartnerToCall
 	DisclosedPart      = backend.DisclosedPart
 	Disclosure         = backend.Disclosure
 	Disclosures        = backend.Disclosures

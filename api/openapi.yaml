@@ -3822,10 +3822,11 @@ paths:
     get:
       operationId: listPostsToCall
       tags: [entries]
-      summary: List the edge posts that have not confirmed a withdrawal
+      summary: List the edge posts and partners that have not confirmed a withdrawal
       description: |
-        Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
-        which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+        Ask after taking an entry or a document off the list in any way. A post or a partner is named until it has confirmed every
+        withdrawal, which takes some seconds over a link. Posts that are cut off are always named.
+        For one entry, see `listEntryHolders`.
       x-permission: entries.write
       x-audit: none
       parameters:
@@ -4701,13 +4702,18 @@ paths:
       tags: [partners]
       summary: End the pairing with a country
       description: |
-        The partner gets nothing more, but keeps what it has received: only the partner can delete that
-        data. The partner's list is deleted here, and `held` proves which list was stored.
+        Ask `listStops` with `partner` first. The partner's list is deleted here, and `held` proves which list was stored.
+        All entries and documents are withdrawn from the partner, which can fetch that, or get it as a last file. Until it
+        has confirmed, it is listed as `former` and by `listPostsToCall`.
       x-permission: cluster.manage
       x-audit: policy
       parameters:
         - {$ref: '#/components/parameters/PartnerCountry'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - name: forget
+          in: query
+          description: Answer the partner no more, and stop waiting for it. It keeps what it has. This also works for a former partner.
+          schema: {type: boolean}
       responses:
         '200':
           description: Written on a quorum.
@@ -4741,8 +4747,8 @@ paths:
       description: |
         Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
         bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-        link reports its body version automatically, and that report overrides this setting. If a
-        partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+        link reports its body version automatically, and that report overrides this setting. So do cards and
+        files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
         that has one of these fields.
       x-permission: cluster.manage
       x-audit: policy
@@ -4825,7 +4831,8 @@ paths:
       description: |
         Returns a file in the format of `docs/feed-format.md`, encrypted for the partner. Without `from`,
         the file contains everything that the partner may see. With `from`, it contains the changes after
-        that step.
+        that step. It carries disclosures, and up to 256 MiB of photos. The header `X-Vigie-Contents` says what it
+        holds, as the JSON of a `CourierContents`.
       x-permission: cluster.manage
       x-audit: read
       parameters:
@@ -4838,6 +4845,10 @@ paths:
           in: query
           description: 'For a partner without a link that has lost the end of its own list: how many steps it has left (`left` in its `loss`). The file then gives back what this country holds beyond. 0: nothing was lost.'
           schema: {type: integer, format: int64, minimum: 0}
+        - name: first
+          in: query
+          description: For a partner on release 1.2.0 or older that asks for a file from leaf 0.
+          schema: {type: boolean}
       responses:
         '200':
           description: The file.
@@ -5850,8 +5861,8 @@ paths:
         The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
         string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 
-        All members are asked for their logs; a voter reads the others from its copies. An entry of
-        a partner country is left out: its owner discloses it. Templates are never included. The
+        All members are asked for their logs; a voter reads the others from its copies. Of a
+        partner's entry it has the extract that was compared. Templates are never included. The
         file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
         its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
         not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -5904,6 +5915,14 @@ paths:
           in: query
           description: Only those on this entry.
           schema: {$ref: '#/components/schemas/EntryId'}
+        - name: partner
+          in: query
+          description: Before removing this partner, list instead whom either country keeps on the other's entries, of any service.
+          schema: {type: string, pattern: '^([A-Z]{3})?$'}
+        - name: edge_post
+          in: query
+          description: Before removing this edge post, list instead who waits or is held there, on anybody's entries.
+          schema: {type: string, maxLength: 64}
       responses:
         '200':
           description: As this node has it.
@@ -8407,6 +8426,7 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Stop'}}
+        hidden: {type: integer, description: 'With `partner` or `edge_post`: how many more there are that the caller may not see.'}
         list_again:
           type: array
           description: |
@@ -9497,6 +9517,19 @@ components:
           description: How old this node's copies of partner countries' lists are; absent without any.
           items: {$ref: '#/components/schemas/PartnerAge'}
         clock_doubt: {$ref: '#/components/schemas/ClockDoubt'}
+    CourierContents:
+      type: object
+      additionalProperties: false
+      required: [entries, documents, hit_reports, withdrawals, disclosures, photos, left_out, body_version]
+      properties:
+        entries: {type: integer}
+        documents: {type: integer}
+        hit_reports: {type: integer, description: 'With acknowledgments.'}
+        withdrawals: {type: integer, description: 'Those that the partner has not confirmed.'}
+        disclosures: {type: integer}
+        photos: {type: integer}
+        left_out: {type: integer, description: 'Photos without room or not on this node; below version 6, all photos and disclosures.'}
+        body_version: {type: integer}
     PartnerFile:
       type: object
       additionalProperties: false
@@ -9846,6 +9879,7 @@ components:
         addresses: {type: array, maxItems: 8, description: 'HOST:PORT of the nodes that partners may ask.', items: {type: string, maxLength: 200}}
         country_keys: {type: array, maxItems: 8, description: 'The public parts of the offline keys; later ones come with a certificate.', items: {type: string, maxLength: 300}}
         threshold: {type: integer, minimum: 1, maximum: 8, default: 1}
+        keys_lost: {type: boolean, description: 'Take `country_keys` in place of lost ones. Every partner must replace the card.'}
         new_key: {type: boolean, description: 'Draw another online key.'}
     CountryCertificate:
       type: object
@@ -9920,13 +9954,19 @@ components:
         card: {type: string, maxLength: 16384}
         fingerprint: {type: string, maxLength: 40}
         follow: {type: boolean, description: 'Fetch the list of the partner, if its card has addresses.'}
-        replace: {type: boolean}
+        replace: {type: boolean, description: 'Other country keys on the card are trusted from then on. The received list stays.'}
+        anew: {type: boolean, description: 'As `replace`, for a partner that has begun another feed: its list is deleted, and taken anew.'}
+        phone: {$ref: '#/components/schemas/PostPhone'}
         quota_mb: {type: integer, minimum: 0, maximum: 4096, description: 'The most that the partner''s items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.'}
     PartnerPage:
       type: object
       additionalProperties: false
       required: [items]
       properties:
+        former:
+          description: Removed partners that have not confirmed the withdrawal of this country's list.
+          type: array
+          items: {$ref: '#/components/schemas/Country'}
         items: {type: array, items: {$ref: '#/components/schemas/Partner'}}
     Partner:
       type: object
@@ -9935,6 +9975,7 @@ components:
       properties:
         country: {$ref: '#/components/schemas/Country'}
         name: {type: string}
+        phone: {type: string}
         addresses: {type: array, items: {type: string}}
         fingerprint: {type: string, description: 'Of its card.'}
         follow: {type: boolean}
@@ -9993,13 +10034,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 5}
+        version: {type: integer, minimum: 1, maximum: 6}
     FeedLoss:
       description: |
         Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The
@@ -10076,7 +10117,7 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/EntryHolder'}}
-        posts: {type: array, description: 'The edge posts that have not confirmed that the entry is off the list.', items: {$ref: '#/components/schemas/PostToCall'}}
+        posts: {type: array, description: 'The posts and partners that have not confirmed that the entry is off the list.', items: {$ref: '#/components/schemas/PostToCall'}}
     EntryHolder:
       type: object
       additionalProperties: false
@@ -11223,6 +11264,7 @@ components:
       required: [name, lacks, cut_off]
       properties:
         name: {type: string}
+        partner: {type: string, description: 'The service of a partner country, whose code is `name`. Absent for an edge post.'}
         phone: {type: string}
         asked_at: {type: string, format: date-time, description: 'The last contact.'}
         lacks: {type: boolean, description: 'It has not confirmed a withdrawal, so its officers may still stop that person.'}

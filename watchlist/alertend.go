@@ -22,6 +22,9 @@ type AlertEnd struct {
 	Kind EndKind `json:"kind" cbor:"1,keyasint,omitempty"`
 	// Into is the entry in which a merged alert goes on.
 	Into EntryID `json:"into,omitempty" cbor:"2,keyasint,omitempty"`
+	// Corrected is the revision that last corrected the identity of an executed alert, or 0. Only feeds carry it: their recipients
+	// may never have seen that revision.
+	Corrected uint64 `json:"-" cbor:"3,keyasint,omitempty"`
 }
 
 // Arrest notes that the person of an entry was arrested or handed over, and has not been released since.

@@ -2,8 +2,10 @@ package watchlist
 
 import (
 	"cmp"
+	"fmt"
 	"net"
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -88,6 +90,8 @@ type Partner struct {
 	// Keys is what became of the partner's own keys. LacksKeys tells that it has not yet shown that it took this country's new ones.
 	Keys      KeyHistory `cbor:"7,keyasint,omitzero"`
 	LacksKeys bool       `cbor:"8,keyasint,omitempty"`
+	// Phone has the numbers to call when the partner lacks a withdrawal.
+	Phone string `cbor:"9,keyasint,omitempty"`
 }
 
 // KeyHistory is what a cluster remembers of a partner that has replaced the keys on its card.
@@ -149,4 +153,27 @@ type Border struct {
 	// Announcement tells partners of these keys, if they replaced others. FormerRecipient opens what partners wrote before they knew.
 	Announcement    []byte `cbor:"14,keyasint,omitempty"`
 	FormerRecipient []byte `cbor:"15,keyasint,omitempty"`
+}
+
+// A card says at the end of its name which version of a feed's bodies the country reads. Older releases refuse a card with another line.
+var cardVersionRE = regexp.MustCompile(`^(.+) \[format ([1-9][0-9]?)\]$`)
+
+// SplitCardName returns the service in the name on a card, and the version that it reads, or 0 if the name states none.
+func SplitCardName(name string) (service string, bodies uint8) {
+	parts := cardVersionRE.FindStringSubmatch(name)
+	if parts == nil {
+		return name, 0
+	}
+	version, _ := strconv.ParseUint(parts[2], 10, 8) // It has two digits at most.
+	return parts[1], uint8(version)
+}
+
+// JoinCardName is the reverse of SplitCardName. A name that is invalid, or has no room for the version, stays without one.
+func JoinCardName(service string, bodies uint8) string {
+	service, _ = SplitCardName(service)
+	name := fmt.Sprintf("%s [format %d]", service, bodies)
+	if !ValidCardName(service) || !ValidCardName(name) {
+		return service
+	}
+	return name
 }

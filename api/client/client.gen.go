@@ -3802,7 +3802,10 @@ type CountryInput struct {
 
 	// CountryKeys The public parts of the offline keys; later ones come with a certificate.
 	CountryKeys []string `json:"country_keys,omitempty,omitzero"`
-	Name        string   `json:"name"`
+
+	// KeysLost Take `country_keys` in place of lost ones. Every partner must replace the card.
+	KeysLost bool   `json:"keys_lost,omitempty,omitzero"`
+	Name     string `json:"name"`
 
 	// NewKey Draw another online key.
 	NewKey    bool `json:"new_key,omitempty,omitzero"`
@@ -3853,6 +3856,24 @@ type CountryStatus struct {
 
 	// Threshold How many of them sign together.
 	Threshold int `json:"threshold,omitempty,omitzero"`
+}
+
+// CourierContents defines model for CourierContents.
+type CourierContents struct {
+	BodyVersion int `json:"body_version"`
+	Disclosures int `json:"disclosures"`
+	Documents   int `json:"documents"`
+	Entries     int `json:"entries"`
+
+	// HitReports With acknowledgments.
+	HitReports int `json:"hit_reports"`
+
+	// LeftOut Photos without room or not on this node; below version 6, all photos and disclosures.
+	LeftOut int `json:"left_out"`
+	Photos  int `json:"photos"`
+
+	// Withdrawals Those that the partner has not confirmed.
+	Withdrawals int `json:"withdrawals"`
 }
 
 // Cue defines model for Cue.
@@ -4369,7 +4390,7 @@ type EntryHolderState string
 type EntryHolderList struct {
 	Items []EntryHolder `json:"items"`
 
-	// Posts The edge posts that have not confirmed that the entry is off the list.
+	// Posts The posts and partners that have not confirmed that the entry is off the list.
 	Posts []PostToCall `json:"posts,omitempty,omitzero"`
 }
 
@@ -6791,6 +6812,7 @@ type Partner struct {
 
 	// Obstacles Why nothing flows; absent when nothing is known against the exchange. When the partner's list is missing or late, the node tries the partner's addresses to find out, for up to five seconds.
 	Obstacles []PartnerObstacle `json:"obstacles,omitempty,omitzero"`
+	Phone     string            `json:"phone,omitempty,omitzero"`
 
 	// QuotaMb The most that its items take here, in MiB.
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
@@ -6875,14 +6897,21 @@ type PartnerHeld struct {
 
 // PartnerInput defines model for PartnerInput.
 type PartnerInput struct {
+	// Anew As `replace`, for a partner that has begun another feed: its list is deleted, and taken anew.
+	Anew        bool   `json:"anew,omitempty,omitzero"`
 	Card        string `json:"card"`
 	Fingerprint string `json:"fingerprint"`
 
 	// Follow Fetch the list of the partner, if its card has addresses.
 	Follow bool `json:"follow,omitempty,omitzero"`
 
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone PostPhone `json:"phone,omitempty,omitzero"`
+
 	// QuotaMb The most that the partner's items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.
-	QuotaMb int  `json:"quota_mb,omitempty,omitzero"`
+	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
+
+	// Replace Other country keys on the card are trusted from then on. The received list stays.
 	Replace bool `json:"replace,omitempty,omitzero"`
 }
 
@@ -6973,7 +7002,9 @@ type PartnerObstacle struct {
 
 // PartnerPage defines model for PartnerPage.
 type PartnerPage struct {
-	Items []Partner `json:"items"`
+	// Former Removed partners that have not confirmed the withdrawal of this country's list.
+	Former []Country `json:"former,omitempty,omitzero"`
+	Items  []Partner `json:"items"`
 }
 
 // PartnerPreview defines model for PartnerPreview.
@@ -7006,7 +7037,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -7402,7 +7433,10 @@ type PostToCall struct {
 	// Lacks It has not confirmed a withdrawal, so its officers may still stop that person.
 	Lacks bool   `json:"lacks"`
 	Name  string `json:"name"`
-	Phone string `json:"phone,omitempty,omitzero"`
+
+	// Partner The service of a partner country, whose code is `name`. Absent for an edge post.
+	Partner string `json:"partner,omitempty,omitzero"`
+	Phone   string `json:"phone,omitempty,omitzero"`
 }
 
 // PostToCallList defines model for PostToCallList.
@@ -8624,7 +8658,9 @@ type StopLead struct {
 
 // StopList defines model for StopList.
 type StopList struct {
-	Items []Stop `json:"items"`
+	// Hidden With `partner` or `edge_post`: how many more there are that the caller may not see.
+	Hidden int    `json:"hidden,omitempty,omitzero"`
+	Items  []Stop `json:"items"`
 
 	// ListAgain Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
 	// listed again or the ending is corrected, and meanwhile its entry is not erased by age.
@@ -10109,6 +10145,9 @@ type AddPartnerParams struct {
 
 // RemovePartnerParams defines parameters for RemovePartner.
 type RemovePartnerParams struct {
+	// Forget Answer the partner no more, and stop waiting for it. It keeps what it has. This also works for a former partner.
+	Forget bool `form:"forget,omitempty" json:"forget,omitempty,omitzero"`
+
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -10168,6 +10207,9 @@ type ExportPartnerFeedParams struct {
 
 	// LostAfter For a partner without a link that has lost the end of its own list: how many steps it has left (`left` in its `loss`). The file then gives back what this country holds beyond. 0: nothing was lost.
 	LostAfter int64 `form:"lost_after,omitempty" json:"lost_after,omitempty,omitzero"`
+
+	// First For a partner on release 1.2.0 or older that asks for a file from leaf 0.
+	First bool `form:"first,omitempty" json:"first,omitempty,omitzero"`
 }
 
 // RotatePartnerParams defines parameters for RotatePartner.
@@ -10291,6 +10333,12 @@ type ListStopsParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
+	// Partner Before removing this partner, list instead whom either country keeps on the other's entries, of any service.
+	Partner string `form:"partner,omitempty" json:"partner,omitempty,omitzero"`
+
+	// EdgePost Before removing this edge post, list instead who waits or is held there, on anybody's entries.
+	EdgePost string `form:"edge_post,omitempty" json:"edge_post,omitempty,omitzero"`
 }
 
 // ListSubjectRequestsParams defines parameters for ListSubjectRequests.
@@ -10966,8 +11014,8 @@ type ClientInterface interface {
 	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 	//
-	// All members are asked for their logs; a voter reads the others from its copies. An entry of
-	// a partner country is left out: its owner discloses it. Templates are never included. The
+	// All members are asked for their logs; a voter reads the others from its copies. Of a
+	// partner's entry it has the extract that was compared. Templates are never included. The
 	// file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 	// its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 	// not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -10988,8 +11036,8 @@ type ClientInterface interface {
 	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 	//
-	// All members are asked for their logs; a voter reads the others from its copies. An entry of
-	// a partner country is left out: its owner discloses it. Templates are never included. The
+	// All members are asked for their logs; a voter reads the others from its copies. Of a
+	// partner's entry it has the extract that was compared. Templates are never included. The
 	// file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 	// its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 	// not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -13189,8 +13237,9 @@ type ClientInterface interface {
 
 	// RemovePartner End the pairing with a country
 	//
-	// The partner gets nothing more, but keeps what it has received: only the partner can delete that
-	// data. The partner's list is deleted here, and `held` proves which list was stored.
+	// Ask `listStops` with `partner` first. The partner's list is deleted here, and `held` proves which list was stored.
+	// All entries and documents are withdrawn from the partner, which can fetch that, or get it as a last file. Until it
+	// has confirmed, it is listed as `former` and by `listPostsToCall`.
 	//
 	// Corresponds with DELETE /v1/partners/{country} (the `RemovePartner` operationId).
 	RemovePartner(ctx context.Context, country PartnerCountry, params *RemovePartnerParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -13206,8 +13255,8 @@ type ClientInterface interface {
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 	// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-	// link reports its body version automatically, and that report overrides this setting. If a
-	// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+	// link reports its body version automatically, and that report overrides this setting. So do cards and
+	// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 	// that has one of these fields.
 	//
 	// Takes any type of body and a specified content type.
@@ -13219,8 +13268,8 @@ type ClientInterface interface {
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 	// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-	// link reports its body version automatically, and that report overrides this setting. If a
-	// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+	// link reports its body version automatically, and that report overrides this setting. So do cards and
+	// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 	// that has one of these fields.
 	//
 	// Takes a body of the `application/json` content type.
@@ -13275,7 +13324,8 @@ type ClientInterface interface {
 	//
 	// Returns a file in the format of `docs/feed-format.md`, encrypted for the partner. Without `from`,
 	// the file contains everything that the partner may see. With `from`, it contains the changes after
-	// that step.
+	// that step. It carries disclosures, and up to 256 MiB of photos. The header `X-Vigie-Contents` says what it
+	// holds, as the JSON of a `CourierContents`.
 	//
 	// Corresponds with GET /v1/partners/{country}/feed (the `ExportPartnerFeed` operationId).
 	ExportPartnerFeed(ctx context.Context, country PartnerCountry, params *ExportPartnerFeedParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -13347,10 +13397,11 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
 	ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ListPostsToCall List the edge posts that have not confirmed a withdrawal
+	// ListPostsToCall List the edge posts and partners that have not confirmed a withdrawal
 	//
-	// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
-	// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+	// Ask after taking an entry or a document off the list in any way. A post or a partner is named until it has confirmed every
+	// withdrawal, which takes some seconds over a link. Posts that are cut off are always named.
+	// For one entry, see `listEntryHolders`.
 	//
 	// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
 	ListPostsToCall(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -14424,8 +14475,8 @@ func (c *Raw) WithdrawClearance(ctx context.Context, adjudication AdjudicationId
 // The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 // string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 //
-// All members are asked for their logs; a voter reads the others from its copies. An entry of
-// a partner country is left out: its owner discloses it. Templates are never included. The
+// All members are asked for their logs; a voter reads the others from its copies. Of a
+// partner's entry it has the extract that was compared. Templates are never included. The
 // file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 // its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 // not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -14456,8 +14507,8 @@ func (c *Raw) ExportDossierWithBody(ctx context.Context, adjudication Adjudicati
 // The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 // string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 //
-// All members are asked for their logs; a voter reads the others from its copies. An entry of
-// a partner country is left out: its owner discloses it. Templates are never included. The
+// All members are asked for their logs; a voter reads the others from its copies. Of a
+// partner's entry it has the extract that was compared. Templates are never included. The
 // file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 // its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 // not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -18417,8 +18468,9 @@ func (c *Raw) AddPartner(ctx context.Context, params *AddPartnerParams, body Add
 
 // RemovePartner End the pairing with a country
 //
-// The partner gets nothing more, but keeps what it has received: only the partner can delete that
-// data. The partner's list is deleted here, and `held` proves which list was stored.
+// Ask `listStops` with `partner` first. The partner's list is deleted here, and `held` proves which list was stored.
+// All entries and documents are withdrawn from the partner, which can fetch that, or get it as a last file. Until it
+// has confirmed, it is listed as `former` and by `listPostsToCall`.
 //
 // Corresponds with DELETE /v1/partners/{country} (the `RemovePartner` operationId).
 func (c *Raw) RemovePartner(ctx context.Context, country PartnerCountry, params *RemovePartnerParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -18454,8 +18506,8 @@ func (c *Raw) GetPartner(ctx context.Context, country PartnerCountry, params *Ge
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 // bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-// link reports its body version automatically, and that report overrides this setting. If a
-// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+// link reports its body version automatically, and that report overrides this setting. So do cards and
+// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 // that has one of these fields.
 //
 // Takes any type of body and a specified content type.
@@ -18477,8 +18529,8 @@ func (c *Raw) SetPartnerBodyVersionWithBody(ctx context.Context, country Partner
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 // bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-// link reports its body version automatically, and that report overrides this setting. If a
-// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+// link reports its body version automatically, and that report overrides this setting. So do cards and
+// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 // that has one of these fields.
 //
 // Takes a body of the `application/json` content type.
@@ -18583,7 +18635,8 @@ func (c *Raw) DisclosePartnerEntry(ctx context.Context, country PartnerCountry, 
 //
 // Returns a file in the format of `docs/feed-format.md`, encrypted for the partner. Without `from`,
 // the file contains everything that the partner may see. With `from`, it contains the changes after
-// that step.
+// that step. It carries disclosures, and up to 256 MiB of photos. The header `X-Vigie-Contents` says what it
+// holds, as the JSON of a `CourierContents`.
 //
 // Corresponds with GET /v1/partners/{country}/feed (the `ExportPartnerFeed` operationId).
 func (c *Raw) ExportPartnerFeed(ctx context.Context, country PartnerCountry, params *ExportPartnerFeedParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -18725,10 +18778,11 @@ func (c *Raw) ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody
 	return c.Client.Do(req)
 }
 
-// ListPostsToCall List the edge posts that have not confirmed a withdrawal
+// ListPostsToCall List the edge posts and partners that have not confirmed a withdrawal
 //
-// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
-// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+// Ask after taking an entry or a document off the list in any way. A post or a partner is named until it has confirmed every
+// withdrawal, which takes some seconds over a link. Posts that are cut off are always named.
+// For one entry, see `listEntryHolders`.
 //
 // Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
 func (c *Raw) ListPostsToCall(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -26505,6 +26559,29 @@ func NewRemovePartnerRequest(server string, country PartnerCountry, params *Remo
 		return nil, err
 	}
 
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "forget", params.Forget, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
 	req, err := http.NewRequest(http.MethodDelete, queryURL.String(), nil)
 	if err != nil {
 		return nil, err
@@ -26899,6 +26976,14 @@ func NewExportPartnerFeedRequest(server string, country PartnerCountry, params *
 		}
 
 		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "lost_after", params.LostAfter, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "first", params.First, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "boolean", Format: ""}); err != nil {
 			return nil, err
 		} else {
 			for _, qp := range strings.Split(queryFrag, "&") {
@@ -28127,6 +28212,22 @@ func NewListStopsRequest(server string, params *ListStopsParams) (*http.Request,
 			}
 		}
 
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "partner", params.Partner, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "edge_post", params.EdgePost, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "string", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
 		if encoded := queryValues.Encode(); encoded != "" {
 			rawQueryFragments = append(rawQueryFragments, encoded)
 		}
@@ -29265,8 +29366,8 @@ type ClientWithResponsesInterface interface {
 	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 	//
-	// All members are asked for their logs; a voter reads the others from its copies. An entry of
-	// a partner country is left out: its owner discloses it. Templates are never included. The
+	// All members are asked for their logs; a voter reads the others from its copies. Of a
+	// partner's entry it has the extract that was compared. Templates are never included. The
 	// file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 	// its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 	// not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -29287,8 +29388,8 @@ type ClientWithResponsesInterface interface {
 	// The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 	// string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 	//
-	// All members are asked for their logs; a voter reads the others from its copies. An entry of
-	// a partner country is left out: its owner discloses it. Templates are never included. The
+	// All members are asked for their logs; a voter reads the others from its copies. Of a
+	// partner's entry it has the extract that was compared. Templates are never included. The
 	// file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 	// its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 	// not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -31578,8 +31679,9 @@ type ClientWithResponsesInterface interface {
 
 	// RemovePartnerWithResponse End the pairing with a country
 	//
-	// The partner gets nothing more, but keeps what it has received: only the partner can delete that
-	// data. The partner's list is deleted here, and `held` proves which list was stored.
+	// Ask `listStops` with `partner` first. The partner's list is deleted here, and `held` proves which list was stored.
+	// All entries and documents are withdrawn from the partner, which can fetch that, or get it as a last file. Until it
+	// has confirmed, it is listed as `former` and by `listPostsToCall`.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -31599,8 +31701,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 	// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-	// link reports its body version automatically, and that report overrides this setting. If a
-	// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+	// link reports its body version automatically, and that report overrides this setting. So do cards and
+	// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 	// that has one of these fields.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -31612,8 +31714,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 	// bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-	// link reports its body version automatically, and that report overrides this setting. If a
-	// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+	// link reports its body version automatically, and that report overrides this setting. So do cards and
+	// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 	// that has one of these fields.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -31672,7 +31774,8 @@ type ClientWithResponsesInterface interface {
 	//
 	// Returns a file in the format of `docs/feed-format.md`, encrypted for the partner. Without `from`,
 	// the file contains everything that the partner may see. With `from`, it contains the changes after
-	// that step.
+	// that step. It carries disclosures, and up to 256 MiB of photos. The header `X-Vigie-Contents` says what it
+	// holds, as the JSON of a `CourierContents`.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -31750,10 +31853,11 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/photos/convert (the `ConvertPhoto` operationId).
 	ConvertPhotoWithResponse(ctx context.Context, body ConvertPhotoJSONRequestBody, reqEditors ...RequestEditorFn) (*ConvertPhotoResponse, error)
 
-	// ListPostsToCallWithResponse List the edge posts that have not confirmed a withdrawal
+	// ListPostsToCallWithResponse List the edge posts and partners that have not confirmed a withdrawal
 	//
-	// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
-	// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+	// Ask after taking an entry or a document off the list in any way. A post or a partner is named until it has confirmed every
+	// withdrawal, which takes some seconds over a link. Posts that are cut off are always named.
+	// For one entry, see `listEntryHolders`.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -39773,8 +39877,8 @@ func (c *ClientWithResponses) WithdrawClearanceWithResponse(ctx context.Context,
 // The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 // string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 //
-// All members are asked for their logs; a voter reads the others from its copies. An entry of
-// a partner country is left out: its owner discloses it. Templates are never included. The
+// All members are asked for their logs; a voter reads the others from its copies. Of a
+// partner's entry it has the extract that was compared. Templates are never included. The
 // file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 // its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 // not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -39801,8 +39905,8 @@ func (c *ClientWithResponses) ExportDossierWithBodyWithResponse(ctx context.Cont
 // The header `X-Vigie-Incomplete` is there if the file lacks audit events. It is a query
 // string of `REASON=MACHINE`, with the reasons of `AuditGap` and `no_search`.
 //
-// All members are asked for their logs; a voter reads the others from its copies. An entry of
-// a partner country is left out: its owner discloses it. Templates are never included. The
+// All members are asked for their logs; a voter reads the others from its copies. Of a
+// partner's entry it has the extract that was compared. Templates are never included. The
 // file has the referred traveller too, if the hit is confirmed. The disclosure is audited with
 // its recipient. Only a person can export: an API key gets 403 `people_only`. A record that is
 // not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
@@ -43148,8 +43252,9 @@ func (c *ClientWithResponses) AddPartnerWithResponse(ctx context.Context, params
 
 // RemovePartnerWithResponse End the pairing with a country
 //
-// The partner gets nothing more, but keeps what it has received: only the partner can delete that
-// data. The partner's list is deleted here, and `held` proves which list was stored.
+// Ask `listStops` with `partner` first. The partner's list is deleted here, and `held` proves which list was stored.
+// All entries and documents are withdrawn from the partner, which can fetch that, or get it as a last file. Until it
+// has confirmed, it is listed as `former` and by `listPostsToCall`.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -43181,8 +43286,8 @@ func (c *ClientWithResponses) GetPartnerWithResponse(ctx context.Context, countr
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 // bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-// link reports its body version automatically, and that report overrides this setting. If a
-// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+// link reports its body version automatically, and that report overrides this setting. So do cards and
+// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 // that has one of these fields.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -43200,8 +43305,8 @@ func (c *ClientWithResponses) SetPartnerBodyVersionWithBodyWithResponse(ctx cont
 //
 // Parents, warnings and contact go to a partner whose nodes all read version 2 of a feed's
 // bodies, objects from version 3 on, and kinds of ending from version 4 on. A partner with a
-// link reports its body version automatically, and that report overrides this setting. If a
-// partner gets its files by courier, ask its operator: an older Vigie sets aside every entry
+// link reports its body version automatically, and that report overrides this setting. So do cards and
+// files from releases after 1.2.0. Otherwise ask the partner's operator: an older Vigie sets aside every entry
 // that has one of these fields.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -43290,7 +43395,8 @@ func (c *ClientWithResponses) DisclosePartnerEntryWithResponse(ctx context.Conte
 //
 // Returns a file in the format of `docs/feed-format.md`, encrypted for the partner. Without `from`,
 // the file contains everything that the partner may see. With `from`, it contains the changes after
-// that step.
+// that step. It carries disclosures, and up to 256 MiB of photos. The header `X-Vigie-Contents` says what it
+// holds, as the JSON of a `CourierContents`.
 //
 // Returns a wrapper object for the known response body format(s).
 //
@@ -43410,10 +43516,11 @@ func (c *ClientWithResponses) ConvertPhotoWithResponse(ctx context.Context, body
 	return ParseConvertPhotoResponse(rsp)
 }
 
-// ListPostsToCallWithResponse List the edge posts that have not confirmed a withdrawal
+// ListPostsToCallWithResponse List the edge posts and partners that have not confirmed a withdrawal
 //
-// Ask after taking an entry or a document off the list in any way. A post is named until it has confirmed every withdrawal,
-// which takes a linked post some seconds. Posts that are cut off are always named. For one entry, see `listEntryHolders`.
+// Ask after taking an entry or a document off the list in any way. A post or a partner is named until it has confirmed every
+// withdrawal, which takes some seconds over a link. Posts that are cut off are always named.
+// For one entry, see `listEntryHolders`.
 //
 // Returns a wrapper object for the known response body format(s).
 //

@@ -3803,7 +3803,10 @@ type CountryInput struct {
 
 	// CountryKeys The public parts of the offline keys; later ones come with a certificate.
 	CountryKeys []string `json:"country_keys,omitempty,omitzero"`
-	Name        string   `json:"name"`
+
+	// KeysLost Take `country_keys` in place of lost ones. Every partner must replace the card.
+	KeysLost bool   `json:"keys_lost,omitempty,omitzero"`
+	Name     string `json:"name"`
 
 	// NewKey Draw another online key.
 	NewKey    bool `json:"new_key,omitempty,omitzero"`
@@ -3854,6 +3857,24 @@ type CountryStatus struct {
 
 	// Threshold How many of them sign together.
 	Threshold int `json:"threshold,omitempty,omitzero"`
+}
+
+// CourierContents defines model for CourierContents.
+type CourierContents struct {
+	BodyVersion int `json:"body_version"`
+	Disclosures int `json:"disclosures"`
+	Documents   int `json:"documents"`
+	Entries     int `json:"entries"`
+
+	// HitReports With acknowledgments.
+	HitReports int `json:"hit_reports"`
+
+	// LeftOut Photos without room or not on this node; below version 6, all photos and disclosures.
+	LeftOut int `json:"left_out"`
+	Photos  int `json:"photos"`
+
+	// Withdrawals Those that the partner has not confirmed.
+	Withdrawals int `json:"withdrawals"`
 }
 
 // Cue defines model for Cue.
@@ -4370,7 +4391,7 @@ type EntryHolderState string
 type EntryHolderList struct {
 	Items []EntryHolder `json:"items"`
 
-	// Posts The edge posts that have not confirmed that the entry is off the list.
+	// Posts The posts and partners that have not confirmed that the entry is off the list.
 	Posts []PostToCall `json:"posts,omitempty,omitzero"`
 }
 
@@ -6792,6 +6813,7 @@ type Partner struct {
 
 	// Obstacles Why nothing flows; absent when nothing is known against the exchange. When the partner's list is missing or late, the node tries the partner's addresses to find out, for up to five seconds.
 	Obstacles []PartnerObstacle `json:"obstacles,omitempty,omitzero"`
+	Phone     string            `json:"phone,omitempty,omitzero"`
 
 	// QuotaMb The most that its items take here, in MiB.
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
@@ -6876,14 +6898,21 @@ type PartnerHeld struct {
 
 // PartnerInput defines model for PartnerInput.
 type PartnerInput struct {
+	// Anew As `replace`, for a partner that has begun another feed: its list is deleted, and taken anew.
+	Anew        bool   `json:"anew,omitempty,omitzero"`
 	Card        string `json:"card"`
 	Fingerprint string `json:"fingerprint"`
 
 	// Follow Fetch the list of the partner, if its card has addresses.
 	Follow bool `json:"follow,omitempty,omitzero"`
 
+	// Phone One or more phone numbers: digits, spaces and `+ ( ) . , / -`.
+	Phone PostPhone `json:"phone,omitempty,omitzero"`
+
 	// QuotaMb The most that the partner's items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.
-	QuotaMb int  `json:"quota_mb,omitempty,omitzero"`
+	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
+
+	// Replace Other country keys on the card are trusted from then on. The received list stays.
 	Replace bool `json:"replace,omitempty,omitzero"`
 }
 
@@ -6974,7 +7003,9 @@ type PartnerObstacle struct {
 
 // PartnerPage defines model for PartnerPage.
 type PartnerPage struct {
-	Items []Partner `json:"items"`
+	// Former Removed partners that have not confirmed the withdrawal of this country's list.
+	Former []Country `json:"former,omitempty,omitzero"`
+	Items  []Partner `json:"items"`
 }
 
 // PartnerPreview defines model for PartnerPreview.
@@ -7007,7 +7038,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -7403,7 +7434,10 @@ type PostToCall struct {
 	// Lacks It has not confirmed a withdrawal, so its officers may still stop that person.
 	Lacks bool   `json:"lacks"`
 	Name  string `json:"name"`
-	Phone string `json:"phone,omitempty,omitzero"`
+
+	// Partner The service of a partner country, whose code is `name`. Absent for an edge post.
+	Partner string `json:"partner,omitempty,omitzero"`
+	Phone   string `json:"phone,omitempty,omitzero"`
 }
 
 // PostToCallList defines model for PostToCallList.
@@ -8625,7 +8659,9 @@ type StopLead struct {
 
 // StopList defines model for StopList.
 type StopList struct {
-	Items []Stop `json:"items"`
+	// Hidden With `partner` or `edge_post`: how many more there are that the caller may not see.
+	Hidden int    `json:"hidden,omitempty,omitzero"`
+	Items  []Stop `json:"items"`
 
 	// ListAgain Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
 	// listed again or the ending is corrected, and meanwhile its entry is not erased by age.
@@ -10110,6 +10146,9 @@ type AddPartnerParams struct {
 
 // RemovePartnerParams defines parameters for RemovePartner.
 type RemovePartnerParams struct {
+	// Forget Answer the partner no more, and stop waiting for it. It keeps what it has. This also works for a former partner.
+	Forget bool `form:"forget,omitempty" json:"forget,omitempty,omitzero"`
+
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
@@ -10169,6 +10208,9 @@ type ExportPartnerFeedParams struct {
 
 	// LostAfter For a partner without a link that has lost the end of its own list: how many steps it has left (`left` in its `loss`). The file then gives back what this country holds beyond. 0: nothing was lost.
 	LostAfter int64 `form:"lost_after,omitempty" json:"lost_after,omitempty,omitzero"`
+
+	// First For a partner on release 1.2.0 or older that asks for a file from leaf 0.
+	First bool `form:"first,omitempty" json:"first,omitempty,omitzero"`
 }
 
 // RotatePartnerParams defines parameters for RotatePartner.
@@ -10292,6 +10334,12 @@ type ListStopsParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
+	// Partner Before removing this partner, list instead whom either country keeps on the other's entries, of any service.
+	Partner string `form:"partner,omitempty" json:"partner,omitempty,omitzero"`
+
+	// EdgePost Before removing this edge post, list instead who waits or is held there, on anybody's entries.
+	EdgePost string `form:"edge_post,omitempty" json:"edge_post,omitempty,omitzero"`
 }
 
 // ListSubjectRequestsParams defines parameters for ListSubjectRequests.
@@ -11046,7 +11094,7 @@ type ServerInterface interface {
 	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
 	// (POST /v1/photos/convert)
 	ConvertPhoto(ctx echo.Context) error
-	// ListPostsToCall List the edge posts that have not confirmed a withdrawal
+	// ListPostsToCall List the edge posts and partners that have not confirmed a withdrawal
 	// (GET /v1/posts-to-call)
 	ListPostsToCall(ctx echo.Context, params ListPostsToCallParams) error
 	// ListProvisional List this node's provisional entries
@@ -14292,6 +14340,12 @@ func (w *ServerInterfaceWrapper) RemovePartner(ctx echo.Context) error {
 
 	// Parameter object where we will unmarshal all parameters from the context
 	var params RemovePartnerParams
+	// ------------- Optional query parameter "forget" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "forget", ctx.QueryParams(), &params.Forget, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter forget: %s", err))
+	}
 
 	headers := ctx.Request().Header
 	// ------------- Optional header parameter "Idempotency-Key" -------------
@@ -14524,6 +14578,13 @@ func (w *ServerInterfaceWrapper) ExportPartnerFeed(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "lost_after", ctx.QueryParams(), &params.LostAfter, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter lost_after: %s", err))
+	}
+
+	// ------------- Optional query parameter "first" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "first", ctx.QueryParams(), &params.First, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter first: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -15046,6 +15107,20 @@ func (w *ServerInterfaceWrapper) ListStops(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
+	// ------------- Optional query parameter "partner" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "partner", ctx.QueryParams(), &params.Partner, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter partner: %s", err))
+	}
+
+	// ------------- Optional query parameter "edge_post" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "edge_post", ctx.QueryParams(), &params.EdgePost, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter edge_post: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -19967,7 +20042,7 @@ type StrictServerInterface interface {
 	// ConvertPhoto Turn a photo of any accepted format into a small JPEG
 	// (POST /v1/photos/convert)
 	ConvertPhoto(ctx context.Context, request ConvertPhotoRequestObject) (ConvertPhotoResponseObject, error)
-	// ListPostsToCall List the edge posts that have not confirmed a withdrawal
+	// ListPostsToCall List the edge posts and partners that have not confirmed a withdrawal
 	// (GET /v1/posts-to-call)
 	ListPostsToCall(ctx context.Context, request ListPostsToCallRequestObject) (ListPostsToCallResponseObject, error)
 	// ListProvisional List this node's provisional entries

@@ -34,7 +34,8 @@ const (
 	PartCheckpoint
 	// PartConsistency is the proof, hash after hash, from the size that the file was
 	// made for to the checkpoint's; the frames' ends have proofs of their own. Only the last
-	// part of this type is that proof: those before it are revocation sets with endings.
+	// part of this type is that proof: those before it are revocation sets with endings, LeafHashes and
+	// the note of SignReader.
 	PartConsistency
 	// PartRevocations is a signed revocation set.
 	PartRevocations
@@ -55,6 +56,10 @@ const (
 	// PartHeld is what the maker holds of the reader's own feed, see SealHandIn: the reader
 	// has lost it.
 	PartHeld
+	// PartDisclosures is a box with Disclosures, and PartPhoto one with the id of an entry, a newline and a photo. Both need a reader
+	// of BodiesV6; see SealEnclosure.
+	PartDisclosures
+	PartPhoto
 	partTypes
 )
 

@@ -17,6 +17,8 @@ const (
 	BodiesV4 uint8 = 4
 	// BodiesV5 adds ExtraPerson and ExtraStop.
 	BodiesV5 uint8 = 5
+	// BodiesV6 adds the last word on an executed alert to revocation sets, and disclosures and photos to a courier's file.
+	BodiesV6 uint8 = 6
 )
 
 // Extras is a set of the fields that later versions of the bodies add. An entry without any has

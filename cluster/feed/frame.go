@@ -32,6 +32,8 @@ const (
 	boxBucket      = 2
 	boxRevocations = 3
 	boxHeld        = 4
+	boxDisclosures = 5
+	boxPhoto       = 6
 )
 
 // header is the clear part of a box: 108 bytes, numbers big-endian.

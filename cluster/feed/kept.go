@@ -78,3 +78,8 @@ func withheldSalts(shown sharing.Groups, salts [6][]byte) []byte {
 	}
 	return bytes.Join(out, nil)
 }
+
+// IsWithdrawal reports whether the leaf takes an entry or a reported document off the list.
+func (k Kept) IsWithdrawal() bool {
+	return k.Leaf != nil && k.Leaf.Type == Tombstone && k.Leaf.Kind != KindHit
+}

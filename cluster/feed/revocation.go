@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -25,13 +26,47 @@ type Revocation struct {
 	Seq    uint64
 	// End says how an entry's alert ended, if the origin tells. Only a reader of BodiesV4 takes a set in which a record has one.
 	End watchlist.AlertEnd `cbor:"-"`
+	// Grounds are those of an executed alert whose case is disclosed. They and End.Corrected need a reader of BodiesV6.
+	Grounds Grounds `cbor:"-"`
 }
 
-// The first lines of a set without kinds of endings, and of a set with them.
+// Grounds are the fields of the group case that a prosecutor needs.
+type Grounds struct{ LegalBasis, Offence, CaseReference string }
+
+// GroundsOf returns the grounds of an entry.
+func GroundsOf(e *watchlist.Entry) Grounds {
+	return Grounds{LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference}
+}
+
+// AddTo returns a copy of an entry with these grounds.
+func (g Grounds) AddTo(e *watchlist.Entry) *watchlist.Entry {
+	out := e.Clone()
+	out.LegalBasis, out.Offence, out.CaseReference = g.LegalBasis, g.Offence, g.CaseReference
+	return out
+}
+
+// IsUsable reports whether there are grounds, and whether an entry may have them.
+func (g Grounds) IsUsable() bool {
+	isAboutGrounds := func(f watchlist.FieldError) bool {
+		return f.Code != "required" && slices.Contains([]string{"/legal_basis", "/offence", "/case_reference"}, f.Pointer)
+	}
+	faults, _ := errors.AsType[watchlist.ValidationError](g.AddTo(&watchlist.Entry{}).Validate())
+	return g != Grounds{} && !slices.ContainsFunc(faults, isAboutGrounds)
+}
+
+// The first lines of a set without kinds of endings, of a set with them, and of a set with last words too.
 const (
 	plainSetLine = "vigie-feed-revocations/1\n"
 	endsSetLine  = "vigie-feed-revocations/2\n"
+	wordsSetLine = "vigie-feed-revocations/3\n"
 )
+
+// lastWord follows each endedRecord in a set of version 3.
+type lastWord struct {
+	_                                  struct{} `cbor:",toarray"`
+	Corrected                          uint64
+	LegalBasis, Offence, CaseReference string
+}
 
 // endedRecord is a Revocation as it travels in a set with kinds of endings.
 type endedRecord struct {
@@ -43,11 +78,51 @@ type endedRecord struct {
 }
 
 // HasEnds reports whether a signed revocation set claims to have kinds of endings. It verifies nothing.
-func HasEnds(set []byte) bool { return bytes.HasPrefix(set, []byte(endsSetLine)) }
+func HasEnds(set []byte) bool { return readSetLine(set) != plainSetLine }
+
+// ReadSetVersion returns the version of the bodies that the reader of a signed revocation set needs. It verifies nothing.
+func ReadSetVersion(set []byte) uint8 {
+	return map[string]uint8{plainSetLine: BodiesV1, endsSetLine: BodiesV4, wordsSetLine: BodiesV6}[readSetLine(set)]
+}
+
+func readSetLine(set []byte) string {
+	for _, line := range []string{endsSetLine, wordsSetLine} {
+		if bytes.HasPrefix(set, []byte(line)) {
+			return line
+		}
+	}
+	return plainSetLine
+}
+
+// chooseLine returns the first line of the oldest version that holds all of the set.
+func (s RevocationSet) chooseLine() string {
+	line := plainSetLine
+	for _, r := range s.Records {
+		if r.End.Corrected != 0 || r.Grounds != (Grounds{}) {
+			return wordsSetLine
+		}
+		if r.End.Kind != "" {
+			line = endsSetLine
+		}
+	}
+	return line
+}
+
+// listValues returns what stands for the record in a set with that first line.
+func (r Revocation) listValues(line string) []any {
+	ended := endedRecord{Record: r.Record, Seq: r.Seq, Kind: r.End.Kind, Into: r.End.Into}
+	switch g := r.Grounds; line {
+	case wordsSetLine:
+		return []any{ended, lastWord{Corrected: r.End.Corrected, LegalBasis: g.LegalBasis, Offence: g.Offence, CaseReference: g.CaseReference}}
+	case endsSetLine:
+		return []any{ended}
+	}
+	return []any{r}
+}
 
 // readRevocation reads the first record of a set. It leaves out an ending that it can't use, so that the withdrawal still counts.
-func readRevocation(plain []byte, hasEnds bool) (r Revocation, rest []byte, err error) {
-	if !hasEnds {
+func readRevocation(plain []byte, line string) (r Revocation, rest []byte, err error) {
+	if line == plainSetLine {
 		rest, err = unmarshalFirst(plain, &r)
 		return r, rest, err
 	}
@@ -62,6 +137,15 @@ func readRevocation(plain []byte, hasEnds bool) (r Revocation, rest []byte, err 
 	if x.Kind == watchlist.EndMerged && x.Into.Valid() && x.Into != id && x.Into.Origin() == id.Origin() {
 		r.End.Into = x.Into
 	}
+	if err != nil || line != wordsSetLine {
+		return r, rest, err
+	}
+	var w lastWord
+	rest, err = unmarshalFirst(rest, &w)
+	if x.Kind == watchlist.EndExecuted {
+		r.End.Corrected = w.Corrected
+		r.Grounds = Grounds{LegalBasis: w.LegalBasis, Offence: w.Offence, CaseReference: w.CaseReference}
+	}
 	return r, rest, err
 }
 
@@ -74,11 +158,7 @@ type RevocationSet struct {
 	Records    []Revocation
 }
 
-func (s RevocationSet) text(sum [32]byte, hasEnds bool) string {
-	line := plainSetLine
-	if hasEnds {
-		line = endsSetLine
-	}
+func (s RevocationSet) text(sum [32]byte, line string) string {
 	return line + fmt.Sprintf("feed %s\nepoch %d\nfrom %d\nsize %d\ncount %d\nbox %s\n",
 		s.Feed, s.Epoch, s.From, s.Size, len(s.Records), base64.StdEncoding.EncodeToString(sum[:]))
 }
@@ -88,17 +168,15 @@ func (s RevocationSet) text(sum [32]byte, hasEnds bool) string {
 func (s RevocationSet) Sign(c *Codec, generation uint32, key []byte, signer note.Signer) ([]byte, error) {
 	var plain bytes.Buffer
 	enc := encoder.NewEncoder(&plain)
-	hasEnds := slices.ContainsFunc(s.Records, func(r Revocation) bool { return r.End.Kind != "" })
+	line := s.chooseLine()
 	for i, r := range s.Records {
 		if r.Seq < s.From || r.Seq >= s.Size || i > 0 && r.Seq <= s.Records[i-1].Seq {
 			return nil, reject(Malformed, "order of revocations")
 		}
-		var record any = r
-		if hasEnds {
-			record = endedRecord{Record: r.Record, Seq: r.Seq, Kind: r.End.Kind, Into: r.End.Into}
-		}
-		if err := enc.Encode(record); err != nil {
-			return nil, errMalformed
+		for _, value := range r.listValues(line) {
+			if err := enc.Encode(value); err != nil {
+				return nil, errMalformed
+			}
 		}
 	}
 	if len(s.Records) > MaxRevocations {
@@ -108,7 +186,7 @@ func (s RevocationSet) Sign(c *Codec, generation uint32, key []byte, signer note
 	if err != nil {
 		return nil, err
 	}
-	n, err := note.Sign(&note.Note{Text: s.text(sha256.Sum256(box), hasEnds)}, signer)
+	n, err := note.Sign(&note.Note{Text: s.text(sha256.Sum256(box), line)}, signer)
 	if err != nil {
 		return nil, fmt.Errorf("sign revocations: %w", err)
 	}
@@ -146,7 +224,7 @@ func (c *Codec) openRevocations(b []byte, feed ID, keys []string, content Conten
 	s = RevocationSet{Feed: feed, Epoch: h.epoch, From: h.first, Size: h.size}
 	for range h.count {
 		var r Revocation
-		if r, plain, err = readRevocation(plain, HasEnds(b)); err != nil {
+		if r, plain, err = readRevocation(plain, readSetLine(b)); err != nil {
 			return s, nil, reject(Malformed, "revocations")
 		}
 		id := watchlist.EntryID(r.Record)
@@ -159,7 +237,7 @@ func (c *Codec) openRevocations(b []byte, feed ID, keys []string, content Conten
 		r.Record = strings.Clone(r.Record)
 		s.Records = append(s.Records, r)
 	}
-	if len(plain) > 0 || s.text(sha256.Sum256(box), HasEnds(b)) != text {
+	if len(plain) > 0 || s.text(sha256.Sum256(box), readSetLine(b)) != text {
 		return s, nil, reject(Malformed, "the signed text is of other revocations")
 	}
 	return s, signed, nil

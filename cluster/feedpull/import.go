@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 
 	"vigie/cluster/feed"
 	"vigie/watchlist"
@@ -17,11 +18,18 @@ import (
 // more than the network: what is refused is a *feed.Rejection and changes nothing, but
 // what came before it in the file stays. Taking the same file over again does no harm.
 func Import(ctx context.Context, c Cluster, origin watchlist.Country, actor string, file []byte) error {
+	return ImportWithPhotos(ctx, c, origin, actor, file, nil)
+}
+
+// ImportWithPhotos is Import that also hands keep each photo that the partner has signed for.
+func ImportWithPhotos(
+	ctx context.Context, c Cluster, origin watchlist.Country, actor string, file []byte, keep func(photo []byte) error,
+) error {
 	r, err := feed.NewContainerReader(bytes.NewReader(file))
 	if err != nil {
 		return err
 	}
-	im := &importing{in: newIntake(c, origin, actor)}
+	im := &importing{in: newIntake(c, origin, actor), keepPhoto: keep}
 	for {
 		t, b, err := r.Next()
 		if errors.Is(err, io.EOF) {
@@ -45,6 +53,9 @@ type importing struct {
 	frame      []byte
 	// ends are the revocation sets with endings, which wait for the head.
 	ends [][]byte
+	// hashes is nil for a file of an older release.
+	hashes    *feed.LeafHashes
+	keepPhoto func([]byte) error
 	// buckets gathers those of the table in the file that differ here, which are want.
 	buckets *buckets
 	want    map[int]bool
@@ -65,10 +76,17 @@ func (im *importing) part(ctx context.Context, t feed.PartType, b []byte) error 
 	case feed.PartConsistency:
 		if feed.HasEnds(b) {
 			im.ends = append(im.ends, b)
+		} else if hashes, ok := feed.ParseLeafHashes(b); ok {
+			im.hashes = &hashes
 		} else if n := len(im.head); n > 0 {
 			im.head[n-1].Proof = b
 		}
 		return nil
+	case feed.PartDisclosures, feed.PartPhoto:
+		if err := im.end(ctx); err != nil {
+			return err
+		}
+		return im.takeEnclosure(ctx, t, b)
 	case feed.PartFrameProof:
 		return im.flushFrame(ctx, b)
 	case feed.PartVerified, feed.PartHeld:
@@ -125,10 +143,13 @@ func (im *importing) flush(ctx context.Context) error {
 // takeEnds takes the revocation sets with endings over, if this cluster reads them. The plain sets then find nothing left to do.
 func (im *importing) takeEnds(ctx context.Context) error {
 	bodies, err := im.in.readBodyVersion()
-	if err != nil || bodies < feed.BodiesV4 {
+	if err != nil {
 		return err
 	}
 	for _, set := range im.ends {
+		if bodies < feed.ReadSetVersion(set) {
+			continue
+		}
 		if err := im.take(ctx, []command.ReceivedPart{part(feed.PartRevocations, set, nil)}); err != nil {
 			return err
 		}
@@ -143,18 +164,46 @@ func (im *importing) checkpoint(ctx context.Context, parts []command.ReceivedPar
 	if err != nil {
 		return err
 	}
+	im.proveHead(k, parts)
 	err = im.take(ctx, parts)
 	switch feed.ReasonOf(err) {
 	case feed.Replay, feed.Rollback, feed.OldCertificate, feed.OldEpoch:
-		return &feed.Rejection{Reason: feed.ReasonOf(err), Detail: "the file is older than what is here"}
+		return &feed.Rejection{Reason: feed.ReasonOf(err), Detail: "the file is older than what is here, and is not needed any more"}
+	case feed.BadSignature:
+		return &feed.Rejection{Reason: feed.BadSignature, Detail: "the file is not signed by the keys on the partner's card: " +
+			"if it has a new country key, call it and run 'vigie partner add CARD --fingerprint F --replace'"}
 	case feed.Inconsistent:
 		from := k.r.Size
 		if h, ok := k.r.HeadCheckpoint(); ok {
 			from = h.Size
 		}
-		return &feed.Rejection{Reason: feed.Inconsistent, Detail: fmt.Sprintf("the file was made for another state than the one here: ask for one from leaf %d", from)}
+		const remedy = "the file was made for another state than the one here: ask for one from leaf %d ('vigie partner export --from %[1]d')"
+		return &feed.Rejection{Reason: feed.Inconsistent, Detail: fmt.Sprintf(remedy, from)}
 	}
 	return err
+}
+
+// proveHead gives the checkpoint among parts the proof from what is here, if the file's hashes reach back so far. A checkpoint is
+// proved from the last one, or from the last leaf if a new epoch or certificate sets that one aside.
+func (im *importing) proveHead(k kept, parts []command.ReceivedPart) {
+	at := slices.IndexFunc(parts, func(p command.ReceivedPart) bool { return feed.PartType(p.Type) == feed.PartCheckpoint })
+	if at < 0 || im.hashes == nil {
+		return
+	}
+	id, _ := feed.CheckpointHead(parts[at].Data)
+	head, _ := k.r.HeadCheckpoint()
+	given := parts[at].Proof
+	for _, size := range []uint64{k.r.Size, head.Size} {
+		proof, ok := im.hashes.Prove(size)
+		if !ok && size > 0 {
+			continue
+		}
+		parts[at].Proof = feed.JoinHashes(proof)
+		if _, err := im.in.try(id, parts); err == nil {
+			return
+		}
+	}
+	parts[at].Proof = given
 }
 
 // flushFrame takes the waiting frame over, unless its leaves are here.
@@ -170,7 +219,11 @@ func (im *importing) flushFrame(ctx context.Context, proof []byte) error {
 	if h, ok := feed.ReadBoxHead(b); ok && h.First+uint64(h.Count) <= k.r.Size {
 		return nil
 	}
-	return im.take(ctx, []command.ReceivedPart{part(feed.PartFrame, b, proof)})
+	err = im.take(ctx, []command.ReceivedPart{part(feed.PartFrame, b, proof)})
+	if reason := feed.ReasonOf(err); reason == feed.Gap || reason == feed.NeedsState {
+		return &feed.Rejection{Reason: reason, Detail: "the file holds only changes, and earlier ones are missing: ask for one without --from"}
+	}
+	return err
 }
 
 func (im *importing) table(ctx context.Context, b []byte) error {

@@ -2,112 +2,140 @@ package feedserve
 
 import (
 	"bytes"
+	"cmp"
+	"errors"
 	"io"
+	"slices"
+
+	"golang.org/x/mod/sumdb/note"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/watchlist"
 )
 
 // Export writes a container for a courier: what the recipient (feed.ID.To) needs to go on from its
 // first from leaves, or with from 0 the whole state. It gives the size that the partner
 // then has. The file also says how far the partner's own feed was verified here and, for a
 // partner that has lost the end of it and has lost leaves left, what it had beyond them; 0 for
-// none.
+// none. Server.WriteFile adds disclosures and photos.
 func Export(reg *registry.Store, to string, from, lost uint64, w io.Writer) (size uint64, err error) {
+	err = openExport(reg, to, func(n *moment) error {
+		size = n.f.Size
+		out, err := n.exportList(watchlist.CourierOrder{From: from, LostAfter: lost, IsFirst: true}, w)
+		if err != nil {
+			return err
+		}
+		return out.Close()
+	})
+	return size, err
+}
+
+// openExport runs write on the present moment of the feed to a recipient.
+func openExport(reg *registry.Store, to string, write func(*moment) error) (err error) {
 	codec, err := feed.NewCodec()
 	if err != nil {
-		return 0, err
+		return err
 	}
 	// A mirror of its own: a long file holds up no partner.
 	feeds, err := reg.Feeds()
 	if err != nil {
-		return 0, err
+		return err
 	}
 	f, err := findFeedTo(feeds, to)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	n, err := newMoment(reg, codec, f.ID, newMirror(f.LogID()))
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer func() {
 		if cerr := n.close(); err == nil {
 			err = cerr
 		}
 	}()
-	switch {
-	case from > n.f.Size:
-		return 0, errBehind
-	case n.policy != nil:
-		return 0, errUnfinished // the file would miss what is still held back
+	if n.policy != nil {
+		return errUnfinished // the file would miss what is still held back
+	}
+	return write(n)
+}
+
+// exportList begins a file, and writes all its parts but disclosures and photos.
+func (n *moment) exportList(order watchlist.CourierOrder, w io.Writer) (*feed.ContainerWriter, error) {
+	head, err := n.listHeadParts(order)
+	if err != nil {
+		return nil, err
 	}
 	out, err := feed.NewContainerWriter(w)
 	if err != nil {
-		return 0, err
+		return nil, err
 	}
-	if err := n.exportHead(out, from); err != nil {
-		return 0, err
+	if err := addParts(out, head...); err != nil {
+		return nil, err
 	}
-	if from > 0 {
-		err = n.exportFrames(out, from)
+	if order.From > 0 {
+		err = n.exportFrames(out, order.From)
 	} else {
 		err = n.exportState(out)
 	}
 	if err == nil && n.f.ID.Post() == "" {
-		err = n.exportBack(out, lost)
+		err = n.exportBack(out, order.LostAfter)
 	}
-	if err != nil {
-		return 0, err
-	}
-	return n.f.Size, out.Close()
+	return out, err
 }
 
-func (n *moment) exportHead(out *feed.ContainerWriter, from uint64) error {
-	_, cert, err := n.signer()
-	if err != nil {
-		return err
+// listHeadParts returns the parts of a file up to its revocations.
+func (n *moment) listHeadParts(order watchlist.CourierOrder) ([]part, error) {
+	// An older release goes by this one proof. It is most likely at the size that it has confirmed.
+	proved := order.From
+	if confirmed := n.f.CountHeld(n.f.FindConfirmed()); proved == 0 && !order.IsFirst && confirmed >= n.trim.Size {
+		proved = min(confirmed, n.f.Size)
 	}
-	key, err := n.key()
-	if err != nil {
-		return err
+	proof, errProof := n.proof(proved, n.f.Size)
+	signer, cert, errSigner := n.signer()
+	key, errKey := n.key()
+	checkpoint, errCheckpoint := n.checkpoint()
+	if err := cmp.Or(errProof, errSigner, errKey, errCheckpoint); err != nil {
+		return nil, err
 	}
-	checkpoint, err := n.checkpoint()
+	supplements, err := n.listSupplements(order.From, signer)
 	if err != nil {
-		return err
-	}
-	proof, err := n.proof(from, n.f.Size)
-	if err != nil {
-		return err
+		return nil, err
 	}
 	parts := []part{{feed.PartCertificate, cert}, {feed.PartKey, key}, {feed.PartCheckpoint, checkpoint}}
-	if n.f.BodyVersion() >= feed.BodiesV4 {
-		sets, err := n.listRevocationSets(from, true)
-		if err != nil {
-			return err
-		}
-		// An older release refuses an unknown type of part, but passes over every proof before the last.
-		for _, set := range sets {
-			if feed.HasEnds(set) {
-				parts = append(parts, part{feed.PartConsistency, set})
-			}
-		}
+	// An older release refuses an unknown type of part, but passes over every proof before the last.
+	for _, b := range append(supplements, feed.JoinHashes(proof)) {
+		parts = append(parts, part{feed.PartConsistency, b})
 	}
-	parts = append(parts, part{feed.PartConsistency, feed.JoinHashes(proof)})
-	sets, err := n.listRevocationSets(from, false)
-	if err != nil {
-		return err
-	}
+	sets, err := n.listRevocationSets(order.From, feed.BodiesV1)
 	for _, set := range sets {
 		parts = append(parts, part{feed.PartRevocations, set})
 	}
-	return addParts(out, parts...)
+	return parts, err
+}
+
+// maxLeafHashes is how many steps a partner may have missed without having said where it stands. Their hashes take 4 MiB.
+const maxLeafHashes = 1 << 17
+
+// listSupplements returns the leaves' hashes, the version that this cluster reads, and the revocation sets with endings.
+func (n *moment) listSupplements(from uint64, signer note.Signer) ([][]byte, error) {
+	first := max(from, n.trim.Size, n.f.Size-min(n.f.Size, maxLeafHashes))
+	frontier, errFrontier := feed.Frontier(n.m.tree, first)
+	leaves, errLeaves := hashes(n.v, &n.f, first, n.f.Size-first)
+	level, errLevel := n.v.Reader()
+	reader, errReader := feed.SignReader(n.f.ID, received.BodyVersion(level), signer)
+	sets, errSets := n.listRevocationSets(from, n.f.BodyVersion())
+	sets = slices.DeleteFunc(sets, func(set []byte) bool { return !feed.HasEnds(set) })
+	parts := [][]byte{feed.LeafHashes{From: first, Frontier: frontier, Hashes: leaves}.Encode(), reader}
+	return append(parts, sets...), errors.Join(errFrontier, errLeaves, errLevel, errReader, errSets)
 }
 
 // listRevocationSets returns all the sets from a leaf on.
-func (n *moment) listRevocationSets(from uint64, withEnds bool) (sets [][]byte, err error) {
+func (n *moment) listRevocationSets(from uint64, bodies uint8) (sets [][]byte, err error) {
 	for {
-		set, next, err := n.revocations(from, n.f.Size, withEnds)
+		set, next, err := n.revocations(from, n.f.Size, bodies)
 		sets = append(sets, set)
 		if err != nil || next == 0 {
 			return sets, err

@@ -49,6 +49,9 @@ func (n *moment) exportBack(out *feed.ContainerWriter, lost uint64) error {
 	if err != nil {
 		return err
 	}
+	if !received.Agrees(&k, r) {
+		q.Cosigned = []byte{} // An import that broke off confirms nothing.
+	}
 	b, err := q.Encode()
 	if err != nil {
 		return err
@@ -121,6 +124,8 @@ func (s *Server) Courier(ctx context.Context, from watchlist.Country, file []byt
 		switch t {
 		case feed.PartKey:
 			key, err = b, s.noteKeysCarried(ctx, from, b)
+		case feed.PartConsistency:
+			err = s.noteReader(ctx, from, b)
 		case feed.PartVerified:
 			err = s.verifiedBy(ctx, from, b)
 		case feed.PartHeld:
@@ -157,6 +162,27 @@ func (s *Server) noteKeysCarried(ctx context.Context, from watchlist.Country, ke
 	return err
 }
 
+// noteReader raises the version of the feed to a partner, if this part of its file says that it reads a newer one.
+func (s *Server) noteReader(ctx context.Context, from watchlist.Country, part []byte) error {
+	k, errKept := s.keptOf(from)
+	f, errFeed := s.head(string(from))
+	level, errLevel := s.cfg.Registry.Reader()
+	if err := errors.Join(errKept, errFeed, errLevel); err != nil {
+		return err
+	}
+	r, err := feed.DecodeRatchet(k.Ratchet)
+	if err != nil {
+		return err
+	}
+	stated, ok := r.OpenReader(part)
+	version := min(stated, received.BodyVersion(level))
+	// What the partner gives back after a loss is read by the version that the feed had.
+	if ok && version > f.BodyVersion() && !f.IsHeldBack() {
+		_, err = s.apply(ctx, Actor, command.FeedBodies{Feed: string(f.ID), Version: version})
+	}
+	return err
+}
+
 // verifiedBy notes a partner's signature.
 func (s *Server) verifiedBy(ctx context.Context, from watchlist.Country, b []byte) error {
 	q, err := feed.DecodeWitnessRequest(b)
@@ -164,10 +190,10 @@ func (s *Server) verifiedBy(ctx context.Context, from watchlist.Country, b []byt
 		return err
 	}
 	var signed *command.FeedCosigned
-	if err := s.at(string(from), func(n *moment) error { signed = n.cosigned(&q); return nil }); err != nil || signed == nil {
+	if err := s.at(string(from), func(n *moment) error { signed = n.cosigned(&q, 0); return nil }); err != nil || signed == nil {
 		return err
 	}
-	_, err = s.cfg.Propose(ctx, command.New(string(from), *signed))
+	_, err = s.apply(ctx, string(from), *signed)
 	return err
 }
 

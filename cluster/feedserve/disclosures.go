@@ -12,12 +12,20 @@ import (
 // as one of the partner's commands takes. It is made of the leaves and entries as they are
 // now, so that nothing disclosed is kept apart from its entry.
 func disclosures(r *request, n *moment) (answer, error) {
-	from := r.number("from")
-	all, err := n.v.Disclosures()
+	page, err := n.listDisclosures(r.number("from"))
 	if err != nil {
 		return answer{}, err
 	}
-	out := feed.Disclosures{UpTo: n.f.Disclosed, List: []feed.Disclosure{}}
+	b, err := page.Encode()
+	return answer{body: b}, err
+}
+
+func (n *moment) listDisclosures(from uint64) (out feed.Disclosures, _ error) {
+	all, err := n.v.Disclosures()
+	if err != nil {
+		return out, err
+	}
+	out = feed.Disclosures{UpTo: n.f.Disclosed, List: []feed.Disclosure{}}
 	size := 0
 	for _, d := range all {
 		if d.To != n.f.Country || d.Index <= from {
@@ -25,7 +33,7 @@ func disclosures(r *request, n *moment) (answer, error) {
 		}
 		list, err := n.disclosed(d.Entry, d.Groups)
 		if err != nil {
-			return answer{}, err
+			return out, err
 		}
 		more := 0
 		for _, one := range list {
@@ -40,8 +48,7 @@ func disclosures(r *request, n *moment) (answer, error) {
 		}
 		out.UpTo = d.Index
 	}
-	b, err := out.Encode()
-	return answer{body: b}, err
+	return out, nil
 }
 
 // disclosed opens the groups of an entry that its leaf withholds.

@@ -9,6 +9,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -334,6 +335,7 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 	}
 	if f, err := s.head(r.to); err == nil {
 		s.shareLog(ctx, r, &f)
+		s.noteConfirmation(ctx, r, &f)
 	}
 	patient, cancel := context.WithTimeout(ctx, min(patience, maxWait))
 	defer cancel()
@@ -404,7 +406,7 @@ func (s *Server) checkpoint(r *request, n *moment) (answer, error) {
 }
 
 func revocations(r *request, n *moment) (answer, error) {
-	b, next, err := n.revocations(r.number("from"), r.number("size"), r.number("bodies") >= uint64(feed.BodiesV4))
+	b, next, err := n.revocations(r.number("from"), r.number("size"), uint8(min(r.number("bodies"), math.MaxUint8)))
 	return answer{body: b, next: next}, err
 }
 

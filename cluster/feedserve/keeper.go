@@ -124,6 +124,9 @@ func (k *Keeper) Rekey(ctx context.Context, actor string, f registry.Feed) error
 
 // recipient is the key that the content keys of a feed are encrypted to.
 func (k *Keeper) recipient(f registry.Feed) ([]byte, error) {
+	if f.Former != nil {
+		return f.Former.Card.Recipient, nil
+	}
 	name := f.ID.Post()
 	if name == "" {
 		p, err := k.Registry.Partner(f.Country)

@@ -24,6 +24,8 @@ type mirror struct {
 	touched [feed.Buckets]uint64
 	gone    map[unique.Handle[string]]uint64
 	tables  []table
+	// withdrawn is one past the place of the last withdrawal.
+	withdrawn uint64
 	// leaves reads the hashes of the leaves that the tree does not hold, while a moment is
 	// open.
 	leaves func(first, n uint64) ([][]byte, error)
@@ -148,6 +150,9 @@ func (m *mirror) add(k feed.Kept) error {
 		m.live.Put(id, k.Hash)
 		delete(m.gone, unique.Make(id))
 		return nil
+	}
+	if k.IsWithdrawal() {
+		m.withdrawn = at + 1
 	}
 	m.live.Drop(id)
 	m.gone[unique.Make(id)] = at

@@ -107,7 +107,9 @@ func newMoment(reg *registry.Store, codec *feed.Codec, id feed.ID, m *mirror) (*
 	if err != nil {
 		return nil, errors.Join(err, v.Close())
 	}
-	if f.Walk != "" && f.ID.Post() == "" {
+	if f.Walk != "" && f.Former != nil {
+		n.policy = &sharing.Policy{}
+	} else if f.Walk != "" && f.ID.Post() == "" {
 		if n.policy, err = policyOf(v); err != nil {
 			return nil, errors.Join(err, v.Close())
 		}

@@ -8,14 +8,15 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/sharing"
 )
 
 // maxMerges bounds the chain of merges that isMergedIntoLive follows.
 const maxMerges = 32
 
 // revocations signs the records that were taken away from a leaf on, as of a size: the
-// first of them, and from where to ask for the others, 0 when there are none. withEnds is for a reader of feed.BodiesV4.
-func (n *moment) revocations(from, size uint64, withEnds bool) (set []byte, next uint64, err error) {
+// first of them, and from where to ask for the others, 0 when there are none. bodies is the version that the recipient reads.
+func (n *moment) revocations(from, size uint64, bodies uint8) (set []byte, next uint64, err error) {
 	signer, _, err := n.signer()
 	if err != nil {
 		return nil, 0, err
@@ -34,7 +35,7 @@ func (n *moment) revocations(from, size uint64, withEnds bool) (set []byte, next
 		s.Records = s.Records[:maxRevocations]
 		next = s.Records[maxRevocations-1].Seq + 1
 	}
-	s.Records, err = n.applyEnds(s.Records, withEnds)
+	s.Records, err = n.applyEnds(s.Records, bodies)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -44,15 +45,20 @@ func (n *moment) revocations(from, size uint64, withEnds bool) (set []byte, next
 
 // applyEnds adds the endings to the records of a set. For an older reader it leaves merged duplicates out instead: that reader
 // would drop them at once, before the merged entry has come. Their tombstones follow that entry in the leaves.
-func (n *moment) applyEnds(records []feed.Revocation, withEnds bool) ([]feed.Revocation, error) {
+func (n *moment) applyEnds(records []feed.Revocation, bodies uint8) ([]feed.Revocation, error) {
 	out := records[:0]
 	for _, r := range records {
 		end, err := n.findEnd(r.Record)
 		if err != nil {
 			return nil, err
 		}
-		if withEnds {
+		if bodies >= feed.BodiesV6 {
 			r.End = end
+			if r.Grounds, err = n.findGrounds(r); err != nil {
+				return nil, err
+			}
+		} else if bodies >= feed.BodiesV4 {
+			r.End = watchlist.AlertEnd{Kind: end.Kind, Into: end.Into}
 		} else if waits, err := n.isMergedIntoLive(end); err != nil {
 			return nil, err
 		} else if waits {
@@ -61,6 +67,25 @@ func (n *moment) applyEnds(records []feed.Revocation, withEnds bool) ([]feed.Rev
 		out = append(out, r)
 	}
 	return out, nil
+}
+
+// findGrounds returns the grounds of an executed alert whose case is disclosed to the partner, or the zero value. They are read
+// from the entry each time, so that its erasure leaves nothing behind.
+func (n *moment) findGrounds(r feed.Revocation) (feed.Grounds, error) {
+	if r.End.Kind != watchlist.EndExecuted || n.f.Disclosed == 0 {
+		return feed.Grounds{}, nil
+	}
+	d, err := n.v.Disclosure(n.f.Country, watchlist.EntryID(r.Record))
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return feed.Grounds{}, nil
+	}
+	e, errEntry := n.v.Entry(d.Entry)
+	policy, errPolicy := policyOf(n.v)
+	err = errors.Join(err, errEntry, errPolicy)
+	if err != nil || !d.Groups.Has(sharing.Case) || !sharing.DecideEnded(policy, n.f.Country, e).Shared() {
+		return feed.Grounds{}, err
+	}
+	return feed.GroundsOf(e), nil
 }
 
 // findEnd returns the ending that is kept with a record's tombstone, or the zero value.

@@ -284,7 +284,13 @@ func (s *Server) guest(st *tls.ConnectionState) (guest, error) {
 			return guest{to: feed.ID(p.Feed).To(), post: &p, lacksKeys: p.LacksKeys && p.RemovedAt == 0}, nil
 		}
 	}
-	return guest{}, cmp.Or(err, errStranger)
+	feeds, errFeeds := s.listFeeds()
+	for _, f := range feeds {
+		if f.Former != nil && !f.Ended && f.Former.Card.SPKI == spki {
+			return guest{to: f.ID.To()}, nil // It may fetch the withdrawal of all that it holds.
+		}
+	}
+	return guest{}, cmp.Or(err, errFeeds, errStranger)
 }
 
 // Serve answers on l until Close. It returns nil then.

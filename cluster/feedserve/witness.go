@@ -38,7 +38,7 @@ func (s *Server) serveWitness(w http.ResponseWriter, req *http.Request, g guest,
 		if err != nil {
 			return err
 		}
-		signed = n.cosigned(&q)
+		signed = n.cosigned(&q, cosignEvery)
 		out, err = a.Encode()
 		return err
 	})
@@ -65,7 +65,7 @@ func (n *moment) witness(q *feed.WitnessRequest) (w feed.Witness, err error) {
 		return w, err
 	}
 	i := slices.IndexFunc(l.Feeds, func(f registry.FeedHead) bool { return f.Feed == n.f.ID })
-	if i < 0 || l.Epoch != n.f.Epoch {
+	if i < 0 || l.Epoch != n.f.Epoch || n.f.Former != nil {
 		return w, errUnfinished
 	}
 	own := l.Feeds[i]
@@ -128,8 +128,8 @@ func (n *moment) others() ([][]byte, error) {
 }
 
 // cosigned gives what is to be noted of a partner's signature, nil for nothing. One that does
-// not hold is as good as none.
-func (n *moment) cosigned(q *feed.WitnessRequest) *command.FeedCosigned {
+// not hold is as good as none. every is how long a noted signature suffices.
+func (n *moment) cosigned(q *feed.WitnessRequest, every time.Duration) *command.FeedCosigned {
 	if len(q.Cosigned) == 0 {
 		return nil
 	}
@@ -156,7 +156,7 @@ func (n *moment) cosigned(q *feed.WitnessRequest) *command.FeedCosigned {
 		return nil
 	}
 	old := n.f.Cosigned
-	if old != nil && (c.Size < old.Size || n.f.Issued-old.At < cosignEvery.Milliseconds()) {
+	if old != nil && (c.Size < old.Size || n.f.Issued-old.At < every.Milliseconds()) {
 		return nil
 	}
 	return &command.FeedCosigned{Feed: string(n.f.ID), Size: c.Size, Note: q.Cosigned}

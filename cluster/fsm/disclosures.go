@@ -12,10 +12,10 @@ import (
 
 // disclose lets a partner see more of one entry, or ends that.
 func (s *step) disclose(c *command.Disclose) (command.Result, error) {
-	at := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return f.Country == c.To && f.ID.Post() == "" && !f.Ended && f.publisher != nil })
+	f := s.findPartnerFeed(c.To)
 	e, err := s.tx.Entry(c.Entry)
 	switch {
-	case err != nil || at < 0:
+	case err != nil || f == nil || f.publisher == nil || f.Former != nil:
 		return refuseMissing(err)
 	case c.Groups == 0 || !c.Groups.Valid() || c.Groups.Has(sharing.Core):
 		return invalid("/groups", "unknown_value", "one or more groups beside the core")
@@ -37,12 +37,17 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 		}
 		return command.Result{Code: command.OK}, s.tx.PutDisclosure(d)
 	}
-	f := s.feeds[at]
 	k, _, _, err := s.lastLeaf(f, string(c.Entry))
 	if err != nil {
 		return command.Result{}, err
 	}
-	if !k.Live() || k.Leaf.Revision != e.Revision {
+	isExecuted := s.hasRoutes() && isExecutedEnd(k.End) && sharing.DecideEnded(s.inForce(), c.To, e).Shared()
+	switch {
+	case isExecuted && c.Groups != sharing.Case:
+		return invalid("/groups", "not_allowed", "the alert has ended: only the group case can still be disclosed")
+	case isExecuted && f.BodyVersion() < feed.BodiesV6:
+		return invalid("/entry", "not_allowed", "the partner's release takes nothing on an alert that has ended: send the warrant by other means")
+	case !isExecuted && (!k.Live() || k.Leaf.Revision != e.Revision):
 		return invalid("/entry", "not_allowed", "the partner is not shown this entry: see what the sharing policy and releasable_to say")
 	}
 	d = registry.Disclosure{To: c.To, Entry: c.Entry, Groups: d.Groups | c.Groups, By: s.env.Actor, At: s.now, Reason: c.Reason, Index: s.index}
@@ -50,12 +55,20 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 		return command.Result{}, err
 	}
 	f.Disclosed = s.index
+	if isExecuted {
+		_, err := s.publishTo(f, record{entry: e, hasNewGrounds: true})
+		return command.Result{Code: command.OK}, err
+	}
 	return command.Result{Code: command.OK}, s.appendPlain(f, feed.Leaf{Type: feed.Heartbeat}) // wakes the partner
+}
+
+func isExecutedEnd(end *watchlist.AlertEnd) bool {
+	return end != nil && end.Kind == watchlist.EndExecuted
 }
 
 // discloseAgain has a partner get what is disclosed of an entry for its new leaf too, or
 // ends that with the entry.
-func (s *step) discloseAgain(f *outFeed, entry string, last feed.Type) error {
+func (s *step) discloseAgain(f *outFeed, entry string, last feed.Published) error {
 	if f.Disclosed == 0 {
 		return nil
 	}
@@ -63,7 +76,11 @@ func (s *step) discloseAgain(f *outFeed, entry string, last feed.Type) error {
 	if found, err := exists(err); !found || err != nil {
 		return err
 	}
-	if last == feed.Tombstone {
+	if s.hasRoutes() && isExecutedEnd(last.End) && d.Groups.Has(sharing.Case) {
+		d.Groups = sharing.Case // The grounds travel with the ending, since the partner may not have fetched them yet.
+		return s.tx.PutDisclosure(d)
+	}
+	if last.Leaf.Type == feed.Tombstone {
 		return s.tx.DropDisclosure(d)
 	}
 	d.Index, f.Disclosed = s.index, s.index
@@ -81,9 +98,11 @@ func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Resu
 	if err != nil {
 		return command.Result{Code: command.FeedRefused, Reason: string(feed.ReasonOf(err))}, nil
 	}
+	grounds := map[watchlist.EntryID]feed.Grounds{}
 	for _, d := range in.List {
 		// A member of an older release refuses parents, so all do until every member knows them.
-		if part, err := d.Entry(); err != nil || part.HasDetails() && s.reader < command.DetailsReader {
+		part, err := d.Entry()
+		if err != nil || part.HasDetails() && s.reader < command.DetailsReader {
 			return command.Result{Code: command.FeedRefused, Reason: string(feed.BadRecord)}, nil
 		}
 		list, err := s.tx.ReceivedBucket(c.Origin, feed.Bucket(d.Leaf.Record))
@@ -100,6 +119,12 @@ func (s *step) receivedDisclosures(c *command.ReceivedDisclosures) (command.Resu
 		if err := s.putDisclosed(d); err != nil {
 			return command.Result{}, err
 		}
+		if d.Group == sharing.Case && s.hasRoutes() {
+			grounds[part.ID] = feed.GroundsOf(part)
+		}
+	}
+	if err := s.addGrounds(grounds); err != nil {
+		return command.Result{}, err
 	}
 	kept.Disclosed = in.UpTo
 	return command.Result{Code: command.OK}, s.tx.PutReceived(kept)
@@ -132,14 +157,14 @@ func (s *step) dropDisclosed(id watchlist.EntryID) error {
 	return s.tx.DropDisclosed(id)
 }
 
-// dropDisclosures ends what is disclosed to a partner that is removed.
-func (s *step) dropDisclosures(to watchlist.Country) error {
+// dropDisclosures ends the disclosures that pass a test.
+func (s *step) dropDisclosures(which func(registry.Disclosure) bool) error {
 	list, err := s.tx.Disclosures()
 	if err != nil {
 		return err
 	}
 	for _, d := range list {
-		if d.To != to {
+		if !which(d) {
 			continue
 		}
 		if err := s.tx.DropDisclosure(d); err != nil {

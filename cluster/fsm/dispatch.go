@@ -77,7 +77,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.PartnerPut:
 		return s.partnerPut(&body)
 	case command.PartnerDrop:
-		return s.partnerDrop(body.Country)
+		return s.partnerDrop(body)
 	case command.FeedRekey:
 		if body.MoveAt > 0 {
 			return s.moveFeed(&body)

@@ -45,6 +45,9 @@ func (s *step) erase(c *command.Erase) (command.Result, error) {
 		gone[string(id)] = gone[string(id)] || r.Code == command.OK // it may be named twice
 		out.Items = append(out.Items, r)
 	}
+	if err := s.dropDisclosures(func(d registry.Disclosure) bool { return s.hasRoutes() && gone[string(d.Entry)] }); err != nil {
+		return command.Result{}, err
+	}
 	if err := s.tx.DropVersions(gone); err != nil {
 		return command.Result{}, err
 	}

@@ -19,6 +19,9 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if s.hasWarrants() {
 		newest, known = feed.BodiesV5, "1 to 5"
 	}
+	if s.hasRoutes() {
+		newest, known = feed.BodiesV6, "1 to 6"
+	}
 	if c.Version < feed.BodiesV1 || c.Version > newest {
 		return invalid("/version", "unknown_value", "the version of the bodies is "+known)
 	}

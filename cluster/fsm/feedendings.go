@@ -5,19 +5,20 @@ import (
 	"vigie/cluster/received"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/sharing"
 )
 
 // addEnd adds an entry's ending to next, which is its tombstone or the zero value. old is the entry's last leaf. If that is a
 // tombstone already, a new kind gets a new tombstone, so that the recipient asks again. ok is false if there is nothing to publish.
-func (s *step) addEnd(f *outFeed, e *watchlist.Entry, old feed.Kept, next feed.Published) (_ feed.Published, ok bool, err error) {
+func (s *step) addEnd(f *outFeed, r record, old feed.Kept, next feed.Published) (_ feed.Published, ok bool, err error) {
 	ok = next.Leaf.Type == feed.Tombstone
-	end, err := s.describeEnd(f, e)
+	end, err := s.describeEnd(f, r.entry)
 	if err != nil || end.Kind == "" {
 		return next, ok, err
 	}
 	wasGone := old.Leaf != nil && old.Leaf.Type == feed.Tombstone
 	isNewKind := old.End == nil || old.End.Kind != end.Kind
-	if wasGone && isNewKind && f.BodyVersion() >= feed.BodiesV4 {
+	if wasGone && (isNewKind || r.hasNewGrounds) && f.BodyVersion() >= feed.BodiesV4 {
 		leaf := *old.Leaf
 		leaf.Index, leaf.Time = s.index, s.now
 		next, err = feed.PublishPlain(f.ID, leaf)
@@ -31,15 +32,21 @@ func (s *step) addEnd(f *outFeed, e *watchlist.Entry, old feed.Kept, next feed.P
 // no longer shared with it, nor the id of a merged entry that it is not shown.
 func (s *step) describeEnd(f *outFeed, e *watchlist.Entry) (watchlist.AlertEnd, error) {
 	end := lifecycle.AlertOf(e, s.now).End
-	if end.Kind == "" || f.ID.Post() != "" {
+	if end.Kind == "" {
 		return end, nil
 	}
-	active := *e
-	active.Status = watchlist.StatusActive
-	if !s.isShown(f, record{entry: &active}) {
-		return watchlist.AlertEnd{}, nil
+	shown := sharing.Whole
+	if f.ID.Post() == "" {
+		shown = sharing.DecideEnded(s.inForce(), f.Country, e).Groups
 	}
-	if end.Into == "" {
+	switch {
+	case shown == 0:
+		return watchlist.AlertEnd{}, nil
+	case end.Kind == watchlist.EndExecuted && s.hasRoutes():
+		corrected, err := s.findLastCorrection(e, shown)
+		end.Corrected = max(end.Corrected, corrected) // A partner's ending has it already.
+		return end, err
+	case end.Into == "" || f.ID.Post() != "":
 		return end, nil
 	}
 	into, _, _, err := s.lastLeaf(f, string(end.Into))
@@ -47,6 +54,17 @@ func (s *step) describeEnd(f *outFeed, e *watchlist.Entry) (watchlist.AlertEnd, 
 		end.Into = ""
 	}
 	return end, err
+}
+
+// findLastCorrection returns the revision that last took back something that the shown groups said of an entry's person, or 0.
+func (s *step) findLastCorrection(e *watchlist.Entry, shown sharing.Groups) (revision uint64, _ error) {
+	history, err := s.tx.EntryChanges(e.ID)
+	for _, c := range history {
+		if c.Before != nil && lifecycle.Contradicts(sharing.Part(e, shown), sharing.Part(c.Before, shown)) {
+			revision = c.Revision
+		}
+	}
+	return revision, err
 }
 
 // publishGone tells the edge posts that the copy of a partner's entry is gone, and how it ended.

@@ -110,13 +110,3 @@ func newerHeads(r feed.Ratchet, kept registry.ReceivedHeads, c *command.HeadsSee
 	}
 	return got, got.Continues(feed.Heads{Epoch: kept.Epoch, Size: kept.Size, Root: kept.Root}, proof)
 }
-
-// feedCosigned notes how far the recipient of a feed has verified it.
-func (s *step) feedCosigned(c *command.FeedCosigned) (command.Result, error) {
-	f := s.findFeed(c.Feed)
-	if f == nil {
-		return refused(command.NotFound)
-	}
-	f.Cosigned, f.changed = &registry.Cosigned{Size: c.Size, Note: c.Note, At: s.now}, true
-	return command.Result{Code: command.OK}, nil
-}

@@ -45,7 +45,7 @@ func (s *step) borderPut(c *command.BorderPut) (command.Result, error) {
 	default:
 		old.Name, old.Addresses = b.Name, b.Addresses
 		if len(b.CountryKeys) > 0 {
-			if old.Serial > 0 {
+			if old.Serial > 0 && !c.KeysLost {
 				return invalid("/country_keys", "not_allowed", "other country keys come with a certificate that both the old and the new keys have signed")
 			}
 			old.CountryKeys, old.Threshold = b.CountryKeys, b.Threshold
@@ -216,6 +216,9 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 	if c.QuotaMB > watchlist.MaxQuotaMB {
 		return invalid("/quota_mb", "out_of_range", "at most 4096 MiB")
 	}
+	if !watchlist.ValidPostPhone(c.Phone) {
+		return refusePhone()
+	}
 	if taken, err := s.keyTaken(c.Card); err != nil || taken {
 		return command.Result{Code: command.Invalid, Fields: watchlist.ValidationError{{Pointer: "/spki", Code: "duplicate", Detail: "another partner has this key"}}}, err
 	}
@@ -242,6 +245,12 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 	r, err := s.partnerKeys(c, old)
 	if err != nil || r.Code != command.OK {
 		return r, err
+	}
+	p.Phone = cmp.Or(c.Phone, old.Phone)
+	if s.hasRoutes() {
+		if err := s.followCard(c, old.Card); err != nil {
+			return r, err
+		}
 	}
 	return r, s.tx.PutPartner(p)
 }
@@ -279,6 +288,9 @@ func (s *step) beginFeed(c *command.PartnerPut) (command.Result, error) {
 	id := feed.ID(c.Keys.Feed)
 	if !id.Valid() || id.Origin() != s.setup.origin.Country || s.isFeedIDTaken(id) {
 		return invalid("/keys/feed", "malformed", "not a new id of a feed of this country")
+	}
+	if s.reopenFormerFeed(c.Card) {
+		return command.Result{Code: command.OK, More: true}, nil
 	}
 	f := &outFeed{Feed: registry.Feed{ID: id, Country: c.Card.Country, Epoch: b.Epoch, Frontier: [][]byte{}, Began: s.now, Policy: s.inForce().Version}}
 	if b.Epoch > 1 {
@@ -320,24 +332,6 @@ func (s *step) feedRekey(k *command.FeedKeys) (command.Result, error) {
 		s.open(f)
 	}
 	return command.Result{Code: command.OK, Revision: uint64(k.Generation)}, nil
-}
-
-// partnerDrop ends a pairing. The feed is served no more from here on; its leaves are
-// deleted by the FeedTicks that follow. What came from the partner is deleted, a long
-// list by ReceivedPurges that follow; the result says what it was.
-func (s *step) partnerDrop(c watchlist.Country) (command.Result, error) {
-	if _, err := s.tx.Partner(c); err != nil {
-		return refuseMissing(err)
-	}
-	s.endFeeds(func(f *outFeed) bool { return f.Country == c })
-	if err := s.dropDisclosures(c); err != nil {
-		return command.Result{}, err
-	}
-	held, err := s.dropReceived(c)
-	if err != nil {
-		return command.Result{}, err
-	}
-	return command.Result{Code: command.OK, More: true, Held: held}, s.tx.DropPartner(c)
 }
 
 // isFeedIDTaken reports whether a feed has the random end of an id. Feeds are stored under that end, so one would replace the other.

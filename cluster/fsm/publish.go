@@ -114,6 +114,8 @@ type record struct {
 	unchanged bool
 	// isSuccessor means that an entry which the recipient holds is merged into this one.
 	isSuccessor bool
+	// hasNewGrounds means that the case of an executed alert has just been disclosed.
+	hasNewGrounds bool
 }
 
 func (r record) id() string {
@@ -186,14 +188,16 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 	if r.entry, err = s.limitLink(f, r.entry); err != nil {
 		return false, err
 	}
-	next, ok, err := s.nextLeaf(f, r, last, s.now >= r.end())
+	// A removed partner keeps only the reports that it has on its own entries: they say who is held here.
+	isTakenBack := f.Former != nil && (r.hit == nil || last == nil)
+	next, ok, err := s.nextLeaf(f, r, last, s.now >= r.end() || isTakenBack)
 	if err != nil {
 		// What can't be put into the format is shown to nobody: a fault in one record
 		// must not stop the cluster.
 		next, ok, err = s.nextLeaf(f, r, last, true)
 	}
 	if err == nil && r.entry != nil && next.Leaf.Type != feed.Put && s.hasLifecycle() {
-		next, ok, err = s.addEnd(f, r.entry, old, next)
+		next, ok, err = s.addEnd(f, r, old, next)
 	}
 	if err != nil || !ok {
 		return false, err
@@ -221,7 +225,7 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 		return false, err
 	}
 	if r.entry != nil {
-		if err := s.discloseAgain(f, r.id(), next.Leaf.Type); err != nil {
+		if err := s.discloseAgain(f, r.id(), next); err != nil {
 			return false, err
 		}
 	}

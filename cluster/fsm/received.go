@@ -73,6 +73,9 @@ func (s *step) receivedParts(c *command.ReceivedParts) (command.Result, error) {
 	if err := s.noteLateEnds(t.LateEnds); err != nil {
 		return command.Result{}, err
 	}
+	if err := s.addGrounds(t.Grounds); err != nil {
+		return command.Result{}, err
+	}
 	return command.Result{Code: command.OK, More: t.More}, t.Write(s.tx)
 }
 

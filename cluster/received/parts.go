@@ -8,6 +8,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
+	"vigie/watchlist"
 )
 
 // staged gives the bytes that were staged, if they are whole and the right ones.
@@ -178,7 +179,7 @@ func (t *Taking) revocations(b []byte) error {
 		t.broken = err
 		return err
 	}
-	if feed.HasEnds(b) && t.pins.Bodies < feed.BodiesV4 {
+	if feed.HasEnds(b) && t.pins.Bodies < feed.ReadSetVersion(b) {
 		return refuse(feed.Malformed, "revocations") // A member of an older release says so, and all members must agree.
 	}
 	set, err := t.r.AcceptRevocations(c, b, t.keys())
@@ -189,6 +190,9 @@ func (t *Taking) revocations(b []byte) error {
 	isOtherHistory := t.r.Skip || (t.r.Feed.Post() != "" && t.pins.Bodies >= feed.BodiesV5)
 	n := 0
 	for _, r := range set.Records {
+		if r.Grounds != (feed.Grounds{}) {
+			t.Grounds[watchlist.EntryID(r.Record)] = r.Grounds
+		}
 		at, i, ok := t.find(r.Record)
 		if !ok {
 			t.noteLateEnd(r)

@@ -102,6 +102,8 @@ type Taking struct {
 	HasTombstone bool
 	// LateEnds are the endings of entries that had no copy here when the set came.
 	LateEnds []feed.Revocation
+	// Grounds are those that came with the endings of entries.
+	Grounds map[watchlist.EntryID]feed.Grounds
 
 	r       feed.Ratchet
 	buckets map[int][]registry.ReceivedRecord
@@ -121,7 +123,7 @@ var codec = sync.OnceValues(feed.NewCodec)
 func Begin(s Store, pins Pins, id string, clock feed.Clock) (*Taking, error) {
 	t := &Taking{
 		store: s, pins: pins, clock: clock, buckets: map[int][]registry.ReceivedRecord{}, dirty: map[int]bool{},
-		chunks: map[int][]byte{}, copies: map[place]Copy{},
+		chunks: map[int][]byte{}, copies: map[place]Copy{}, Grounds: map[watchlist.EntryID]feed.Grounds{},
 	}
 	kept, err := s.Received(pins.Origin)
 	switch {
@@ -143,7 +145,7 @@ func Begin(s Store, pins Pins, id string, clock feed.Clock) (*Taking, error) {
 	case err != nil:
 		return nil, fmt.Errorf("received: %w", err)
 	case kept.Feed != id:
-		return nil, refuse(feed.WrongFeed, "paired anew: remove the partner and add it again")
+		return nil, refuse(feed.WrongFeed, "the partner has paired anew: 'vigie partner add CARD --fingerprint F --anew'")
 	case kept.Removed != nil:
 		return nil, refuse(feed.WrongFeed, "the partner was removed")
 	}

@@ -2,9 +2,12 @@ package registry
 
 import (
 	"errors"
+	"slices"
 
+	"vigie/cluster/feed"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // endNote says how an entry ended that has left the registry. It holds nothing of the person.
@@ -62,7 +65,27 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {
 		alert.Arrests, err = allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(alert.ID, ""))
 	}
+	if err == nil {
+		err = alert.DoubtExpiry(v.isEndUnconfirmed)
+	}
 	return alert, err
+}
+
+// IsEndUnconfirmed reports whether an entry is a partner's whose feed has not withdrawn it. An edge post does not see that feed.
+func (s *Store) IsEndUnconfirmed(id watchlist.EntryID) (bool, error) {
+	return read(s, func(v *View) (bool, error) { return v.isEndUnconfirmed(id) })
+}
+
+func (v *View) isEndUnconfirmed(id watchlist.EntryID) (bool, error) {
+	level, err := v.Reader()
+	if err != nil || level < command.RoutesReader {
+		return false, err
+	}
+	if home, err := v.Home(); !errors.Is(err, watchlist.ErrNotFound) {
+		return feed.ID(home.Feed).Origin() != id.Origin(), err
+	}
+	shown, err := v.ReceivedBucket(id.Origin(), feed.Bucket(string(id)))
+	return slices.ContainsFunc(shown, func(r ReceivedRecord) bool { return r.ID == string(id) && r.Revoked == 0 }), err
 }
 
 // OpenAdjudication returns a new record of an encounter, without storing it.

@@ -3,7 +3,9 @@ package registry
 import (
 	"slices"
 
+	"vigie/cluster/feed"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
 
@@ -31,6 +33,20 @@ func disclosureKey(to watchlist.Country, e watchlist.EntryID) []byte {
 type Disclosed struct {
 	Entry watchlist.EntryID `cbor:"1,keyasint"`
 	Parts []DisclosedPart   `cbor:"2,keyasint"`
+}
+
+// ListPhotos returns the photos that are disclosed.
+func (d Disclosed) ListPhotos() []watchlist.BlobID {
+	for _, p := range d.Parts {
+		var x feed.Disclosure
+		if p.Group != sharing.Photo || command.Unmarshal(p.Disclosure, &x) != nil {
+			continue
+		}
+		if e, err := x.Entry(); err == nil {
+			return photosOf(e)
+		}
+	}
+	return nil
 }
 
 // DisclosedPart is one group of fields, the newest version that came.

@@ -66,6 +66,35 @@ type Feed struct {
 	Entered uint64  `cbor:"35,keyasint,omitempty"`
 	// FormerLayers are those of the logs that the feed has left, until they are deleted.
 	FormerLayers []uint64 `cbor:"36,keyasint,omitempty"`
+	// Confirmed is how far a partner is known to hold the feed. It is kept from feature level 12 on; see FindConfirmed.
+	Confirmed FeedPosition `cbor:"38,keyasint,omitzero"`
+	// Former is the partner if it was removed. The feed then withdraws all records, and ends once the partner has confirmed that.
+	Former *watchlist.Partner `cbor:"39,keyasint,omitempty"`
+}
+
+// FeedPosition is a number of leaves in an epoch.
+type FeedPosition struct {
+	Epoch uint64 `cbor:"1,keyasint"`
+	Size  uint64 `cbor:"2,keyasint"`
+}
+
+// FindConfirmed returns how far a partner is known to hold the feed.
+func (f *Feed) FindConfirmed() FeedPosition {
+	if f.Confirmed.Epoch == 0 && f.Cosigned != nil {
+		return FeedPosition{Epoch: f.Epoch, Size: f.Cosigned.Size}
+	}
+	return f.Confirmed
+}
+
+// CountHeld returns how many of the feed's present leaves a recipient at a position holds. It has a withdrawal if its leaf is among them.
+func (f *Feed) CountHeld(at FeedPosition) uint64 {
+	switch {
+	case at.Epoch == f.Epoch:
+		return max(at.Size, f.Entered)
+	case f.Fork != nil && at.Epoch == f.Fork.Epoch:
+		return max(min(at.Size, f.Fork.Size), f.Entered) // After a restore, the recipient's later leaves are of another history.
+	}
+	return f.Entered
 }
 
 // BodyVersion is the version of the bodies that the feed is published in.

@@ -65,6 +65,12 @@ func Blobs(r Record, own watchlist.Country) (ids []watchlist.BlobID, absent bool
 			photos(a.Compared)
 		}
 		return ids, true
+	case bucketDisclosed.name:
+		var d Disclosed
+		if command.Unmarshal(r.Value, &d) == nil {
+			ids = d.ListPhotos()
+		}
+		return ids, true
 	case bucketCalibrations.name:
 		var d watchlist.CalibrationDecision
 		if command.Unmarshal(r.Value, &d) == nil && d.File != "" {

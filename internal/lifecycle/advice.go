@@ -49,6 +49,9 @@ func adviseToCall(a *watchlist.Adjudication) watchlist.Advice {
 	if a.EndKind == watchlist.EndExecuted {
 		advice = joinAdvice(advice, otherArrestAdvice)
 	}
+	if a.Status == watchlist.VerdictPossible && a.VoidedAt != 0 && a.Conflict != watchlist.ConflictDecided {
+		advice = joinAdvice(advice, identityChangedAdvice)
+	}
 	if a.Local.EndInDoubt {
 		advice = joinAdvice(advice, mayGoOnAdvice)
 	}

@@ -25,6 +25,8 @@ type Alert struct {
 	MayHaveExpired bool
 	// IsEndInDoubt tells that the alert has ended on this node alone, and may go on at its owner's.
 	IsEndInDoubt bool
+	// IsEndUnconfirmed tells that a partner's alert has ended by its date, and that this node has not heard so from the owner.
+	IsEndUnconfirmed bool
 	// Arrests are those that are known on an alert that was closed as executed.
 	Arrests []watchlist.Arrest
 }
@@ -35,7 +37,23 @@ func (alert *Alert) DoubtEnd(a *watchlist.Adjudication, isCutOff bool) {
 	hasExpired := alert.Ended == watchlist.EndingExpired || alert.End.Kind == watchlist.EndExpired
 	isListed := alert.Entry != nil && alert.Entry.Revision > 0
 	isProvisional := a.Encounter.Revision == 0 && !isListed && alert.End.Kind == ""
-	alert.IsEndInDoubt = alert.Ended != "" && (isProvisional || (hasExpired && isCutOff))
+	alert.IsEndInDoubt = alert.Ended != "" && (isProvisional || (hasExpired && isCutOff) || alert.IsEndUnconfirmed)
+}
+
+// DoubtExpiry notes that the owner may have extended an expired alert, if isUnconfirmed says so of its id.
+func (alert *Alert) DoubtExpiry(isUnconfirmed func(watchlist.EntryID) (bool, error)) (err error) {
+	if alert.Ended != "" && alert.End.Kind == watchlist.EndExpired {
+		alert.IsEndUnconfirmed, err = isUnconfirmed(alert.ID)
+		alert.IsEndInDoubt = alert.IsEndUnconfirmed
+	}
+	return err
+}
+
+// resumeDoubt marks a stored record that its cluster has left open to wait for the owner. The mark itself is never stored.
+func resumeDoubt(a *watchlist.Adjudication, alert Alert) {
+	if alert.IsEndUnconfirmed && a.Ended != "" && a.Status == watchlist.VerdictPossible {
+		a.Local.EndInDoubt = true
+	}
 }
 
 // AlertOf returns the alert of an entry at now, without its history.
@@ -110,6 +128,11 @@ func (alert *Alert) FindVersionAt(at int64) *watchlist.Entry {
 // Contradicts reports whether the entry has changed since a version, so that it no longer describes that identity.
 func (alert *Alert) Contradicts(version *watchlist.Entry) bool {
 	return alert.Entry != nil && version != nil && Contradicts(alert.Entry, version)
+}
+
+// correctsUnseen reports whether the ending of an entry says that its identity was corrected after a version.
+func (alert *Alert) correctsUnseen(version *watchlist.Entry) bool {
+	return version != nil && version.ID == alert.ID && version.Revision < alert.End.Corrected
 }
 
 // Extract returns what a record keeps of a version of the entry: the identity, and what a court needs to know of the alert.

@@ -110,8 +110,15 @@ func (next *Instruction) JoinWords(more ...watchlist.Advice) watchlist.Advice {
 // NoteCutOff adapts an instruction to a node whose list may lack the end of the alert.
 func (next *Instruction) NoteCutOff() {
 	next.CanClear = false
+	next.askToConfirm(cutOffAdvice)
+}
+
+// NoteLateList adapts an instruction to an alert of a partner whose list may lack its end.
+func (next *Instruction) NoteLateList() { next.askToConfirm(lateListAdvice) }
+
+func (next *Instruction) askToConfirm(why watchlist.Advice) {
 	if next.Ended == "" && next.Order != OrderNone && next.Order != OrderRelease {
-		next.Notice = joinAdvice(next.Notice, cutOffAdvice)
+		next.Notice = joinAdvice(next.Notice, why)
 	}
 }
 
@@ -136,5 +143,8 @@ func DescribeCompared(a *watchlist.Adjudication, alert Alert) *watchlist.Entry {
 	e := alert.Extract(alert.Entry)
 	e.Revision, e.Names, e.Births, e.Sex = was.Revision, was.Names, was.Births, was.Sex
 	e.Nationalities, e.Parents, e.Documents, e.Faces = was.Nationalities, was.Parents, was.Documents, was.Faces
+	if e.LegalBasis == "" { // The owner has shared the grounds of an earlier revision only.
+		e.LegalBasis, e.Offence, e.CaseReference = was.LegalBasis, was.Offence, was.CaseReference
+	}
 	return e
 }

@@ -139,7 +139,8 @@ func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 		forgetEnding(a)
 		return
 	}
-	// An ending that the cluster has stored is not in doubt.
+	resumeDoubt(a, alert)
+	// Any other ending that the cluster has stored is not in doubt.
 	a.Local.EndInDoubt = alert.IsEndInDoubt && (a.Ended == "" || a.Local.EndInDoubt)
 	isNewKind := alert.End.Kind != "" && alert.End.Kind != a.EndKind
 	if a.Ended == "" || isNewKind {
@@ -148,6 +149,9 @@ func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 	}
 	if a.EndKind != watchlist.EndExecuted {
 		return
+	}
+	if isNewKind && alert.correctsUnseen(a.Compared) && IsWatched(a, now) {
+		doubtIdentity(a, now)
 	}
 	isLateHit := a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0 // It joined the stop after the arrest.
 	isArrested := isInCustody(a) || (isLateHit && IsCustody(FindMeasure(a)))

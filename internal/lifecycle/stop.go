@@ -40,6 +40,7 @@ type Source struct {
 // ReadStop returns the stop of a record, whose first lead points to a. With sameAs it also has the stops of those records.
 func ReadStop(a *watchlist.Adjudication, from Source, now int64, sameAs ...watchlist.AdjudicationID) (Stop, error) {
 	alert, err := from.Alert(a, now)
+	resumeDoubt(a, alert)
 	stop := Stop{{Record: a, Alert: alert, asRead: *a}}
 	if err != nil || IsDiscreet(a) {
 		return stop, err
@@ -62,6 +63,7 @@ func ReadStop(a *watchlist.Adjudication, from Source, now int64, sameAs ...watch
 		if err != nil {
 			return stop, err
 		}
+		resumeDoubt(&other, alert)
 		stop = append(stop, &Lead{Record: &other, Alert: alert, asRead: other})
 		pending = append(pending, other.Siblings...)
 	}

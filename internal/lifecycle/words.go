@@ -153,6 +153,16 @@ var (
 		English:    "That may mean this traveller, or another arrest.",
 		Portuguese: "Pode tratar-se deste viajante ou de outra detenção.",
 	}
+	identityChangedAdvice = watchlist.Advice{
+		French:     "L'identité a changé depuis la comparaison : faites-la relire.",
+		English:    "The identity has changed since it was compared: have it read out.",
+		Portuguese: "A identidade mudou desde a comparação: peça que a leiam.",
+	}
+	lateListAdvice = watchlist.Advice{
+		French:     "La liste de ce pays n'est pas à jour : avant toute mesure, faites confirmer le signalement par téléphone ou par radio.",
+		English:    "This country's list is not up to date: before any measure, the owner must confirm the alert by phone or radio.",
+		Portuguese: "A lista deste país não está em dia: antes de qualquer medida, confirme a indicação por telefone ou rádio.",
+	}
 	mayGoOnAdvice = watchlist.Advice{
 		French:     "Il a pu être prolongé ou remplacé.",
 		English:    "It may have been extended or replaced.",

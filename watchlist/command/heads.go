@@ -25,6 +25,8 @@ type FeedCosigned struct {
 	Feed string `cbor:"1,keyasint"`
 	Size uint64 `cbor:"2,keyasint"`
 	Note []byte `cbor:"3,keyasint"`
+	// Epoch is set, and Note is empty, if the recipient has only said over its link that it holds these leaves.
+	Epoch uint64 `cbor:"4,keyasint,omitempty"`
 }
 
 // FeedTrim notes that the recipient of a feed has shown to hold its first Size leaves. What

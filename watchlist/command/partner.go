@@ -11,6 +11,8 @@ import (
 // are drawn by whoever proposes it.
 type BorderPut struct {
 	Border watchlist.Border `cbor:"1,keyasint"`
+	// KeysLost allows other country keys although there is a certificate. Partners accept them only from a new card.
+	KeysLost bool `cbor:"2,keyasint,omitempty"`
 }
 
 // BorderCertify puts a certificate of the country's offline keys in force.
@@ -58,11 +60,17 @@ type PartnerPut struct {
 	Keys   *FeedKeys             `cbor:"4,keyasint,omitempty"`
 	// QuotaMB is as in watchlist.Partner.
 	QuotaMB uint32 `cbor:"5,keyasint,omitempty"`
+	// Phone is as in watchlist.Partner. "" leaves it as it is.
+	Phone string `cbor:"6,keyasint,omitempty"`
+	// Anew deletes the list that was received, because the partner has begun another feed. The feed to the partner goes on.
+	Anew bool `cbor:"7,keyasint,omitempty"`
 }
 
 // PartnerDrop ends the pairing with a country, and the feed to it.
 type PartnerDrop struct {
 	Country watchlist.Country `cbor:"1,keyasint"`
+	// TakesBack withdraws all records from the feed, which then ends only when the partner has confirmed that.
+	TakesBack bool `cbor:"2,keyasint,omitempty"`
 }
 
 // FeedRekey replaces the secrets of a feed.

@@ -48,7 +48,16 @@ func fieldsReader(b Body) uint16 {
 	case SharingPut:
 		return max(since(v.limits(), ServicesReader), since(v.Policy.NamesObjects(), ListsReader))
 	case FeedBodies:
-		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader), since(v.IsNew, StopsReader))
+		return max(since(v.Version > 2, ListsReader), since(v.Version > 3, LifecycleReader), since(v.IsNew, StopsReader),
+			since(v.Version > 5, RoutesReader))
+	case FeedCosigned:
+		return since(v.Epoch != 0, RoutesReader)
+	case BorderPut:
+		return since(v.KeysLost, RoutesReader)
+	case PartnerPut:
+		return since(v.Phone != "" || v.Anew, RoutesReader)
+	case PartnerDrop:
+		return since(v.TakesBack, RoutesReader)
 	case FeedRekey:
 		return since(v.MoveAt > 0, StopsReader)
 	case Adjudicate:
@@ -222,3 +231,6 @@ const EpochsReader uint16 = 7
 // ChronologyReader is the feature level from which measures and dismissals count in the order in which they happened, and from which
 // the copies of an audit log carry and mend its gaps.
 const ChronologyReader uint16 = 12
+
+// RoutesReader is the feature level from which partners have the safeguards of edge posts, and a pairing can end and begin again.
+const RoutesReader uint16 = 12

@@ -250,3 +250,10 @@ func refused(c Code) View {
 	}
 	return v
 }
+
+// DecideEnded returns what a partner would see of an entry if that had not ended.
+func DecideEnded(p *Policy, partner watchlist.Country, e *watchlist.Entry) View {
+	active := *e
+	active.Status = watchlist.StatusActive
+	return Decide(p, Recipient{Kind: Partner, Country: partner}, &active)
+}

@@ -17,6 +17,11 @@ import (
 // fieldsOfLead are the fields of an entry of whose changes an officer is told.
 var fieldsOfLead = []string{"action", "births", "category", "caveats", "contact", "documents", "faces", "names", "parents", "warnings"}
 
+// endConfirmer knows whether a partner has said that its entry has ended. Filter.Notes may implement it.
+type endConfirmer interface {
+	IsEndUnconfirmed(watchlist.EntryID) (bool, error)
+}
+
 // FindAlert returns what this node knows now of a record's entry or reported document.
 func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 	alert, err := lifecycle.FindAlert(a, func(id watchlist.EntryID) (lifecycle.Alert, error) {
@@ -28,6 +33,9 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted && rs.Access.Notes != nil {
 		alert.Arrests, err = rs.Access.Notes.Arrests(alert.ID)
+	}
+	if feeds, ok := rs.Access.Notes.(endConfirmer); ok && err == nil {
+		err = alert.DoubtExpiry(feeds.IsEndUnconfirmed)
 	}
 	if alert.Ended != "" {
 		alert.DoubtEnd(a, !rs.Consistency.Stamp().Connected)

@@ -1,12 +1,14 @@
 package access
 
 import (
+	"slices"
 	"time"
 
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
 	"vigie/internal/loss"
+	"vigie/watchlist"
 )
 
 // maxSendDelay is how long the outbox may take on a link that works.
@@ -22,6 +24,16 @@ func (rs *Records) IsEdgePost() bool { return rs.Local != nil && rs.Local.IsEdge
 func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {
 	isOverdue := isUnsent && rs.Now().Sub(time.UnixMilli(changedAt)) > maxSendDelay
 	return isOverdue || !rs.Consistency.Stamp().Connected
+}
+
+// NoteDelay has an instruction say that the alert may have ended unheard: this node is cut off, or its owner's list is late.
+func (rs *Records) NoteDelay(next *lifecycle.Instruction, entry watchlist.EntryID, isCutOff bool) {
+	isLate := func(p watchlist.PartnerAge) bool { return p.Origin == entry.Origin() && (p.Late || p.Quarantine != "") }
+	if isCutOff {
+		next.NoteCutOff()
+	} else if slices.ContainsFunc(rs.Consistency.Stamp().Partners, isLate) {
+		next.NoteLateList()
+	}
 }
 
 // RequireAppointed refuses an account of an edge post that the home does not let decide.

@@ -79,9 +79,7 @@ func (rs *Records) instructSecondLine(
 ) lifecycle.Instruction {
 	next := lifecycle.Instruct(a, alert)
 	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == gen.Advice{}
-	if rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
-		next.NoteCutOff()
-	}
+	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
 		asOfficer := next.ListFirstLineMeasures()
 		next.NoteNotAppointed()

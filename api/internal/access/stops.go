@@ -89,9 +89,7 @@ func (rs *Records) InstructFirstLine(
 ) lifecycle.Instruction {
 	next := lifecycle.InstructReferral(r, record, HideDiscreet(c, alert), rs.Now().UnixMilli())
 	rs.offerMeasures(c, &next, record, alert)
-	if rs.IsCutOff(r.State.Unsent, r.ChangedAt) {
-		next.NoteCutOff()
-	}
+	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(r.State.Unsent, r.ChangedAt))
 	return next
 }
 

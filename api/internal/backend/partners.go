@@ -108,6 +108,12 @@ type KeyReplacer interface {
 	ReplaceKeys(ctx context.Context, actor string) (uint64, error)
 }
 
+// CourierWriter writes a courier's file with photos and disclosures. Deps.Partners may implement it.
+type CourierWriter interface {
+	// WriteFile is like Partners.Export. It calls announce before it writes the first byte.
+	WriteFile(ctx context.Context, c watchlist.Country, o watchlist.CourierOrder, announce func(watchlist.CourierContents), w io.Writer) error
+}
+
 // ObstacleFinder says why nothing flows. Deps.Partners may implement it.
 type ObstacleFinder interface {
 	// Obstacles may read the whole list and ask the partner, for a few seconds. held is zero if nothing was received.

@@ -1,5 +1,11 @@
 package backend
 
+import (
+	"time"
+
+	"vigie/watchlist"
+)
+
 // PostHealth sums up the problems of an edge post. It is empty for a removed post.
 type PostHealth string
 
@@ -27,4 +33,26 @@ func SurveyPosts(posts EdgePosts) ([]EdgePostStatus, error) {
 		return s.Survey()
 	}
 	return posts.EdgePosts()
+}
+
+// PartnerToCall is a partner that has not confirmed a withdrawal.
+type PartnerToCall struct {
+	watchlist.Partner
+	// Heard is its last contact, or zero. CutOff tells that waiting does not help, and IsFormer that it was removed.
+	Heard            time.Time
+	CutOff, IsFormer bool
+}
+
+// PartnerSurveyor knows which partners need a call. Deps.EdgePosts may implement it.
+type PartnerSurveyor interface {
+	// ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
+	ListLackingPartners(record string) ([]PartnerToCall, error)
+}
+
+// ListLackingPartners asks a PartnerSurveyor, if there is one.
+func ListLackingPartners(posts EdgePosts, record string) ([]PartnerToCall, error) {
+	if s, ok := posts.(PartnerSurveyor); ok {
+		return s.ListLackingPartners(record)
+	}
+	return nil, nil
 }

@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
+	"vigie/watchlist/sharing"
 )
 
 // handoverPolicy lets the page have its own styles and embedded photos, and nothing else.
@@ -41,7 +42,10 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit is handed over: decide first.")
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.EntryID()}
-	entry, err := h.limitEntry(c, lifecycle.DescribeCompared(&a, alert))
+	entry, err := h.addDisclosed(lifecycle.DescribeCompared(&a, alert))
+	if err == nil {
+		entry, err = h.limitEntry(c, entry)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -56,6 +60,21 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	})
 	c.Headers["Content-Security-Policy"] = handoverPolicy
 	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
+}
+
+// addDisclosed returns an entry, which may be nil, with the photos that its owner has disclosed of that very revision.
+func (h *Handler) addDisclosed(e *watchlist.Entry) (*watchlist.Entry, error) {
+	if e == nil {
+		return nil, nil
+	}
+	parts, err := h.Disclosures.Disclosed(e.ID)
+	for _, p := range parts {
+		if p.Group == sharing.Photo && p.Entry.Revision == e.Revision {
+			e = e.Clone()
+			e.Faces = p.Entry.Faces
+		}
+	}
+	return e, err
 }
 
 // listOtherWarrants returns the other alerts of a record's stop, except discreet ones and those that are about somebody else.

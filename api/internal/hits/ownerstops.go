@@ -21,6 +21,8 @@ type ownerStop struct {
 	alert lifecycle.Alert
 	// isOver tells that nobody is kept at a post on the alert any more, although no release is recorded.
 	isOver bool
+	// record is nil unless the stop is a recent one in this country.
+	record *watchlist.Adjudication
 }
 
 func newOwnerStop(x watchlist.Arrest, alert lifecycle.Alert) ownerStop {
@@ -45,6 +47,10 @@ func (h *Overview) ListStops(ctx context.Context, req gen.ListStopsRequestObject
 	v, err := h.Access.BeginRead(ctx, false, req.Params.MinIndex)
 	if err != nil {
 		return nil, err
+	}
+	if req.Params.Partner != "" || req.Params.EdgePost != "" {
+		list, err := h.listBeforeRemoval(c, v, req.Params)
+		return gen.ListStops200JSONResponse(list), err
 	}
 	list, err := h.listOwnStops(c, watchlist.EntryID(req.Params.EntryId), func(stop *ownerStop) bool {
 		isAskedFor := req.Params.EntryId == stop.EntryId || (req.Params.EntryId == "" && !stop.isOver)
@@ -109,9 +115,12 @@ func (h *Overview) selectOwn(c *request.Call, stops []ownerStop, admit func(*own
 			own = append(own, stop.Stop)
 		}
 	}
-	slices.SortFunc(own, func(a, b gen.Stop) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.Id, b.Id)) })
+	slices.SortFunc(own, compareStops)
 	return own, nil
 }
+
+// compareStops puts the newest first.
+func compareStops(a, b gen.Stop) int { return cmp.Or(b.At.Compare(a.At), cmp.Compare(a.Id, b.Id)) }
 
 // findOwner returns the owner of an alert. If that is not known, the service that runs the cluster stands in.
 func (h *Overview) findOwner(alert lifecycle.Alert) (watchlist.Origin, error) {
@@ -263,6 +272,7 @@ func (h *Overview) describeRecord(a *watchlist.Adjudication, now int64) (stop ow
 	}
 	last.Measure = lifecycle.FindOwnersMeasure(a, last.Measure)
 	stop = newOwnerStop(last, alert)
+	stop.record = a
 	stop.Ticket, stop.Since = a.Ticket(), wire.TimeAt(a.ReferredAt())
 	stop.Held, stop.CallsOwner = stop.Held || lifecycle.IsHeld(a), lifecycle.CallsOwner(a)
 	stop.Task = isArrest && stop.awaitsOwner(now)

@@ -163,9 +163,7 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 	a.Encounter.Discreet = false // Whoever gives a verdict knows of the record.
 	r, _ := lifecycle.MakeReferral(a)
 	next := lifecycle.InstructReferral(&r, a, alert, h.Now().UnixMilli())
-	if h.Records.IsCutOff(false, 0) || (out.Kept && !h.Records.IsEdgePost()) {
-		next.NoteCutOff()
-	}
+	h.Records.NoteDelay(&next, alert.ID, h.Records.IsCutOff(false, 0) || (out.Kept && !h.Records.IsEdgePost()))
 	out.Instruction, out.Stop = wire.InstructionOut(next), h.Records.DescribeStop(c, v, stop)
 	alert, compared := access.ConcealAlert(c, &r, alert)
 	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, a.Encounter.Revision)

@@ -4,6 +4,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
+	"vigie/watchlist"
 )
 
 // EdgePostOut converts an edge post without its accounts.
@@ -59,8 +60,21 @@ func PostSummaryOut(posts []backend.EdgePostStatus) gen.PostSummary {
 	return out
 }
 
-// PostsToCallOut converts those posts that lack a withdrawal or are cut off.
-func PostsToCallOut(posts []backend.EdgePostStatus) (out []gen.PostToCall) {
+// ListToCall returns those of the posts that need a call, and the partners that lack the withdrawal of a record, or any for "".
+func ListToCall(from backend.EdgePosts, posts []backend.EdgePostStatus, record string) ([]gen.PostToCall, error) {
+	out := postsToCallOut(posts)
+	partners, err := backend.ListLackingPartners(from, record)
+	for _, p := range partners {
+		service, _ := watchlist.SplitCardName(p.Card.Name)
+		out = append(out, gen.PostToCall{
+			Name: string(p.Card.Country), Partner: service, Phone: p.Phone, AskedAt: p.Heard, Lacks: true, CutOff: p.CutOff,
+		})
+	}
+	return out, err
+}
+
+// postsToCallOut converts those posts that lack a withdrawal or are cut off.
+func postsToCallOut(posts []backend.EdgePostStatus) (out []gen.PostToCall) {
 	for _, p := range posts {
 		if p.LacksSince > 0 || p.CutOff {
 			out = append(out, gen.PostToCall{Name: p.Name, Phone: p.Phone, AskedAt: p.Asked, Lacks: p.LacksSince > 0, CutOff: p.CutOff})

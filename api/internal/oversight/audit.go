@@ -101,6 +101,9 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if c.Caller.Machine {
 		return nil, request.FailDetail("people_only", personalExportDetail)
 	}
+	if own, err := h.Cluster.Origin(); err == nil && watchlist.AdjudicationID(req.Adjudication).Origin() != own.Country {
+		return nil, request.FailDetail("not_found", "That record is another country's, which has the evidence: ask it for its court file.")
+	}
 	a, err := h.Records.FindLatest(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err

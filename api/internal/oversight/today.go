@@ -66,7 +66,9 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		out.EdgePosts = offices.PostSummaryOut(posts)
 	}
 	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesWrite) && status.Home == nil {
-		out.PostsToCall = offices.PostsToCallOut(posts)
+		if out.PostsToCall, err = offices.ListToCall(h.EdgePosts, posts, ""); err != nil {
+			return nil, err
+		}
 		out.Tasks, err = h.Tasks(c)
 	}
 	return gen.GetToday200JSONResponse(out), err

@@ -1,12 +1,10 @@
 package partners
 
 import (
-	"bufio"
 	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
-	"io"
 	"slices"
 	"strconv"
 
@@ -50,7 +48,8 @@ func (h *Handler) GetCountry(ctx context.Context, req gen.GetCountryRequestObjec
 	out := gen.GetCountry200JSONResponse{Country: string(st.Country), SetUp: st.SetUp, Certified: st.Certified}
 	if st.SetUp {
 		b := st.Border
-		out.Name, out.Addresses, out.CountryKeys, out.Threshold = b.Name, b.Addresses, b.CountryKeys, b.Threshold
+		out.Addresses, out.CountryKeys, out.Threshold = b.Addresses, b.CountryKeys, b.Threshold
+		out.Name, _ = watchlist.SplitCardName(b.Name)
 		out.FeedKeys = wire.Map(b.Signers, func(k watchlist.FeedSigner) string { return k.Verifier })
 		out.CertifiedUntil, out.KeysUnsigned = wire.OptionalTime(st.Until), b.Next != nil
 		out.Epoch, out.Serial, out.Request, out.Card, out.Fingerprint = int64(b.Epoch), int64(b.Serial), st.Request, st.Card, st.Fingerprint
@@ -74,6 +73,10 @@ func (h *Handler) SetUpCountry(ctx context.Context, req gen.SetUpCountryRequestO
 	}, in.NewKey)
 	if err != nil {
 		return nil, err
+	}
+	body.KeysLost = in.KeysLost
+	if in.KeysLost {
+		request.CallOf(ctx).Event.Changes = []string{"country_keys"}
 	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), body)
 	return gen.SetUpCountry200JSONResponse(wire.WrittenOut(r)), err
@@ -127,8 +130,18 @@ func (h *Handler) ListPartners(ctx context.Context, req gen.ListPartnersRequestO
 	if err != nil {
 		return nil, err
 	}
-	items, err := h.describePartners(ctx, all...)
-	return gen.ListPartners200JSONResponse{Items: items}, err
+	lacking, err := backend.ListLackingPartners(h.EdgePosts, "")
+	if err != nil {
+		return nil, err
+	}
+	var out gen.ListPartners200JSONResponse
+	for _, p := range lacking {
+		if p.IsFormer {
+			out.Former = append(out.Former, string(p.Card.Country))
+		}
+	}
+	out.Items, err = h.describePartners(ctx, all...)
+	return out, err
 }
 
 // GetPartner returns one partner country.
@@ -158,9 +171,10 @@ func (h *Handler) findPartner(c gen.Country) (backend.PartnerStatus, error) {
 
 func (h *Handler) partnerOut(p backend.PartnerStatus) gen.Partner {
 	out := gen.Partner{
-		Country: string(p.Card.Country), Name: p.Card.Name, Addresses: p.Card.Addresses, Fingerprint: p.Fingerprint, Follow: p.Follow,
+		Country: string(p.Card.Country), Phone: p.Phone, Addresses: p.Card.Addresses, Fingerprint: p.Fingerprint, Follow: p.Follow,
 		AddedBy: p.AddedBy, AddedAt: wire.TimeAt(p.AddedAt), UpdatedAt: wire.TimeAt(p.UpdatedAt), QuotaMb: int(p.Quota() >> 20),
 	}
+	out.Name, _ = watchlist.SplitCardName(p.Card.Name)
 	if l, ok := h.findReceivedList(p.Card.Country); ok {
 		out.Receiving = wire.PartnerListOut(l)
 	}
@@ -193,13 +207,16 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	body, err := h.PartnerKeys.Pair(in.Card, in.Fingerprint, in.Follow, in.Replace)
+	body, err := h.PartnerKeys.Pair(in.Card, in.Fingerprint, in.Follow, in.Replace || in.Anew)
 	if err != nil {
 		return nil, err
 	}
-	body.QuotaMB = uint32(in.QuotaMb)
+	body.QuotaMB, body.Phone, body.Anew = uint32(in.QuotaMb), in.Phone, in.Anew
 	c.Event.Subject = "partner:" + string(body.Card.Country)
 	c.Event.Changes = []string{"card=" + in.Fingerprint}
+	if in.Anew {
+		c.Event.Changes = append(c.Event.Changes, "anew")
+	}
 	if in.QuotaMb > 0 {
 		c.Event.Changes = append(c.Event.Changes, "quota_mb="+strconv.Itoa(in.QuotaMb))
 	}
@@ -210,8 +227,16 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 // RemovePartner ends the pairing with a country.
 func (h *Handler) RemovePartner(ctx context.Context, req gen.RemovePartnerRequestObject) (gen.RemovePartnerResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "partner:" + req.Country
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, req.Country, nil),
-		command.PartnerDrop{Country: watchlist.Country(req.Country)})
+	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Country, nil)
+	drop := command.PartnerDrop{Country: watchlist.Country(req.Country), TakesBack: !req.Params.Forget}
+	r, err := h.Propose(ctx, idem, drop)
+	if errors.Is(err, watchlist.ErrUpgrading) {
+		drop.TakesBack = false // Some member can't take the list back yet.
+		r, err = h.Propose(ctx, idem, drop)
+	}
+	if !drop.TakesBack {
+		request.CallOf(ctx).Event.Changes = []string{"list_not_taken_back"}
+	}
 	return gen.RemovePartner200JSONResponse{Index: int64(r.Index), Replayed: r.Replayed, Held: heldOut(r.Held)}, err
 }
 
@@ -247,28 +272,6 @@ func (h *Handler) SetPartnerBodyVersion(
 	return gen.SetPartnerBodyVersion200JSONResponse(wire.WrittenOut(r)), err
 }
 
-// ExportPartnerFeed returns a partner's feed as a file, while it is written.
-func (h *Handler) ExportPartnerFeed(
-	ctx context.Context, req gen.ExportPartnerFeedRequestObject,
-) (gen.ExportPartnerFeedResponseObject, error) {
-	request.CallOf(ctx).Event.Subject = "partner:" + req.Country
-	r, w := io.Pipe()
-	stop := context.AfterFunc(ctx, func() { _ = r.CloseWithError(ctx.Err()) }) // always nil
-	go func() {
-		defer stop()
-		err := h.Partners.Export(watchlist.Country(req.Country), uint64(req.Params.From), uint64(req.Params.LostAfter), w)
-		_ = w.CloseWithError(err) // always nil
-	}()
-	b := bufio.NewReader(r)
-	if _, err := b.Peek(1); err != nil {
-		if errors.Is(err, io.EOF) {
-			err = errors.New("the file of a feed is empty")
-		}
-		return nil, err
-	}
-	return gen.ExportPartnerFeed200ApplicationoctetStreamResponse{Body: b}, nil
-}
-
 // describePartners returns partners with their obstacles. The partners are examined at the same time.
 func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerStatus) ([]gen.Partner, error) {
 	out := wire.Map(all, h.partnerOut)
@@ -294,23 +297,6 @@ func obstacleOut(o backend.PartnerObstacle) gen.PartnerObstacle {
 		direction = "receiving"
 	}
 	return gen.PartnerObstacle{Direction: direction, Code: o.Code, Detail: o.Detail, Remedy: o.Remedy}
-}
-
-// ImportPartnerFile imports a file of a partner's feed that a courier brought.
-func (h *Handler) ImportPartnerFile(
-	ctx context.Context, req gen.ImportPartnerFileRequestObject,
-) (gen.ImportPartnerFileResponseObject, error) {
-	c := request.CallOf(ctx)
-	c.Event.Subject = "partner:" + req.Country
-	origin := watchlist.Country(req.Country)
-	if err := h.Feeds.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
-		return nil, err
-	}
-	l, ok := h.findReceivedList(origin)
-	if !ok {
-		return nil, request.Fail("not_found")
-	}
-	return gen.ImportPartnerFile200JSONResponse(wire.PartnerListOut(l)), nil
 }
 
 // findReceivedList returns the state of the list that is received from a partner.

@@ -20,21 +20,28 @@ func (h *Handler) UpdateEdgePost(ctx context.Context, req gen.UpdateEdgePostRequ
 	return gen.UpdateEdgePost204Response{}, err
 }
 
-// ListPostsToCall lists the edge posts that lack a withdrawal, or would not get one now.
+// ListPostsToCall lists the edge posts and partners that lack a withdrawal, or would not get one now.
 func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRequestObject) (gen.ListPostsToCallResponseObject, error) {
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
 	posts, err := backend.SurveyPosts(h.EdgePosts)
-	return gen.ListPostsToCall200JSONResponse{Items: append([]gen.PostToCall{}, offices.PostsToCallOut(posts)...)}, err
+	if err != nil {
+		return nil, err
+	}
+	items, err := offices.ListToCall(h.EdgePosts, posts, "")
+	return gen.ListPostsToCall200JSONResponse{Items: append([]gen.PostToCall{}, items...)}, err
 }
 
-// listPostsLacking lists the edge posts that have not confirmed that an entry is off the list.
+// listPostsLacking lists the edge posts and partners that have not confirmed that an entry is off the list.
 func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]gen.PostToCall, error) {
 	surveyor, ok := h.EdgePosts.(backend.PostSurveyor)
 	if !ok {
 		return nil, nil
 	}
 	posts, err := surveyor.ListLacking(string(id))
-	return offices.PostsToCallOut(posts), err
+	if err != nil {
+		return nil, err
+	}
+	return offices.ListToCall(h.EdgePosts, posts, string(id))
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"vigie/cluster/blob"
 	"vigie/cluster/feed"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/internal/wallclock"
@@ -13,7 +14,13 @@ import (
 
 // ImportFeed imports a courier's file of a partner's feed; see feedpull.Import. A refusal is a *watchlist.FeedError.
 func (s *Service) ImportFeed(ctx context.Context, origin watchlist.Country, actor string, file []byte) error {
-	err := feedpull.Import(ctx, s.Cluster, origin, actor, file)
+	err := feedpull.ImportWithPhotos(ctx, s.Cluster, origin, actor, file, func(photo []byte) error {
+		if _, err := s.Blobs.Local(blob.Name(photo)); err == nil {
+			return nil
+		}
+		_, err := s.Blobs.Put(ctx, photo)
+		return err
+	})
 	if r, ok := errors.AsType[*feed.Rejection](err); ok {
 		return &watchlist.FeedError{Reason: string(r.Reason), Detail: r.Detail}
 	}

@@ -32,7 +32,7 @@ func DescribePostProblems(p client.EdgePost) []string {
 	return lines
 }
 
-// DescribePostsToCall returns a line for each post that lacks a withdrawal.
+// DescribePostsToCall returns a line for each post or partner that lacks a withdrawal.
 func (l Language) DescribePostsToCall(posts []client.PostToCall) (lines []string) {
 	for _, p := range posts {
 		if p.Lacks {
@@ -44,6 +44,9 @@ func (l Language) DescribePostsToCall(posts []client.PostToCall) (lines []string
 
 func (l Language) describeReach(p client.PostToCall) string {
 	phone := cmp.Or(p.Phone, l.Text("no phone number"))
+	if p.Partner != "" {
+		phone = p.Partner + ", " + phone
+	}
 	if p.AskedAt.IsZero() {
 		return fmt.Sprintf("%s (%s)", p.Name, phone)
 	}

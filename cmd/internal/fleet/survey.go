@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"vigie/api"
+	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -16,12 +17,24 @@ type Surveyor struct {
 	Registry    *registry.Store
 	LastContact func(*watchlist.EdgePost) watchlist.PostContact
 	Now         func() time.Time
+	// Seen returns the last request of a partner to this node.
+	Seen func(to string) (feedserve.Contact, bool)
 
 	scanner withdrawalScanner
 }
 
-// withdrawalFinder returns the time of a withdrawal that a post lacks, or 0.
-type withdrawalFinder func(feedReader, *registry.Feed, watchlist.PostContact) (int64, error)
+// withdrawalFinder returns the time of a withdrawal behind the leaves that a recipient has confirmed, or 0.
+type withdrawalFinder func(v feedReader, f *registry.Feed, confirmed uint64) (int64, error)
+
+// chooseFinder returns the finder for the withdrawal of a record, or of any record for "".
+func (s *Surveyor) chooseFinder(record string) withdrawalFinder {
+	if record == "" {
+		return s.scanner.findFirst
+	}
+	return func(v feedReader, f *registry.Feed, confirmed uint64) (int64, error) {
+		return findWithdrawalOf(record, v, f, confirmed)
+	}
+}
 
 // EdgePosts lists the posts by name. It is quicker than Survey, because it does not look for withdrawals.
 func (s *Surveyor) EdgePosts() ([]api.EdgePostStatus, error) { return s.readPosts(nil) }
@@ -35,9 +48,7 @@ func (s *Surveyor) Survey() ([]api.EdgePostStatus, error) {
 
 // ListLacking lists the posts that have not confirmed that a record is off the list.
 func (s *Surveyor) ListLacking(record string) ([]api.EdgePostStatus, error) {
-	posts, err := s.readPosts(func(v feedReader, f *registry.Feed, c watchlist.PostContact) (int64, error) {
-		return findWithdrawalOf(record, v, f, c)
-	})
+	posts, err := s.readPosts(s.chooseFinder(record))
 	return slices.DeleteFunc(posts, func(p api.EdgePostStatus) bool { return p.LacksSince == 0 }), err
 }
 
@@ -69,7 +80,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 			addProgress(p, &feeds[at])
 		}
 		if at >= 0 && findWithdrawal != nil {
-			p.LacksSince, err = findWithdrawal(v, &feeds[at], p.Contact)
+			p.LacksSince, err = findWithdrawal(v, &feeds[at], countConfirmed(&feeds[at], p.Contact))
 			if err != nil {
 				return nil, err
 			}

@@ -16,15 +16,9 @@ type feedReader interface {
 	FeedLeaves(f *registry.Feed, from uint64) iter.Seq2[feed.Kept, error]
 }
 
-// countConfirmed returns how many leaves of a feed a post has confirmed. The post has a withdrawal if its leaf is among them.
+// countConfirmed returns how many leaves of a feed a post has confirmed.
 func countConfirmed(f *registry.Feed, c watchlist.PostContact) uint64 {
-	switch {
-	case c.Epoch == f.Epoch:
-		return max(c.Held, f.Entered)
-	case f.Fork != nil && c.Epoch == f.Fork.Epoch:
-		return max(min(c.Held, f.Fork.Size), f.Entered) // The home was restored, and the post's later leaves are of another history.
-	}
-	return f.Entered
+	return f.CountHeld(registry.FeedPosition{Epoch: c.Epoch, Size: c.Held})
 }
 
 // withdrawalScanner remembers, by feed, a run of leaves without a withdrawal, so that a large import is read only once.
@@ -35,14 +29,14 @@ type withdrawalScanner struct {
 
 type leafRun struct{ log, epoch, from, to uint64 }
 
-// findFirst returns the time of the first withdrawal that a post has not confirmed, or 0.
-func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, c watchlist.PostContact) (int64, error) {
+// findFirst returns the time of the first withdrawal that a recipient has not confirmed, or 0.
+func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, confirmed uint64) (int64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.clean == nil {
 		s.clean = map[feed.ID]leafRun{}
 	}
-	run, confirmed := s.clean[f.ID], countConfirmed(f, c)
+	run := s.clean[f.ID]
 	if run.log != f.LogID() || run.epoch != f.Epoch || confirmed < run.from || confirmed > run.to {
 		run = leafRun{log: f.LogID(), epoch: f.Epoch, from: confirmed, to: confirmed}
 	}
@@ -51,7 +45,7 @@ func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, c watchlis
 		if err != nil {
 			return 0, err
 		}
-		if isWithdrawal(kept) {
+		if kept.IsWithdrawal() {
 			return kept.Leaf.Time, nil
 		}
 		run.to++ // Forgotten leaves are not counted, which only makes the next search begin earlier.
@@ -60,17 +54,15 @@ func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, c watchlis
 	return 0, nil
 }
 
-// findWithdrawalOf returns the time at which a record left the list, if a post has not confirmed that, or 0.
-func findWithdrawalOf(record string, v feedReader, f *registry.Feed, c watchlist.PostContact) (int64, error) {
+// findWithdrawalOf returns the time at which a record left the list, if a recipient has not confirmed that, or 0.
+func findWithdrawalOf(record string, v feedReader, f *registry.Feed, confirmed uint64) (int64, error) {
 	seq, wasShown, err := v.FeedRecord(f, record)
-	if err != nil || !wasShown || seq < countConfirmed(f, c) {
+	if err != nil || !wasShown || seq < confirmed {
 		return 0, err
 	}
 	kept, err := v.FeedLeaf(f, seq)
-	if err != nil || !isWithdrawal(kept) {
+	if err != nil || !kept.IsWithdrawal() {
 		return 0, err
 	}
 	return kept.Leaf.Time, nil
 }
-
-func isWithdrawal(kept feed.Kept) bool { return kept.Leaf != nil && kept.Leaf.Type == feed.Tombstone }

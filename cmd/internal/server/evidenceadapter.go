@@ -43,7 +43,7 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	if err := a.addEntry(ctx, h, setup.Origin.Country, files); err != nil {
 		return nil, err
 	}
-	if c := h.Record.Compared; c != nil && h.Absent != dossier.AbsentForeign && (h.Entry == nil || h.Entry.Revision != c.Revision) {
+	if c := h.Record.Compared; c != nil && (h.Entry == nil || h.Entry.Revision != c.Revision) {
 		h.Compared = c
 	}
 	if h.Stop, err = a.describeStop(ctx, &h.Record, cmp.Or(h.Compared, h.Entry)); err != nil {

@@ -15,7 +15,7 @@ const freeStep = 5
 
 // newSurveyor goes by the time that the contacts are dated with.
 func (s *server) newSurveyor() *fleet.Surveyor {
-	return &fleet.Surveyor{Registry: s.node.Registry(), LastContact: s.partners.LastContact, Now: func() time.Time {
+	return &fleet.Surveyor{Registry: s.node.Registry(), LastContact: s.partners.LastContact, Seen: s.partners.Seen, Now: func() time.Time {
 		now, _ := s.partners.Clock()
 		return now
 	}}

@@ -2,6 +2,7 @@ package server
 
 import (
 	"bufio"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +15,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/cmd/internal/fleet"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -188,8 +190,15 @@ func (a partnerAdapter) Sharing(version uint64) (api.SharingDecision, error) {
 
 // Export implements api.Partners.
 func (a partnerAdapter) Export(c watchlist.Country, from, lost uint64, w io.Writer) error {
+	return a.WriteFile(context.Background(), c, watchlist.CourierOrder{From: from, LostAfter: lost}, func(watchlist.CourierContents) {}, w)
+}
+
+// WriteFile is Export for a caller that wants to know what the file holds.
+func (a partnerAdapter) WriteFile(
+	ctx context.Context, c watchlist.Country, order watchlist.CourierOrder, announce func(watchlist.CourierContents), w io.Writer,
+) error {
 	b := bufio.NewWriterSize(w, 64<<10)
-	if _, err := feedserve.Export(a.reg, string(c), from, lost, b); err != nil {
+	if err := a.server.WriteFile(ctx, c, order, announce, b); err != nil {
 		return feedserve.Explain(err)
 	}
 	return b.Flush()
@@ -213,8 +222,10 @@ func (a partnerAdapter) SetUp(said watchlist.Border, newKey bool) (command.Borde
 		s, err = feedserve.NewSignerFor(own.Country, old)
 		b.Signers = []watchlist.FeedSigner{s}
 	}
-	b.Name, b.Addresses, b.CountryKeys, b.Threshold = said.Name, said.Addresses, said.CountryKeys, said.Threshold
-	return command.BorderPut{Border: b}, err
+	level, errLevel := a.reg.Reader()
+	b.Name = watchlist.JoinCardName(said.Name, received.BodyVersion(level))
+	b.Addresses, b.CountryKeys, b.Threshold = said.Addresses, said.CountryKeys, said.Threshold
+	return command.BorderPut{Border: b}, errors.Join(err, errLevel)
 }
 
 // Pair implements api.PartnerKeys.
@@ -352,11 +363,10 @@ func (a partnerAdapter) Holders(id watchlist.EntryID) (out []api.EntryHolder, er
 		}
 		h := api.EntryHolder{Partner: f.Country, Revision: k.Leaf.Revision, Gone: k.Leaf.Type == feed.Tombstone, ToldAt: k.Leaf.Time}
 		if x := f.Cosigned; x != nil && x.Size > at {
-			h.Confirmed, h.SignedAt = true, x.At
+			h.SignedAt = x.At
 		}
-		if c, ok := a.server.Seen(f.ID.To()); ok && c.Epoch == f.Epoch && c.Held > at {
-			h.Confirmed = true
-		}
+		seen, _ := a.server.Seen(f.ID.To())
+		h.Confirmed = fleet.CountHeldByPartner(f, seen) > at
 		out = append(out, h)
 	}
 	return out, nil

@@ -101,7 +101,8 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 	},
 	"quarantine": {
 		"the list of PARTNER failed verification, and nothing newer is taken",
-		"the node tries again; if this persists, call the partner with what 'vigie partner show PARTNER' says",
+		"the node tries again; if this persists, call the partner with what 'vigie partner show PARTNER' says. " +
+			"If it has a new country key, add its new card with --replace; if it has paired anew, with --anew",
 	},
 	"no_file": {
 		"the list of PARTNER is not fetched, because its card has no address or it was added with --courier, and no file has come",
@@ -125,7 +126,8 @@ var obstacleWords = map[string]struct{ cause, remedy string }{
 	},
 	"waiting": {
 		"PARTNER answers, but its present list has not arrived yet",
-		"wait a minute; if this persists, compare the clocks of both countries, and read the log of the node that leads",
+		"wait a minute; if this persists, compare the clocks of both countries, and read the log of the node that leads. " +
+			"If PARTNER has removed this country and added it again, add its card with --anew",
 	},
 	"clock_ahead": {
 		"the list of PARTNER is dated in the future: its clock is ahead, or the clock here is behind. Entries and withdrawals " +

@@ -9,9 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
-	"time"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
@@ -19,9 +17,7 @@ import (
 
 const borderLegalBasis = "Specimen Act 12"
 
-func describeMali() clustertest.Options {
-	return clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}}
-}
+func describeMali() clustertest.Options { return describeCountry("MLI") }
 
 // listOwner is a country that lists people for its partner. holders are the clusters that get its entries.
 type listOwner struct {
@@ -104,78 +100,6 @@ func (d *desk) awaitOrderOnBothLines(record, order, name string) {
 	want := []string{`"order": "` + order + `"`, name}
 	d.second.until(want, "hit", "show", record, "--json")
 	d.officer.until(want, "hit", "await", record, "--json")
-}
-
-// TestE2EEndingsCrossTheBorder: Mali lists, an edge post of Senegal arrests, and Senegal's second line decides.
-func TestE2EEndingsCrossTheBorder(t *testing.T) {
-	t.Parallel()
-	o, mali := newOutpost(t), startNodes(t, describeMali())
-	pairCountries(t, o.home, mali)
-	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity, documents, case]\ncaveats: []\n")
-	o.join()
-	owner := &listOwner{t, mali, "SEN", []*clustertest.Cluster{o.home, o.post}}
-	keeper := newAccount(t, mali, "list.keeper", "administrator", 0)
-	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.home, "second.line", "supervisor", 0))
-
-	entry := owner.enrol("Quirinella Wxodone")
-	unanswered, hit := d.match(d.officer, "Quirinella Wxodone"), d.arrestByName("Quirinella Wxodone")
-	owner.awaitReport(hit, "arrested")
-	keeper.has(string(keeper.get("/v1/stops")), hit, `"task":true`, `"partner":"SEN"`)
-	keeper.has(d.match(keeper, "Quirinella Wxodone"), `"arrest": {`)
-	owner.withdraw(entry, "executed")
-	d.awaitOrderOnBothLines(hit, "hand_over", "Wxodone")
-	d.second.has(d.printHandover(hit, "en"), "Wxodone", plantedName, borderLegalBasis)
-	d.second.ok("hit", "follow-up", hit, "--measure", "handed_over")
-
-	for _, x := range []struct{ name, kind, order string }{
-		{"Baldassare Qulifted", "lifted", "release"}, {"Ortensio Vzunsaid", "", "call_owner"},
-	} {
-		entry := owner.enrol(x.name)
-		hit := d.arrestByName(x.name)
-		owner.withdraw(entry, x.kind)
-		d.awaitOrderOnBothLines(hit, x.order, x.name)
-	}
-
-	duplicate, into := owner.enrol("Fiordiligi Kxtwice"), owner.enrol("Dorabella Jyother")
-	hit = d.arrestByName("Fiordiligi Kxtwice")
-	owner.merge(duplicate, into)
-	d.awaitOrderOnBothLines(hit, "act", into)
-	until(t, patience, "the arrest does not follow the merge", func() bool {
-		return strings.Contains(d.match(keeper, "Dorabella Jyother"), `"arrest": {`)
-	})
-
-	checkClearanceAbroad(d, owner, keeper)
-
-	// A post that is cut off has only what the feed told it.
-	o.link.close()
-	o.untilSays(o.postV, "NO LINK", "status")
-	if now := d.report(d.officer, unanswered, "possible").EntryNow; now.EndKind != "executed" {
-		t.Errorf("the post knows %+v", now)
-	}
-
-	restored := restoreAfterFsck(t, mali)
-	restored.has(string(restored.get("/v1/stops")), hit, `"task":true`)
-	restoreAfterFsck(t, o.home)
-}
-
-// checkClearanceAbroad has the owner revoke a clearance after it has acknowledged the report, and then a second one.
-func checkClearanceAbroad(d *desk, owner *listOwner, keeper *cli) {
-	owner.enrol(referredName)
-	record := d.referName()
-	d.awaitTraveller(record)
-	d.decide(record, "not_same_person")
-	for range 2 {
-		d.second.ok("hit", "clear", record, "--document", "L898902C3", "--reason", "stopped for her name alone",
-			"--until", time.Now().AddDate(0, 3, 0).Format(time.DateOnly))
-		keeper.until([]string{record}, "hit", "clearances")
-		keeper.ok("hit", "acknowledge", record)
-		until(d.t, patience, "no acknowledgment", func() bool { return !strings.Contains(d.second.ok("hit", "reports", "--waiting"), record) })
-		d.second.has(d.second.ok("hit", "clearances"), record)
-		keeper.ok("hit", "clear", record, "--withdraw", "--reason", "this is the wanted person")
-		until(d.t, patience, "the clearance stays", func() bool {
-			return !strings.Contains(d.second.ok("hit", "clearances")+keeper.ok("hit", "clearances"), record)
-		})
-	}
 }
 
 // restoreAfterFsck stops a node, checks its data, and serves a backup of it.

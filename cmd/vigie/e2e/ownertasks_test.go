@@ -67,35 +67,6 @@ func TestE2EHandoverListsEachWarrant(t *testing.T) {
 	keeper.has(keeper.ok("entry", "stops"), "TO DO: call", "(ticket ", "Waited:", entry)
 }
 
-// TestE2EOwnerAbroad: Mali's corrections reach an edge post of Senegal, and Mali gets the tasks that arise there.
-func TestE2EOwnerAbroad(t *testing.T) {
-	t.Parallel()
-	o, mali := newOutpost(t), startNodes(t, describeMali())
-	pairCountries(t, o.home, mali)
-	setPolicy(t, mali, "grants:\n  - partner: SEN\n    groups: [identity, documents, case]\ncaveats: []\n")
-	o.join()
-	owner := &listOwner{t, mali, "SEN", []*clustertest.Cluster{o.home, o.post}}
-	keeper := newAccount(t, mali, "list.keeper", "administrator", 0)
-	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.home, "second.line", "supervisor", 0))
-
-	entry := owner.enrol("Baldassare Qulifted")
-	hit := d.arrestByName("Baldassare Qulifted")
-	for _, x := range [][2]string{{"executed", "hand_over"}, {"mistaken", "release"}, {"expired", "call_owner"}} {
-		keeper.endEntry(entry, x[0])
-		d.awaitOrderOnBothLines(hit, x[1], "Qulifted")
-	}
-	keeper.has(keeper.ok("entry", "history", entry), "executed", "mistaken")
-
-	entry = owner.enrol(referredName)
-	waiting := d.referName()
-	d.awaitTraveller(waiting)
-	owner.withdraw(entry, "executed")
-	keeper.until([]string{"WAITING", "TO DO: call SEN", "(ticket "}, "entry", "stops", entry)
-	d.decide(waiting, "not_same_person")
-	keeper.until([]string{"entry relist " + entry}, "entry", "stops", entry)
-	keeper.has(restoreAfterFsck(t, mali).ok("entry", "stops"), "entry relist "+entry)
-}
-
 // TestE2ECorrectedEndingReachesAnOlderPartner: a partner at feature level 10 follows while its record is still unsettled.
 func TestE2ECorrectedEndingReachesAnOlderPartner(t *testing.T) {
 	t.Parallel()

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"context"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -51,17 +52,40 @@ the post has not joined yet, running the command again cancels the earlier invit
 }
 
 func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
+	sure := false
+	cmd := &cobra.Command{
 		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: cli.ExactArgs(1, "the name of a post"),
-		Long: `The post learns of its removal at its next contact. From now on, its messages create no hit
+		Long: `The command first names who waits or is held at the post, and then needs --yes.
+
+The post learns of its removal at its next contact. From now on, its messages create no hit
 and no lead. For 30 days they go to the audit log, and 'vigie cluster post list' counts
 them. So if a post is cut off, let it send its verdicts before you remove it. For a stolen
 post, use 'vigie cluster stolen NAME'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			stops := cli.TellStopsBeforeRemoval(cmd.Context(), env, client.ListStopsParams{EdgePost: args[0]})
+			warnIfCutOff(cmd.Context(), env, args[0])
+			if stops > 0 && !sure {
+				return cli.Usagef("the removal locks out the staff who keep these travellers: settle their cases first, or add --yes")
+			}
 			err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0]))
 			return env.Confirm(err, "%s gets nothing more. It deletes its list when it asks next. "+
 				"If it was stolen, run 'vigie cluster stolen %s'.", args[0], args[0])
 		},
+	}
+	cmd.Flags().BoolVar(&sure, "yes", false, "remove the post although somebody waits or is held there")
+	return cmd
+}
+
+// warnIfCutOff says that a post will not hear of its removal.
+func warnIfCutOff(ctx context.Context, env *cli.Env, name string) {
+	list, err := cli.Answer[client.PostToCallList](env.Client().ListPostsToCall(ctx, &client.ListPostsToCallParams{}))
+	if err != nil {
+		return // The removal itself reports what is wrong with the node.
+	}
+	for _, p := range list.Items {
+		if p.Name == name && p.CutOff {
+			env.Note("CALL %s (%s): it is cut off, may hold others, and stops people on its list until it connects.", name, cli.Dash(p.Phone))
+		}
 	}
 }
 

@@ -165,7 +165,7 @@ func documentRemoveCmd(env *cli.Env) *cobra.Command {
 			reply := cli.Receive[client.ReportWritten](env.Client().WithdrawReport(cmd.Context(), args[0],
 				&client.WithdrawReportParams{IdempotencyKey: cli.IdempotencyKey()}, client.ReasonInput{Reason: reason}))
 			if reply.Err == nil {
-				defer tellPostsToCall(cmd.Context(), env)
+				defer cli.TellWhomToCall(cmd.Context(), env)
 			}
 			return reply.Emit(env, writeReportWritten)
 		},

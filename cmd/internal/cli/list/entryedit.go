@@ -61,7 +61,7 @@ func patchEntry(ctx context.Context, env *cli.Env, c *client.Client, e *client.E
 	params := &client.UpdateEntryParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}
 	reply := cli.Receive[client.EntryWritten](c.UpdateEntryWithBody(ctx, e.Id, params, "application/merge-patch+json", bytes.NewReader(b)))
 	if reply.Err == nil && e.Status == client.EntryStatusActive && bytes.Contains(b, []byte(`"status"`)) {
-		defer tellPostsToCall(ctx, env)
+		defer cli.TellWhomToCall(ctx, env)
 	}
 	return reply.Print(env, writeWritten)
 }

@@ -80,7 +80,7 @@ func withdrawEntry(ctx context.Context, d *dialogue, id string, in client.Reason
 	if err != nil {
 		return err
 	}
-	defer tellPostsToCall(ctx, env)
+	defer cli.TellWhomToCall(ctx, env)
 	defer tellTasks(ctx, env, written)
 	return env.Print(written, func(w *cli.Printer) { writeWritten(w, written) })
 }

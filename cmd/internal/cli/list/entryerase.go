@@ -33,7 +33,7 @@ history.`,
 			if err != nil {
 				return err
 			}
-			defer tellPostsToCall(cmd.Context(), env)
+			defer cli.TellWhomToCall(cmd.Context(), env)
 			err = env.Print(out, func(w *cli.Printer) {
 				w.Field("erased", out.Erased)
 				for _, r := range out.Refused {

@@ -15,8 +15,8 @@ After a withdrawal, it shows which partners have deleted their copy, and which m
 of the withdrawal yet. This also works after the entry was erased here. An edge post is
 listed until it has received the withdrawal.
 
-A partner that has confirmed the deletion leaves this list some months later. A former
-partner is not listed, and may still have its copy.`,
+A partner that has confirmed the deletion leaves this list some months later. A removed
+partner is listed until it has confirmed, or until it is removed with --forget.`,
 		Example: "  vigie entry holders SEN-0192f0c1-3333-7abc-8def-0123456789ab",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			params := &client.ListEntryHoldersParams{}

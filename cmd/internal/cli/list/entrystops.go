@@ -33,7 +33,7 @@ posts that wait for your answer, and persons to put back on the list.`,
 			}
 			return env.Print(list, func(w *cli.Printer) {
 				for _, stop := range list.Items {
-					cli.Row(w, describeStop(w.Language, stop))
+					cli.Row(w, w.DescribeStop(stop))
 				}
 				if len(list.Items) == 0 {
 					w.Rowf("Nobody is known to wait or to be held.")
@@ -59,7 +59,7 @@ func lookForStops(ctx context.Context, env *cli.Env, id string) (stops []client.
 	if err != nil && !env.JSON {
 		env.Tell("The node could not tell who is held: ask the posts.")
 	}
-	return stops, lacksRoute(err)
+	return stops, cli.LacksRoute(err)
 }
 
 func filterStops(stops []client.Stop, id string) []client.Stop {
@@ -68,7 +68,7 @@ func filterStops(stops []client.Stop, id string) []client.Stop {
 
 func tellStops(env *cli.Env, stops []client.Stop) {
 	for _, stop := range stops {
-		env.Note("%s", cli.Printable(describeStop(env.Language(), stop)))
+		env.Note("%s", cli.Printable(env.Language().DescribeStop(stop)))
 	}
 }
 
@@ -82,18 +82,6 @@ func tellTasks(ctx context.Context, env *cli.Env, written *client.EntryWritten) 
 	for _, line := range env.Language().DescribeOwnerTasks(list, time.Now()) {
 		env.Note("%s", cli.Printable(line))
 	}
-}
-
-func describeStop(l cli.Language, s client.Stop) string {
-	state := l.Text("WAITING")
-	if s.Held {
-		state = l.Text("HELD")
-	}
-	if s.Held && s.Measure != "" {
-		state += " (" + l.Word(s.Measure) + ")"
-	}
-	place := l.DescribeStopPlace(s)
-	return l.Text("%s at %s, %s, on entry %s %s (record %s)", state, place, cli.FormatTime(s.At), s.EntryId, s.EntryName, s.Id)
 }
 
 // tellStopsOfBatch shows who waits or is held on the entries that a batch wrote. A stop whose entry can't be read is shown too.

@@ -129,7 +129,7 @@ func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobr
 			}
 			reply := cli.Receive[client.UndoReport](undo(cmd.Context(), args[0], client.ReasonInput{Reason: reason}))
 			if reply.Err == nil {
-				defer tellPostsToCall(cmd.Context(), env)
+				defer cli.TellWhomToCall(cmd.Context(), env)
 			}
 			return reply.Emit(env, func(w io.Writer, r *client.UndoReport) {
 				cli.Row(w, "batch", r.Batch)
@@ -250,7 +250,7 @@ func (im *importRun) run(ctx context.Context, good []*listfile.Record) (err erro
 		err = im.finish()
 	}
 	if !im.flags.dryRun && im.report.Batch != "" && ctx.Err() == nil {
-		defer tellPostsToCall(ctx, im.env) // A row may suspend an entry, and an edition withdraws.
+		defer cli.TellWhomToCall(ctx, im.env) // A row may suspend an entry, and an edition withdraws.
 	}
 	return cmp.Or(im.print(err), explainImport(err, im.report.Batch != "", im.report.Problems))
 }

@@ -27,7 +27,7 @@ func (im *importRun) recognise(ctx context.Context, source string) error {
 	}
 	known, err := im.askRecognition(ctx, req)
 	warn := func(detail string) { im.list.Warnings = append(im.list.Warnings, listfile.Problem{Detail: detail}) }
-	switch isOldNode := lacksRoute(err); {
+	switch isOldNode := cli.LacksRoute(err); {
 	case isOldNode && source == "":
 		warn("the node's version can't tell who is listed already, so a person without a document may be entered twice")
 		return nil
@@ -69,11 +69,11 @@ func (im *importRun) askRecognition(ctx context.Context, req client.RecognitionR
 
 // isFromOlderRelease reports whether an error is the refusal of a node that knows no kinds of ending.
 func (im *importRun) isFromOlderRelease(ctx context.Context, err error) bool {
-	if !lacksRoute(err) && !hasStatus(err, http.StatusBadRequest) && !hasStatus(err, http.StatusUnprocessableEntity) {
+	if !cli.LacksRoute(err) && !cli.HasStatus(err, http.StatusBadRequest) && !cli.HasStatus(err, http.StatusUnprocessableEntity) {
 		return false
 	}
 	_, err = fetchStops(ctx, im.env, "")
-	return lacksRoute(err)
+	return cli.LacksRoute(err)
 }
 
 func (im *importRun) applyMatches(known *client.Recognition) {
@@ -82,16 +82,6 @@ func (im *importRun) applyMatches(known *client.Recognition) {
 		matches[i] = listfile.Match(m)
 	}
 	im.list.ApplyMatches(matches)
-}
-
-// lacksRoute reports whether the node's release does not know what was asked.
-func lacksRoute(err error) bool {
-	return hasStatus(err, http.StatusNotFound) || hasStatus(err, http.StatusMethodNotAllowed)
-}
-
-func hasStatus(err error, status int) bool {
-	var problem *cli.ProblemError
-	return errors.As(err, &problem) && problem.Status == status
 }
 
 // linkImported is recognise for another service's list, whose persons have ids.

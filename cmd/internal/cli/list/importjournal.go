@@ -47,7 +47,7 @@ func (im *importRun) openJournal(ctx context.Context) (_ *importer.Journal, path
 func (im *importRun) hasAnyEntry(ctx context.Context, ids []watchlist.EntryID) (bool, error) {
 	for _, id := range ids {
 		_, err := cli.Answer[client.Entry](im.env.Client().GetEntry(ctx, string(id), &client.GetEntryParams{}))
-		if !hasStatus(err, http.StatusNotFound) {
+		if !cli.HasStatus(err, http.StatusNotFound) {
 			return err == nil, err
 		}
 	}
@@ -84,7 +84,7 @@ func (im *importRun) openJournalAt(path string) (*importer.Journal, error) {
 // checkStillListed reports whether the entry that an earlier run wrote for a line still counts, and rejects the line if not.
 func (s *sender) checkStillListed(ctx context.Context, step importer.Step) (bool, error) {
 	e, err := cli.Answer[client.Entry](s.c.GetEntry(ctx, string(step.Entry), &client.GetEntryParams{}))
-	if !hasStatus(err, http.StatusNotFound) && (err != nil || e.Status != "withdrawn") {
+	if !cli.HasStatus(err, http.StatusNotFound) && (err != nil || e.Status != "withdrawn") {
 		return err == nil, err
 	}
 	s.updateReport(func(r *importReport) {

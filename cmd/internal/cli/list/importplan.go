@@ -142,7 +142,7 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 			}
 		}
 		for _, stop := range g.Stops {
-			cli.Rowf(w, "%9s %s", "", describeStop(cli.English, stop))
+			cli.Rowf(w, "%9s %s", "", cli.English.DescribeStop(stop))
 		}
 	}
 }

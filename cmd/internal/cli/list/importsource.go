@@ -30,7 +30,7 @@ func (im *importRun) readEdition(ctx context.Context, opt listfile.Options) (*li
 		settings, err := im.fetchSettings(ctx, opt.Source)
 		if err == nil {
 			remembered = listfile.SourceSettings(*settings)
-		} else if !lacksRoute(err) {
+		} else if !cli.LacksRoute(err) {
 			return nil, err
 		}
 	}
@@ -55,7 +55,7 @@ func (im *importRun) rememberSettings(ctx context.Context, edition *listfile.Edi
 		return
 	}
 	cause := err.Error()
-	if lacksRoute(err) || cli.ProblemCode(err) == "upgrade_unfinished" {
+	if cli.LacksRoute(err) || cli.ProblemCode(err) == "upgrade_unfinished" {
 		cause = "a node runs an older version"
 	}
 	im.report.Warnings = append(im.report.Warnings, listfile.Problem{
@@ -96,7 +96,7 @@ func (im *importRun) adaptUpdates(ctx context.Context) error {
 	if !slices.ContainsFunc(im.list.Records, func(r *listfile.Record) bool { return r.Update != nil }) {
 		return nil
 	}
-	if _, err := im.fetchSettings(ctx, ""); !lacksRoute(err) {
+	if _, err := im.fetchSettings(ctx, ""); !cli.LacksRoute(err) {
 		return err
 	}
 	for _, r := range im.list.Records {

@@ -11,13 +11,14 @@ import (
 
 func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "body-version COUNTRY 1|2|3|4|5", Short: "Set which fields a partner without a link can read",
-		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 5"),
+		Use: "body-version COUNTRY 1|2|3|4|5|6", Short: "Set which fields a partner without a link can read",
+		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 6"),
 		Long: `A partner gets entries without parents, warnings and contact (body version 1) until Vigie
 knows that the partner can read these fields. A partner with a link reports its body version
-automatically once all its nodes are upgraded. That report overrides this command.
+automatically once all its nodes are upgraded. After Vigie 1.2.0, so do its card and its
+files. That report overrides this command.
 
-If a partner gets its files by courier, ask its operator what 'vigie version' prints on its
+If an older partner has no link, ask its operator what 'vigie version' prints on its
 oldest node. Versions of Vigie before 1.0.0 print only a commit, whose number is in the
 changelog.
 
@@ -25,6 +26,7 @@ changelog.
   3  from Vigie 1.0.0: boats, vehicles and phones, where the policy grants them
   4  from Vigie 1.1.0: how an alert ended; measures and clearances in hit reports
   5  from Vigie 1.2.0: links between warrants; tickets and waiting times in hit reports
+  6  after Vigie 1.2.0: photos and disclosures in files; the last word on an executed alert
 
 Never set a higher body version than the partner can read: an older Vigie sets aside every
 entry that has a field it does not know, and does not find that person. After a change, the
@@ -32,9 +34,10 @@ next file brings the affected entries again.`,
 		Example: "  vigie partner body-version MLI 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			version, err := strconv.Atoi(args[1])
-			if err != nil || version < 1 || version > 5 {
+			if err != nil || version < 1 || version > 6 {
 				return cli.Usagef("the version is 1 (without parents, warnings and contact), 2 (with them), 3 (with objects too), " +
-					"4 (with endings, measures and clearances too) or 5 (with linked warrants and tickets too)")
+					"4 (with endings, measures and clearances too), 5 (with linked warrants and tickets too) " +
+					"or 6 (with photos and disclosures in files too)")
 			}
 			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}, client.BodyVersionInput{Version: version}
 			err = cli.Check(env.Client().SetPartnerBodyVersion(cmd.Context(), args[0], params, in))

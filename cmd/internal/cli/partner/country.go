@@ -115,6 +115,7 @@ the offline keys must then certify. After a change of address, send the partners
 		"HOST:PORT at which partners reach a node's listen.partners; may be repeated")
 	f.StringArrayVar(&keys, "country-key", nil, "file with the public part of an offline key; may be repeated")
 	f.IntVar(&in.Threshold, "threshold", 1, "how many offline keys must sign a certificate")
+	f.BoolVar(&in.KeysLost, "key-lost", false, "take --country-key in place of lost keys; every partner must then replace the card")
 	f.BoolVar(&in.NewKey, "new-key", false, "create another online key")
 	cli.RequireFlags(cmd, "give --name, the service as partners shall know it", "name")
 	return cmd

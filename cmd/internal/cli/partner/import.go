@@ -31,8 +31,8 @@ The file also says how much of this country's feed the partner has verified. If 
 has lost its latest changes, the file can bring them back
 ('vigie partner export --lost-after').
 
-If changes are missing between the stored list and the file, the error says which file to
-ask the partner for. It is safe to import the same file twice.`,
+It is safe to skip a file, or to import one twice. A file that is older than the stored list
+is refused. For a partner on release 1.2.0 or older, the error says which file to ask for.`,
 		Example: "  vigie partner import /media/usb/MLI-2026-12-18.feed",
 		Args:    cli.ExactArgs(1, "one file"),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -30,6 +30,9 @@ already, and is never sent to a node. Anybody who has the key can sign for the c
 this on a machine that is not a node, and keep the key in a safe. You need the key again in
 two years, and after a restore.
 
+If the country key is lost, run the command again with --key-lost and a new --key. Then send
+every partner the new card, and read its fingerprint out by telephone.
+
 For a key that never touches a networked machine, or for several keys: 'vigie country --help'.`,
 		Example: "  vigie partner init senegal.card --name 'Police nationale' --address sn1.example:8445 --key /media/usb/senegal.key",
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -58,6 +61,10 @@ For a key that never touches a networked machine, or for several keys: 'vigie co
 				cli.Row(w, "country key", keyFile+": put it in a safe, and leave no copy on a networked machine")
 				cli.Row(w, "card", args[0]+": send it to the partner by any means")
 				cli.Row(w, "fingerprint", st.Fingerprint)
+				if in.KeysLost {
+					cli.Row(w, "next", "read the fingerprint to every partner, who runs: vigie partner add CARD --fingerprint F --replace")
+					return
+				}
 				cli.Row(w, "next", "compare fingerprints by telephone, then: vigie partner add CARD --fingerprint F --share GROUPS")
 			})
 		},
@@ -67,6 +74,7 @@ For a key that never touches a networked machine, or for several keys: 'vigie co
 	f.StringArrayVar(&in.Addresses, "address", nil, "HOST:PORT at which partners reach listen.partners; may be repeated")
 	f.BoolVar(&courier, "courier", false, "no address: partners get the list by file")
 	f.StringVar(&keyFile, "key", "", "file of the country key, made if it does not exist (required)")
+	f.BoolVar(&in.KeysLost, "key-lost", false, "replace a country key that is lost")
 	cmd.MarkFlagsMutuallyExclusive("address", "courier")
 	return cmd
 }
@@ -78,17 +86,18 @@ func setUpCountry(ctx context.Context, c *client.Client, in client.CountryInput,
 	if err != nil {
 		return nil, err
 	}
-	if st.Serial > 0 {
+	if st.Serial > 0 && !in.KeysLost {
 		return nil, hint.Wrap(errors.New("this country is set up already"),
-			"'vigie partner card FILE' writes its card, and 'vigie country setup' changes its name and addresses.")
+			"'vigie partner card FILE' writes its card, and 'vigie country setup' changes its name and addresses. "+
+				"If the country key is lost, add --key-lost.")
 	}
-	if _, err := os.Lstat(keyFile); errors.Is(err, os.ErrNotExist) && !st.SetUp {
+	if _, err := os.Lstat(keyFile); errors.Is(err, os.ErrNotExist) && (!st.SetUp || in.KeysLost) {
 		if err := writeCountryKey(keyFile, st.Country+"/country/1"); err != nil {
 			return nil, err
 		}
 	}
 	secret, public, err := readCountryKey(keyFile)
-	if st.SetUp && (err != nil || !slices.Equal(st.CountryKeys, []string{public})) {
+	if st.SetUp && !in.KeysLost && (err != nil || !slices.Equal(st.CountryKeys, []string{public})) {
 		return nil, hint.Wrap(fmt.Errorf("this country's setup was begun with another key than %s", keyFile),
 			"Go on with 'vigie country request FILE', or name another key with 'vigie country setup --country-key'.")
 	} else if err != nil {

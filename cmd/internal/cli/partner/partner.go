@@ -115,7 +115,9 @@ whose releasable_to names the partner are sent.`,
 	f.StringVar(&in.Fingerprint, "fingerprint", "", "the card's fingerprint, as the partner's staff read it to you (required)")
 	f.StringSliceVar(&share, "share", nil, "what the partner gets, separated by commas: "+strings.Join(shareWords, ", "))
 	cli.ChoiceFlag(cmd, "share", cli.Choose(shareWords...))
-	f.BoolVar(&in.Replace, "replace", false, "replace the card of an existing partner")
+	f.BoolVar(&in.Replace, "replace", false, "replace the card of an existing partner, as after it has lost its country key")
+	f.BoolVar(&in.Anew, "anew", false, "as --replace, for a partner that has paired anew: delete its list here, and take its new one")
+	f.StringVar(&in.Phone, "phone", "", "the numbers to call when the partner lacks a withdrawal")
 	f.BoolVar(&courier, "courier", false, "don't fetch the partner's list: it comes by file")
 	f.IntVar(&in.QuotaMb, "quota-mb", 0,
 		"the maximum space for the partner's items here, in MiB (default: unchanged, or 256 for a new partner)")
@@ -180,6 +182,9 @@ func partnerListCmd(env *cli.Env, name, short string) *cobra.Command {
 				if !out.Alerts.CountedAt.IsZero() {
 					cli.Row(w, cli.DescribeDisplaced(&out.Alerts))
 				}
+				for _, country := range list.Former {
+					cli.Row(w, describeFormer(country))
+				}
 				writeObstacles(w, list.Items...)
 			})
 		},
@@ -200,6 +205,7 @@ do not, somebody is pretending to be one of them.`,
 				cli.Row(w, "country", x.Country)
 				cli.Row(w, "name", x.Name)
 				cli.Row(w, "addresses", cli.Dash(strings.Join(x.Addresses, ", ")))
+				cli.OptionalField(w, "phone", x.Phone)
 				cli.Row(w, "fingerprint", x.Fingerprint)
 				cli.Fieldf(w, "paired", "%s by %s", cli.FormatTime(x.AddedAt), x.AddedBy)
 				cli.Fieldf(w, "room for its list", "%d MiB", x.QuotaMb)
@@ -239,58 +245,4 @@ with a file for the partner was lost.`,
 			return env.Confirm(err, "the feed to %s has new secrets", args[0])
 		},
 	}
-}
-
-func partnerRemoveCmd(env *cli.Env) *cobra.Command {
-	sure := false
-	cmd := &cobra.Command{
-		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: cli.ExactArgs(1, "a country code, such as MLI"),
-		Long: `The partner gets nothing more, but keeps what it has received until it deletes that data
-itself. The partner's list is deleted here, and the command describes the deleted list. To
-withdraw all your entries first, remove the partner's grants from the sharing policy. Then
-wait until 'vigie partner status' shows that the partner has verified all steps.`,
-		Example: "  vigie partner remove MLI --yes",
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if !sure {
-				return cli.Usagef("add --yes: pairing again needs both countries")
-			}
-			params := &client.RemovePartnerParams{IdempotencyKey: cli.IdempotencyKey()}
-			reply := cli.Receive[client.PartnerRemoved](env.Client().RemovePartner(cmd.Context(), args[0], params))
-			return reply.Emit(env, func(w io.Writer, out *client.PartnerRemoved) {
-				cli.Row(w, args[0]+" is no partner any more")
-				writeHeld(w, &out.Held)
-			})
-		},
-	}
-	cmd.Flags().BoolVar(&sure, "yes", false, "confirm that the pairing ends")
-	return cmd
-}
-
-func partnerExportCmd(env *cli.Env) *cobra.Command {
-	params := &client.ExportPartnerFeedParams{}
-	cmd := &cobra.Command{
-		Use: "export COUNTRY FILE", Short: "Export the list for a partner as a file for a courier",
-		Args: cli.ExactArgs(2, "a country code and the file to write"),
-		Long: `The file is signed, and encrypted for the partner, so it can travel on any medium. Without
---from, it contains everything that the partner may see. With --from, it contains only the
-changes after that step, and is smaller. The partner's status shows how many steps it has.
-The partner reads the file with 'vigie partner import FILE'.
-
-The file also tells the partner how much of its own list was verified here. If the partner
-was restored from a backup and has no link, --lost-after sends back the part of its list
-that it has lost.`,
-		Example: "  vigie partner export MLI /media/usb/mali.vigie\n  vigie partner export MLI /media/usb/mali.vigie --from 1200",
-		RunE: func(cmd *cobra.Command, args []string) (err error) {
-			body, err := cli.Download(env.Client().ExportPartnerFeed(cmd.Context(), args[0], params))
-			if err != nil {
-				return err
-			}
-			n, err := cli.SaveBody(args[1], body)
-			return env.Confirm(err, "%s: %d bytes for %s", args[1], n, args[0])
-		},
-	}
-	cmd.Flags().Int64Var(&params.From, "from", 0, "how many steps the partner has verified")
-	cmd.Flags().Int64Var(&params.LostAfter, "lost-after", 0,
-		"how many steps of its own list the partner has left, as its 'vigie partner show' says")
-	return cmd
 }

@@ -1,12 +1,13 @@
-package list
+package cli
 
 import (
 	"context"
+	"errors"
+	"net/http"
 	"slices"
 	"time"
 
 	"vigie/api/client"
-	"vigie/cmd/internal/cli"
 )
 
 // A command gives the linked posts so long to confirm a withdrawal, so that it names only those that need a call.
@@ -15,14 +16,14 @@ const (
 	confirmPause  = 250 * time.Millisecond
 )
 
-// tellPostsToCall names the edge posts that lack a withdrawal. Call it after anything that may take a record off the list.
-func tellPostsToCall(ctx context.Context, env *cli.Env) {
+// TellWhomToCall names the posts and partners that lack a withdrawal. Call it after anything that may take a record off the list.
+func TellWhomToCall(ctx context.Context, env *Env) {
 	posts, err := awaitConfirmations(ctx, env.Client())
-	if err != nil && !lacksRoute(err) && !env.JSON {
+	if err != nil && !LacksRoute(err) && !env.JSON {
 		env.Tell("Whether every edge post has this change is not known: see 'vigie today'.")
 	}
 	for _, line := range env.Language().DescribePostsToCall(posts) {
-		env.Note("%s", cli.Printable(line))
+		env.Note("%s", Printable(line))
 	}
 }
 
@@ -30,7 +31,7 @@ func awaitConfirmations(ctx context.Context, c *client.Client) ([]client.PostToC
 	mayConfirm := func(p client.PostToCall) bool { return p.Lacks && !p.CutOff }
 	deadline := time.Now().Add(confirmWithin)
 	for {
-		list, err := cli.Answer[client.PostToCallList](c.ListPostsToCall(ctx, &client.ListPostsToCallParams{}))
+		list, err := Answer[client.PostToCallList](c.ListPostsToCall(ctx, &client.ListPostsToCallParams{}))
 		if err != nil {
 			return nil, err
 		}
@@ -39,4 +40,15 @@ func awaitConfirmations(ctx context.Context, c *client.Client) ([]client.PostToC
 		}
 		time.Sleep(confirmPause)
 	}
+}
+
+// LacksRoute reports whether the node's release does not know what was asked.
+func LacksRoute(err error) bool {
+	return HasStatus(err, http.StatusNotFound) || HasStatus(err, http.StatusMethodNotAllowed)
+}
+
+// HasStatus reports whether the node has refused a request with that HTTP status.
+func HasStatus(err error, status int) bool {
+	var problem *ProblemError
+	return errors.As(err, &problem) && problem.Status == status
 }
