@@ -16,7 +16,7 @@ func TestUnusableEndingsAreLeftOut(t *testing.T) {
 		{Kind: "lifted", Into: "MLI" + other}: {Kind: "lifted"},
 		{Kind: "pardoned"}:                    {},
 	} {
-		r, _, err := readRevocation(must(marshal(endedRecord{Record: id, Kind: said.Kind, Into: said.Into})), true)
+		r, _, err := readRevocation(must(marshal(endedRecord{Record: id, Kind: said.Kind, Into: said.Into})), endsSetLine)
 		if err != nil || r.Record != id || r.End != want {
 			t.Errorf("%+v is read as %+v, %v", said, r, err)
 		}

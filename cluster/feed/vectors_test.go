@@ -130,6 +130,7 @@ func publish(t *testing.T, old vectors) (map[string][]byte, vectors) {
 	if files["frame.plain"], err = feed.EncodeItemsForTest(o.items); err != nil {
 		t.Fatal(err)
 	}
+	files["weekly.bin"] = writeWeeklyParts(t, o, pubs, d)
 	files["container.bin"] = container(t, files, wrapped)
 	files["returned.bin"], v.Returned = returnedFile(t, old.Returned, files)
 	return files, v

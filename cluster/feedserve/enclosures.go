@@ -1,10 +1,12 @@
 package feedserve
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"hash/maphash"
 	"io"
-	"math/rand/v2"
+	"slices"
 
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
@@ -12,8 +14,8 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// maxFilePhotos is how many bytes of photos one file carries. Only a test changes it.
-var maxFilePhotos = 256 << 20
+// maxFilePhotos is how many bytes of photos one file carries.
+const maxFilePhotos = 256 << 20
 
 // enclosedPhoto is a photo that a partner may see. isNew tells that the partner has not confirmed its entry.
 type enclosedPhoto struct {
@@ -165,7 +167,10 @@ func (x *enclosures) choose(measure func(watchlist.BlobID) (int, error)) {
 		c.Disclosures, x.disclosures = 0, nil
 		return
 	}
-	rand.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	seed := maphash.MakeSeed()
+	slices.SortFunc(all, func(a, b enclosedPhoto) int {
+		return cmp.Compare(maphash.Comparable(seed, a), maphash.Comparable(seed, b))
+	})
 	room := maxFilePhotos
 	for _, isNew := range []bool{true, false} {
 		for _, p := range all {

@@ -268,7 +268,8 @@ func (p *partner) load(w *world, from uint64) uint64 {
 		parts[kind] = append(parts[kind], b)
 	}
 	p.fetchKey()
-	proof, err := feed.SplitHashes(parts[feed.PartConsistency][0])
+	proofs := parts[feed.PartConsistency]
+	proof, err := feed.SplitHashes(proofs[len(proofs)-1])
 	p.must(err)
 	p.r, _, err = p.r.AcceptCheckpoint(parts[feed.PartCheckpoint][0], proof, feed.Clock{}, feed.DefaultLimits())
 	p.must(err)

@@ -172,6 +172,11 @@ func (z *fuzzer) fitSample(sample command.Body) command.Body {
 		return c
 	case command.EntryMerge:
 		return command.EntryMerge{Duplicate: entryID(n % 3), Into: entryID(z.r.IntN(3)), Reason: "listed twice"}
+	case command.AlertOverridePut:
+		if e, err := z.reg.Entry(entryID(n % 3)); err == nil {
+			c.Entry, c.IfRevision, c.Step, c.Reason = e.ID, e.Revision, watchlist.OverridePropose, whyFamily
+		}
+		return c
 	case command.FollowUpAdd:
 		c.Adjudication, c.Measure = record, z.pickMeasure()
 		return c

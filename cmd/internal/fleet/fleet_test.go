@@ -119,8 +119,8 @@ func TestAPostLacksTheWithdrawalsThatItHasNotConfirmed(t *testing.T) {
 		ofAny, ofFirst int64
 	}{{3, 0, 10, 10}, {3, 1, 10, 10}, {3, 2, 20, 0}, {3, 3, 0, 0}, {3, 1, 10, 10}, {2, 9, 20, 0}, {1, 9, 10, 10}} {
 		contact := watchlist.PostContact{Epoch: tc.epoch, Size: 9, Held: tc.held}
-		ofAny, _ := scanner.findFirst(log, f, contact)
-		ofFirst, _ := findWithdrawalOf("first", log, f, contact)
+		ofAny, _ := scanner.findFirst(log, f, countConfirmed(f, contact))
+		ofFirst, _ := findWithdrawalOf("first", log, f, countConfirmed(f, contact))
 		if ofAny != tc.ofAny || ofFirst != tc.ofFirst {
 			t.Errorf("%+v: got %d and %d", tc, ofAny, ofFirst)
 		}

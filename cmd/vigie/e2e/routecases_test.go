@@ -173,7 +173,7 @@ func playExtension(c *routeCase) {
 		c.change(expired, object{"review_by": end, "expires_at": end})
 		c.deliver("the end dates", func() bool { return c.readCopy(expired).Revision != 1 })
 		c.apart(func() {
-			c.change(extended, object{"review_by": later, "expires_at": later, "assessment": "he is still at large"})
+			c.change(extended, object{"review_by": later, "expires_at": later, "extension_assessment": "he is still at large"})
 			if isInTime = time.Now().Before(end); !isInTime || c.route.recipient == "" {
 				return
 			}
@@ -280,13 +280,18 @@ func playLostDocument(c *routeCase) {
 	c.deliverWords(c.officer, []string{report.ID, "lost"}, search...)
 	hit := c.makeHit(c.officer.ok(search...))
 	c.expectOrder(hit, "act", "seize_document")
-	c.keeper.ok("document", "withdraw", report.ID, "--reason", "its holder has found it")
+	c.keeper.ok("document", "withdraw", report.ID)
 	c.deliver("the withdrawal", func() bool { return !strings.Contains(c.officer.ok(search...), report.ID) })
 	c.expectOrder(hit, "release")
 }
 
 func playMinor(c *routeCase) {
-	c.checkOnlySecondLineKnows(c.list(object{"births": []object{{"date": time.Now().AddDate(-15, 0, 0).Format(time.DateOnly)}}}))
+	p := c.list(object{"births": []object{{"date": time.Now().AddDate(-15, 0, 0).Format(time.DateOnly)}}})
+	if c.route.isApart {
+		c.officer.has(c.search(p), "second line")
+		return
+	}
+	c.checkOnlySecondLineKnows(p)
 }
 
 func playDiscreetCheck(c *routeCase) {

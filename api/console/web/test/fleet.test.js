@@ -5,21 +5,12 @@ import { existsSync } from 'node:fs'
 import { test } from 'node:test'
 import { accessible, browse, fits, program, shot, sizes, tablet } from './browser.js'
 import { binary, Cluster, portraits } from './cluster.js'
+import { signIn } from './firstsignin.js'
 
 const missing = [program, binary, portraits[0]].find((file) => !existsSync(file))
-const password = 'une longue phrase de poste'
 const phone = '+221 33 000 00 45'
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const openScreen = (page, name) => page.getByRole('navigation').getByRole('link', { name }).click()
-
-async function signIn(page, home) {
-  await page.getByLabel('Identifiant', { exact: true }).fill('admin')
-  await page.getByLabel('Mot de passe', { exact: true }).fill(home.nodes[0].printed.admin_password)
-  await press(page, 'Se connecter')
-  await page.getByLabel('Nouveau mot de passe', { exact: true }).fill(password)
-  await page.getByLabel('Le nouveau, encore une fois', { exact: true }).fill(password)
-  await page.getByRole('button', { name: 'Enregistrer' }).click()
-}
 
 async function simulateFleet(page) {
   const read = (path) => page.evaluate(async (url) => (await fetch(url)).json(), path)

@@ -3,6 +3,8 @@
   import { answer, api, type Schemas } from '../../api'
   import { moment } from '../../words.svelte'
   import { once } from '../once.svelte'
+  import StopList from '../lifecycle/StopList.svelte'
+  import { readStopsBeforeRemoval } from '../lifecycle/stops'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import Secret from '../parts/Secret.svelte'
@@ -131,7 +133,10 @@
 {:else if replacing}
   <PostReplace post={replacing} close={() => (replacing = null)} />
 {:else if removing}
-  <Ask title={t('node.remove.of', { name: removing })} go={t('node.remove')} {sending} submit={remove} close={() => (removing = '')}><p>{t('post.remove.help')}</p></Ask>
+  <Ask title={t('node.remove.of', { name: removing })} go={t('node.remove')} {sending} submit={remove} close={() => (removing = '')}>
+    <div role="status"><StopList stops={readStopsBeforeRemoval({ edge_post: removing })} named /></div>
+    <p>{t('post.remove.help')}</p>
+  </Ask>
 {:else if once.invitation}
   <Secret title={t('post.word', { name: once.invitation.name })}
     help="{t('post.word.help', { at: moment(once.invitation.ends_at) })} {fleet('successor.host')}"

@@ -3,12 +3,14 @@
   import { session } from '../../session.svelte'
   import { country, listed } from '../../words.svelte'
   import PostsToCall from '../parts/PostsToCall.svelte'
-  import { describeCall, describePlace, listPartnersToCall, readStops } from './stops'
+  import StopList from './StopList.svelte'
+  import { listPartnersToCall, readStops } from './stops'
   import { t } from './words'
 
   // Who waits or is held on an entry that is about to end, and which partners must be phoned.
   let { id }: { id: string } = $props()
-  const answers = untrack(() => Promise.allSettled([readStops(id), listPartnersToCall(id, session.may('cluster.manage'))]))
+  const stops = untrack(() => readStops(id))
+  const answers = untrack(() => Promise.allSettled([stops, listPartnersToCall(id, session.may('cluster.manage'))]))
   let isSettled = false
   void answers.then(() => (isSettled = true))
 
@@ -19,18 +21,8 @@
 <div role="status">
   {#await answers}
     <p>{t('stops.reading')}</p>
-  {:then [stops, partners]}
-    {#if stops.status === 'rejected'}
-      <p class="problem">▲ {t('stops.failed')}</p>
-    {:else}
-      {#each stops.value.items as stop (stop.id)}
-        <p class="problem">
-          <strong>{t(stop.held ? 'stops.held' : 'stops.waiting')}</strong> · {describePlace(stop)}
-          {#if stop.measure}· {t(`measure.${stop.measure}`)}{/if}
-          {#if stop.calls_owner}· {describeCall(stop)}{/if}
-        </p>
-      {:else}<p>{t('stops.none')}</p>{/each}
-    {/if}
+  {:then [, partners]}
+    <StopList {stops} />
     {#if partners.status === 'rejected'}
       <p class="problem">▲ {t('stops.partners')}</p>
     {:else if partners.value.length}

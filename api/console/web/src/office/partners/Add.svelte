@@ -5,15 +5,18 @@
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { t as own } from './words'
 
   let { done, close }: { done: () => Promise<void>; close: () => void } = $props()
   const sending = new Sending()
   let fingerprint = $state('')
   let follow = $state(true)
   let replace = $state(false)
+  let anew = $state(false)
+  let phone = $state('')
 
   async function add() {
-    const body = { card: once.card, fingerprint: fingerprint.trim(), follow, replace }
+    const body = { card: once.card, fingerprint: fingerprint.trim(), follow, replace, anew: replace && anew, phone: phone.trim() }
     const got = await sending.run(body, (key, signal) => answer(api.POST('/v1/partners', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
     if (got) {
       once.card = ''
@@ -26,6 +29,8 @@
 <Ask title={t('partner.add')} go={t('partner.add')} {sending} submit={add} {close}>
   <Input label={t('partner.card')} at="/card" rows={5} bind:value={once.card} hint={t('partner.card.hint')} />
   <Input label={t('partner.fingerprint')} at="/fingerprint" bind:value={fingerprint} maxlength={40} spellcheck="false" hint={t('partner.fingerprint.hint')} />
+  <Input label={own('add.phone')} at="/phone" bind:value={phone} maxlength={64} inputmode="tel" />
   <label class="check"><input type="checkbox" bind:checked={follow} /> {t('partner.follow')}</label>
   <label class="check"><input type="checkbox" bind:checked={replace} /> {t('partner.replace')}</label>
+  {#if replace}<label class="check"><input type="checkbox" bind:checked={anew} /> {own('add.anew')}</label>{/if}
 </Ask>

@@ -6,6 +6,9 @@
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
   import { number, t } from '../words'
+  import { splitFile } from './container'
+  import Export from './Export.svelte'
+  import { t as own } from './words'
 
   /** Lists that travel as files, where there is no link between two countries. */
   let { partners, done }: { partners: Schemas['Partner'][]; done: () => Promise<void> } = $props()
@@ -13,11 +16,12 @@
   let from = $state('')
   let file = $state.raw<File | null>(null)
   let taken = $state('')
+  let isDamaged = $state(false)
 
   /** The partner whose files are to gain or to lose fields. */
   let switched = $state.raw<Schemas['Partner'] | null>(null)
   let version = $state('1')
-  const versions = ['1', '2', '3', '4', '5'] as const
+  const versions = ['1', '2', '3', '4', '5', '6'] as const
 
   function askVersion(p: Schemas['Partner']) {
     version = String(p.sending?.body_version ?? 1)
@@ -36,9 +40,21 @@
 
   async function take() {
     if (!file) return false
-    const got = await sending.run([from, file.name, file.size, file.lastModified], async (_, signal) => answer(api.POST('/v1/partners/{country}/files', { params: { path: { country: from } }, body: { file: await encoded(file!) }, signal })))
-    if (!got) return false
-    taken = t('courier.taken', { name: country(from), n: number(got.entries) })
+    const params = { path: { country: from } }
+    const pieces = await splitFile(file)
+    taken = ''
+    isDamaged = !pieces
+    if (!pieces) return false
+    let entries = 0
+    for (const [i, piece] of pieces.entries()) {
+      const got = await sending.run([from, i], async (_, signal) =>
+        answer(api.POST('/v1/partners/{country}/files', { params, body: { file: await encoded(piece) }, signal })),
+      )
+      if (!got) return false
+      entries = got.entries
+    }
+    taken = t('courier.taken', { name: country(params.path.country), n: number(entries) })
+    file = null
     void done()
     return true
   }
@@ -52,9 +68,9 @@
       {#each partners as p (p.country)}
         <li>
           <strong>{country(p.country)}</strong>
-          <a class="button" href="/v1/partners/{p.country}/feed" download="{p.country}.feed">{t('courier.write')}</a>
           <button type="button" onclick={() => (from = p.country)}>{t('courier.read')}</button>
           <button type="button" class="quiet" onclick={() => askVersion(p)}>{t('courier.fields')}</button>
+          <Export country={p.country} />
         </li>
       {/each}
     </ul>
@@ -64,6 +80,7 @@
 {#if from}
   <Ask title={t('courier.from', { name: country(from) })} go={t('courier.read')} {sending} submit={take} close={() => (from = '')}>
     <label class="button"><input type="file" class="unseen" onchange={(e) => (file = e.currentTarget.files?.[0] ?? null)} />{file?.name ?? t('import.choose')}</label>
+    {#if isDamaged}<p class="problem" role="alert">▲ {own('import.damaged')}</p>{/if}
   </Ask>
 {/if}
 {#if switched}

@@ -1,6 +1,8 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import { country } from '../../words.svelte'
+  import StopList from '../lifecycle/StopList.svelte'
+  import { readStopsBeforeRemoval } from '../lifecycle/stops'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
@@ -24,5 +26,10 @@
   <button type="button" class="quiet" aria-label={t(`partner.${one}.of`, { name: country(p.country) })} onclick={() => (step = one)}>{t(`partner.${one}`)}</button>
 {/each}
 {#if step}
-  <Ask title={t(`partner.${step}.of`, { name: country(p.country) })} go={t(`partner.${step}`)} {sending} submit={act} close={() => (step = null)}><p>{t(`partner.${step}.help`)}</p></Ask>
+  <Ask title={t(`partner.${step}.of`, { name: country(p.country) })} go={t(`partner.${step}`)} {sending} submit={act} close={() => (step = null)}>
+    {#if step === 'remove'}
+      <div role="status"><StopList stops={readStopsBeforeRemoval({ partner: p.country })} named /></div>
+    {/if}
+    <p>{t(`partner.${step}.help`, { n: p.sending?.records ?? 0 })}</p>
+  </Ask>
 {/if}

@@ -13,6 +13,7 @@
   import Add from './Add.svelte'
   import Country from './Country.svelte'
   import Courier from './Courier.svelte'
+  import Former from './Former.svelte'
   import Manage from './Manage.svelte'
   import Obstacles from './Obstacles.svelte'
   import Policy from './Policy.svelte'
@@ -60,6 +61,7 @@
           <td class="act"><Manage partner={p} changed={() => partners.look()} /></td>
         {/snippet}
       </Table>
+      {#each l.former ?? [] as code (code)}<Former country={code} changed={() => partners.look()} />{/each}
       {#if l.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
       <Obstacles partners={l.items} />
       <Returned partners={l.items} changed={() => partners.look()} />

@@ -14,6 +14,7 @@
   let name = $state('')
   let addresses = $state('')
   let keys = $state('')
+  let isKeyLost = $state(false)
   let certificate = $state('')
   const lines = (text: string) => text.split('\n').map((l) => l.trim()).filter(Boolean)
 
@@ -21,11 +22,13 @@
     name = c.name ?? ''
     addresses = (c.addresses ?? []).join('\n')
     keys = (c.country_keys ?? []).join('\n')
+    isKeyLost = false
     step = one
   }
   const header = (key: string) => ({ header: { 'Idempotency-Key': key } })
   async function save(reason: string) {
-    const setup = { name: name.trim(), addresses: lines(addresses), ...(!c.set_up && { country_keys: lines(keys) }), threshold: c.threshold ?? 1 }
+    const newKeys = (!c.set_up || isKeyLost) && { country_keys: lines(keys), keys_lost: isKeyLost }
+    const setup = { name: name.trim(), addresses: lines(addresses), ...newKeys, threshold: c.threshold ?? 1 }
     const got = await sending.run([step, setup, certificate, reason], (key, signal) => {
       if (step === 'name') return answer(api.PUT('/v1/country', { params: header(key), body: setup, signal }))
       if (step === 'certify') return answer(api.PUT('/v1/country/certificate', { params: header(key), body: { certificate }, signal }))
@@ -50,7 +53,11 @@
   <Ask title={t(c.set_up ? 'country.change' : 'country.setup')} go={t('edit.save')} {sending} submit={save} close={() => (step = null)}>
     <Input label={t('country.name')} at="/name" bind:value={name} maxlength={200} />
     <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={addresses} hint={t('country.addresses.hint')} />
-    {#if !c.set_up}<Input label={t('country.keys')} at="/country_keys" rows={2} bind:value={keys} hint={t('country.keys.hint')} />{/if}
+    {#if c.set_up}<label class="check"><input type="checkbox" bind:checked={isKeyLost} /> {own('key.lost')}</label>{/if}
+    {#if !c.set_up || isKeyLost}
+      <Input label={t('country.keys')} at="/country_keys" rows={2} bind:value={keys} hint={t('country.keys.hint')} />
+    {/if}
+    {#if isKeyLost}<p>{own('key.lost.help')}</p>{/if}
   </Ask>
 {:else if step === 'certify'}
   <Ask title={t('country.certify')} go={t('country.certify')} {sending} submit={save} close={() => (step = null)}>

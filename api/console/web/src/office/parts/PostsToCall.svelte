@@ -3,11 +3,11 @@
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
-  import { moment } from '../../words.svelte'
+  import { country, moment } from '../../words.svelte'
   import { Reading } from '../read.svelte'
   import { t } from './words'
 
-  // Names the edge posts that lack a withdrawal, or that of one entry. Ahead of a withdrawal, it names those that are cut off.
+  // Names the posts and partners that lack a withdrawal, or that of one entry. Ahead of one, it names the posts that are cut off.
   let { entry, ahead = false }: { entry?: string; ahead?: boolean } = $props()
   const confirmWithin = 2_000
   const refreshEvery = 15_000
@@ -19,7 +19,7 @@
   async function readPosts(consistency: 'leader' | 'local'): Promise<Schemas['PostToCall'][]> {
     const query = { consistency }
     const { items } = await answer(api.GET('/v1/posts-to-call', { params: { query } }))
-    const named = items.filter((post) => (ahead ? post.cut_off : post.lacks))
+    const named = items.filter((post) => (ahead ? post.cut_off && !post.partner : post.lacks))
     if (!entry || !named.length) return named
     const behind = named.map((post) => post.name).join()
     if (known?.behind !== behind) {
@@ -62,7 +62,7 @@
     <ul>
       {#each posts.value as post (post.name)}
         <li>
-          <strong>{post.name}</strong> · {post.phone ?? t('tocall.no_phone')}
+          <strong>{post.partner ? `${country(post.name)}, ${post.partner}` : post.name}</strong> · {post.phone ?? t('tocall.no_phone')}
           {#if post.asked_at}· {t('tocall.contact', { at: moment(post.asked_at) })}{/if}
         </li>
       {/each}

@@ -67,4 +67,6 @@ export default {
   'due.none': 'No entry of your service is due.',
   'due.left': '{n, plural, one {# entry is} other {# entries are}} still due.',
   'end.waiting': 'Nobody is released while another alert keeps them.',
+  'stops.hidden': 'Travellers who wait or are held for other services: {n}.',
+  'stops.nobody': 'Nobody is known to wait or to be held.',
 }

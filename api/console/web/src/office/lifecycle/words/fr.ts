@@ -69,4 +69,6 @@ export default {
   'due.none': 'Aucune fiche de votre service n’est à revoir.',
   'due.left': '{n, plural, one {# fiche reste} other {# fiches restent}} à revoir.',
   'end.waiting': 'Personne n’est relâché tant qu’un autre signalement le retient.',
+  'stops.hidden': 'Voyageurs en attente ou retenus pour d’autres services : {n}.',
+  'stops.nobody': 'Aucune personne en attente ou retenue n’est connue.',
 }

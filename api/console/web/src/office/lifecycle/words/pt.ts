@@ -67,4 +67,6 @@ export default {
   'due.none': 'Nenhum registo do seu serviço está por rever.',
   'due.left': '{n, plural, one {# registo fica} other {# registos ficam}} por rever.',
   'end.waiting': 'Ninguém é libertado enquanto outra indicação o retiver.',
+  'stops.hidden': 'Viajantes à espera ou retidos para outros serviços: {n}.',
+  'stops.nobody': 'Não se sabe de ninguém à espera ou retido.',
 }

@@ -62,4 +62,17 @@ export default {
   'obstacle.waiting': 'It answers, but its list has not arrived yet. Look again in a minute.',
   'obstacle.unusable': 'None of its items can be used here. ‘vigie partner show’ says why.',
   'obstacle.shares_nothing': 'The link works, but it shares nothing with this country. Ask what its own screen says.',
+  'export.holds':
+    'Entries: {entries}, documents: {documents}, new withdrawals: {withdrawals}, hit reports: {hit_reports}, disclosures: ' +
+    '{disclosures}, photos: {photos}.',
+  'export.left_out': 'Photos or disclosures left out, for lack of room or because of the partner’s version: {left_out}.',
+  'export.old': 'The file may lack warnings, endings and arrests. Import the partner’s file first, or set what its version reads.',
+  'import.damaged': 'This file is damaged, or is no partner’s file. Copy it again.',
+  'former.lacks': '{name}: removed, but may still have your list. Call it, and without a link send it a last file.',
+  'former.forget': 'Stop waiting',
+  'former.forget.help': 'Do this once it says that your list is gone. It will get no withdrawal any more.',
+  'add.phone': 'Phone for urgent withdrawals',
+  'add.anew': 'It has paired anew: delete its list here, and take its new one',
+  'key.lost': 'The country key is lost',
+  'key.lost.help': 'Then have the new key sign a certificate, send every partner the new card, and read its fingerprint out by telephone.',
 }

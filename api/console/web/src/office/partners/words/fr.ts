@@ -72,4 +72,20 @@ export default {
   'obstacle.waiting': 'Il répond, mais sa liste n’est pas encore arrivée. Revenez dans une minute.',
   'obstacle.unusable': 'Aucune de ses fiches n’est utilisable ici. « vigie partner show » en dit la cause.',
   'obstacle.shares_nothing': 'La liaison fonctionne, mais il ne partage rien avec ce pays. Demandez-lui ce que dit son écran.',
+  'export.holds':
+    'Fiches : {entries}, documents : {documents}, nouveaux retraits : {withdrawals}, comptes rendus : {hit_reports}, compléments : ' +
+    '{disclosures}, photos : {photos}.',
+  'export.left_out': 'Photos ou compléments omis, faute de place ou à cause de la version du partenaire : {left_out}.',
+  'export.old':
+    'Mises en garde, fins et arrestations peuvent manquer. Lisez d’abord le fichier du partenaire, ou indiquez ce que lit sa version.',
+  'import.damaged': 'Ce fichier est abîmé, ou n’est pas celui d’un partenaire. Copiez-le de nouveau.',
+  'former.lacks': '{name} : retiré, mais a peut-être encore votre liste. Appelez-le et, sans liaison, envoyez un dernier fichier.',
+  'former.forget': 'Ne plus attendre',
+  'former.forget.help': 'À faire quand il dit que votre liste est effacée. Il ne recevra plus aucun retrait.',
+  'add.phone': 'Téléphone pour les retraits urgents',
+  'add.anew': 'Il a refait l’appairage : effacer sa liste ici et prendre la nouvelle',
+  'key.lost': 'La clé du pays est perdue',
+  'key.lost.help':
+    'Faites ensuite signer un certificat par la nouvelle clé, envoyez la nouvelle carte aux partenaires et lisez-leur son empreinte ' +
+    'par téléphone.',
 }

@@ -63,4 +63,18 @@ export default {
   'obstacle.waiting': 'Responde, mas a sua lista ainda não chegou. Volte dentro de um minuto.',
   'obstacle.unusable': 'Nenhuma das suas fichas pode ser usada aqui. «vigie partner show» diz porquê.',
   'obstacle.shares_nothing': 'A ligação funciona, mas não partilha nada com este país. Pergunte o que diz o ecrã dele.',
+  'export.holds':
+    'Fichas: {entries}, documentos: {documents}, novas retiradas: {withdrawals}, relatórios: {hit_reports}, complementos: ' +
+    '{disclosures}, fotografias: {photos}.',
+  'export.left_out': 'Fotografias ou complementos omitidos, por falta de espaço ou devido à versão do parceiro: {left_out}.',
+  'export.old': 'Podem faltar avisos, fins e detenções. Importe primeiro o ficheiro do parceiro, ou indique o que a sua versão lê.',
+  'import.damaged': 'Este ficheiro está danificado ou não é de um parceiro. Copie-o de novo.',
+  'former.lacks': '{name}: removido, mas pode ainda ter a vossa lista. Ligue-lhe e, sem ligação, envie um último ficheiro.',
+  'former.forget': 'Deixar de esperar',
+  'former.forget.help': 'Faça-o quando ele disser que a vossa lista foi apagada. Não receberá mais retiradas.',
+  'add.phone': 'Telefone para retiradas urgentes',
+  'add.anew': 'Voltou a emparelhar: apagar aqui a sua lista e receber a nova',
+  'key.lost': 'A chave do país perdeu-se',
+  'key.lost.help':
+    'Depois, assine um certificado com a nova chave, envie o novo cartão aos parceiros e leia-lhes a impressão digital por telefone.',
 }

@@ -267,7 +267,7 @@ const en: Words = {
   'partner.remove': 'Remove',
   'partner.remove.of': 'Remove {name}',
   'partner.remove.help':
-    'The partner will receive nothing more, and its list will be deleted here. Only the partner can delete what it has already received.',
+    'Its list is deleted here, and yours is withdrawn from it. Items that stay in force there until it learns of this: {n}.',
 
   'policy.title': 'Who sees what',
   'policy.services': 'Between this country’s services',
@@ -601,7 +601,8 @@ const en: Words = {
   'post.invited': 'Invited',
   'post.joined': 'In service',
   'post.removed': 'Removed',
-  'post.remove.help': 'The post will receive nothing more, and will delete its list when it next connects.',
+  'post.remove.help':
+    'The post’s staff will be locked out. A post that is cut off stops people on its list until it next connects: call it.',
   'post.word': 'Invitation for {name}',
   'post.word.help': 'Enter it on the post’s machine before {at}. It works once and will not be shown again.',
 
@@ -657,6 +658,7 @@ const en: Words = {
   'courier.fields.4': '4: also kinds of ending, measures and clearances',
   'courier.fields.5': '5: also linked warrants and tickets',
   'partner.kinds': 'Does not learn how an entry ends: phone it if it holds somebody.',
+  'courier.fields.6': '6: also photos and disclosures',
 }
 
 export default en

@@ -263,7 +263,8 @@ const fr = {
   'partner.rotate.help': 'Cela se fait tout seul tous les trente jours. Faites-le si une clé a pu être vue.',
   'partner.remove': 'Exclure',
   'partner.remove.of': 'Exclure : {name}',
-  'partner.remove.help': 'Il ne reçoit plus rien, et sa liste est effacée ici. Ce qu’il a déjà, lui seul peut l’effacer.',
+  'partner.remove.help':
+    'Sa liste est effacée ici, et la vôtre lui est retirée. Éléments en vigueur chez lui jusqu’à ce qu’il l’apprenne : {n}.',
 
   'policy.title': 'Qui voit quoi',
   'policy.services': 'Entre les services du pays',
@@ -587,7 +588,7 @@ const fr = {
   'post.invited': 'Invité',
   'post.joined': 'En service',
   'post.removed': 'Exclu',
-  'post.remove.help': 'Il ne reçoit plus rien, et efface sa liste quand il l’apprend.',
+  'post.remove.help': 'Le personnel du poste perdra son accès. Un poste isolé garde sa liste jusqu’à sa prochaine connexion : appelez-le.',
   'post.word': 'Invitation pour {name}',
   'post.word.help': 'À taper sur la machine du poste avant le {at}. Elle sert une fois, et n’est montrée qu’ici.',
 
@@ -645,6 +646,7 @@ const fr = {
   'courier.fields.4': '4 : aussi fins, mesures et mises hors de cause',
   'courier.fields.5': '5 : aussi mandats liés et tickets',
   'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
+  'courier.fields.6': '6 : aussi photos et compléments communiqués',
 }
 
 export default fr

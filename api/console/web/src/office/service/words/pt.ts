@@ -267,7 +267,7 @@ const pt: Words = {
   'partner.rotate.help': 'As chaves são substituídas automaticamente a cada trinta dias. Faça-o agora se alguma puder ter sido exposta.',
   'partner.remove': 'Remover',
   'partner.remove.of': 'Remover: {name}',
-  'partner.remove.help': 'O parceiro deixa de receber dados e a sua lista é apagada aqui. Só ele pode apagar o que já recebeu.',
+  'partner.remove.help': 'A sua lista é apagada aqui, e a vossa é-lhe retirada. Elementos em vigor lá até ele o saber: {n}.',
 
   'policy.title': 'Quem vê o quê',
   'policy.services': 'Entre os serviços do país',
@@ -595,7 +595,7 @@ const pt: Words = {
   'post.invited': 'Convidado',
   'post.joined': 'Em serviço',
   'post.removed': 'Removido',
-  'post.remove.help': 'O posto deixa de receber dados e apaga a sua lista na próxima ligação.',
+  'post.remove.help': 'O pessoal do posto perde o acesso. Um posto isolado mantém a lista até voltar a ligar-se: telefone-lhe.',
   'post.word': 'Convite para {name}',
   'post.word.help': 'Introduza-o na máquina do posto antes de {at}. Só serve uma vez e não voltará a ser mostrado.',
 
@@ -650,6 +650,7 @@ const pt: Words = {
   'courier.fields.4': '4: também tipos de fim, medidas e ilibações',
   'courier.fields.5': '5: também mandados ligados e senhas',
   'partner.kinds': 'Não sabe como um registo termina: telefone-lhe se retiver alguém.',
+  'courier.fields.6': '6: também fotografias e dados comunicados',
 }
 
 export default pt

@@ -1,0 +1,25 @@
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { describeCall, describePlace } from './stops'
+  import { t } from './words'
+
+  // Who waits or is held. With `named`, the stops are on several entries.
+  let { stops, named = false }: { stops: Promise<Schemas['StopList']>; named?: boolean } = $props()
+</script>
+
+{#await stops}
+  <p>{t('stops.reading')}</p>
+{:then { items, hidden }}
+  {#each items as stop (stop.id)}
+    <p class="problem">
+      <strong>{t(stop.held ? 'stops.held' : 'stops.waiting')}</strong> · {describePlace(stop)}
+      {#if named}· <bdi>{stop.entry_name ?? stop.entry_id}</bdi>{/if}
+      {#if stop.measure}· {t(`measure.${stop.measure}`)}{/if}
+      {#if stop.calls_owner}· {describeCall(stop)}{/if}
+    </p>
+  {/each}
+  {#if hidden}<p class="problem">{t('stops.hidden', { n: hidden })}</p>
+  {:else if !items.length}<p>{t(named ? 'stops.nobody' : 'stops.none')}</p>{/if}
+{:catch}
+  <p class="problem">▲ {t('stops.failed')}</p>
+{/await}
