@@ -156,7 +156,7 @@ func (n *moment) cosigned(q *feed.WitnessRequest, every time.Duration) *command.
 		return nil
 	}
 	old := n.f.Cosigned
-	if old != nil && (c.Size < old.Size || n.f.Issued-old.At < every.Milliseconds()) {
+	if old != nil && (c.Size < old.Size || max(n.f.Issued-old.At, 0) < every.Milliseconds()) {
 		return nil
 	}
 	return &command.FeedCosigned{Feed: string(n.f.ID), Size: c.Size, Note: q.Cosigned}

@@ -149,8 +149,7 @@ func TestE2EReleasedMembers(t *testing.T) {
 	must(t, err)
 }
 
-// TestE2EDetailsByCourier: a partner without a link gets entries without details until an
-// administrator says that it reads them.
+// TestE2EDetailsByCourier: an administrator can state which version a partner without a link reads, as he must for an older one.
 func TestE2EDetailsByCourier(t *testing.T) {
 	t.Parallel()
 	set := map[string]string{"listen.partners": "127.0.0.1:0"}
@@ -158,6 +157,7 @@ func TestE2EDetailsByCourier(t *testing.T) {
 	mali := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: set})
 	senV, maliV := newCLI(t, sen), newCLI(t, mali)
 	pairCountries(t, sen, mali, "--courier")
+	senV.ok("partner", "body-version", "MLI", "1")
 	id := enrolDetailed(t, sen).Id
 	var carried client.Partner
 	carry := func() {
@@ -170,7 +170,7 @@ func TestE2EDetailsByCourier(t *testing.T) {
 	carry()
 	awaitEntry(t, mali, "the entry without details", id, func(e *client.Entry) bool { return e.Contact == "" })
 	senV.has(senV.ok("partner", "show", "MLI"), "without parents, warnings and contact")
-	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "6")
+	senV.fails(exitUsage, "the version is 1", "partner", "body-version", "MLI", "7")
 	senV.fails(exitFailure, "404", "partner", "body-version", "GMB", "2")
 	senV.ok("partner", "body-version", "MLI", "2")
 	carry()

@@ -227,7 +227,7 @@ func TestE2EPartnerOrigin(t *testing.T) {
 		t.Error("a refused export left a file")
 	}
 	v.ok("partner", "rotate", "MLI")
-	v.ok("partner", "remove", "MLI", "--yes")
+	v.ok("partner", "remove", "MLI", "--yes", "--forget")
 	if out := v.ok("partner", "list"); strings.Contains(out, "MLI") {
 		t.Errorf("still there:\n%s", out)
 	}

@@ -97,15 +97,6 @@ func TestE2ELostCountryKey(t *testing.T) {
 	p.desk.awaitOrderOnBothLines(p.hit, "hand_over", referredName)
 }
 
-func TestE2ERemovingAPostNamesItsPrisoner(t *testing.T) {
-	t.Parallel()
-	o := newOutpost(t)
-	o.staffPost(referredName).arrestByName(referredName)
-	o.homeV.until([]string{"HELD (arrested)"}, "entry", "stops")
-	o.homeV.fails(exitUsage, referredName, "cluster", "post", "remove", "kidira")
-	o.homeV.ok("cluster", "post", "remove", "kidira", "--yes")
-}
-
 // TestE2ERoutesWithTheFifthRelease: its partner and its post take endings that have last words, and we take its own.
 func TestE2ERoutesWithTheFifthRelease(t *testing.T) {
 	t.Parallel()

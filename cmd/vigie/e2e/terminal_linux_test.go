@@ -274,3 +274,17 @@ func TestE2ETerminalConfirmsAMassWithdrawal(t *testing.T) {
 		checkActiveRows(t, o.nodes, rows[:tc.left])
 	}
 }
+
+// TestE2ERemovingAPostNamesItsPrisoner: a person is stopped before he locks the staff out, and a script is not.
+func TestE2ERemovingAPostNamesItsPrisoner(t *testing.T) {
+	t.Parallel()
+	o := newOutpost(t)
+	o.staffPost(referredName).arrestByName(referredName)
+	o.homeV.until([]string{"HELD (arrested)"}, "entry", "stops")
+	code, screen := o.homeV.typeOnTerminal(nil, "cluster", "post", "remove", "kidira")
+	if code != exitUsage {
+		t.Fatalf("exit %d at a terminal:\n%s", code, screen)
+	}
+	o.homeV.has(screen, "HELD", "--yes")
+	o.homeV.has(o.homeV.tell("cluster", "post", "remove", "kidira"), referredName, "gets nothing more")
+}

@@ -55,7 +55,7 @@ func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
 	sure := false
 	cmd := &cobra.Command{
 		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: cli.ExactArgs(1, "the name of a post"),
-		Long: `The command first names who waits or is held at the post, and then needs --yes.
+		Long: `The command first names who waits or is held at the post. At a terminal it then needs --yes.
 
 The post learns of its removal at its next contact. From now on, its messages create no hit
 and no lead. For 30 days they go to the audit log, and 'vigie cluster post list' counts
@@ -64,7 +64,8 @@ post, use 'vigie cluster stolen NAME'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			stops := cli.TellStopsBeforeRemoval(cmd.Context(), env, client.ListStopsParams{EdgePost: args[0]})
 			warnIfCutOff(cmd.Context(), env, args[0])
-			if stops > 0 && !sure {
+			// A script that was written before --yes existed must still lock a post out.
+			if stops > 0 && !sure && cli.IsTerminal(env.Out) {
 				return cli.Usagef("the removal locks out the staff who keep these travellers: settle their cases first, or add --yes")
 			}
 			err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0]))

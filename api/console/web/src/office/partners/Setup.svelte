@@ -53,11 +53,11 @@
   <Ask title={t(c.set_up ? 'country.change' : 'country.setup')} go={t('edit.save')} {sending} submit={save} close={() => (step = null)}>
     <Input label={t('country.name')} at="/name" bind:value={name} maxlength={200} />
     <Input label={t('country.addresses')} at="/addresses" rows={2} bind:value={addresses} hint={t('country.addresses.hint')} />
-    {#if c.set_up}<label class="check"><input type="checkbox" bind:checked={isKeyLost} /> {own('key.lost')}</label>{/if}
+    {#if c.set_up}<label class="check"><input type="checkbox" bind:checked={isKeyLost} /> {own('country_key.lost')}</label>{/if}
     {#if !c.set_up || isKeyLost}
       <Input label={t('country.keys')} at="/country_keys" rows={2} bind:value={keys} hint={t('country.keys.hint')} />
     {/if}
-    {#if isKeyLost}<p>{own('key.lost.help')}</p>{/if}
+    {#if isKeyLost}<p>{own('country_key.lost.help')}</p>{/if}
   </Ask>
 {:else if step === 'certify'}
   <Ask title={t('country.certify')} go={t('country.certify')} {sending} submit={save} close={() => (step = null)}>

@@ -84,8 +84,8 @@ export default {
   'former.forget.help': 'À faire quand il dit que votre liste est effacée. Il ne recevra plus aucun retrait.',
   'add.phone': 'Téléphone pour les retraits urgents',
   'add.anew': 'Il a refait l’appairage : effacer sa liste ici et prendre la nouvelle',
-  'key.lost': 'La clé du pays est perdue',
-  'key.lost.help':
+  'country_key.lost': 'La clé du pays est perdue',
+  'country_key.lost.help':
     'Faites ensuite signer un certificat par la nouvelle clé, envoyez la nouvelle carte aux partenaires et lisez-leur son empreinte ' +
     'par téléphone.',
 }

@@ -74,7 +74,7 @@ export default {
   'former.forget.help': 'Faça-o quando ele disser que a vossa lista foi apagada. Não receberá mais retiradas.',
   'add.phone': 'Telefone para retiradas urgentes',
   'add.anew': 'Voltou a emparelhar: apagar aqui a sua lista e receber a nova',
-  'key.lost': 'A chave do país perdeu-se',
-  'key.lost.help':
+  'country_key.lost': 'A chave do país perdeu-se',
+  'country_key.lost.help':
     'Depois, assine um certificado com a nova chave, envie o novo cartão aos parceiros e leia-lhes a impressão digital por telefone.',
 }
