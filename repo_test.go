@@ -97,6 +97,7 @@ var pureImports = map[string][]string{
 	"watchlist/roster":   {},
 	"watchlist/object":   {"github.com/nyaruka/phonenumbers"},
 	"internal/lifecycle": {},
+	"internal/stopview":  {},
 	"cluster/feed":       {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }
 

@@ -104,7 +104,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	h.hitsHandler = &hits.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Disclosures: d.Disclosures, Corrections: d.Corrections,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 		Releases: &hits.ReleaseSearcher{Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit},
 	}
 	h.policyHandler = &policy.Handler{
@@ -147,8 +147,9 @@ func newRecords(d *Deps, env *request.Env) *access.Records {
 	}
 	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
 	return &access.Records{
-		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Accounts: d.Accounts,
-		Thefts: d.Thefts, Recovery: findRecovery(d),
+		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Disclosures: d.Disclosures,
+		Accounts: d.Accounts,
+		Thefts:   d.Thefts, Recovery: findRecovery(d),
 	}
 }
 

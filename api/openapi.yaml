@@ -5574,15 +5574,17 @@ paths:
       summary: Record a measure, such as an arrest, after a confirmed hit
       description: |
         A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-        as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+        as an arrest and then a handover. Repeating the last one changes nothing. The
         record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
         `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 
         An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
         except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+
+        A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
       x-permission: verdicts.give
       x-audit: write
-      x-max-body: 1024
+      x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -8079,6 +8081,7 @@ components:
         stop: {$ref: '#/components/schemas/TravellerStop'}
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         instruction: {$ref: '#/components/schemas/Instruction'}
+        view: {$ref: '#/components/schemas/StopView'}
     Traveller:
       description: What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
       type: object
@@ -8149,6 +8152,16 @@ components:
       properties:
         measure: {$ref: '#/components/schemas/Measure'}
         validity_checked: {type: boolean, description: 'The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.'}
+        recipient: {type: string, maxLength: 200, description: 'With `handed_over`. Another recipient makes a further handover.'}
+        escaped: {type: boolean, description: 'With `released`: the person has escaped. See `takes_escape` of the instruction.'}
+        ordered_by: {type: string, maxLength: 200, description: 'Who gave the order by phone or radio. See `takes_word`.'}
+        in_error: {type: string, minLength: 1, maxLength: 200, description: 'Marks an earlier `measure` as an error, for this reason.'}
+        reviewed: {type: boolean, description: 'A supervisor has reviewed an earlier `measure` that awaited it.'}
+        recorded_at:
+          type: string
+          format: date-time
+          x-go-type-skip-optional-pointer: false
+          description: The `at` of that earlier measure. The default is the last one of its kind.
     FollowUp:
       type: object
       additionalProperties: false
@@ -8160,6 +8173,9 @@ components:
         at: {type: string, format: date-time}
         owner_agreed: {type: boolean, description: 'It rests on the owner''s word, since the alert no longer supported it.'}
         kept: {type: boolean, description: 'It was recorded without the cluster; `at` is that post''s clock.'}
+        recipient: {type: string, description: 'The authority that has taken the person over.'}
+        escaped: {type: boolean, description: 'The measure reads `released`, but the person has escaped.'}
+        ordered_by: {type: string, description: 'On whose word a post acted while it was cut off. That is no confirmation.'}
     ReferredDocument:
       description: The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
       type: object
@@ -8196,6 +8212,7 @@ components:
         conflict: {$ref: '#/components/schemas/RecordConflict'}
         unsettled: {type: boolean, description: 'A mere namesake. Until the second line confirms, officers get no `entry_name`, and
           nothing of the entry in `entry_now`.'}
+        view: {$ref: '#/components/schemas/StopView'}
     ReferralList:
       type: object
       additionalProperties: false
@@ -8277,7 +8294,7 @@ components:
             the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
             `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
             `hand_over`: the alert was executed, and the handover is not recorded yet.
-            `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
+            `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
             `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
             the same verdict to agree, or `possible` to reopen it.
         instruction: {$ref: '#/components/schemas/Instruction'}
@@ -8288,6 +8305,8 @@ components:
         unsent: {type: boolean, description: 'Some of it is still in this node''s outbox, and unknown to the cluster.'}
         unsettled: {type: boolean, description: 'A mere namesake: the traveller could not answer or, with `attention: skipped`, the
           officer left the question open.'}
+        view: {$ref: '#/components/schemas/StopView'}
+        minor: {type: boolean, description: 'The record is `discreet` only because the listed person is a minor: fetch the child.'}
 
     EndKind:
       type: string
@@ -8333,6 +8352,58 @@ components:
         measure: {$ref: '#/components/schemas/Measure'}
         leads: {type: array, description: 'The records of the stop that the reader may know of.', items: {$ref: '#/components/schemas/StopLead'}}
 
+    StopView:
+      description: What the reader may see of a record's whole stop. The handover page and the court file show the same.
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      properties:
+        warnings: {type: array, description: 'Show each, whatever its kind.', items: {$ref: '#/components/schemas/StopWarning'}}
+        warrants: {type: array, description: 'The alerts of the stop, if there are several.', items: {$ref: '#/components/schemas/StopWarrant'}}
+        photos: {type: array, description: 'Of the listed person, from all his warrants.', items: {$ref: '#/components/schemas/ListedPhoto'}}
+        custody: {type: array, description: 'The measures of the stop, oldest first.', items: {$ref: '#/components/schemas/CustodyStep'}}
+        held_by: {type: string, description: 'The authority that has the person now.'}
+    StopWarning:
+      type: object
+      additionalProperties: false
+      required: [kind, text]
+      properties:
+        kind:
+          type: string
+          description: |
+            `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`
+            or `awaits_review`. Kinds may be added.
+        text: {$ref: '#/components/schemas/Advice'}
+    StopWarrant:
+      type: object
+      additionalProperties: false
+      required: [record_id, entry_id, same_person]
+      properties:
+        record_id: {$ref: '#/components/schemas/EntryId'}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        same_person: {type: boolean, description: 'It is for the listed person of the record that was read.'}
+        case_reference: {type: string}
+        offence: {type: string}
+        legal_basis: {type: string}
+    ListedPhoto:
+      type: object
+      additionalProperties: false
+      required: [entry_id, face_id]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        face_id: {type: string}
+    CustodyStep:
+      type: object
+      additionalProperties: false
+      required: [record_id, follow_up]
+      properties:
+        record_id: {$ref: '#/components/schemas/EntryId'}
+        follow_up: {$ref: '#/components/schemas/FollowUp'}
+        awaits_review: {type: boolean}
+        in_error: {type: string, description: 'Why the measure does not count.'}
+        reviewed_by: {type: string, description: 'The login, or else the account, that has reviewed it or marked it as an error.'}
+        reviewed_at: {type: string, format: date-time}
+
     StopLead:
       description: One record of a stop.
       type: object
@@ -8369,6 +8440,8 @@ components:
         verdicts: {type: array, description: 'The second line''s verdicts that would count.', items: {$ref: '#/components/schemas/Verdict'}}
         can_print: {type: boolean, description: 'There is a handover page.'}
         can_clear: {type: boolean, description: 'The reader can give the traveller a clearance.'}
+        takes_escape: {type: boolean, description: 'An escape may be recorded.'}
+        takes_word: {type: boolean, description: 'The node is cut off, and takes any measure with `ordered_by`.'}
     RelistInput:
       description: The dates default to those of the ended entry. `expires_at` is required if that one has passed.
       type: object
@@ -8392,7 +8465,7 @@ components:
       properties:
         traveller: {$ref: '#/components/schemas/Traveller'}
     Arrest:
-      description: The listed person was arrested, and no release is recorded. The alert is still in force.
+      description: The listed person was arrested, and no release is recorded.
       type: object
       additionalProperties: false
       required: [at, country, notice]
@@ -8420,6 +8493,9 @@ components:
         ticket: {type: string, description: 'The number of the stop. A partner on an older version reports none.'}
         since: {type: string, format: date-time, description: 'When the traveller was stopped or, without a `ticket`, last decided on.'}
         erased: {type: boolean, description: 'The entry is no longer stored.'}
+        free: {type: boolean, description: 'In `list_again`: the person was confirmed, and is free again.'}
+        escaped: {type: boolean, description: 'He is `free` by an escape.'}
+        specimen: {type: boolean, description: 'An exercise.'}
     StopList:
       type: object
       additionalProperties: false
@@ -8430,7 +8506,7 @@ components:
         list_again:
           type: array
           description: |
-            Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
+            Alerts closed as executed whose traveller was ruled out, was not identified or is free again. Each stays until the person is
             listed again or the ending is corrected, and meanwhile its entry is not erased by age.
           items: {$ref: '#/components/schemas/Stop'}
     ListedClearance:
@@ -8860,6 +8936,7 @@ components:
         answered_by: {type: string, description: 'The account, or the partner''s pseudonym of it.'}
         measure: {$ref: '#/components/schemas/Measure'}
         cleared_until: {type: string, format: date-time, description: 'The traveller has a clearance in the reporting country until then.'}
+        escaped: {type: boolean, description: 'The measure reads `released`, but the person has escaped.'}
     HitReportList:
       type: object
       additionalProperties: false
@@ -8975,6 +9052,7 @@ components:
         all: {$ref: '#/components/schemas/PostActivity'}
         posts: {type: array, description: 'The posts where anything was counted, and the edge posts.', items: {$ref: '#/components/schemas/PostActivity'}}
         missing: {type: array, items: {$ref: '#/components/schemas/MissingActivity'}}
+        specimens: {type: integer, description: 'Candidates of exercises, which count as neither referrals nor hits.'}
     PostActivity:
       type: object
       additionalProperties: false
@@ -9035,6 +9113,7 @@ components:
         inconclusive: {type: integer, format: int64}
         half_within_s: {type: integer, description: 'Within so many seconds of the search half of them were decided on.'}
         nine_tenths_within_s: {type: integer}
+        specimens: {type: integer, format: int64, description: 'Candidates of exercises. The other counts of candidates leave them out.'}
     CountedNode:
       type: object
       additionalProperties: false
@@ -10222,6 +10301,7 @@ components:
         contact: {type: string, maxLength: 200, description: 'Whom to call about a lead: a service and its number.'}
         end_kind: {$ref: '#/components/schemas/EndKind'}
         merged_into: {$ref: '#/components/schemas/EntryId'}
+        minor: {type: boolean, description: 'Every date of birth says that the person is a minor.'}
     AlertOverride:
       description: |
         The decision, or the proposal, that an entry raises leads on its name however common that is. An
@@ -10638,7 +10718,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
+        code: {type: string, description: '`minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
         detail: {type: string}
     FaceWritten:
       type: object

@@ -192,6 +192,12 @@ type Adjudication struct {
 	CorrectedAt int64 `json:"-" cbor:"40,keyasint,omitempty"`
 	// Service is the one for which the account that searched worked then. It is "" before feature level 11, or if that was not known.
 	Service string `json:"-" cbor:"41,keyasint,omitempty"`
+	// Reviews are those of the measures, oldest first. A measure that was recorded in error is here, and no longer among FollowUps.
+	Reviews []ReviewedMeasure `json:"reviews,omitempty" cbor:"42,keyasint,omitempty"`
+	// Specimen tells that the entry was made up for an exercise. It is false before feature level 12.
+	Specimen bool `json:"specimen,omitempty" cbor:"43,keyasint,omitempty"`
+	// BorrowsPhotos tells that whoever compares is also shown the photos of the person's other warrants, as from feature level 12 on.
+	BorrowsPhotos bool `json:"-" cbor:"44,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

@@ -141,7 +141,12 @@ func (a *Adjudication) AttachmentUntil() int64 {
 		return !s.Late && !s.Void && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
 	}
 	switch {
-	case slices.ContainsFunc(a.Steps, ends), a.Status == VerdictInconclusive && !a.HadCustody():
+	case slices.ContainsFunc(a.Steps, ends):
+		return 0
+	case a.Status == VerdictInconclusive && !a.HadCustody():
+		if a.NeedsReview() { // The supervisor must see who was let go.
+			return a.ReferredAt() + KeepAttachment
+		}
 		return 0
 	case a.Status == VerdictConfirmed, a.HadCustody(), (a.VoidedAt != 0 || a.Conflict != "") && len(a.FollowUps) > 0:
 		return a.KeepUntil()

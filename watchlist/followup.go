@@ -27,7 +27,8 @@ type FollowUp struct {
 	ID         string `json:"id,omitempty" cbor:"5,keyasint,omitempty"`
 	AfterSteps int    `json:"-" cbor:"6,keyasint,omitempty"`
 	// ByFirstLine tells that an officer recorded the measure, or an edge post's supervisor whom the home has not appointed.
-	ByFirstLine bool `json:"-" cbor:"10,keyasint,omitempty"`
+	ByFirstLine    bool `json:"-" cbor:"10,keyasint,omitempty"`
+	MeasureDetails `cbor:"11,keyasint,omitzero"`
 }
 
 // Valid reports whether m is one of the measures.

@@ -62,6 +62,8 @@ type ReportedStop struct {
 	// CallsOwner tells that the post waits for the owner's word, and HadCustody that an arrest was made at some time.
 	CallsOwner bool `json:"calls_owner,omitempty" cbor:"3,keyasint,omitempty"`
 	HadCustody bool `json:"had_custody,omitempty" cbor:"4,keyasint,omitempty"`
+	// Escaped turns the report's release into an escape.
+	Escaped bool `json:"escaped,omitempty" cbor:"5,keyasint,omitempty"`
 }
 
 // HasSameClearance reports whether two reports name the same clearance, or both name none.

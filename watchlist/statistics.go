@@ -26,6 +26,8 @@ type Tally struct {
 	// Within counts the decided ones by the time from the search to the decision: up to
 	// VerdictTimes[i], the last ones beyond all. It is empty or of full length.
 	Within []uint64 `json:"within,omitempty" cbor:"9,keyasint,omitempty"`
+	// Specimens counts the candidates that were made up for an exercise. The other counts of candidates leave them out.
+	Specimens uint64 `json:"specimens,omitempty" cbor:"10,keyasint,omitempty"`
 }
 
 // VerdictTimes are the times that Tally.Within counts by.
@@ -58,6 +60,10 @@ func TallyVerdict(a *Adjudication) (Tally, bool) {
 		return Tally{}, false
 	}
 	t := Tally{Month: MonthOf(a.Encounter.At), Post: a.Encounter.Post}
+	if a.Specimen {
+		t.Specimens = 1
+		return t, true
+	}
 	switch a.Status {
 	case VerdictConfirmed:
 		t.Confirmed = 1
@@ -86,6 +92,7 @@ func (t *Tally) Add(o Tally) {
 	t.Searches, t.Leads = t.Searches+o.Searches, t.Leads+o.Leads
 	t.Possible, t.Confirmed = t.Possible+o.Possible, t.Confirmed+o.Confirmed
 	t.NotSamePerson, t.Inconclusive = t.NotSamePerson+o.NotSamePerson, t.Inconclusive+o.Inconclusive
+	t.Specimens += o.Specimens
 	if len(o.Within) > 0 {
 		sum := make([]uint64, len(o.Within))
 		copy(sum, t.Within)

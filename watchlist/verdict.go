@@ -148,6 +148,7 @@ func (f *Finding) Validate() ValidationError {
 	if m := f.Measure; m != nil {
 		k.text("/id", m.ID, MaxShort, true)
 		k.text("/by", m.By, MaxShort, true)
+		k.errs = append(k.errs, m.ValidateDetails()...)
 		if !m.Measure.Valid() || f.Step != nil || f.Basis == nil {
 			k.add("/measure", "malformed", "one of the measures, with its basis and without a verdict")
 		}

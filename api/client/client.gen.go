@@ -2669,7 +2669,7 @@ type Adjudication struct {
 	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 	// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 	// `hand_over`: the alert was executed, and the handover is not recorded yet.
-	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
+	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
@@ -2718,8 +2718,11 @@ type Adjudication struct {
 	// KeepUntil It is deleted then.
 	KeepUntil  time.Time `json:"keep_until"`
 	MergedFrom EntryId   `json:"merged_from,omitempty,omitzero"`
-	Node       string    `json:"node"`
-	OpenedAt   time.Time `json:"opened_at"`
+
+	// Minor The record is `discreet` only because the listed person is a minor: fetch the child.
+	Minor    bool      `json:"minor,omitempty,omitzero"`
+	Node     string    `json:"node"`
+	OpenedAt time.Time `json:"opened_at"`
 
 	// Place A place in the order of changes.
 	Place ChangePlace `json:"place"`
@@ -2755,13 +2758,16 @@ type Adjudication struct {
 
 	// Unsettled A mere namesake: the traveller could not answer or, with `attention: skipped`, the officer left the question open.
 	Unsettled bool `json:"unsettled,omitempty,omitzero"`
+
+	// View What the reader may see of a record's whole stop. The handover page and the court file show the same.
+	View *StopView `json:"view,omitempty"`
 }
 
 // AdjudicationAttention Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
 // the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 // `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 // `hand_over`: the alert was executed, and the handover is not recorded yet.
-// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours).
+// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
@@ -2879,7 +2885,7 @@ type AlertTally struct {
 	WithDocument  int `json:"with_document"`
 }
 
-// Arrest The listed person was arrested, and no release is recorded. The alert is still in force.
+// Arrest The listed person was arrested, and no release is recorded.
 type Arrest struct {
 	At time.Time `json:"at"`
 
@@ -3351,7 +3357,7 @@ type Candidate struct {
 	// Adjustments What corrects the sum because lines depend on one another.
 	Adjustments []Adjustment `json:"adjustments"`
 
-	// Arrest The listed person was arrested, and no release is recorded. The alert is still in force.
+	// Arrest The listed person was arrested, and no release is recorded.
 	Arrest Arrest        `json:"arrest,omitempty,omitzero"`
 	Band   CandidateBand `json:"band"`
 	Births []Birth       `json:"births"`
@@ -3905,6 +3911,20 @@ type Cue struct {
 	Score float64 `json:"score,omitempty,omitzero"`
 }
 
+// CustodyStep defines model for CustodyStep.
+type CustodyStep struct {
+	AwaitsReview bool     `json:"awaits_review,omitempty,omitzero"`
+	FollowUp     FollowUp `json:"follow_up"`
+
+	// InError Why the measure does not count.
+	InError    string    `json:"in_error,omitempty,omitzero"`
+	RecordId   EntryId   `json:"record_id"`
+	ReviewedAt time.Time `json:"reviewed_at,omitempty,omitzero"`
+
+	// ReviewedBy The login, or else the account, that has reviewed it or marked it as an error.
+	ReviewedBy string `json:"reviewed_by,omitempty,omitzero"`
+}
+
 // DataKeys defines model for DataKeys.
 type DataKeys struct {
 	// Authority The authority of the nodes' certificates and of the API's.
@@ -4293,8 +4313,11 @@ type Entry struct {
 	// Limited There when the entry belongs to another service of the country, and the sharing policy
 	// shows the reader's service a part of it. `notice` says whom to call. A search compares
 	// whole entries all the same: evidence may rest on what is not shown.
-	Limited       Limited        `json:"limited,omitempty,omitzero"`
-	MergedInto    EntryId        `json:"merged_into,omitempty,omitzero"`
+	Limited    Limited `json:"limited,omitempty,omitzero"`
+	MergedInto EntryId `json:"merged_into,omitempty,omitzero"`
+
+	// Minor Every date of birth says that the person is a minor.
+	Minor         bool           `json:"minor,omitempty,omitzero"`
 	Names         []Name         `json:"names"`
 	Nationalities []Country      `json:"nationalities,omitempty,omitzero"`
 	Objects       []LinkedObject `json:"objects,omitempty,omitzero"`
@@ -5191,20 +5214,47 @@ type FollowUp struct {
 	By      string `json:"by"`
 	ByLogin string `json:"by_login,omitempty,omitzero"`
 
+	// Escaped The measure reads `released`, but the person has escaped.
+	Escaped bool `json:"escaped,omitempty,omitzero"`
+
 	// Kept It was recorded without the cluster; `at` is that post's clock.
 	Kept bool `json:"kept,omitempty,omitzero"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
 
+	// OrderedBy On whose word a post acted while it was cut off. That is no confirmation.
+	OrderedBy string `json:"ordered_by,omitempty,omitzero"`
+
 	// OwnerAgreed It rests on the owner's word, since the alert no longer supported it.
 	OwnerAgreed bool `json:"owner_agreed,omitempty,omitzero"`
+
+	// Recipient The authority that has taken the person over.
+	Recipient string `json:"recipient,omitempty,omitzero"`
 }
 
 // FollowUpInput defines model for FollowUpInput.
 type FollowUpInput struct {
+	// Escaped With `released`: the person has escaped. See `takes_escape` of the instruction.
+	Escaped bool `json:"escaped,omitempty,omitzero"`
+
+	// InError Marks an earlier `measure` as an error, for this reason.
+	InError string `json:"in_error,omitempty,omitzero"`
+
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure"`
+
+	// OrderedBy Who gave the order by phone or radio. See `takes_word`.
+	OrderedBy string `json:"ordered_by,omitempty,omitzero"`
+
+	// Recipient With `handed_over`. Another recipient makes a further handover.
+	Recipient string `json:"recipient,omitempty,omitzero"`
+
+	// RecordedAt The `at` of that earlier measure. The default is the last one of its kind.
+	RecordedAt *time.Time `json:"recorded_at,omitempty"`
+
+	// Reviewed A supervisor has reviewed an earlier `measure` that awaited it.
+	Reviewed bool `json:"reviewed,omitempty,omitzero"`
 
 	// ValidityChecked The owner was called and asks for this measure; see `needs_owner` of the instruction. The audit event notes it also where it is not needed, as at a post that is cut off.
 	ValidityChecked bool `json:"validity_checked,omitempty,omitzero"`
@@ -5345,8 +5395,11 @@ type HitReport struct {
 	// Due When the owner should have acknowledged it.
 	Due     time.Time `json:"due"`
 	EntryId EntryId   `json:"entry_id"`
-	Id      EntryId   `json:"id"`
-	Late    bool      `json:"late"`
+
+	// Escaped The measure reads `released`, but the person has escaped.
+	Escaped bool    `json:"escaped,omitempty,omitzero"`
+	Id      EntryId `json:"id"`
+	Late    bool    `json:"late"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
@@ -5578,6 +5631,12 @@ type Instruction struct {
 	// held. `release`: let the traveller go. `other_lead`: another record of the stop keeps the traveller.
 	Order Order            `json:"order"`
 	State InstructionState `json:"state"`
+
+	// TakesEscape An escape may be recorded.
+	TakesEscape bool `json:"takes_escape,omitempty,omitzero"`
+
+	// TakesWord The node is cut off, and takes any measure with `ordered_by`.
+	TakesWord bool `json:"takes_word,omitempty,omitzero"`
 
 	// Title One short instruction for whoever takes the photo or reads the document.
 	Title Advice `json:"title"`
@@ -6078,6 +6137,12 @@ type ListedPerson struct {
 
 	// State For a line that is not to be written.
 	State string `json:"state,omitempty,omitzero"`
+}
+
+// ListedPhoto defines model for ListedPhoto.
+type ListedPhoto struct {
+	EntryId EntryId `json:"entry_id"`
+	FaceId  string  `json:"face_id"`
 }
 
 // Login Latin letters, with or without accents, digits and `. _ @ + ' -`, beginning with a letter or digit. It is stored in lower case, with accents composed (NFC) and a plain apostrophe. No two accounts differ in accents alone.
@@ -7722,6 +7787,9 @@ type Referral struct {
 
 	// Unsettled A mere namesake. Until the second line confirms, officers get no `entry_name`, and nothing of the entry in `entry_now`.
 	Unsettled bool `json:"unsettled,omitempty,omitzero"`
+
+	// View What the reader may see of a record's whole stop. The handover page and the court file show the same.
+	View *StopView `json:"view,omitempty"`
 }
 
 // ReferralList defines model for ReferralList.
@@ -8597,6 +8665,9 @@ type StatisticsRow struct {
 	// Running The period is not over. Do not publish it: two looks tell what happened between them.
 	Running  bool  `json:"running"`
 	Searches int64 `json:"searches"`
+
+	// Specimens Candidates of exercises. The other counts of candidates leave them out.
+	Specimens int64 `json:"specimens,omitempty,omitzero"`
 }
 
 // Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
@@ -8612,6 +8683,12 @@ type Stop struct {
 	// Erased The entry is no longer stored.
 	Erased bool `json:"erased,omitempty,omitzero"`
 
+	// Escaped He is `free` by an escape.
+	Escaped bool `json:"escaped,omitempty,omitzero"`
+
+	// Free In `list_again`: the person was confirmed, and is free again.
+	Free bool `json:"free,omitempty,omitzero"`
+
 	// Held Held on a hit or in custody; otherwise waiting for a decision.
 	Held bool    `json:"held"`
 	Id   EntryId `json:"id"`
@@ -8625,6 +8702,9 @@ type Stop struct {
 
 	// Since When the traveller was stopped or, without a `ticket`, last decided on.
 	Since time.Time `json:"since,omitempty,omitzero"`
+
+	// Specimen An exercise.
+	Specimen bool `json:"specimen,omitempty,omitzero"`
 
 	// Task The owner must act on this arrest: end the entry, or keep it by a later review date.
 	Task bool `json:"task"`
@@ -8662,9 +8742,49 @@ type StopList struct {
 	Hidden int    `json:"hidden,omitempty,omitzero"`
 	Items  []Stop `json:"items"`
 
-	// ListAgain Alerts closed as executed whose traveller was ruled out or could not be identified. Each stays until the wanted person is
+	// ListAgain Alerts closed as executed whose traveller was ruled out, was not identified or is free again. Each stays until the person is
 	// listed again or the ending is corrected, and meanwhile its entry is not erased by age.
 	ListAgain []Stop `json:"list_again,omitempty,omitzero"`
+}
+
+// StopView What the reader may see of a record's whole stop. The handover page and the court file show the same.
+type StopView struct {
+	// Custody The measures of the stop, oldest first.
+	Custody []CustodyStep `json:"custody,omitempty,omitzero"`
+
+	// HeldBy The authority that has the person now.
+	HeldBy string `json:"held_by,omitempty,omitzero"`
+
+	// Photos Of the listed person, from all his warrants.
+	Photos []ListedPhoto `json:"photos,omitempty,omitzero"`
+
+	// Warnings Show each, whatever its kind.
+	Warnings []StopWarning `json:"warnings,omitempty,omitzero"`
+
+	// Warrants The alerts of the stop, if there are several.
+	Warrants []StopWarrant `json:"warrants,omitempty,omitzero"`
+}
+
+// StopWarning defines model for StopWarning.
+type StopWarning struct {
+	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`
+	// or `awaits_review`. Kinds may be added.
+	Kind string `json:"kind"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+}
+
+// StopWarrant defines model for StopWarrant.
+type StopWarrant struct {
+	CaseReference string  `json:"case_reference,omitempty,omitzero"`
+	EntryId       EntryId `json:"entry_id"`
+	LegalBasis    string  `json:"legal_basis,omitempty,omitzero"`
+	Offence       string  `json:"offence,omitempty,omitzero"`
+	RecordId      EntryId `json:"record_id"`
+
+	// SamePerson It is for the listed person of the record that was read.
+	SamePerson bool `json:"same_person"`
 }
 
 // StringMap defines model for StringMap.
@@ -8820,7 +8940,10 @@ type Today struct {
 
 	// Since The start of the first hour.
 	Since time.Time `json:"since"`
-	Tasks StopList  `json:"tasks,omitempty,omitzero"`
+
+	// Specimens Candidates of exercises, which count as neither referrals nor hits.
+	Specimens int      `json:"specimens,omitempty,omitzero"`
+	Tasks     StopList `json:"tasks,omitempty,omitzero"`
 }
 
 // Token defines model for Token.
@@ -9173,11 +9296,14 @@ type VerdictTaken struct {
 	// Stop One referred traveller at one post, with all the leads against him. `instruction` is the one order for him. It comes from the
 	// record `record_id`, which takes the next verdict or measure. A discreet lead is no part of a stop.
 	Stop *TravellerStop `json:"stop,omitempty"`
+
+	// View What the reader may see of a record's whole stop. The handover page and the court file show the same.
+	View *StopView `json:"view,omitempty"`
 }
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
+	// Code `minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -11050,12 +11176,14 @@ type ClientInterface interface {
 	// AddFollowUpWithBody Record a measure, such as an arrest, after a confirmed hit
 	//
 	// A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-	// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+	// as an arrest and then a handover. Repeating the last one changes nothing. The
 	// record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 	// `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 	// except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+	//
+	// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -11065,12 +11193,14 @@ type ClientInterface interface {
 	// AddFollowUp Record a measure, such as an arrest, after a confirmed hit
 	//
 	// A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-	// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+	// as an arrest and then a handover. Repeating the last one changes nothing. The
 	// record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 	// `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 	// except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+	//
+	// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -14531,12 +14661,14 @@ func (c *Raw) ExportDossier(ctx context.Context, adjudication AdjudicationId, bo
 // AddFollowUpWithBody Record a measure, such as an arrest, after a confirmed hit
 //
 // A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+// as an arrest and then a handover. Repeating the last one changes nothing. The
 // record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 // `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 //
 // An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 // except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+//
+// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 //
 // Takes any type of body and a specified content type.
 //
@@ -14556,12 +14688,14 @@ func (c *Raw) AddFollowUpWithBody(ctx context.Context, adjudication Adjudication
 // AddFollowUp Record a measure, such as an arrest, after a confirmed hit
 //
 // A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+// as an arrest and then a handover. Repeating the last one changes nothing. The
 // record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 // `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 //
 // An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 // except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+//
+// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -29402,12 +29536,14 @@ type ClientWithResponsesInterface interface {
 	// AddFollowUpWithBodyWithResponse Record a measure, such as an arrest, after a confirmed hit
 	//
 	// A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-	// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+	// as an arrest and then a handover. Repeating the last one changes nothing. The
 	// record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 	// `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 	// except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+	//
+	// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -29417,12 +29553,14 @@ type ClientWithResponsesInterface interface {
 	// AddFollowUpWithResponse Record a measure, such as an arrest, after a confirmed hit
 	//
 	// A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-	// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+	// as an arrest and then a handover. Repeating the last one changes nothing. The
 	// record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 	// `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 	//
 	// An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 	// except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+	//
+	// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -39925,12 +40063,14 @@ func (c *ClientWithResponses) ExportDossierWithResponse(ctx context.Context, adj
 // AddFollowUpWithBodyWithResponse Record a measure, such as an arrest, after a confirmed hit
 //
 // A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+// as an arrest and then a handover. Repeating the last one changes nothing. The
 // record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 // `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 //
 // An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 // except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+//
+// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -39946,12 +40086,14 @@ func (c *ClientWithResponses) AddFollowUpWithBodyWithResponse(ctx context.Contex
 // AddFollowUpWithResponse Record a measure, such as an arrest, after a confirmed hit
 //
 // A person records a measure on a hit, or on a traveller who must be released. A hit takes up to ten measures, such
-// as an arrest and then a handover. No measure is ever removed, and repeating the last one changes nothing. The
+// as an arrest and then a handover. Repeating the last one changes nothing. The
 // record's `instruction` lists the measures that are allowed. Any other measure gets 409: `entry_ended`,
 // `may_have_expired`, `not_confirmed`, or `measure_not_allowed` if the entry's action does not allow it.
 //
 // An officer records measures on the referrals of his own post, and a release only when it is ordered. Every measure
 // except an arrest needs access to all records that keep the traveller (else 403 `not_shared`).
+//
+// A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //

@@ -17,7 +17,7 @@ const (
 	BodiesV4 uint8 = 4
 	// BodiesV5 adds ExtraPerson and ExtraStop.
 	BodiesV5 uint8 = 5
-	// BodiesV6 adds the last word on an executed alert to revocation sets, and disclosures and photos to a courier's file.
+	// BodiesV6 adds ExtraEscape, the last word on an executed alert in revocation sets, and disclosures and photos in a courier's file.
 	BodiesV6 uint8 = 6
 )
 
@@ -39,6 +39,8 @@ const (
 	ExtraPerson
 	// ExtraStop is the stop in a hit report.
 	ExtraStop
+	// ExtraEscape is the escape in a hit report.
+	ExtraEscape
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -46,7 +48,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
-	case version >= BodiesV5:
+	case version >= BodiesV6:
+		return ExtrasFor(id, BodiesV5) | ExtraEscape
+	case version == BodiesV5:
 		return ExtrasFor(id, BodiesV4) | ExtraPerson | ExtraStop
 	case version == BodiesV4:
 		return ExtrasFor(id, BodiesV3) | ExtraOutcome
@@ -117,6 +121,9 @@ func ExtrasOfHit(h *watchlist.HitReport) Extras {
 	if h.Stop != (watchlist.ReportedStop{}) {
 		x |= ExtraStop
 	}
+	if h.Stop.Escaped {
+		x |= ExtraEscape
+	}
 	return x
 }
 
@@ -125,6 +132,9 @@ func (x Extras) LimitHit(h *watchlist.HitReport) *watchlist.HitReport {
 	out := *h
 	if !x.Has(ExtraStop) {
 		out.Stop = watchlist.ReportedStop{}
+	}
+	if !x.Has(ExtraEscape) {
+		out.Stop.Escaped = false
 	}
 	if !x.Has(ExtraOutcome) {
 		out.Measure, out.ClearedAt, out.ClearedUntil = "", 0, 0

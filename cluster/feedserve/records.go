@@ -193,4 +193,8 @@ func (s *Server) nameAccounts(page *RecordsPage, a *watchlist.Adjudication) {
 	for _, f := range a.FollowUps {
 		add(f.By)
 	}
+	for _, r := range a.Reviews {
+		add(r.Measure.By)
+		add(r.Reviewer.By)
+	}
 }

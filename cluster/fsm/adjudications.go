@@ -169,6 +169,9 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 		return a, found, err
 	}
 	a, err = s.tx.OpenAdjudication(id, e, s.now)
+	if s.reader < command.CustodyReader {
+		a.Specimen, a.BorrowsPhotos = false, false
+	}
 	if a.Document && s.reader < command.ReferralsReader {
 		a.Document, a.Action = false, ""
 	}

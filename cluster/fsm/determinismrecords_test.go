@@ -85,7 +85,11 @@ func (w *recordWriter) writeStep(first, step int) {
 		f.Step.Verdict = pick(w.r, watchlist.VerdictPossible, watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive)
 		w.send(by, command.Adjudicate{Findings: []watchlist.Finding{f}})
 	case choice < 10:
-		w.send("s1", command.FollowUpAdd{Adjudication: record, Measure: measure, OwnerAgreed: hasLifecycle && choice == 9})
+		add := command.FollowUpAdd{Adjudication: record, Measure: measure, OwnerAgreed: hasLifecycle && choice == 9}
+		if a, err := w.reg.Adjudication(record); err == nil && w.level >= command.CustodyReader {
+			add.Measure, add.Details = drawDetails(w.r, &a, measure)
+		}
+		w.send("s1", add)
 	case choice < 13:
 		w.writeKept(f, measure)
 	case choice < 16:
@@ -126,4 +130,20 @@ func (w *recordWriter) writeChange(e *watchlist.Entry) {
 		}
 	}
 	w.send("admin", command.EntryPut{Op: command.OpReplace, Entry: *e, IfRevision: e.Revision})
+}
+
+// drawDetails returns a measure with details, or the plain one.
+func drawDetails(r *rand.Rand, a *watchlist.Adjudication, plain watchlist.Measure) (watchlist.Measure, watchlist.MeasureDetails) {
+	switch choice := r.IntN(10); {
+	case choice == 0:
+		return watchlist.MeasureReleased, watchlist.MeasureDetails{Escaped: true}
+	case choice == 1:
+		return watchlist.MeasureHandedOver, watchlist.MeasureDetails{Recipient: pick(r, "hospital", "court")}
+	case choice == 2:
+		return plain, watchlist.MeasureDetails{OrderedBy: "the centre"}
+	case choice < 6 && len(a.FollowUps) > 0:
+		f := pick(r, a.FollowUps...)
+		return f.Measure, watchlist.MeasureDetails{Review: watchlist.MeasureReview{ID: f.ID, At: f.At, Error: pick(r, "", "a slip")}}
+	}
+	return plain, watchlist.MeasureDetails{}
 }

@@ -46,7 +46,8 @@ func (s *step) disclose(c *command.Disclose) (command.Result, error) {
 	case isExecuted && c.Groups != sharing.Case:
 		return invalid("/groups", "not_allowed", "the alert has ended: only the group case can still be disclosed")
 	case isExecuted && f.BodyVersion() < feed.BodiesV6:
-		return invalid("/entry", "not_allowed", "the partner's release takes nothing on an alert that has ended: send the warrant by other means")
+		return invalid("/entry", "not_allowed",
+			"the partner's release takes nothing on an alert that has ended: send the warrant by other means")
 	case !isExecuted && (!k.Live() || k.Leaf.Revision != e.Revision):
 		return invalid("/entry", "not_allowed", "the partner is not shown this entry: see what the sharing policy and releasable_to say")
 	}

@@ -26,6 +26,10 @@ func (s *step) followUpAdd(c command.FollowUpAdd) (command.Result, error) {
 		return invalid("/measure", "unknown_value", "one of arrested, refused, handed_over and released")
 	}
 	f := watchlist.FollowUp{Measure: c.Measure, By: s.env.Actor, At: s.now, OwnerAgreed: c.OwnerAgreed, ByFirstLine: byFirstLine}
+	f.MeasureDetails = c.Details
+	if faults := f.ValidateDetails(); len(faults) > 0 {
+		return command.Result{Code: command.Invalid, Fields: faults}, nil
+	}
 	if !s.hasLifecycle() {
 		return s.takeMeasureAtLevel9(&a, f)
 	}

@@ -133,6 +133,8 @@ func (z *fuzzer) makeKept() watchlist.Finding {
 	switch z.r.IntN(12) {
 	case 0, 1, 2, 3:
 		f.Step, f.Measure = nil, &watchlist.FollowUp{ID: step.ID, Measure: z.pickMeasure(), By: step.By, At: step.At}
+		a, _ := z.reg.Adjudication(watchlist.NewAdjudicationID(f.Encounter.Entry.Origin(), f.Encounter.Query, f.Encounter.Entry))
+		f.Measure.Measure, f.Measure.MeasureDetails = drawDetails(z.r, &a, f.Measure.Measure)
 	case 4:
 		f.IsOtherLead, step.Verdict = true, watchlist.VerdictPossible
 	case 5:
@@ -178,7 +180,9 @@ func (z *fuzzer) fitSample(sample command.Body) command.Body {
 		}
 		return c
 	case command.FollowUpAdd:
-		c.Adjudication, c.Measure = record, z.pickMeasure()
+		a, _ := z.reg.Adjudication(record)
+		c.Adjudication = record
+		c.Measure, c.Details = drawDetails(z.r, &a, z.pickMeasure())
 		return c
 	case command.Recheck:
 		c.Records = []watchlist.AdjudicationID{record}

@@ -34,6 +34,7 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 		h.Measure = lifecycle.FindOwnersMeasure(a, h.Measure)
 		h.Stop = watchlist.ReportedStop{
 			Ticket: a.Ticket(), Since: a.ReferredAt(), CallsOwner: lifecycle.CallsOwner(a), HadCustody: a.HadCustody(),
+			Escaped: a.HasEscaped(),
 		}
 	}
 	c, found, err := optional(s.tx.Clearance(a.EntryID(), a.ID))

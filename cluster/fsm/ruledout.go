@@ -13,6 +13,9 @@ func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
 	if s.reader < command.StopsReader {
 		return nil
 	}
+	if s.reader >= command.CustodyReader && lifecycle.IsFreeAgain(a) {
+		return s.noteFreeHere(a)
+	}
 	if a.Status == watchlist.VerdictConfirmed {
 		return s.tx.DropRuledOut(a.ID)
 	}
@@ -33,6 +36,8 @@ func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	switch {
 	case s.reader < command.StopsReader:
 		return nil
+	case s.reader >= command.CustodyReader && reportsFreedom(h):
+		return s.noteFreeAbroad(old, h)
 	case h.Verdict == watchlist.VerdictConfirmed:
 		return s.tx.DropRuledOut(h.ID)
 	case !lifecycle.IsNoHit(h.Verdict), lifecycle.IsNoHit(old.Verdict):
@@ -45,6 +50,33 @@ func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	return s.putRuledOut(note, hadCustody || old.Verdict == watchlist.VerdictConfirmed)
 }
 
+// noteFreeHere notes that the person of a hit is free. It does so once, so that a task that the owner has settled does not return.
+func (s *step) noteFreeHere(a *watchlist.Adjudication) error {
+	old, _, err := optional(s.tx.Adjudication(a.ID))
+	if err != nil || (lifecycle.IsFreeAgain(&old) && old.HasEscaped() == a.HasEscaped()) {
+		return err
+	}
+	return s.putRuledOut(lifecycle.RuledOut{
+		Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Ticket: a.Ticket(),
+		HadCustody: a.HadCustody(), IsFree: true, Escaped: a.HasEscaped(),
+	}, true)
+}
+
+func reportsFreedom(h *watchlist.HitReport) bool {
+	return h.Verdict == watchlist.VerdictConfirmed && h.Measure == watchlist.MeasureReleased
+}
+
+// noteFreeAbroad is noteFreeHere for a partner's report.
+func (s *step) noteFreeAbroad(old, h *watchlist.HitReport) error {
+	if reportsFreedom(old) && old.Stop.Escaped == h.Stop.Escaped {
+		return nil
+	}
+	return s.putRuledOut(lifecycle.RuledOut{
+		Entry: h.Entry, Record: h.ID, Post: h.Post, Ticket: h.Stop.Ticket,
+		HadCustody: h.Stop.HadCustody || lifecycle.IsCustody(old.Measure), IsFree: true, Escaped: h.Stop.Escaped,
+	}, true)
+}
+
 // putRuledOut stores a note if the owner may take its traveller for the wanted person, and drops the obsolete notes.
 func (s *step) putRuledOut(note lifecycle.RuledOut, wasConfirmed bool) error {
 	alert, err := s.tx.AlertOfRuledOut(&note, s.now)
@@ -53,6 +85,10 @@ func (s *step) putRuledOut(note lifecycle.RuledOut, wasConfirmed bool) error {
 	}
 	if !wasConfirmed && alert.End.Kind != watchlist.EndExecuted {
 		return nil
+	}
+	asksForArrest := alert.Entry != nil && alert.Entry.Action == watchlist.ActionArrest
+	if note.IsFree && !note.HadCustody && !asksForArrest {
+		return nil // An alert to locate somebody is executed although he goes on.
 	}
 	_, isRelisted, err := optional(s.tx.Entry(lifecycle.DeriveRelistedID(alert.ID)))
 	if err != nil || isRelisted {

@@ -95,10 +95,10 @@ func (s *Store) OpenAdjudication(id watchlist.AdjudicationID, e *watchlist.Encou
 
 // OpenAdjudication returns a new record of an encounter, without storing it.
 func (v *View) OpenAdjudication(id watchlist.AdjudicationID, e *watchlist.Encounter, now int64) (watchlist.Adjudication, error) {
-	a := watchlist.Adjudication{ID: id, Encounter: *e, Status: watchlist.VerdictPossible, OpenedAt: now}
+	a := watchlist.Adjudication{ID: id, Encounter: *e, Status: watchlist.VerdictPossible, OpenedAt: now, BorrowsPhotos: true}
 	listed, err := v.Entry(e.Entry)
 	if err == nil {
-		a.Action = listed.Action
+		a.Action, a.Specimen = listed.Action, listed.Specimen
 	}
 	if !errors.Is(err, watchlist.ErrNotFound) {
 		return a, err

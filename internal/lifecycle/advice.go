@@ -27,6 +27,8 @@ func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
 		return joinAdvice(cause, handedOverAdvice)
 	case state == Superseded, state == Dismissed && a.OtherLead && !a.Document:
 		return joinAdvice(cause, otherLeadAdvice)
+	case state == Closed && a.HasEscaped():
+		return joinAdvice(cause, escapedAdvice)
 	case state == Closed:
 		return joinAdvice(cause, closedAdvice)
 	case a.Document:
@@ -91,15 +93,20 @@ func adviseOnDoubt(alert Alert) (advice watchlist.Advice, ok bool) {
 	return watchlist.MayHaveExpiredAdvice(), alert.MayHaveExpired
 }
 
-// AdviseOnArrest tells the reader of a lead that the listed person was arrested before. He may be free again, so the lead stands.
-func AdviseOnArrest(arrest watchlist.Arrest) watchlist.Advice {
+// AdviseOnArrest tells the reader of a lead that the listed person was arrested before. He may be free again, so the lead stands
+// while the alert is in force.
+func AdviseOnArrest(arrest watchlist.Arrest, isInForce bool) watchlist.Advice {
 	day := time.UnixMilli(arrest.At).UTC().Format("02/01/2006")
 	when := fmt.Sprintf("%s (%s)", day, frozen.TrimSpace(arrest.Post+" "+string(arrest.Record.Origin())))
-	return watchlist.Advice{
-		French:     "Personne déjà arrêtée le " + when + ". Le signalement vaut encore : appelez le service signalant avant d'agir.",
-		English:    "This person was already arrested on " + when + ". The alert still holds: call its owner before you act.",
-		Portuguese: "Pessoa já detida em " + when + ". A indicação ainda vale: ligue ao serviço emissor antes de agir.",
+	fact := watchlist.Advice{
+		French:     "Personne déjà arrêtée le " + when + ".",
+		English:    "This person was already arrested on " + when + ".",
+		Portuguese: "Pessoa já detida em " + when + ".",
 	}
+	if !isInForce {
+		return fact
+	}
+	return joinAdvice(fact, stillHoldsAdvice)
 }
 
 func joinAdvice(parts ...watchlist.Advice) (out watchlist.Advice) {

@@ -25,6 +25,9 @@ func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
 	case state == Dismissed && a.DismissedAlone():
 		return watchlist.AttentionDismissed
 	}
+	if a.NeedsReview() && now < a.ChangedAt+watchlist.WatchHit {
+		return watchlist.AttentionConflict
+	}
 	return ""
 }
 

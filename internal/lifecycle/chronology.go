@@ -28,7 +28,7 @@ func (s Stop) DateNext(now int64) int64 {
 // TakeInOrder is Take, except that a finding from an outbox counts before the measures that were taken after it.
 func (s Stop) TakeInOrder(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 	a := s[0].Record
-	isFact := f.Step != nil || f.Measure != nil
+	isFact := f.Step != nil || (f.Measure != nil && !f.Measure.IsReview())
 	if f.Basis == nil || !isFact {
 		return s.Take(f, now)
 	}
@@ -112,7 +112,9 @@ func countConfirmed(a *watchlist.Adjudication) (count int) {
 
 // lacksVerdicts reports whether a record has a measure without the verdicts that must have come before it.
 func lacksVerdicts(a *watchlist.Adjudication) bool {
-	needsHit := slices.ContainsFunc(a.FollowUps, func(m watchlist.FollowUp) bool { return m.Measure != watchlist.MeasureReleased })
+	needsHit := slices.ContainsFunc(a.FollowUps, func(m watchlist.FollowUp) bool {
+		return m.Measure != watchlist.MeasureReleased && m.OrderedBy == ""
+	})
 	lacksHit := needsHit && a.Status != watchlist.VerdictConfirmed && countConfirmed(a) < 2
 	return lacksHit || hasOnlyImpliedReferral(a)
 }

@@ -23,7 +23,11 @@ type alertEvents struct {
 }
 
 type travellerEvents struct {
-	measure       watchlist.Measure
+	measure   watchlist.Measure
+	recipient string
+	// before is how things stood before the last measure, and errors counts the measures that were taken back.
+	before        *travellerEvents
+	errors        int
 	searchedTwice bool
 	// hadOutage tells that his post has decided without a link, and wasQuestioned that a person has doubted a decision on him.
 	hadOutage, wasQuestioned bool
@@ -91,22 +95,56 @@ func listLeadEvents(name string, traveller, alert int) (all []event) {
 	add("reopened", func(w *world, t *travellerEvents, l *leadEvents) bool {
 		t.wasQuestioned, l.isRuledOut, l.confirmed = true, false, [2]int{}
 		if t.measure == watchlist.MeasureReleased {
-			t.measure = ""
+			t.measure, t.before = "", nil
 		}
 		return w.giveVerdict(traveller, alert, 1, watchlist.VerdictPossible)
 	})
-	for _, measure := range []watchlist.Measure{watchlist.MeasureArrested, watchlist.MeasureHandedOver, watchlist.MeasureReleased} {
-		add(string(measure), func(w *world, t *travellerEvents, l *leadEvents) bool {
-			t.measure = measure
-			if measure == watchlist.MeasureReleased {
+	for what, m := range listMeasureEvents {
+		add(what, func(w *world, t *travellerEvents, l *leadEvents) bool {
+			t.before = &travellerEvents{measure: t.measure, leads: t.leads}
+			t.measure, t.recipient = m.Measure, m.Recipient
+			if m.Measure == watchlist.MeasureReleased {
 				t.leads[0].isInCustody, t.leads[1].isInCustody = false, false
 			} else {
-				l.hadCustody, l.isInCustody, l.wasHandedOver = true, true, measure == watchlist.MeasureHandedOver
+				l.hadCustody, l.isInCustody, l.wasHandedOver = true, true, m.Measure == watchlist.MeasureHandedOver
 			}
-			return w.takeMeasure(traveller, alert, measure)
+			t.wasQuestioned = t.wasQuestioned || m.OrderedBy != ""
+			return w.takeMeasure(traveller, alert, m)
 		})
 	}
+	add("in error", func(w *world, t *travellerEvents, _ *leadEvents) bool {
+		return t.forgetMeasure() && w.retractMeasure(traveller, alert)
+	})
 	return all
+}
+
+func listMeasureEvents(yield func(string, watchlist.FollowUp) bool) {
+	add := func(name string, m watchlist.Measure, details watchlist.MeasureDetails) {
+		yield(name, watchlist.FollowUp{Measure: m, MeasureDetails: details})
+	}
+	add("arrested", watchlist.MeasureArrested, watchlist.MeasureDetails{})
+	add("arrested on a word", watchlist.MeasureArrested, watchlist.MeasureDetails{OrderedBy: "the centre"})
+	add("handed_over", watchlist.MeasureHandedOver, watchlist.MeasureDetails{Recipient: "hospital"})
+	add("handed on", watchlist.MeasureHandedOver, watchlist.MeasureDetails{Recipient: secondRecipient})
+	add("released", watchlist.MeasureReleased, watchlist.MeasureDetails{})
+	add("escaped", watchlist.MeasureReleased, watchlist.MeasureDetails{Escaped: true})
+}
+
+const secondRecipient = "gendarmerie"
+
+// forgetMeasure makes the last measure unhappen, and reports whether there was one.
+func (t *travellerEvents) forgetMeasure() bool {
+	before := t.before
+	if before == nil {
+		return false
+	}
+	t.measure, t.recipient, t.before = before.measure, "", nil
+	for i, was := range before.leads {
+		l := &t.leads[i]
+		l.hadCustody, l.isInCustody, l.wasHandedOver = was.hadCustody, was.isInCustody && !l.isRuledOut, was.wasHandedOver
+	}
+	t.errors++
+	return true
 }
 
 // search refers a traveller on the alerts in force. The second time, the officer says that it is the same person.

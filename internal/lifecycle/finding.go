@@ -19,6 +19,8 @@ func (s Stop) Take(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 	switch {
 	case f.Search != nil:
 		s.noteSearch(*f.Search)
+	case f.Measure != nil && f.Measure.IsReview():
+		return s.takeKeptReview(f, now)
 	case f.Measure != nil:
 		others := s.listReached(*f.Measure)
 		if !takeKept(first.Record, first.Alert, f, now) {
@@ -125,6 +127,10 @@ func (s Stop) takeCorrection(v watchlist.VerdictStep, now int64) {
 
 // TakeMeasure adds a measure that CheckMeasure allows on the first record. It reports false for a mere repetition.
 func (s Stop) TakeMeasure(f watchlist.FollowUp) bool {
+	if f.IsReview() {
+		s.takeReview(f, f.At)
+		return true
+	}
 	others := s.listReached(f)
 	if !addMeasure(s[0].Record, f) {
 		return false
@@ -137,10 +143,13 @@ func (s Stop) TakeMeasure(f watchlist.FollowUp) bool {
 // listReached returns the other leads on which a measure is recorded too, so that each warrant's owner and court file have it.
 func (s Stop) listReached(f watchlist.FollowUp) (others Stop) {
 	f.OwnerAgreed = false // One owner does not speak for another.
+	f.OrderedBy = ""      // Custody on somebody's word reaches only the hits.
 	for _, l := range s[1:] {
 		isReached := IsHeld(l.Record) || KeepsTraveller(l.Record)
 		if IsCustody(f.Measure) {
-			isReached = CheckMeasure(l.Record, l.Alert, f) == "" && !isHandedOver(l.Record)
+			// A further handover must not pass for having told the authority of another record's news.
+			movesOn := f.Recipient != "" && !mustTellAuthority(l.Record)
+			isReached = CheckMeasure(l.Record, l.Alert, f) == "" && (!isHandedOver(l.Record) || movesOn)
 		}
 		if isReached && l.Record.Stop.ID != "" && len(l.Record.FollowUps) < watchlist.MaxFollowUps {
 			others = append(others, l)

@@ -57,6 +57,8 @@ type Instruction struct {
 	Verdicts   []watchlist.Verdict
 	// CanPrint tells that there is a handover page, and CanClear that the traveller can be given a clearance.
 	CanPrint, CanClear bool
+	// TakesEscape tells that an escape may be recorded, and TakesWord that any measure may, with the name of whoever ordered it.
+	TakesEscape, TakesWord bool
 }
 
 // Instruct returns the instruction for a refreshed record. A caller that has only a stored record passes the zero Alert.
@@ -120,6 +122,12 @@ func (next *Instruction) askToConfirm(why watchlist.Advice) {
 	if next.Ended == "" && next.Order != OrderNone && next.Order != OrderRelease {
 		next.Notice = joinAdvice(next.Notice, why)
 	}
+}
+
+// OfferUnordered adds what a refreshed record takes without an order.
+func (next *Instruction) OfferUnordered(a *watchlist.Adjudication, isCutOff bool) {
+	next.TakesEscape = takesEscape(a)
+	next.TakesWord = isCutOff && TakesWord(a)
 }
 
 // NoteNotAppointed adapts an instruction to a supervisor of an edge post whom the home does not let decide.

@@ -44,7 +44,7 @@ func Knows(a *watchlist.Adjudication, f *watchlist.Finding) bool {
 	case f.Step != nil:
 		return a.Knows(f.Step.ID)
 	case f.Measure != nil:
-		return slices.ContainsFunc(a.FollowUps, func(x watchlist.FollowUp) bool { return x.ID == f.Measure.ID })
+		return knowsMeasure(a, f.Measure.ID)
 	}
 	return true
 }
@@ -197,7 +197,8 @@ func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowU
 
 // isSameMeasure reports whether the cluster has taken a measure that its node has kept too, because the leader's answer got lost.
 func isSameMeasure(taken, kept watchlist.FollowUp) bool {
-	return taken.ID == "" && taken.Measure == kept.Measure && taken.By == kept.By && taken.OwnerAgreed == kept.OwnerAgreed
+	saysSame := taken.Measure == kept.Measure && taken.OwnerAgreed == kept.OwnerAgreed && taken.MeasureDetails == kept.MeasureDetails
+	return taken.ID == "" && taken.By == kept.By && saysSame
 }
 
 func explainConflict(a *watchlist.Adjudication) watchlist.Conflict {

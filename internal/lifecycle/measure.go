@@ -22,6 +22,10 @@ func CheckMeasure(a *watchlist.Adjudication, alert Alert, f watchlist.FollowUp) 
 	isListed := slices.Contains(listOrderedMeasures(a, alert), f.Measure)
 	lacksOwner := needsOwner(a, alert) && !f.OwnerAgreed
 	switch {
+	case f.IsReview():
+		return checkReview(a, f)
+	case f.Escaped, f.OrderedBy != "":
+		return checkUnordered(a, f)
 	case f.ByFirstLine && f.Measure == watchlist.MeasureReleased && !IsFreeToGo(a):
 		return NotAllowed
 	case isListed && !lacksOwner, f.Measure == watchlist.MeasureReleased && takesRelease(a):
@@ -36,9 +40,25 @@ func CheckMeasure(a *watchlist.Adjudication, alert Alert, f watchlist.FollowUp) 
 	return NotAllowed
 }
 
+// checkUnordered checks an escape, or a measure on somebody's word. Neither needs a hit, but the record must keep the traveller.
+func checkUnordered(a *watchlist.Adjudication, f watchlist.FollowUp) Refusal {
+	last := findLastFollowUp(a)
+	isRepeated := last.Measure == f.Measure && FindMeasure(a) == f.Measure && last.MeasureDetails == f.MeasureDetails
+	if isRepeated || (f.Escaped && takesEscape(a)) || (!f.Escaped && TakesWord(a)) {
+		return ""
+	}
+	return NotAllowed
+}
+
+func takesEscape(a *watchlist.Adjudication) bool { return KeepsTraveller(a) && takesRelease(a) }
+
+// TakesWord reports whether a post that is cut off can record on a refreshed record what it did on somebody's word.
+func TakesWord(a *watchlist.Adjudication) bool { return IsAtPost(a) && takesRelease(a) }
+
 // addMeasure adds a measure to one record. It reports false for a mere repetition, which changes nothing.
 func addMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) bool {
-	isRepeated := a.LastMeasure() == f.Measure && FindMeasure(a) == f.Measure
+	hasNewRecipient := f.Recipient != "" && f.Recipient != findLastFollowUp(a).Recipient
+	isRepeated := a.LastMeasure() == f.Measure && FindMeasure(a) == f.Measure && !hasNewRecipient
 	if isRepeated && (StateOf(a) != HandedOver || !mustTellAuthority(a)) {
 		return false
 	}
@@ -160,7 +180,8 @@ func findLastFollowUp(a *watchlist.Adjudication) watchlist.FollowUp {
 func FindArrest(a *watchlist.Adjudication) (arrest watchlist.Arrest, ok bool) {
 	last := findLastFollowUp(a)
 	arrest = watchlist.Arrest{Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Measure: last.Measure, At: last.At}
-	return arrest, !isDismissed(a) && !a.Document && isInCustody(a)
+	isOnMereWord := last.OrderedBy != "" && a.Status != watchlist.VerdictConfirmed
+	return arrest, !isDismissed(a) && !a.Document && isInCustody(a) && !isOnMereWord
 }
 
 // AwaitsOwner reports whether the owner still has to act on an arrest: end the entry, or keep it by a new assessment.

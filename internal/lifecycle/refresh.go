@@ -19,6 +19,7 @@ type Summary struct {
 	state           State
 	status          watchlist.Verdict
 	steps, measures int
+	reviews         int
 	awaits          bool
 	awaitsSearch    bool
 	isVoided        bool
@@ -35,7 +36,7 @@ type Summary struct {
 // Summarise returns the summary of a record.
 func Summarise(a *watchlist.Adjudication) Summary {
 	return Summary{
-		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), awaits: a.Awaits,
+		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), reviews: len(a.Reviews), awaits: a.Awaits,
 		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
 		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
 	}

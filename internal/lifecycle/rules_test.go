@@ -97,6 +97,7 @@ func (x *explorer) advance(w *world, e event) bool {
 		j.checkNoWrongRelease()
 		j.checkNoWrongArrest()
 		j.checkThePastStays()
+		j.checkCustodyIsTold()
 		j.checkDoubtsGoToTheOwner()
 	}
 	return true
@@ -200,6 +201,19 @@ func (j *judge) checkThePastStays() {
 			}
 			j.require(j.stop.Has(isHit), "a later change has destroyed the hit of a handover")
 		}
+	}
+}
+
+func (j *judge) checkCustodyIsTold() {
+	j.require(FindMeasure(j.from.Record) == j.measure, "he is not where he was left")
+	hasRecipient := j.stop.Has(func(a *watchlist.Adjudication) bool { return findLastFollowUp(a).Recipient == j.recipient })
+	j.require(j.recipient == "" || hasRecipient, "nobody knows who has him")
+	j.require(j.errors == 0 || j.stop.Has(func(a *watchlist.Adjudication) bool { return len(a.Reviews) > 0 }), "an error has left no trace")
+	for _, l := range j.stop {
+		j.require(!l.Record.NeedsReview() || FindAttention(l.Record, l.Record.ChangedAt) != "", "nobody is asked for the review")
+	}
+	if IsCustody(j.measure) && j.stop.Has(KeepsTraveller) {
+		j.require(j.stop.Has(takesEscape), "an escape can't be recorded")
 	}
 }
 

@@ -10,11 +10,13 @@ import (
 // The second line compares a listed person once. A verdict on one lead also counts on the stop's other leads on that person: his
 // linked warrants, and the same entry in another search. It counts there only as long as it stands where it was given.
 
-// speaksFor reports whether a comparison with a lead's entry says anything of another lead. A mistaken entry may describe anybody.
+// speaksFor reports whether a comparison with a lead's entry says anything of another lead.
 func (l *Lead) speaksFor(other *Lead) bool {
-	if l == other || len(other.Record.Steps) == 0 {
-		return false
-	}
+	return l != other && len(other.Record.Steps) > 0 && l.DescribesPersonOf(other)
+}
+
+// DescribesPersonOf reports whether a lead's entry describes the listed person of another lead. A mistaken entry may describe anybody.
+func (l *Lead) DescribesPersonOf(other *Lead) bool {
 	if l.Record.EntryID() == other.Record.EntryID() {
 		return true
 	}
@@ -71,6 +73,9 @@ func (s Stop) voidShared(now int64) {
 
 func (s Stop) checkShared(l *Lead, now int64) {
 	for _, v := range l.Record.Confirmations() {
+		if s.restsOnLostPhoto(l, v) {
+			doubtIdentity(l.Record, now)
+		}
 		from := s.find(v.GivenOn)
 		if v.GivenOn == "" || from == nil {
 			continue
@@ -84,6 +89,22 @@ func (s Stop) checkShared(l *Lead, now int64) {
 		}
 	}
 	refresh(l.Record, l.Alert, now)
+}
+
+// restsOnLostPhoto reports whether faces were compared on a lead without a photo, with that of a warrant which no longer speaks for it.
+func (s Stop) restsOnLostPhoto(l *Lead, v watchlist.VerdictStep) bool {
+	if !l.Record.BorrowsPhotos || hasPhoto(l.Record.Compared) || !slices.Contains(v.Grounds, watchlist.GroundFace) {
+		return false
+	}
+	return slices.ContainsFunc(s, func(lender *Lead) bool {
+		a := lender.Record
+		i := slices.IndexFunc(a.Steps, func(x watchlist.VerdictStep) bool { return x.ID == v.ID && x.GivenOn == l.Record.ID })
+		return i >= 0 && hasPhoto(a.Compared) && (a.Steps[i].Void || !lender.speaksFor(l) || lender.Alert.Contradicts(a.Compared))
+	})
+}
+
+func hasPhoto(e *watchlist.Entry) bool {
+	return e != nil && slices.ContainsFunc(e.Faces, func(f watchlist.Face) bool { return f.Photo != "" })
 }
 
 // shareDismissal rules the traveller out on the undecided leads on the same person, once the second line has on the first lead.

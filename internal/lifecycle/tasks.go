@@ -9,8 +9,8 @@ import (
 // closeAfterCall is how long after a post's "we have him" an owner may still close the alert on that word, in milliseconds.
 const closeAfterCall int64 = 72 * 3600 * 1000
 
-// RuledOut notes that a traveller whom the owner may take for the wanted person was another, or could not be identified. It holds
-// nothing of the traveller.
+// RuledOut notes that a traveller whom the owner may take for the wanted person was another, could not be identified, or is free again.
+// It holds nothing of the traveller.
 type RuledOut struct {
 	Entry watchlist.EntryID `cbor:"1,keyasint"`
 	// Record is the record or the partner's hit report.
@@ -20,6 +20,14 @@ type RuledOut struct {
 	// At is when the owner's cluster learned it, in Unix milliseconds.
 	At         int64 `cbor:"5,keyasint"`
 	HadCustody bool  `cbor:"6,keyasint,omitempty"`
+	// IsFree tells that he was confirmed, and has been released or has Escaped.
+	IsFree  bool `cbor:"7,keyasint,omitempty"`
+	Escaped bool `cbor:"8,keyasint,omitempty"`
+}
+
+// IsFreeAgain reports whether the person of a hit was released or has escaped.
+func IsFreeAgain(a *watchlist.Adjudication) bool {
+	return a.Status == watchlist.VerdictConfirmed && FindMeasure(a) == watchlist.MeasureReleased
 }
 
 // IsRuledOut reports whether a person has closed a referral without a hit. A lead that its officer dismissed at once stopped nobody.
@@ -37,7 +45,12 @@ func IsNoHit(v watchlist.Verdict) bool {
 // NeedsRelisting reports whether the alert may have been closed as executed on this traveller. arrests are those that stand on it.
 func (r *RuledOut) NeedsRelisting(alert Alert, arrests []watchlist.Arrest, now int64) bool {
 	// An arrest of long ago says nothing of whom the owner meant.
-	hasPrisoner := slices.ContainsFunc(arrests, func(x watchlist.Arrest) bool { return !r.HadCustody || x.At > r.At-watchlist.WatchHit })
+	hasPrisoner := slices.ContainsFunc(arrests, func(x watchlist.Arrest) bool {
+		if r.Escaped {
+			return x.At > r.At
+		}
+		return (!r.HadCustody && !r.IsFree) || x.At > r.At-watchlist.WatchHit
+	})
 	return alert.End.Kind == watchlist.EndExecuted && !hasPrisoner && !r.IsObsolete(alert, now)
 }
 
@@ -128,6 +141,7 @@ func NoteLastWord(a *watchlist.Adjudication, alert Alert, now int64) {
 // IsWarrantOfStop reports whether a handover page may name the alert of a refreshed record. It never names a discreet one, a mere
 // namesake's, or one that was ruled out.
 func IsWarrantOfStop(a *watchlist.Adjudication) bool {
-	isDiscreet := a.Encounter.Discreet || findAction(a) == watchlist.ActionDiscreetCheck
+	isMinor := a.Compared != nil && a.Compared.Minor(a.Encounter.At)
+	isDiscreet := (a.Encounter.Discreet && !isMinor) || findAction(a) == watchlist.ActionDiscreetCheck
 	return !isDiscreet && !a.Document && !a.IsConcealed() && !isDismissed(a)
 }

@@ -236,6 +236,16 @@ var (
 		English:    "The person was handed over to an authority.",
 		Portuguese: "A pessoa foi entregue a uma autoridade.",
 	}
+	stillHoldsAdvice = watchlist.Advice{
+		French:     "Le signalement vaut encore : appelez le service signalant avant d'agir.",
+		English:    "The alert still holds: call its owner before you act.",
+		Portuguese: "A indicação ainda vale: ligue ao serviço emissor antes de agir.",
+	}
+	escapedAdvice = watchlist.Advice{
+		French:     "La personne s'est évadée : prévenez le service signalant.",
+		English:    "The person has escaped: tell the owner of the alert.",
+		Portuguese: "A pessoa evadiu-se: avise o serviço emissor.",
+	}
 	closedAdvice = watchlist.Advice{
 		French:     "Ce dossier est clos.",
 		English:    "This record is closed.",

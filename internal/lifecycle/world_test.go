@@ -109,6 +109,7 @@ func (s *site) store(stop Stop) {
 func (w *world) take(s *site, f watchlist.Finding) bool {
 	id := watchlist.AdjudicationID(string(f.Encounter.Query) + string(f.Encounter.Entry))
 	a := watchlist.Adjudication{ID: id, Encounter: f.Encounter, Action: watchlist.ActionArrest, Status: watchlist.VerdictPossible}
+	a.BorrowsPhotos = true
 	if i := s.findPlace(id); i >= 0 {
 		a = s.records[i]
 	}
@@ -133,7 +134,10 @@ func (w *world) take(s *site, f watchlist.Finding) bool {
 }
 
 func (w *world) makeStep(role int, verdict watchlist.Verdict) *watchlist.VerdictStep {
-	return &watchlist.VerdictStep{ID: fmt.Sprint(w.now), Verdict: verdict, By: string(roles[role]), Role: roles[role], At: w.now}
+	return &watchlist.VerdictStep{
+		ID: fmt.Sprint(w.now), Verdict: verdict, By: string(roles[role]), Role: roles[role], At: w.now,
+		Grounds: []watchlist.Ground{watchlist.GroundFace},
+	}
 }
 
 // refer refers a traveller's lead of a search. It joins his stop if he has one.
@@ -159,14 +163,37 @@ func (w *world) giveVerdict(traveller, alert, role int, verdict watchlist.Verdic
 	return w.take(s, f)
 }
 
-func (w *world) takeMeasure(traveller, alert int, measure watchlist.Measure) bool {
+func (w *world) takeMeasure(traveller, alert int, m watchlist.FollowUp) bool {
 	s := w.findSite(traveller)
 	a := s.findRecord(traveller, alert)
-	if a == nil || FindMeasure(a) == measure {
+	if a == nil || (m.OrderedBy != "" && (s != &w.post || a.Status == watchlist.VerdictConfirmed)) {
 		return false
 	}
+	isSecond := m.Recipient == secondRecipient
+	if (FindMeasure(a) == m.Measure) != isSecond || (isSecond && findLastFollowUp(a).Recipient == m.Recipient) {
+		return false
+	}
+	m.OwnerAgreed = IsInDoubt(a) && IsCustody(m.Measure)
+	return w.recordMeasure(s, a, m)
+}
+
+// retractMeasure marks the traveller's last measure as an error, if the record has it.
+func (w *world) retractMeasure(traveller, alert int) bool {
+	s := w.findSite(traveller)
+	a := s.findRecord(traveller, alert)
+	if a == nil {
+		return false
+	}
+	last := findLastFollowUp(a)
+	isOvertaken := w.readStop(s, *a, "").Has(func(other *watchlist.Adjudication) bool { return findLastFollowUp(other).At > last.At })
+	m := watchlist.FollowUp{Measure: last.Measure}
+	m.Review = watchlist.MeasureReview{ID: last.ID, At: last.At, Error: "a slip"}
+	return !isOvertaken && w.recordMeasure(s, a, m)
+}
+
+func (w *world) recordMeasure(s *site, a *watchlist.Adjudication, m watchlist.FollowUp) bool {
 	stop := w.readStop(s, *a, "")
-	m := watchlist.FollowUp{Measure: measure, At: w.now, OwnerAgreed: IsInDoubt(a) && IsCustody(measure)}
+	m.At = w.now
 	if CheckMeasure(a, stop[0].Alert, m) != "" {
 		return false
 	}

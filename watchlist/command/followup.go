@@ -8,4 +8,9 @@ type FollowUpAdd struct {
 	Measure      watchlist.Measure        `cbor:"2,keyasint"`
 	// OwnerAgreed tells that the owner of the alert was called and asks for the measure.
 	OwnerAgreed bool `cbor:"3,keyasint,omitempty"`
+	// Details needs CustodyReader.
+	Details watchlist.MeasureDetails `cbor:"4,keyasint,omitzero"`
 }
+
+// CustodyReader is the feature level from which a measure has details and can be reviewed, and a record says if it is an exercise.
+const CustodyReader uint16 = 12

@@ -63,6 +63,7 @@ func fieldsReader(b Body) uint16 {
 	case Adjudicate:
 		for _, f := range v.Findings {
 			least = max(least, since(f.Basis != nil || f.Measure != nil, LifecycleReader), since(f.NeedsStops(), StopsReader))
+			least = max(least, since(f.Measure != nil && f.Measure.HasDetails(), CustodyReader))
 		}
 	case FeedTick:
 		return since(v.Contacts != nil, StopsReader)
@@ -85,7 +86,7 @@ func fieldsReader(b Body) uint16 {
 	case TheftReport:
 		return since(v.Posts != nil, LifecycleReader)
 	case FollowUpAdd:
-		return since(v.OwnerAgreed, LifecycleReader)
+		return max(since(v.OwnerAgreed, LifecycleReader), since(v.Details.HasDetails(), CustodyReader))
 	case Acknowledge:
 		return since(v.RevokesClearance, LifecycleReader)
 	case WebhooksTaken:

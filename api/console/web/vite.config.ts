@@ -30,6 +30,9 @@ export default defineConfig({
       input: ['index.html', 'docs.html'],
       // What the first screen needs compresses better in a few files than in twenty.
       output: {
+        // The first screen lists the names of all other files, and a hash does not compress.
+        chunkFileNames: 'assets/[name]-[hash:7].js',
+        assetFileNames: 'assets/[name]-[hash:6][extname]',
         codeSplitting: {
           groups: [
             { name: 'libraries', tags: ['$initial'], test: /node_modules|\/src\/theme\.ts/, priority: 1 },

@@ -26,7 +26,7 @@ func (fl *Filter) markArrests(candidates []gen.Candidate) {
 		last := slices.MaxFunc(arrests, func(a, b watchlist.Arrest) int { return cmp.Compare(a.At, b.At) })
 		candidates[i].Arrest = gen.Arrest{
 			At: wire.TimeAt(last.At), Country: string(last.Record.Origin()), Post: last.Post,
-			Notice: wire.AdviceOut(lifecycle.AdviseOnArrest(last)),
+			Notice: wire.AdviceOut(lifecycle.AdviseOnArrest(last, candidates[i].Status == gen.EntryStatusActive)),
 		}
 	}
 }

@@ -20,6 +20,11 @@ var (
 		En: "An officer records a release only when it is ordered. Call the second line.",
 		Pt: "Um agente só regista uma libertação quando esta é ordenada. Ligue à segunda linha.",
 	}
+	linkedAdvice = gen.Advice{
+		Fr: "La liaison fonctionne : demandez à la deuxième ligne de noter elle-même sa décision.",
+		En: "The link is up: ask the second line to record its decision itself.",
+		Pt: "A ligação funciona: peça à segunda linha que registe ela própria a decisão.",
+	}
 	clearingCutOffAdvice = gen.Advice{
 		Fr: "Sans liaison avec le centre, on ne peut ni mémoriser ni oublier un voyageur écarté. Recommencez au retour de la liaison.",
 		En: "Without a link to the centre, no clearance can be given or revoked. Do that when the link is back.",
@@ -112,12 +117,12 @@ func (rs *Records) RequireTravellerAtDesk(c *request.Call, a watchlist.Adjudicat
 	return nil
 }
 
-// RequireMeasure refuses a measure on a refreshed record if it is not the caller's to record.
-func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, alert lifecycle.Alert, m watchlist.Measure) error {
-	if err := rs.RequireOwnPost(c, a, alert); err != nil {
-		return err
+// RequireMeasure refuses a measure on a refreshed record if it is not the caller's to record. RequireOwnPost goes first.
+func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, f watchlist.FollowUp) error {
+	if f.OrderedBy != "" && !rs.IsCutOff(a.Local.Unsent, a.ChangedAt) {
+		return &request.Error{Code: "measure_not_allowed", Detail: linkedAdvice.En, Advice: linkedAdvice}
 	}
-	isUnordered := m == watchlist.MeasureReleased && (!lifecycle.IsFreeToGo(a) || lifecycle.AwaitsSearch(a))
+	isUnordered := f.Measure == watchlist.MeasureReleased && !f.HasDetails() && (!lifecycle.IsFreeToGo(a) || lifecycle.AwaitsSearch(a))
 	switch {
 	case !rs.IsFirstLine(c), rs.HasStops() && !isUnordered:
 	case c.Caller.Role.SecondLine():
@@ -128,7 +133,7 @@ func (rs *Records) RequireMeasure(c *request.Call, a *watchlist.Adjudication, al
 		return request.FailDetail("forbidden",
 			"An officer records measures once every node and the post's home run the new version. Until then, ask the second line.")
 	}
-	if m == watchlist.MeasureArrested {
+	if f.Measure == watchlist.MeasureArrested && !f.IsReview() {
 		return nil // Every other measure ends the stop.
 	}
 	return rs.RequireWholeStop(c, a)
@@ -140,9 +145,17 @@ func (rs *Records) offerMeasures(c *request.Call, next *lifecycle.Instruction, a
 		return
 	}
 	full := lifecycle.Instruct(a, alert)
-	next.CanPrint = full.CanPrint
+	next.CanPrint = full.CanPrint && !a.IsConcealed()
+	rs.offerUnordered(next, a)
 	if rs.HasStops() {
 		next.Measures, next.NeedsOwner = full.ListFirstLineMeasures(), full.NeedsOwner
+	}
+}
+
+// offerUnordered adds the escape and the measures on somebody's word to an instruction, once the cluster takes them.
+func (rs *Records) offerUnordered(next *lifecycle.Instruction, a *watchlist.Adjudication) {
+	if lifecycle.KeepsTraveller(a) && rs.HasCustody() {
+		next.OfferUnordered(a, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -35,7 +36,7 @@ type receipt struct {
 	Shown []receiptItem
 }
 
-// receiptItem is one candidate. An item without a band names the entry into which the first item's entry was merged.
+// receiptItem is one candidate. An item without a band names another entry of the first item's person: a merged or a linked one.
 type receiptItem struct {
 	_         struct{} `cbor:",toarray"`
 	Entry     watchlist.EntryID
@@ -120,13 +121,19 @@ func (rc *Receipts) markAudience(c *request.Call, r *receipt, l *watchlist.Lead)
 }
 
 // Reissue seals a new receipt for the caller's own referral, so that the caller can compare and confirm long after the search.
-// revision is the one that the caller is shown now.
-func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral, revision uint64) (string, error) {
+// revision is the one that the caller is shown now, and view has the photos that it may look at, or is nil.
+func (rc *Receipts) Reissue(c *request.Call, r *watchlist.Referral, revision uint64, view *gen.StopView) (string, error) {
 	d := &r.Details
 	again := rc.newReceipt(c, &watchlist.Lead{Query: d.Query, Stamp: watchlist.ListStamp{Node: d.Node}})
 	again.Shown = []receiptItem{{Entry: cmp.Or(r.State.MergedFrom, r.Entry), Revision: revision, Band: d.Band}}
 	if r.State.MergedFrom != "" {
 		again.Shown = append(again.Shown, receiptItem{Entry: r.Entry})
+	}
+	for _, photo := range cmp.Or(view, new(gen.StopView)).Photos {
+		entry := watchlist.EntryID(photo.EntryId)
+		if !slices.ContainsFunc(again.Shown, func(item receiptItem) bool { return item.Entry == entry }) {
+			again.Shown = append(again.Shown, receiptItem{Entry: entry})
+		}
 	}
 	return rc.sealReceipt(again)
 }

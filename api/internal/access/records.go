@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -21,6 +22,7 @@ type Records struct {
 	Adjudications backend.AdjudicationReader
 	Reports       backend.ReportReader
 	Accounts      auth.Accounts
+	Disclosures   backend.Disclosures
 	// Thefts and Local may be nil.
 	Thefts backend.Thefts
 	Local  backend.LocalRecords
@@ -41,7 +43,10 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out, isDocument := wire.AdjudicationOut(a), a.Document
 	c.RecordSubject(a.EntryID(), isDocument)
 	next := rs.instructSecondLine(c, v, &a, alert)
-	out.Stop = rs.DescribeStop(c, v, stop)
+	out.Stop, out.View = rs.DescribeStop(c, v, stop), rs.ViewOnScreen(c, v, stop)
+	if e := cmp.Or(alert.Entry, a.Compared); e != nil {
+		out.Minor = a.Encounter.Discreet && isWithheldForAge(&a, e)
+	}
 	if c.Caller.Role.SecondLine() {
 		out.CannotClear = rs.explainNoClearing(c, v, alert.Entry)
 	}
@@ -65,10 +70,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 		out.Steps[i].ByLogin = rs.FindLogin(out.Steps[i].By)
 	}
 	for _, f := range a.FollowUps {
-		out.FollowUps = append(out.FollowUps, gen.FollowUp{
-			Measure: gen.Measure(f.Measure), By: f.By, ByLogin: rs.FindLogin(f.By), At: wire.TimeAt(f.At), OwnerAgreed: f.OwnerAgreed,
-			Kept: f.ID != "",
-		})
+		out.FollowUps = append(out.FollowUps, wire.FollowUpOut(f, rs.FindLogin))
 	}
 	return out
 }
@@ -80,6 +82,7 @@ func (rs *Records) instructSecondLine(
 	next := lifecycle.Instruct(a, alert)
 	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == gen.Advice{}
 	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
+	rs.offerUnordered(&next, a)
 	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
 		asOfficer := next.ListFirstLineMeasures()
 		next.NoteNotAppointed()

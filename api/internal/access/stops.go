@@ -18,6 +18,12 @@ func (rs *Records) HasStops() bool {
 	return ok && local.HasStops()
 }
 
+// HasCustody reports whether that cluster also takes the details of measures.
+func (rs *Records) HasCustody() bool {
+	local, ok := rs.Local.(interface{ HasCustody() bool })
+	return ok && local.HasCustody()
+}
+
 // ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
 // mark the record, so it also works while the node is cut off and during an upgrade.
 func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
@@ -47,7 +53,7 @@ func (rs *Records) Refresh(a *watchlist.Adjudication) lifecycle.Alert { return r
 // DescribeStop converts a refreshed stop for a reader of its first record. It returns nil if nobody was stopped.
 func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.Stop) *gen.TravellerStop {
 	a, now := stop[0].Record, rs.Now().UnixMilli()
-	visible := slices.DeleteFunc(slices.Clone(stop), func(l *lifecycle.Lead) bool { return l != stop[0] && rs.hidesLead(c, v, l) })
+	visible := rs.listVisibleLeads(c, v, stop)
 	if lifecycle.IsDiscreet(a) || !visible.Has(lifecycle.WasPassedOn) {
 		return nil
 	}
@@ -66,6 +72,10 @@ func (rs *Records) DescribeStop(c *request.Call, v Visibility, stop lifecycle.St
 		}
 	}
 	return out
+}
+
+func (rs *Records) listVisibleLeads(c *request.Call, v Visibility, stop lifecycle.Stop) lifecycle.Stop {
+	return slices.DeleteFunc(slices.Clone(stop), func(l *lifecycle.Lead) bool { return l != stop[0] && rs.hidesLead(c, v, l) })
 }
 
 // hidesLead reports whether a reader must not learn of another lead of a stop.

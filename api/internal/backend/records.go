@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -100,6 +101,8 @@ type JournalDisclosure struct {
 type Disclosure struct {
 	Record                watchlist.Adjudication
 	By, Recipient, Reason string
+	// View is the record's stop, without the alerts that may be about other persons.
+	View stopview.View
 }
 
 // Handovers prepares a hit for the people who decide on it and for those who take the person over.
@@ -119,6 +122,8 @@ type Handover struct {
 	Changed bool
 	// Warrants are the other alerts of the record's stop.
 	Warrants []Warrant
+	// View is the whole stop, as the caller may see it.
+	View stopview.View
 }
 
 // Warrant is a record, with what the caller may see of its entry or nil.

@@ -26,7 +26,6 @@ type Handler struct {
 	Webhooks      backend.Webhooks
 	AuditReader   backend.AuditReader
 	Cluster       backend.ClusterInfo
-	Disclosures   backend.Disclosures
 	Handovers     backend.Handovers
 	Corrections   backend.Corrections
 	Releases      *ReleaseSearcher

@@ -3,7 +3,6 @@ package hits
 import (
 	"bytes"
 	"context"
-	"errors"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
@@ -11,8 +10,8 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
-	"vigie/watchlist/sharing"
 )
 
 // handoverPolicy lets the page have its own styles and embedded photos, and nothing else.
@@ -38,83 +37,27 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 		return nil, request.FailDetail("not_found", "This server makes no handover pages.")
 	case h.Records.IsAboutDocument(&a):
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
-	case a.Status != watchlist.VerdictConfirmed && !wasHandedOver:
+	case a.Status != watchlist.VerdictConfirmed && !wasHandedOver, a.IsConcealed() && !c.Caller.Role.SecondLine():
 		return nil, request.FailDetail("not_confirmed", "Only a confirmed hit is handed over: decide first.")
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.EntryID()}
-	entry, err := h.addDisclosed(lifecycle.DescribeCompared(&a, alert))
-	if err == nil {
-		entry, err = h.limitEntry(c, entry)
+	if err := h.Records.RequireWholeStop(c, &a); err != nil { // The page must not lack an alert that keeps the traveller.
+		return nil, err
 	}
+	view, err := h.Records.ViewOnPaper(c, h.Records.ReadStop(&a), func(*lifecycle.Lead) bool { return true })
 	if err != nil {
 		return nil, err
 	}
-	warrants, err := h.listOtherWarrants(c, &a)
-	if err != nil {
-		return nil, err
-	}
-	lifecycle.NoteLastWord(&a, alert, h.Now().UnixMilli())
+	own := view.Warrants[0]
 	page, err := h.Handovers.MakePage(ctx, backend.Handover{
-		Record: a, Entry: entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
-		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != entry.Revision, Warrants: warrants,
+		Record: own.Record, Entry: own.Entry, By: c.Caller.ID, Recipient: req.Params.Recipient, Language: string(req.Params.Language),
+		Changed: alert.Ended == "" && alert.Entry != nil && alert.Entry.Revision != own.Entry.Revision, View: view,
+		Warrants: wire.Map(view.Warrants[1:], func(l stopview.Lead) backend.Warrant {
+			return backend.Warrant{Record: l.Record, Entry: l.Entry}
+		}),
 	})
 	c.Headers["Content-Security-Policy"] = handoverPolicy
 	return gen.GetHandover200TexthtmlResponse{Body: bytes.NewReader(page), ContentLength: int64(len(page))}, err
-}
-
-// addDisclosed returns an entry, which may be nil, with the photos that its owner has disclosed of that very revision.
-func (h *Handler) addDisclosed(e *watchlist.Entry) (*watchlist.Entry, error) {
-	if e == nil {
-		return nil, nil
-	}
-	parts, err := h.Disclosures.Disclosed(e.ID)
-	for _, p := range parts {
-		if p.Group == sharing.Photo && p.Entry.Revision == e.Revision {
-			e = e.Clone()
-			e.Faces = p.Entry.Faces
-		}
-	}
-	return e, err
-}
-
-// listOtherWarrants returns the other alerts of a record's stop, except discreet ones and those that are about somebody else.
-// It fails if the page would lack one that keeps the traveller.
-func (h *Handler) listOtherWarrants(c *request.Call, a *watchlist.Adjudication) (warrants []backend.Warrant, _ error) {
-	if err := h.Records.RequireWholeStop(c, a); err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(c)
-	if err != nil {
-		return nil, err
-	}
-	places := map[watchlist.EntryID]int{}
-	for _, id := range a.Siblings {
-		other, err := h.Adjudications.Adjudication(id)
-		if errors.Is(err, watchlist.ErrNotFound) {
-			continue
-		} else if err != nil {
-			return nil, err
-		}
-		alert := h.Records.Refresh(&other)
-		if other.EntryID() == a.EntryID() || !lifecycle.IsWarrantOfStop(&other) || h.Access.HidesRecord(v, &other) {
-			continue
-		}
-		lifecycle.NoteLastWord(&other, alert, h.Now().UnixMilli())
-		entry, err := h.limitEntry(c, lifecycle.DescribeCompared(&other, alert))
-		if err != nil {
-			return nil, err
-		}
-		warrant := backend.Warrant{Record: other, Entry: entry}
-		// A second search gives a second record on the same alert.
-		if place, isListed := places[other.EntryID()]; !isListed {
-			places[other.EntryID()] = len(warrants)
-			warrants = append(warrants, warrant)
-			c.RecordSubject(other.EntryID(), false)
-		} else if other.Status == watchlist.VerdictConfirmed {
-			warrants[place] = warrant
-		}
-	}
-	return warrants, nil
 }
 
 // limitEntry returns what the caller's service may see of an entry, which may be nil. As in a lead, the core is always shown.

@@ -87,7 +87,7 @@ func (h *Handler) keepMeasure(
 	stop := h.Records.GatherStop(&a)
 	m := watchlist.FollowUp{
 		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: stop.DateNext(h.Now().UnixMilli()),
-		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c),
+		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c), MeasureDetails: add.Details,
 	}
 	m.ID, err = h.DeriveID(c, i, "measure")
 	if err != nil {

@@ -25,11 +25,20 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 	c.Event.Query = a.Encounter.Query
 	c.RecordSubject(a.EntryID(), a.Document)
 	next := lifecycle.Instruct(&a, alert)
-	f := watchlist.FollowUp{Measure: watchlist.Measure(req.Body.Measure)}
+	if err := h.Records.RequireOwnPost(c, &a, alert); err != nil {
+		return nil, err
+	}
+	f, err := h.readMeasure(c, &a, req.Body)
+	if err != nil {
+		return nil, err
+	}
 	hasOwnersWord := req.Body.ValidityChecked && f.Measure != watchlist.MeasureReleased
 	f.OwnerAgreed = hasOwnersWord && next.NeedsOwner
-	if err := h.Records.RequireMeasure(c, &a, alert, f.Measure); err != nil {
+	if err := h.Records.RequireMeasure(c, &a, f); err != nil {
 		return nil, err
+	}
+	if isReviewedAlready(&a, f) {
+		return gen.AddFollowUp200JSONResponse{Id: req.Adjudication, Index: int64(a.Index), Replayed: true}, nil
 	}
 	f.ByFirstLine = h.Records.IsFirstLine(c)
 	// Only this node knows of its provisional entries and of a doubt about its clock, so it checks before the state machine does.
@@ -40,6 +49,7 @@ func (h *Handler) AddFollowUp(ctx context.Context, req gen.AddFollowUpRequestObj
 		c.Event.Changes = append(c.Event.Changes, "validity_checked")
 	}
 	add := command.FollowUpAdd{Adjudication: a.ID, Measure: f.Measure, OwnerAgreed: f.OwnerAgreed && lifecycle.IsInDoubt(&a)}
+	add.Details = f.MeasureDetails
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, req.Body)
 	r, err := h.proposeInOrder(ctx, a.ID, idem, add)
 	if err != nil && request.IsRetryable(err) && h.Records.DecidesAlone() {
@@ -83,6 +93,9 @@ func checkMeasure(a *watchlist.Adjudication, alert lifecycle.Alert, f watchlist.
 	case lifecycle.NotConfirmed:
 		return request.FailDetail(string(refusal), notConfirmedDetail)
 	default:
+		if f.IsReview() {
+			return request.FailDetail(string(refusal), refusedReviewDetail)
+		}
 		return &request.Error{Code: string(refusal), Advice: wire.AdviceOut(lifecycle.Instruct(a, alert).Advice)}
 	}
 }

@@ -28,7 +28,7 @@ type ownerStop struct {
 func newOwnerStop(x watchlist.Arrest, alert lifecycle.Alert) ownerStop {
 	stop := ownerStop{alert: alert, Stop: gen.Stop{
 		Id: string(x.Record), EntryId: string(alert.ID), Post: x.Post,
-		At: wire.TimeAt(x.At), Since: wire.TimeAt(x.At), Erased: alert.Entry == nil,
+		At: wire.TimeAt(x.At), Since: wire.TimeAt(x.At), Erased: alert.Entry == nil, Specimen: alert.Entry != nil && alert.Entry.Specimen,
 	}}
 	// A release from before the record was opened again says nothing of where the traveller is now.
 	if lifecycle.IsCustody(x.Measure) {
@@ -149,6 +149,7 @@ func (h *Overview) collectRelistings(now int64) ([]ownerStop, error) {
 	return wire.Map(notes, func(note lifecycle.RuledOut) ownerStop {
 		stop := newOwnerStop(watchlist.Arrest{Record: note.Record, Post: note.Post, At: note.At}, h.findAlert(note.Entry))
 		stop.Ticket, stop.Task = note.Ticket, true
+		stop.Free, stop.Escaped = note.IsFree, note.Escaped
 		return stop
 	}), err
 }

@@ -86,7 +86,7 @@ func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchl
 		Unsettled: r.State.Namesake,
 	}
 	if stop != nil {
-		out.Stop = h.Records.DescribeStop(c, v, stop)
+		out.Stop, out.View = h.Records.DescribeStop(c, v, stop), h.Records.ViewOnScreen(c, v, stop)
 	}
 	alert, compared := access.ConcealAlert(c, &r, access.HideDiscreet(c, lead.Alert))
 	if next.State != lifecycle.Dismissed {
@@ -105,7 +105,7 @@ func (h *Handler) referralOut(ctx context.Context, v access.Visibility, r watchl
 		if lead.Record != nil && lead.Alert.Entry == nil {
 			revision = lifecycle.FindShownRevision(lead.Record, lead.Alert)
 		}
-		out.Receipt, err = h.Receipts.Reissue(c, &r, revision)
+		out.Receipt, err = h.Receipts.Reissue(c, &r, revision, out.View)
 	}
 	return out, err
 }

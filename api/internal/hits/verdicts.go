@@ -165,6 +165,7 @@ func (h *Handler) instructAfterVerdict(c *request.Call, v access.Visibility, out
 	next := lifecycle.InstructReferral(&r, a, alert, h.Now().UnixMilli())
 	h.Records.NoteDelay(&next, alert.ID, h.Records.IsCutOff(false, 0) || (out.Kept && !h.Records.IsEdgePost()))
 	out.Instruction, out.Stop = wire.InstructionOut(next), h.Records.DescribeStop(c, v, stop)
+	out.View = h.Records.ViewOnScreen(c, v, stop)
 	alert, compared := access.ConcealAlert(c, &r, alert)
 	out.EntryNow = h.Records.DescribeAlert(c, v, alert, next, compared, a.Encounter.Revision)
 	if next.Ended != "" {

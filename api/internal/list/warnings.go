@@ -261,5 +261,13 @@ func (h *Editor) warnOfMisses(e *watchlist.Entry) []gen.Warning {
 	if e.Status == watchlist.StatusWithdrawn {
 		return nil
 	}
-	return append(warnOfEnd(h.Env, "/expires_at", e.ExpiresAt), h.warnOfIndistinct(e)...)
+	return slices.Concat(warnOfEnd(h.Env, "/expires_at", e.ExpiresAt), h.warnOfIndistinct(e), warnOfMinor(e, h.Now().UnixMilli()))
+}
+
+func warnOfMinor(e *watchlist.Entry, now int64) []gen.Warning {
+	if !e.Minor(now) {
+		return nil
+	}
+	const detail = "this person is a minor, so leads go to the second line alone: check the date of birth, and that a child may be listed"
+	return []gen.Warning{{Pointer: "/births", Code: "minor", Detail: detail}}
 }

@@ -112,8 +112,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	}
 	if a.HadCustody() {
-		alert := h.Records.Refresh(&a)
-		lifecycle.NoteLastWord(&a, alert, h.Now().UnixMilli())
+		h.Records.Refresh(&a)
 	} else if a.Status != watchlist.VerdictConfirmed && !req.Body.Unconfirmed {
 		return nil, request.Fail("not_confirmed")
 	}
@@ -134,8 +133,16 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 		}
 	}
 	c.Event.Query, c.Event.Entries = a.Encounter.Query, []watchlist.EntryID{a.Encounter.Entry}
+	stop := h.Records.ReadStop(new(a))
+	lifecycle.NoteLastWord(&a, stop[0].Alert, h.Now().UnixMilli())
+	view, err := h.Records.ViewOnPaper(c, stop, func(l *lifecycle.Lead) bool {
+		return l.Record.Document || l.Record.Status == watchlist.VerdictConfirmed || l.DescribesPersonOf(stop[0])
+	})
+	if err != nil {
+		return nil, err
+	}
 	file, err := h.Evidence.Dossier(ctx,
-		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason})
+		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason, View: view})
 	if err != nil {
 		return nil, err
 	}

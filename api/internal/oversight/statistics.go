@@ -99,7 +99,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		for i := range list {
 			if a := &list[i]; !seen[a.ID] {
 				seen[a.ID] = true
-				if t, ok := watchlist.TallyVerdict(a); ok {
+				if t, ok := tallyRecord(*a); ok {
 					add(t)
 				}
 			}
@@ -120,6 +120,12 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 	return out, nil
 }
 
+// tallyRecord counts a record. One from before feature level 12 says only by its extract that it is an exercise.
+func tallyRecord(a watchlist.Adjudication) (watchlist.Tally, bool) {
+	a.Specimen = a.Specimen || (a.Compared != nil && a.Compared.Specimen)
+	return watchlist.TallyVerdict(&a)
+}
+
 func rowOut(t *watchlist.Tally, now time.Time, exact bool) gen.StatisticsRow {
 	round, within := func(n uint64) int64 { return int64(watchlist.RoundCount(n)) }, t.DecidedWithin
 	if exact {
@@ -129,6 +135,7 @@ func rowOut(t *watchlist.Tally, now time.Time, exact bool) gen.StatisticsRow {
 		Period: t.Month, Post: t.Post, Running: t.Month == now.Format("2006-01")[:len(t.Month)],
 		Searches: round(t.Searches), Leads: round(t.Leads), Possible: round(t.Possible),
 		Confirmed: round(t.Confirmed), NotSamePerson: round(t.NotSamePerson), Inconclusive: round(t.Inconclusive),
+		Specimens:   round(t.Specimens),
 		HalfWithinS: int(within(0.5).Seconds()), NineTenthsWithinS: int(within(0.9).Seconds()),
 	}
 	if t.Post == allPosts {

@@ -58,6 +58,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 		return nil, err
 	}
 	out.Missing = append(out.Missing, edges...)
+	out.Specimens = day.specimens
 	out.All = day.all.convert("", out.Missing)
 	for _, name := range slices.Sorted(maps.Keys(day.posts)) {
 		out.Posts = append(out.Posts, day.posts[name].convert(name, everywhere))
@@ -124,8 +125,12 @@ func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[w
 	})
 	for i := range records {
 		a := &records[i]
-		t, counted := watchlist.TallyVerdict(a)
+		t, counted := tallyRecord(*a)
 		if !counted || h.Access.HidesRecord(v, a) {
+			continue
+		}
+		if t.Specimens > 0 {
+			day.specimens++
 			continue
 		}
 		counts := activity{hits: t.Confirmed}
@@ -167,6 +172,8 @@ type dayCounts struct {
 	all   postCounts
 	// counted lists the members, and the feeds of the edge posts, whose searches are all in.
 	counted []string
+	// specimens counts the records of exercises.
+	specimens int
 }
 
 func (d *dayCounts) ensurePost(name string) *postCounts {

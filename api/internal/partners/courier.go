@@ -76,7 +76,8 @@ func (h *Handler) ImportPartnerFile(
 	c.Event.Subject = "partner:" + req.Country
 	origin := watchlist.Country(req.Country)
 	if own, err := h.Cluster.Origin(); err == nil && own.Country == origin {
-		return nil, request.FailDetail("not_found", "That file is this country's own: send it to the partner, and import the one that came back.")
+		return nil, request.FailDetail("not_found",
+			"That file is this country's own: send it to the partner, and import the one that came back.")
 	}
 	if err := h.Feeds.ImportFeed(ctx, origin, c.Caller.ID, req.Body.File); err != nil {
 		return nil, err

@@ -69,6 +69,7 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen
 		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
 	}
 	out.Measure, out.ClearedUntil = gen.Measure(hit.Measure), wire.OptionalTime(hit.ClearedUntil)
+	out.Escaped = hit.Stop.Escaped
 	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
 	return out
 }

@@ -146,7 +146,7 @@ func EntryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		Faces: Map(e.Faces, func(f watchlist.Face) gen.Face { return FaceOut(f, e.ReviewBy) }), Facts: e.Facts, Assessments: e.Assessments,
 		LegalBasis: e.LegalBasis, Offence: e.Offence, CaseReference: e.CaseReference,
 		Issued: TimeAt(e.Issued), ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt),
-		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen,
+		ReleasableTo: CastAll[gen.Country](e.ReleasableTo), Caveats: e.Caveats, Specimen: e.Specimen, Minor: e.Minor(now.UnixMilli()),
 		CreatedAt: TimeAt(e.CreatedAt), UpdatedAt: TimeAt(e.UpdatedAt), WithdrawnReason: e.WithdrawnReason,
 		EndKind: gen.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),

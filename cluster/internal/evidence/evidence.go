@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -42,13 +43,15 @@ type EvidenceQuery struct {
 	From int64 `cbor:"4,keyasint"`
 	// Post names the edge post that searched, or is "". No other post's log can supply the search.
 	Post string `cbor:"-"`
+	// Siblings are the other records of the stop whose events are wanted too, separated by spaces.
+	Siblings string `cbor:"5,keyasint,omitempty"`
 }
 
 // isCore selects the search and the handling of its candidate. It excludes the search's other candidates, and other
 // travellers who matched the same entry.
 func (q *EvidenceQuery) isCore(e *watchlist.AuditEvent) bool {
 	if record, ok := audit.FindRecord(e); ok {
-		return record == q.Record
+		return record == q.Record || slices.Contains(strings.Fields(q.Siblings), string(record))
 	}
 	return q.Query != "" && e.Query == q.Query && (e.Kind == watchlist.AuditSearch || q.isOnlyAbout(e))
 }
@@ -174,13 +177,17 @@ func (s *Service) answerEvidence(ctx context.Context, q EvidenceQuery) (NodeEvid
 }
 
 func (q *EvidenceQuery) makeInquiry() inquiry {
+	terms := []audit.Term{audit.ByRecord(q.Record), audit.ByQuery(q.Query)}
+	for id := range strings.FieldsSeq(q.Siblings) {
+		terms = append(terms, audit.ByRecord(watchlist.AdjudicationID(id)))
+	}
 	return inquiry{from: q.From, entry: q.Entry, trim: q.trim, lookups: func(post string) []lookup {
 		isCore := func(e *watchlist.AuditEvent) bool {
 			maySupply := post == "" || post == q.Post || e.Kind != watchlist.AuditSearch
 			return q.isCore(e) && maySupply
 		}
 		return []lookup{
-			{[]audit.Term{audit.ByRecord(q.Record), audit.ByQuery(q.Query)}, isCore, maxCore},
+			{terms, isCore, maxCore},
 			{[]audit.Term{audit.ByUse(q.Entry)}, q.isUse, MaxUses},
 		}
 	}}

@@ -123,4 +123,8 @@ func useLocalAccounts(a *watchlist.Adjudication, post string) {
 	for i := range a.FollowUps {
 		shorten(&a.FollowUps[i].By)
 	}
+	for i := range a.Reviews {
+		shorten(&a.Reviews[i].Measure.By)
+		shorten(&a.Reviews[i].Reviewer.By)
+	}
 }

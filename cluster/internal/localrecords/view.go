@@ -123,7 +123,7 @@ func (v *View) openRecord(id watchlist.AdjudicationID, e *watchlist.Encounter, l
 		return a, err
 	}
 	if entry := v.findEntry(e.Entry); entry != nil {
-		a.Action = entry.Action
+		a.Action, a.Specimen = entry.Action, entry.Specimen
 	}
 	a.Siblings, err = lifecycle.FindSiblings(&a, v.Registry)
 	for _, other := range local {
@@ -159,6 +159,9 @@ func (v *View) DecidesAlone() bool {
 	level, err := v.Registry.Reader()
 	return err == nil && level >= command.LifecycleReader
 }
+
+// HasCustody is HasStops for command.CustodyReader.
+func (v *View) HasCustody() bool { return v.hasLevel(command.CustodyReader) }
 
 // HasStops reports whether this node and the cluster that stores its records have both reached command.StopsReader.
 func (v *View) HasStops() bool { return v.hasLevel(command.StopsReader) }

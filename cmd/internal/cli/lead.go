@@ -36,6 +36,7 @@ func (p *Printer) writeFindings(lead *client.Lead) {
 		p.Rowf("Already referred from this post at %s: record %s on entry %s. Refer again only if this is another traveller.",
 			FormatTime(r.SearchedAt), r.Id, r.EntryId)
 		if r.Ticket != "" {
+			p.Rowf("See who waits: vigie hit traveller %s", r.Id)
 			p.Rowf("If it is the same traveller, add --same-as %s to 'vigie hit report'.", r.Ticket)
 		}
 	}

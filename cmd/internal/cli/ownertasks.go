@@ -10,10 +10,13 @@ import (
 // DescribeStopPlace names the country, the post and the ticket of a stop.
 func (l Language) DescribeStopPlace(s client.Stop) string {
 	place := Dash(strings.TrimSpace(s.Partner + " " + s.Post))
-	if s.Ticket == "" {
-		return place
+	if s.Ticket != "" {
+		place = l.Text("%s (ticket %s)", place, s.Ticket)
 	}
-	return l.Text("%s (ticket %s)", place, s.Ticket)
+	if s.Specimen {
+		place += " [" + l.Text("SPECIMEN") + "]"
+	}
+	return place
 }
 
 // DescribeOwnerTasks says which posts wait for the owner's word, and who must be listed again.
@@ -25,8 +28,7 @@ func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (line
 		}
 	}
 	for _, s := range list.ListAgain {
-		lines = append(lines, l.Text("TO DO: entry %s was closed as executed, but the traveller at %s was another person, or was not identified.",
-			s.EntryId, l.DescribeStopPlace(s)))
+		lines = append(lines, l.explainRelisting(s))
 		if s.Erased {
 			lines = append(lines, l.Text("The entry is erased. If the person is still wanted: vigie entry add"))
 		} else {
@@ -34,4 +36,16 @@ func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (line
 		}
 	}
 	return lines
+}
+
+func (l Language) explainRelisting(s client.Stop) string {
+	place := l.DescribeStopPlace(s)
+	switch {
+	case s.Escaped:
+		return l.Text("TO DO: entry %s was closed as executed, but the person stopped at %s has ESCAPED.", s.EntryId, place)
+	case s.Free:
+		return l.Text("TO DO: entry %s was closed as executed, but the person stopped at %s was released.", s.EntryId, place)
+	}
+	return l.Text("TO DO: entry %s was closed as executed, but the traveller at %s was another person, or was not identified.",
+		s.EntryId, place)
 }

@@ -59,6 +59,7 @@ type Hit struct {
 	LacksSearch bool `json:"search_missing,omitempty"`
 	// Stop is zero in the files of earlier releases.
 	Stop Stop `json:"traveller,omitzero"`
+	Overview
 	// Entry is the entry at Record.Encounter.Revision, without templates. It is nil if the entry can't be shown, and
 	// Absent then says why.
 	Entry  *watchlist.Entry `json:"entry,omitempty"`

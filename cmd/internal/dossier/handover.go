@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
 )
 
@@ -25,12 +26,9 @@ type Handover struct {
 	MadeBy, Recipient string
 	Record            watchlist.Adjudication
 	Stop              Stop
-	// Entry is the entry as it was compared, or nil. PhotoMissing tells that it has a photo which could not be fetched.
-	Entry        *watchlist.Entry
-	EntryPhoto   []byte
-	PhotoMissing bool
-	// Warrants are the other alerts of the stop.
-	Warrants []Warrant
+	// Entry is the entry as it was compared, or nil.
+	Entry *watchlist.Entry
+	Overview
 	// Changed tells that the entry has changed since it was compared.
 	Changed bool
 	// Stale tells that the owner may have changed the entry since KnownAt, which is zero if the list's age is unknown.
@@ -72,13 +70,18 @@ func (h *Handover) Word(code any) string {
 	return cmp.Or(h.chooseLanguage(handoverWords[fmt.Sprint(code)]), fmt.Sprint(code))
 }
 
+// Say returns a text in the page's language.
+func (h *Handover) Say(a watchlist.Advice) string {
+	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+}
+
 // Instruction returns what the post is told, or "" while the alert is in force and supports what was done.
 func (h *Handover) Instruction() string {
 	next := lifecycle.Instruct(&h.Record, lifecycle.Alert{})
 	if next.Ended == "" && next.Order != lifecycle.OrderCallOwner {
 		return ""
 	}
-	return h.chooseLanguage([3]string{next.Advice.French, next.Advice.English, next.Advice.Portuguese})
+	return h.Say(next.Advice)
 }
 
 // LaterChanges says what has changed since the arrest.
@@ -93,7 +96,7 @@ func (h *Handover) LaterChanges() (sentences []string) {
 func (h *Handover) IsGroundless() bool {
 	a := &h.Record
 	isVoid := a.EndKind == watchlist.EndLifted || a.EndKind == watchlist.EndMistaken
-	return isVoid || a.Status != watchlist.VerdictConfirmed || isReleased(a)
+	return isVoid || a.Status != watchlist.VerdictConfirmed || (isReleased(a) && !a.HasEscaped())
 }
 
 // IsExecuted reports whether the alert has ended by this arrest.
@@ -126,8 +129,7 @@ func (h *Handover) ListAge() string {
 
 // ClockNotice says between which times the page was made, for a node whose clock is in doubt.
 func (h *Handover) ClockNotice() string {
-	a := h.Clock.Notice()
-	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+	return h.Say(h.Clock.Notice())
 }
 
 // ExpiryCheck returns the advice for an entry that may have expired, or "".
@@ -135,8 +137,7 @@ func (h *Handover) ExpiryCheck() string {
 	if h.Entry == nil || h.Record.Ended != "" || !h.Clock.MayHaveEnded(h.Entry.ExpiresAt) {
 		return ""
 	}
-	a := watchlist.MayHaveExpiredAdvice()
-	return h.chooseLanguage([3]string{a.French, a.English, a.Portuguese})
+	return h.Say(watchlist.MayHaveExpiredAdvice())
 }
 
 // Confirmations returns the last verdicts that made the hit, even if it no longer stands.
@@ -148,12 +149,27 @@ func (h *Handover) Confirmations() []watchlist.VerdictStep {
 	return lastLines(slices.DeleteFunc(slices.Clone(h.Record.Steps), isOther))
 }
 
-// Measures returns the last measures.
-func (h *Handover) Measures() []watchlist.FollowUp { return lastLines(h.Record.FollowUps) }
+// Measures returns the arrest, from which the time in custody runs, and the last measures.
+func (h *Handover) Measures() stopview.Custody {
+	last := lastLines(h.Custody)
+	if arrest := h.Custody.FindArrest(); arrest != nil && !slices.Contains(last, *arrest) {
+		return append(stopview.Custody{*arrest}, last...)
+	}
+	return last
+}
+
+// measureLine is a measure with the paper that words it.
+type measureLine struct {
+	stopview.Measure
+	Paper *Handover
+}
+
+// Line prepares a measure for the template that both papers share.
+func (h *Handover) Line(m stopview.Measure) any { return measureLine{m, h} }
 
 // HasMore reports whether a confirmation or a measure did not fit.
 func (h *Handover) HasMore() bool {
-	return max(len(h.Record.Confirmations()), len(h.Record.FollowUps)) > maxHandoverLines
+	return len(h.Record.Confirmations()) > maxHandoverLines || len(h.Custody) > len(h.Measures())
 }
 
 func lastLines[T any](all []T) []T { return all[max(0, len(all)-maxHandoverLines):] }

@@ -71,7 +71,8 @@ func TestDigestsCoverVerdictsAndTravellerButNotMeasures(t *testing.T) {
 
 func TestHandoverSaysWhatIsInDoubt(t *testing.T) {
 	h := &Handover{
-		Language: "en", Recipient: "<b>court", Stale: true, PhotoMissing: true, Stop: Stop{State: watchlist.AttachmentUnreachable},
+		Language: "en", Recipient: "<b>court", Stale: true, Overview: Overview{PhotoMissing: true},
+		Stop:   Stop{State: watchlist.AttachmentUnreachable},
 		Record: watchlist.Adjudication{Status: watchlist.VerdictConfirmed, Action: watchlist.ActionLocate},
 		Entry:  &watchlist.Entry{Revision: 2, Offence: strings.Repeat("long ", 100)}, Changed: true,
 	}

@@ -7,12 +7,6 @@ import (
 	"vigie/watchlist"
 )
 
-// Warrant is another alert of the same stop. Entry is what the reader may see of it, or nil.
-type Warrant struct {
-	Record watchlist.Adjudication
-	Entry  *watchlist.Entry
-}
-
 // State returns the codes of the words that say where the alert and its comparison stand.
 func (w Warrant) State() []string {
 	alert, identity := "in_force", "unconfirmed"
@@ -39,7 +33,9 @@ func listLaterChanges(a *watchlist.Adjudication) (codes []string) {
 	if a.NoticeAt != 0 {
 		codes = append(codes, "later_corrected")
 	}
-	if isReleased(a) {
+	if a.HasEscaped() {
+		codes = append(codes, "later_escaped")
+	} else if isReleased(a) {
 		codes = append(codes, "later_released")
 	}
 	return codes

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"vigie/cluster"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -62,9 +63,32 @@ func (v hitView) People() (summary watchlist.AuditSummary) {
 	return summary
 }
 
-// LaterChanges says in French what has changed since the arrest.
-func (v hitView) LaterChanges() []string {
-	return (&Handover{Language: "fr", Record: v.Record}).LaterChanges()
+// Sheet words the stop as the French handover page does.
+func (v hitView) Sheet() *Handover {
+	return &Handover{Language: "fr", Record: v.Record, Entry: cmp.Or(v.Compared, v.Entry), Overview: v.Overview}
+}
+
+// AllWarrants returns the file's own alert, and then the others.
+func (v hitView) AllWarrants() []Warrant {
+	own := Warrant{Record: v.Record, Entry: cmp.Or(v.Compared, v.Entry)}
+	return append([]Warrant{own}, v.Warrants...)
+}
+
+// Whereabouts says in French where the traveller is.
+func (v hitView) Whereabouts() string {
+	switch measure := lifecycle.FindMeasure(&v.Record); {
+	case v.Record.HasEscaped():
+		return "évadée"
+	case measure == watchlist.MeasureHandedOver:
+		return "remise à : " + cmp.Or(v.Custody.FindRecipient(), "une autorité qui n'a pas été notée")
+	case measure == watchlist.MeasureArrested:
+		return "interpellée, aux mains du poste"
+	case measure == watchlist.MeasureReleased:
+		return "relâchée"
+	case measure == watchlist.MeasureRefused:
+		return "entrée refusée"
+	}
+	return "aucune suite n'est encore notée"
 }
 
 // PhotoFile returns the name of a photo within the archive.
@@ -162,8 +186,9 @@ func render(page string, v any, name func(string) string) ([]byte, error) {
 		"values":  joinValues,
 		"born":    func(b watchlist.Birth) string { return joinValues("birth", []string{formatBirth(b)}) },
 		"score":   func(x float64) string { return strings.Replace(fmt.Sprintf("%.2f", x), ".", ",", 1) },
+		"warning": shortenWarning,
 		"short":   func(s any) string { return fmt.Sprintf("%.13s", fmt.Sprint(s)) },
-	}).ParseFS(pages, page, "style.tmpl")
+	}).ParseFS(pages, page, "style.tmpl", "stop.tmpl")
 	if err != nil {
 		return nil, fmt.Errorf("read the page %s: %w", page, err)
 	}

@@ -36,6 +36,13 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	from := min(e.At, q.Record.OpenedAt) // The searching node's clock may have been ahead.
 	asked := cluster.EvidenceQuery{Query: e.Query, Record: q.Record.ID, Entry: e.Entry, From: from}
 	asked.Post, _ = watchlist.SplitAccount(e.By)
+	for _, other := range q.View.Records[1:] {
+		asked.Siblings += " " + string(other.ID)
+		asked.From = min(asked.From, other.ReferredAt())
+	}
+	if h.Overview, err = a.completeView(ctx, q.View, nil); err != nil {
+		return nil, err
+	}
 	if h.Logs, err = a.node.Evidence(ctx, asked); err != nil {
 		return nil, err
 	}
@@ -260,9 +267,7 @@ func findReferences(h *dossier.Hit) (people []string, calibration string, err er
 	for _, s := range h.Record.Steps {
 		people = append(people, s.By)
 	}
-	for _, f := range h.Record.FollowUps {
-		people = append(people, f.By)
-	}
+	people = append(people, h.ListAccounts()...)
 	for _, l := range h.Logs {
 		for i := range l.Events {
 			ev, err := l.OpenEvent(i)

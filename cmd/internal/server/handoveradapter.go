@@ -37,38 +37,15 @@ func (a handoverAdapter) MakePage(ctx context.Context, q api.Handover) ([]byte, 
 		Language: cmp.Or(q.Language, "fr"), Origin: setup.Origin, MadeAt: node.Now(), MadeBy: q.By, Recipient: q.Recipient,
 		Record: q.Record, Entry: q.Entry, Changed: q.Changed, Clock: node.ClockDoubt(),
 	}
-	for _, w := range q.Warrants {
-		h.Warrants = append(h.Warrants, dossier.Warrant(w))
-	}
 	if h.Stop, err = a.evidence.describeStop(ctx, &h.Record, h.Entry); err != nil {
 		return nil, err
 	}
-	if h.Entry != nil {
-		a.addEntryPhoto(ctx, h)
+	if h.Overview, err = a.evidence.completeView(ctx, q.View, a.faces); err != nil {
+		return nil, err
 	}
 	a.cutTravellerHeads(ctx, h)
 	noteListAge(h, node.Stamp())
 	return h.Page(a.evidence.accountName)
-}
-
-// addEntryPhoto adds the entry's newest photo that can be had. The page says so if there is one that can't.
-func (a handoverAdapter) addEntryPhoto(ctx context.Context, h *dossier.Handover) {
-	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
-	defer cancel()
-	hasPortrait := slices.ContainsFunc(h.Entry.Faces, func(f watchlist.Face) bool { return f.Photo != "" && !f.IsPictureOnly() })
-	for _, f := range slices.Backward(h.Entry.Faces) {
-		if f.Photo == "" || f.IsPictureOnly() && hasPortrait {
-			continue
-		}
-		photo, err := a.evidence.node.Photo(ctx, h.Entry.ID, f.Photo)
-		if h.PhotoMissing = err != nil; err == nil {
-			h.EntryPhoto = photo
-			if !f.IsPictureOnly() {
-				h.EntryPhoto = smallphoto.CutHead(ctx, a.faces, photo)
-			}
-			return
-		}
-	}
 }
 
 // cutTravellerHeads gives the traveller's heads the size of the entry's. The record and its digest keep the whole photos.

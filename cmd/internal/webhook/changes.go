@@ -99,6 +99,7 @@ func describeRecord(a *watchlist.Adjudication) change {
 			ID: string(a.ID), Awaits: a.Awaits, Discreet: a.Encounter.Discreet, Post: a.Encounter.Post,
 			Ended: a.Ended, EndKind: a.EndKind, Order: next.Order, Conflict: a.Conflict, Skipped: a.Skipped(),
 			Unsettled: a.Encounter.IsUnsettled(), Ticket: findTicket(a), Measure: measure, Steps: listSteps(a),
+			Escaped: a.HasEscaped(), Specimen: a.Specimen,
 		},
 	}}
 }
@@ -108,7 +109,12 @@ func listSteps(a *watchlist.Adjudication) (steps []Step) {
 		steps = append(steps, Step{At: time.UnixMilli(s.At).UTC(), Verdict: s.Verdict, Void: s.Void || s.Late})
 	}
 	for _, f := range a.FollowUps {
-		steps = append(steps, Step{At: time.UnixMilli(f.At).UTC(), Measure: f.Measure})
+		steps = append(steps, Step{At: time.UnixMilli(f.At).UTC(), Measure: f.Measure, Escaped: f.Escaped})
+	}
+	for _, r := range a.Reviews {
+		if r.IsError() {
+			steps = append(steps, Step{At: time.UnixMilli(r.Measure.At).UTC(), InError: r.Measure.Measure})
+		}
 	}
 	slices.SortStableFunc(steps, func(a, b Step) int { return a.At.Compare(b.At) })
 	return steps
@@ -125,6 +131,6 @@ func findTicket(a *watchlist.Adjudication) string {
 func describeReport(h *watchlist.HitReport) change {
 	return change{watchlist.WebhookMessage{Record: h.ID, Index: h.Index, Place: h.Place, ChangedAt: h.CreatedAt}, Message{
 		Type: "hit_report." + string(h.Verdict), Timestamp: time.UnixMilli(h.CreatedAt).UTC(),
-		Data: Record{ID: string(h.ID), Post: h.Post, Partner: h.ID.Origin()},
+		Data: Record{ID: string(h.ID), Post: h.Post, Partner: h.ID.Origin(), Escaped: h.Stop.Escaped},
 	}}
 }

@@ -62,6 +62,9 @@ type Record struct {
 	Partner watchlist.Country `json:"partner,omitempty"`
 	// Measure is the one that was recorded last.
 	Measure watchlist.Measure `json:"measure,omitempty"`
+	// Escaped turns a release into an escape, and Specimen marks an exercise.
+	Escaped  bool `json:"escaped,omitempty"`
+	Specimen bool `json:"specimen,omitempty"`
 	// Steps lists all verdicts and measures by their time, so that a receiver that has missed a message misses none of them.
 	Steps []Step `json:"steps,omitempty"`
 }
@@ -71,6 +74,9 @@ type Step struct {
 	At      time.Time         `json:"at"`
 	Verdict watchlist.Verdict `json:"verdict,omitempty"`
 	Measure watchlist.Measure `json:"measure,omitempty"`
+	Escaped bool              `json:"escaped,omitempty"`
+	// InError stands in place of a Measure that was recorded in error.
+	InError watchlist.Measure `json:"in_error,omitempty"`
 	// Void marks a verdict that came too late, or that was taken back.
 	Void bool `json:"void,omitempty"`
 }

@@ -34,6 +34,9 @@ var routeCases = []struct {
 	{"minor", playMinor},
 	{"discreet check", playDiscreetCheck},
 	{"erasure", playErasure},
+	{"escape", playEscape},
+	{"error and second handover", playHandovers},
+	{"on somebody's word", playWord},
 }
 
 func playWarnings(c *routeCase) {
@@ -229,7 +232,8 @@ func playCorrectedAndExecuted(c *routeCase) {
 
 func playTwoWarrants(c *routeCase) {
 	first := c.write(nil)
-	second := c.list(object{"names": []object{{"kind": "primary", "full": first.name}}, "case_reference": "CASE-42", "same_person_as": first.id})
+	names := []object{{"kind": "primary", "full": first.name}}
+	second := c.list(object{"names": names, "case_reference": "CASE-42", "same_person_as": first.id})
 	second.name = first.name
 	c.search(second)
 	hit := c.arrest(first)
@@ -280,7 +284,7 @@ func playLostDocument(c *routeCase) {
 	c.deliverWords(c.officer, []string{report.ID, "lost"}, search...)
 	hit := c.makeHit(c.officer.ok(search...))
 	c.expectOrder(hit, "act", "seize_document")
-	c.keeper.ok("document", "withdraw", report.ID)
+	c.keeper.ok("document", "remove", report.ID, "--reason", "found by its holder")
 	c.deliver("the withdrawal", func() bool { return !strings.Contains(c.officer.ok(search...), report.ID) })
 	c.expectOrder(hit, "release")
 }
@@ -288,10 +292,13 @@ func playLostDocument(c *routeCase) {
 func playMinor(c *routeCase) {
 	p := c.list(object{"births": []object{{"date": time.Now().AddDate(-15, 0, 0).Format(time.DateOnly)}}})
 	if c.route.isApart {
-		c.officer.has(c.search(p), "second line")
+		c.officer.has(c.search(p), "minor_cut_off")
 		return
 	}
 	c.checkOnlySecondLineKnows(p)
+	queue := c.second.ok("hit", "list", "--entry", p.id)
+	c.second.has(queue, "MINOR")
+	c.second.lacks(queue, "DISCREET")
 }
 
 func playDiscreetCheck(c *routeCase) {

@@ -109,7 +109,8 @@ func (w *routeWorld) staff(r *route) *route {
 func (w *routeWorld) addPost(name, post string, home *route) *route {
 	address, set := openSwitchedLink(w.t, home.at)
 	var in client.EdgePostInvitation
-	must(w.t, json.Unmarshal([]byte(home.admin.ok("cluster", "post", "add", post, "--address", address, "--phone", routePhone, "--json")), &in))
+	invitation := home.admin.ok("cluster", "post", "add", post, "--address", address, "--phone", routePhone, "--json")
+	must(w.t, json.Unmarshal([]byte(invitation), &in))
 	at := startNodes(w.t, clustertest.Options{Nodes: 1, Country: home.country, Feed: in.Invitation})
 	r := w.staff(&route{name: name, at: at, centre: home.at, recipient: post, country: home.country, admin: home.admin})
 	until(w.t, patience, "the home lacks the account", func() bool {

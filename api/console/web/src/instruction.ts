@@ -1,8 +1,12 @@
+import type { Schemas } from './api'
 import { referrals } from './referrals.svelte'
 import { session } from './session.svelte'
 import { findOverride, readStage, type Standing } from './standing'
 import { nameVerdict } from './verdict.svelte'
 import { advice, t } from './words.svelte'
+
+/** Names a measure. The API has an escape as a release with a mark. */
+export const nameMeasure = (measure: Schemas['Measure'], escaped?: boolean) => t(`measure.${escaped ? 'escaped' : measure}`)
 
 /** Words how a record stands and what the node orders. */
 export function wordInstruction(record: Standing, stage = readStage(record)): { heading: string; text: string } {
@@ -13,7 +17,8 @@ export function wordInstruction(record: Standing, stage = readStage(record)): { 
     return { heading: advice(instruction.title), text }
   }
   if (stage === 'awaits') return { heading: t('decision.awaits'), text: '' }
-  if (stage === 'closed' && measure) return { heading: t(`measure.${measure}`), text }
+  const last = record.view?.custody?.filter((step) => !step.in_error).at(-1)
+  if (stage === 'closed' && measure) return { heading: nameMeasure(measure, last?.follow_up.escaped), text }
   const heading = nameVerdict(status, !!record.document)
   if (status === 'possible') return { heading, text: record.awaits ? text : '' }
   if (status !== 'confirmed') return { heading, text: caution || t(`decision.do.${status}`) }

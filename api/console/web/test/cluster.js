@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 
-const root = resolve(import.meta.dirname, '../../../..')
+export const root = resolve(import.meta.dirname, '../../../..')
 export const binary = join(root, 'bin/vigie')
 /** How long anything may take on a machine that has much else to do, in milliseconds. */
 export const patience = Number(process.env.VIGIE_PATIENCE_MS ?? 120_000)

@@ -188,3 +188,17 @@ test('three travellers each come to the right end at a post that is cut off', as
   for (const { page } of seats) await page.getByText('Coupé du réseau').waitFor()
   await finishThreeStops(true)
 })
+
+test('a lone officer records what he did, and on whose word', async () => {
+  const { id, ticket } = await refer('DRAZKOVEL MODOU', 'P73019462', '870314')
+  await visit(desk, 'shift')
+  await desk.locator('main li', { hasText: ticket }).getByRole('link').first().click()
+  await desk.getByLabel('J’ai agi sur un ordre').check()
+  await desk.getByLabel('Qui a donné l’ordre').fill('la permanence')
+  await desk.locator('.measures .arrested').click()
+  await shot(desk, 'stops-alone', { fullPage: true })
+  await desk.locator('.follow-ups .main').click()
+  await desk.getByText('Sur l’ordre de la permanence').waitFor()
+  await findCard({ ticket }).getByText('reste à contrôler').waitFor()
+  assert.equal((await (await read(office, `adjudications/${id}`)).json()).status, 'possible')
+})

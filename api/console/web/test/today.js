@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes } from './browser.js'
 import { en, fr, pt } from './catalogue.js'
-import { seated, until, wanted, world } from './world.js'
+import { seated, until, wanted, wantedEntry, world } from './world.js'
 
 const officer = await seated('jour.agent')
 const { page, wrong } = await seated('jour.chef', { role: 'supervisor', viewport: sizes.desktop })
@@ -23,6 +23,7 @@ async function search(full) {
 
 test('a supervisor opens on the day’s exact figures, who waits and what needs attention', async () => {
   const confirmed = { verdict: 'confirmed', grounds: ['fingerprints'] }
+  await world.cluster.vigie('entry', 'edit', wantedEntry.id, '--set', 'specimen=false') // A specimen would be counted apart.
   for (let hits = 0; hits < 2; hits++) {
     const { id } = await post(officer.page, '/v1/adjudications', { ...(await search(wanted)), ...confirmed })
     await post(page, `/v1/adjudications/${id}/verdicts`, confirmed)

@@ -251,6 +251,9 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.OptionalField("facts", e.Facts)
 	w.OptionalField("assessments", e.Assessments)
 	writeDisclosed(w, e.Disclosed)
+	if e.Minor {
+		w.Fieldf("MINOR", "leads go to the second line alone")
+	}
 	if e.Specimen {
 		w.Fieldf("SPECIMEN", "demonstration data")
 	}

@@ -51,6 +51,11 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 		cli.Row(w, period, post, count(r.Searches), count(r.Leads), count(r.Possible), count(r.Confirmed), count(r.NotSamePerson),
 			count(r.Inconclusive), formatSeconds(r.HalfWithinS), formatSeconds(r.NineTenthsWithinS))
 	}
+	for _, r := range st.Rows {
+		if r.AllPosts && r.Specimens > 0 {
+			cli.Rowf(w, "Candidates of exercises in %s, counted apart: %s.", r.Period, count(r.Specimens))
+		}
+	}
 	if st.RoundedTo > 1 {
 		cli.Rowf(w, "Rounded to multiples of %d. Supervisors and administrators get exact counts with --exact.", st.RoundedTo)
 	} else {

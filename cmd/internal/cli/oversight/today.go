@@ -26,6 +26,9 @@ unknown.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			write := func(w io.Writer, day *client.Today) {
 				writeToday(w, day, byHour)
+				if day.Specimens > 0 {
+					cli.Rowf(w, "Candidates of exercises, counted apart: %d.", day.Specimens)
+				}
 				cli.Lines(w, cli.English.DescribePostsToCall(day.PostsToCall)...)
 				cli.Lines(w, cli.DescribePosts(day.EdgePosts)...)
 				writeTasks(cmd.Context(), w, env.Client())

@@ -191,6 +191,7 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 		w.Fieldf("", "KEPT AT THIS NODE, which is cut off")
 	}
 	w.Field("next", w.Advice(v.Advice))
+	writeView(w, v.View, v.EntryNow)
 	writeEntryNow(w, v.EntryNow, v.Status)
 }
 

@@ -15,8 +15,6 @@ func writeEntryNow(w *cli.Printer, now *client.EntryNow, status client.Verdict) 
 	if now == nil {
 		return
 	}
-	w.OptionalField("WARNING", cli.Words(w.Language, now.Warnings))
-	cli.FieldEach(w, w.Word("caveat"), now.Caveats)
 	w.OptionalField("whom to call", cmp.Or(now.Contact, now.Owner))
 	// Beside a traveller who is somebody else, the action would read as an order.
 	if status != "not_same_person" {

@@ -67,13 +67,15 @@ func writeHitRow(w *cli.Printer, a *client.Adjudication) {
 func hitStatus(l cli.Language, a *client.Adjudication) string {
 	var last client.Measure
 	if n := len(a.FollowUps); n > 0 {
-		last = a.FollowUps[n-1].Measure
+		last = nameMeasure(a.FollowUps[n-1].Measure, a.FollowUps[n-1].Escaped)
 	}
 	out := describeStatus(l, a.Status, a.Awaits, last)
 	if a.Unsettled && a.Status == client.VerdictPossible {
 		out += ", " + l.Text("unsettled namesake")
 	}
-	if a.Discreet {
+	if a.Minor {
+		out += l.Text(", MINOR: the officer saw no lead, fetch the child")
+	} else if a.Discreet {
 		out += l.Text(", DISCREET")
 	}
 	if a.StolenMachine != "" {
@@ -94,7 +96,7 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	case client.AdjudicationAttentionDismissed:
 		out += l.Text(", DISMISSED by an officer alone")
 	}
-	return out + describeOrder(l, a.Instruction, a.EntryNow)
+	return out + describeOrder(l, a.Instruction, a.EntryNow) + markView(l, a.View)
 }
 
 // describeStatus words a verdict with what is still needed and what followed.
@@ -188,6 +190,7 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 	} else if a.EntryNow != nil {
 		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
 	}
+	writeView(w, a.View, a.EntryNow)
 	writeEntryNow(w, a.EntryNow, a.Status)
 	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
 	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
@@ -213,8 +216,10 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 			describeAccount(s.By, s.ByLogin), w.Word(s.Role), cli.Dash(s.Post), how)
 		cli.OptionalField(w, "", s.Note)
 	}
-	for _, f := range a.FollowUps {
-		w.Fieldf("followed", "%s, recorded %s by %s", w.Word(f.Measure), cli.FormatTime(f.At), describeAccount(f.By, f.ByLogin))
+	if a.View == nil {
+		for _, f := range a.FollowUps {
+			writeFollowUp(w, f)
+		}
 	}
 	if c := a.Clearance; !c.Until.IsZero() {
 		what := w.Text("ruled out")
@@ -251,8 +256,8 @@ the report is marked LATE.`,
 					case h.Late:
 						answered = w.Text("LATE since %s", cli.FormatTime(h.Due))
 					}
-					cli.Row(w, w.Word(h.Direction), h.Partner, describeStatus(w.Language, h.Verdict, false, h.Measure), h.EntryId,
-						cli.Dash(h.Post), cli.FormatTime(h.At), h.Officer, answered, h.Id)
+					cli.Row(w, w.Word(h.Direction), h.Partner, describeStatus(w.Language, h.Verdict, false, nameMeasure(h.Measure, h.Escaped)),
+						h.EntryId, cli.Dash(h.Post), cli.FormatTime(h.At), h.Officer, answered, h.Id)
 				}
 				if list.Truncated {
 					w.Rowf("There are more: --waiting shows only those without an answer.")

@@ -69,7 +69,8 @@ func writeShift(w *cli.Printer, s *shiftOutput) {
 			subject = w.Text("unsettled namesake")
 		}
 		cli.Row(w, cli.FormatTime(r.SearchedAt),
-			describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow),
+			describeStatus(w.Language, r.Status, r.Awaits, findLastMeasure(&r))+describeOrder(w.Language, r.Instruction, r.EntryNow)+
+				markView(w.Language, r.View),
 			subject, r.Id, findTicket(r.Stop))
 	}
 }
@@ -122,8 +123,10 @@ func isAnswered(r *client.Referral) bool {
 func printAnswer(env *cli.Env, r *client.Referral) error {
 	return env.Print(r, func(w *cli.Printer) {
 		w.Field("record", r.Id)
-		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, r.Measure)+describeOrder(w.Language, r.Instruction, r.EntryNow))
+		w.Field("status", describeStatus(w.Language, r.Status, r.Awaits, findLastMeasure(r))+
+			describeOrder(w.Language, r.Instruction, r.EntryNow))
 		w.Field("next", w.Advice(r.Advice))
+		writeView(w, r.View, r.EntryNow)
 		writeEntryNow(w, r.EntryNow, r.Status)
 	})
 }

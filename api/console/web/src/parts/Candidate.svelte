@@ -58,7 +58,8 @@
   <!-- The verdict's buttons stay on the screen while any of this is, and never cover the name or a warning. -->
   <div>
     {#if (verdict || session.may('photos.read')) && c.faces.length}
-      <Photos entry={c.entry_id} {faces} {probe} receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
+      <Photos faces={faces.map((face_id) => ({ entry_id: c.entry_id, face_id }))} {probe}
+        receipt={session.may('photos.read') ? undefined : (receipt ?? traveller.lead?.receipt)} />
     {/if}
     <Action candidate={c} record={verdict?.record} />
     {#if verdict}<Verdict form={verdict} />{/if}

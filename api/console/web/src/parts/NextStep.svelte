@@ -72,6 +72,7 @@
       <div class="row">
         {#each stops as stop (stop.id)}
           <button type="button" aria-disabled={unread.isActive} onclick={() => joinStop(nameStop(stop))}>
+            {#await import('./Waiting.svelte').catch(() => null) then part}{#if part}<part.default referral={stop} />{/if}{/await}
             {t('again.same', { time: moment(stop.searched_at).slice(-5) })}{#if stop.ticket}<strong>№ {stop.ticket}</strong>{/if}
           </button>
         {/each}

@@ -1,16 +1,17 @@
 <script lang="ts">
+  import type { Schemas } from '../api'
   import { session } from '../session.svelte'
   import { t } from '../words.svelte'
 
   // The traveller beside the list's photos. Both are enlarged and moved together, so
   // that the same detail can be compared.
   // An officer shows the receipt of their lead.
-  type Props = { entry: string; faces: string[]; probe?: string; receipt?: string; others?: { url: string; ofDocument?: boolean }[] }
-  let { entry, faces, probe, receipt, others = [] }: Props = $props()
+  type Props = { faces: Schemas['ListedPhoto'][]; probe?: string; receipt?: string; others?: { url: string; ofDocument?: boolean }[] }
+  let { faces, probe, receipt, others = [] }: Props = $props()
   const [most, step] = [6, 1.6]
   let shown = $state(0)
   let absent = $state<string[]>([])
-  const face = $derived(faces[shown] ?? faces[0]!)
+  const { entry_id: entry, face_id: face } = $derived(faces[shown] ?? faces[0]!)
   // What did not come over a lost link is asked for when it is back.
   $effect(() => {
     if (session.reachable) absent = []

@@ -1,21 +1,18 @@
 <script lang="ts">
   import { readFacts } from '../facts'
-  import { referrals } from '../referrals.svelte'
-  import { isDismissal, listSameStop, type Standing } from '../standing'
-  import { t } from '../words.svelte'
+  import type { Standing } from '../standing'
+  import { advice, t } from '../words.svelte'
 
-  // The warnings of all of a traveller's leads, and whom to call. records are those that the screen knows in full.
-  let { record, records = referrals.items, brief = false }: { record: Standing; records?: Standing[]; brief?: boolean } = $props()
-  const others = $derived(listSameStop(record, records).filter((other) => other.id !== record.id && !isDismissal(other.status)))
-  const facts = $derived([record, ...others].map(readFacts))
-  const dangers = $derived([...facts, ...(record.stop?.leads ?? [])].flatMap((lead) => lead?.warnings ?? []))
-  const warnings = $derived([...new Set([
-    ...dangers.map((danger) => t(`card.warning.${danger}`)),
-    ...others.flatMap(({ document }) => (document && !document.withdrawn ? t(`referred.${document.status ?? 'unknown'}`) : [])),
-    ...facts.flatMap((now) => now?.caveats ?? []),
-  ])])
+  // The warnings of all of a traveller's leads, and whom to call.
+  let { record, brief = false }: { record: Standing; brief?: boolean } = $props()
+  const now = $derived(readFacts(record))
+  // A specimen is no danger, and is marked beside the traveller's name.
+  const given = $derived(record.view?.warnings?.filter(({ kind }) => kind !== 'specimen') ?? [])
+  // An edge post whose home runs release 1.0.0 has no record, and so no view.
+  const warnings = $derived(record.view ? given.map(({ text }) => advice(text))
+    : [...(now?.warnings ?? []).map((danger) => t(`card.warning.${danger}`)), ...(now?.caveats ?? [])])
   // The order to call the owner names the contact itself.
-  const contact = $derived(!brief && record.instruction?.order !== 'call_owner' && facts[0]?.contact)
+  const contact = $derived(!brief && record.instruction?.order !== 'call_owner' && now?.contact)
 </script>
 
 {#if warnings.length || contact}

@@ -3,6 +3,7 @@
   import { findPresented, type Presented } from '../second/presented.svelte'
   import { session } from '../session.svelte'
   import { findStopId, type Standing } from '../standing'
+  import { advice } from '../words.svelte'
 
   // The traveller whom an order is about: his photo, his ticket and the name that he presented.
   // They are fetched once in view, unless fetches is off because the screen reads the whole attachment itself.
@@ -10,6 +11,7 @@
   let known = $state.raw<Presented>()
   let inView = $state(false)
   const stop = $derived(findStopId(record))
+  const specimen = $derived(record.view?.warnings?.find(({ kind }) => kind === 'specimen'))
   const isAtPost = $derived(record.stop?.at_post)
 
   function observe(element: HTMLElement) {
@@ -33,7 +35,7 @@
   <span>
     {#if record.stop}<b class="ticket">№ {record.stop.ticket}</b>{/if}
     <strong><bdi>{known?.name}</bdi></strong>
-    <small>{note}</small>
+    <small>{[specimen && advice(specimen.text), note].filter(Boolean).join(' · ')}</small>
   </span>
 </span>
 

@@ -22,7 +22,7 @@
     <p>{t('card.action')}{colon()}<strong>{t(`action.${e.action}`)}</strong></p>
   {/if}
   {#if !brief && e.caveats?.length}
-    <p class="caveats"><strong><span aria-hidden="true">▲</span> {t('card.caveats')}</strong> {e.caveats.join(' · ')}</p>
+    <p class="caveats"><strong><span aria-hidden="true">▲</span> {more('card.caveats')}</strong> {e.caveats.join(' · ')}</p>
   {/if}
   {#if !brief}
     <dl class="read">

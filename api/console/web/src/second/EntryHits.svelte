@@ -1,5 +1,6 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../api'
+  import { nameMeasure } from '../instruction'
   import Problem from '../parts/Problem.svelte'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
@@ -53,13 +54,13 @@
           <a href={to('second', a.id)}>{a.post || t('status.nopost')}, {moment(a.searched_at)}</a>
           <strong>{nameStatus(a)}</strong>
           <span class="hint">{t('record.role.officer')} {nameAccount(a.searched_by, a.searched_by_login)}</span>
-          {#if a.discreet}<span class="mark">{t('queue.discreet.short')}</span>{/if}
+          {#if a.discreet}<span class="mark">{t(a.minor ? 'record.minor.short' : 'queue.discreet.short')}</span>{/if}
         </li>
       {/each}
       {#each reports as report (report.id)}
         <li>
           <a href={to('reports')}>{[country(report.partner), report.post, moment(report.at)].filter(Boolean).join(', ')}</a>
-          <strong>{t(`verdict.${report.verdict}`)}{report.measure ? ` · ${t(`measure.${report.measure}`)}` : ''}</strong>
+          <strong>{t(`verdict.${report.verdict}`)}{report.measure ? ` · ${nameMeasure(report.measure, report.escaped)}` : ''}</strong>
         </li>
       {/each}
     </ul>

@@ -1,37 +1,41 @@
 <script lang="ts">
   import { tick } from 'svelte'
-  import type { Schemas } from '../api'
   import { readEnding, readFacts } from '../facts'
   import Problem from '../parts/Problem.svelte'
   import { session } from '../session.svelte'
   import type { Standing } from '../standing'
-  import { languages, moment } from '../words.svelte'
-  import type { FollowUpForm } from './followup.svelte'
-  import { nameAccount } from './names'
+  import { languages } from '../words.svelte'
+  import Custody from './Custody.svelte'
+  import type { Choice, FollowUpForm } from './followup.svelte'
   import { t } from './words'
 
   // What followed a hit, and its handover page, for the second line and for an officer who is alone.
   // isStale leaves only the release, until a change of the entry is read. version changes with the traveller's data.
-  type Props = { record: Standing; form: FollowUpForm; done?: Schemas['FollowUp'][]; isStale?: boolean; version?: number }
-  let { record, form, done = [], isStale = false, version }: Props = $props()
+  type Props = { record: Standing; form: FollowUpForm; isStale?: boolean; version?: number }
+  let { record, form, isStale = false, version }: Props = $props()
   const id = $props.id()
   const offer = $derived(session.may('verdicts.give') ? record.instruction : undefined)
-  const measures = $derived(offer?.measures?.filter((measure) => measure === 'released' || !isStale) ?? [])
-  const chosen = $derived(measures.find((measure) => measure === form.measure))
-  const asksOwner = $derived(chosen && chosen !== 'released' && (offer?.needs_owner || !session.me?.stamp.connected))
-  const canPrint = $derived(offer?.can_print && !isStale && (!chosen || chosen === 'handed_over'))
+  const done = $derived(record.view?.custody ?? [])
+  const isOnWord = $derived(form.isOnWord && offer?.takes_word)
+  const ordered = $derived(offer?.measures?.filter((measure) => measure === 'released' || !isStale) ?? [])
+  const measures: Choice[] = $derived(isOnWord ? ['arrested', 'refused', 'handed_over', 'released'] : ordered)
+  const isEscape = $derived(form.measure === 'escaped' && offer?.takes_escape)
+  const chosen = $derived(isEscape ? 'escaped' : measures.find((measure) => measure === form.measure))
+  const isAgainstHim = $derived(chosen && chosen !== 'released' && !isEscape)
+  const asksOwner = $derived(isAgainstHim && !isOnWord && (offer?.needs_owner || !session.me?.stamp.connected))
+  const canPrint = $derived(chosen ? chosen === 'handed_over' : offer?.can_print && !isStale)
   let recipient = $state<HTMLElement>()
 
   // The browser's own print command must not find a page that the record has outdated.
   const printed = $derived(
-    [record.status, offer?.order, record.measure, done.length, readEnding(record), readFacts(record)?.revision, version].join(),
+    [record.status, offer?.order, JSON.stringify(done), readEnding(record), readFacts(record)?.revision, version].join(),
   )
   $effect(() => {
     void printed
     return () => form.dropPage()
   })
 
-  async function choose(measure: Schemas['Measure']) {
+  async function choose(measure: Choice) {
     form.measure = measure === chosen ? '' : measure
     await tick()
     if (chosen === 'handed_over') recipient?.focus()
@@ -40,25 +44,27 @@
   // A document reader ends with Enter, which must record no measure.
   function print(e: SubmitEvent) {
     e.preventDefault()
-    if (!chosen) void form.print(record.id)
+    if (!chosen && canPrint && !form.doubted) void form.print(record.id)
   }
 </script>
 
-{#if measures.length || done.length || canPrint}
+{#if measures.length || done.length || canPrint || offer?.takes_escape}
   <form class="follow-ups" novalidate aria-labelledby={id} onsubmit={print}>
     <h3 {id}>{t(done.length ? 'follow.title' : 'follow.ask')}</h3>
-    <div role="status">
-      {#each done as step, i (i)}
-        <p>
-          <strong>{t(`measure.${step.measure}`)}</strong>
-          <span class="hint">{nameAccount(step.by, step.by_login)}, {moment(step.at)}</span>
-          {#if step.owner_agreed}<span class="mark">{t('follow.agreed')}</span>{/if}
-        </p>
-      {/each}
-    </div>
+    <Custody steps={done} {form} />
+    {#if offer?.takes_word}
+      <label class="check"><input type="checkbox" bind:checked={form.isOnWord} /> {t('custody.alone')}</label>
+    {/if}
+    {#if isOnWord}
+      <label for="{id}-word">{t('custody.whose')}</label>
+      <input id="{id}-word" bind:value={form.orderedBy} maxlength="200" autocomplete="off" />
+      <p class="hint">{t('custody.alone.hint')}</p>
+    {/if}
     <div class="measures">
       {#each measures as measure (measure)}
-        <button type="button" aria-pressed={chosen === measure} onclick={() => choose(measure)}>{t(`measure.${measure}`)}</button>
+        <button type="button" class={measure} aria-pressed={chosen === measure} onclick={() => choose(measure)}>
+          {t(`measure.${measure}`)}
+        </button>
       {/each}
     </div>
     {#if asksOwner}<label class="check"><input type="checkbox" bind:checked={form.ownerAgreed} /> {t('follow.checked')}</label>{/if}
@@ -72,6 +78,9 @@
         </select>
         {#if !chosen}<button aria-disabled={form.busy}>{t(form.busy ? 'app.starting' : 'handover.print')}</button>{/if}
       </div>
+    {/if}
+    {#if offer?.takes_escape && (!chosen || isEscape)}
+      <button type="button" class="quiet" aria-pressed={!!isEscape} onclick={() => choose('escaped')}>{t('measure.escaped')}</button>
     {/if}
     <Problem of={form.problem} />
     {#if chosen}
@@ -87,6 +96,8 @@
   h3 { margin: 0; color: var(--ink); }
   .measures, .fields { display: flex; flex-wrap: wrap; gap: .4rem; margin: .3rem 0 .5rem; }
   .measures button { flex: 1 1 0; max-width: 16rem; padding: .3rem; line-height: 1.15; }
+  /* In French a release reads much like a handover, so it must not look like one. */
+  .released:not(:first-child) { margin-inline-start: .8rem; border-style: dashed; border-radius: 1.5rem; }
   [aria-pressed='true'] { border: 3px solid var(--main); }
   .fields input { flex: 1 1 9rem; width: 0; }
   select { width: auto; padding-inline: .3rem; }

@@ -1,14 +1,13 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { Schemas } from '../api'
-  import { readFacts } from '../facts'
   import { session } from '../session.svelte'
   import { findPreview } from './previews.svelte'
 
   // The entry's photo, fetched once the row is in view.
   let { record }: { record: Schemas['Adjudication'] } = $props()
   const preview = untrack(() => findPreview(record.id))
-  const face = $derived(readFacts(record)?.faces?.[0])
+  const face = $derived(record.view?.photos?.[0]?.face_id)
   let inView = $state(false)
 
   function observe(element: HTMLElement) {

@@ -34,7 +34,7 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-<StopWarnings {record} records={queue.records} />
+<StopWarnings {record} />
 {#if stop && isLedByOther}
   <div class="order-box" data-order="other_lead" role="alert">
     <p><strong>{nameOrder(stop)}</strong></p>
@@ -55,7 +55,7 @@
 {#if record.stolen_machine}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>
 {/if}
-{#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t('record.discreet')}</p>{/if}
+{#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t(record.minor ? 'record.minor' : 'record.discreet')}</p>{/if}
 {#each describeListAge(record) as text (text)}
   <p class="problem"><span aria-hidden="true">▲</span> {text}. {asksOwner ? t('stale.check') : ''}</p>
 {/each}

@@ -23,6 +23,7 @@
   import { scrollToTraveller } from './scroll'
   import Traveller from './Traveller.svelte'
   import { findAction } from './triage'
+  import Warrants from './Warrants.svelte'
   import { t } from './words'
 
   // place changes when somebody says something: then it is read again.
@@ -58,7 +59,7 @@
 </script>
 
 {#snippet followUps(record: Schemas['Adjudication'])}
-  <FollowUps {record} form={one.followUp} done={record.follow_ups} isStale={one.mustLookAgain} version={one.correction.saves} />
+  <FollowUps {record} form={one.followUp} isStale={one.mustLookAgain} version={one.correction.saves} />
 {/snippet}
 
 <article class="record" aria-labelledby="record-title">
@@ -86,6 +87,7 @@
         <Verdict form={one.verdict} second decided={!isOpen} onDocument={!!a.document} />
       {/if}
     </Traveller>
+    <Warrants view={a.view} />
     {#if one.entry}<CaseFacts entry={one.entry} />{/if}
     {#if isOpen}{@render followUps(a)}{/if}
     {#if a.instruction?.can_clear || a.clearance}<Clearance {one} />{/if}

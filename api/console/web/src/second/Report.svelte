@@ -1,5 +1,6 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../api'
+  import { nameMeasure } from '../instruction'
   import Problem from '../parts/Problem.svelte'
   import { session } from '../session.svelte'
   import { surely } from '../surely'
@@ -34,7 +35,7 @@
 </script>
 
 <article class="entry report">
-  <strong>{country(r.partner)}{colon()}{t(`verdict.${r.verdict}`)}{r.measure ? ` · ${t(`measure.${r.measure}`)}` : ''}</strong>
+  <strong>{country(r.partner)}{colon()}{t(`verdict.${r.verdict}`)}{r.measure ? ` · ${nameMeasure(r.measure, r.escaped)}` : ''}</strong>
   {#if r.cleared_until}<span class="mark">{t('reports.cleared', { time: moment(r.cleared_until) })}</span>{/if}
   <span>{t('queue.at', { post: r.post || t('status.nopost'), time: moment(r.at) })}</span>
   <span class="hint id">{t('reports.officer', { officer: r.officer, entry: r.entry_id })}</span>

@@ -29,7 +29,7 @@
     if (a.stop?.at_post && a.stop.instruction.order !== 'decide') return nameOrder(a.stop)
     if (order && a.instruction) return advice(a.instruction.title)
     if (!waits) return nameStatus(a)
-    if (a.discreet) return t('queue.discreet.short')
+    if (a.discreet) return t(a.minor ? 'queue.minor' : 'queue.discreet.short')
     if (a.unsettled && !a.awaits) return t('lead.title.unsettled')
     const action = findAction(a)
     return action && !a.document ? t('card.action') + colon() + t(`action.${action}`) : t('queue.examine')
@@ -39,7 +39,7 @@
     !order && ending && t(`ending.${ending}`),
     conflict && t(`conflict.${conflict}`),
     now?.may_have_expired && t('card.doubt'),
-    a.discreet && t('queue.discreet'),
+    a.discreet && !a.minor && t('queue.discreet'),
     a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
     a.predates_restore && t('record.restored'),
     a.attention === 'dismissed' && t('attention.dismissed'),
@@ -51,7 +51,7 @@
 
 <a class="entry" data-group={group} data-order={order} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
   <Who record={a} note={describeStay(a)} />
-  {#if group !== 'decided'}<StopWarnings record={a} records={queue.records} brief />{/if}
+  {#if group !== 'decided'}<StopWarnings record={a} brief />{/if}
   <strong class="task">{task}</strong>
   <span class="gist">
     <span class="subject">{nameSubject(a)}</span>

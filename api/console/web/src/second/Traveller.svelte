@@ -24,9 +24,7 @@
   const view = new AttachmentView()
   // No officer referred a discreet alert or a skipped lead, so neither has an attachment.
   const hasAttachment = $derived(!record.discreet && record.attention !== 'skipped' && session.may('verdicts.decide'))
-  const rankFace = (face: Schemas['Face']) => Number(face.model === 'picture_only')
-  const entryPhotos = $derived(one.entry?.faces.filter((f) => f.has_photo).sort((a, b) => rankFace(a) - rankFace(b)) ?? [])
-  const faces = $derived(session.may('photos.read') ? entryPhotos.map((f) => f.id) : [])
+  const faces = $derived((session.may('photos.read') && record.view?.photos) || [])
   const probe = $derived(one.photo?.url ?? view.photos.find((photo) => !photo.ofDocument)?.url)
   const otherPhotos = $derived(view.photos.filter((photo) => !faces.length || photo.url !== probe))
   const rows = $derived(listRows(view.found, one.entry))
@@ -55,7 +53,7 @@
 
 <div class:comparing={waits && !one.verdict.verdict && !one.verdict.taken}>
   <section class="traveller" aria-label={t('traveller.title')}>
-    {#if faces.length}<Photos entry={record.entry_id} {faces} {probe} others={otherPhotos} />
+    {#if faces.length}<Photos {faces} {probe} others={otherPhotos} />
     {:else if otherPhotos.length}
       <div>
         {#each otherPhotos as photo (photo.url)}
@@ -99,7 +97,7 @@
   <strong>{t(`card.band.${record.band}`)}</strong
   >{#if record.carried_by.length}{colon()}{listed(record.carried_by.map((k) => t(`kind.${k}`)))}{/if}
 </p>
-{#if waits && one.entry && !record.discreet && one.entry.action !== 'discreet_check'}
+{#if waits && one.entry && (!record.discreet || record.minor) && one.entry.action !== 'discreet_check'}
   <h3>{t('card.settle')}</h3>
   <ul class="doubts">{#each listChecks(rows, faces.length > 0, !!probe) as check (check)}<li>{check}</li>{/each}</ul>
 {/if}

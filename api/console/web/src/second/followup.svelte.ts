@@ -9,14 +9,22 @@ import { t } from './words'
 /** Where a screen has its record from. recheck reports whether the entry is still as it was shown. */
 type Source = { read(): Promise<void>; recheck?(): Promise<boolean>; problem?: unknown }
 
+export type Choice = Schemas['Measure'] | 'escaped'
+
 function explainPrinting(e: unknown) {
   if (e instanceof Refused) return e.problem.code === 'not_confirmed' ? t('handover.not_confirmed') : e
   return e instanceof Unreachable ? e : t('handover.failed')
 }
 
-/** The measure that followed a hit, and its handover page. A measure can't be taken back, so it is chosen first and then saved. */
+/** The measure that followed a hit, and its handover page. A measure stays on record, so it is chosen first and then saved. */
 export class FollowUpForm {
-  measure = $state<Schemas['Measure'] | ''>('')
+  measure = $state<Choice | ''>('')
+  /** Whether the measure rests on the word of orderedBy. */
+  isOnWord = $state(false)
+  orderedBy = $state('')
+  /** The measure, by its kind and time, that is about to be marked as an error for a reason. */
+  doubted = $state('')
+  reason = $state('')
   ownerAgreed = $state(false)
   recipient = $state('')
   language = $state(lang())
@@ -34,8 +42,11 @@ export class FollowUpForm {
   async save({ id, instruction }: Standing) {
     const { measure, savesAndPrints } = this
     if (!measure || this.busy) return
-    const isRelease = measure === 'released'
-    this.problem = instruction?.needs_owner && !isRelease && !this.ownerAgreed ? t('follow.call') : null
+    const escaped = measure === 'escaped' || undefined
+    const isRelease = measure === 'released' || escaped
+    const ordered_by = this.isOnWord && instruction?.takes_word && !escaped ? this.orderedBy.trim() : undefined
+    this.problem = instruction?.needs_owner && !isRelease && !this.ownerAgreed && !ordered_by ? t('follow.call') : null
+    if (ordered_by === '') this.problem = t('custody.whose.missing')
     if (this.problem) return
     this.busy = true
     try {
@@ -43,10 +54,13 @@ export class FollowUpForm {
         this.problem = this.source.problem
         return
       }
-      await recordMeasure(id, { measure, validity_checked: (!isRelease && this.ownerAgreed) || undefined })
+      await recordMeasure(id, {
+        measure: measure === 'escaped' ? 'released' : measure, escaped, ordered_by,
+        validity_checked: (!isRelease && this.ownerAgreed) || undefined, recipient: savesAndPrints ? this.recipient.trim() : undefined,
+      })
       await this.source.read()
       this.measure = ''
-      this.ownerAgreed = false
+      this.ownerAgreed = this.isOnWord = false
       await tick()
     } catch (e) {
       this.problem = e
@@ -55,6 +69,23 @@ export class FollowUpForm {
       this.busy = false
     }
     if (savesAndPrints) await this.print(id)
+  }
+
+  /** Marks an earlier measure as an error, or as reviewed. */
+  async review({ record_id, follow_up: { measure, at } }: Schemas['CustodyStep'], isError: boolean) {
+    if (this.busy) return
+    const in_error = isError ? this.reason.trim() : undefined
+    this.problem = in_error === '' ? t('custody.reason.missing') : null
+    if (this.problem) return
+    this.busy = true
+    try {
+      await recordMeasure(record_id, { measure, recorded_at: at, in_error, reviewed: !isError })
+      await this.source.read()
+      this.doubted = this.reason = ''
+    } catch (e) {
+      this.problem = e
+    }
+    this.busy = false
   }
 
   async print(id: string) {

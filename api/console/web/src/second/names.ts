@@ -1,5 +1,6 @@
 import type { Schemas } from '../api'
 import { readFacts } from '../facts'
+import { nameMeasure } from '../instruction'
 import { session } from '../session.svelte'
 import { nameVerdict } from '../verdict.svelte'
 import { advice, age, country, moment } from '../words.svelte'
@@ -13,7 +14,7 @@ export const nameAccount = (id: string, login: string | undefined) => login ?? `
 export function nameStatus(record: Schemas['Adjudication']): string {
   if (record.attention === 'skipped') return t(record.unsettled ? 'attention.question' : 'attention.skipped')
   const last = record.follow_ups?.at(-1)
-  return nameVerdict(record.status, !!record.document) + (last ? ` · ${t(`measure.${last.measure}`)}` : '')
+  return nameVerdict(record.status, !!record.document) + (last ? ` · ${nameMeasure(last.measure, last.escaped)}` : '')
 }
 
 /** Words the one order for a stop's traveller in a few words. */

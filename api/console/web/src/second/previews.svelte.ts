@@ -1,5 +1,4 @@
 import { answer, api, type Schemas } from '../api'
-import { readFacts } from '../facts'
 import { decodePhoto } from './attachment.svelte'
 
 /** The entry's photo for one row of the queue. Each look is audited, so what has come is not asked for again. */
@@ -8,7 +7,8 @@ class Preview {
   private face = ''
 
   load(record: Schemas['Adjudication']) {
-    void this.loadListed(record.entry_id, readFacts(record)?.faces?.[0] ?? '')
+    const photo = record.view?.photos?.[0]
+    void this.loadListed(photo?.entry_id ?? '', photo?.face_id ?? '')
   }
 
   close() {

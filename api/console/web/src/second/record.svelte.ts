@@ -136,7 +136,7 @@ export class Opened {
       if (readEnding(record)) this.record = record // The order that follows an ending does not wait for the entry.
       this.entry = await this.readEntry(record, signal)
       this.record = record
-      this.verdict.hasPhoto = Boolean(this.entry?.faces.some((face) => face.has_photo))
+      this.verdict.hasPhoto = Boolean(record.view?.photos?.length)
       this.problem = null
       if (wasEnded && this.verdict.verdict === 'confirmed') this.verdict.verdict = ''
       if (this.seen === undefined || wasEnded) this.acknowledge()

@@ -8,13 +8,13 @@ type Adjudication = Schemas['Adjudication']
 export const groups = ['call_owner', 'release', 'held', 'waiting', 'conflict', 'review', 'decided'] as const
 export type Group = (typeof groups)[number]
 
-export function findGroup({ attention, instruction, stop }: Adjudication): Group {
+export function findGroup({ attention, conflict, instruction, stop }: Adjudication): Group {
   if (stop?.at_post) {
     const { order } = stop.instruction
     if (order === 'release' || order === 'call_owner') return order
     return stop.held ? 'held' : 'waiting'
   }
-  if (attention === 'release' || attention === 'call_owner' || attention === 'conflict') return attention
+  if (attention === 'release' || attention === 'call_owner' || (attention === 'conflict' && conflict)) return attention
   if (attention) return 'review'
   const order = instruction?.order
   return order === 'decide' || order === 'confirm' || order === 'compare_again' ? 'waiting' : 'decided'

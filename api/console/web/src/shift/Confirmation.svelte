@@ -34,7 +34,8 @@
   form.joined = opened
   const shown = readFacts(opened)
   form.revision = shown?.revision
-  form.hasPhoto = Boolean(shown?.faces?.length)
+  const faces = (opened.view ? opened.view.photos : shown?.faces?.map((face_id) => ({ entry_id: opened.entry_id, face_id }))) ?? []
+  form.hasPhoto = faces.length > 0
   const followUp = new FollowUpForm(referrals)
   const view = new AttachmentView()
   const isOpen = $derived(form.status === 'possible')
@@ -71,8 +72,8 @@
   <OtherLeads {record} />
   {#if isOpen}
     <div class="beside" class:comparing={isAsked && !form.verdict && !form.taken}>
-      {#if receipt && shown?.faces?.length && !readEnding(referral) && !form.isOutdated}
-        <Photos entry={opened.entry_id} faces={shown.faces} {receipt} {probe} others={probe ? [] : view.photos} />
+      {#if receipt && faces.length && !readEnding(referral) && !form.isOutdated}
+        <Photos {faces} {receipt} {probe} others={probe ? [] : view.photos} />
       {/if}
       {#if view.found?.comparison?.length}<Comparison rows={view.found.comparison} />
       {:else if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}

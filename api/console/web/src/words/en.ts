@@ -232,7 +232,6 @@ const en: Words = {
   'lead.send': 'Send to the second line',
   'lead.sent': 'Sent',
   'lead.open': 'Open a record',
-  'lead.decision': 'Answer and threshold',
   'lead.out': '{n, plural, =0 {No entry ruled out.} one {# entry compared and ruled out.} other {# entries compared and ruled out.}}',
   'lead.notice': 'A lead is not an identification: compare for yourself.',
   'lead.none.not': 'This is not a clearance.',
@@ -301,7 +300,6 @@ const en: Words = {
   'card.band.possible': 'Partial signs',
   'card.band.weak': 'Weak signs',
   'card.action': 'If the identity is confirmed',
-  'card.caveats': 'Caution',
   'card.evidence': 'Evidence and details',
   'card.below': 'below the threshold',
   'object.kind': 'Kind of object',
@@ -507,6 +505,8 @@ const en: Words = {
   'problem.again': 'Try again',
   'notice.current': 'Compare with the present entry',
   'notice.others': 'Other travellers to see to: {n}',
+  'measure.escaped': 'Escaped',
+  'stop.warrant': 'His other warrant',
 }
 
 export default en

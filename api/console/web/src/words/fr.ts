@@ -233,7 +233,6 @@ const fr = {
   'lead.send': 'Envoyer en deuxième ligne',
   'lead.sent': 'Envoyé',
   'lead.open': 'Ouvrir un dossier',
-  'lead.decision': 'Réponse et seuil',
   'lead.out': '{n, plural, =0 {Aucune fiche écartée.} one {# fiche comparée et écartée.} other {# fiches comparées et écartées.}}',
   'lead.notice': 'Une piste n’est pas une identification : comparez vous-même.',
   'lead.none.not': 'Ce n’est pas un feu vert.',
@@ -302,7 +301,6 @@ const fr = {
   'card.band.possible': 'Indices partiels',
   'card.band.weak': 'Indices faibles',
   'card.action': 'Si l’identité est confirmée',
-  'card.caveats': 'Attention',
   'card.evidence': 'Indices et détails',
   'card.below': 'sous le seuil',
   'object.kind': 'Type d’objet',
@@ -509,6 +507,8 @@ const fr = {
   'problem.again': 'Réessayer',
   'notice.current': 'Comparer avec la fiche actuelle',
   'notice.others': 'Autres voyageurs à voir : {n}',
+  'measure.escaped': 'Évasion',
+  'stop.warrant': 'Son autre mandat',
 }
 
 export default fr

@@ -232,7 +232,6 @@ const pt: Words = {
   'lead.send': 'Enviar à segunda linha',
   'lead.sent': 'Enviado',
   'lead.open': 'Abrir um processo',
-  'lead.decision': 'Resposta e limiar',
   'lead.out': '{n, plural, =0 {Nenhuma ficha excluída.} one {# ficha comparada e excluída.} other {# fichas comparadas e excluídas.}}',
   'lead.notice': 'Uma pista não é uma identificação: compare você mesmo.',
   'lead.none.not': 'Isto não é luz verde.',
@@ -301,7 +300,6 @@ const pt: Words = {
   'card.band.possible': 'Indícios parciais',
   'card.band.weak': 'Indícios fracos',
   'card.action': 'Se a identidade for confirmada',
-  'card.caveats': 'Atenção',
   'card.evidence': 'Indícios e pormenores',
   'card.below': 'abaixo do limiar',
   'object.kind': 'Tipo de objeto',
@@ -507,6 +505,8 @@ const pt: Words = {
   'problem.again': 'Tentar de novo',
   'notice.current': 'Comparar com o registo atual',
   'notice.others': 'Outros viajantes a ver: {n}',
+  'measure.escaped': 'Evasão',
+  'stop.warrant': 'O seu outro mandado',
 }
 
 export default pt

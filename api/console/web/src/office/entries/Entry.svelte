@@ -101,6 +101,7 @@
     <header class="top">
       <div>
         <p><span class="tag {e.status}">{t(`status.${e.status}`)}</span> {t(`category.${e.category}`)} · {t(`action.${e.action}`)}{#if e.specimen}{' '}<span class="mark">{t('card.specimen')}</span>{/if}</p>
+        {#if e.minor}<p class="mark">{t('entry.minor')}</p>{/if}
       </div>
       {#if mine(e) && (over(e) || e.status === 'expired')}
         <div class="does">

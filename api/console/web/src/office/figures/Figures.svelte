@@ -61,7 +61,9 @@
           {#snippet row(r)}
             <th scope="row">{date(r.period)}{#if r.running}<span class="note">{t('figures.running')}</span>{/if}</th>
             <td>{formatCount(s, r.searches)}<progress class="bar-of" max={most(s)} value={r.searches} aria-hidden="true"></progress></td>
-            <td>{formatCount(s, r.leads)}</td>
+            <td>
+              {formatCount(s, r.leads)}{#if r.specimens}<span class="note">{t('figures.specimens', { n: r.specimens })}</span>{/if}
+            </td>
             <td>{formatCount(s, r.confirmed)}</td>
             <td>{formatCount(s, r.not_same_person)}</td>
             <td>{s.rounded_to === 1 ? overruled(r) : r.confirmed && r.not_same_person ? `≈ ${overruled(r)}` : '–'}</td>

@@ -28,8 +28,11 @@ export async function listPartnersToCall(entry: string, mayListPartners: boolean
 }
 
 /** Says where and when a traveller was stopped or cleared. */
-export const describePlace = ({ partner, post, ticket, at }: Pick<Schemas['Stop'], 'partner' | 'post' | 'ticket' | 'at'>) =>
-  [partner && country(partner), post, moment(at), ticket && t('stops.ticket', { ticket })].filter(Boolean).join(', ')
+export function describePlace(stop: Pick<Schemas['Stop'], 'partner' | 'post' | 'ticket' | 'at' | 'specimen'>): string {
+  const { partner, post, ticket, at, specimen } = stop
+  const parts = [partner && country(partner), post, moment(at), ticket && t('stops.ticket', { ticket }), specimen && t('card.specimen')]
+  return parts.filter(Boolean).join(', ')
+}
 
 /** Says that a post waits for the owner's word, and how long its traveller has waited. */
 export const describeCall = ({ since, at }: Schemas['Stop']) => t('stops.calls', { age: age(session.nodeNow - Date.parse(since ?? at)) })

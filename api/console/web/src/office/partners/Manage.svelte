@@ -23,7 +23,8 @@
 </script>
 
 {#each ['rotate', 'remove'] as const as one (one)}
-  <button type="button" class="quiet" aria-label={t(`partner.${one}.of`, { name: country(p.country) })} onclick={() => (step = one)}>{t(`partner.${one}`)}</button>
+  <button type="button" class="quiet" aria-label={t(`partner.${one}.of`, { name: country(p.country) })}
+    onclick={() => (step = one)}>{t(`partner.${one}`)}</button>
 {/each}
 {#if step}
   <Ask title={t(`partner.${step}.of`, { name: country(p.country) })} go={t(`partner.${step}`)} {sending} submit={act} close={() => (step = null)}>

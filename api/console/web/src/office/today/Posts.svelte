@@ -28,4 +28,5 @@
     {/snippet}
   </Table>
 </details>
+{#if day.specimens}<p class="hint">{t('today.specimens', { n: day.specimens })}</p>{/if}
 <p class="hint">{t('today.figures.help', { at: moment(day.since) })}</p>

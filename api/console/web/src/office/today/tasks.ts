@@ -7,6 +7,7 @@ import { t } from './words'
 
 const nameEntry = (stop: Schemas['Stop']) => (stop.erased ? t('today.arrests.erased', { id: stop.entry_id }) : stop.entry_name ?? '–')
 const linkEntry = (stop: Schemas['Stop']) => (stop.erased ? {} : { href: to('entries', stop.entry_id) })
+const explainRelisting = ({ escaped, free }: Schemas['Stop']) => t(`today.arrests.${escaped ? 'escaped' : free ? 'free' : 'wrong'}`)
 
 /** Lists the owner's tasks: the posts that wait for an answer, the persons to list again, and the arrests. */
 export function listArrests({ items, list_again = [] }: Schemas['StopList']): Item[] {
@@ -14,7 +15,7 @@ export function listArrests({ items, list_again = [] }: Schemas['StopList']): It
     level: 'bad', text: `${nameEntry(stop)} · ${describeCall(stop)}`, note: describePlace(stop), ...linkEntry(stop),
   }))
   const relistings = list_again.map((stop): Item => ({
-    level: 'bad', text: t('today.arrests.relist', { name: nameEntry(stop) }), note: `${t('today.arrests.wrong')} ${describePlace(stop)}`,
+    level: 'bad', text: t('today.arrests.relist', { name: nameEntry(stop) }), note: `${explainRelisting(stop)} ${describePlace(stop)}`,
     ...linkEntry(stop),
   }))
   const arrests = items.filter((stop) => stop.task).map((stop): Item => ({

@@ -650,6 +650,11 @@ const en: Words = {
   'did.relistEntry': 'Listed again',
   'did.mergeEntry': 'Merged',
   'rule.required.extension_assessment': 'Say why, in 20 characters or more.',
+  'warning.minor':
+    'This person is a minor, so leads go to the second line alone. Check the date of birth, and that a child may be listed.',
+  'entry.minor': 'Minor',
+  'figures.specimens': 'Specimens, counted apart: {n}',
+  'lead.decision': 'Answer and threshold',
 }
 
 export default en

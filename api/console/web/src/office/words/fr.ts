@@ -657,6 +657,12 @@ const fr = {
   'did.relistEntry': 'Réinscription',
   'did.mergeEntry': 'Fusion',
   'rule.required.extension_assessment': 'Dites pourquoi, en 20 caractères au moins.',
+  'warning.minor':
+    'Cette personne est mineure : ses pistes vont à la seule deuxième ligne. Vérifiez sa naissance, et qu’un enfant peut être ' +
+    'inscrit.',
+  'entry.minor': 'Mineur',
+  'figures.specimens': 'Spécimens, comptés à part : {n}',
+  'lead.decision': 'Réponse et seuil',
 }
 
 export default fr

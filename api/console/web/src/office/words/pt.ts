@@ -653,6 +653,11 @@ const pt: Words = {
   'did.relistEntry': 'Nova inscrição',
   'did.mergeEntry': 'Fusão',
   'rule.required.extension_assessment': 'Diga porquê, em 20 caracteres ou mais.',
+  'warning.minor':
+    'Esta pessoa é menor: as pistas vão só para a segunda linha. Verifique o nascimento, e se uma criança pode ser inscrita.',
+  'entry.minor': 'Menor',
+  'figures.specimens': 'Espécimes, contados à parte: {n}',
+  'lead.decision': 'Resposta e limiar',
 }
 
 export default pt

@@ -179,6 +179,23 @@ const en: Words = {
   'refusal.entry_ended': 'The alert has ended: follow the order at the top of the record.',
   'refusal.attachment_away': 'The post that keeps these data does not answer. Try again when the link is back.',
   'changed.evidence': 'Before the entry changed',
+  'queue.minor': 'Minor: fetch the child',
+  'record.minor.short': 'Minor',
+  'record.minor': 'The officer saw no lead. Fetch the child from the post now, and do not treat them as a suspect.',
+  'record.warrants': '{n} warrants',
+  'custody.word': 'On the word of {name}',
+  'custody.in_error': 'Recorded in error ({name}):',
+  'custody.reviewed': 'Reviewed by {name}',
+  'custody.review': 'I have reviewed this measure',
+  'custody.error': 'Error?',
+  'custody.error.save': 'Mark as an error',
+  'custody.reason': 'Why it is wrong',
+  'custody.reason.missing': 'Say why the measure is wrong.',
+  'custody.alone': 'I acted on an order by phone or radio',
+  'custody.alone.hint': 'This confirms no identity. A supervisor will review it.',
+  'custody.whose': 'Who gave the order',
+  'custody.whose.missing': 'Say who gave the order.',
+  'card.caveats': 'Caution',
 }
 
 export default en

@@ -176,6 +176,23 @@ const fr = {
   'refusal.entry_ended': 'Le signalement a pris fin : suivez la consigne en haut du dossier.',
   'refusal.attachment_away': 'Le poste qui garde ces données ne répond pas. Réessayez au retour du lien.',
   'changed.evidence': 'Avant le changement de la fiche',
+  'queue.minor': 'Mineur : allez chercher l’enfant',
+  'record.minor.short': 'Mineur',
+  'record.minor': 'L’agent n’a pas vu de piste. Allez chercher l’enfant au poste, sans le traiter en suspect.',
+  'record.warrants': '{n} mandats',
+  'custody.word': 'Sur l’ordre de {name}',
+  'custody.in_error': 'Noté par erreur ({name}) :',
+  'custody.reviewed': 'Contrôlé par {name}',
+  'custody.review': 'J’ai contrôlé cette suite',
+  'custody.error': 'Erreur ?',
+  'custody.error.save': 'Marquer comme erreur',
+  'custody.reason': 'Motif de l’erreur',
+  'custody.reason.missing': 'Donnez le motif de l’erreur.',
+  'custody.alone': 'J’ai agi sur un ordre reçu par téléphone ou radio',
+  'custody.alone.hint': 'Cela ne confirme pas l’identité. Un superviseur le contrôlera.',
+  'custody.whose': 'Qui a donné l’ordre',
+  'custody.whose.missing': 'Indiquez qui a donné l’ordre.',
+  'card.caveats': 'Attention',
 }
 
 export default fr

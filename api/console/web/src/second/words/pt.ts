@@ -179,6 +179,23 @@ const pt: Words = {
   'refusal.entry_ended': 'A indicação terminou: siga a instrução no topo do caso.',
   'refusal.attachment_away': 'O posto que guarda estes dados não responde. Tente quando a ligação voltar.',
   'changed.evidence': 'Antes da alteração do registo',
+  'queue.minor': 'Menor: vá buscar a criança',
+  'record.minor.short': 'Menor',
+  'record.minor': 'O agente não viu nenhuma pista. Vá buscar a criança ao posto, sem a tratar como suspeita.',
+  'record.warrants': '{n} mandados',
+  'custody.word': 'Por ordem de {name}',
+  'custody.in_error': 'Registado por engano ({name}):',
+  'custody.reviewed': 'Revisto por {name}',
+  'custody.review': 'Revi esta medida',
+  'custody.error': 'Engano?',
+  'custody.error.save': 'Marcar como engano',
+  'custody.reason': 'Motivo do engano',
+  'custody.reason.missing': 'Indique o motivo do engano.',
+  'custody.alone': 'Agi por ordem recebida por telefone ou rádio',
+  'custody.alone.hint': 'Isto não confirma a identidade. Um supervisor irá revê-lo.',
+  'custody.whose': 'Quem deu a ordem',
+  'custody.whose.missing': 'Indique quem deu a ordem.',
+  'card.caveats': 'Atenção',
 }
 
 export default pt

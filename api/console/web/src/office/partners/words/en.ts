@@ -74,5 +74,6 @@ export default {
   'add.phone': 'Phone for urgent withdrawals',
   'add.anew': 'It has paired anew: delete its list here, and take its new one',
   'country_key.lost': 'The country key is lost',
-  'country_key.lost.help': 'Then have the new key sign a certificate, send every partner the new card, and read its fingerprint out by telephone.',
+  'country_key.lost.help':
+    'Then have the new key sign a certificate, send every partner the new card, and read its fingerprint out by telephone.',
 }

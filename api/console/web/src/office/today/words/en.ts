@@ -91,4 +91,7 @@ export default {
   'today.cleared.older': 'Show older ones',
   'today.cleared.none': 'None at present.',
   'today.entries.drafts': '{n, plural, one {# draft} other {# drafts}} to activate: no lead until then',
+  'today.arrests.free': 'Closed as executed, but the person was released.',
+  'today.arrests.escaped': 'Closed as executed, but the person has escaped.',
+  'today.specimens': 'Specimens, counted apart: {n}',
 }

@@ -93,4 +93,7 @@ export default {
   'today.cleared.older': 'Voir les plus anciens',
   'today.cleared.none': 'Aucun en ce moment.',
   'today.entries.drafts': '{n, plural, one {# brouillon} other {# brouillons}} à activer : aucune piste d’ici là',
+  'today.arrests.free': 'Fiche close comme exécutée, mais la personne a été relâchée.',
+  'today.arrests.escaped': 'Fiche close comme exécutée, mais la personne s’est évadée.',
+  'today.specimens': 'Spécimens, comptés à part : {n}',
 }

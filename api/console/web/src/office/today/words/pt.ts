@@ -91,4 +91,7 @@ export default {
   'today.cleared.older': 'Ver os mais antigos',
   'today.cleared.none': 'Nenhum de momento.',
   'today.entries.drafts': '{n, plural, one {# rascunho} other {# rascunhos}} por ativar: sem pista até lá',
+  'today.arrests.free': 'Encerrado como executado, mas a pessoa foi libertada.',
+  'today.arrests.escaped': 'Encerrado como executado, mas a pessoa evadiu-se.',
+  'today.specimens': 'Espécimes, contados à parte: {n}',
 }

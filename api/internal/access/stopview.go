@@ -1,0 +1,119 @@
+package access
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// ViewOnScreen returns the view of a refreshed stop with its entries as they are now.
+func (rs *Records) ViewOnScreen(c *request.Call, v Visibility, stop lifecycle.Stop) *gen.StopView {
+	var leads []stopview.Lead
+	for _, l := range rs.listVisibleLeads(c, v, stop) {
+		lead, err := rs.makeLead(l, stop[0], findEntryOnScreen(c, l))
+		if err != nil { // The reader must still get the order.
+			rs.Logger.Warn("a stop is shown without its earlier arrests or disclosed photos", "error", err)
+		}
+		if e := lead.Entry; e != nil {
+			groups := v.GroupsOf(e) | sharing.Core
+			if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+				groups &^= sharing.Case
+			}
+			if l.Alert.Entry == nil {
+				groups &^= sharing.Photo // The API serves no photo of an entry that is gone.
+			}
+			lead.Entry = sharing.Part(e, groups)
+		}
+		leads = append(leads, lead)
+	}
+	return wire.StopViewOut(stopview.Assemble(leads), rs.FindLogin)
+}
+
+// findEntryOnScreen returns a lead's entry, or nil if the reader has no business with it.
+func findEntryOnScreen(c *request.Call, l *lifecycle.Lead) *watchlist.Entry {
+	a, alert := l.Record, HideDiscreet(c, l.Alert)
+	e := cmp.Or(alert.Entry, a.Compared)
+	if c.Caller.Role != watchlist.RoleOfficer {
+		if auth.Allowed(c.Caller.Principal, auth.VerdictsGive) {
+			return e
+		}
+		return nil
+	}
+	isOver := lifecycle.StateOf(a) == lifecycle.Dismissed || (alert.Ended != "" && !lifecycle.KeepsTraveller(a))
+	if isOver || a.IsConcealed() {
+		return nil
+	}
+	return e
+}
+
+// ViewOnPaper returns the view of a refreshed stop with its entries as they were compared, and notes them in the audit event. It has
+// the other leads that admits accepts.
+func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func(*lifecycle.Lead) bool) (stopview.View, error) {
+	v, err := rs.Access.VisibilityOf(c)
+	if err != nil {
+		return stopview.View{}, err
+	}
+	var leads []stopview.Lead
+	for i, l := range stop {
+		a := l.Record
+		mayBeNamed := a.Document || lifecycle.IsWarrantOfStop(a)
+		if i > 0 && (!mayBeNamed || !admits(l) || rs.Access.HidesRecord(v, a)) {
+			continue
+		}
+		lead, err := rs.makeLead(l, stop[0], lifecycle.DescribeCompared(a, l.Alert))
+		if err != nil {
+			return stopview.View{}, err
+		}
+		if e := lead.Entry; e != nil {
+			lead.Entry, _ = limitToGroups(c, e, v.GroupsOf(e)|sharing.Core)
+		}
+		if i > 0 && !slices.Contains(c.Event.Entries, a.EntryID()) {
+			c.RecordSubject(a.EntryID(), a.Document)
+		}
+		lifecycle.NoteLastWord(&lead.Record, l.Alert, rs.Now().UnixMilli())
+		leads = append(leads, lead)
+	}
+	return stopview.Assemble(leads), nil
+}
+
+// makeLead gathers what a view needs of a lead. e is the version of its entry to show, or nil. After an error the lead lacks a part.
+func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopview.Lead, error) {
+	a := l.Record
+	lead := stopview.Lead{Record: *a, IsSamePerson: l.DescribesPersonOf(first)}
+	if a.Document {
+		if report, err := rs.Reports.Report(watchlist.ReportID(a.EntryID())); err == nil && report.Counts(rs.Now().UnixMilli()) {
+			lead.Report = report
+		}
+	}
+	if e == nil {
+		return lead, nil
+	}
+	lead.IsMinor = e.Minor(a.Encounter.At)
+	var photosErr, arrestsErr error
+	lead.Entry, photosErr = rs.addDisclosed(e)
+	if rs.Access.Notes != nil {
+		lead.Arrests, arrestsErr = rs.Access.Notes.Arrests(a.EntryID())
+	}
+	return lead, errors.Join(photosErr, arrestsErr)
+}
+
+// addDisclosed returns an entry with the photos that its owner has disclosed of that very revision.
+func (rs *Records) addDisclosed(e *watchlist.Entry) (*watchlist.Entry, error) {
+	parts, err := rs.Disclosures.Disclosed(e.ID)
+	for _, p := range parts {
+		if p.Group == sharing.Photo && p.Entry.Revision == e.Revision {
+			e = e.Clone()
+			e.Faces = p.Entry.Faces
+		}
+	}
+	return e, err
+}

@@ -1,0 +1,47 @@
+package wire
+
+import (
+	"cmp"
+
+	"vigie/api/gen"
+	"vigie/internal/stopview"
+	"vigie/watchlist"
+)
+
+// StopViewOut converts the view of a stop. findLogin names an account, or returns "".
+func StopViewOut(v stopview.View, findLogin func(string) string) *gen.StopView {
+	out := &gen.StopView{HeldBy: v.Custody.FindRecipient()}
+	for _, w := range v.Warnings {
+		out.Warnings = append(out.Warnings, gen.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)})
+	}
+	for _, p := range v.Photos {
+		out.Photos = append(out.Photos, gen.ListedPhoto{EntryId: string(p.Entry), FaceId: p.Face.ID})
+	}
+	if len(v.Warrants) > 1 {
+		out.Warrants = Map(v.Warrants, warrantOut)
+	}
+	for _, m := range v.Custody {
+		step := gen.CustodyStep{RecordId: string(m.Record), FollowUp: FollowUpOut(m.FollowUp, findLogin), AwaitsReview: m.AwaitsReview}
+		if r := m.Reviewer; r != nil {
+			step.InError, step.ReviewedBy, step.ReviewedAt = r.Review.Error, cmp.Or(findLogin(r.By), r.By), TimeAt(r.At)
+		}
+		out.Custody = append(out.Custody, step)
+	}
+	return out
+}
+
+func warrantOut(l stopview.Lead) gen.StopWarrant {
+	out := gen.StopWarrant{RecordId: string(l.Record.ID), EntryId: string(l.Record.EntryID()), SamePerson: l.IsSamePerson}
+	if e := l.Entry; e != nil {
+		out.CaseReference, out.Offence, out.LegalBasis = e.CaseReference, e.Offence, e.LegalBasis
+	}
+	return out
+}
+
+// FollowUpOut converts a measure.
+func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) gen.FollowUp {
+	return gen.FollowUp{
+		Measure: gen.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed, Kept: f.ID != "",
+		Recipient: f.Recipient, Escaped: f.Escaped, OrderedBy: f.OrderedBy,
+	}
+}

@@ -1,0 +1,42 @@
+package server
+
+import (
+	"context"
+
+	"vigie/cmd/internal/dossier"
+	"vigie/cmd/internal/smallphoto"
+	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
+)
+
+// completeView adds to the view of a stop what both papers need: each warrant's digests, and the listed photo. With faces, which may
+// be nil, a portrait is cut to its head.
+func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, faces smallphoto.FaceFinder) (dossier.Overview, error) {
+	o := dossier.Overview{Warnings: view.Warnings, Custody: view.Custody}
+	for _, w := range view.Warrants[1:] {
+		stop, err := a.describeStop(ctx, &w.Record, w.Entry)
+		if err != nil {
+			return o, err
+		}
+		warrant := dossier.Warrant{Record: w.Record, RecordDigest: stop.RecordDigest, TravellerDigest: stop.TravellerDigest}
+		if w.Entry != nil {
+			warrant.Entry = lifecycle.Extract(w.Entry)
+			warrant.Entry.Person = "" // It may name an entry that is no part of the stop.
+		}
+		o.Warrants = append(o.Warrants, warrant)
+	}
+	ctx, cancel := context.WithTimeout(ctx, handoverPhotoTimeout)
+	defer cancel()
+	for _, p := range view.Photos {
+		photo, err := a.node.Photo(ctx, p.Entry, p.Face.Photo)
+		if o.PhotoMissing = err != nil; o.PhotoMissing {
+			continue
+		}
+		if faces != nil && !p.Face.IsPictureOnly() {
+			photo = smallphoto.CutHead(ctx, faces, photo)
+		}
+		o.EntryPhoto, o.PhotoFrom = photo, p.Entry
+		break
+	}
+	return o, nil
+}

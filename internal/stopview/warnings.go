@@ -1,0 +1,172 @@
+package stopview
+
+import (
+	"slices"
+	"strings"
+
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+)
+
+// Warning is something that whoever deals with a stop must know. It brings its own words, so a surface needs no code for a kind.
+type Warning struct {
+	Kind string           `json:"kind"`
+	Text watchlist.Advice `json:"text"`
+}
+
+// rule finds the warnings of one kind on a lead. leads are all those of the stop.
+type rule struct {
+	kind string
+	find func(l *Lead, leads []Lead) []watchlist.Advice
+}
+
+// rules are in the order in which the warnings are shown.
+var rules = []rule{
+	{"specimen", warnOfSpecimen},
+	makeSafetyRule(watchlist.WarningArmed, "Peut être armé", "May be armed", "Pode estar armado"),
+	makeSafetyRule(watchlist.WarningViolent, "Peut être violent", "May be violent", "Pode ser violento"),
+	makeSafetyRule(watchlist.WarningEscapeRisk, "Risque de fuite", "Risk of escape", "Risco de fuga"),
+	{"minor", warnOfMinor},
+	{"stolen_document", warnOfStolenDocument},
+	{"reported_document", warnOfReportedDocument},
+	{"caveat", warnOfCaveats},
+	{"already_arrested", warnOfArrest},
+	{"awaits_review", warnOfUnreviewed},
+}
+
+func listWarnings(leads []Lead) (warnings []Warning) {
+	for _, r := range rules {
+		for i := range leads {
+			for _, text := range r.find(&leads[i], leads) {
+				if w := (Warning{r.kind, text}); !slices.Contains(warnings, w) {
+					warnings = append(warnings, w)
+				}
+			}
+		}
+	}
+	return warnings
+}
+
+func say(french, english, portuguese string) []watchlist.Advice {
+	return []watchlist.Advice{{French: french, English: english, Portuguese: portuguese}}
+}
+
+// mayBeListed reports whether what a lead's entry says may be true of the traveller.
+func (l *Lead) mayBeListed() bool {
+	a := &l.Record
+	isRuledOut := a.Status == watchlist.VerdictNotSamePerson || lifecycle.StateOf(a) == lifecycle.Dismissed
+	return l.Entry != nil && !isRuledOut && a.EndKind != watchlist.EndMistaken && a.EndKind != watchlist.EndLifted
+}
+
+func (l *Lead) isReal() bool {
+	return !l.Record.Specimen && (l.Entry == nil || !l.Entry.Specimen) && (l.Report == nil || !l.Report.Specimen)
+}
+
+// warnOfSpecimen never calls a whole stop an exercise while one of its leads is real.
+func warnOfSpecimen(l *Lead, leads []Lead) []watchlist.Advice {
+	switch {
+	case l.isReal():
+		return nil
+	case slices.ContainsFunc(leads, func(other Lead) bool { return other.isReal() }):
+		return say("Une piste est un SPÉCIMEN, une autre est réelle", "One lead is a SPECIMEN, another is real",
+			"Uma pista é um ESPÉCIME, outra é real")
+	}
+	return say("SPÉCIMEN", "SPECIMEN", "ESPÉCIME")
+}
+
+func makeSafetyRule(danger watchlist.SafetyWarning, french, english, portuguese string) rule {
+	return rule{string(danger), func(l *Lead, _ []Lead) []watchlist.Advice {
+		if !l.mayBeListed() || !slices.Contains(l.Entry.Warnings, danger) {
+			return nil
+		}
+		return say(french, english, portuguese)
+	}}
+}
+
+func warnOfMinor(l *Lead, _ []Lead) []watchlist.Advice {
+	if !l.IsMinor {
+		return nil
+	}
+	return say("La personne fichée est mineure", "The listed person is a minor", "A pessoa listada é menor")
+}
+
+// warnOfStolenDocument is about a document of the entry. A record does not say which of them the traveller showed.
+func warnOfStolenDocument(l *Lead, _ []Lead) []watchlist.Advice {
+	if l.Entry == nil || !slices.Contains(l.Record.Encounter.Kinds(), watchlist.EvidenceDocument) {
+		return nil
+	}
+	var numbers []string
+	for _, d := range l.Entry.Documents {
+		if d.Status == watchlist.DocumentLost || d.Status == watchlist.DocumentStolen {
+			numbers = append(numbers, "…"+shortenNumber(d.Number))
+		}
+	}
+	if len(numbers) == 0 {
+		return nil
+	}
+	which := ""
+	if len(numbers) < len(l.Entry.Documents) {
+		which = " (" + strings.Join(numbers, ", ") + ")"
+	}
+	return say("Document perdu ou volé"+which, "Lost or stolen document"+which, "Documento perdido ou roubado"+which)
+}
+
+// shortenNumber returns enough of a document's number to tell it from the entry's others.
+func shortenNumber(number string) string {
+	characters := []rune(number)
+	return string(characters[max(0, len(characters)-4):])
+}
+
+var reportWords = map[watchlist.ReportStatus][]watchlist.Advice{
+	"lost":          say("Document perdu", "Lost document", "Documento perdido"),
+	"stolen":        say("Document volé", "Stolen document", "Documento roubado"),
+	"stolen_blank":  say("Document volé vierge", "Stolen blank document", "Documento roubado em branco"),
+	"revoked":       say("Document invalidé", "Revoked document", "Documento anulado"),
+	"forged_series": say("Document d'une série de faux", "Document of a forged series", "Documento de uma série falsa"),
+}
+
+func warnOfReportedDocument(l *Lead, _ []Lead) []watchlist.Advice {
+	if l.Report == nil || lifecycle.StateOf(&l.Record) == lifecycle.Dismissed {
+		return nil
+	}
+	return reportWords[l.Report.Status]
+}
+
+func warnOfCaveats(l *Lead, _ []Lead) (texts []watchlist.Advice) {
+	if l.Entry == nil {
+		return nil
+	}
+	for _, caveat := range l.Entry.Caveats {
+		texts = append(texts, say(caveat, caveat, caveat)...)
+	}
+	return texts
+}
+
+// warnOfArrest tells of the last arrest in another stop. Once the traveller is free, a later one says nothing of this stop.
+func warnOfArrest(l *Lead, leads []Lead) []watchlist.Advice {
+	a := &l.Record
+	var last *watchlist.Arrest
+	for _, x := range l.Arrests {
+		isOwn := x.Record == a.ID || slices.Contains(a.Siblings, x.Record)
+		isLater := lifecycle.IsFinished(a) && x.At > a.ChangedAt
+		if !isOwn && !isLater && (last == nil || x.At > last.At) {
+			last = &x
+		}
+	}
+	if last == nil || !l.mayBeListed() {
+		return nil
+	}
+	// An arrest on two warrants gives one warning, also if only one of them is still in force.
+	isInForce := slices.ContainsFunc(leads, func(other Lead) bool {
+		return other.Record.Ended == "" && slices.ContainsFunc(other.Arrests, func(x watchlist.Arrest) bool { return x.At == last.At })
+	})
+	return []watchlist.Advice{lifecycle.AdviseOnArrest(*last, isInForce)}
+}
+
+func warnOfUnreviewed(l *Lead, _ []Lead) []watchlist.Advice {
+	if !l.Record.NeedsReview() {
+		return nil
+	}
+	return say("Une suite reste à contrôler par un superviseur", "A measure awaits a supervisor's review",
+		"Uma medida aguarda a revisão de um supervisor")
+}
