@@ -58,7 +58,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.waitForFunction(() => document.querySelector('.frame img')?.naturalWidth > 0)
   await accessible(page, 'an alert')
   await shot(page, 'manifest-alert')
-  const attached = page.waitForResponse((response) => response.url().endsWith('/attachment') && response.ok())
+  const attached = page.waitForResponse((r) => r.url().endsWith('/attachment') && r.request().method() === 'PUT' && r.ok())
   await page.getByRole('button', { name: 'Envoyer en deuxième ligne' }).click()
   assert.deepEqual((await attached).request().postDataJSON().traveller.names, ['Zerbinetta WXOHALT'])
   await page.locator('.taken').waitFor()

@@ -95,8 +95,9 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
 test('a referral stands without its attachment, and an innocent traveller is erased with the decision', async () => {
   const body = JSON.stringify({ status: 507, code: 'disk_full' })
   const full = { status: 507, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body }
-  await desk.route('**/attachment', (route) => route.fulfill(full), { times: 1 })
   await scan(desk, passports.wanted)
+  await desk.locator('.same-traveller').getByText('WXOHALT').waitFor()
+  await desk.route('**/attachment', (route) => route.fulfill(full), { times: 1 })
   await press(desk, 'Non : envoyer en deuxième ligne')
   await desk.getByText('sans les données du voyageur').waitFor()
   await openRow(wanted, 'Interpeller')

@@ -184,6 +184,11 @@ async function finishThreeStops(isCutOff) {
 test('three travellers each come to the right end, the first in ten taps', () => finishThreeStops(false))
 
 test('three travellers each come to the right end at a post that is cut off', async () => {
+  // While the first prisoners are in custody, a warning of their arrests would stand above the photos.
+  for (const { id } of (await (await read(office, 'adjudications?status=confirmed')).json()).items) {
+    const request = { data: { measure: 'released' }, headers: { Origin: world.url } }
+    assert.ok((await office.request.post(`${world.url}/v1/adjudications/${id}/follow-ups`, request)).ok())
+  }
   await cluster.stop(1)
   for (const { page } of seats) await page.getByText('Coupé du réseau').waitFor()
   await finishThreeStops(true)
@@ -199,6 +204,7 @@ test('a lone officer records what he did, and on whose word', async () => {
   await shot(desk, 'stops-alone', { fullPage: true })
   await desk.locator('.follow-ups .main').click()
   await desk.getByText('Sur l’ordre de la permanence').waitFor()
+  await visit(office, 'second')
   await findCard({ ticket }).getByText('reste à contrôler').waitFor()
   assert.equal((await (await read(office, `adjudications/${id}`)).json()).status, 'possible')
 })

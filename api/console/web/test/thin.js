@@ -12,7 +12,8 @@ const viewport = { width: 360, height: 640 }
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 
 async function referAndMeasurePhoto(page) {
-  const [request] = await Promise.all([page.waitForRequest('**/attachment'), page.locator('.lead .go .main').click()])
+  const isUpload = (request) => request.url().endsWith('/attachment') && request.method() === 'PUT'
+  const [request] = await Promise.all([page.waitForRequest(isUpload), page.locator('.lead .go .main').click()])
   const bytes = [...Buffer.from(request.postDataJSON().traveller.photos[0].image, 'base64')]
   await page.getByText('Données du voyageur jointes').waitFor()
   return page.evaluate(async (bytes) => (await createImageBitmap(new Blob([new Uint8Array(bytes)]))).height, bytes)
