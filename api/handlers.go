@@ -139,7 +139,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 
 func newRecords(d *Deps, env *request.Env) *access.Records {
 	filter := &access.Filter{
-		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes,
+		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes, Local: d.Local,
 	}
 	adjudications := d.Adjudications
 	if d.Local != nil {
@@ -148,8 +148,7 @@ func newRecords(d *Deps, env *request.Env) *access.Records {
 	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
 	return &access.Records{
 		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Disclosures: d.Disclosures,
-		Accounts: d.Accounts,
-		Thefts:   d.Thefts, Recovery: findRecovery(d),
+		Accounts: d.Accounts, Thefts: d.Thefts, Recovery: findRecovery(d),
 	}
 }
 

@@ -12,11 +12,8 @@ import (
 
 // markArrests adds the last arrest of each candidate's person. A failure here must not cost the officer the lead.
 func (fl *Filter) markArrests(candidates []gen.Candidate) {
-	if fl.Notes == nil {
-		return
-	}
 	for i := range candidates {
-		arrests, err := fl.Notes.Arrests(watchlist.EntryID(candidates[i].EntryId))
+		arrests, err := fl.listArrests(watchlist.EntryID(candidates[i].EntryId))
 		if err != nil {
 			fl.Logger.Warn("earlier arrests could not be read for a lead", "error", err)
 		}
@@ -29,4 +26,20 @@ func (fl *Filter) markArrests(candidates []gen.Candidate) {
 			Notice: wire.AdviceOut(lifecycle.AdviseOnArrest(last, candidates[i].Status == gen.EntryStatusActive)),
 		}
 	}
+}
+
+// arrestLister knows the arrests that have not left this node yet. Filter.Local may implement it.
+type arrestLister interface {
+	Arrests(watchlist.EntryID) ([]watchlist.Arrest, error)
+}
+
+// listArrests returns the arrests on an entry of which a reader is warned.
+func (fl *Filter) listArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
+	if local, ok := fl.Local.(arrestLister); ok {
+		return local.Arrests(entry)
+	}
+	if fl.Notes == nil {
+		return nil, nil
+	}
+	return fl.Notes.Arrests(entry)
 }

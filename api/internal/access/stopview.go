@@ -100,9 +100,7 @@ func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopv
 	lead.IsMinor = e.Minor(a.Encounter.At)
 	var photosErr, arrestsErr error
 	lead.Entry, photosErr = rs.addDisclosed(e)
-	if rs.Access.Notes != nil {
-		lead.Arrests, arrestsErr = rs.Access.Notes.Arrests(a.EntryID())
-	}
+	lead.Arrests, arrestsErr = rs.Access.listArrests(a.EntryID())
 	return lead, errors.Join(photosErr, arrestsErr)
 }
 

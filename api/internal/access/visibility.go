@@ -27,8 +27,9 @@ type Filter struct {
 	Reports   backend.ReportReader
 	Accounts  auth.Accounts
 	EdgePosts backend.EdgePosts
-	// Notes may be nil.
+	// Notes and Local may be nil.
 	Notes backend.AlertNotes
+	Local backend.LocalRecords
 }
 
 // Owner returns the country and service that own the records which the caller writes.

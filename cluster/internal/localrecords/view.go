@@ -94,6 +94,25 @@ func (v *View) Adjudications(q watchlist.AdjudicationQuery) ([]watchlist.Adjudic
 	return list[:min(len(list), max(q.Limit, 0))], nil
 }
 
+// Arrests lists the arrests on an entry, with what this node has recorded since it last reached its cluster.
+func (v *View) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
+	v.mu.Lock()
+	localErr := v.rebuild()
+	local := v.local
+	v.mu.Unlock()
+	arrests, err := v.Registry.Arrests(entry)
+	for _, a := range local {
+		if a.EntryID() != entry {
+			continue
+		}
+		arrests = slices.DeleteFunc(arrests, func(x watchlist.Arrest) bool { return x.Record == a.ID })
+		if arrest, ok := lifecycle.FindArrest(a); ok {
+			arrests = append(arrests, arrest)
+		}
+	}
+	return arrests, errors.Join(localErr, err)
+}
+
 // FindLastChange returns a number that changes whenever the records of a desk may have, on a member that is connected.
 func (v *View) FindLastChange(desk watchlist.Desk) uint64 {
 	_, backlogVersion := v.Backlog.list()

@@ -58,9 +58,16 @@ func (h *Hit) listUnlogged(lines []line) map[string]int64 {
 	for _, f := range h.Record.FollowUps {
 		add(f.By, f.At)
 	}
+	for _, r := range h.Record.Reviews {
+		add(r.Reviewer.By, r.Reviewer.At)
+		if r.IsError() {
+			add(r.Measure.By, r.Measure.At)
+		}
+	}
 	for _, l := range lines {
-		_, hasRecord := audit.FindRecord(&l.AuditEvent)
-		if hasRecord && l.Outcome == "ok" && slices.Contains([]string{"giveVerdict", "decideAdjudication", "addFollowUp"}, l.Operation) {
+		record, _ := audit.FindRecord(&l.AuditEvent)
+		isOwn := record == h.Record.ID || l.Operation == "addFollowUp" // A measure reaches all warrants of its stop.
+		if isOwn && l.Outcome == "ok" && slices.Contains([]string{"giveVerdict", "decideAdjudication", "addFollowUp"}, l.Operation) {
 			acts[l.Principal]--
 		}
 	}

@@ -43,6 +43,11 @@ func playWarnings(c *routeCase) {
 	p := c.list(object{"warnings": []string{"armed"}, "contact": "DNLT +221 77 000 00 00"})
 	c.officer.has(c.match(c.officer, p.name), "armed", "DNLT +221")
 	c.second.has(c.second.ok("hit", "show", c.stop(p), "--json"), "armed", "DNLT +221")
+
+	// No news has to cross for a post to know of its own arrest.
+	recordMeasure(c.second, c.makeHit(c.search(p)), "handed_over")
+	c.officer.has(c.search(p), "already arrested")
+	c.second.has(c.second.ok("hit", "show", c.stop(p)), "already arrested")
 }
 
 // disclose shows the case of an entry to a partner, whose policy withholds it.
