@@ -115,7 +115,9 @@ func (h *history) signIn() {
 // refer lists a person, and gives a verdict on so many travellers of that name.
 func (h *history) refer(name string, verdict client.Verdict, travellers int) hit {
 	var entry client.EntryWritten
-	h.call(h.home, "POST", "/v1/entries", harness.MakeEntry(name, nil, ""), &entry)
+	wanted := harness.MakeEntry(name, nil, "")
+	wanted["specimen"] = false // A specimen's hit is counted apart.
+	h.call(h.home, "POST", "/v1/entries", wanted, &entry)
 	probe := map[string]any{
 		"names": []map[string]any{{"full": name}}, "purpose": "border_check", "reason": "benchmark", "min_index": entry.Index,
 	}

@@ -25,6 +25,7 @@ func TestE2EManifest(t *testing.T) {
 	officer, boss := newAccount(t, c, "manifest.awa", "officer", 0), newAccount(t, c, "manifest.bineta", "administrator", 0)
 	h := &hitWorld{t: t, c: c}
 	wanted, watched := h.enrols("Zerbinetta Wxohalt", watchlist.ActionArrest), h.enrols("Quirinella Wxowatch", watchlist.ActionDiscreetCheck)
+	h.unmarkSpecimen(wanted)
 	screen := func(content string, more ...string) []string {
 		file := writeFile(t, filepath.Join(t.TempDir(), "list"), []byte(content))
 		return append([]string{"match", "manifest", file, "--purpose", "border_check", "--reason", "bus from Banjul"}, more...)

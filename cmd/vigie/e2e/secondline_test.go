@@ -244,7 +244,7 @@ func TestE2EHandover(t *testing.T) {
 	taken, _ := d.refer(lead)
 	d.second.fails(exitFailure, "decide first", "hit", "handover", taken.Id, "--to", t.TempDir()+"/page", "--recipient", "Parquet")
 	hit := d.makeHit(lead)
-	for language, warning := range map[string]string{"fr": "peut être armé", "en": "may be armed", "pt": "pode estar armado"} {
+	for language, warning := range map[string]string{"fr": "Peut être armé", "en": "May be armed", "pt": "Pode estar armado"} {
 		d.second.has(d.printHandover(hit, language), warning, plantedName, referredName, "12/03/1984", "Loi 2005-06", "Rosso", "first.line",
 			"second.line", "data:image/jpeg")
 	}

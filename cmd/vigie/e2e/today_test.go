@@ -29,7 +29,7 @@ func TestE2EToday(t *testing.T) {
 		}
 	}
 	awaitLine("all posts all 0 0 0 0", "today")
-	h.enrols("Zerbinetta Wxohalt", watchlist.ActionArrest)
+	h.unmarkSpecimen(h.enrols("Zerbinetta Wxohalt", watchlist.ActionArrest))
 	h.enrols("Quirinella Wxowatch", watchlist.ActionDiscreetCheck)
 	for range 2 {
 		referred := h.report(h.officer, h.match(h.officer, "Zerbinetta Wxohalt"), "confirmed")
@@ -48,4 +48,9 @@ func TestE2EToday(t *testing.T) {
 	awaitLine("does not answer", "today")
 	must(t, c.Restart(t.Context(), 0))
 	awaitLine("all posts all 5 3 2 2", "today")
+}
+
+// unmarkSpecimen lets the records of an entry count in the statistics.
+func (h *hitWorld) unmarkSpecimen(entry string) {
+	(&desk{hitWorld: h}).patchEntry(entry, `{"specimen":false}`)
 }
