@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"testing"
 
@@ -160,26 +161,27 @@ func FuzzCommands(f *testing.F) {
 	f.Fuzz(func(t *testing.T, seed uint64, script []byte) { runScript(t, samples, seed, script) })
 }
 
-// TestEveryKindIsFuzzed fails for a kind of command without a generator, or with one whose commands are always refused.
+// TestEveryKindIsFuzzed fails for a kind of command without a generator, or with one whose commands are always refused. A short run
+// goes on past its seeds while a kind is missing, since any change to a generator draws other scripts.
 func TestEveryKindIsFuzzed(t *testing.T) {
 	racetest.SkipIfShort(t)
-	samples, taken := readSamples(t), map[command.Kind]int{}
-	seeds := uint64(400)
-	if testing.Short() {
-		seeds = 24
-	}
-	for seed := range seeds {
+	const shortSeeds, allSeeds = 24, 400
+	samples := readSamples(t)
+	// Each run begins with the only setup that can be taken, and a purge is due only after thousands of copies.
+	missing := slices.DeleteFunc(listKinds(t), func(kind command.Kind) bool {
+		return kind == command.KindClusterSetup || kind == command.KindReceivedPurge
+	})
+	for seed := range uint64(allSeeds) {
+		if testing.Short() && seed >= shortSeeds && len(missing) == 0 {
+			break
+		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			for kind, count := range runScript(t, samples, seed, drawScript(seed)) {
-				taken[kind] += count
-			}
+			taken := runScript(t, samples, seed, drawScript(seed))
+			missing = slices.DeleteFunc(missing, func(kind command.Kind) bool { return taken[kind] > 0 })
 		})
 	}
-	for _, kind := range listKinds(t) {
-		// Each run begins with the only setup that can be taken, and a purge is due only after thousands of copies.
-		if taken[kind] == 0 && kind != command.KindClusterSetup && kind != command.KindReceivedPurge {
-			t.Errorf("no command of kind %d was taken: give %T a case in fitSample", kind, samples[kind][0])
-		}
+	for _, kind := range missing {
+		t.Errorf("no command of kind %d was taken: give %T a case in fitSample", kind, samples[kind][0])
 	}
 }
 
