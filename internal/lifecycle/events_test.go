@@ -97,6 +97,7 @@ func listLeadEvents(name string, traveller, alert int) (all []event) {
 		if t.measure == watchlist.MeasureReleased {
 			t.measure, t.before = "", nil
 		}
+		t.noteReturn()
 		return w.giveVerdict(traveller, alert, 1, watchlist.VerdictPossible)
 	})
 	for what, m := range listMeasureEvents {
@@ -113,7 +114,17 @@ func listLeadEvents(name string, traveller, alert int) (all []event) {
 		})
 	}
 	add("in error", func(w *world, t *travellerEvents, _ *leadEvents) bool {
-		return t.forgetMeasure() && w.retractMeasure(traveller, alert)
+		wasFree := t.measure == watchlist.MeasureReleased
+		if !t.forgetMeasure() {
+			return false
+		}
+		if wasFree && IsCustody(t.measure) { // He was under arrest all along.
+			for i := range 2 {
+				seen := &w.events.alerts[i]
+				seen.soleArrest[traveller] = seen.soleArrest[traveller] || !w.events.travellers[1-traveller].leads[i].isInCustody
+			}
+		}
+		return w.retractMeasure(traveller, alert)
 	})
 	return all
 }
@@ -131,6 +142,13 @@ func listMeasureEvents(yield func(string, watchlist.FollowUp) bool) {
 }
 
 const secondRecipient = "gendarmerie"
+
+// noteReturn notes that a lead was opened since the release before the last measure, so that this release no longer ends the stop.
+func (t *travellerEvents) noteReturn() {
+	if t.before != nil && t.before.measure == watchlist.MeasureReleased {
+		t.before = &travellerEvents{leads: t.before.leads}
+	}
+}
 
 // forgetMeasure makes the last measure unhappen, and reports whether there was one.
 func (t *travellerEvents) forgetMeasure() bool {

@@ -65,9 +65,26 @@ func (s Stop) takeReview(review watchlist.FollowUp, now int64) {
 	}
 	if isRetracted {
 		s.locateTraveller()
+		s.keepReopened()
 		s.voidNotices(now)
 	}
 	s.Refresh(now)
+}
+
+// keepReopened lets the traveller wait if the measure that now comes last is a release after which a lead was opened or reopened.
+func (s Stop) keepReopened() {
+	var leftAt int64
+	for _, l := range s {
+		leftAt = max(leftAt, findLastFollowUp(l.Record).At)
+	}
+	reopens := func(v watchlist.VerdictStep) bool {
+		return v.Verdict == watchlist.VerdictPossible && !v.Late && v.At > leftAt
+	}
+	if s.Has(func(a *watchlist.Adjudication) bool { return hasLeft(a) && slices.ContainsFunc(a.Steps, reopens) }) {
+		for _, l := range s {
+			noteMeasure(l.Record, "")
+		}
+	}
 }
 
 // voidNotices asks for a new comparison where an identity was corrected after a handover that has not taken place.

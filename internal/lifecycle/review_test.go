@@ -42,3 +42,10 @@ func TestErrorCountsInAnyOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestErrorDoesNotBringBackAnEarlierRelease(t *testing.T) {
+	w := play(t, newWorld(false), "2 referred, link, 2A released, 2A reopened, 2A arrested on a word, 2A in error, link")
+	if got := StateOf(w.home.findRecord(1, 0)); got != Referred {
+		t.Errorf("he is %s", got)
+	}
+}

@@ -149,6 +149,7 @@ func (w *world) refer(s *site, traveller, alert int, search string, isOtherLead 
 	if first := s.findRecord(traveller, -1); first != nil {
 		f.SameAs = first.ID
 	}
+	w.events.travellers[traveller].noteReturn()
 	w.take(s, f)
 }
 
