@@ -11,6 +11,8 @@ const (
 	RolePartner       Role = "partner"
 	RoleAuditor       Role = "auditor"
 	RoleNode          Role = "node"
+	// RoleKeeper keeps the list of one service, and manages no accounts or machines.
+	RoleKeeper Role = "keeper"
 )
 
 // User is the account of one person. Login is unique, lower case.

@@ -121,6 +121,9 @@ type Entry struct {
 	End AlertEnd `json:"end,omitzero" cbor:"36,keyasint,omitzero"`
 	// Person links the warrants of one person. It is the id of that person's first entry, on which it is "".
 	Person EntryID `json:"person,omitempty" cbor:"37,keyasint,omitempty"`
+	// References are the numbers by which a program of the owner keeps the entry. A merged entry may have several.
+	// No feed carries them.
+	References []string `json:"references,omitempty" cbor:"38,keyasint,omitempty"`
 }
 
 // HasDetails reports whether the entry has parents, warnings or a contact. Older releases

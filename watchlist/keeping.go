@@ -14,6 +14,10 @@ const (
 	LastNoticeDays  = 15
 )
 
+// HorizonDays is how many days ahead an end or a review is due, for the console, the commands and the metrics alike. It includes
+// LastNoticeDays.
+const HorizonDays = 30
+
 // The bounds of an extension. They are part of the replicated behaviour.
 const (
 	// MaxExtensions is how often one entry can be extended: it is entered anew after.
@@ -75,7 +79,7 @@ func (e *Entry) ReviewWithin(days int, now int64) bool {
 // Deadlines counts, of a country's own entries that count, those that their owner has to
 // look at, and how often entries were extended.
 type Deadlines struct {
-	// Ending ends within FirstNoticeDays, Soon within LastNoticeDays.
+	// Ending ends within FirstNoticeDays, Soon within HorizonDays.
 	Ending, Soon int
 	// Overdue should have been reviewed.
 	Overdue int
@@ -90,7 +94,7 @@ func (d *Deadlines) Count(e *Entry) {
 	if e.EndsWithin(FirstNoticeDays, d.At) {
 		d.Ending++
 	}
-	if e.EndsWithin(LastNoticeDays, d.At) {
+	if e.EndsWithin(HorizonDays, d.At) {
 		d.Soon++
 	}
 	if e.ReviewWithin(0, d.At) {

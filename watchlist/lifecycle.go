@@ -40,6 +40,7 @@ func (e *Entry) Clone() *Entry {
 	c.Objects = append([]Object(nil), e.Objects...)
 	c.ReleasableTo = append([]Country(nil), e.ReleasableTo...)
 	c.Caveats = append([]string(nil), e.Caveats...)
+	c.References = append([]string(nil), e.References...)
 	c.Warnings = append([]SafetyWarning(nil), e.Warnings...)
 	if e.AlertOverride != nil {
 		c.AlertOverride = new(*e.AlertOverride)

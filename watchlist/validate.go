@@ -114,6 +114,9 @@ func (e *Entry) Validate() error {
 	c.parents(e.Parents)
 	e.checkWarnings(c)
 	c.source(e.Source)
+	for _, reference := range e.References {
+		c.text("/reference", reference, MaxShort, true)
+	}
 	c.objects(e.Objects)
 	return c.err()
 }

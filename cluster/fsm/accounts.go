@@ -13,10 +13,22 @@ import (
 func knownRole(r watchlist.Role) bool {
 	switch r {
 	case watchlist.RoleOfficer, watchlist.RoleSupervisor, watchlist.RoleAdministrator,
-		watchlist.RolePartner, watchlist.RoleAuditor, watchlist.RoleNode:
+		watchlist.RolePartner, watchlist.RoleAuditor, watchlist.RoleNode, watchlist.RoleKeeper:
 		return true
 	}
 	return false
+}
+
+// refuseKeeperAtPost refuses a list keeper at an edge post, which has no list of its own.
+func (s *step) refuseKeeperAtPost(role watchlist.Role) (command.Result, error) {
+	if role != watchlist.RoleKeeper {
+		return command.Result{Code: command.OK}, nil
+	}
+	_, isPost, err := optional(s.tx.Home())
+	if isPost {
+		return invalid("/role", "not_allowed", "an edge post keeps no list: give this role at its home")
+	}
+	return command.Result{Code: command.OK}, err
 }
 
 func checkUser(u watchlist.User) watchlist.ValidationError {
@@ -55,6 +67,9 @@ func (s *step) guarded() bool { return s.reader >= command.GuardsReader }
 func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	if v := checkUser(u); len(v) > 0 {
 		return command.Result{Code: command.Invalid, Fields: v}, nil
+	}
+	if r, err := s.refuseKeeperAtPost(u.Role); err != nil || r.Code != command.OK {
+		return r, err
 	}
 	old, found, err := optional(s.tx.User(u.ID))
 	if err != nil {

@@ -17,6 +17,9 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 	case !knownRole(k.Role):
 		return invalid("/role", "unknown_value", "not one of the allowed values")
 	}
+	if r, err := s.refuseKeeperAtPost(k.Role); err != nil || r.Code != command.OK {
+		return r, err
+	}
 	old, found, err := optional(s.tx.APIKey(k.ID))
 	if err != nil {
 		return command.Result{}, err

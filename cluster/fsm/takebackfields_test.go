@@ -17,5 +17,6 @@ func TestEveryEntryFieldHasItsPlaceInBackfill(t *testing.T) {
 	x.fillEntry(&command.ReturnedEntry{Entry: *full, Groups: sharing.All}, feed.ExtrasOf(full))
 	// A face that comes back gets an id and a date of its own.
 	x.entry.Faces[0].ID, x.entry.Faces[0].AddedAt = full.Faces[0].ID, full.Faces[0].AddedAt
-	entrytest.CheckCarried(t, "a backfill", x.entry, strings.Fields("ReleasableTo WithdrawnReason End Extensions Distinct Creation Source"))
+	entrytest.CheckCarried(t, "a backfill", x.entry,
+		strings.Fields("ReleasableTo WithdrawnReason End Extensions Distinct Creation Source References"))
 }

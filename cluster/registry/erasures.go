@@ -27,6 +27,14 @@ func (t *Tx) Erased(id string) (bool, error) {
 	return found, err
 }
 
+// Erased reports whether a record with that id was erased.
+func (s *Store) Erased(id string) (bool, error) {
+	return read(s, func(v *View) (bool, error) {
+		_, found, err := v.get(bucketErasures, []byte(id))
+		return found, err
+	})
+}
+
 // PutErasure notes that a record was erased.
 func (t *Tx) PutErasure(e watchlist.Erasure) error {
 	return t.putAs(bucketErasures, []byte(e.Record), e)

@@ -46,3 +46,8 @@ func (s *Store) ClearingReports() iter.Seq2[watchlist.HitReport, error] {
 func (s *Store) StoppingReports() iter.Seq2[watchlist.HitReport, error] {
 	return listNewest[watchlist.HitReport](s, bucketHitReports, term{kind: stoppingReports})
 }
+
+// ReportsTo iterates over the reports on a country's entries by their Index, the newest first.
+func (s *Store) ReportsTo(owner watchlist.Country) iter.Seq2[watchlist.HitReport, error] {
+	return listNewest[watchlist.HitReport](s, bucketHitReports, term{receivedReports, string(owner)})
+}

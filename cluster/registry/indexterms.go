@@ -28,6 +28,8 @@ const (
 	clearingReports
 	stoppingReports
 	standingArrests
+	// This lists the hit reports to each country, by the raft index of their arrival.
+	receivedReports
 )
 
 func (t term) isOfDesk() bool { return t.kind <= byEdgePost }
@@ -64,6 +66,9 @@ func (v *View) describe(b bucket, r Record) (lines []line, _ error) {
 		return lines, err
 	case bucketHitReports:
 		h, err := decodeAs[watchlist.HitReport](b, r)
+		if h.ID.Origin() != h.Entry.Origin() {
+			add(int64(h.Index), term{receivedReports, string(h.To)})
+		}
 		if h.ClearedUntil != 0 {
 			add(h.At, term{kind: clearingReports})
 		}

@@ -9,7 +9,8 @@ import (
 
 // EachOutline is EachAhead for those who read nothing of an entry but its outline: id,
 // category, status, names, births, sex, nationalities, parents, documents, objects, source, link, the dates of review
-// and end, extensions, and of its faces the photos' hashes. All other fields are left empty.
+// and end, extensions, owner, case reference, caveats, the time of the last change,
+// and of its faces the photos' hashes. All other fields are left empty.
 func (s *Store) EachOutline() iter.Seq2[*watchlist.Entry, error] {
 	return ahead(s, bucketEntries, (*View).outlineOf)
 }
@@ -31,6 +32,10 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 		Documents     []watchlist.Document  `cbor:"11,keyasint,omitempty"`
 		Objects       []watchlist.Object    `cbor:"35,keyasint,omitempty"`
 		Person        watchlist.EntryID     `cbor:"37,keyasint,omitempty"`
+		Origin        watchlist.Origin      `cbor:"2,keyasint"`
+		CaseReference string                `cbor:"17,keyasint"`
+		Caveats       []string              `cbor:"22,keyasint,omitempty"`
+		UpdatedAt     int64                 `cbor:"25,keyasint"`
 		ReviewBy      int64                 `cbor:"19,keyasint"`
 		ExpiresAt     int64                 `cbor:"20,keyasint"`
 		Extensions    []watchlist.Extension `cbor:"27,keyasint,omitempty"`
@@ -45,6 +50,7 @@ func (v *View) outlineOf(key, sealed []byte) (*watchlist.Entry, error) {
 	e.Category, e.Names, e.Births, e.Nationalities = part.Category, part.Names, part.Births, part.Nationalities
 	e.Sex, e.Parents, e.Source, e.Objects = part.Sex, part.Parents, part.Source, part.Objects
 	e.Person = part.Person
+	e.Origin, e.CaseReference, e.Caveats, e.UpdatedAt = part.Origin, part.CaseReference, part.Caveats, part.UpdatedAt
 	for _, f := range part.Faces {
 		e.Faces = append(e.Faces, watchlist.Face{Photo: f.Photo})
 	}

@@ -206,3 +206,26 @@ func (v *View) touchedSince(since uint64) ([]watchlist.Change, error) {
 	}
 	return slices.DeleteFunc(list, func(c watchlist.Change) bool { return last[c.ID] != c.Index }), nil
 }
+
+// ListWritten returns the ids of the entries that were written or removed after a raft index. ok is as of ChangedSince.
+func (s *Store) ListWritten(since uint64) (ids []watchlist.EntryID, ok bool) {
+	changes, err := read(s, func(v *View) ([]watchlist.Change, error) { return v.touchedSince(since) })
+	for _, c := range changes {
+		ids = append(ids, c.ID)
+	}
+	return ids, err == nil
+}
+
+// FindLastWrite returns the last raft index, up to the given one, at which an entry was written, or 0 if that is not known.
+func (s *Store) FindLastWrite(until uint64) (uint64, error) {
+	return read(s, func(v *View) (uint64, error) {
+		if lines := v.tx.Bucket(touchedBucket); lines != nil {
+			for key := range walkBackward(lines, touchedKey(until+1, "")) {
+				if len(key) >= 8 {
+					return binary.BigEndian.Uint64(key), nil
+				}
+			}
+		}
+		return 0, nil
+	})
+}

@@ -46,6 +46,7 @@ func addDetails(into, other *watchlist.Entry) *watchlist.Entry {
 	e.Objects = addMissing(e.Objects, d.Objects, isEqual)
 	e.Warnings = addMissing(e.Warnings, d.Warnings, isEqual)
 	e.Caveats = addMissing(e.Caveats, d.Caveats, isEqual)
+	e.References = addMissing(e.References, d.References, isEqual)
 	e.Distinct = addMissing(e.Distinct, d.Distinct, func(have, x watchlist.Distinction) bool { return have.Entry == x.Entry })
 	e.Distinct = slices.DeleteFunc(e.Distinct, func(x watchlist.Distinction) bool { return x.Entry == e.ID || x.Entry == d.ID })
 	e.Sex = cmp.Or(e.Sex, d.Sex)

@@ -33,7 +33,7 @@ func fieldsReader(b Body) uint16 {
 			since(v.User.Authority != "", ServicesReader), since(v.User.Provider != "", AccessReader),
 			since(v.User.Revision != 0 || v.User.DisabledAt != 0, GuardsReader), since(v.User.StopLiftedAt != 0, LiftReader),
 			since(v.User.LastSignInAt != 0 || v.User.Posting != watchlist.Posting{}, StopsReader),
-			since(v.User.RenewedBySheet != "", StopsReader),
+			since(v.User.RenewedBySheet != "", StopsReader), since(v.User.Role == watchlist.RoleKeeper, KeepersReader),
 			since(v.User.PasswordExposed, TheftsReader), since(v.User.FullName != "", StopsReader),
 		)
 	case SessionPut:
@@ -41,7 +41,8 @@ func fieldsReader(b Body) uint16 {
 	case PasskeyUse:
 		return sessionReader(&v.Session)
 	case APIKeyPut:
-		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
+		return max(since(v.Key.Authority != "", ServicesReader), since(v.Key.Role == watchlist.RoleKeeper, KeepersReader),
+			since(v.Key.By != "" || v.Key.RevokedAt != 0 || v.Key.Templates, GuardsReader))
 	case CaseOpen:
 		return max(since(v.Case.Export != nil, ExportsReader), since(v.Case.Theft != nil, TheftsReader),
 			since(v.Case.EdgePost != "", LifecycleReader))
@@ -185,6 +186,9 @@ const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
+	if len(e.References) > 0 {
+		return KeepersReader
+	}
 	if e.Person != "" {
 		return StopsReader
 	}
@@ -235,3 +239,6 @@ const ChronologyReader uint16 = 12
 
 // RoutesReader is the feature level from which partners have the safeguards of edge posts, and a pairing can end and begin again.
 const RoutesReader uint16 = 12
+
+// KeepersReader is the feature level from which there are list keepers, and entries have the references of a program.
+const KeepersReader uint16 = 12
