@@ -3,31 +3,24 @@ package listing
 import (
 	"fmt"
 	"iter"
+	"maps"
 	"slices"
 	"sync"
 
+	"vigie/internal/entryrow"
 	"vigie/watchlist"
 )
-
-// row holds the fields of an entry that filters read.
-type row struct {
-	status              watchlist.Status
-	category            watchlist.Category
-	reviewBy, expiresAt int64
-	person              watchlist.EntryID
-}
-
-func newRow(e *watchlist.Entry) row {
-	return row{e.Status, e.Category, e.ReviewBy, e.ExpiresAt, e.Person}
-}
 
 // Index follows the registry. It is safe for concurrent use, and its zero value is empty.
 type Index struct {
 	mu      sync.RWMutex
-	rows    map[watchlist.EntryID]row
+	rows    map[watchlist.EntryID]*entryrow.Row
 	applied uint64
 	// linked has the entries by their Person, where that is set.
 	linked map[watchlist.EntryID][]watchlist.EntryID
+	// orders has the orders that were asked for. sorting lets one reader at a time bring them up to date, and is taken before mu.
+	orders  map[entryrow.Order]*sortedRows
+	sorting sync.Mutex
 }
 
 // Apply takes over changed entries, in order.
@@ -35,17 +28,19 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if x.rows == nil {
-		x.rows = map[watchlist.EntryID]row{}
+		x.rows = map[watchlist.EntryID]*entryrow.Row{}
 		x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
 	}
 	for _, c := range changes {
-		x.unlink(c.ID)
+		old := x.rows[c.ID]
+		x.unlink(old)
 		if c.Entry == nil {
 			delete(x.rows, c.ID)
 		} else {
-			x.rows[c.ID] = newRow(c.Entry)
+			x.rows[c.ID] = entryrow.New(c.Entry)
 			x.link(c.ID, c.Entry.Person)
 		}
+		x.noteChange(old, x.rows[c.ID])
 	}
 	x.applied = index
 	return nil
@@ -53,19 +48,19 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 
 // Rebuild replaces the index by the entries of a registry, as of index.
 func (x *Index) Rebuild(entries iter.Seq2[*watchlist.Entry, error], index uint64) error {
-	rows := map[watchlist.EntryID]row{}
+	rows := map[watchlist.EntryID]*entryrow.Row{}
 	for e, err := range entries {
 		if err != nil {
 			return fmt.Errorf("rebuild the listing index: %w", err)
 		}
-		rows[e.ID] = newRow(e)
+		rows[e.ID] = entryrow.New(e)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	x.rows, x.applied = rows, index
+	x.rows, x.applied, x.orders = rows, index, nil
 	x.linked = map[watchlist.EntryID][]watchlist.EntryID{}
 	for id, r := range rows {
-		x.link(id, r.person)
+		x.link(id, r.Person)
 	}
 	return nil
 }
@@ -89,7 +84,8 @@ func (x *Index) Find(after watchlist.EntryID, limit int, keep func(*watchlist.En
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	for id, r := range x.rows {
-		e.ID, e.Status, e.Category, e.ReviewBy, e.ExpiresAt = id, r.status, r.category, r.reviewBy, r.expiresAt
+		kind := r.Kind.Value()
+		e.ID, e.Status, e.Category, e.ReviewBy, e.ExpiresAt = id, kind.Status, kind.Category, r.ReviewBy, r.ExpiresAt
 		if !keep(&e) || id <= after || last != "" && id > last {
 			continue
 		}
@@ -107,7 +103,7 @@ func (x *Index) ListWarrants(person watchlist.EntryID) []watchlist.EntryID {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	ids := slices.Clone(x.linked[person])
-	if first, found := x.rows[person]; found && first.person == "" {
+	if first, found := x.rows[person]; found && first.Person == "" {
 		ids = append(ids, person)
 	}
 	slices.Sort(ids)
@@ -120,13 +116,31 @@ func (x *Index) link(id, person watchlist.EntryID) {
 	}
 }
 
-func (x *Index) unlink(id watchlist.EntryID) {
-	person := x.rows[id].person
-	if person == "" {
+func (x *Index) unlink(r *entryrow.Row) {
+	if r == nil || r.Person == "" {
 		return
 	}
+	id, person := r.ID, r.Person
 	x.linked[person] = slices.DeleteFunc(x.linked[person], func(other watchlist.EntryID) bool { return other == id })
 	if len(x.linked[person]) == 0 {
 		delete(x.linked, person)
+	}
+}
+
+// EachDeadline yields of every entry its id, status and dates, and as many empty extensions as it has. The caller must not hold on to
+// the entry.
+func (x *Index) EachDeadline() iter.Seq2[*watchlist.Entry, error] {
+	return func(yield func(*watchlist.Entry, error) bool) {
+		x.mu.RLock()
+		rows := slices.Collect(maps.Values(x.rows))
+		x.mu.RUnlock()
+		var e watchlist.Entry
+		for _, r := range rows {
+			e.ID, e.Status, e.ReviewBy, e.ExpiresAt = r.ID, r.Kind.Value().Status, r.ReviewBy, r.ExpiresAt
+			e.Extensions = make([]watchlist.Extension, r.Extensions)
+			if !yield(&e, nil) {
+				return
+			}
+		}
 	}
 }

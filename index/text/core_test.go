@@ -236,7 +236,7 @@ func TestSearchEndsWithItsContext(t *testing.T) {
 }
 
 func TestPanicsBecomeErrors(t *testing.T) {
-	_, err := searchPart(t.Context(), nil, &parsed{}, watchlist.TextQuery{})
+	_, err := searchAll(t.Context(), nil, &parsed{}, watchlist.TextQuery{})
 	if !errors.Is(err, errBleve) {
 		t.Errorf("error %v", err)
 	}

@@ -84,6 +84,9 @@ func contentsOf(e *watchlist.Entry) contents {
 		}
 	}
 	number(fieldCase, e.CaseReference)
+	for _, reference := range e.References {
+		number(fieldCase, reference)
+	}
 	for _, d := range e.Documents {
 		number(fieldDocument, d.Number)
 		if n := docnum.Read(d.Number); n.Bare != n.Written {

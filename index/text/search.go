@@ -64,7 +64,7 @@ func (v *view) search(ctx context.Context, p *parsed, q watchlist.TextQuery) (wa
 				return watchlist.TextResult{}, err
 			}
 		}
-		res, err := searchPart(ctx, part, p, q)
+		res, err := searchAll(ctx, part, p, q)
 		if err != nil {
 			return watchlist.TextResult{}, err
 		}
@@ -117,11 +117,32 @@ func (c clause) bounded(part bleve.Index) (err error) {
 	return nil
 }
 
-// searchPart asks one part.
-func searchPart(ctx context.Context, part bleve.Index, p *parsed, q watchlist.TextQuery) (res *bleve.SearchResult, err error) {
-	defer guard(&err)
+// searchAll asks one part for its best maxLooked entries, and then for as many more as the query takes. Those come without the places
+// of their words, which cost most, and so rank last.
+func searchAll(ctx context.Context, part bleve.Index, p *parsed, q watchlist.TextQuery) (*bleve.SearchResult, error) {
 	req := bleve.NewSearchRequestOptions(p.query(q), maxLooked, 0, false)
 	req.IncludeLocations = true
+	best, err := searchPart(ctx, part, req)
+	if err != nil || min(int(best.Total), q.K) <= maxLooked {
+		return best, err
+	}
+	all, err := searchPart(ctx, part, bleve.NewSearchRequestOptions(p.query(q), q.K, 0, false))
+	if err != nil {
+		return nil, err
+	}
+	places := map[string]search.FieldTermLocationMap{}
+	for _, hit := range best.Hits {
+		places[hit.ID] = hit.Locations
+	}
+	for _, hit := range all.Hits {
+		hit.Locations = places[hit.ID]
+	}
+	return all, nil
+}
+
+// searchPart asks one part.
+func searchPart(ctx context.Context, part bleve.Index, req *bleve.SearchRequest) (res *bleve.SearchResult, err error) {
+	defer guard(&err)
 	req.SortBy([]string{"-_score", "_id"})
 	res, err = part.SearchInContext(ctx, req)
 	switch {

@@ -1,0 +1,104 @@
+package entryrow
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"unique"
+
+	"vigie/watchlist"
+	"vigie/watchlist/cell"
+)
+
+// Kind is what decides who may see an entry. Many entries share one.
+type Kind struct {
+	Origin   watchlist.Origin
+	Status   watchlist.Status
+	Category watchlist.Category
+	// caveats has each caveat with a NUL after it.
+	caveats    string
+	hasObjects bool
+}
+
+// MakeSample returns an entry that the sharing rules treat like all of the kind.
+func (k Kind) MakeSample() *watchlist.Entry {
+	caveats := strings.Split(k.caveats, "\x00")
+	e := &watchlist.Entry{Origin: k.Origin, Status: k.Status, Category: k.Category, Caveats: caveats[:len(caveats)-1]}
+	if k.hasObjects {
+		e.Objects = make([]watchlist.Object, 1)
+	}
+	return e
+}
+
+// Row stands for one version of an entry, and never changes.
+type Row struct {
+	ID, Person watchlist.EntryID
+	Kind       unique.Handle[Kind]
+	// Name and Case are folded for sorting.
+	Name, Case                     string
+	ReviewBy, ExpiresAt, UpdatedAt int64
+	Extensions                     int
+}
+
+// New returns the row of an entry.
+func New(e *watchlist.Entry) *Row {
+	var caveats strings.Builder
+	for _, caveat := range e.Caveats {
+		caveats.WriteString(caveat + "\x00")
+	}
+	r := &Row{
+		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
+		Case: cell.Fold(e.CaseReference), ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
+	}
+	if len(e.Names) > 0 {
+		r.Name = cell.Fold(e.Names[0].Full)
+	}
+	return r
+}
+
+// Order names the field by which rows are sorted. Any other value sorts them by id.
+type Order string
+
+// The orders, named as in the API.
+const (
+	ByID     Order = "id"
+	ByName   Order = "name"
+	ByCase   Order = "case_reference"
+	ByReview Order = "review_by"
+	ByEnd    Order = "expires_at"
+	ByUpdate Order = "updated_at"
+)
+
+// Compare orders two rows. Those with the same value go by their ids.
+func (o Order) Compare(a, b *Row) int {
+	order := 0
+	switch o {
+	case ByName:
+		order = strings.Compare(a.Name, b.Name)
+	case ByCase:
+		order = strings.Compare(a.Case, b.Case)
+	case ByReview:
+		order = cmp.Compare(a.ReviewBy, b.ReviewBy)
+	case ByEnd:
+		order = cmp.Compare(a.ExpiresAt, b.ExpiresAt)
+	case ByUpdate:
+		order = cmp.Compare(a.UpdatedAt, b.UpdatedAt)
+	}
+	return cmp.Or(order, cmp.Compare(a.ID, b.ID))
+}
+
+// Update returns a copy of sorted rows, without the rows gone and with the rows added. A row may be in both, and is then left out.
+func (o Order) Update(sorted, gone, added []*Row) []*Row {
+	isGone := map[*Row]bool{}
+	for _, r := range gone {
+		isGone[r] = true
+	}
+	out := make([]*Row, 0, len(sorted)+len(added))
+	for _, r := range slices.SortedFunc(slices.Values(added), o.Compare) {
+		at, _ := slices.BinarySearchFunc(sorted, r, o.Compare)
+		out = append(out, sorted[:at]...)
+		out = append(out, r)
+		sorted = sorted[at:]
+	}
+	return slices.DeleteFunc(append(out, sorted...), func(r *Row) bool { return isGone[r] })
+}

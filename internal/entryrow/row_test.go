@@ -1,0 +1,28 @@
+package entryrow
+
+import (
+	"slices"
+	"testing"
+
+	"vigie/internal/entrytest"
+	"vigie/watchlist"
+)
+
+func TestSampleHasWhatTheSharingRulesRead(t *testing.T) {
+	e := entrytest.MakeFull(t)
+	for _, caveats := range [][]string{nil, {"police use"}, {"a", "b"}} {
+		e.Caveats = caveats
+		sample := New(e).Kind.Value().MakeSample()
+		isSame := sample.Origin == e.Origin && sample.Status == e.Status && sample.Category == e.Category
+		if !isSame || !slices.Equal(sample.Caveats, caveats) || len(sample.Objects) == 0 {
+			t.Errorf("with the caveats %q: %+v", caveats, sample)
+		}
+	}
+}
+
+func TestNamesAreSortedWithoutCaseAndAccents(t *testing.T) {
+	named := func(name string) *Row { return New(&watchlist.Entry{Names: []watchlist.Name{{Full: name}}}) }
+	if !slices.IsSortedFunc([]*Row{named("awa"), named("Émile"), named("FATOU")}, ByName.Compare) {
+		t.Error("the names are out of order")
+	}
+}
