@@ -41,12 +41,13 @@ var apiArrows = map[string][]string{
 	"backend":  {},
 	"wire":     {},
 	"edition":  {},
+	"resend":   {},
 	"staff":    {},
 	"request":  {"backend", "wire"},
 	"access":   {"backend", "wire", "request"},
 	"offices":  {"backend", "wire", "request"},
 	"accounts": append([]string{"staff"}, apiShared...),
-	"search":   apiShared, "list": append([]string{"edition"}, apiShared...), "hits": apiShared,
+	"search":   apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
 }
 

@@ -81,11 +81,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
 		Referrals: d.Referrals,
 	}
-	warrants := &list.Warrants{Env: env, Access: filter, Entries: d.Entries, Index: d.Warrants, Holders: d.Holders}
-	h.Reader = &list.Reader{
-		Env: env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
-		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster, Warrants: warrants,
-	}
+	h.Reader = newListReader(d, filter, receipts)
 	tasks, _ := d.Notes.(backend.OwnerTasks)
 	h.Overview = &hits.Overview{
 		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks,
@@ -94,7 +90,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Photos: photos, Slots: slots, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: warrants, Stopped: h.FindStoppedEntries,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.FindStoppedEntries,
 	}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
@@ -135,6 +131,17 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}
+
+func newListReader(d *Deps, filter *access.Filter, receipts *access.Receipts) *list.Reader {
+	history, _ := d.Entries.(backend.ListHistory)
+	warrants := &list.Warrants{Env: filter.Env, Access: filter, Entries: d.Entries, Index: d.Warrants, Holders: d.Holders, History: history}
+	r := &list.Reader{
+		Env: filter.Env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
+		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster, Warrants: warrants,
+	}
+	r.Changes = &list.ChangeFeed{Reader: r, History: history, Recovery: findRecovery(d), Eraser: d.Eraser, Adjudications: d.Adjudications}
+	return r
 }
 
 func newRecords(d *Deps, env *request.Env) *access.Records {

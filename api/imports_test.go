@@ -1,6 +1,7 @@
 package api
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -212,5 +213,25 @@ func TestImportRequests(t *testing.T) {
 	r.problem("invalid_request", importAsk("entries?dry_run=perhaps", line(1)))
 	if len(r.w.log) != 0 {
 		t.Error("something was written")
+	}
+}
+
+func TestARepeatedPhotoKeepsItsFace(t *testing.T) {
+	t.Parallel()
+	for field, value := range map[string]string{"id": "SEN-0192f0c1-3333-7abc-8def-0123456789ab", "reference": "W-1"} {
+		r := newRig(t)
+		send := func(contact string) *watchlist.Entry {
+			photo := map[string]any{"photo": map[string]any{"image": "AAAA"}}
+			l := map[string]any{"line": 1, field: value, "entry": entryInput(map[string]any{"faces": []any{photo}, "contact": contact})}
+			report := decode[gen.ImportReport](t, r.want(200, importAsk("entries", l)))
+			return r.w.entries[watchlist.EntryID(report.Results[0].Id)].Clone()
+		}
+		first := send("Rosso")
+		r.w.enrol = func(watchlist.Photo) (watchlist.FaceSample, []byte, error) {
+			return watchlist.FaceSample{}, nil, errors.New("the photo is encoded again")
+		}
+		if e := send("Diama"); e.Contact != "Diama" || len(e.Faces) != 1 || e.Faces[0].ID != first.Faces[0].ID {
+			t.Errorf("by %s: the faces %+v, want %+v", field, e.Faces, first.Faces)
+		}
 	}
 }

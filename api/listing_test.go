@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/watchlist"
+	"vigie/watchlist/sharing"
 )
 
 type finderFake struct{ w *world }
@@ -60,5 +61,33 @@ func TestFilteredListReadsOnlyItsEntries(t *testing.T) {
 	}
 	if !slices.Equal(got, want) || reader.read != len(want) {
 		t.Errorf("%v from %d entries read, want %v", got, reader.read, want)
+	}
+}
+
+func TestTheOrderOfAListGivesNoHiddenValueAway(t *testing.T) {
+	t.Parallel()
+	r := newRig(t)
+	var ids []string
+	for _, name := range []string{"B", "C", "A"} {
+		id := r.enrolled(map[string]any{"case_reference": name, "names": []any{map[string]any{"kind": "primary", "full": name + "a Specimen"}}})
+		r.w.entries[watchlist.EntryID(id)].Origin.Authority = "CENTIF"
+		ids = append(ids, id)
+	}
+	r.limitCustoms()
+	r.w.partners.policy.Grants[0].Groups |= sharing.Documents
+	list := func(service, sort string) (found []string) {
+		page := r.want(200, ask{method: "GET", path: "/v1/entries?sort=" + sort, token: r.of(service, admin)})
+		for _, e := range decode[gen.EntryList](t, page).Items {
+			found = append(found, e.Id)
+		}
+		return found
+	}
+	for _, sort := range []string{"-name", "-case_reference"} {
+		if got := list("CENTIF", sort); !slices.Equal(got, []string{ids[1], ids[0], ids[2]}) {
+			t.Errorf("for the owner, by %s: %v", sort, got)
+		}
+		if got := list("Douanes", sort); len(got) != 3 || !slices.IsSorted(got) {
+			t.Errorf("for another service, by %s: %v", sort, got)
+		}
 	}
 }

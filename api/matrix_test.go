@@ -107,8 +107,17 @@ var matrix = map[string][]watchlist.Role{
 
 var everyone = []watchlist.Role{
 	watchlist.RoleOfficer, watchlist.RoleSupervisor, watchlist.RoleAdministrator,
-	watchlist.RolePartner, watchlist.RoleAuditor, watchlist.RoleNode,
+	watchlist.RolePartner, watchlist.RoleAuditor, watchlist.RoleNode, watchlist.RoleKeeper,
 }
+
+// keeperOperations is what a list keeper may do beside what everyone may.
+var keeperOperations = strings.Fields(`match matchManifest judgePhoto readMrz scanMrz readChip convertPhoto
+	listEntries getEntry searchEntries getFacePhoto listThumbnails countAlerts listProvisional acceptProvisional listReturned
+	createEntry replaceEntry updateEntry withdrawEntry relistEntry mergeEntry addFace removeFace checkFaces repairFace
+	entryImpact listEntryChanges listEntryHolders listPostsToCall listStops exportList
+	importEntries undoImport readList changeEntries recognisePersons withdrawGone getListSource listMyImports rememberListSource
+	listReports getReport createReport replaceReport withdrawReport importReports undoReports
+	getCluster listNameFamilies listFamilyChanges getFamilyChange`)
 
 var samplePath = strings.NewReplacer(
 	":entry", "SEN-0192f0c1-3333-7abc-8def-0123456789ab", ":face", "0192f0c1-4444-7abc-8def-0123456789ab",
@@ -127,6 +136,9 @@ func TestRoleMatrix(t *testing.T) {
 		if !listed {
 			t.Errorf("%s is not in the matrix", op.ID)
 			continue
+		}
+		if slices.Contains(keeperOperations, op.ID) {
+			allowed = append(slices.Clone(allowed), watchlist.RoleKeeper)
 		}
 		method, path, _ := strings.Cut(key, " ")
 		a := ask{method: method, path: samplePath.Replace(path)}

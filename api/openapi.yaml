@@ -1391,7 +1391,10 @@ paths:
       summary: List entries
       description: |
         Returns the entries in the order of their ids, page by page. `POST /v1/entries/search` finds
-        them by name or by what is written in them.
+        them by name or by what is written in them. With `sort`, the answer has the `total`.
+
+        With `since`, the answer has `changes` instead of items: what has become of your service's own
+        entries, and the hits on them. This needs the right to write entries, and takes no filter.
       x-permission: entries.read
       x-audit: read
       parameters:
@@ -1425,12 +1428,20 @@ paths:
           in: query
           description: |
             Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
-            122 days (four months) and 15 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
+            122 days (four months) and 30 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
           schema: {type: integer, minimum: 0, maximum: 3660}
         - name: review_within
           in: query
           description: The same by the date of review; with 1, also those that should have been reviewed before.
           schema: {type: integer, minimum: 0, maximum: 3660}
+        - {name: sort, in: query, description: 'The order of the entries.', schema: {$ref: '#/components/schemas/EntrySort'}}
+        - {$ref: '#/components/parameters/Offset'}
+        - name: since
+          in: query
+          description: |
+            `start`, or the `cursor` of the last `changes`. The answer is 410 `cursor_expired` if the node cannot tell all
+            that has happened since: begin at `start` again.
+          schema: {type: string, maxLength: 1024}
       responses:
         '200':
           description: One page.
@@ -1556,7 +1567,7 @@ paths:
       summary: Search entries by name or by text
       description: |
         With `q`, returns the entries with the most similar names. With `text`, returns the entries
-        of any status that contain the words. The best results come first, in one page. This is a
+        of any status that contain the words. Without `sort` the best results come first. This is a
         search for a person, so purpose and reason are required and audited. The query is in the
         body, so that proxies do not log it. Use this operation to find entries to read or edit, and
         `POST /v1/match` to weigh evidence.
@@ -1590,7 +1601,7 @@ paths:
             example: {text: 'faux passeport Gao -status:withdrawn', purpose: investigation, reason: 'review of case DKR-2026-0012', limit: 20}
       responses:
         '200':
-          description: What was found, without a next page.
+          description: One page of what was found, and the `total`.
           headers: *stampHeaders
           content:
             application/json:
@@ -1918,7 +1929,7 @@ paths:
 
         The override ends when the entry's names change. Other changes do not affect it. It applies
         at edge posts too, but not in partner countries.
-      x-permission: entries.write
+      x-permission: entries.decide
       x-audit: write
       x-max-body: 8192
       parameters:
@@ -2556,6 +2567,12 @@ paths:
           in: query
           description: Only documents of this issuer.
           schema: {$ref: '#/components/schemas/Country'}
+        - name: sort
+          in: query
+          description: The order; a minus sign reverses it. A sorted list has the `total`, and a search finds a number or a reference.
+          schema: {type: string, pattern: '^-?(number|reported|reference|keep_until)$'}
+        - {$ref: '#/components/parameters/Offset'}
+        - {$ref: '#/components/parameters/Search'}
       responses:
         '200':
           description: One page.
@@ -2840,7 +2857,7 @@ paths:
         way, the node breaks the connection, and the caller must discard what has arrived.
       x-permission: entries.export
       x-audit: export
-      x-max-body: 8192
+      x-max-body: 65536
       requestBody:
         required: true
         content:
@@ -3016,6 +3033,10 @@ paths:
         again; a line equal to what is stored is `unchanged`. `dry_run=true` checks everything,
         photos included, and writes nothing. Send as many requests as needed under one batch name;
         the batch can be undone as a whole.
+
+        A line with a `reference` has no `id`, `revision`, `update` or `source`. It makes or changes the entry
+        of that reference, also after a merge or a relisting. A value that it repeats takes back nothing
+        that a person has changed since. A photo that the entry has is not encoded again.
       x-permission: imports.write
       x-audit: write
       x-max-body: 8388608
@@ -3080,7 +3101,7 @@ paths:
         batch. A review date that is later than before needs `extension_assessment`.
       x-permission: imports.write
       x-audit: write
-      x-max-body: 16384
+      x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/BatchId'}
         - name: dry_run
@@ -3222,7 +3243,8 @@ paths:
       description: |
         Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
         back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-        request can be sent again.
+        request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+        `successor` names the entry that is in force: withdraw that by its id if it is to end too.
       x-permission: imports.write
       x-audit: write
       x-max-body: 16777216
@@ -4940,7 +4962,7 @@ paths:
         of the entry are disclosed too, until you send `end`. You cannot take back what the partner
         has received. The owner of the entry decides, and the audit event names partner, groups and
         reason.
-      x-permission: entries.write
+      x-permission: entries.decide
       x-audit: export
       x-max-body: 4096
       parameters:
@@ -5289,6 +5311,18 @@ paths:
           in: query
           description: Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
           schema: {type: boolean}
+        - name: sort
+          in: query
+          description: |
+            Lists one record of each stop, with the `total`; a minus sign reverses the order. Without `status` or a search, these
+            are the decided stops. A search finds a ticket of any age, a case reference or a post.
+          schema: {type: string, pattern: '^-?(searched_at|ticket|post)$'}
+        - name: changed_within
+          in: query
+          description: With `sort`, only records that changed in the last so many days. 0 stands for no bound.
+          schema: {type: integer, minimum: 0, maximum: 3660}
+        - {$ref: '#/components/parameters/Offset'}
+        - {$ref: '#/components/parameters/Search'}
       responses:
         '200':
           description: One page.
@@ -6019,6 +6053,7 @@ paths:
           description: Only those that were not acknowledged.
           schema: {type: boolean, default: false}
         - *onEntry
+        - {$ref: '#/components/parameters/Offset'}
       responses:
         '200':
           description: The reports.
@@ -6092,7 +6127,7 @@ paths:
         Erases withdrawn or expired items on all nodes, with their photos. Give up to 256 ids, or
         set `ended` to erase all items that ended longer ago than `retention.ended`. Each item that
         has not ended is refused separately. A note without content remains (`GET /v1/erasures`).
-      x-permission: entries.write
+      x-permission: entries.decide
       x-audit: write
       x-max-body: 32768
       requestBody:
@@ -7133,6 +7168,16 @@ components:
       in: query
       description: '`next` of the page before, with the same filters.'
       schema: {type: string, maxLength: 512}
+    Offset:
+      name: offset
+      in: query
+      description: How many items of a sorted list to leave out before the page.
+      schema: {type: integer, minimum: 0, maximum: 100000000}
+    Search:
+      name: X-Vigie-Search
+      in: header
+      description: What is looked for, percent-encoded. It is a header, so that proxies do not log it.
+      schema: {type: string, maxLength: 1800}
 
   headers:
     TraceId:
@@ -7340,7 +7385,17 @@ components:
     BatchId: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'}
     Country: {type: string, description: 'ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.', pattern: '^[A-Z]{1,3}$'}
     PartialDate: {type: string, description: 'YYYY, YYYY-MM or YYYY-MM-DD.', pattern: '^[0-9]{4}(-[0-9]{2}(-[0-9]{2})?)?$'}
-    Role: {type: string, enum: [officer, supervisor, administrator, partner, auditor, node]}
+    Role: {type: string, enum: [officer, supervisor, administrator, partner, auditor, node, keeper]}
+    Total: {type: integer, description: 'How many items all pages have together.', x-go-type-skip-optional-pointer: false}
+    Reference:
+      description: A program's own number for one warrant on one person, unique within its service. It holds no name.
+      type: string
+      maxLength: 200
+      pattern: '^\S(.*\S)?$'
+    EntrySort:
+      description: A minus sign reverses the order. Entries whose value is empty or not shown come last.
+      type: string
+      pattern: '^-?(name|case_reference|review_by|expires_at|updated_at)$'
     Category: {type: string, enum: [smuggler, trafficker, document_fraud, facilitator]}
     Action: {type: string, enum: [arrest, refuse, locate, discreet_check, inquiry_check, specific_check, seize_document]}
     EntryStatus: {type: string, enum: [draft, active, suspended, withdrawn, expired]}
@@ -7668,6 +7723,7 @@ components:
             `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
             `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
             `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+            `no_rights`: the role grants nothing.
 
             An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
             `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older version. `post_unconfirmed`:
@@ -8307,6 +8363,7 @@ components:
           officer left the question open.'}
         view: {$ref: '#/components/schemas/StopView'}
         minor: {type: boolean, description: 'The record is `discreet` only because the listed person is a minor: fetch the child.'}
+        case_reference: {type: string, description: 'Of the entry; only in a sorted list, and for those who may read it.'}
 
     EndKind:
       type: string
@@ -8796,6 +8853,13 @@ components:
         displaced: {type: boolean}
         ending_within: {type: integer, minimum: 0, maximum: 3660}
         review_within: {type: integer, minimum: 0, maximum: 3660}
+        entries:
+          description: Only these entries.
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/EntryId'}
+          x-go-type-skip-optional-pointer: false
     ExportNotice:
       description: An export of the list that was begun.
       type: object
@@ -9114,6 +9178,8 @@ components:
         half_within_s: {type: integer, description: 'Within so many seconds of the search half of them were decided on.'}
         nine_tenths_within_s: {type: integer}
         specimens: {type: integer, format: int64, description: 'Candidates of exercises. The other counts of candidates leave them out.'}
+        travellers: {$ref: '#/components/schemas/TravellerCounts'}
+        travellers_unknown: {type: boolean, description: 'The period began over a year ago, so some of its records are deleted.'}
     CountedNode:
       type: object
       additionalProperties: false
@@ -9132,6 +9198,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Adjudication'}}
         next: {type: string, description: 'Where to go on; absent at the end.'}
         losses: {$ref: '#/components/schemas/Losses'}
+        total: {$ref: '#/components/schemas/Total'}
     Losses:
       description: |
         What a damaged file may have cost this node. Each loss has an incident, and is listed for seven days or until this cluster
@@ -9197,6 +9264,7 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Report'}}
         next: {type: string, description: 'Pass as `cursor`; absent on the last page.'}
+        total: {$ref: '#/components/schemas/Total'}
     ReportWritten:
       type: object
       additionalProperties: false
@@ -10302,6 +10370,7 @@ components:
         end_kind: {$ref: '#/components/schemas/EndKind'}
         merged_into: {$ref: '#/components/schemas/EntryId'}
         minor: {type: boolean, description: 'Every date of birth says that the person is a minor.'}
+        references: {type: array, items: {$ref: '#/components/schemas/Reference'}}
     AlertOverride:
       description: |
         The decision, or the proposal, that an entry raises leads on its name however common that is. An
@@ -10350,9 +10419,9 @@ components:
       required: [ending, ending_soon, review_due, review_due_soon, review_overdue, extended, extensions, counted_at]
       properties:
         ending: {type: integer, description: 'End within 122 days.'}
-        ending_soon: {type: integer, description: 'End within 15 days.'}
+        ending_soon: {type: integer, description: 'End within 30 days.'}
         review_due: {type: integer, description: 'Are to be reviewed within 122 days.'}
-        review_due_soon: {type: integer, description: 'Are to be reviewed within 15 days.'}
+        review_due_soon: {type: integer, description: 'Are to be reviewed within 30 days.'}
         review_overdue: {type: integer, description: 'Should have been reviewed by now.'}
         drafts: {type: integer, description: 'Are drafts, which no search finds.'}
         extended: {type: integer, description: 'Were extended once or more.'}
@@ -10435,6 +10504,7 @@ components:
         displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
+        case_reference: {type: string}
     AlertCounts:
       description: |
         The active entries by when they raise a lead. Only for accounts that may read entries, and only of
@@ -10487,6 +10557,9 @@ components:
         names: {type: string, description: 'Of a search by name: the rules and the table of spelling families that it went by.'}
         text_index: {type: integer, format: int64, description: 'The raft index that a search by text saw.'}
         truncated: {type: boolean, description: 'A search by text found more entries than these.'}
+        incomplete: {type: boolean, description: 'The search has reached a limit or had only the names, so `total` may be too low.'}
+        total: {$ref: '#/components/schemas/Total'}
+        changes: {$ref: '#/components/schemas/ListChanges'}
     ProvisionalList:
       type: object
       additionalProperties: false
@@ -10592,7 +10665,7 @@ components:
         by: {type: string, description: 'The id of the account.'}
         reason: {type: string}
     EntrySearch:
-      description: Either `q` or `text`.
+      description: One of `q`, `text` and `words`.
       type: object
       additionalProperties: false
       required: [purpose, reason]
@@ -10604,6 +10677,13 @@ components:
         status: {$ref: '#/components/schemas/EntryStatus'}
         category: {$ref: '#/components/schemas/Category'}
         limit: {type: integer, minimum: 1, maximum: 500, default: 100}
+        words: {type: string, minLength: 2, maxLength: 200, description: 'Finds what `text` finds, and other spellings of a name.'}
+        sort: {$ref: '#/components/schemas/EntrySort'}
+        offset: {type: integer, minimum: 0, maximum: 100000000}
+        ending_within: {type: integer, minimum: 0, maximum: 3660}
+        review_within: {type: integer, minimum: 0, maximum: 3660}
+        indistinct: {type: boolean}
+        displaced: {type: boolean}
     ImpactRequest:
       type: object
       additionalProperties: false
@@ -10699,6 +10779,7 @@ components:
         replayed: {type: boolean}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
         other_warrants: {type: array, items: {$ref: '#/components/schemas/OtherWarrant'}}
+        successor: {type: string, description: 'The id of the entry under which the person is still listed in this case.'}
     OtherWarrant:
       description: A linked entry that has not ended, and whose identity the caller may see.
       type: object
@@ -10718,7 +10799,7 @@ components:
       required: [pointer, code, detail]
       properties:
         pointer: {type: string, description: 'The part of the request that it is about.'}
-        code: {type: string, description: '`minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
+        code: {type: string, description: '`minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry''s others. `sensitive_words`: the text may speak of the person''s ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `still_listed`: another entry has this person and case. `decision_kept`: a person has changed this value, and the line only repeats the old one. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name''s letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.'}
         detail: {type: string}
     FaceWritten:
       type: object
@@ -10921,6 +11002,7 @@ components:
         update: {$ref: '#/components/schemas/LineUpdate'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         source: {$ref: '#/components/schemas/EntrySource'}
+        reference: {$ref: '#/components/schemas/Reference'}
     EntrySource:
       description: |
         The item of another service's list that an entry was imported from. A line of an import that has a `source`
@@ -10948,6 +11030,54 @@ components:
         extension_assessment: {type: string, maxLength: 500, description: 'It is kept with each entry whose review it postpones.'}
         reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
         after: {$ref: '#/components/schemas/EntryId'}
+        entries:
+          description: Only these entries.
+          type: array
+          minItems: 1
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/EntryId'}
+          x-go-type-skip-optional-pointer: false
+        names: {type: integer, minimum: 0, maximum: 256, description: 'How many results of a dry run get a name, rejected ones first.'}
+    ListChanges:
+      description: Each item is as it stands now, and may come twice.
+      type: object
+      additionalProperties: false
+      required: [entries, erased, hits, cursor, more]
+      x-go-type-skip-optional-pointer: false
+      properties:
+        entries: {type: array, description: 'Those that were written or have expired.', items: {$ref: '#/components/schemas/Entry'}}
+        erased: {type: array, items: {$ref: '#/components/schemas/EntryId'}}
+        hits: {type: array, items: {$ref: '#/components/schemas/ListHit'}}
+        cursor: {type: string, description: 'Pass as `since`, to any node, once the items are stored.'}
+        more: {type: boolean, description: 'Ask again at once.'}
+    ListHit:
+      description: What people made of a lead on one of your entries, here or abroad. Only the verdict `confirmed` is a hit.
+      type: object
+      additionalProperties: false
+      required: [id, entry_id, verdict, country, at]
+      properties:
+        id: {type: string}
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        references: {type: array, items: {$ref: '#/components/schemas/Reference'}}
+        verdict: {$ref: '#/components/schemas/Verdict'}
+        measure: {$ref: '#/components/schemas/Measure'}
+        escaped: {type: boolean, description: 'The release was an escape.'}
+        country: {$ref: '#/components/schemas/Country'}
+        post: {type: string}
+        ticket: {type: string}
+        at: {type: string, format: date-time, description: 'The last change.'}
+    TravellerCounts:
+      description: |
+        Counts stops, so that a traveller with two leads counts once. Exercises and discreet leads are left out. It is absent
+        if all counts are 0, and with `travellers_unknown`.
+      type: object
+      additionalProperties: false
+      required: [referred, cleared, hits, arrests]
+      properties:
+        referred: {type: integer, format: int64}
+        cleared: {type: integer, format: int64, description: 'Every lead was about somebody else.'}
+        hits: {type: integer, format: int64}
+        arrests: {type: integer, format: int64}
     SetFilter:
       description: As the parameters of `GET /v1/entries`. An empty filter takes every entry.
       type: object
@@ -10976,6 +11106,7 @@ components:
         after: {$ref: '#/components/schemas/SetFields'}
         code: {type: string, description: 'Why it was rejected.'}
         errors: {type: array, items: {$ref: '#/components/schemas/FieldProblem'}}
+        name: {type: string}
     SetFields:
       type: object
       additionalProperties: false
@@ -11124,15 +11255,16 @@ components:
       properties:
         reason: {type: string, minLength: 3, maxLength: 500, pattern: '\S'}
         entries: {type: array, minItems: 1, maxItems: 200000, items: {$ref: '#/components/schemas/WithdrawnEntry'}}
-        list_size: {type: integer, minimum: 0, description: 'As the plan gives it. Without it, three entries need `confirm_gone`.'}
+        list_size: {type: integer, minimum: 0, description: 'As the plan gives it. By default, all current entries of your service.'}
         confirm_gone: {type: integer, minimum: 0, description: 'How many a person has agreed to withdraw, where the plan needs that.'}
     WithdrawnEntry:
       type: object
       additionalProperties: false
-      required: [entry_id]
+      description: Has `entry_id` or `reference`.
       properties:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         kind: {$ref: '#/components/schemas/EndKind'}
+        reference: {$ref: '#/components/schemas/Reference'}
     PastImportList:
       type: object
       additionalProperties: false
@@ -11202,6 +11334,7 @@ components:
         errors: {type: array, items: {$ref: '#/components/schemas/FieldProblem'}}
         changes: {type: array, description: 'How the line differs from its entry.', items: {$ref: '#/components/schemas/FieldChange'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/Warning'}}
+        successor: {type: string, description: 'The id of the entry under which the person is still listed in this case.'}
     UndoReport:
       type: object
       additionalProperties: false

@@ -73,7 +73,7 @@ long-race: deps
 	$(GO_TEST) -vet=off -race -timeout 90m ./cluster/...
 
 # The end-to-end tests are divided by their names. Each stage finds the released programs, whatever a test is called.
-LONG_E2E = VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 60m
+LONG_E2E = VIGIE_ALL_PHOTOS=1 VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 60m
 long-e2e-a-l long-e2e-rest long-releases: build models demo-faces var/vigie-shifted $(RELEASES:%=var/bench/vigie-%)
 long-e2e-a-l:
 	$(LONG_E2E) -run '^TestE2E[A-L]' -skip 'Release|Upgrade'

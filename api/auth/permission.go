@@ -17,6 +17,8 @@ const (
 	MatchRun     Permission = "match.run"
 	EntriesRead  Permission = "entries.read"
 	EntriesWrite Permission = "entries.write"
+	// EntriesDecide erases, discloses beyond the sharing policy, and overrides when an entry alerts.
+	EntriesDecide Permission = "entries.decide"
 	// EntriesExport gives a copy of the entries of one's own service.
 	EntriesExport Permission = "entries.export"
 	// ProvisionalWrite lets a post that is cut off add what matches there alone.
@@ -79,8 +81,13 @@ func granted(r watchlist.Role) []Permission {
 		return []Permission{
 			MatchRun, EntriesRead, EntriesWrite, EntriesExport, ProvisionalWrite, PhotosRead, ImportsWrite, AccountsManage,
 			ClusterRead, ClusterManage, AuditRead, AuditReplay, MetricsRead, CalibrationRead, CalibrationDecide,
-			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide, StatisticsExact,
+			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide, StatisticsExact, EntriesDecide,
 			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, IncidentsRead, IncidentsManage, RequestsManage, CanariesManage, WebhooksManage,
+		}
+	case watchlist.RoleKeeper:
+		return []Permission{
+			MatchRun, EntriesRead, EntriesWrite, EntriesExport, PhotosRead, ImportsWrite, DocumentsRead, DocumentsWrite,
+			ClusterRead, FamiliesRead,
 		}
 	case watchlist.RoleAuditor:
 		return []Permission{AuditRead, AuditReplay, ClusterRead, MetricsRead, CalibrationRead, FamiliesRead, VerdictsRead, StatisticsRead, IncidentsRead, CanariesManage}
@@ -97,7 +104,7 @@ func hosted() []Permission {
 	return []Permission{
 		MatchRun, EntriesRead, EntriesWrite, ProvisionalWrite, PhotosRead, ImportsWrite, ClusterRead, MetricsRead, CalibrationRead,
 		FamiliesRead, VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, DocumentsRead, DocumentsWrite,
-		EntriesExport,
+		EntriesExport, EntriesDecide,
 	}
 }
 
@@ -105,7 +112,7 @@ func hosted() []Permission {
 func Roles() []watchlist.Role {
 	return []watchlist.Role{
 		watchlist.RoleOfficer, watchlist.RoleSupervisor, watchlist.RoleAdministrator,
-		watchlist.RolePartner, watchlist.RoleAuditor, watchlist.RoleNode,
+		watchlist.RolePartner, watchlist.RoleAuditor, watchlist.RoleNode, watchlist.RoleKeeper,
 	}
 }
 

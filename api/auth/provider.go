@@ -207,7 +207,9 @@ func (p *Provider) Account(subject string) watchlist.UserID {
 }
 
 // rank orders roles by what they may; a provider gives no others.
-var rank = []watchlist.Role{watchlist.RoleAdministrator, watchlist.RoleSupervisor, watchlist.RoleOfficer, watchlist.RoleAuditor}
+var rank = []watchlist.Role{
+	watchlist.RoleAdministrator, watchlist.RoleSupervisor, watchlist.RoleOfficer, watchlist.RoleKeeper, watchlist.RoleAuditor,
+}
 
 // account turns claims into an account. Errors name claims, never their values.
 func (p *Provider) account(subject string, claims map[string]any) (watchlist.User, error) {

@@ -86,7 +86,7 @@ func New(cfg Config) (*Client, error) {
 
 // unset are the parameters of which 0 or false says that they were not given.
 var unset = []string{
-	"limit", "min_index", "ending_within", "review_within",
+	"limit", "min_index", "ending_within", "review_within", "offset", "changed_within",
 	"indistinct", "displaced", "unchanged_since", "exact", "at_post", "first", "forget",
 }
 
@@ -100,7 +100,7 @@ func dropEmpty(r *http.Request) {
 		}
 	}
 	r.URL.RawQuery = q.Encode()
-	for _, h := range []string{"If-Match", "Idempotency-Key"} {
+	for _, h := range []string{"If-Match", "Idempotency-Key", "X-Vigie-Search"} {
 		if r.Header.Get(h) == "" {
 			r.Header.Del(h)
 		}

@@ -1805,6 +1805,7 @@ func (e ReturnedRecordKind) Valid() bool {
 const (
 	RoleAdministrator Role = "administrator"
 	RoleAuditor       Role = "auditor"
+	RoleKeeper        Role = "keeper"
 	RoleNode          Role = "node"
 	RoleOfficer       Role = "officer"
 	RolePartner       Role = "partner"
@@ -1817,6 +1818,8 @@ func (e Role) Valid() bool {
 	case RoleAdministrator:
 		return true
 	case RoleAuditor:
+		return true
+	case RoleKeeper:
 		return true
 	case RoleNode:
 		return true
@@ -2682,7 +2685,10 @@ type Adjudication struct {
 	// CannotClear One short instruction for whoever takes the photo or reads the document.
 	CannotClear Advice         `json:"cannot_clear,omitempty,omitzero"`
 	CarriedBy   []EvidenceKind `json:"carried_by"`
-	ChangedAt   time.Time      `json:"changed_at"`
+
+	// CaseReference Of the entry; only in a sorted list, and for those who may read it.
+	CaseReference string    `json:"case_reference,omitempty,omitzero"`
+	ChangedAt     time.Time `json:"changed_at"`
 
 	// Clearance The traveller is remembered as another person.
 	Clearance Clearance `json:"clearance,omitempty,omitzero"`
@@ -2783,6 +2789,9 @@ type AdjudicationList struct {
 
 	// Next Where to go on; absent at the end.
 	Next string `json:"next,omitempty,omitzero"`
+
+	// Total How many items all pages have together.
+	Total *Total `json:"total,omitempty"`
 }
 
 // Adjustment defines model for Adjustment.
@@ -3988,7 +3997,7 @@ type Deadlines struct {
 	// Ending End within 122 days.
 	Ending int `json:"ending"`
 
-	// EndingSoon End within 15 days.
+	// EndingSoon End within 30 days.
 	EndingSoon int `json:"ending_soon"`
 
 	// Extended Were extended once or more.
@@ -4000,7 +4009,7 @@ type Deadlines struct {
 	// ReviewDue Are to be reviewed within 122 days.
 	ReviewDue int `json:"review_due"`
 
-	// ReviewDueSoon Are to be reviewed within 15 days.
+	// ReviewDueSoon Are to be reviewed within 30 days.
 	ReviewDueSoon int `json:"review_due_soon"`
 
 	// ReviewOverdue Should have been reviewed by now.
@@ -4327,7 +4336,8 @@ type Entry struct {
 	OtherWarrants []OtherWarrant `json:"other_warrants,omitempty,omitzero"`
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
-	Parents Parents `json:"parents,omitempty,omitzero"`
+	Parents    Parents     `json:"parents,omitempty,omitzero"`
+	References []Reference `json:"references,omitempty,omitzero"`
 
 	// ReleasableTo The countries that the sharing policy may pass the entry on to. The field hides nothing from this cluster's own users.
 	ReleasableTo []Country `json:"releasable_to,omitempty,omitzero"`
@@ -4489,7 +4499,12 @@ type EntryInputStatus string
 
 // EntryList defines model for EntryList.
 type EntryList struct {
-	Items []EntrySummary `json:"items"`
+	// Changes Each item is as it stands now, and may come twice.
+	Changes *ListChanges `json:"changes,omitempty"`
+
+	// Incomplete The search has reached a limit or had only the names, so `total` may be too low.
+	Incomplete bool           `json:"incomplete,omitempty,omitzero"`
+	Items      []EntrySummary `json:"items"`
 
 	// Names Of a search by name: the rules and the table of spelling families that it went by.
 	Names string `json:"names,omitempty,omitzero"`
@@ -4499,6 +4514,9 @@ type EntryList struct {
 
 	// TextIndex The raft index that a search by text saw.
 	TextIndex int64 `json:"text_index,omitempty,omitzero"`
+
+	// Total How many items all pages have together.
+	Total *Total `json:"total,omitempty"`
 
 	// Truncated A search by text found more entries than these.
 	Truncated bool `json:"truncated,omitempty,omitzero"`
@@ -4557,22 +4575,36 @@ type EntryNowEnded string
 // EntryPatch Any of the fields of `EntryInput` but `faces`; null clears an optional one. The result must be a whole valid `EntryInput`.
 type EntryPatch = map[string]any
 
-// EntrySearch Either `q` or `text`.
+// EntrySearch One of `q`, `text` and `words`.
 type EntrySearch struct {
-	Category Category `json:"category,omitempty,omitzero"`
-	Limit    int      `json:"limit,omitempty,omitzero"`
-	Purpose  Purpose  `json:"purpose"`
+	Category     Category `json:"category,omitempty,omitzero"`
+	Displaced    bool     `json:"displaced,omitempty,omitzero"`
+	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
+	Indistinct   bool     `json:"indistinct,omitempty,omitzero"`
+	Limit        int      `json:"limit,omitempty,omitzero"`
+	Offset       int      `json:"offset,omitempty,omitzero"`
+	Purpose      Purpose  `json:"purpose"`
 
 	// Q A name, in any spelling.
 	Q string `json:"q,omitempty,omitzero"`
 
 	// Reason Why this person is searched now; kept in the audit log.
-	Reason string      `json:"reason"`
+	Reason       string `json:"reason"`
+	ReviewWithin int    `json:"review_within,omitempty,omitzero"`
+
+	// Sort A minus sign reverses the order. Entries whose value is empty or not shown come last.
+	Sort   EntrySort   `json:"sort,omitempty,omitzero"`
 	Status EntryStatus `json:"status,omitempty,omitzero"`
 
 	// Text Words that are written in an entry; see the operation.
 	Text string `json:"text,omitempty,omitzero"`
+
+	// Words Finds what `text` finds, and other spellings of a name.
+	Words string `json:"words,omitempty,omitzero"`
 }
+
+// EntrySort A minus sign reverses the order. Entries whose value is empty or not shown come last.
+type EntrySort = string
 
 // EntrySource The item of another service's list that an entry was imported from. A line of an import that has a `source`
 // and the `id` of an entry updates who the person is: names, births, sex, nationalities, documents, parents and
@@ -4602,9 +4634,10 @@ type EntrySummary struct {
 	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
 	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
 	// for an entry that has ended, and for a reader who sees only a part of the entry.
-	Alerts   AlertCondition `json:"alerts,omitempty,omitzero"`
-	Births   []Birth        `json:"births,omitempty,omitzero"`
-	Category Category       `json:"category"`
+	Alerts        AlertCondition `json:"alerts,omitempty,omitzero"`
+	Births        []Birth        `json:"births,omitempty,omitzero"`
+	CaseReference string         `json:"case_reference,omitempty,omitzero"`
+	Category      Category       `json:"category"`
 
 	// Displaced The entry would raise leads more readily without partners' entries and public lists.
 	Displaced bool      `json:"displaced,omitempty,omitzero"`
@@ -4654,7 +4687,10 @@ type EntryWritten struct {
 	OtherWarrants []OtherWarrant `json:"other_warrants,omitempty,omitzero"`
 	Replayed      bool           `json:"replayed"`
 	Revision      int64          `json:"revision"`
-	Warnings      []Warning      `json:"warnings,omitempty,omitzero"`
+
+	// Successor The id of the entry under which the person is still listed in this case.
+	Successor string    `json:"successor,omitempty,omitzero"`
+	Warnings  []Warning `json:"warnings,omitempty,omitzero"`
 }
 
 // EpochInput defines model for EpochInput.
@@ -5539,6 +5575,9 @@ type ImportLine struct {
 	// Line The line of the source file.
 	Line int `json:"line"`
 
+	// Reference A program's own number for one warrant on one person, unique within its service. It holds no name.
+	Reference Reference `json:"reference,omitempty,omitzero"`
+
 	// Revision The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 
@@ -5584,7 +5623,10 @@ type ImportResult struct {
 	Line     int                 `json:"line"`
 	Outcome  ImportResultOutcome `json:"outcome"`
 	Revision int64               `json:"revision,omitempty,omitzero"`
-	Warnings []Warning           `json:"warnings,omitempty,omitzero"`
+
+	// Successor The id of the entry under which the person is still listed in this case.
+	Successor string    `json:"successor,omitempty,omitzero"`
+	Warnings  []Warning `json:"warnings,omitempty,omitzero"`
 }
 
 // ImportResultOutcome defines model for ImportResult.Outcome.
@@ -5859,6 +5901,20 @@ type Links struct {
 	Notice Advice `json:"notice,omitempty,omitzero"`
 }
 
+// ListChanges Each item is as it stands now, and may come twice.
+type ListChanges struct {
+	// Cursor Pass as `since`, to any node, once the items are stored.
+	Cursor string `json:"cursor"`
+
+	// Entries Those that were written or have expired.
+	Entries []Entry   `json:"entries"`
+	Erased  []EntryId `json:"erased"`
+	Hits    []ListHit `json:"hits"`
+
+	// More Ask again at once.
+	More bool `json:"more"`
+}
+
 // ListColumn defines model for ListColumn.
 type ListColumn struct {
 	// Column From 1.
@@ -5887,6 +5943,9 @@ type ListExport struct {
 	EncryptTo    []string `json:"encrypt_to,omitempty,omitzero"`
 	EndingWithin int      `json:"ending_within,omitempty,omitzero"`
 
+	// Entries Only these entries.
+	Entries *[]EntryId `json:"entries,omitempty"`
+
 	// Format `ftm` is FollowTheMoney.
 	Format     ListExportFormat `json:"format"`
 	Indistinct bool             `json:"indistinct,omitempty,omitzero"`
@@ -5904,6 +5963,29 @@ type ListExportFormat string
 
 // ListExportSource defines model for ListExport.Source.
 type ListExportSource string
+
+// ListHit What people made of a lead on one of your entries, here or abroad. Only the verdict `confirmed` is a hit.
+type ListHit struct {
+	// At The last change.
+	At time.Time `json:"at"`
+
+	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Country Country `json:"country"`
+	EntryId EntryId `json:"entry_id"`
+
+	// Escaped The release was an escape.
+	Escaped bool   `json:"escaped,omitempty,omitzero"`
+	Id      string `json:"id"`
+
+	// Measure What was done after a hit.
+	Measure    Measure     `json:"measure,omitempty,omitzero"`
+	Post       string      `json:"post,omitempty,omitzero"`
+	References []Reference `json:"references,omitempty,omitzero"`
+	Ticket     string      `json:"ticket,omitempty,omitzero"`
+
+	// Verdict What became of a candidate; a confirmed one is a hit.
+	Verdict Verdict `json:"verdict"`
+}
 
 // ListHold A doubt whether the persons of some lines are wanted.
 type ListHold struct {
@@ -6765,6 +6847,7 @@ type OfficeWarning struct {
 	// Code `new_post` or `new_service`: nothing had this name. `no_rule`: other services have rules, and this one has none.
 	// `like_host`: the name differs only in spelling from that of the service that runs the cluster, whose rights it lacks.
 	// `unused_service`: a rule names a service without account or key. `two_spellings`: the rules spell a service in two ways.
+	// `no_rights`: the role grants nothing.
 	//
 	// An account's `post_warnings` name an edge post. `still_open`: it has not heard that the account has left or is disabled.
 	// `not_heard`: it lacks the last change. `takes_no_staff`: it has not started, or runs an older version. `post_unconfirmed`:
@@ -7741,6 +7824,9 @@ type Reencoding struct {
 // older version (`upgrading`), while `face_search_off`, and while the node can't write or encode (`blocked`).
 type ReencodingState string
 
+// Reference A program's own number for one warrant on one person, unique within its service. It holds no name.
+type Reference = string
+
 // Referral What the account that searched may know of an adjudication. Once an ending orders the release, even a hit reads `inconclusive`.
 type Referral struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
@@ -8074,6 +8160,9 @@ type ReportList struct {
 
 	// Next Pass as `cursor`; absent on the last page.
 	Next string `json:"next,omitempty,omitzero"`
+
+	// Total How many items all pages have together.
+	Total *Total `json:"total,omitempty"`
 }
 
 // ReportStatus Why the document is not to be accepted as it stands.
@@ -8337,11 +8426,17 @@ type SetChange struct {
 	// ClearReleasableTo Removes every country, before any are added.
 	ClearReleasableTo bool `json:"clear_releasable_to,omitempty,omitzero"`
 
+	// Entries Only these entries.
+	Entries *[]EntryId `json:"entries,omitempty"`
+
 	// ExtensionAssessment It is kept with each entry whose review it postpones.
 	ExtensionAssessment string `json:"extension_assessment,omitempty,omitzero"`
 
 	// Filter As the parameters of `GET /v1/entries`. An empty filter takes every entry.
-	Filter             SetFilter `json:"filter"`
+	Filter SetFilter `json:"filter"`
+
+	// Names How many results of a dry run get a name, rejected ones first.
+	Names              int       `json:"names,omitempty,omitzero"`
 	Reason             string    `json:"reason"`
 	RemoveReleasableTo []Country `json:"remove_releasable_to,omitempty,omitzero"`
 	ReviewBy           time.Time `json:"review_by,omitempty,omitzero"`
@@ -8362,6 +8457,7 @@ type SetChangeResult struct {
 	Code    string                 `json:"code,omitempty,omitzero"`
 	EntryId EntryId                `json:"entry_id"`
 	Errors  []FieldProblem         `json:"errors,omitempty,omitzero"`
+	Name    string                 `json:"name,omitempty,omitzero"`
 	Outcome SetChangeResultOutcome `json:"outcome"`
 }
 
@@ -8669,6 +8765,13 @@ type StatisticsRow struct {
 
 	// Specimens Candidates of exercises. The other counts of candidates leave them out.
 	Specimens int64 `json:"specimens,omitempty,omitzero"`
+
+	// Travellers Counts stops, so that a traveller with two leads counts once. Exercises and discreet leads are left out. It is absent
+	// if all counts are 0, and with `travellers_unknown`.
+	Travellers TravellerCounts `json:"travellers,omitempty,omitzero"`
+
+	// TravellersUnknown The period began over a year ago, so some of its records are deleted.
+	TravellersUnknown bool `json:"travellers_unknown,omitempty,omitzero"`
 }
 
 // Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
@@ -8978,6 +9081,9 @@ type TokenPair struct {
 	Score float64 `json:"score"`
 }
 
+// Total How many items all pages have together.
+type Total = int
+
 // Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 type Traveller struct {
 	// Birth YYYY, YYYY-MM or YYYY-MM-DD.
@@ -8998,6 +9104,17 @@ type Traveller struct {
 
 	// Sex As in ICAO Doc 9303. Absent means unknown.
 	Sex Sex `json:"sex,omitempty,omitzero"`
+}
+
+// TravellerCounts Counts stops, so that a traveller with two leads counts once. Exercises and discreet leads are left out. It is absent
+// if all counts are 0, and with `travellers_unknown`.
+type TravellerCounts struct {
+	Arrests int64 `json:"arrests"`
+
+	// Cleared Every lead was about somebody else.
+	Cleared  int64 `json:"cleared"`
+	Hits     int64 `json:"hits"`
+	Referred int64 `json:"referred"`
 }
 
 // TravellerDocument defines model for TravellerDocument.
@@ -9304,7 +9421,7 @@ type VerdictTaken struct {
 
 // Warning Something to look at in what was written all the same.
 type Warning struct {
-	// Code `minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
+	// Code `minor`: the person is a minor. `already_ended`: the end date has passed. `may_have_expired`: it has by a clock in doubt. `low_quality_reference`: the photo finds its person less often. `picture_only`: it is kept, but never searched. `face_unlike_others`: the photo does not look like the entry's others. `sensitive_words`: the text may speak of the person's ethnicity, religion, politics or health. `likely_duplicate`: another entry has nearly this name and the same date of birth. `person_stopped`: the change is to the identity of somebody who waits, is held or was handed over. `still_listed`: another entry has this person and case. `decision_kept`: a person has changed this value, and the line only repeats the old one. `ending_corrected`: the entry had ended before. `list_row`: the next edition of its list may end the entry again. `linked`: an import links the entry with another warrant. `link_offered`: another entry has its document, and is not linked. `rows_differ`: a merged entry keeps this value, which a row outside the file may still state. `letters_changed`: a wrong encoding has changed the name's letters. `indistinct`: the person could pass with a new passport and no question; the detail says what to add. `alert_override_ended`: the names changed, so the entry no longer raises leads on its name alone.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 
@@ -9404,18 +9521,21 @@ type WithdrawalRequest struct {
 	ConfirmGone int              `json:"confirm_gone,omitempty,omitzero"`
 	Entries     []WithdrawnEntry `json:"entries"`
 
-	// ListSize As the plan gives it. Without it, three entries need `confirm_gone`.
+	// ListSize As the plan gives it. By default, all current entries of your service.
 	ListSize int    `json:"list_size,omitempty,omitzero"`
 	Reason   string `json:"reason"`
 }
 
-// WithdrawnEntry defines model for WithdrawnEntry.
+// WithdrawnEntry Has `entry_id` or `reference`.
 type WithdrawnEntry struct {
-	EntryId EntryId `json:"entry_id"`
+	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
 
 	// Kind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
 	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
 	Kind EndKind `json:"kind,omitempty,omitzero"`
+
+	// Reference A program's own number for one warrant on one person, unique within its service. It holds no name.
+	Reference Reference `json:"reference,omitempty,omitzero"`
 }
 
 // Written defines model for Written.
@@ -9463,11 +9583,17 @@ type MemberId = Uuid
 // MinIndex defines model for MinIndex.
 type MinIndex = int64
 
+// Offset defines model for Offset.
+type Offset = int
+
 // PartnerCountry ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 type PartnerCountry = Country
 
 // ReportId defines model for ReportId.
 type ReportId = EntryId
+
+// Search defines model for Search.
+type Search = string
 
 // UserId defines model for UserId.
 type UserId = Uuid
@@ -9557,6 +9683,19 @@ type ListAdjudicationsParams struct {
 
 	// AtPost Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
 	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`
+
+	// Sort Lists one record of each stop, with the `total`; a minus sign reverses the order. Without `status` or a search, these
+	// are the decided stops. A search finds a ticket of any age, a case reference or a post.
+	Sort string `form:"sort,omitempty" json:"sort,omitempty,omitzero"`
+
+	// ChangedWithin With `sort`, only records that changed in the last so many days. 0 stands for no bound.
+	ChangedWithin int `form:"changed_within,omitempty" json:"changed_within,omitempty,omitzero"`
+
+	// Offset How many items of a sorted list to leave out before the page.
+	Offset Offset `form:"offset,omitempty" json:"offset,omitempty,omitzero"`
+
+	// XVigieSearch What is looked for, percent-encoded. It is a header, so that proxies do not log it.
+	XVigieSearch Search `json:"X-Vigie-Search,omitempty,omitzero"`
 }
 
 // GiveVerdictParams defines parameters for GiveVerdict.
@@ -9768,6 +9907,15 @@ type ListReportsParams struct {
 
 	// Issuer Only documents of this issuer.
 	Issuer Country `form:"issuer,omitempty" json:"issuer,omitempty,omitzero"`
+
+	// Sort The order; a minus sign reverses it. A sorted list has the `total`, and a search finds a number or a reference.
+	Sort string `form:"sort,omitempty" json:"sort,omitempty,omitzero"`
+
+	// Offset How many items of a sorted list to leave out before the page.
+	Offset Offset `form:"offset,omitempty" json:"offset,omitempty,omitzero"`
+
+	// XVigieSearch What is looked for, percent-encoded. It is a header, so that proxies do not log it.
+	XVigieSearch Search `json:"X-Vigie-Search,omitempty,omitzero"`
 }
 
 // ListReportsParamsConsistency defines parameters for ListReports.
@@ -9867,11 +10015,21 @@ type ListEntriesParams struct {
 	Displaced bool `form:"displaced,omitempty" json:"displaced,omitempty,omitzero"`
 
 	// EndingWithin Only active and suspended entries of this cluster's own that end within so many days. Owners look at theirs
-	// 122 days (four months) and 15 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
+	// 122 days (four months) and 30 days ahead; `deadlines` in `GET /v1/cluster` counts them. 0 stands for no bound.
 	EndingWithin int `form:"ending_within,omitempty" json:"ending_within,omitempty,omitzero"`
 
 	// ReviewWithin The same by the date of review; with 1, also those that should have been reviewed before.
 	ReviewWithin int `form:"review_within,omitempty" json:"review_within,omitempty,omitzero"`
+
+	// Sort The order of the entries.
+	Sort EntrySort `form:"sort,omitempty" json:"sort,omitempty,omitzero"`
+
+	// Offset How many items of a sorted list to leave out before the page.
+	Offset Offset `form:"offset,omitempty" json:"offset,omitempty,omitzero"`
+
+	// Since `start`, or the `cursor` of the last `changes`. The answer is 410 `cursor_expired` if the node cannot tell all
+	// that has happened since: begin at `start` again.
+	Since string `form:"since,omitempty" json:"since,omitempty,omitzero"`
 }
 
 // ListEntriesParamsConsistency defines parameters for ListEntries.
@@ -10077,6 +10235,9 @@ type ListHitReportsParams struct {
 
 	// EntryId Only those on this entry.
 	EntryId EntryId `form:"entry_id,omitempty" json:"entry_id,omitempty,omitzero"`
+
+	// Offset How many items of a sorted list to leave out before the page.
+	Offset Offset `form:"offset,omitempty" json:"offset,omitempty,omitzero"`
 }
 
 // AcknowledgeHitReportParams defines parameters for AcknowledgeHitReport.
@@ -11448,6 +11609,44 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter at_post: %s", err))
 	}
 
+	// ------------- Optional query parameter "sort" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "sort", ctx.QueryParams(), &params.Sort, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter sort: %s", err))
+	}
+
+	// ------------- Optional query parameter "changed_within" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "changed_within", ctx.QueryParams(), &params.ChangedWithin, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter changed_within: %s", err))
+	}
+
+	// ------------- Optional query parameter "offset" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "offset", ctx.QueryParams(), &params.Offset, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter offset: %s", err))
+	}
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "X-Vigie-Search" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Vigie-Search")]; found {
+		var XVigieSearch Search
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Vigie-Search, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Vigie-Search", valueList[0], &XVigieSearch, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Vigie-Search: %s", err))
+		}
+
+		params.XVigieSearch = XVigieSearch
+	}
+
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ListAdjudications(ctx, params)
 	return err
@@ -12403,6 +12602,37 @@ func (w *ServerInterfaceWrapper) ListReports(ctx echo.Context) error {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter issuer: %s", err))
 	}
 
+	// ------------- Optional query parameter "sort" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "sort", ctx.QueryParams(), &params.Sort, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter sort: %s", err))
+	}
+
+	// ------------- Optional query parameter "offset" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "offset", ctx.QueryParams(), &params.Offset, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter offset: %s", err))
+	}
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "X-Vigie-Search" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Vigie-Search")]; found {
+		var XVigieSearch Search
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Vigie-Search, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Vigie-Search", valueList[0], &XVigieSearch, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Vigie-Search: %s", err))
+		}
+
+		params.XVigieSearch = XVigieSearch
+	}
+
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ListReports(ctx, params)
 	return err
@@ -12820,6 +13050,27 @@ func (w *ServerInterfaceWrapper) ListEntries(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "review_within", ctx.QueryParams(), &params.ReviewWithin, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter review_within: %s", err))
+	}
+
+	// ------------- Optional query parameter "sort" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "sort", ctx.QueryParams(), &params.Sort, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter sort: %s", err))
+	}
+
+	// ------------- Optional query parameter "offset" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "offset", ctx.QueryParams(), &params.Offset, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter offset: %s", err))
+	}
+
+	// ------------- Optional query parameter "since" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "since", ctx.QueryParams(), &params.Since, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter since: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -13641,6 +13892,13 @@ func (w *ServerInterfaceWrapper) ListHitReports(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "entry_id", ctx.QueryParams(), &params.EntryId, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry_id: %s", err))
+	}
+
+	// ------------- Optional query parameter "offset" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "offset", ctx.QueryParams(), &params.Offset, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter offset: %s", err))
 	}
 
 	// Invoke the callback with all the unmarshaled arguments

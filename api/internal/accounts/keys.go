@@ -92,7 +92,7 @@ func (h *Handler) CreateKey(ctx context.Context, req gen.CreateKeyRequestObject)
 		return nil, err
 	}
 	out := gen.CreateKey201JSONResponse{Key: keyOut(&k), Index: int64(r.Index), Secret: token.String()}
-	out.OfficeWarnings = offices.OmitEmpty(known.WarnOfAccount(post, service))
+	out.OfficeWarnings = offices.OmitEmpty(known.WarnOfAccount(k.Role, post, service))
 	if r.Replayed {
 		// The first answer's secret is gone: only its hash was kept.
 		if err := h.WaitIndex(ctx, r.Index); err != nil {

@@ -96,7 +96,7 @@ func (h *Handler) CreateUser(ctx context.Context, req gen.CreateUserRequestObjec
 		return nil, err
 	}
 	c.Headers["Location"] = "/v1/users/" + string(u.ID)
-	warnings := offices.OmitEmpty(known.WarnOfAccount(u.Post, u.Authority))
+	warnings := offices.OmitEmpty(known.WarnOfAccount(u.Role, u.Post, u.Authority))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
 	return gen.CreateUser201JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings}, nil
 }
@@ -172,7 +172,7 @@ func (h *Handler) UpdateUser(ctx context.Context, req gen.UpdateUserRequestObjec
 	if err != nil {
 		return nil, err
 	}
-	warnings := offices.OmitEmpty(known.WarnOfAccount(decodePatchText(in.Post), service))
+	warnings := offices.OmitEmpty(known.WarnOfAccount(watchlist.Role(in.Role), decodePatchText(in.Post), service))
 	written := h.describeWrittenUser(ctx, &u, r.Index)
 	left, err := h.listKeysLeft(&u)
 	return gen.UpdateUser200JSONResponse{User: written, Index: int64(r.Index), OfficeWarnings: warnings, KeysLeft: left}, err

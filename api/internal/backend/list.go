@@ -2,7 +2,9 @@ package backend
 
 import (
 	"context"
+	"iter"
 
+	"vigie/internal/entryrow"
 	"vigie/watchlist"
 )
 
@@ -131,4 +133,27 @@ type ReportReader interface {
 type DocumentHolders interface {
 	// DocumentHolders returns the ids of a country's own entries that may hold a normalised number.
 	DocumentHolders(country watchlist.Country, number string) []watchlist.EntryID
+}
+
+// EntryRows is what an EntryFinder may also implement. Without it, a sorted list reads every entry.
+type EntryRows interface {
+	// ListRows returns all rows in an order. The slice is shared.
+	ListRows(order entryrow.Order) []*entryrow.Row
+	// FindRow returns nil for an unknown id.
+	FindRow(id watchlist.EntryID) *entryrow.Row
+}
+
+// ListHistory is what an EntryReader may also implement. Without it, no program can follow the list.
+type ListHistory interface {
+	// Position returns the raft index that the entries stand at.
+	Position() (index, term uint64, stateHash string)
+	// ListWritten returns the entries that were written or removed after a raft index. ok is false if this node cannot tell.
+	ListWritten(since uint64) (ids []watchlist.EntryID, ok bool)
+	// FindLastWrite returns the last raft index, up to the given one, at which an entry was written, or 0 if that is not known.
+	FindLastWrite(until uint64) (uint64, error)
+	// ReportsTo iterates over the hit reports on a country's entries by their Index, the newest first.
+	ReportsTo(owner watchlist.Country) iter.Seq2[watchlist.HitReport, error]
+	Erased(id string) (bool, error)
+	ErasedOwner(id watchlist.EntryID) (string, error)
+	AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error)
 }

@@ -109,7 +109,7 @@ type LastBackup struct {
 // being retried.
 type WebhookFaults struct{ SetAside, Disabled, Failing int }
 
-// Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within LastNoticeDays; those that are
+// Deadlines also counts the reviews that fall due within watchlist.FirstNoticeDays, and within HorizonDays; those that are
 // overdue are not among them.
 type Deadlines struct {
 	watchlist.Deadlines

@@ -77,6 +77,10 @@ func (h *Handler) ListAdjudications(
 		Newest: p.Since == "", Status: watchlist.Verdict(p.Status), Post: p.Post, Ticket: p.Ticket,
 		Entry: watchlist.EntryID(p.EntryId), Limit: cmp.Or(p.Limit, request.DefaultPage), Unfinished: p.AtPost,
 	}
+	if p.Sort != "" || p.Offset > 0 || p.XVigieSearch != "" || p.ChangedWithin > 0 {
+		page, err := h.listStopTable(ctx, &p, q)
+		return gen.ListAdjudications200JSONResponse(page), err
+	}
 	if p.Attention {
 		q.AttentionAt = h.Now().UnixMilli()
 	}

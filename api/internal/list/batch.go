@@ -53,7 +53,7 @@ func prepareItems[T any](count int, prepare func(i int) (batchItem[T], error)) (
 			return nil, err
 		} else if err != nil {
 			rejected := rejectLine(it.result.Line, err)
-			rejected.Changes = it.result.Changes
+			rejected.Changes, rejected.Successor = it.result.Changes, it.result.Successor
 			it = batchItem[T]{result: rejected}
 		}
 		items[i] = &it

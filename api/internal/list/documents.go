@@ -65,11 +65,15 @@ func (h *Documents) ListReports(ctx context.Context, req gen.ListReportsRequestO
 	if err != nil {
 		return nil, err
 	}
-	limit := cmp.Or(p.Limit, request.DefaultPage)
-	found, next, err := h.Reports.Reports(watchlist.ReportID(cur.After), limit, func(r *watchlist.ReportedDocument) bool {
+	keep := func(r *watchlist.ReportedDocument) bool {
 		return v.SeesReport(r) && (p.Status == "" || r.Status == watchlist.ReportStatus(p.Status)) &&
 			(p.Issuer == "" || r.Issuer == watchlist.Country(p.Issuer))
-	})
+	}
+	if p.Sort != "" || p.Offset > 0 || p.XVigieSearch != "" {
+		page, err := h.listSorted(ctx, &p, keep)
+		return gen.ListReports200JSONResponse(page), err
+	}
+	found, next, err := h.Reports.Reports(watchlist.ReportID(cur.After), cmp.Or(p.Limit, request.DefaultPage), keep)
 	if err != nil {
 		return nil, err
 	}

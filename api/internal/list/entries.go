@@ -30,11 +30,20 @@ type Reader struct {
 	Blobs       backend.Blobs
 	Disclosures backend.Disclosures
 	Cluster     backend.ClusterInfo
+	Changes     *ChangeFeed
 }
 
 // ListEntries lists entries page by page.
 func (h *Reader) ListEntries(ctx context.Context, req gen.ListEntriesRequestObject) (gen.ListEntriesResponseObject, error) {
 	p := req.Params
+	if p.Since != "" {
+		changes, err := h.Changes.read(ctx, &p)
+		return gen.ListEntries200JSONResponse{Items: []gen.EntrySummary{}, Changes: changes}, err
+	}
+	if p.Sort != "" || p.Offset > 0 {
+		page, err := h.listSorted(ctx, &p)
+		return gen.ListEntries200JSONResponse(page), err
+	}
 	filters := []string{"entries", string(p.Status), string(p.Category), strconv.Itoa(p.EndingWithin), strconv.Itoa(p.ReviewWithin)}
 	if p.Indistinct {
 		filters = append(filters, codeIndistinct)
@@ -116,71 +125,6 @@ func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*wa
 	return out
 }
 
-// SearchEntries finds entries by name or by text. What is searched for is neither logged nor audited; who, why and what was found
-// is.
-func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequestObject) (gen.SearchEntriesResponseObject, error) {
-	c, in := request.CallOf(ctx), req.Body
-	c.Event.Purpose, c.Event.Reason = watchlist.Purpose(in.Purpose), in.Reason
-	switch {
-	case in.Q == "" && in.Text == "":
-		return nil, request.FailField("invalid", "/q", "required", "q or text says what is looked for")
-	case in.Q != "" && in.Text != "":
-		return nil, request.FailField("invalid", "/text", "conflict", "q and text don't go together: send one of them")
-	case in.Text != "":
-		return h.searchText(ctx, req)
-	}
-	c.Event.Evidence = []watchlist.EvidenceKind{watchlist.EvidenceName}
-	v, err := h.Access.BeginRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex)
-	if err != nil {
-		return nil, err
-	}
-	limit, keep := cmp.Or(in.Limit, request.DefaultPage), v.NarrowFilter(h.filterByKind(in.Status, in.Category), sharing.Identity)
-	table := h.Families.Table()
-	found, err := h.searchNames(ctx, in.Q, limit, keep)
-	if now := h.Families.Table(); err == nil && now != table {
-		// The table of spelling families changed meanwhile: say which one was used.
-		table = now
-		found, err = h.searchNames(ctx, in.Q, limit, keep)
-	}
-	if err != nil {
-		return nil, err
-	}
-	c.Event.Models = map[string]string{"names": table.Version()}
-	return gen.SearchEntries200JSONResponse{Items: h.summarise(ctx, v, found), Names: table.Version()}, nil
-}
-
-// maxNameHits is how many entries a name search looks at before filtering.
-const maxNameHits = 500
-
-// searchNames finds entries with names like q, most alike first.
-func (h *Reader) searchNames(ctx context.Context, q string, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, error) {
-	hits, err := h.Names.Search(ctx, watchlist.NameQuery{Names: []watchlist.Name{{Kind: watchlist.NamePrimary, Full: q}}, K: maxNameHits})
-	if err != nil {
-		return nil, err
-	}
-	seen := make(map[watchlist.EntryID]bool, len(hits))
-	var found []*watchlist.Entry
-	for _, hit := range hits {
-		if len(found) == limit {
-			break
-		}
-		if seen[hit.Entry] {
-			continue
-		}
-		seen[hit.Entry] = true
-		e, err := h.Entries.Entry(hit.Entry)
-		if errors.Is(err, watchlist.ErrNotFound) {
-			continue
-		} else if err != nil {
-			return nil, err
-		}
-		if keep(e) {
-			found = append(found, e)
-		}
-	}
-	return found, nil
-}
-
 // GetEntry reads one entry.
 func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (gen.GetEntryResponseObject, error) {
 	c := request.CallOf(ctx)
@@ -253,80 +197,6 @@ func (h *Reader) readPage(
 			return page, "", nil
 		}
 	}
-}
-
-// maxTextHits is how many entries a text search looks at before those are left out that have expired, or have not, since the index
-// does not know the time.
-const maxTextHits = 2000
-
-// searchText finds entries by text. It waits until the index has all of this node's list, because an entry that is
-// missing from the answer would be taken for one that is not listed.
-func (h *Reader) searchText(ctx context.Context, req gen.SearchEntriesRequestObject) (gen.SearchEntriesResponseObject, error) {
-	in, local := req.Body, req.Params.Consistency == request.LocalRead
-	if err := h.PrepareRead(ctx, !local, req.Params.MinIndex); err != nil {
-		return nil, err
-	}
-	upTo := max(uint64(max(req.Params.MinIndex, 0)), h.Consistency.Stamp().AppliedIndex)
-	wctx, cancel := context.WithTimeout(ctx, h.ReadTimeout)
-	defer cancel()
-	if err := h.Texts.Wait(wctx, upTo); err != nil {
-		if wctx.Err() != nil && ctx.Err() == nil {
-			err = watchlist.ErrTextBuilding // The node has the list, and only its text index is behind.
-		}
-		return nil, err
-	}
-	res, err := h.Texts.Search(ctx, watchlist.TextQuery{
-		Text: in.Text, Status: toStoredStatus(in.Status), Category: watchlist.Category(in.Category), K: maxTextHits,
-	})
-	if err != nil {
-		return nil, err
-	}
-	v, err := h.Access.VisibilityOf(request.CallOf(ctx))
-	if err != nil {
-		return nil, err
-	}
-	limit := cmp.Or(in.Limit, request.DefaultPage)
-	// A word that is found, or is not, would tell what is in a field that is not shown.
-	found, fields, more, err := h.readTextHits(res, limit, v.NarrowFilter(h.filterByKind(in.Status, in.Category), sharing.Whole))
-	if err != nil {
-		return nil, err
-	}
-	out := gen.SearchEntries200JSONResponse{Items: h.summarise(ctx, v, found), TextIndex: int64(res.Index), Truncated: more}
-	for i := range out.Items {
-		out.Items[i].Matched = fields[i]
-	}
-	return out, nil
-}
-
-// toStoredStatus is the status that entries of an effective status are stored with.
-func toStoredStatus(s gen.EntryStatus) watchlist.Status {
-	if watchlist.Status(s) == watchlist.StatusExpired {
-		return watchlist.StatusActive
-	}
-	return watchlist.Status(s)
-}
-
-// readTextHits reads the entries that were found, and says whether there are more.
-func (h *Reader) readTextHits(
-	res watchlist.TextResult, limit int, keep func(*watchlist.Entry) bool,
-) (found []*watchlist.Entry, fields [][]string, more bool, err error) {
-	more = res.Total > len(res.Matches)
-	for _, m := range res.Matches {
-		e, err := h.Entries.Entry(m.Entry)
-		if errors.Is(err, watchlist.ErrNotFound) {
-			continue
-		} else if err != nil {
-			return nil, nil, false, err
-		}
-		if !keep(e) {
-			continue
-		}
-		if len(found) == limit {
-			return found, fields, true, nil
-		}
-		found, fields = append(found, e), append(fields, m.Fields)
-	}
-	return found, fields, more, nil
 }
 
 // filterBySource narrows a filter down to the caller's own entries that came from a format and are not withdrawn. An empty

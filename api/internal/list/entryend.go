@@ -1,6 +1,7 @@
 package list
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -37,8 +38,23 @@ func (h *Editor) WithdrawEntry(ctx context.Context, req gen.WithdrawEntryRequest
 		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
 		}
+		err = h.nameSuccessor(ctx, e.ID, &w, err)
 		return gen.WithdrawEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 	}
+}
+
+// nameSuccessor adds to the result of a withdrawal, or to its refusal, the entry under which the person is still listed.
+func (h *Editor) nameSuccessor(ctx context.Context, id watchlist.EntryID, w *gen.EntryWritten, refusal error) error {
+	if refusal != nil && !request.HasCode(refusal, "bad_transition") {
+		return refusal
+	}
+	successor, err := h.findSuccessor(ctx, id, true)
+	if refusal != nil && successor != "" {
+		return request.FailDetail("bad_transition", "The entry has ended already, and "+describeSuccessor(successor)+".")
+	}
+	w.Successor = string(successor)
+	w.Warnings = append(w.Warnings, warnOfSuccessor(successor)...)
+	return cmp.Or(refusal, err)
 }
 
 // correctEnding proposes the withdrawal of an entry that is withdrawn already: a correction, or the repetition of a request.

@@ -82,18 +82,7 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 
 // fillEntry writes an input over an entry, makes its faces and validates the result. keep stores the photos, and may be nil.
 func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.EntryInput, idem request.Idempotency, keep photoStore) error {
-	if err := applyInput(e, in); err != nil {
-		return err
-	}
-	if err := h.Warrants.applyLink(request.CallOf(ctx), e, in.SamePersonAs); err != nil {
-		return err
-	}
-	// What needs no face engine is checked first: photos cost most.
-	probe := *e
-	if len(probe.Names)+len(probe.Documents) == 0 && len(in.Faces) > 0 {
-		probe.Documents = []watchlist.Document{{Type: "other", Number: "0"}}
-	}
-	if err := probe.Validate(); err != nil {
+	if err := h.fillFields(request.CallOf(ctx), e, in); err != nil {
 		return err
 	}
 	for i := range in.Faces {
@@ -103,6 +92,26 @@ func (h *Editor) fillEntry(ctx context.Context, e *watchlist.Entry, in *gen.Entr
 		}
 		e.Faces = append(e.Faces, f)
 	}
+	return validateWithFaces(e)
+}
+
+// fillFields writes and checks all of an input but its faces, which cost most and so come last.
+func (h *Editor) fillFields(c *request.Call, e *watchlist.Entry, in *gen.EntryInput) error {
+	if err := applyInput(e, in); err != nil {
+		return err
+	}
+	if err := h.Warrants.applyLink(c, e, in.SamePersonAs); err != nil {
+		return err
+	}
+	probe := *e
+	if len(probe.Names)+len(probe.Documents) == 0 && len(in.Faces) > 0 {
+		probe.Documents = []watchlist.Document{{Type: "other", Number: "0"}}
+	}
+	return probe.Validate()
+}
+
+// validateWithFaces checks what fillFields has left open.
+func validateWithFaces(e *watchlist.Entry) error {
 	if len(e.Names)+len(e.Documents) == 0 {
 		return e.Validate() // Mere pictures find nobody.
 	}

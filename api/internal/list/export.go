@@ -80,7 +80,7 @@ func describeExport(in *gen.ListExport) []string {
 	asked := []string{
 		"format=" + string(in.Format), "photos=" + strconv.FormatBool(in.Photos), "status=" + string(in.Status),
 		"category=" + string(in.Category), "source=" + string(in.Source), "indistinct=" + strconv.FormatBool(in.Indistinct),
-		"displaced=" + strconv.FormatBool(in.Displaced),
+		"displaced=" + strconv.FormatBool(in.Displaced), "selection=" + strconv.FormatBool(in.Entries != nil),
 		"ending_within=" + strconv.Itoa(in.EndingWithin), "review_within=" + strconv.Itoa(in.ReviewWithin),
 	}
 	return slices.DeleteFunc(asked, func(pair string) bool {
@@ -113,7 +113,8 @@ func (h *Reader) filterForExport(c *request.Call, in *gen.ListExport) (func(*wat
 	}
 	now := h.Now().UnixMilli()
 	return access.NewForecasts(h.Forecasts, access.Visibility{}, h.Now()).NarrowFilter(func(e *watchlist.Entry) bool {
-		return h.Access.SameOwner(e.Origin, origin) && (in.Status != "" || !e.Ended(now)) && keep(e)
+		isSelected := in.Entries == nil || slices.Contains(*in.Entries, string(e.ID))
+		return isSelected && h.Access.SameOwner(e.Origin, origin) && (in.Status != "" || !e.Ended(now)) && keep(e)
 	}, in.Indistinct, in.Displaced), err
 }
 

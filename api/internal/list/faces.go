@@ -29,6 +29,13 @@ func (h *Editor) makeFace(
 	if err != nil {
 		return watchlist.Face{}, err
 	}
+	return h.encodeFace(ctx, in, id, pointer, others, keep)
+}
+
+// encodeFace is makeFace for a face whose id is given.
+func (h *Editor) encodeFace(
+	ctx context.Context, in *gen.FaceInput, id, pointer string, others []watchlist.Face, keep photoStore,
+) (watchlist.Face, error) {
 	f := watchlist.Face{ID: id}
 	if len(in.Photo.Image) == 0 {
 		t, err := h.Photos.ConvertTemplate(in.Template, pointer+"/template")

@@ -3,14 +3,9 @@ package list
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"errors"
 	"fmt"
 	"reflect"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
@@ -52,9 +47,11 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	idem := request.Idempotency{
 		Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Batch, Body: req.Body}, CachedHash: new([]byte),
 	}
-	stopped := sync.OnceValues(h.Editor.Stopped)
+	w := &lineWriter{
+		Importer: h, origin: origin, isDry: req.Params.DryRun, stopped: sync.OnceValues(h.Editor.Stopped), references: map[string]bool{},
+	}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
-		it, err := h.prepareEntry(ctx, &req.Body.Lines[i], i, origin, idem, req.Params.DryRun, stopped)
+		it, err := w.prepareEntry(ctx, &req.Body.Lines[i])
 		it.result.Line = req.Body.Lines[i].Line
 		return it, err
 	})
@@ -79,95 +76,6 @@ func makeEntryBatch(batch, label string) func([]command.EntryPut) command.Body {
 	return func(puts []command.EntryPut) command.Body {
 		return command.EntryBatch{Batch: watchlist.BatchID(batch), Label: label, Items: puts}
 	}
-}
-
-// prepareEntry makes the write of one line, or only its result if there is nothing to write.
-func (h *Importer) prepareEntry(
-	ctx context.Context, line *gen.ImportLine, n int, origin watchlist.Origin, idem request.Idempotency, dry bool, stopped stoppedEntries,
-) (it entryItem, _ error) {
-	id, err := resolveID(h.Env, line.Id, origin)
-	if err != nil {
-		return it, err
-	}
-	put := command.EntryPut{Op: command.OpCreate}
-	var old *watchlist.Entry
-	err = watchlist.ErrNotFound
-	if line.Id != "" { // the id was not drawn just now
-		old, err = h.Entries.Entry(id)
-	}
-	switch {
-	case err == nil && !h.Access.SameOwner(old.Origin, origin):
-		return it, h.Access.CheckOwner(request.CallOf(ctx), old.Origin)
-	case err == nil && old.Status == watchlist.StatusWithdrawn: // not "unchanged": nobody is found by it
-		return it, request.Fail("bad_transition")
-	case err == nil:
-		put.Op, put.IfRevision = command.OpReplace, old.Revision
-	case !errors.Is(err, watchlist.ErrNotFound) || line.Update != nil:
-		return it, err
-	}
-	if err := request.CheckTexts("/source", &line.Source, old); err != nil {
-		return it, err
-	}
-	kept, err := mergeLine(line, old, h.Now())
-	if err != nil {
-		return it, err
-	}
-	e := &watchlist.Entry{ID: id, Origin: origin, Status: watchlist.StatusActive}
-	if old != nil {
-		e = old.Clone()
-		if len(line.Entry.Faces) > 0 {
-			e.Faces = nil
-		}
-	}
-	if line.Source.Id != "" || line.Revision > 0 {
-		e.Source = watchlist.Source{Format: string(line.Source.Format), List: line.Source.List, ID: line.Source.Id}
-	}
-	if err := h.Editor.Warrants.restoreLink(request.CallOf(ctx), e, line); err != nil {
-		return it, err
-	}
-	part := idem
-	if part.Key != "" {
-		part.Key += "/" + strconv.Itoa(n)
-	}
-	keep := h.Blobs.Put
-	if dry {
-		keep = nil
-	}
-	if err := h.Editor.fillEntry(ctx, e, &line.Entry, part, keep); err != nil {
-		return it, err
-	}
-	if old != nil && (line.Update != nil || isFromPublishedList(line)) {
-		e.Faces = addNewFaces(old.Faces, e.Faces)
-	}
-	e, keptByMerge, err := h.keepMerged(line, old, e)
-	if err != nil {
-		return it, err
-	}
-	kept = append(kept, keptByMerge...)
-	if old != nil && isSameEntry(old, e) {
-		it.result = unchangedResult(string(id), old.Revision)
-		it.result.Warnings = kept
-		return it, nil
-	}
-	changes, err := checkChange(line, old, e)
-	if it.result.Changes = changes; err != nil {
-		return it, err
-	}
-	if dry {
-		if err := h.findDuplicate(request.CallOf(ctx), e, old); err != nil {
-			return it, err
-		}
-	}
-	put.Entry, put.Assessment = *e, pickAssessment(e, old, &line.Entry)
-	put.Entry.Extensions, put.Entry.Creation = nil, nil // the state machine keeps them
-	size, err := measurePut(&put, old)
-	if err != nil {
-		return it, err
-	}
-	it = entryItem{result: previewResult(string(id), put.IfRevision), put: put, size: size, named: line.Id != ""}
-	it.result.Changes = changes
-	it.result.Warnings, err = h.warnOfLine(ctx, line, e, old, append(kept, stopped.warn(e, old)...), dry)
-	return it, err
 }
 
 // warnOfLine returns the warnings about a line that is written, with kept among them. old is nil for a new entry.
@@ -207,8 +115,6 @@ func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen
 			line.Source = gen.EntrySource{}
 		}
 		return kept, err
-	case line.Revision > 0 && hasSamePhotos(line, old):
-		line.Entry.Faces = nil
 	case isFromPublishedList(line):
 		merged, err := patchEntry(old, line)
 		line.Entry = merged
@@ -232,12 +138,12 @@ func checkChange(line *gen.ImportLine, old, e *watchlist.Entry) ([]gen.FieldChan
 	return changes, nil
 }
 
-// isSameEntry compares two versions of an entry by what an import can set. Faces are compared by template and photo, because their
-// ids are drawn anew.
+// isSameEntry compares two versions of an entry by what an import can set. Faces are compared by template and photo.
 func isSameEntry(a, b *watchlist.Entry) bool {
 	isSameFace := func(a, b watchlist.Face) bool { return slices.Equal(a.Template, b.Template) && a.Photo == b.Photo }
 	x, y := wire.EditableOut(a), wire.EditableOut(b)
-	return slices.EqualFunc(a.Faces, b.Faces, isSameFace) && reflect.DeepEqual(x, y) && a.Source == b.Source
+	return slices.EqualFunc(a.Faces, b.Faces, isSameFace) && reflect.DeepEqual(x, y) && a.Source == b.Source &&
+		slices.Equal(a.References, b.References)
 }
 
 // UndoImport takes a batch back.
@@ -298,16 +204,6 @@ func refuseStaleLine(line *gen.ImportLine, old *watchlist.Entry) error {
 		"the entry was changed after this export: export it again, and correct that file")
 }
 
-// hasSamePhotos reports whether a line brings exactly the photos that its entry has. Enrolling them again would only
-// compress them a second time.
-func hasSamePhotos(line *gen.ImportLine, old *watchlist.Entry) bool {
-	stored := slices.DeleteFunc(slices.Clone(old.Faces), func(f watchlist.Face) bool { return f.Photo == "" })
-	return slices.EqualFunc(stored, line.Entry.Faces, func(f watchlist.Face, in gen.FaceInput) bool {
-		sum := sha256.Sum256(in.Photo.Image)
-		return string(f.Photo) == hex.EncodeToString(sum[:])
-	})
-}
-
 // findDuplicate returns, for a dry run, the refusal that the state machine would give an entry with the document of
 // another entry of its owner. old is the entry's stored version, or nil.
 func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error {
@@ -330,125 +226,4 @@ func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error
 		}
 	}
 	return nil
-}
-
-// setChangePage is how many entries one request changes.
-const setChangePage = 256
-
-// ChangeEntries changes the countries or the review date of one page of a filtered set. It writes them as an import
-// does, so that the batch can be undone. A request that is sent again finds its entries unchanged.
-func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesRequestObject) (gen.ChangeEntriesResponseObject, error) {
-	c, in, dry := request.CallOf(ctx), req.Body, req.Params.DryRun
-	c.RecordBatch(req.Batch, dry)
-	c.Event.Reason = in.Reason
-	if err := checkSetChange(in); err != nil {
-		return nil, err
-	}
-	if err := h.CatchUp(ctx); err != nil {
-		return nil, err
-	}
-	page, next, err := h.findSet(c, in)
-	if err != nil {
-		return nil, err
-	}
-	out := gen.SetChangeReport{Results: make([]gen.SetChangeResult, len(page)), Next: string(next)}
-	var items []*entryItem
-	for i, old := range page {
-		put := command.EntryPut{Op: command.OpReplace, IfRevision: old.Revision, Entry: *applySetChange(old, in), Reason: in.Reason}
-		result := &out.Results[i]
-		result.EntryId, result.Before, result.After = string(old.ID), setFieldsOut(old), setFieldsOut(&put.Entry)
-		if put.Entry.ReviewBy == old.ReviewBy && slices.Equal(put.Entry.ReleasableTo, old.ReleasableTo) {
-			result.Outcome = "unchanged"
-			continue
-		}
-		size, err := completePut(&put, old, in.ExtensionAssessment)
-		if err != nil {
-			setOutcome(result, rejectLine(0, err))
-			continue
-		}
-		items = append(items, &entryItem{result: gen.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
-	}
-	if !dry {
-		if _, err := writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(req.Batch, "")); err != nil {
-			return nil, err
-		}
-	}
-	for _, it := range items {
-		setOutcome(&out.Results[it.result.Line], it.result)
-	}
-	return gen.ChangeEntries200JSONResponse(out), nil
-}
-
-func checkSetChange(in *gen.SetChange) error {
-	var errs watchlist.ValidationError
-	if wire.CountriesIn(in.AddReleasableTo, "/add_releasable_to", &errs); len(errs) > 0 {
-		return errs
-	}
-	if !in.ClearReleasableTo && len(in.AddReleasableTo)+len(in.RemoveReleasableTo) == 0 && in.ReviewBy.IsZero() {
-		return request.FailField("invalid", "/review_by", "required",
-			"nothing would change: give countries to add or remove, or a review date")
-	}
-	return nil
-}
-
-// findSet returns the next page of the caller's own entries that pass the filter and have not ended.
-func (h *Importer) findSet(c *request.Call, in *gen.SetChange) ([]*watchlist.Entry, watchlist.EntryID, error) {
-	origin, err := h.Access.Owner(c)
-	if err != nil {
-		return nil, "", err
-	}
-	f, now := &in.Filter, h.Now().UnixMilli()
-	keep, err := h.Reader.filterByDueDate(c, h.Reader.filterByKind(f.Status, f.Category), f.EndingWithin, f.ReviewWithin)
-	if err != nil {
-		return nil, "", err
-	}
-	filter := listFilter{f.Status, f.Category, f.EndingWithin, f.ReviewWithin}
-	return h.Reader.readPage(watchlist.EntryID(in.After), setChangePage, filter, func(e *watchlist.Entry) bool {
-		return h.Access.SameOwner(e.Origin, origin) && !e.Ended(now) && strings.HasPrefix(e.CaseReference, f.CaseReference) && keep(e)
-	})
-}
-
-func applySetChange(old *watchlist.Entry, in *gen.SetChange) *watchlist.Entry {
-	e := old.Clone()
-	e.ReleasableTo = slices.DeleteFunc(e.ReleasableTo, func(c watchlist.Country) bool {
-		return (in.ClearReleasableTo || slices.Contains(in.RemoveReleasableTo, string(c))) &&
-			!slices.Contains(in.AddReleasableTo, string(c))
-	})
-	for _, c := range wire.CastAll[watchlist.Country](in.AddReleasableTo) {
-		if !slices.Contains(e.ReleasableTo, c) {
-			e.ReleasableTo = append(e.ReleasableTo, c)
-		}
-	}
-	if !in.ReviewBy.IsZero() {
-		e.ReviewBy = in.ReviewBy.UnixMilli()
-	}
-	return e
-}
-
-// completePut checks a write as the state machine will, so that a preview finds the same, and returns its size in a batch.
-func completePut(put *command.EntryPut, old *watchlist.Entry, assessment string) (int, error) {
-	e := &put.Entry
-	if err := e.Validate(); err != nil {
-		return 0, err
-	}
-	if e.Extends(old) {
-		if errs := watchlist.CheckAssessment(assessment); len(errs) > 0 {
-			return 0, errs
-		}
-		put.Assessment = assessment
-	}
-	e.Extensions, e.Creation, e.AlertOverride = nil, nil, nil // the state machine keeps them
-	return measurePut(put, old)
-}
-
-func setOutcome(result *gen.SetChangeResult, written gen.ImportResult) {
-	if result.Outcome = "changed"; written.Outcome == gen.ImportResultOutcomeRejected {
-		result.Outcome, result.Code, result.Errors, result.After = "rejected", written.Code, written.Errors, result.Before
-	}
-}
-
-func setFieldsOut(e *watchlist.Entry) gen.SetFields {
-	return gen.SetFields{
-		ReleasableTo: append([]gen.Country{}, wire.CastAll[gen.Country](e.ReleasableTo)...), ReviewBy: wire.TimeAt(e.ReviewBy),
-	}
 }

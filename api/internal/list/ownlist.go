@@ -117,7 +117,7 @@ func goneOut(g edition.Gone) gen.GoneEntry {
 // keepMerged returns what a list's row makes of a stored entry. e is the entry as the row would leave it. A merged entry has several
 // rows, of which none may wipe what another has brought, so only a line that stands for all of them replaces anything.
 func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*watchlist.Entry, []gen.Warning, error) {
-	isRow := line.Update != nil || line.Source.Id != ""
+	isRow := line.Update != nil || line.Source.Id != "" || line.Reference != ""
 	if old == nil || !isRow || line.Revision > 0 {
 		return e, nil, nil
 	}

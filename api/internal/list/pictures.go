@@ -1,7 +1,6 @@
 package list
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -34,17 +33,6 @@ func (h *Editor) shouldKeepPicture(c *request.Call, err error) bool {
 	refusal, refused := errors.AsType[*watchlist.FaceError](err)
 	return refused && c.KeepsPictures && slices.Contains(unencodable, refusal.Code) &&
 		h.Cluster.Status().Reader >= int(command.LifecycleReader)
-}
-
-// addNewFaces returns the stored faces, followed by those of a list's row that are not among them.
-func addNewFaces(stored, row []watchlist.Face) []watchlist.Face {
-	all := slices.Clone(stored)
-	for _, face := range row {
-		if !slices.ContainsFunc(stored, func(f watchlist.Face) bool { return bytes.Equal(f.Template, face.Template) }) {
-			all = append(all, face)
-		}
-	}
-	return all
 }
 
 // warnOfLimitation says what a weak reference or a mere picture can still catch.

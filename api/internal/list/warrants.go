@@ -19,13 +19,14 @@ import (
 // noPerson is the value of same_person_as that removes a link.
 const noPerson = "none"
 
-// Warrants reads and sets the links between the entries of one person. Index and Holders may be nil.
+// Warrants reads and sets the links between the entries of one person. Index, Holders and History may be nil.
 type Warrants struct {
 	*request.Env
 	Access  *access.Filter
 	Entries backend.EntryReader
 	Index   backend.WarrantIndex
 	Holders backend.DocumentHolders
+	History backend.ListHistory
 }
 
 // loadVisible returns those of some entries that have not ended and whose person the caller may know.

@@ -9,6 +9,7 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
+	"vigie/api/internal/resend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/listfile"
@@ -19,20 +20,18 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 	c, in := request.CallOf(ctx), req.Body
 	c.RecordBatch(req.Batch, false)
 	c.Event.Reason = in.Reason
-	count := len(in.Entries)
-	if listfile.NeedsConfirmation(count, in.ListSize) && in.ConfirmGone < count {
-		return nil, request.FailField("invalid", "/confirm_gone", "required",
-			fmt.Sprintf("more than a fifth of the list would be withdrawn: check that the file is whole, and confirm with %d", count))
-	}
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
-	items, err := prepareItems(count, func(i int) (entryItem, error) {
-		it, err := h.prepareWithdrawal(c, in.Entries[i], in.Reason)
+	items, err := prepareItems(len(in.Entries), func(i int) (entryItem, error) {
+		it, err := h.prepareWithdrawal(ctx, in.Entries[i], in.Reason)
 		it.result.Line = i + 1
 		return it, err
 	})
 	if err != nil {
+		return nil, err
+	}
+	if err := h.requireConfirmation(ctx, in, items); err != nil {
 		return nil, err
 	}
 	report := gen.ImportReport{Batch: req.Batch}
@@ -40,28 +39,93 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 	if request.HasCode(err, "upgrade_unfinished") {
 		err = h.withdrawSingly(ctx, items)
 	}
+	if err == nil {
+		err = h.nameSuccessors(ctx, items)
+	}
 	addResults(&report, items)
 	return gen.WithdrawGone200JSONResponse(report), err
 }
 
-func (h *Importer) prepareWithdrawal(c *request.Call, gone gen.WithdrawnEntry, reason string) (it entryItem, _ error) {
-	old, err := h.Entries.Entry(watchlist.EntryID(gone.EntryId))
+// requireConfirmation refuses to withdraw much of a list unasked. A request that does not give the list's size is measured by what it
+// would write, against all current entries of the service.
+func (h *Importer) requireConfirmation(ctx context.Context, in *gen.WithdrawalRequest, items []*entryItem) (err error) {
+	count, size := len(items), in.ListSize
+	if size == 0 {
+		count = len(slices.DeleteFunc(slices.Clone(items), func(it *entryItem) bool { return it.size == 0 }))
+		size, err = h.Reader.countCurrent(ctx)
+	}
+	if err == nil && listfile.NeedsConfirmation(count, size) && in.ConfirmGone < count {
+		return request.FailField("invalid", "/confirm_gone", "required",
+			fmt.Sprintf("more than a fifth of the list would be withdrawn: check that the file is whole, and confirm with %d", count))
+	}
+	return err
+}
+
+// prepareWithdrawal makes the write that ends an entry. It never ends a successor: a person has decided on that one, and the request
+// may be an old one that is sent again.
+func (h *Importer) prepareWithdrawal(ctx context.Context, gone gen.WithdrawnEntry, reason string) (it entryItem, _ error) {
+	c, id := request.CallOf(ctx), watchlist.EntryID(gone.EntryId)
+	if (gone.EntryId == "") == (gone.Reference == "") {
+		return it, request.FailField("invalid", "/entry_id", "conflict", "give entry_id or reference, and not both")
+	}
+	owner, err := h.Access.Owner(c)
 	if err != nil {
 		return it, err
+	}
+	if gone.Reference != "" {
+		id = resend.DeriveEntryID(owner, gone.Reference)
+	}
+	l, err := h.Editor.Warrants.traceLineage(id)
+	if err != nil || (len(l.entries) == 0 && !l.isErased) {
+		return it, cmp.Or(err, watchlist.ErrNotFound)
+	}
+	old := l.keepOnly(id).last
+	if old == nil {
+		return entryItem{result: unchangedResult(string(id), 0)}, nil
 	}
 	if err := h.Access.CheckOwner(c, old.Origin); err != nil {
 		return it, err
 	}
-	if old.Status == watchlist.StatusWithdrawn && old.End.Kind != watchlist.EndMerged {
-		return entryItem{result: unchangedResult(gone.EntryId, old.Revision)}, nil
+	if old.Status == watchlist.StatusWithdrawn {
+		return entryItem{result: unchangedResult(string(id), old.Revision)}, nil
 	}
-	it = entryItem{result: previewResult(gone.EntryId, old.Revision), named: true}
+	// A program that ends one of two duplicates still wants the person under the other.
+	if parts, err := h.listMergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
+		it.result.Successor = string(id)
+		return it, cmp.Or(err, refuseStillListed(id))
+	}
+	it = entryItem{result: previewResult(string(id), old.Revision), named: true}
 	it.put = command.EntryPut{Op: command.OpWithdraw, Entry: *old, IfRevision: old.Revision}.KeepTermsOnly()
 	e := &it.put.Entry
 	e.Status, e.WithdrawnReason, e.End = watchlist.StatusWithdrawn, reason, watchlist.AlertEnd{Kind: watchlist.EndKind(gone.Kind)}
 	it.size, err = measurePut(&it.put, old)
 	return it, err
 }
+
+// nameSuccessors says of each ending whether the person is still listed, now that all of them are written. An ending that has then
+// changed nothing is rejected, so that no count hides it.
+func (h *Importer) nameSuccessors(ctx context.Context, items []*entryItem) error {
+	for _, it := range items {
+		r := &it.result
+		if r.Outcome == gen.ImportResultOutcomeRejected {
+			continue
+		}
+		isUnchanged := r.Outcome == gen.ImportResultOutcomeUnchanged
+		successor, err := h.Editor.findSuccessor(ctx, watchlist.EntryID(r.Id), len(items) <= maxNameChecks)
+		if err != nil {
+			return err
+		}
+		r.Warnings = append(r.Warnings, warnOfSuccessor(successor)...)
+		if successor != "" && isUnchanged {
+			*r = rejectLine(r.Line, refuseStillListed(successor))
+		}
+		r.Successor = string(successor)
+	}
+	return nil
+}
+
+// maxNameChecks is the most withdrawals of one request whose successors are also looked for by name, which takes a search each.
+const maxNameChecks = 1000
 
 // withdrawSingly withdraws outside the batch what older members can't read in one: nobody must stay wanted until an upgrade ends.
 func (h *Importer) withdrawSingly(ctx context.Context, items []*entryItem) error {

@@ -3,12 +3,16 @@ package offices
 import (
 	"slices"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/watchlist"
 )
 
-// WarnOfAccount returns the doubts about the post and service that an account or key is about to get. Either may be empty.
-func (k *Known) WarnOfAccount(post, service string) (out []gen.OfficeWarning) {
+// WarnOfAccount returns the doubts about the role, post and service that an account or key is about to get. Each may be empty.
+func (k *Known) WarnOfAccount(role watchlist.Role, post, service string) (out []gen.OfficeWarning) {
+	if role != "" && len(auth.Granted(watchlist.Principal{Role: role})) == 0 {
+		out = append(out, newWarning(noRights, string(role), nil))
+	}
 	if post != "" && !watchlist.HasOffice(k.Posts, post) {
 		out = append(out, newWarning(newPost, post, k.Posts))
 	}

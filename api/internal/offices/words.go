@@ -34,6 +34,12 @@ var (
 		en:   `Nobody works for "%s" yet, which a sharing rule names.`,
 		pt:   "Ainda ninguém trabalha para «%s», que uma regra de partilha nomeia.",
 	}
+	noRights = doubt{
+		code: "no_rights",
+		fr:   "Le rôle « %s » ne donne aucun droit. Un programme qui tient une liste prend le rôle « keeper » ; un pays se jumelle.",
+		en:   `The role "%s" grants nothing. A program that keeps a list takes the role "keeper"; a partner country is paired.`,
+		pt:   "A função «%s» não dá nenhum direito. Um programa que gere uma lista usa a função «keeper»; um país é emparelhado.",
+	}
 	twoSpellings = doubt{
 		code: "two_spellings",
 		fr:   "Les règles de partage écrivent « %s » de plusieurs façons, qui restent des services distincts. Gardez-en une seule.",

@@ -68,13 +68,19 @@ func (h *Handler) GetStatistics(ctx context.Context, req gen.GetStatisticsReques
 // allPosts stands for a sum over all posts; no post is called so.
 const allPosts = "\x7f"
 
+// periodSum is what happened in one period, at one post or at all.
+type periodSum struct {
+	watchlist.Tally
+	travellers gen.TravellerCounts
+}
+
 // sumTallies adds up searches and verdicts from the period since on, per period and post and over all posts. The first digits
 // characters of a month name its period.
-func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]watchlist.Tally, error) {
+func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits int) ([]periodSum, error) {
 	type place struct{ period, post string }
-	sums := map[place]*watchlist.Tally{}
+	sums := map[place]*periodSum{}
 	names := postNames{}
-	add := func(t watchlist.Tally) {
+	add := func(t watchlist.Tally, stops ...stopOutcome) {
 		period := t.Month[:min(digits, len(t.Month))]
 		if period < since {
 			return
@@ -82,14 +88,18 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		for _, post := range []string{names.unifySpelling(t.Post), allPosts} {
 			at := place{period, post}
 			if sums[at] == nil {
-				sums[at] = &watchlist.Tally{Month: period, Post: post}
+				sums[at] = &periodSum{Tally: watchlist.Tally{Month: period, Post: post}}
 			}
 			sums[at].Add(t)
+			for _, s := range stops {
+				s.countIn(&sums[at].travellers)
+			}
 		}
 	}
 	for _, t := range searches {
 		add(t)
 	}
+	stops := stopOutcomes{}
 	seen := map[watchlist.AdjudicationID]bool{} // one that changes meanwhile comes again
 	for q := (watchlist.AdjudicationQuery{Limit: CountPage}); ; {
 		list, err := h.Adjudications.Adjudications(q)
@@ -99,6 +109,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		for i := range list {
 			if a := &list[i]; !seen[a.ID] {
 				seen[a.ID] = true
+				stops.add(a)
 				if t, ok := tallyRecord(*a); ok {
 					add(t)
 				}
@@ -110,11 +121,14 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		last := &list[len(list)-1]
 		q.From = watchlist.AdjudicationPlace{Index: last.Index, Place: last.Place}
 	}
-	out := make([]watchlist.Tally, 0, len(sums))
+	for _, s := range stops {
+		add(watchlist.Tally{Month: watchlist.MonthOf(s.at), Post: s.post}, s)
+	}
+	out := make([]periodSum, 0, len(sums))
 	for _, t := range sums {
 		out = append(out, *t)
 	}
-	slices.SortFunc(out, func(a, b watchlist.Tally) int {
+	slices.SortFunc(out, func(a, b periodSum) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), cmp.Compare(a.Post, b.Post))
 	})
 	return out, nil
@@ -126,7 +140,7 @@ func tallyRecord(a watchlist.Adjudication) (watchlist.Tally, bool) {
 	return watchlist.TallyVerdict(&a)
 }
 
-func rowOut(t *watchlist.Tally, now time.Time, exact bool) gen.StatisticsRow {
+func rowOut(t *periodSum, now time.Time, exact bool) gen.StatisticsRow {
 	round, within := func(n uint64) int64 { return int64(watchlist.RoundCount(n)) }, t.DecidedWithin
 	if exact {
 		round, within = func(n uint64) int64 { return int64(n) }, t.DecisionTime
@@ -138,6 +152,7 @@ func rowOut(t *watchlist.Tally, now time.Time, exact bool) gen.StatisticsRow {
 		Specimens:   round(t.Specimens),
 		HalfWithinS: int(within(0.5).Seconds()), NineTenthsWithinS: int(within(0.9).Seconds()),
 	}
+	out.Travellers, out.TravellersUnknown = travellersOut(t, now, round)
 	if t.Post == allPosts {
 		out.Post, out.AllPosts = "", true
 	}

@@ -48,6 +48,7 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 		}
 		return cmp.Compare(b.CreatedAt, a.CreatedAt)
 	})
+	all = all[min(req.Params.Offset, len(all)):]
 	limit := cmp.Or(req.Params.Limit, request.DefaultPage)
 	out := gen.HitReportList{Items: []gen.HitReport{}, Truncated: len(all) > limit}
 	c, now := request.CallOf(ctx), h.Now().UnixMilli()

@@ -38,6 +38,7 @@ var problemKinds = map[string]problemKind{
 		"of this operation needs.", 0},
 	"duplicate_key":  {400, "Duplicate key", "A JSON object names a member twice, and readers differ on which counts.", 0},
 	"cursor_invalid": {400, "Invalid cursor", "Pass the page's next unchanged, with the same filters.", 0},
+	"cursor_expired": {410, "Cursor expired", "The changes since this cursor are no longer known. Begin again with since=start.", 0},
 
 	"if_match_invalid": {400, "Invalid If-Match", `If-Match is one revision in quotes, such as "3".`, 0},
 

@@ -16,7 +16,7 @@ var details = map[string]string{
 	"remark":          "a remark says that the person has left: write active or disabled under Status",
 	"login":           "a login has 2 to 64 Latin letters, digits and . _ @ + ' -, without spaces: correct it",
 	"name":            "the name is damaged, has brackets or has more than 80 characters: type it again",
-	"role":            "this is not a role: write officer, supervisor, administrator, auditor or partner",
+	"role":            "this is not a role: write officer, supervisor, administrator, keeper or auditor",
 	"status":          "the status is unknown or contradictory: write active or disabled, or nothing to leave it as it is",
 	"yes_or_no":       "write yes, no or nothing",
 	"duplicate":       "another row has the same login: keep one row a person, and give each person a login of their own",

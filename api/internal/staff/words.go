@@ -88,6 +88,7 @@ var roleWords = map[watchlist.Role]phrases{
 		"supervisora, chefe de posto"),
 	watchlist.RoleAdministrator: newPhrases("administrator, admin, administrateur, administratrice, administrador, administradora"),
 	watchlist.RoleAuditor:       newPhrases("auditor, auditeur, auditrice, auditora"),
+	watchlist.RoleKeeper:        newPhrases("keeper, list keeper, gestionnaire de liste, gestor de lista, gestora de lista"),
 	watchlist.RolePartner:       newPhrases("partner, partenaire, parceiro, parceira"),
 }
 

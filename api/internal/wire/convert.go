@@ -151,7 +151,7 @@ func EntryOut(e *watchlist.Entry, now time.Time) gen.Entry {
 		EndKind: gen.EndKind(e.End.Kind), MergedInto: string(e.End.Into),
 		DistinctFrom: MapOrNil(e.Distinct, distinctionOut), Extensions: MapOrNil(e.Extensions, extensionOut), AlertOverride: OverrideOut(e),
 		Parents: ParentsOut(e.Parents), Warnings: CastAll[gen.SafetyWarning](e.Warnings), Contact: e.Contact,
-		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut),
+		Source: SourceOut(e.Source), Objects: MapOrNil(e.Objects, objectOut), References: e.References,
 	}
 }
 
@@ -170,7 +170,7 @@ func SummaryOut(e *watchlist.Entry, now time.Time) gen.EntrySummary {
 		Status: gen.EntryStatus(e.EffectiveStatus(now.UnixMilli())), Revision: int64(e.Revision),
 		Names: Map(e.Names, nameOut), Births: MapOrNil(e.Births, BirthOut), Faces: e.CountEncodedFaces(), Specimen: e.Specimen,
 		ReviewBy: TimeAt(e.ReviewBy), ExpiresAt: TimeAt(e.ExpiresAt), UpdatedAt: TimeAt(e.UpdatedAt),
-		Extensions: len(e.Extensions),
+		Extensions: len(e.Extensions), CaseReference: e.CaseReference,
 	}
 }
 

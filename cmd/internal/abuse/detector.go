@@ -67,6 +67,7 @@ func NewDetector(n *cluster.Node, next api.Auditor, c config.Watch, log *slog.Lo
 	reg.MustRegister(d.count)
 	d.tracker = newTracker(limits{Entries: c.Entries, Searches: c.Searches, Again: c.Again, Guesses: c.Guesses, Stop: c.StopAt},
 		d.isCanary, d.isUndecided)
+	d.tracker.owns = d.owns
 	d.cases.isCurrent = func(id watchlist.EntryID, now int64) bool { return hasCurrentCase(n.Registry(), id, now) }
 	return d
 }

@@ -98,6 +98,7 @@ type tracker struct {
 	limits      limits
 	isCanary    func(watchlist.EntryID) bool
 	isUndecided func(watchlist.EntryID) bool
+	owns        func(service string, id watchlist.EntryID) bool
 
 	mu       sync.Mutex
 	accounts map[string]*account // guarded by mu
@@ -140,6 +141,12 @@ func (w *tracker) findCanary(e *watchlist.AuditEvent) (watchlist.EntryID, bool) 
 // record counts an audit event and returns the alerts that it raises, each at most once within window. An event that
 // is itself an alert marks that alert as raised.
 func (w *tracker) record(e *watchlist.AuditEvent) []alert {
+	discloses := e.Outcome == "ok" && (e.Kind == watchlist.AuditSearch || e.Kind == watchlist.AuditRead || e.Kind == watchlist.AuditExport)
+	shown := e.Named
+	if discloses {
+		shown = e.Entries
+	}
+	shown = listOthers(e, shown, w.owns) // This reads the registry, so it comes before the lock.
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.prune(e.Time)
@@ -153,11 +160,8 @@ func (w *tracker) record(e *watchlist.AuditEvent) []alert {
 	if e.Kind == watchlist.AuditLogin && e.Outcome == "invalid_credentials" && e.Role != "" { // An unknown login has no role.
 		return w.recordGuess(e)
 	}
-	shown := e.Entries
-	if e.Outcome != "ok" || e.Kind != watchlist.AuditSearch && e.Kind != watchlist.AuditRead && e.Kind != watchlist.AuditExport {
-		if shown = e.Named; len(shown) == 0 {
-			return nil
-		}
+	if !discloses && len(e.Named) == 0 {
+		return nil
 	}
 	a := w.account(e.Principal)
 	desk, counts := isDeskWork(e), &a.browsing

@@ -110,3 +110,9 @@ func AddPageFlags(cmd *cobra.Command, limit *int, cursor *string, most string) {
 	cmd.Flags().IntVar(limit, "limit", 100, most+" to show, 1 to 500")
 	cmd.Flags().StringVar(cursor, "cursor", "", "continue where the last page ended")
 }
+
+// AddSortFlags adds --sort and --offset to a listing. orders names the values of --sort.
+func AddSortFlags(cmd *cobra.Command, sort *string, offset *int, orders string) {
+	cmd.Flags().StringVar(sort, "sort", "", "sort by "+orders+"; a leading minus sign reverses the order")
+	cmd.Flags().IntVar(offset, "offset", 0, "leave out this many items of a sorted list")
+}

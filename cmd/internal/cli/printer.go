@@ -46,3 +46,10 @@ func (p *Printer) Head(labels ...string) {
 	}
 	Head(p, cells...)
 }
+
+// TotalRow says how many items a sorted list has, if the page does not show all. total is nil for another list.
+func TotalRow(w io.Writer, shown int, total *int) {
+	if total != nil && *total > shown {
+		Rowf(w, "%d of %d are shown: see the others with --offset.", shown, *total)
+	}
+}

@@ -75,7 +75,7 @@ func (p *Provider) check() []finding {
 	add(p.Name == "" || len(p.Name) > 60, "name", "say in at most 60 bytes what people call the provider")
 	add(len(p.Roles) == 0, "roles", "say which values of the claim give which role, such as vigie-officer: officer")
 	for _, r := range p.Roles {
-		add(!slices.Contains(peopleRoles, r), "roles", "use officer, supervisor, administrator or auditor")
+		add(!slices.Contains(peopleRoles, r), "roles", "use officer, supervisor, administrator, keeper or auditor")
 	}
 	add((p.Authority == "") != (len(p.Authorities) == 0), "authorities", "authority_claim and authorities go together")
 	add(slices.Contains(p.TwoFactorACR, ""), "two_factor_acr", "an empty value would match every token without acr: take it out")
@@ -84,7 +84,7 @@ func (p *Provider) check() []finding {
 }
 
 // peopleRoles lists the roles that a person can have.
-var peopleRoles = []string{"officer", "supervisor", "administrator", "auditor"}
+var peopleRoles = []string{"officer", "supervisor", "administrator", "keeper", "auditor"}
 
 // resolve defaults Origins to those addresses of the node that lie in the domain.
 func (s *SignIn) resolve(a *Advertise) {
@@ -124,7 +124,7 @@ func (s *SignIn) check() []finding {
 	add(s.Idle != 0 && s.Idle.Std() < time.Second, "idle", "use a duration such as 30m, or 0s for no limit")
 	add(s.Offline.Std() < 0, "offline", "use 0s or more")
 	for _, r := range s.Both {
-		add(!slices.Contains(peopleRoles, r), "both", "list officer, supervisor, administrator or auditor")
+		add(!slices.Contains(peopleRoles, r), "both", "list officer, supervisor, administrator, keeper or auditor")
 	}
 	if s.Domain == "" {
 		add(len(s.Both) > 0, "both", "passkeys need sign_in.domain")

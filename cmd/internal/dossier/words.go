@@ -17,6 +17,7 @@ var words = map[string]string{
 	"object": "objet lié", "objects": "objets liés", "boat": "embarcation", "vehicle": "véhicule", "phone": "téléphone",
 	"armed": "armé", "violent": "violent", "escape_risk": "risque de fuite",
 	"officer": "agent", "supervisor": "deuxième ligne", "administrator": "administrateur", "auditor": "auditeur",
+	"keeper":  "gestionnaire de liste",
 	"partner": "partenaire", "node": "machine",
 	"smuggler": "passeur présumé", "trafficker": "trafiquant présumé", "document_fraud": "fraude documentaire présumée",
 	"facilitator": "complice présumé",

@@ -45,11 +45,10 @@ type deadlineCounter struct {
 
 // newDeadlines returns a counter over this node's copy of the list.
 func (s *server) newDeadlines() *deadlineCounter {
-	reg := s.node.Registry()
 	return &deadlineCounter{
-		outlines: reg.EachOutline, now: s.policy.now, log: s.log,
+		outlines: s.listing.EachDeadline, now: s.policy.now, log: s.log,
 		country:  watchlist.Country(s.conf.Origin.Country),
-		position: func() uint64 { index, _, _ := reg.Position(); return index },
+		position: s.listing.Applied,
 	}
 }
 
@@ -98,7 +97,7 @@ func (d *deadlineCounter) count(done chan struct{}) {
 				if e.ReviewWithin(watchlist.FirstNoticeDays, sum.At) {
 					sum.Reviews++
 				}
-				if e.ReviewWithin(watchlist.LastNoticeDays, sum.At) {
+				if e.ReviewWithin(watchlist.HorizonDays, sum.At) {
 					sum.ReviewsSoon++
 				}
 			}
@@ -119,8 +118,8 @@ func (d *deadlineCounter) registerMetrics(reg prometheus.Registerer) {
 	reg.MustRegister(collector(func(m sampler) {
 		n := d.get()
 		m.gauge("vigie_entries_ending", "Own entries that end within four months.", float64(n.Ending))
-		m.gauge("vigie_entries_ending_soon", "Own entries that end within 15 days.", float64(n.Soon))
-		m.gauge("vigie_entries_review_due_soon", "Own entries that are to be reviewed within 15 days.", float64(n.ReviewsSoon))
+		m.gauge("vigie_entries_ending_soon", "Own entries that end within 30 days.", float64(n.Soon))
+		m.gauge("vigie_entries_review_due_soon", "Own entries that are to be reviewed within 30 days.", float64(n.ReviewsSoon))
 		m.gauge("vigie_entries_review_overdue", "Own entries that should have been reviewed.", float64(n.Overdue))
 		m.gauge("vigie_entries_extensions", "How often own entries were extended.", float64(n.Extensions))
 	}))

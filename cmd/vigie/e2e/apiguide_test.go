@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/api/client"
 	"vigie/cluster/clustertest"
 )
 
@@ -40,7 +41,7 @@ func TestE2EAPIGuide(t *testing.T) {
 	createKey := func(role string) string {
 		return regexp.MustCompile(`vk_\S+`).FindString(admin.ok("key", "create", role, "--role", role))
 	}
-	env := append(os.Environ(), "KEY="+createKey("officer"), "ADMIN_KEY="+createKey("administrator"), "no_proxy=*")
+	env := append(os.Environ(), "KEY="+createKey("officer"), "LIST_KEY="+createKey("keeper"), "no_proxy=*")
 	inDays := func(days int) string { return time.Now().AddDate(0, 0, days).Format(time.DateOnly) }
 	local := strings.NewReplacer("127.0.0.1:8443", c.Addr(0), "2026-11-23", inDays(-2), "2027-11-23", inDays(300))
 	run := func(script string) string {
@@ -77,6 +78,16 @@ func TestE2EAPIGuide(t *testing.T) {
 	admin.has(string(chief.get("/v1/adjudications/"+got.ID+"/attachment")), "Landing Specimen")
 	admin.has(curl("/withdraw"), `"revision":4`)
 	admin.has(curl("traveller.jpg"), `"outcome":"none"`)
+
+	admin.has(curl("cases-0412/entries"), `"outcome":"created"`)
+	admin.has(curl("cases-0412/entries"), `"outcome":"unchanged"`)
+	var first client.EntryList
+	must(t, json.Unmarshal([]byte(curl("since=")), &first))
+	expectEqual(t, "hits", len(first.Changes.Hits), 1)
+	env = append(env, "CURSOR="+first.Changes.Cursor)
+	admin.has(curl("since="), `"entries":[]`, `"hits":[]`)
+	curl("cases-0412/withdrawals")
+	admin.has(curl("since="), `"references":["W-2026-77"]`, `"end_kind":"lifted"`)
 
 	root, err := filepath.Abs(repoRoot)
 	must(t, err)

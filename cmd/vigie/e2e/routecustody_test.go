@@ -32,6 +32,7 @@ func playEscape(c *routeCase) {
 		recordMeasure(c.officer, hit, "escaped")
 	}
 	c.deliverWords(c.keeper, []string{"has ESCAPED", "entry relist " + p.id}, "entry", "stops", p.id)
+	c.keeper.has(string(mustJSON(c.t, c.readOwnersHit(p))), `"verdict":"confirmed"`, `"measure":"released"`, `"escaped":true`)
 	c.expectOrder(hit, "none", "has escaped")
 	c.second.has(c.second.ok("hit", "list", "--attention"), hit)
 	c.admin.has(c.readCourtFile(hit), "évadée", "the wrong button")
@@ -114,4 +115,16 @@ func TestE2ECustodyWithTheFifthRelease(t *testing.T) {
 	expect("arrested", "hit")
 	recordMeasure(d.second, hit, "escaped")
 	expect("released", "closed")
+}
+
+// readOwnersHit returns the last that a program of the owner learns of the hits on a person.
+func (c *routeCase) readOwnersHit(p wanted) client.ListHit {
+	s := newCaseSystem(c.t, c.world.owner)
+	s.poll()
+	for _, h := range s.hits {
+		if h.EntryId == p.id {
+			return h
+		}
+	}
+	return client.ListHit{}
 }

@@ -60,7 +60,7 @@ func keyCreateCmd(env *cli.Env) *cobra.Command {
 			})
 		},
 	}
-	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
+	cmd.Flags().StringVar(&role, "role", "officer", roleHelp)
 	cmd.Flags().StringVar(&post, "post", "", "border post of the machine")
 	cmd.Flags().BoolVar(&templates, "templates", false,
 		"let an officer's machine, such as a gate with its own encoder, search with face templates that it computes")

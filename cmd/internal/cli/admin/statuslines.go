@@ -72,8 +72,8 @@ func deadlinesLine(d *client.Deadlines) string {
 	if d.Ending+d.ReviewDue+d.ReviewOverdue+d.Extensions == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 15 DAYS ('vigie entry list --ending-within 122'). "+
-		"To be reviewed: %d within four months, %d within 15 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
+	return fmt.Sprintf("Your entries: %d end within four months, %d OF THEM WITHIN 30 DAYS ('vigie entry list --ending-within 122'). "+
+		"To be reviewed: %d within four months, %d within 30 days, %d OVERDUE (--review-within 122). %d were extended, %d times in all.",
 		d.Ending, d.EndingSoon, d.ReviewDue, d.ReviewDueSoon, d.ReviewOverdue, d.Extended, d.Extensions)
 }
 

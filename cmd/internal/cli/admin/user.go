@@ -16,7 +16,9 @@ import (
 )
 
 // roles are the values of --role, as the API contract lists them.
-var roles = []string{"officer", "supervisor", "administrator", "partner", "auditor"}
+var roles = []string{"officer", "supervisor", "administrator", "partner", "auditor", "keeper"}
+
+const roleHelp = "officer, supervisor, administrator, keeper (of a list) or auditor"
 
 // UserCmd returns the command 'vigie user'. Its subcommand resetPassword belongs with those that open a node's files.
 func UserCmd(env *cli.Env, resetPassword *cobra.Command) *cobra.Command {
@@ -64,7 +66,7 @@ each service sees of the other services' entries.`,
 			})
 		},
 	}
-	cmd.Flags().StringVar(&role, "role", "officer", "officer, supervisor, administrator, partner or auditor")
+	cmd.Flags().StringVar(&role, "role", "officer", roleHelp)
 	cmd.Flags().StringVar(&name, "name", "", "full name, for handover pages and court files")
 	cmd.Flags().StringVar(&post, "post", "", "border post of the officer")
 	cmd.Flags().StringVar(&service, "service", "", "the service that the person works for, if not the service that runs the cluster")

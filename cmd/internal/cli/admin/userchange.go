@@ -92,7 +92,7 @@ current password.`,
 	})
 	cmd.Flags().String("name", "", "full name, for handover pages and court files; '' for none")
 	cmd.Flags().StringVar(&post, "post", "", "the border post; '' for none")
-	cmd.Flags().StringVar(&role, "role", "", "officer, supervisor, administrator, partner or auditor")
+	cmd.Flags().StringVar(&role, "role", "", roleHelp)
 	cmd.Flags().String("service", "", "the service; '' for the one that runs the cluster, with its rights")
 	cli.ChoiceFlag(cmd, "role", cli.Choose(roles...))
 	return cmd

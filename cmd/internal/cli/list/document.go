@@ -2,6 +2,7 @@ package list
 
 import (
 	"io"
+	"net/url"
 	"strings"
 	"time"
 
@@ -100,9 +101,10 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListReportsParams{}
 	cmd := &cobra.Command{
 		Use: "list", Short: "List reported documents", Args: cli.NoArgs,
-		Long:    "Lists the reports in the order of their ids. To look up a number, use 'vigie match document'.",
+		Long:    "Lists the reports in the order of their ids. To check a traveller's document, use 'vigie match document'.",
 		Example: "  vigie document list --status stolen_blank --issuer SEN",
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			params.XVigieSearch = url.PathEscape(params.XVigieSearch)
 			reply := cli.Receive[client.ReportList](env.Client().ListReports(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, list *client.ReportList) {
 				cli.Head(w, "REPORT", "TYPE", "NUMBER", "ISSUER", "STATUS", "REPORTED", "COUNTS", "ENDS")
@@ -110,6 +112,7 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 					cli.Row(w, r.Id, r.Type, cli.English.NumberRange(r.Number, r.NumberTo), r.Issuer, r.Status, r.Reported,
 						formatYesNo(r.Counts), cli.FormatDate(r.KeepUntil))
 				}
+				cli.TotalRow(w, len(list.Items), list.Total)
 				cli.MoreRow(w, cmd, "cursor", list.Next)
 			})
 		},
@@ -119,6 +122,8 @@ func documentListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&params.Issuer, "issuer", "", "only documents of this issuer")
 	cli.FilterFlag(cmd, "status", cli.ChooseTerm(cell.ReportStatuses, documentStatuses...))
 	cli.ReadFlags(cmd, cli.ReadOrigin, "issuer")
+	f.StringVar(&params.XVigieSearch, "search", "", "a part of a number or of a reference")
+	cli.AddSortFlags(cmd, &params.Sort, &params.Offset, "number, reported, reference or keep_until")
 	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of reports")
 	return cmd
 }

@@ -239,6 +239,9 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if e.Source.Id != "" {
 		w.Field("imported from", string(e.Source.Format)+" "+e.Source.Id)
 	}
+	if len(e.References) > 0 {
+		w.Field("reference", strings.Join(e.References, ", "))
+	}
 	w.Fieldf("valid", "%s to %s, review by %s", cli.FormatDate(e.Issued), cli.FormatDate(e.ExpiresAt), cli.FormatDate(e.ReviewBy))
 	for _, x := range e.Extensions {
 		w.Fieldf("extended", "%s by %s, until then review by %s, end %s: %s",

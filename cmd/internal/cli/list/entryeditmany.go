@@ -75,11 +75,15 @@ would change. 'vigie import undo BATCH' undoes the change.`,
 	return cmd
 }
 
+// previewedNames is how many persons a dry run names. Each counts as an entry that was read.
+const previewedNames = 100
+
 // change goes through the set page by page.
 func (r *setReport) change(ctx context.Context, c *client.Client, in client.SetChange) error {
 	batch := fmt.Sprintf("change-%s-%s", time.Now().UTC().Format("20060102"), uuid.NewString()[:8])
 	r.Results = []client.SetChangeResult{}
 	for {
+		in.Names = max(previewedNames-r.Changed-r.Rejected, 0)
 		page, err := cli.Retry[client.SetChangeReport](ctx, func() (*http.Response, error) {
 			return c.ChangeEntries(ctx, batch, &client.ChangeEntriesParams{DryRun: r.DryRun}, in)
 		})
@@ -111,14 +115,15 @@ func (r *setReport) write(w *cli.Printer) {
 		return w.Text("%s, review by %s", cmp.Or(strings.Join(f.ReleasableTo, " "), w.Text("no country")), cli.FormatDate(f.ReviewBy))
 	}
 	for _, result := range r.Results {
+		entry := strings.TrimSpace(result.EntryId + " " + result.Name)
 		switch {
 		case result.Outcome == "changed":
-			cli.Row(w, result.EntryId, describe(result.Before)+" → "+describe(result.After))
+			cli.Row(w, entry, describe(result.Before)+" → "+describe(result.After))
 		case len(result.Errors) > 0:
 			f := result.Errors[0]
-			cli.Row(w, result.EntryId, w.Text("REJECTED: %s: %s", f.Pointer, w.SentenceOr(f.Detail, f.Code)))
+			cli.Row(w, entry, w.Text("REJECTED: %s: %s", f.Pointer, w.SentenceOr(f.Detail, f.Code)))
 		case result.Outcome == "rejected":
-			cli.Row(w, result.EntryId, w.Text("REJECTED: %s", w.Word(result.Code)))
+			cli.Row(w, entry, w.Text("REJECTED: %s", w.Word(result.Code)))
 		}
 	}
 	w.Rowf("%d changed, %d already so, %d rejected.", r.Changed, r.Unchanged, r.Rejected)

@@ -2,6 +2,7 @@ package list
 
 import (
 	"context"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -12,7 +13,8 @@ import (
 // listFlags holds the flags of "entry list".
 type listFlags struct {
 	name, text, purpose, reason, status, category, cursor string
-	limit, ending, review                                 int
+	words, sort, since                                    string
+	limit, offset, ending, review                         int
 	indistinct, displaced                                 bool
 }
 
@@ -20,9 +22,9 @@ func entryListCmd(env *cli.Env) *cobra.Command {
 	f := &listFlags{}
 	cmd := &cobra.Command{
 		Use: "list", Short: "List entries, or search them by name or by text", Args: cli.NoArgs,
-		Long: `With --name, the most similar names come first, in one page. With --text, the command finds
-entries of any status that contain the words. Both are searches for a person, so they need
---purpose and --reason, which are audited.
+		Long: `With --name, the most similar names come first. With --text, the command finds entries of
+any status that contain the words. --search does both, as the console does. These are searches
+for a person, so they need --purpose and --reason, which are audited.
 
 In --text, all words must be found, in any field, without regard to case, accents
 and punctuation, and with a wrong letter or two unless they have digits:
@@ -45,12 +47,18 @@ and punctuation, and with a wrong letter or two unless they have digits:
 			if err != nil {
 				return err
 			}
+			if list.Changes != nil {
+				return env.Print(list.Changes, func(w *cli.Printer) { writeListChanges(w, list.Changes) })
+			}
 			return env.Print(list, func(w *cli.Printer) { writeEntries(w, list, cmd) })
 		},
 	}
 	fl := cmd.Flags()
 	fl.StringVar(&f.name, "name", "", "names like this one, in any spelling")
 	fl.StringVar(&f.text, "text", "", "words that are written in the entry")
+	fl.StringVar(&f.words, "search", "", "a name, a number or other words")
+	cli.AddSortFlags(cmd, &f.sort, &f.offset, "name, case_reference, review_by, expires_at or updated_at")
+	fl.StringVar(&f.since, "since", "", "list the changes of your own entries, and the hits on them, since this cursor or 'start'")
 	fl.StringVar(&f.purpose, "purpose", "", "border_check, second_line_check, investigation or test (required with --name and --text)")
 	fl.StringVar(&f.reason, "reason", "", "why this person is searched now (required with --name and --text)")
 	fl.StringVar(&f.status, "status", "", "draft, active, suspended, withdrawn or expired")
@@ -58,7 +66,7 @@ and punctuation, and with a wrong letter or two unless they have digits:
 	cli.FilterFlag(cmd, "status", entryStatuses)
 	cli.FilterFlag(cmd, "category", categories)
 	cli.AddPageFlags(cmd, &f.limit, &f.cursor, "maximum number of entries")
-	fl.IntVar(&f.ending, "ending-within", 0, "only your own entries that end within this many days; check them 122 and 15 days ahead")
+	fl.IntVar(&f.ending, "ending-within", 0, "only your own entries that end within this many days; check them 122 and 30 days ahead")
 	fl.IntVar(&f.review, "review-within", 0, "only your own entries whose review is overdue, or due within this many days")
 	fl.BoolVar(&f.indistinct, "indistinct", false,
 		"only entries whose person could pass with a new passport, without being asked a question")
@@ -74,12 +82,8 @@ func (f *listFlags) check() error {
 	switch {
 	case f.ending < 0 || f.ending > farthest || f.review < 0 || f.review > farthest:
 		return cli.Usagef("--ending-within and --review-within: use 1 to %d days", farthest)
-	case f.isSearch() && f.ending+f.review > 0:
-		return cli.Usagef("--ending-within and --review-within don't go with --name or --text")
-	case f.isSearch() && f.indistinct:
-		return cli.Usagef("--indistinct doesn't go with --name or --text")
-	case f.isSearch() && f.displaced:
-		return cli.Usagef("--displaced doesn't go with --name or --text")
+	case f.isSearch() && f.since != "":
+		return cli.Usagef("--since doesn't go with a search")
 	case f.name != "" && f.text != "":
 		return cli.Usagef("--name and --text don't go together")
 	case !f.isSearch() && (f.purpose != "" || f.reason != ""):
@@ -89,25 +93,27 @@ func (f *listFlags) check() error {
 	case f.purpose == "" || f.reason == "":
 		return cli.Usagef("every search needs --purpose and --reason; both are audited")
 	case f.cursor != "":
-		return cli.Usagef("--cursor doesn't go with --name or --text: a search has one page")
+		return cli.Usagef("--cursor doesn't go with --name or --text: go on with --offset")
 	}
 	return nil
 }
 
 // isSearch reports whether the flags search for a person rather than list entries.
-func (f *listFlags) isSearch() bool { return f.name != "" || f.text != "" }
+func (f *listFlags) isSearch() bool { return f.name != "" || f.text != "" || f.words != "" }
 
 // fetch sends the search or the listing.
 func (f *listFlags) fetch(ctx context.Context, c *client.Client) (*client.EntryList, error) {
 	status, category := client.EntryStatus(f.status), client.Category(f.category)
 	if !f.isSearch() {
 		return cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{
-			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor,
+			Status: status, Category: category, Limit: f.limit, Cursor: f.cursor, Sort: f.sort, Offset: f.offset, Since: f.since,
 			EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
 		}))
 	}
 	return cli.Answer[client.EntryList](c.SearchEntries(ctx, &client.SearchEntriesParams{}, client.EntrySearch{
 		Q: f.name, Text: f.text, Purpose: client.Purpose(f.purpose), Reason: f.reason, Status: status, Category: category, Limit: f.limit,
+		Words: f.words, Sort: f.sort, Offset: f.offset,
+		EndingWithin: f.ending, ReviewWithin: f.review, Indistinct: f.indistinct, Displaced: f.displaced,
 	}))
 }
 
@@ -162,8 +168,25 @@ func writeEntries(w *cli.Printer, list *client.EntryList, cmd *cobra.Command) {
 		}
 		cli.Row(w, cells...)
 	}
-	if list.Truncated {
+	cli.TotalRow(w, len(list.Items), list.Total)
+	if list.Truncated || list.Incomplete {
 		w.Rowf("More entries were found: add a word, or raise --limit.")
 	}
 	cli.MoreRow(w, cmd, "cursor", list.Next)
+}
+
+func writeListChanges(w *cli.Printer, changes *client.ListChanges) {
+	for _, e := range changes.Entries {
+		cli.Row(w, e.Id, cli.Dash(strings.Join(e.References, ", ")), w.Word(e.Status), cli.FormatTime(e.UpdatedAt))
+	}
+	for _, id := range changes.Erased {
+		cli.Row(w, id, "-", w.Text("erased for good"), "-")
+	}
+	for _, h := range changes.Hits {
+		cli.Row(w, h.EntryId, cli.Dash(strings.Join(h.References, ", ")), w.Word(h.Verdict), cli.FormatTime(h.At), h.Country, h.Post)
+	}
+	if changes.More {
+		w.Rowf("There are more changes.")
+	}
+	cli.Row(w, "--since "+changes.Cursor)
 }

@@ -11,6 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/watchlist"
 )
 
 // dueEntry is an entry that waits for its owner's decision.
@@ -62,7 +63,7 @@ only lists the entries.`,
 			})
 		},
 	}
-	cmd.Flags().IntVar(&days, "within", 30, "how many days ahead to look for reviews and ends")
+	cmd.Flags().IntVar(&days, "within", watchlist.HorizonDays, "how many days ahead to look for reviews and ends")
 	return cmd
 }
 

@@ -154,6 +154,7 @@ func fetchRoleFacts(ctx context.Context, c *client.Client, out *dossier.Privacy)
 		{Role: watchlist.RoleOfficer, May: "chercher, et dire ce qu'est devenue une piste"},
 		{Role: watchlist.RoleSupervisor, May: "voir les fiches, conclure"},
 		{Role: watchlist.RoleAdministrator, May: "tenir la liste, les comptes et les réglages"},
+		{Role: watchlist.RoleKeeper, May: "tenir la liste de son service"},
 		{Role: watchlist.RoleAuditor, May: "relire les journaux, sans voir les fiches"},
 	} {
 		for _, u := range users.Items {

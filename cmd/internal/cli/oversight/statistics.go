@@ -1,8 +1,10 @@
 package oversight
 
 import (
+	"context"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +16,7 @@ import (
 // StatisticsCmd returns the command 'vigie statistics'.
 func StatisticsCmd(env *cli.Env) *cobra.Command {
 	params, year := &client.GetStatisticsParams{}, false
+	month := ""
 	cmd := &cobra.Command{
 		Use: "statistics", Short: "Count searches, leads and verdicts per post and month", Args: cli.NoArgs,
 		Long: `Prints totals over all nodes, without personal data. Numbers are rounded to multiples of
@@ -23,6 +26,10 @@ publish those. The searches of a node that is cut off are added when its link re
 last lines name such nodes.`,
 		Example: "  vigie statistics --since 2026-01\n  vigie statistics --since 2025-01 --by-year --json",
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if month != "" {
+				params.Since = month
+				return printMonth(cmd.Context(), env, params)
+			}
 			if year {
 				params.Period = client.GetStatisticsParamsPeriodYear
 			}
@@ -30,10 +37,46 @@ last lines name such nodes.`,
 		},
 	}
 	cmd.Flags().StringVar(&params.Since, "since", "", "first month, such as 2026-01 (default: eleven months ago)")
-	cli.ReadFlags(cmd, cli.ReadMonth, "since")
+	cmd.Flags().StringVar(&month, "month", "", "count the travellers of one month by post: referred, cleared, hits and arrests")
+	cli.ReadFlags(cmd, cli.ReadMonth, "since", "month")
 	cmd.Flags().BoolVar(&year, "by-year", false, "count by year instead of by month")
 	cmd.Flags().BoolVar(&params.Exact, "exact", false, "do not round (supervisors and administrators; not for publication)")
+	cmd.MarkFlagsMutuallyExclusive("month", "since")
+	cmd.MarkFlagsMutuallyExclusive("month", "by-year")
 	return env.WithLinkFlags(cmd)
+}
+
+// printMonth prints the month params.Since by post.
+func printMonth(ctx context.Context, env *cli.Env, params *client.GetStatisticsParams) error {
+	st, err := cli.Answer[client.Statistics](env.Client().GetStatistics(ctx, params))
+	if err != nil {
+		return err
+	}
+	st.Rows = slices.DeleteFunc(st.Rows, func(r client.StatisticsRow) bool { return r.Period != params.Since })
+	if len(st.Rows) > 0 && st.Rows[0].TravellersUnknown {
+		return cli.Usagef("--month: travellers are counted for the last twelve months only; use --since for the other figures")
+	}
+	return env.Print(st, func(w *cli.Printer) {
+		cli.Head(w, "PERIOD", "POST", "SEARCHES", "REFERRED", "CLEARED", "HITS", "ARRESTS")
+		count := func(n int64) string { return formatRounded(n, st.RoundedTo) }
+		for _, r := range st.Rows {
+			period, post := nameRow(&r)
+			n := r.Travellers
+			cli.Row(w, period, post, count(r.Searches), count(n.Referred), count(n.Cleared), count(n.Hits), count(n.Arrests))
+		}
+		writeCaveats(w, st)
+	})
+}
+
+func nameRow(r *client.StatisticsRow) (period, post string) {
+	period, post = r.Period, cli.Dash(r.Post)
+	if r.AllPosts {
+		post = "all posts"
+	}
+	if r.Running {
+		period += " (running)"
+	}
+	return period, post
 }
 
 func writeStatistics(w io.Writer, st *client.Statistics) {
@@ -41,19 +84,18 @@ func writeStatistics(w io.Writer, st *client.Statistics) {
 		"HALF DECIDED WITHIN", "90 % WITHIN")
 	count := func(n int64) string { return formatRounded(n, st.RoundedTo) }
 	for _, r := range st.Rows {
-		post, period := cli.Dash(r.Post), r.Period
-		if r.AllPosts {
-			post = "all posts"
-		}
-		if r.Running {
-			period += " (running)"
-		}
+		period, post := nameRow(&r)
 		cli.Row(w, period, post, count(r.Searches), count(r.Leads), count(r.Possible), count(r.Confirmed), count(r.NotSamePerson),
 			count(r.Inconclusive), formatSeconds(r.HalfWithinS), formatSeconds(r.NineTenthsWithinS))
 	}
+	writeCaveats(w, st)
+}
+
+// writeCaveats says what the figures leave out, and whether they are rounded.
+func writeCaveats(w io.Writer, st *client.Statistics) {
 	for _, r := range st.Rows {
 		if r.AllPosts && r.Specimens > 0 {
-			cli.Rowf(w, "Candidates of exercises in %s, counted apart: %s.", r.Period, count(r.Specimens))
+			cli.Rowf(w, "Candidates of exercises in %s, counted apart: %s.", r.Period, formatRounded(r.Specimens, st.RoundedTo))
 		}
 	}
 	if st.RoundedTo > 1 {

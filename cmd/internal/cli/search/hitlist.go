@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"net/url"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,19 +16,21 @@ import (
 const watchSeconds = 25
 
 func hitListCmd(env *cli.Env) *cobra.Command {
-	var post, ticket string
+	var post, ticket, search, sort string
+	var offset int
 	var atPost bool
 	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List the records that wait for the second line, or the hits", Args: cli.NoArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if all || attention || atPost || ticket != "" {
+			listsStops := search+sort != "" && !cmd.Flags().Changed("status")
+			if all || attention || atPost || ticket != "" || listsStops {
 				status = ""
 			}
 			params := &client.ListAdjudicationsParams{
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
-				Ticket: formatTicket(ticket), AtPost: atPost,
+				Ticket: formatTicket(ticket), AtPost: atPost, XVigieSearch: url.PathEscape(search), Sort: sort, Offset: offset,
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
@@ -35,6 +38,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 				for _, a := range list.Items {
 					writeHitRow(w, &a)
 				}
+				cli.TotalRow(w, len(list.Items), list.Total)
 				cli.MoreRow(w, cmd, "before", list.Next)
 				for _, l := range list.Losses {
 					cli.Row(w, "! "+w.Language.Advice(l.Notice))
@@ -48,6 +52,8 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f.StringVar(&entry, "entry", "", "only records on this entry, at all posts")
 	f.StringVar(&post, "post", "", "only the records of this post")
 	f.StringVar(&ticket, "ticket", "", "all records of the traveller with this ticket, such as 482-913")
+	f.StringVar(&search, "search", "", "the stops of any age with this ticket, case reference or post")
+	cli.AddSortFlags(cmd, &sort, &offset, "searched_at, ticket or post, with one line for each decided stop")
 	f.BoolVar(&all, "all", false, "records of every status")
 	f.BoolVar(&attention, "attention", false,
 		"only releases, calls to an owner, skipped leads, and strong leads that officers dismissed alone")

@@ -1,0 +1,168 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"sort"
+
+	"vigie/api/auth"
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/internal/entryrow"
+	"vigie/watchlist"
+)
+
+// ChangeFeed tells a service what has become of its own entries since a cursor. History and Recovery may be nil.
+type ChangeFeed struct {
+	Reader   *Reader
+	History  backend.ListHistory
+	Recovery backend.Recovery
+	Eraser   backend.Eraser
+	// Adjudications has only what is replicated, so that a cursor means the same on every node.
+	Adjudications backend.AdjudicationReader
+}
+
+// changePage is one answer of the feed while it is put together.
+type changePage struct {
+	*ChangeFeed
+	call   *request.Call
+	owner  watchlist.Origin
+	now    listState
+	limit  int
+	cursor changeCursor
+	out    gen.ListChanges
+}
+
+func (f *ChangeFeed) checkRequest(c *request.Call, p *gen.ListEntriesParams) error {
+	switch {
+	case !auth.Allowed(c.Caller.Principal, auth.EntriesWrite):
+		c.RecordDenial()
+		return request.FailDetail("forbidden", "The changes of a list are for those who write it. Use a key with the role keeper.")
+	case *p != gen.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
+		return request.FailDetail("invalid_request", "since: the changes take no filter, order or other cursor. Leave these out.")
+	case f.History == nil || f.Reader.Cluster.Status().Home != nil:
+		return request.Fail("at_home")
+	}
+	return nil
+}
+
+// read returns the next changes. It always asks the leader, because a node that lags would take a good cursor for a lost one.
+func (f *ChangeFeed) read(ctx context.Context, p *gen.ListEntriesParams) (_ *gen.ListChanges, err error) {
+	page := changePage{ChangeFeed: f, call: request.CallOf(ctx), limit: cmp.Or(p.Limit, request.DefaultPage)}
+	page.out = gen.ListChanges{Entries: []gen.Entry{}, Erased: []gen.EntryId{}, Hits: []gen.ListHit{}}
+	if err := f.checkRequest(page.call, p); err != nil {
+		return nil, err
+	}
+	if err := f.Reader.PrepareRead(ctx, true, p.MinIndex); err != nil {
+		return nil, err
+	}
+	if page.owner, err = f.Reader.Access.Owner(page.call); err != nil {
+		return nil, err
+	}
+	if page.now, err = f.readState(ctx); err != nil {
+		return nil, err
+	}
+	if page.cursor, err = f.parseCursor(p.Since, page.owner, page.now); err != nil {
+		return nil, err
+	}
+	if err := page.addEntries(ctx); err != nil {
+		return nil, err
+	}
+	if !page.out.More { // A reader knows an entry before its hits.
+		err = page.addHits()
+	}
+	page.out.Cursor = page.cursor.encode()
+	return &page.out, err
+}
+
+// readState returns the present state of the list, once the indexes have it too.
+func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
+	now.At = f.Reader.Now().UnixMilli()
+	now.Index, _, _ = f.History.Position()
+	if now.LastWrite, err = f.History.FindLastWrite(now.Index); err != nil {
+		return now, err
+	}
+	return now, f.Reader.WaitIndex(ctx, now.Index)
+}
+
+// listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
+func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
+	from, to := p.cursor.From, p.cursor.To
+	rows, err := p.Reader.listRows(ctx, entryrow.ByEnd)
+	if err != nil {
+		return nil, err
+	}
+	var ids []watchlist.EntryID
+	if from == (listState{}) {
+		erasures, _, err := p.Eraser.Erasures(string(p.cursor.After), math.MaxInt)
+		if err != nil {
+			return nil, err
+		}
+		erasures = slices.DeleteFunc(erasures, func(e watchlist.Erasure) bool { return e.Report })
+		ids = wire.Map(erasures, func(e watchlist.Erasure) watchlist.EntryID { return watchlist.EntryID(e.Record) })
+	} else {
+		var isKnown bool
+		if ids, isKnown = p.History.ListWritten(from.Index); !isKnown {
+			return nil, request.Fail("cursor_expired")
+		}
+		// An entry expires without being written.
+		countEnded := func(at int64) int { return sort.Search(len(rows), func(i int) bool { return rows[i].ExpiresAt > at }) }
+		rows = rows[countEnded(min(from.At, to.At)):countEnded(max(from.At, to.At))]
+	}
+	for _, r := range rows {
+		ids = append(ids, r.ID)
+	}
+	ids = slices.DeleteFunc(ids, func(id watchlist.EntryID) bool { return id <= p.cursor.After || id.Origin() != p.owner.Country })
+	slices.Sort(ids)
+	return slices.Compact(ids), nil
+}
+
+func (p *changePage) addEntries(ctx context.Context) error {
+	p.cursor.To = cmp.Or(p.cursor.To, p.now)
+	ids, err := p.listChanged(ctx)
+	if err != nil {
+		return err
+	}
+	for _, id := range ids {
+		e, isOwn, err := p.findOwn(id)
+		switch {
+		case err != nil:
+			return err
+		case !isOwn:
+			continue
+		case len(p.out.Entries)+len(p.out.Erased) == p.limit:
+			p.out.More = true
+			return nil
+		case e == nil:
+			p.out.Erased = append(p.out.Erased, string(id))
+		default:
+			// The next page may come from a node whose clock is a little behind.
+			p.out.Entries = append(p.out.Entries, wire.EntryOut(e, wire.TimeAt(max(p.now.At, p.cursor.To.At))))
+			p.call.RecordSubject(id, false)
+		}
+		p.cursor.After = id
+	}
+	p.cursor.From, p.cursor.To, p.cursor.After = p.cursor.To, listState{}, ""
+	return nil
+}
+
+// findOwn returns an entry, or nil if it was erased, and whether it is or was the reader's. An entry that was erased without a note of
+// its owner counts for the service that runs the cluster.
+func (p *changePage) findOwn(id watchlist.EntryID) (_ *watchlist.Entry, isOwn bool, _ error) {
+	e, err := findEntry(p.Reader.Entries, id)
+	if err != nil || e != nil {
+		return e, err == nil && p.Reader.Access.SameOwner(e.Origin, p.owner), err
+	}
+	if isErased, err := p.History.Erased(string(id)); !isErased {
+		return nil, false, err
+	}
+	service, err := p.History.ErasedOwner(id)
+	if service == "" {
+		return nil, p.call.Caller.Authority == "", err
+	}
+	return nil, p.Reader.Access.SameOwner(watchlist.Origin{Country: id.Origin(), Authority: service}, p.owner), err
+}

@@ -1,0 +1,68 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+)
+
+// listSorted returns a page of the reported documents in an order. It reads all of them.
+func (h *Documents) listSorted(
+	ctx context.Context, p *gen.ListReportsParams, keep func(*watchlist.ReportedDocument) bool,
+) (out gen.ReportList, _ error) {
+	sought, err := request.ParseSearch(p.XVigieSearch)
+	if err != nil {
+		return out, err
+	}
+	var keys []request.SortKey
+	for after, more := watchlist.ReportID(""), true; more; more = after != "" {
+		page, next, err := h.Reports.Reports(after, findBatch, keep)
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return out, err
+		}
+		for _, r := range page {
+			if sought == "" || mentionsNumber(r, sought) {
+				keys = append(keys, request.SortKey{Key: makeReportKey(r, p.Sort), ID: string(r.ID)})
+			}
+		}
+		after = next
+	}
+	request.SortKeys(keys, p.Sort)
+	out = gen.ReportList{Items: []gen.Report{}, Total: new(len(keys))}
+	for _, key := range request.CutPage(keys, p.Offset, p.Limit) {
+		r, err := h.Reports.Report(watchlist.ReportID(key.ID))
+		if errors.Is(err, watchlist.ErrNotFound) {
+			continue
+		} else if err != nil {
+			return out, err
+		}
+		request.CallOf(ctx).RecordSubject(watchlist.EntryID(r.ID), true)
+		out.Items = append(out.Items, reportOut(r, h.Now().UnixMilli()))
+	}
+	return out, nil
+}
+
+// mentionsNumber reports whether a folded text is part of a report's number or reference, or lies within its run of numbers.
+func mentionsNumber(r *watchlist.ReportedDocument, sought string) bool {
+	first, last := request.FoldNumber(r.Number), request.FoldNumber(r.NumberTo)
+	isInRun := len(sought) == len(last) && first <= sought && sought <= last
+	return isInRun || strings.Contains(first, sought) || strings.Contains(request.FoldNumber(r.Reference), sought)
+}
+
+func makeReportKey(r *watchlist.ReportedDocument, sort string) string {
+	switch strings.TrimPrefix(sort, "-") {
+	case "reported":
+		return r.Reported.String()
+	case "reference":
+		return request.FoldNumber(r.Reference)
+	case "keep_until":
+		return fmt.Sprintf("%020d", r.KeepUntil)
+	}
+	return r.Number
+}

@@ -1,0 +1,84 @@
+package list
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"vigie/api/gen"
+	"vigie/api/internal/resend"
+	"vigie/watchlist"
+)
+
+// setFaces gives an entry the faces of its line. A face that stays keeps its id and its place, since verdicts rest on it.
+func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *gen.ImportLine, t *lineTarget) (out []gen.Warning, _ error) {
+	var sent []watchlist.Face
+	for i := range line.Entry.Faces {
+		in, field := &line.Entry.Faces[i], "faces/"+strconv.Itoa(i)
+		box := in.Photo.Face
+		id := resend.DeriveFaceID(t.id, fmt.Append(nil, hashPhoto(in), box.Left, box.Top, box.Right, box.Bottom, in.Template.Values))
+		if line.Revision == 0 && indexFace(e, id) < 0 && t.history.HasRemoved(id) {
+			out = append(out, warnOfDecision(field))
+			continue
+		}
+		f, err := w.findOrMakeFace(ctx, in, id, "/"+field, e.Faces, sent)
+		if err != nil {
+			return nil, err
+		}
+		sent = append(sent, f)
+	}
+	if line.Entry.Faces != nil && len(line.Entry.Faces) == 0 && len(e.Faces) > 0 && line.Reference == "" && line.Revision == 0 {
+		const detail = "an empty list removes photos only in a line with a reference: remove them in the entry itself"
+		out = append(out, gen.Warning{Pointer: "/faces", Code: "stored_value_kept", Detail: detail})
+	}
+	isReplacing := len(sent) > 0 && len(out) == 0 && line.Update == nil && !isFromPublishedList(line)
+	e.Faces = slices.DeleteFunc(e.Faces, func(f watchlist.Face) bool {
+		switch {
+		case slices.ContainsFunc(sent, func(s watchlist.Face) bool { return s.ID == f.ID }):
+			return false
+		case line.Reference != "":
+			return line.Entry.Faces != nil && resend.HasSent(t.id, f.ID) // The photos of people and of other references stay.
+		}
+		return isReplacing && (line.Revision == 0 || f.Photo != "") // An export lacks the faces without a photo.
+	})
+	for _, f := range sent {
+		if indexFace(e, f.ID) < 0 {
+			e.Faces = append(e.Faces, f)
+		}
+	}
+	return out, validateWithFaces(e)
+}
+
+func hashPhoto(in *gen.FaceInput) watchlist.BlobID {
+	sum := sha256.Sum256(in.Photo.Image)
+	return watchlist.BlobID(hex.EncodeToString(sum[:]))
+}
+
+// findOrMakeFace returns the stored face of a photo, or a new one with the given id. It encodes the photo only if neither its id nor
+// its bytes are known. sent has the line's earlier faces.
+func (w *lineWriter) findOrMakeFace(
+	ctx context.Context, in *gen.FaceInput, id, pointer string, stored, sent []watchlist.Face,
+) (watchlist.Face, error) {
+	photo, isChosen := hashPhoto(in), in.Photo.Face != gen.Box{}
+	if at := slices.IndexFunc(stored, func(f watchlist.Face) bool { return f.ID == id || (f.Photo == photo && !isChosen) }); at >= 0 {
+		return stored[at], refuseDuplicateFace(sent, &stored[at], pointer)
+	}
+	keep := w.Blobs.Put
+	if w.isDry {
+		keep = nil
+	}
+	made, err := w.Editor.encodeFace(ctx, in, id, pointer, sent, keep)
+	for _, f := range stored {
+		// A second encoder may have come or gone since the face was stored.
+		isSame := bytes.Equal(f.Template, made.Template) || (f.FirstPart() != nil && bytes.Equal(f.FirstPart(), made.FirstPart()))
+		bringsPhoto := f.Photo == "" && len(in.Photo.Image) > 0
+		if isSame && !bringsPhoto {
+			return f, err
+		}
+	}
+	return made, err
+}

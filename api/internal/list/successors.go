@@ -1,0 +1,134 @@
+package list
+
+import (
+	"cmp"
+	"context"
+
+	"vigie/api/gen"
+	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/docnum"
+)
+
+// codeStillListed says that an ending leaves the person listed in the same case.
+const codeStillListed = "still_listed"
+
+// lineage is an entry with those that have taken its place by merges and relistings.
+type lineage struct {
+	// entries has those that are stored, the oldest first.
+	entries []*watchlist.Entry
+	// last is the newest, or nil if that was erased or there never was one.
+	last     *watchlist.Entry
+	isErased bool
+}
+
+// keepOnly returns the lineage of its first entry, which has the given id, without the successors.
+func (l lineage) keepOnly(first watchlist.EntryID) lineage {
+	if len(l.entries) == 0 || l.entries[0].ID != first {
+		return lineage{isErased: true}
+	}
+	return lineage{entries: l.entries[:1], last: l.entries[0]}
+}
+
+// traceLineage follows an entry to its last successor, also through entries that were erased.
+func (w *Warrants) traceLineage(id watchlist.EntryID) (l lineage, _ error) {
+	for seen := map[watchlist.EntryID]bool{}; !seen[id]; {
+		seen[id] = true
+		e, err := findEntry(w.Entries, id)
+		if err != nil {
+			return l, err
+		}
+		var end watchlist.AlertEnd
+		switch {
+		case e != nil:
+			l.entries, end = append(l.entries, e), e.End
+		case w.History == nil:
+			return l, nil
+		default:
+			if isErased, err := w.History.Erased(string(id)); !isErased {
+				return l, err
+			}
+			end, err = w.History.AlertEnd(id)
+		}
+		l.last, l.isErased = e, e == nil
+		if err != nil || (e != nil && !e.Ended(w.Now().UnixMilli())) {
+			return l, err
+		}
+		id = cmp.Or(end.Into, lifecycle.DeriveRelistedID(id))
+	}
+	return l, nil
+}
+
+// findSuccessor returns another entry of the caller's that has not ended and has the person and the case of an entry, or "".
+// With byName it also finds one that shares neither a link nor a document with it.
+func (h *Editor) findSuccessor(ctx context.Context, id watchlist.EntryID, byName bool) (watchlist.EntryID, error) {
+	c := request.CallOf(ctx)
+	l, err := h.Warrants.traceLineage(id)
+	if err != nil || len(l.entries) == 0 {
+		return "", err
+	}
+	newest := l.entries[len(l.entries)-1]
+	candidates := []watchlist.EntryID{newest.ID}
+	if h.Warrants.Index != nil {
+		candidates = append(candidates, h.Warrants.Index.ListWarrants(newest.PersonID())...)
+	}
+	candidates = append(candidates, h.listEnteredAnew(ctx, newest, byName)...)
+	others, err := h.Warrants.loadVisible(c, candidates)
+	for _, o := range others {
+		if o.ID != id && h.Access.CheckOwner(c, o.Origin) == nil && lifecycle.ListsAgain(o, newest) {
+			c.RecordDisclosed(o.ID)
+			return o.ID, nil
+		}
+	}
+	return "", err
+}
+
+// listEnteredAnew returns the entries that somebody may have typed in for the person of an ended entry, without a link to it.
+func (h *Editor) listEnteredAnew(ctx context.Context, e *watchlist.Entry, byName bool) (ids []watchlist.EntryID) {
+	for _, d := range e.Documents {
+		if h.Warrants.Holders != nil {
+			ids = append(ids, h.Warrants.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))...)
+		}
+	}
+	if !byName || len(e.Names) == 0 {
+		return ids
+	}
+	namesakes, _, _ := h.Names.Alike(ctx, e.Names[:1], likelyName) // An ending must not wait for the name index.
+	for _, hit := range namesakes {
+		ids = append(ids, hit.Entry)
+	}
+	return ids
+}
+
+func describeSuccessor(id watchlist.EntryID) string {
+	return "the person is still listed in this case as entry " + string(id) + ": go on from that entry"
+}
+
+func refuseStillListed(successor watchlist.EntryID) error {
+	return request.FailField("bad_transition", "/id", codeStillListed, describeSuccessor(successor))
+}
+
+// warnOfSuccessor returns the warning about a successor, which may be "".
+func warnOfSuccessor(id watchlist.EntryID) []gen.Warning {
+	if id == "" {
+		return nil
+	}
+	return []gen.Warning{{Pointer: "/id", Code: codeStillListed, Detail: describeSuccessor(id)}}
+}
+
+// refuseEnded returns the refusal of a line whose entry is withdrawn or erased, and names a successor in its result.
+func (h *Editor) refuseEnded(ctx context.Context, id watchlist.EntryID, isErased bool, result *gen.ImportResult) error {
+	successor, err := h.findSuccessor(ctx, id, true)
+	result.Successor = string(successor)
+	switch {
+	case err != nil:
+		return err
+	case successor != "":
+		return refuseStillListed(successor)
+	case isErased:
+		return request.FailField("bad_transition", "/id", "entry_erased", "the entry was erased: a new warrant needs a new id or reference")
+	}
+	return request.FailField("bad_transition", "/id", "entry_withdrawn",
+		"the entry was withdrawn: leave the line out, or list the person again with 'vigie entry relist'")
+}

@@ -1,0 +1,207 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"unique"
+
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/internal/entryrow"
+	"vigie/watchlist"
+	"vigie/watchlist/sharing"
+)
+
+// table selects the rows of a list for one request.
+type table struct {
+	*Reader
+	call       *request.Call
+	visibility access.Visibility
+	params     *gen.ListEntriesParams
+	owner      watchlist.Origin
+	now        int64
+	kinds      map[unique.Handle[entryrow.Kind]]*kindView
+}
+
+// kindView is what one reader makes of all entries of a kind.
+type kindView struct {
+	sample *watchlist.Entry
+	groups sharing.Groups
+	// isAsked tells that category and owner pass the filters.
+	isAsked bool
+}
+
+func (h *Reader) openTable(ctx context.Context, p *gen.ListEntriesParams) (t *table, err error) {
+	t = &table{Reader: h, call: request.CallOf(ctx), params: p, kinds: map[unique.Handle[entryrow.Kind]]*kindView{}}
+	if t.visibility, err = h.Access.BeginRead(ctx, p.Consistency != request.LocalRead, p.MinIndex); err != nil {
+		return nil, err
+	}
+	t.now = h.Now().UnixMilli()
+	t.owner, err = h.Access.Owner(t.call)
+	return t, err
+}
+
+func (t *table) viewKind(r *entryrow.Row) *kindView {
+	view := t.kinds[r.Kind]
+	if view != nil {
+		return view
+	}
+	p, sample := t.params, r.Kind.Value().MakeSample()
+	hasCategory := p.Category == "" || sample.Category == watchlist.Category(p.Category)
+	hasOwner := p.EndingWithin+p.ReviewWithin == 0 || t.Access.SameOwner(sample.Origin, t.owner)
+	view = &kindView{sample: sample, groups: t.visibility.GroupsOf(sample), isAsked: hasCategory && hasOwner}
+	t.kinds[r.Kind] = view
+	return view
+}
+
+// admits reports whether a row is visible and passes the filters that need no more of its entry.
+func (t *table) admits(r *entryrow.Row, view *kindView) bool {
+	p, e := t.params, view.sample
+	e.ReviewBy, e.ExpiresAt = r.ReviewBy, r.ExpiresAt
+	return view.isAsked && view.groups.Has(sharing.Core) &&
+		(p.Status == "" || e.EffectiveStatus(t.now) == watchlist.Status(p.Status)) &&
+		(p.EndingWithin == 0 || e.EndsWithin(p.EndingWithin, t.now)) &&
+		(p.ReviewWithin == 0 || e.ReviewWithin(p.ReviewWithin, t.now))
+}
+
+func (t *table) getOrder() entryrow.Order {
+	return entryrow.Order(strings.TrimPrefix(t.params.Sort, "-"))
+}
+
+// arrange filters rows that are in ascending order, and puts them in the order asked for. The place of a row must not give away a
+// value that the reader may not see, so such rows come last, by id, together with those that have no value.
+func (t *table) arrange(rows []*entryrow.Row) []*entryrow.Row {
+	isByName, isByCase := t.getOrder() == entryrow.ByName, t.getOrder() == entryrow.ByCase
+	placed := make([]*entryrow.Row, 0, len(rows))
+	var last []*entryrow.Row
+	for _, r := range rows {
+		switch view := t.viewKind(r); {
+		case !t.admits(r, view):
+		case isByName && (r.Name == "" || !view.groups.Has(sharing.Identity)), isByCase && (r.Case == "" || !view.groups.Has(sharing.Case)):
+			last = append(last, r)
+		default:
+			placed = append(placed, r)
+		}
+	}
+	if strings.HasPrefix(t.params.Sort, "-") {
+		slices.Reverse(placed)
+	}
+	slices.SortFunc(last, entryrow.ByID.Compare)
+	return append(placed, last...)
+}
+
+// filterByContent applies the filters that have to read each entry.
+func (t *table) filterByContent(ctx context.Context, rows []*entryrow.Row) (kept []*entryrow.Row, _ error) {
+	p := t.params
+	if !p.Indistinct && !p.Displaced && p.Source == "" {
+		return rows, nil
+	}
+	keep, err := t.filterBySource(t.call, func(*watchlist.Entry) bool { return true }, string(p.Source))
+	if err != nil {
+		return nil, err
+	}
+	keep = access.NewForecasts(t.Forecasts, t.visibility, t.Now()).NarrowFilter(keep, p.Indistinct, p.Displaced)
+	for _, r := range rows {
+		e, err := findEntry(t.Entries, r.ID)
+		if err := cmp.Or(err, ctx.Err()); err != nil {
+			return nil, err
+		}
+		if e != nil && keep(e) {
+			kept = append(kept, r)
+		}
+	}
+	return kept, nil
+}
+
+// makePage returns the page asked for, and the total.
+func (t *table) makePage(ctx context.Context, rows []*entryrow.Row) (gen.EntryList, error) {
+	rows, err := t.filterByContent(ctx, t.arrange(rows))
+	if err != nil {
+		return gen.EntryList{}, err
+	}
+	var page []*watchlist.Entry
+	for _, r := range request.CutPage(rows, t.params.Offset, t.params.Limit) {
+		e, err := findEntry(t.Entries, r.ID)
+		if err != nil {
+			return gen.EntryList{}, err
+		}
+		if e != nil && t.visibility.GroupsOf(e).Has(sharing.Core) { // The entry may have changed since its row was read.
+			page = append(page, e)
+		}
+	}
+	return gen.EntryList{Items: t.summarise(ctx, t.visibility, page), Total: new(len(rows))}, nil
+}
+
+// listSorted returns a page of the list in an order.
+func (h *Reader) listSorted(ctx context.Context, p *gen.ListEntriesParams) (gen.EntryList, error) {
+	if p.Cursor != "" {
+		return gen.EntryList{}, request.FailDetail("cursor_invalid", "A sorted list has no cursor: go on with offset.")
+	}
+	t, err := h.openTable(ctx, p)
+	if err != nil {
+		return gen.EntryList{}, err
+	}
+	rows, err := h.listRows(ctx, cmp.Or(t.getOrder(), entryrow.ByID))
+	if err != nil {
+		return gen.EntryList{}, err
+	}
+	return t.makePage(ctx, rows)
+}
+
+// listRows returns the rows of all entries in an order. The slice is shared.
+func (h *Reader) listRows(ctx context.Context, order entryrow.Order) (rows []*entryrow.Row, _ error) {
+	if index, ok := h.Listing.(backend.EntryRows); ok {
+		return index.ListRows(order), nil
+	}
+	for e, err := range request.WalkEntries(ctx, h.Entries, nil) {
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, entryrow.New(e))
+	}
+	slices.SortFunc(rows, order.Compare)
+	return rows, nil
+}
+
+// countCurrent counts the caller's own entries that have not ended.
+func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
+	owner, err := h.Access.Owner(request.CallOf(ctx))
+	if err != nil {
+		return 0, err
+	}
+	rows, err := h.listRows(ctx, entryrow.ByEnd)
+	now := h.Now().UnixMilli()
+	for _, r := range rows {
+		kind := r.Kind.Value()
+		if kind.Status != watchlist.StatusWithdrawn && r.ExpiresAt > now && h.Access.SameOwner(kind.Origin, owner) {
+			count++
+		}
+	}
+	return count, err
+}
+
+// findRow returns the row of an entry, or nil.
+func (h *Reader) findRow(id watchlist.EntryID) (*entryrow.Row, error) {
+	if index, ok := h.Listing.(backend.EntryRows); ok {
+		return index.FindRow(id), nil
+	}
+	e, err := findEntry(h.Entries, id)
+	if e == nil {
+		return nil, err
+	}
+	return entryrow.New(e), nil
+}
+
+// findEntry returns an entry, or nil if there is none.
+func findEntry(entries backend.EntryReader, id watchlist.EntryID) (*watchlist.Entry, error) {
+	e, err := entries.Entry(id)
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return nil, nil
+	}
+	return e, err
+}

@@ -1,0 +1,59 @@
+package oversight
+
+import (
+	"time"
+
+	"vigie/api/gen"
+	"vigie/watchlist"
+)
+
+// stopOutcome is what has become of one referred traveller.
+type stopOutcome struct {
+	// at and post are those of the first search.
+	at   int64
+	post string
+	// mayBeListed tells that some lead was not ruled out.
+	mayBeListed, isHit, wasArrested bool
+}
+
+// stopOutcomes joins the records of each stop, so that a traveller with several leads counts once.
+type stopOutcomes map[watchlist.QueryID]stopOutcome
+
+func (all stopOutcomes) add(a *watchlist.Adjudication) {
+	if a.Encounter.Discreet || a.Skipped() || a.Specimen || (a.Compared != nil && a.Compared.Specimen) {
+		return
+	}
+	s, isKnown := all[a.StopID()]
+	if !isKnown || a.Encounter.At < s.at {
+		s.at, s.post = a.Encounter.At, a.Encounter.Post
+	}
+	s.mayBeListed = s.mayBeListed || a.Status != watchlist.VerdictNotSamePerson
+	s.isHit = s.isHit || a.Status == watchlist.VerdictConfirmed
+	s.wasArrested = s.wasArrested || a.HadCustody()
+	all[a.StopID()] = s
+}
+
+func (s stopOutcome) countIn(n *gen.TravellerCounts) {
+	n.Referred++
+	if !s.mayBeListed {
+		n.Cleared++
+	}
+	if s.isHit {
+		n.Hits++
+	}
+	if s.wasArrested {
+		n.Arrests++
+	}
+}
+
+// travellersOut returns the counts of a period. They are unknown if some of its records may have been deleted.
+func travellersOut(sum *periodSum, now time.Time, round func(uint64) int64) (n gen.TravellerCounts, isUnknown bool) {
+	if sum.Month <= watchlist.MonthOf(now.UnixMilli() - watchlist.KeepOpen)[:len(sum.Month)] {
+		return n, true
+	}
+	n = sum.travellers
+	for _, count := range []*int64{&n.Referred, &n.Cleared, &n.Hits, &n.Arrests} {
+		*count = round(uint64(*count))
+	}
+	return n, false
+}
