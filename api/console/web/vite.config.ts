@@ -31,7 +31,7 @@ export default defineConfig({
       // What the first screen needs compresses better in a few files than in twenty.
       output: {
         // The first screen lists the names of all other files, and a hash does not compress.
-        chunkFileNames: 'assets/[name]-[hash:7].js',
+        chunkFileNames: 'assets/[hash:7].js',
         assetFileNames: 'assets/[name]-[hash:6][extname]',
         codeSplitting: {
           groups: [

@@ -3,6 +3,7 @@
   import { come } from './api'
   import { desk } from './desk.svelte'
   import Current from './parts/Current.svelte'
+  import Kept from './parts/Kept.svelte'
   import LeaveQuestion from './parts/LeaveQuestion.svelte'
   import Navigation from './parts/Navigation.svelte'
   import OtherNodes from './parts/OtherNodes.svelte'
@@ -81,6 +82,6 @@
   {/await}
   <!-- The search form makes this offer beside its button. -->
   {#if !session.reachable && (route.screen?.at !== 'search' || traveller.state === 'answered')}<OtherNodes />{/if}
-  <Current />
 {/if}
+<Kept><Current /></Kept>
 {#if session.asksToLeave}<LeaveQuestion />{/if}

@@ -18,7 +18,7 @@ await speak(preferred()).catch(() => {})
 session.onback.add(() => traveller.resume())
 session.onwipe.add(() => desk.wipe())
 listenForReaders({
-  wants: () => (desk.open ? 'all' : session.may('match.run') && ['in', 'locked'].includes(session.phase) ? 'certain' : 'none'),
+  wants: () => (desk.open ? 'all' : session.may('verdicts.give') && ['in', 'locked'].includes(session.phase) ? 'certain' : 'none'),
   expect: () => desk.expectScan(),
   receive(lines) {
     if (!desk.open) location.hash = to('search')

@@ -8,8 +8,8 @@ import type { Key } from './words.svelte'
 
 /**
  * One screen of the console. It renders a `<main id="content">` with one h1, which
- * is there from the start: it gets the focus. What is typed in it must outlive the
- * lock: keep it in a module, and forget it in `session.onwipe`.
+ * is there from the start: it gets the focus. What is typed in it must outlive the lock.
+ * Kept.svelte sees to that for the office; a screen of the border keeps it in a module, and forgets it in `session.onwipe`.
  */
 export type Screen = {
   /** Its address: #/at, or #/at/id for one thing in it. */
@@ -33,19 +33,19 @@ export type Screen = {
 export const screens: Screen[] = [
   { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('./office/today/Today.svelte') },
   {
-    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Queue.svelte'),
+    at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Screen.svelte'),
     waiting: () => session.waiting,
     // An auditor's console reads the queue only when it is opened, since each read stands in the log.
     watch: async () => (session.may('verdicts.decide') ? (await import('./second/queue.svelte')).queue.start() : undefined),
   },
-  { at: 'search', in: 'border', title: 'nav.search', may: 'match.run', load: async () => ({ default: Officer }) },
+  { at: 'search', in: 'border', title: 'nav.search', may: 'verdicts.give', load: async () => ({ default: Officer }) },
   {
     at: 'shift', in: 'border', title: 'nav.shift', may: 'verdicts.give', role: 'officer', load: () => import('./shift/Shift.svelte'),
     waiting: () => referrals.unseen.length,
   },
   { at: 'reports', in: 'border', title: 'nav.reports', may: 'verdicts.read', load: () => import('./second/Reports.svelte') },
-  { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'match.run', load: () => import('./manifest/Screen.svelte') },
-  { at: 'objects', in: 'border', title: 'nav.objects', may: 'match.run', load: () => import('./objects/Screen.svelte') },
+  { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'verdicts.give', load: () => import('./manifest/Screen.svelte') },
+  { at: 'objects', in: 'border', title: 'nav.objects', may: 'verdicts.give', load: () => import('./objects/Screen.svelte') },
   { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('./office/entries/Screen.svelte') },
   { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('./office/documents/Screen.svelte') },
   { at: 'partners', in: 'lists', title: 'nav.partners', may: 'cluster.manage', load: () => import('./office/partners/Partners.svelte') },

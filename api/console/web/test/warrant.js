@@ -82,7 +82,6 @@ test('a suspended entry alerts nobody, and an empty reason does not skip its che
   await world.cluster.entry({ names: [{ kind: 'primary', full: 'Brighella Wxopause' }], status: 'suspended' })
   await visit('entries')
   await findField('État').selectOption('suspended')
-  await findButton('Afficher la liste').click()
   await page.getByRole('row', { name: /Wxopause.*inactive/ }).getByRole('link').click()
   await inactive.waitFor()
   await findField('Motif').fill('')

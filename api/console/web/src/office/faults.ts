@@ -44,3 +44,20 @@ export function shared() {
     },
   }
 }
+
+/** Puts the items with the same text together, in the order of their first ones, so that a repeated error stands once. */
+export function groupRepeats<T>(items: T[], describe: (item: T) => string): [string, T[]][] {
+  const groups = new Map<string, T[]>()
+  for (const item of items) {
+    const text = describe(item)
+    if (!groups.has(text)) groups.set(text, [])
+    groups.get(text)?.push(item)
+  }
+  return [...groups]
+}
+
+const listedLines = 20
+
+/** Counts several lines of a file, and gives the numbers of the first ones. */
+export const nameLines = (lines: number[]): string =>
+  t('table.lines', { n: lines.length, lines: lines.slice(0, listedLines).join(', ') + (lines.length > listedLines ? '…' : '') })

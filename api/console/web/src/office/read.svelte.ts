@@ -40,3 +40,6 @@ export class Reading<T> {
     }
   }
 }
+
+/** Reports whether nobody sees the screen, so that it need not be kept up to date. */
+export const isOutOfSight = (): boolean => document.hidden || session.phase !== 'in'

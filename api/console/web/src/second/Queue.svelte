@@ -66,7 +66,10 @@
     <PostChoice />
     {#if chime.on && chime.blocked}<p class="problem" role="status">{t('queue.sound.blocked')}</p>{/if}
     <div aria-live="assertive">{@render rows('call_owner')}{@render rows('release')}</div>
-    {#each groups.slice(2) as group (group)}{@render rows(group)}{/each}
+    {#each groups.slice(2) as group (group)}
+      {#if group === 'decided'}<p><a class="button" href={to('second', 'decided')}>{t('queue.older')}</a></p>{/if}
+      {@render rows(group)}
+    {/each}
   </section>
   {#if id}
     <section class="one">

@@ -1,20 +1,23 @@
 <script lang="ts">
-  import { onMount } from 'svelte'
+  import { onMount, untrack } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
   import { advice } from '../../words.svelte'
   import '../office.css'
   import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
   import Secret from '../parts/Secret.svelte'
   import Shown from '../parts/Shown.svelte'
-  import Table from '../parts/Table.svelte'
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { readOffices } from '../services'
   import StaffSheet from '../staff/StaffSheet.svelte'
+  import ActOnEach from '../table/ActOnEach.svelte'
+  import DataTable from '../table/DataTable.svelte'
   import { day, t } from '../words'
   import Keys from './Keys.svelte'
+  import { findStanding, place, selectPage } from './list'
   import OfficeWarnings from './OfficeWarnings.svelte'
   import Webhooks from './Webhooks.svelte'
   import User from './User.svelte'
@@ -60,7 +63,41 @@
     lifting = user
     editing = null
   }
-  const standing = (u: Schemas['User']) => t(u.disabled ? 'account.disabled' : u.must_change ? 'account.new' : 'account.active')
+  let table = $state<{ refresh: () => Promise<void> }>()
+  $effect(() => {
+    if (users.value) untrack(() => void table?.refresh())
+  })
+  const roles = ['officer', 'supervisor', 'administrator', 'keeper', 'auditor'] as const
+  const standings = ['active', 'new', 'disabled'] as const
+  const columns = $derived([
+    { head: t('account.login'), sort: 'login' },
+    { head: t('account.role'), sort: 'role' },
+    { head: t('account.post'), sort: 'post' },
+    { head: t('entry.status') },
+    { head: t('account.since'), sort: 'created_at' },
+    { head: t('actions') },
+  ])
+  const nameSelectable = (u: Schemas['User']): string | undefined =>
+    u.disabled || u.id === session.me?.id ? undefined : u.login + (u.full_name ? ` (${u.full_name})` : '')
+  let isDisabling = $state(false)
+  /** The working keys that the disabled accounts have made. */
+  let keysLeft: Schemas['APIKey'][] = []
+
+  async function disable({ id }: Schemas['User'], _: string, key: string, signal: AbortSignal): Promise<object> {
+    const written = await answer(api.PATCH('/v1/users/{user}', {
+      params: { path: { user: id }, header: { 'Idempotency-Key': key } },
+      headers: { 'Content-Type': 'application/merge-patch+json' }, body: { disabled: true }, signal,
+    }))
+    keysLeft.push(...(written.keys_left ?? []))
+    return written
+  }
+
+  function endDisabling(): void {
+    isDisabling = false
+    keys?.showLeft(keysLeft)
+    keysLeft = []
+    showImported()
+  }
 </script>
 
 <main id="content" class="wide office">
@@ -72,7 +109,15 @@
   <OfficeWarnings warnings={[...newNames, ...openDoors, ...(offices.value?.warnings ?? [])]} />
   <Shown of={users}>
     {#snippet children(l)}
-      <Table label={t('accounts.title')} heads={[t('account.login'), t('account.role'), t('account.post'), t('entry.status'), t('account.since'), t('actions')]} rows={l.items} key={(u) => u.id} none={t('accounts.none')}>
+      <DataTable bind:this={table} {place} {columns} {nameSelectable} load={async (query) => selectPage(l.items, query)}
+        label={t('accounts.title')} searchLabel={t('accounts.words')} none={t('accounts.none')} usualSort="login">
+        {#snippet filters()}
+          <Input label={t('account.role')} at="/role" bind:value={place.filters.role}
+            options={[['', t('all')], ...roles.map((role) => [role, t(`role.${role}`)] as const)]} />
+          <Input label={t('entry.status')} at="/standing" bind:value={place.filters.standing}
+            options={[['', t('all')], ...standings.map((standing) => [standing, t(`account.${standing}`)] as const)]} />
+        {/snippet}
+        {#snippet actions()}<button type="button" onclick={() => (isDisabling = true)}>{t('accounts.disable')}</button>{/snippet}
         {#snippet row(u)}
           <th scope="row">
             {u.login}
@@ -86,7 +131,7 @@
             {#if u.from_home}<span class="note">{officeWords('staff.from_home')}</span>{/if}
           </td>
           <td>
-            <span class="tag" class:active={!u.disabled} class:withdrawn={u.disabled}>{standing(u)}</span>
+            <span class="tag" class:active={!u.disabled} class:withdrawn={u.disabled}>{t(`account.${findStanding(u)}`)}</span>
             {#if u.service_flagged}<span class="tag suspended">{officeWords('offices.flagged')}</span>{/if}
             {#if u.stopped}<span class="tag suspended">{t('account.stopped')}</span>
             {:else if u.stop_lifted_at}<span class="note">{t('account.lifted', { day: day(u.stop_lifted_at) })}</span>{/if}
@@ -107,13 +152,14 @@
               onclick={() => (editing = u)}>{t('entry.edit')}</button>
           </td>
         {/snippet}
-      </Table>
+      </DataTable>
     {/snippet}
   </Shown>
   <Keys bind:this={keys} changed={() => offices.look()} />
   <Webhooks />
 </main>
 {#if editing}<User user={editing === 'new' ? null : editing} {done} {offerLift} close={() => (editing = null)} />
+{:else if isDisabling}<ActOnEach {place} title={t('accounts.disable')} name={nameSelectable} act={disable} close={endDisabling} />
 {:else if lifting}
   <Ask title={t('account.lift.of', { login: lifting.login })} go={t('account.lift')} {sending} submit={lift} close={() => (lifting = null)}
     reason={t('reason')} hint={t('reason.hint')}><p>{t('account.lift.help')}</p></Ask>

@@ -29,7 +29,8 @@
   let authority = $state('')
   let expires = $state('')
   onMount(() => keys.look())
-  const roles = (['officer', 'supervisor', 'administrator', 'auditor', 'node'] as const).map((r) => [r, t(`role.${r}`)] as const)
+  const roles = (['officer', 'supervisor', 'administrator', 'keeper', 'auditor', 'node'] as const)
+    .map((r) => [r, t(`role.${r}`)] as const)
 
   async function add() {
     const body = {

@@ -33,7 +33,7 @@
   const leavesEdgePost = $derived(!!was?.edge_post && (post.trim() !== was.post || !['officer', 'supervisor'].includes(role)))
   const getsPassword = $derived(renew || leavesEdgePost)
   const password = drawPassword()
-  const roles = (['officer', 'supervisor', 'administrator', 'auditor'] as const).map((r) => [r, t(`role.${r}`)] as const)
+  const roles = (['officer', 'supervisor', 'administrator', 'keeper', 'auditor'] as const).map((r) => [r, t(`role.${r}`)] as const)
 
   const add = (key: string, signal: AbortSignal) => answer(api.POST('/v1/users', {
     params: { header: { 'Idempotency-Key': key } }, signal,

@@ -7,7 +7,7 @@
   let { entry }: { entry: Schemas['EntrySummary'] } = $props()
 </script>
 
-<td>
+<td class="cut" onmouseenter={({ currentTarget: cell }) => (cell.title = cell.innerText)}>
   {#if awaitsActivation(entry)}{t('alerts.inactive')}
   {:else if !entry.alerts}–
   {:else if missesNewPassport(entry.alerts)}<span class="warn">▲&nbsp;{t(`alerts.${entry.alerts}`)}</span>

@@ -5,12 +5,13 @@
   import { session } from '../../session.svelte'
   import { moment, word } from '../../words.svelte'
   import { number, t } from '../words'
+  import { showModal } from '../parts/modal'
   import Replay from './Replay.svelte'
 
   /** One event with all that it says. */
   let { event: e, close }: { event: Schemas['AuditEvent']; close: () => void } = $props()
   let dialog: HTMLDialogElement
-  onMount(() => dialog.showModal())
+  onMount(() => showModal(dialog))
 
   const facts = $derived<[string, string | undefined][]>([
     [t('audit.number'), number(e.seq)], [t('audit.time'), moment(e.time)], [t('audit.who'), e.principal_name ?? e.principal], [t('account.post'), e.post],

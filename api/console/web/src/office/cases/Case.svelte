@@ -9,6 +9,7 @@
   import Input from '../parts/Input.svelte'
   import { who } from '../people.svelte'
   import { Sending } from '../send.svelte'
+  import { showModal } from '../parts/modal'
   import { t } from '../words'
 
   /** One incident or request: what was done, and what comes next. */
@@ -17,7 +18,7 @@
   const sending = new Sending()
   const looking = new Sending()
   let dialog: HTMLDialogElement
-  onMount(() => dialog.showModal())
+  onMount(() => showModal(dialog))
   const incident = $derived(c.kind === 'incident')
   const acts = $derived<Schemas['CaseAct'][]>(incident ? ['note', 'measure', 'notified', 'harmless', 'subjects_told', 'closed'] : ['note', 'answered', 'extended', 'closed'])
   let act = $state('note')

@@ -9,7 +9,7 @@
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import { knowPeople, who } from '../people.svelte'
-  import { Reading } from '../read.svelte'
+  import { isOutOfSight, Reading } from '../read.svelte'
   import StoredPhotos from '../stored/StoredPhotos.svelte'
   import { number, size, t } from '../words'
   import FaceSearch from './FaceSearch.svelte'
@@ -31,7 +31,7 @@
   onMount(() => {
     void knowPeople()
     void cluster.look()
-    const timer = setInterval(() => document.hidden || cluster.busy || void cluster.look(), every)
+    const timer = setInterval(() => isOutOfSight() || cluster.busy || void cluster.look(), every)
     return () => clearInterval(timer)
   })
 

@@ -10,7 +10,7 @@
   import Secret from '../parts/Secret.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
-  import { Reading } from '../read.svelte'
+  import { isOutOfSight, Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
   import { readAddresses } from './invitation'
@@ -45,7 +45,7 @@
   })
   onMount(() => {
     void posts.look()
-    const timer = setInterval(() => document.hidden || posts.busy || void posts.look(), refreshEvery)
+    const timer = setInterval(() => isOutOfSight() || posts.busy || void posts.look(), refreshEvery)
     return () => clearInterval(timer)
   })
 

@@ -1,16 +1,7 @@
-<script lang="ts" module>
-  import type { Schemas } from '../../api'
-
-  type Where = 'name' | 'words' | 'document' | 'case' | 'authority'
-  const nothing = { where: 'name' as Where, words: '', status: '', category: '', due: '', reason: '' }
-  // Kept while the reader looks at an entry and comes back; wiped with all else.
-  const sought = $state({ ...nothing })
-  export const wipeSearch = () => Object.assign(sought, nothing)
-</script>
-
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
-  import { answer, api } from '../../api'
+  import { answer, api, type Schemas } from '../../api'
+  import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
   import { country, date } from '../../words.svelte'
   import Cell from '../alerts/Cell.svelte'
@@ -19,152 +10,149 @@
   import Export from '../export/Export.svelte'
   import Notices from '../export/Notices.svelte'
   import { t as exportWords } from '../export/words'
+  import { horizonDays } from '../lifecycle/horizon'
+  import { isOwn } from '../lifecycle/owner'
   import { t as lifecycle } from '../lifecycle/words'
-  import Fault from '../parts/Fault.svelte'
-  import Form from '../parts/Form.svelte'
+  import { t as many } from '../many/words'
   import Input from '../parts/Input.svelte'
-  import Shown from '../parts/Shown.svelte'
-  import Table from '../parts/Table.svelte'
-  import { to } from '../../route.svelte'
   import { Reading } from '../read.svelte'
-  import { Sending } from '../send.svelte'
+  import DataTable from '../table/DataTable.svelte'
+  import { pageSize, type Query } from '../table/place.svelte'
   import { day, t } from '../words'
+  import { listSelectedIds, loadEntries, place, readFilters } from './list'
   import { Thumbnails } from './thumbnails.svelte'
 
-  /** A link from the counts names the filter with which the list opens. */
+  type Row = Schemas['EntrySummary']
+
+  /** A link from the counts names the filter with which the list opens. Coming back to it keeps the place. */
   let { only }: { only?: 'indistinct' | 'displaced' | 'review' | 'ending' | 'drafts' } = $props()
   untrack(() => {
-    if (only === 'review' || only === 'ending') Object.assign(sought, nothing, { due: only === 'ending' ? '15' : only })
-    else if (only === 'drafts') Object.assign(sought, nothing, { status: 'draft' })
-    else if (only) Object.assign(sought, nothing, { status: 'active', due: only })
+    if (!only || history.state === only) return
+    history.replaceState(only, '')
+    if (only === 'drafts') place.reset({ status: 'draft' })
+    else place.reset({ due: only, status: only === 'review' || only === 'ending' ? '' : 'active' })
   })
 
-  type List = Schemas['EntryList']
-  const sending = new Sending()
-  const more = new Sending()
-  const page = 50
-  let found = $state.raw<List | null>(null)
-
-  const filters = () => ({
-    ...(sought.status && { status: sought.status as Schemas['EntryStatus'] }),
-    ...(sought.category && { category: sought.category as Schemas['Category'] }),
-  })
-  /** Those that their owner has to look at. */
-  function due() {
-    if (sought.due === 'indistinct') return { indistinct: true }
-    if (sought.due === 'displaced') return { displaced: true }
-    return sought.due === 'review' ? { review_within: 1 } : sought.due ? { ending_within: Number(sought.due) } : {}
-  }
-  const list = new Reading<List>((consistency) => answer(api.GET('/v1/entries', { params: { query: { ...filters(), ...due(), consistency, limit: page } } })))
-
-  /** The words as the node's search by text takes them: in one field, as they stand. */
-  function asked(): Pick<Schemas['EntrySearch'], 'q' | 'text'> {
-    const words = sought.words.trim()
-    if (sought.where === 'name') return { q: words }
-    return { text: sought.where === 'words' ? words : `${sought.where}:"${words.replaceAll('"', ' ')}"` }
-  }
-  async function search() {
-    sending.cancel() // its answer would stand below other words
-    if (!sought.words.trim()) {
-      found = null
-      sending.problem = null
-      return list.look()
-    }
-    const body = { ...asked(), ...filters(), purpose: 'investigation' as const, reason: sought.reason.trim(), limit: page }
-    const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/entries/search', { body, signal })))
-    if (got) found = got
-  }
-  async function further(from: List) {
-    const query = { ...filters(), ...due(), limit: page, cursor: from.next! }
-    const got = await more.run(query, (_, signal) => answer(api.GET('/v1/entries', { params: { query }, signal })))
-    if (got && list.value === from) list.value = { ...got, items: [...from.items, ...got.items] } // else another list is shown by now
-  }
-  void search()
-
-  let exporting = $state(false)
+  const mayWrite = session.may('entries.write')
   const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
   if (session.may('cluster.read')) void cluster.look()
-
   const thumbnails = new Thumbnails()
-  $effect(() => void thumbnails.load((found ?? list.value)?.items ?? []))
   onDestroy(() => thumbnails.release())
+  let isExporting = $state(false)
+  let notices = $state<HTMLElement>()
+  const noticeCount = $derived.by(() => {
+    const { exports = [], alerts } = cluster.value ?? {}
+    const doubts = [alerts?.own.with_document || alerts?.own.never, alerts?.displaced, alerts?.floor_over_budget]
+    return exports.length + doubts.filter(Boolean).length
+  })
 
+  async function load(query: Query): Promise<Schemas['EntryList']> {
+    const page = await loadEntries(query)
+    if (query.limit === pageSize) void thumbnails.load(page.items)
+    return page
+  }
+
+  const any = $derived(['', t('all')] as const)
   const statuses = ['draft', 'active', 'suspended', 'withdrawn', 'expired'] as const
   const categories = ['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const
-  const columns = ['entry.names', 'entry.births', 'entry.action', 'entries.sought', 'entry.status', 'entry.review'] as const
-  const heads = $derived([...columns.map((key) => t(key)), alertWords('alerts.column')])
-  const toComplete = $derived((['indistinct', 'displaced'] as const).map((key) => [key, alertWords(`alerts.filter.${key}`)] as const))
-  const soon = 120 * 86_400_000
-  const near = (e: Schemas['EntrySummary']) => e.status === 'active' && Date.parse(e.review_by) - session.now < soon
+  const dueChoices = $derived([
+    any,
+    ['review', t('entries.due.review', { n: horizonDays })],
+    ['ending', t('entries.due.soon', { n: horizonDays })],
+    ['later', t('entries.due.later')],
+    ['indistinct', alertWords('alerts.filter.indistinct')],
+    ['displaced', alertWords('alerts.filter.displaced')],
+  ] as const)
+  const columns = $derived([
+    { head: t('entry.names'), sort: 'name' },
+    { head: t('entries.birth') },
+    { head: t('entries.case'), sort: 'case_reference' },
+    { head: t('entry.action') },
+    { head: t('entry.status') },
+    { head: t('entries.review'), sort: 'review_by' },
+    { head: t('entries.end'), sort: 'expires_at' },
+    { head: alertWords('alerts.column') },
+  ])
+  const nameEntry = (e: Row): string => e.names[0]?.full ?? t('entries.unnamed')
+  const hasEnded = (e: Row): boolean => e.status === 'withdrawn' || e.status === 'expired'
+  const nameSelectable = (e: Row): string | undefined => (isOwn(e.origin, cluster.value) && !hasEnded(e) ? nameEntry(e) : undefined)
 </script>
 
-{#snippet listed(l: List)}
-  <Table label={t('entries.title')} {heads} rows={l.items} key={(e) => e.id} none={t('entries.none')}>
-    {#snippet row(e)}
-      <th scope="row">
-        <div class="person">
-          {#if session.may('photos.read')}
-            {@const url = thumbnails.urls[e.id]}
-            {#if url}<img class="thumbnail" src={url} alt="" />{:else}<span class="thumbnail"></span>{/if}
-          {/if}
-          <div>
-            <a href={to('entries', e.id)}><bdi>{e.names[0]?.full ?? t('entries.unnamed')}</bdi></a>
-            {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
-          </div>
-        </div>
-      </th>
-      <td>{e.births?.[0] ? date(e.births[0].date) : '–'}</td>
-      <td>{t(`action.${e.action}`)}</td>
-      <td>{t(`category.${e.category}`)}<span class="note">{e.origin ? `${country(e.origin.country)}, ${e.origin.authority}` : ''}</span></td>
-      <td><span class="tag {e.status}">{t(`status.${e.status}`)}</span>{#if e.specimen}{' '}<span class="note">{t('card.specimen')}</span>{/if}</td>
-      <td class:warn={near(e)}>{near(e) ? '▲\u00a0' : ''}{day(e.review_by)}</td>
-      <Cell entry={e} />
-    {/snippet}
-  </Table>
+{#snippet deadline(e: Row, at: string)}
+  {@const isDue = !hasEnded(e) && e.status !== 'draft' && Date.parse(at) - session.nodeNow <= horizonDays * 86_400_000}
+  <td class="short" class:warn={isDue}>{isDue ? '▲\u00a0' : ''}{day(at)}</td>
 {/snippet}
 
 <header class="top">
   <h1>{t('entries.title')}</h1>
   <div class="does">
-    {#if session.may('entries.write')}<a class="button" href={to('entries', 'due')}>{lifecycle('due.title')}</a>{/if}
-    {#if session.may('entries.write')}<a class="button" href={to('entries', 'import')}>{t('import.title')}</a>{/if}
-    {#if session.may('entries.export')}
-      <button type="button" aria-expanded={exporting} onclick={() => (exporting = !exporting)}>{exportWords('export.open')}</button>
+    {#if noticeCount}
+      <button type="button" class="quiet" onclick={() => notices?.focus()}>▲ {t('entries.notices', { n: noticeCount })}</button>
     {/if}
-    {#if session.may('entries.write') || (session.may('provisional.write') && !session.me?.stamp.connected)}<a class="button main" href={to('entries', 'new')}>{t('entries.new')}</a>{/if}
+    {#if mayWrite}
+      <a class="button" href={to('entries', 'due')}>{lifecycle('due.title')}</a>
+      <a class="button" href={to('entries', 'import')}>{t('import.title')}</a>
+    {/if}
+    {#if session.may('entries.export')}
+      <button type="button" aria-expanded={isExporting} onclick={() => (isExporting = !isExporting)}>{exportWords('export.open')}</button>
+    {/if}
+    {#if mayWrite || (session.may('provisional.write') && !session.me?.stamp.connected)}
+      <a class="button main" href={to('entries', 'new')}>{t('entries.new')}</a>
+    {/if}
   </div>
 </header>
-
-<Notices notices={cluster.value?.exports} />
-<Summary counts={cluster.value?.alerts} />
-
-<section class="panel">
-  <Form {sending} go={sought.words.trim() ? t('entries.search') : t('entries.list')} submit={search} label={t('entries.search')}>
-    <div class="grid">
-      <Input label={t('entries.where')} at="/where" bind:value={sought.where as string} options={(['name', 'words', 'document', 'case', 'authority'] as const).map((k) => [k, t(`entries.where.${k}`)])} />
-      <Input label={t('entries.words')} at={sought.where === 'name' ? '/q' : '/text'} bind:value={sought.words} maxlength={200} type="search" />
-      <Input label={t('entry.status')} at="/status" bind:value={sought.status} options={[['', t('all')], ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
-      <Input label={t('entry.category')} at="/category" bind:value={sought.category} options={[['', t('all')], ...categories.map((c) => [c, t(`category.${c}`)] as const)]} />
-      {#if !sought.words.trim()}<Input label={t('entries.due')} at="/due" bind:value={sought.due} options={[['', t('all')], ['review', t('entries.due.review')], ['15', t('entries.due.soon')], ['122', t('entries.due.later')], ...toComplete]} />{/if}
-    </div>
-    {#if sought.words.trim()}<Input label={t('reason')} at="/reason" bind:value={sought.reason} maxlength={500} hint={t('reason.hint')} />{/if}
-  </Form>
-</section>
-
-{#if exporting}
-  <Export filters={{ ...filters(), ...(!sought.words.trim() && due()) }} close={() => (exporting = false)} done={() => cluster.look()} />
+{#if isExporting}
+  {@const filters = place.selected.length ? { entries: listSelectedIds() } : readFilters()}
+  <Export {filters} close={() => (isExporting = false)} done={() => cluster.look()} />
 {/if}
-
-{#if found}
-  <p role="status">{t('entries.found', { n: found.items.length })}</p>
-  {@render listed(found)}
-{:else}
-  <Shown of={list}>
-    {#snippet children(l)}
-      {@render listed(l)}
-      {#if l.next}<button type="button" aria-disabled={more.busy} onclick={() => further(l)}>{t('more')}</button>{/if}
-      <Fault of={more.problem} />
-    {/snippet}
-  </Shown>
-{/if}
-<p class="does"><a class="back" href={to('entries', 'provisional')}>{t('provisional.title')}</a> <a class="back" href={to('entries', 'names')}>{t('families.title')}</a></p>
+<DataTable {place} {columns} {load} label={t('entries.title')} searchLabel={t('entries.words')} none={t('entries.none')}
+  usualSort={place.words ? '' : '-updated_at'} nameSelectable={mayWrite ? nameSelectable : undefined}>
+  {#snippet filters()}
+    {#if place.typed.trim()}<Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} />{/if}
+    <Input label={t('entry.status')} at="/status" bind:value={place.filters.status}
+      options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
+    <Input label={t('entry.category')} at="/category" bind:value={place.filters.category}
+      options={[any, ...categories.map((c) => [c, t(`category.${c}`)] as const)]} />
+    <Input label={t('entries.due')} at="/due" bind:value={place.filters.due} options={dueChoices} />
+  {/snippet}
+  {#snippet actions()}
+    <a class="button" href={to('entries', 'many/selected')}>{t('entries.share')}</a>
+    <a class="button" href={to('entries', 'due/selected')}>{t('entries.assess')}</a>
+    <button type="button" onclick={() => (isExporting = true)}>{t('entries.sheet')}</button>
+  {/snippet}
+  {#snippet links()}
+    {#if mayWrite}<a class="back" href={to('entries', 'many')}>{many('many.title')}</a>{/if}
+    <a class="back" href={to('entries', 'provisional')}>{t('provisional.title')}</a>
+    <a class="back" href={to('entries', 'names')}>{t('families.title')}</a>
+  {/snippet}
+  {#snippet row(e)}
+    {@const owner = e.origin && cluster.value && !isOwn(e.origin, cluster.value) && `${country(e.origin.country)}, ${e.origin.authority}`}
+    {@const filing = [owner, e.case_reference].filter(Boolean).join(' · ')}
+    <th scope="row">
+      <div class="person">
+        {#if session.may('photos.read')}
+          {@const url = thumbnails.urls[e.id]}
+          {#if url}<img class="thumbnail" src={url} alt="" />{:else}<span class="thumbnail"></span>{/if}
+        {/if}
+        <div>
+          <a href={to('entries', e.id)}><bdi>{nameEntry(e)}</bdi></a>
+          {#if e.names[1]}<span class="note"><bdi>{e.names[1].full}</bdi>{e.names.length > 2 ? ` +${e.names.length - 2}` : ''}</span>{/if}
+        </div>
+      </div>
+    </th>
+    <td class="short">{e.births?.[0] ? date(e.births[0].date) : '–'}</td>
+    <td class="cut" title={filing}><bdi>{filing}</bdi></td>
+    <td class="cut" title="{t(`action.${e.action}`)} · {t(`category.${e.category}`)}">{t(`action.${e.action}`)}</td>
+    <td class="short">
+      <span class="tag {e.status}">{t(`status.${e.status}`)}</span>
+      {#if e.specimen}<span class="note">{t('card.specimen')}</span>{/if}
+    </td>
+    {@render deadline(e, e.review_by)}
+    {@render deadline(e, e.expires_at)}
+    <Cell entry={e} />
+  {/snippet}
+</DataTable>
+<div tabindex="-1" bind:this={notices}>
+  <Notices notices={cluster.value?.exports} />
+  <Summary counts={cluster.value?.alerts} />
+</div>

@@ -1,9 +1,10 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
-  import { country, moment, word } from '../../words.svelte'
+  import { country, moment } from '../../words.svelte'
   import Condition from '../alerts/Condition.svelte'
   import { awaitsActivation } from '../alerts/counts'
+  import Warning from '../lifecycle/Warning.svelte'
   import Clearances from '../lifecycle/Clearances.svelte'
   import End from '../lifecycle/End.svelte'
   import Merge from '../lifecycle/Merge.svelte'
@@ -109,7 +110,7 @@
             <button type="button" onclick={() => (asking = 'relisted')}>{lifecycle('relist.go')}</button>
             {#if over(e)}<button type="button" onclick={() => (asking = 'withdrawn')}>{lifecycle('correct.go')}</button>{/if}
           {/if}
-          <button type="button" onclick={() => (asking = 'erased')}>{t('entry.erase')}</button>
+          {#if session.may('entries.decide')}<button type="button" onclick={() => (asking = 'erased')}>{t('entry.erase')}</button>{/if}
         </div>
       {/if}
       {#if mine(e) && !over(e) && !awaitsActivation(e)}{@render actions(e)}{/if}
@@ -117,7 +118,7 @@
     {#if awaitsActivation(e)}<p class="problem"><strong>{t('entry.inactive')}</strong></p>{/if}
     {#if foreign(e)}<p class="problem">{t('entry.foreign', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}</p>{/if}
     {#each warnings(e.id).filter(isUnsaid) as one, i (i)}
-      <p class="problem" role="alert"><span aria-hidden="true">▲</span> {word('warning', one.code, one.detail)}</p>
+      <Warning of={one} />
     {/each}
     <PostsToCall entry={id} />
     {#if e.withdrawn_reason || e.end_kind}
@@ -142,6 +143,7 @@
       <section class="panel" aria-labelledby="said">
         <h2 id="said">{t('entry.said')}</h2>
         <dl class="told">{#each told(e).filter((f) => f.lines.length && f.key !== 'entry.status') as f (f.key)}<dt>{f.label}</dt><dd><Lines lines={f.lines} /></dd>{/each}</dl>
+        {#if e.references}<p class="hint">{t('entry.references')} <bdi>{e.references.join(', ')}</bdi></p>{/if}
         {#if e.source}
           <p>
             {t('entry.source', { format: t(`entry.source.${e.source.format}`) })}
@@ -158,7 +160,7 @@
 
     {#if session.may('verdicts.read')}<EntryHits {id} />{/if}
     {#if mine(e)}
-      {#if !over(e)}<AlertOverride entry={e} changed={() => entry.look()} />{/if}
+      {#if !over(e) && session.may('entries.decide')}<AlertOverride entry={e} changed={() => entry.look()} />{/if}
       <History {id} revision={e.revision} />
       <Holders {id} revision={e.revision} />
     {/if}

@@ -7,14 +7,14 @@
   import Import, { wipeUploads } from '../imports/Import.svelte'
   import { entries } from '../imports/entries'
   import ChangeMany from '../many/ChangeMany.svelte'
-  import { t as many } from '../many/words'
   import '../office.css'
   import PostsToCall from '../parts/PostsToCall.svelte'
   import { t } from '../words'
   import Provisional from '../provisional/Provisional.svelte'
   import Edit, { wipeDraft } from './Edit.svelte'
-  import Entries, { wipeSearch } from './Entries.svelte'
+  import Entries from './Entries.svelte'
   import Entry from './Entry.svelte'
+  import { listSelectedIds, place } from './list'
 
   let { id }: { id: string } = $props()
   const [entry = '', what = ''] = $derived(id.split('/'))
@@ -25,7 +25,7 @@
     if (before !== undefined && before !== id) void tick().then(begin)
     before = id
   })
-  for (const wipe of [wipeDraft, wipeSearch, wipeUploads]) session.onwipe.add(wipe)
+  for (const wipe of [wipeDraft, wipeUploads]) session.onwipe.add(wipe)
 </script>
 
 <main id="content" class="wide office">
@@ -33,8 +33,9 @@
   {#if entry === 'new'}<Edit />
   {:else if entry === 'provisional'}<Provisional />
   {:else if entry === 'names'}<Names />
-  {:else if entry === 'due'}{#key what}<ReviewQueue first={what} />{/key}
-  {:else if entry === 'many'}<ChangeMany />
+  {:else if what === 'selected' && !place.selected.length}<Entries />
+  {:else if entry === 'due'}{#key what}<ReviewQueue first={what} selected={what === 'selected' ? place.selected : undefined} />{/key}
+  {:else if entry === 'many'}{#key what}<ChangeMany entries={what === 'selected' ? listSelectedIds() : undefined} />{/key}
   {:else if entry === 'import'}
     <p><a class="back" href={to('entries')}>← {t('entries.title')}</a></p>
     <h1>{t('import.entries')}</h1>
@@ -45,6 +46,5 @@
   {:else if entry}{#key entry}<Entry id={entry} />{/key}
   {:else}
     <Entries />
-    {#if session.may('imports.write')}<p><a class="back" href={to('entries', 'many')}>{many('many.title')}</a></p>{/if}
   {/if}
 </main>

@@ -5,6 +5,7 @@
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
+  import { t as office } from '../words'
   import { t } from './words'
 
   type Request = Schemas['ListExport']
@@ -47,8 +48,9 @@
   }
 </script>
 
-<section class="panel">
+<section class="panel" {@attach (panel) => panel.scrollIntoView({ block: 'nearest' })}>
   <h2>{t('export.title')}</h2>
+  {#if filters.entries}<p><strong>{office('table.selected', { n: filters.entries.length })}</strong></p>{/if}
   <p>{t('export.help')} {t('export.ended')}</p>
   <Form {sending} go={t('export.go')} submit={writeFile} cancel={close} label={t('export.title')}>
     <Input

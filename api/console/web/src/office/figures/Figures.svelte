@@ -10,6 +10,7 @@
   import { Reading } from '../read.svelte'
   import { number, t } from '../words'
   import Calibration from './Calibration.svelte'
+  import Month from './Month.svelte'
   import Outcomes from './Outcomes.svelte'
   import Rules from './Rules.svelte'
 
@@ -42,7 +43,12 @@
     if (s.rounded_to === 1) return number(sum)
     return sum ? `≈\u00a0${number(sum)}` : `0–${counts.length * Math.floor(s.rounded_to / 2)}`
   }
-  const late = (s: Schemas['Statistics']) => s.nodes.filter((n) => !n.complete)
+
+  function listCaveats(s: Schemas['Statistics']): string[] {
+    const late = s.nodes.filter((n) => !n.complete).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`)
+    const precision = s.rounded_to === 1 ? t('figures.exact') : t('figures.rounded', { n: s.rounded_to })
+    return late.length ? [precision, t('figures.late', { nodes: listed(late) })] : [precision]
+  }
 </script>
 
 <main id="content" class="wide office">
@@ -70,12 +76,11 @@
             <td>{formatCount(s, r.possible, r.inconclusive)}</td>
           {/snippet}
         </Table>
-        <p class="hint">
-          {#if s.rounded_to === 1}{t('figures.exact')}{/if}
-          {#if late(s).length}
-            {t('figures.late', { nodes: listed(late(s).map((n) => `${n.name} (${n.counted_until ? moment(n.counted_until) : '–'})`)) })}
-          {/if}
-        </p>
+        {#if period === 'month' && s.rows.length}
+          <Month all={s.rows} caveats={listCaveats(s)} format={(count) => formatCount(s, count)} />
+        {:else}
+          <p class="hint">{listCaveats(s).join(' ')}</p>
+        {/if}
       {/snippet}
     </Shown>
   {/if}

@@ -1,5 +1,6 @@
 <!-- Problems, warnings or skipped lines, in the order of the file. -->
 <script lang="ts">
+  import { groupRepeats, nameLines } from '../faults'
   import Table from '../parts/Table.svelte'
   import { t } from '../words'
   import { explain, type Finding, findRow, nameField } from './findings'
@@ -7,16 +8,18 @@
   let { label, findings }: { label: string; findings: Finding[] } = $props()
   const pageSize = 200
   let limit = $state(pageSize)
-  const rows = $derived([...findings].sort((a, b) => a.line - b.line).slice(0, limit).map((finding, index) => ({ finding, index })))
+  const groups = $derived(groupRepeats([...findings].sort((a, b) => a.line - b.line), (f) => `${nameField(f.field)} ${explain(f)}`))
 </script>
 
 <div class="findings">
-  <Table {label} heads={[t('run.line'), t('import.field'), t('run.why')]} {rows} key={({ index }) => index} none="">
-    {#snippet row({ finding })}
-      <th scope="row">{findRow(finding.line) || '–'}</th>
+  <Table {label} heads={[t('run.line'), t('import.field'), t('run.why')]} rows={groups.slice(0, limit)} key={([text]) => text} none="">
+    {#snippet row([, same])}
+      {@const finding = same[0]!}
+      {@const lines = same.map(({ line }) => findRow(line)).filter(Boolean)}
+      <th scope="row">{lines.length > 1 ? nameLines(lines) : (lines[0] ?? '–')}</th>
       <td><bdi>{nameField(finding.field)}</bdi></td>
       <td>{explain(finding)}</td>
     {/snippet}
   </Table>
-  {#if findings.length > limit}<button type="button" onclick={() => (limit += pageSize)}>{t('more')}</button>{/if}
+  {#if groups.length > limit}<button type="button" onclick={() => (limit += pageSize)}>{t('more')}</button>{/if}
 </div>

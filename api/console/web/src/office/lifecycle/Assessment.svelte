@@ -11,6 +11,7 @@
   import { t as office } from '../words'
   import { type Due, proposeDates } from './due'
   import End from './End.svelte'
+  import { horizonDays } from './horizon'
   import { describePlace } from './stops'
   import { t } from './words'
 
@@ -18,10 +19,11 @@
   type Props = {
     entry: Schemas['Entry']
     due: Due
+    given: string[]
     advance: (outcome: 'kept' | 'ended' | 'skipped', written?: Schemas['EntryWritten']) => void
     reread: () => void
   }
-  let { entry, due, advance, reread }: Props = $props()
+  let { entry, due, given, advance, reread }: Props = $props()
   const sending = new Sending()
   const dates = $state(untrack(() => proposeDates(entry)))
   let assessment = $state('')
@@ -30,6 +32,10 @@
   async function keep() {
     if (dates.review <= entry.review_by.slice(0, 10) && dates.end <= entry.expires_at.slice(0, 10)) {
       sending.problem = t('due.later')
+      return
+    }
+    if (given.includes(assessment.trim())) {
+      sending.problem = t('due.repeated')
       return
     }
     const body = {
@@ -42,22 +48,38 @@
       params: { path: { entry: id }, header: { 'If-Match': `"${revision}"`, 'Idempotency-Key': key } },
       headers: { 'Content-Type': 'application/merge-patch+json' }, body, signal,
     })))
+    if (written) given.push(body.extension_assessment)
     if (written) advance('kept', written)
     else if (sending.problem instanceof Refused && sending.problem.problem.code === 'revision_conflict') reread()
+  }
+
+  /** Puts the cursor into the assessment, from which two keys lead on. A tablet's keyboard would cover the entry, so it stays down. */
+  function takeKeys(panel: HTMLElement): void {
+    const field = panel.querySelector('textarea')!
+    if (matchMedia('(pointer: fine)').matches) field.focus({ preventScroll: true })
+    field.onkeydown = (e) => {
+      const isKeeping = e.key === 'Enter' && !e.shiftKey && !e.isComposing
+      if (!isKeeping && !(e.altKey && e.key === 'ArrowDown')) return
+      e.preventDefault()
+      if (isKeeping) field.form?.requestSubmit()
+      else if (!sending.busy && !e.repeat) advance('skipped')
+    }
   }
 </script>
 
 <div class="halves">
   <section class="panel">
     <h2><a href={to('entries', entry.id)}><bdi>{entry.names[0]?.full ?? office('entries.unnamed')}</bdi></a></h2>
-    <p class="problem"><strong>{t(`due.why.${due.why}`)}</strong> {#if due.arrest}· {describePlace(due.arrest)}{/if}</p>
+    <p class="problem">
+      <strong>{t(`due.why.${due.why}`, { days: horizonDays })}</strong> {#if due.arrest}· {describePlace(due.arrest)}{/if}
+    </p>
     <dl class="told">
       {#each told(entry).filter((field) => field.lines.length) as field (field.key)}
         <dt>{field.label}</dt><dd><Lines lines={field.lines} /></dd>
       {/each}
     </dl>
   </section>
-  <section class="panel">
+  <section class="panel" {@attach takeKeys}>
     <Form {sending} go={t('due.keep')} submit={keep}>
       <Input label={t('due.assessment')} at="/extension_assessment" rows={3} bind:value={assessment} maxlength={500} hint={t('due.hint')} />
       <div class="grid">
@@ -69,6 +91,7 @@
         <button type="button" disabled={sending.busy} onclick={() => advance('skipped')}>{t('due.next')}</button>
       {/snippet}
     </Form>
+    <p class="hint">{t('due.keys')}</p>
   </section>
 </div>
 {#if isEnding}<End {entry} {assessment} done={(written) => advance('ended', written)} close={() => (isEnding = false)} />{/if}

@@ -1,37 +1,36 @@
 import { answer, api, type Schemas } from '../../api'
 import { session } from '../../session.svelte'
-import { isSameOwner } from './owner'
+import { horizonDays } from './horizon'
 import { readStops } from './stops'
 
 /** An entry that its owner must assess, and why. */
 export type Due = { id: string; why: 'arrest' | 'ending' | 'review'; arrest?: Schemas['Stop'] }
 
-const endingDays = 15
 const dayMillis = 86_400_000
 
-async function listEntries(filter: { review_within?: number; ending_within?: number }) {
-  const found: Schemas['EntrySummary'][] = []
-  let cursor: string | undefined
-  do {
-    const page: Schemas['EntryList'] = await answer(api.GET('/v1/entries', { params: { query: { ...filter, cursor, limit: 100 } } }))
-    found.push(...page.items)
-    cursor = page.next
-  } while (cursor)
-  return found.sort((a, b) => Date.parse(a.expires_at) - Date.parse(b.expires_at))
+/** How many due entries are read at a time. Reading them all would count as looking through the list. */
+const batchSize = 50
+
+export function explainDue({ id, expires_at }: Schemas['EntrySummary']): Due {
+  return { id, why: Date.parse(expires_at) - session.nodeNow <= horizonDays * dayMillis ? 'ending' : 'review' }
 }
 
-/** Lists each due entry of the caller's service once: arrests, then those that end soon, then those to review. */
-export async function listDue(): Promise<Due[]> {
-  const [{ origin }, stops, ending, review] = await Promise.all([
-    answer(api.GET('/v1/cluster')), readStops(), listEntries({ ending_within: endingDays }), listEntries({ review_within: 1 }),
-  ])
-  const owner = { ...origin, authority: session.me?.authority || origin.authority }
+/**
+ * Lists the next due entries of the caller's service but those that were seen: arrests, and then the others by their end. `left` also
+ * counts those that are not read yet. No entry ends before its review, so the due reviews include the ends.
+ */
+export async function listDue(seen: string[]): Promise<{ items: Due[]; left: number }> {
   const due = new Map<string, Due>()
-  for (const arrest of stops.items.filter((stop) => stop.task)) due.set(arrest.entry_id, { id: arrest.entry_id, why: 'arrest', arrest })
-  for (const [why, entries] of [['ending', ending], ['review', review]] as const) {
-    for (const { id, origin } of entries) if (!due.has(id) && isSameOwner(origin, owner)) due.set(id, { id, why })
+  for (const arrest of (await readStops()).items.filter((stop) => stop.task && !seen.includes(stop.entry_id))) {
+    due.set(arrest.entry_id, { id: arrest.entry_id, why: 'arrest', arrest })
   }
-  return [...due.values()]
+  for (let offset = 0; ; offset += batchSize) {
+    const query = { review_within: horizonDays, sort: 'expires_at', offset, limit: batchSize }
+    const { items, total = 0 } = await answer(api.GET('/v1/entries', { params: { query } }))
+    for (const entry of items.filter(({ id }) => !due.has(id) && !seen.includes(id))) due.set(entry.id, explainDue(entry))
+    const unread = Math.max(total - offset - batchSize, 0)
+    if (due.size || !unread) return { items: [...due.values()], left: due.size + unread }
+  }
 }
 
 /** Proposes the next review in a year, and an end that leaves a month for it. The review always moves, since that stores the assessment. */

@@ -2,6 +2,7 @@
   import { answer, api, type Schemas } from '../../api'
   import DateField from '../../parts/DateField.svelte'
   import { to } from '../../route.svelte'
+  import { horizonDays } from '../lifecycle/horizon'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
@@ -10,6 +11,8 @@
   import Preview from './Preview.svelte'
   import { t } from './words'
 
+  /** The ids of the selected entries. Without them the form has filters. */
+  let { entries }: { entries?: string[] | undefined } = $props()
   const form = $state({ status: '', category: '', reference: '', due: '', add: '', remove: '', review: '', assessment: '', reason: '' })
   const sending = new Sending()
   let change = $state.raw<SetChange | null>(null)
@@ -32,6 +35,7 @@
     if (!read || unread) return
     previewed = JSON.stringify(typed)
     change = new SetChange({
+      ...(entries && { entries }),
       filter: {
         ...(typed.status && { status: typed.status as Schemas['EntryStatus'] }),
         ...(typed.category && { category: typed.category as Schemas['Category'] }),
@@ -52,13 +56,18 @@
 <section class="panel">
   <p>{t('many.help')}</p>
   <Form {sending} go={t('many.preview')} submit={preview} label={t('many.title')}>
-    <h2>{t('many.which')}</h2>
-    <div class="grid">
-      <Input label={office('entry.status')} at="/filter/status" bind:value={form.status} options={statuses} />
-      <Input label={office('entry.category')} at="/filter/category" bind:value={form.category} options={categories} />
-      <Input label={t('many.case')} at="/filter/case_reference" bind:value={form.reference} maxlength={200} />
-      <Input label={office('entries.due')} at="/filter/review_within" bind:value={form.due} options={[any, ['30', t('many.due')]]} />
-    </div>
+    {#if entries}
+      <p><strong>{t('many.selected', { n: entries.length })}</strong></p>
+    {:else}
+      <h2>{t('many.which')}</h2>
+      <div class="grid">
+        <Input label={office('entry.status')} at="/filter/status" bind:value={form.status} options={statuses} />
+        <Input label={office('entry.category')} at="/filter/category" bind:value={form.category} options={categories} />
+        <Input label={t('many.case')} at="/filter/case_reference" bind:value={form.reference} maxlength={200} />
+        <Input label={office('entries.due')} at="/filter/review_within" bind:value={form.due}
+          options={[any, [String(horizonDays), t('many.due')]]} />
+      </div>
+    {/if}
     <h2>{t('many.what')}</h2>
     <div class="grid">
       <Input label={t('many.add')} at="/add_releasable_to" bind:value={form.add} maxlength={400} hint={t('many.countries')} />

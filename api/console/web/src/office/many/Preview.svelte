@@ -2,7 +2,8 @@
   import type { Schemas } from '../../api'
   import { to } from '../../route.svelte'
   import { country, word } from '../../words.svelte'
-  import { ruled } from '../faults'
+  import { groupRepeats, ruled } from '../faults'
+  import { t as lifecycle } from '../lifecycle/words'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'
   import { day } from '../words'
@@ -10,9 +11,9 @@
   import { t } from './words'
 
   let { change }: { change: SetChange } = $props()
-  const maxRows = 100
+  const listResults = (outcome: string): Schemas['SetChangeResult'][] => change.results.filter((r) => r.outcome === outcome)
   // Rejected entries come first, since they need attention.
-  const rows = $derived(['rejected', 'changed'].flatMap((outcome) => change.results.filter((r) => r.outcome === outcome)).slice(0, maxRows))
+  const rows = $derived([...listResults('rejected'), ...listResults('changed')].filter(({ name }) => name))
   const heads = $derived([t('many.entry'), t('many.before'), t('many.after')])
   const describe = (f: Schemas['SetFields']): string =>
     `${f.releasable_to.map(country).join(', ') || t('many.nobody')}; ${day(f.review_by)}`
@@ -25,13 +26,12 @@
     <p role="status">{t('many.undone', { undone: change.undone.undone, kept: change.undone.kept })}</p>
   {:else if change.phase !== 'previewing'}
     <p role="status">{t(change.phase === 'written' ? 'many.done' : 'many.counts', change.counts)}</p>
-    <Table label={t('many.first', { n: rows.length })} {heads} {rows} key={(r) => r.entry_id} none="">
-      {#snippet row(r)}
-        <th scope="row"><a href={to('entries', r.entry_id)}>…{r.entry_id.slice(-12)}</a></th>
-        <td>{describe(r.before)}</td>
-        <td class:wrong={r.outcome === 'rejected'}>{r.outcome === 'rejected' ? explain(r) : describe(r.after)}</td>
-      {/snippet}
-    </Table>
+    {#each groupRepeats(listResults('rejected'), explain) as [text, same] (text)}
+      <p class="problem">
+        <strong>{same.length} ×</strong> {text}
+        {#if same[0]?.errors?.[0]?.code === 'after_end'}<a href={to('entries', 'due')}>{lifecycle('due.title')}</a>{/if}
+      </p>
+    {/each}
     {#if started}<p>{t('many.batch')} <code>{change.batch}</code></p>{/if}
     <div class="does">
       {#if change.phase !== 'written' && change.counts.changed}
@@ -41,6 +41,16 @@
       {/if}
       {#if started}<button type="button" disabled={change.sending.busy} onclick={() => change.undo()}>{t('many.undo')}</button>{/if}
     </div>
+    <Fault of={change.sending.problem} />
+    {#if rows.length < change.counts.changed + change.counts.rejected}<p>{t('many.first', { n: rows.length })}</p>{/if}
+    <Table label={t('many.first', { n: rows.length })} {heads} {rows} key={(r) => r.entry_id} none="">
+      {#snippet row(r)}
+        <th scope="row"><a href={to('entries', r.entry_id)}><bdi>{r.name}</bdi></a></th>
+        <td>{describe(r.before)}</td>
+        <td class:wrong={r.outcome === 'rejected'}>{r.outcome === 'rejected' ? t('many.rejected') : describe(r.after)}</td>
+      {/snippet}
+    </Table>
+  {:else}
+    <Fault of={change.sending.problem} />
   {/if}
-  <Fault of={change.sending.problem} />
 </section>

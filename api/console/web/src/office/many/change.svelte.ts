@@ -4,6 +4,9 @@ import { Sending } from '../send.svelte'
 
 type Result = Schemas['SetChangeResult']
 
+/** How many entries a preview lists by name. Each counts as an entry that was read. */
+const maxNamed = 200
+
 /** One change to a set of entries: previewed first, then written under a batch name by which it can be undone. */
 export class SetChange {
   readonly batch = `change-${ahead(0)}-${crypto.randomUUID().slice(0, 8)}`
@@ -26,7 +29,8 @@ export class SetChange {
     const params = { path: { batch: this.batch }, query: { dry_run: preview } }
     const results: Result[] = []
     for (let after: string | undefined; ; ) {
-      const body = { ...this.request, ...(after && { after }) }
+      const names = maxNamed - results.filter(({ name }) => name).length
+      const body = { ...this.request, names, ...(after && { after }) }
       const page = await this.sending.run([params, after], (_, signal) =>
         answer(api.POST('/v1/imports/{batch}/changes', { params, body, signal })))
       if (!page) return
@@ -34,7 +38,8 @@ export class SetChange {
       after = page.next
       if (!after) break
     }
-    this.results = results
+    const named = this.results.filter(({ name }) => name)
+    this.results = results.map((r) => ({ ...r, name: r.name ?? named.find(({ entry_id }) => entry_id === r.entry_id)?.name }))
     this.phase = preview ? 'previewed' : 'written'
   }
 

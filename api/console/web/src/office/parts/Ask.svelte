@@ -3,6 +3,7 @@
   import type { Sending } from '../send.svelte'
   import Form from './Form.svelte'
   import Input from './Input.svelte'
+  import { showModal } from './modal'
   import { t } from './words'
 
   type Props = {
@@ -25,7 +26,7 @@
 
   onMount(() => {
     sending.problem = null
-    dialog.showModal()
+    showModal(dialog)
   })
   async function done() {
     if (await submit(why.trim())) dialog?.close()

@@ -4,7 +4,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
   import { country, moment } from '../../words.svelte'
-  import { Reading } from '../read.svelte'
+  import { isOutOfSight, Reading } from '../read.svelte'
   import { t } from './words'
 
   // Names the posts and partners that lack a withdrawal, or that of one entry. Ahead of one, it names the posts that are cut off.
@@ -44,7 +44,7 @@
     }
     const timer = setInterval(() => {
       const isOpen = posts.value?.length || posts.problem
-      if (isOpen && !document.hidden) void posts.look()
+      if (isOpen && !isOutOfSight()) void posts.look()
     }, refreshEvery)
     api.use(lookAfterWrite)
     void posts.look()

@@ -1,12 +1,13 @@
 <script lang="ts">
   import { onMount } from 'svelte'
+  import { showModal } from './modal'
   import { t } from '../words'
 
   type Props = { title: string; help: string; secret: string; close: () => void }
   let { title, help, secret, close }: Props = $props()
   let dialog: HTMLDialogElement
   let copied = $state(false)
-  onMount(() => dialog.showModal())
+  onMount(() => showModal(dialog))
 
   async function copy() {
     await navigator.clipboard.writeText(secret)

@@ -1,6 +1,7 @@
 <!-- Imports a staff sheet: its problems or its plan, and then the one-time passwords. -->
 <script lang="ts">
   import { word } from '../../words.svelte'
+  import { groupRepeats, nameLines } from '../faults'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'
   import { t as common } from '../words'
@@ -38,9 +39,11 @@
     <div class="problem" role="alert">
       {#if !staff.hasBegun}<p>{t('staff.refused')}</p>{/if}
       <ul>
-        {#each staff.problems as { line, column, code, detail }, i (i)}
+        {#each groupRepeats(staff.problems, (p) => `${p.column} ${word('staff.problem', p.code, p.detail)}`) as [key, same] (key)}
+          {@const { line, column, code, detail } = same[0]!}
+          {@const lines = same.length > 1 ? nameLines(same.map((p) => p.line ?? 0)) : t('staff.line', { line: String(line) })}
           <li>
-            {#if line}<strong>{t('staff.line', { line: String(line) })}{column ? `, ${column}` : ''}.</strong>{/if}
+            {#if line}<strong>{lines}{column ? `, ${column}` : ''}.</strong>{/if}
             {word('staff.problem', code, detail)}
           </li>
         {/each}

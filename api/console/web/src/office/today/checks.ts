@@ -6,6 +6,7 @@ import { advice, age, country, moment } from '../../words.svelte'
 import { listServiceFlags } from '../accounts/flags'
 import { describeProblems } from '../cluster/problems'
 import { maxBackupAge, maxListAge } from '../cluster/limits'
+import { horizonDays } from '../lifecycle/horizon'
 import type { Item } from './item'
 import { t } from './words'
 
@@ -72,6 +73,7 @@ export function checkEntries({ deadlines, alerts, home }: Status): Item[] {
   const counts = [
     ['drafts', deadlines?.drafts, 'drafts'],
     ['overdue', deadlines?.review_overdue, reviewQueue || 'review'],
+    ['review', deadlines?.review_due_soon, reviewQueue || 'review'],
     ['ending', deadlines?.ending_soon, reviewQueue || 'ending'],
     ['never', alerts?.own.never, 'indistinct'],
     ['document', alerts?.own.with_document, 'indistinct'],
@@ -79,7 +81,7 @@ export function checkEntries({ deadlines, alerts, home }: Status): Item[] {
   ] as const
   const note = session.may('entries.write') ? undefined : t('today.fix.admin')
   const items = counts.flatMap(([kind, n, filter]): Item[] =>
-    n ? [{ level: 'warn', text: t(`today.entries.${kind}`, { n }), note, href: to('entries', filter) }] : [])
+    n ? [{ level: 'warn', text: t(`today.entries.${kind}`, { n, days: horizonDays }), note, href: to('entries', filter) }] : [])
   if (!deadlines || !alerts) return [...items, { level: 'unknown', text: t('today.entries.uncounted') }]
   const at = moment(Math.min(Date.parse(deadlines.counted_at), Date.parse(alerts.counted_at)))
   return items.length ? items : [{ level: 'good', text: t('today.entries.good'), note: t('today.entries.counted', { at }) }]

@@ -196,6 +196,8 @@ const en: Words = {
   'custody.whose': 'Who gave the order',
   'custody.whose.missing': 'Say who gave the order.',
   'card.caveats': 'Caution',
+  'record.role.keeper': 'List keeper',
+  'queue.older': 'Find an older ticket or case',
 }
 
 export default en

@@ -193,6 +193,8 @@ const fr = {
   'custody.whose': 'Qui a donné l’ordre',
   'custody.whose.missing': 'Indiquez qui a donné l’ordre.',
   'card.caveats': 'Attention',
+  'record.role.keeper': 'Gestionnaire de liste',
+  'queue.older': 'Retrouver un ancien ticket ou dossier',
 }
 
 export default fr

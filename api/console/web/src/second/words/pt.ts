@@ -196,6 +196,8 @@ const pt: Words = {
   'custody.whose': 'Quem deu a ordem',
   'custody.whose.missing': 'Indique quem deu a ordem.',
   'card.caveats': 'Atenção',
+  'record.role.keeper': 'Gestor de lista',
+  'queue.older': 'Procurar uma senha ou um processo antigo',
 }
 
 export default pt

@@ -52,7 +52,7 @@ export default {
   'cleared.asked': 'The partner revokes it when the list arrives',
   'due.title': 'Review entries',
   'due.why.arrest': 'Person arrested',
-  'due.why.ending': 'Ends within 15 days',
+  'due.why.ending': 'Ends within {days} days',
   'due.why.review': 'Due for review',
   'due.assessment': 'Your assessment of this case',
   'due.hint': 'To keep the entry, say why it is still needed.',
@@ -69,4 +69,10 @@ export default {
   'end.waiting': 'Nobody is released while another alert keeps them.',
   'stops.hidden': 'Travellers who wait or are held for other services: {n}.',
   'stops.nobody': 'Nobody is known to wait or to be held.',
+  'due.keys': 'Enter keeps the entry. Alt+↓ leaves it for later.',
+  'due.repeated': 'This assessment was given for another person. Write one for this case.',
+  'due.sheet': 'Review in a sheet',
+  'due.sheet.help':
+    'For each person to keep, change review_by and expires_at, and write the assessment in extension_assessment. Then import the ' +
+    'sheet.',
 }

@@ -54,8 +54,8 @@ export default {
   'cleared.asked': 'Le partenaire la révoquera en recevant la liste',
   'due.title': 'Revue des fiches',
   'due.why.arrest': 'Personne arrêtée',
-  'due.why.ending': 'Expire sous 15 jours',
-  'due.why.review': 'À revoir maintenant',
+  'due.why.ending': 'Expire sous {days} jours',
+  'due.why.review': 'À revoir',
   'due.assessment': 'Votre appréciation de ce cas',
   'due.hint': 'Pour garder la fiche, dites pourquoi elle reste nécessaire.',
   'due.review': 'Prochaine revue',
@@ -71,4 +71,10 @@ export default {
   'end.waiting': 'Personne n’est relâché tant qu’un autre signalement le retient.',
   'stops.hidden': 'Voyageurs en attente ou retenus pour d’autres services : {n}.',
   'stops.nobody': 'Aucune personne en attente ou retenue n’est connue.',
+  'due.keys': 'Entrée conserve la fiche. Alt+↓ la laisse pour plus tard.',
+  'due.repeated': 'Cette appréciation a servi pour une autre personne. Écrivez-en une pour ce dossier.',
+  'due.sheet': 'Revoir dans un tableau',
+  'due.sheet.help':
+    'Pour chaque personne à conserver, changez review_by et expires_at, et écrivez l’appréciation dans extension_assessment. Importez ' +
+    'ensuite le tableau.',
 }

@@ -52,8 +52,8 @@ export default {
   'cleared.asked': 'O parceiro revoga-a quando receber a lista',
   'due.title': 'Revisão dos registos',
   'due.why.arrest': 'Pessoa detida',
-  'due.why.ending': 'Expira em 15 dias',
-  'due.why.review': 'A rever agora',
+  'due.why.ending': 'Expira em {days} dias',
+  'due.why.review': 'A rever',
   'due.assessment': 'A sua avaliação deste caso',
   'due.hint': 'Para manter o registo, diga porque continua a ser necessário.',
   'due.review': 'Próxima revisão',
@@ -69,4 +69,9 @@ export default {
   'end.waiting': 'Ninguém é libertado enquanto outra indicação o retiver.',
   'stops.hidden': 'Viajantes à espera ou retidos para outros serviços: {n}.',
   'stops.nobody': 'Não se sabe de ninguém à espera ou retido.',
+  'due.keys': 'Enter mantém o registo. Alt+↓ deixa-o para depois.',
+  'due.repeated': 'Esta avaliação serviu para outra pessoa. Escreva uma para este caso.',
+  'due.sheet': 'Rever numa folha',
+  'due.sheet.help':
+    'Para cada pessoa a manter, altere review_by e expires_at, e escreva a avaliação em extension_assessment. Depois importe a folha.',
 }

@@ -24,4 +24,6 @@ export default {
   'many.batch': 'Batch name, to undo it later:',
   'many.undo': 'Undo this change',
   'many.undone': 'Restored: {undone}. Changed since, and left alone: {kept}.',
+  'many.selected': '{n, plural, one {The selected entry} other {The # selected entries}}',
+  'many.rejected': 'Rejected',
 }

@@ -24,4 +24,6 @@ export default {
   'many.batch': 'Nom du lot, pour l’annuler plus tard :',
   'many.undo': 'Annuler cette modification',
   'many.undone': 'Rétablies : {undone}. Modifiées depuis, donc laissées : {kept}.',
+  'many.selected': '{n, plural, one {La fiche sélectionnée} other {Les # fiches sélectionnées}}',
+  'many.rejected': 'Refusée',
 }

@@ -24,4 +24,6 @@ export default {
   'many.batch': 'Nome do lote, para o anular mais tarde:',
   'many.undo': 'Anular esta alteração',
   'many.undone': 'Repostas: {undone}. Alteradas entretanto e mantidas: {kept}.',
+  'many.selected': '{n, plural, one {A ficha selecionada} other {As # fichas selecionadas}}',
+  'many.rejected': 'Recusada',
 }

@@ -122,7 +122,7 @@ const en: Words = {
   'role.administrator.can': 'Creates and edits entries, and manages accounts and nodes.',
   'role.auditor': 'Auditor',
   'role.auditor.can': 'Reads the log, finds who looked at an entry, and can replay a search. Opens no entry.',
-  'role.partner': 'Partner',
+  'role.partner': 'Partner (no rights)',
   'role.node': 'Monitoring system',
 
   'keys.title': 'API keys',

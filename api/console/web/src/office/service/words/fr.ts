@@ -121,7 +121,7 @@ const fr = {
   'role.administrator.can': 'Écrit les fiches, gère comptes et serveurs.',
   'role.auditor': 'Auditeur',
   'role.auditor.can': 'Lit le journal, y cherche qui a consulté une fiche, et peut refaire une recherche. N’ouvre aucune fiche.',
-  'role.partner': 'Partenaire',
+  'role.partner': 'Partenaire (aucun droit)',
   'role.node': 'Machine de surveillance',
 
   'keys.title': 'Clés de machines',

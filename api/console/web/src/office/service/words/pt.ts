@@ -122,7 +122,7 @@ const pt: Words = {
   'role.administrator.can': 'Cria e edita fichas e gere as contas e os nós.',
   'role.auditor': 'Auditor',
   'role.auditor.can': 'Lê o registo, procura quem consultou uma ficha e pode repetir uma pesquisa. Não abre nenhuma ficha.',
-  'role.partner': 'Parceiro',
+  'role.partner': 'Parceiro (sem direitos)',
   'role.node': 'Sistema de monitorização',
 
   'keys.title': 'Chaves de API',

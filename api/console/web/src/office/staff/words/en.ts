@@ -35,7 +35,7 @@ export default {
   'staff.problem.remark': 'A remark says that the person has left. Write active or disabled under Status.',
   'staff.problem.login': 'Write 2 to 64 letters, digits, dots or hyphens, without spaces.',
   'staff.problem.name': 'The name is damaged, too long or has brackets. Type it again.',
-  'staff.problem.role': 'Write officer, supervisor, administrator, auditor or partner.',
+  'staff.problem.role': 'Write officer, supervisor, administrator, list keeper or auditor.',
   'staff.problem.status': 'The status is not clear. Write active, disabled or nothing.',
   'staff.problem.yes_or_no': 'Write yes, no or nothing.',
   'staff.problem.duplicate': 'Another row has the same login. Keep one row a person.',

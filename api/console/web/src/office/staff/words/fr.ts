@@ -35,7 +35,7 @@ export default {
   'staff.problem.remark': 'Une remarque indique un départ. Écrivez actif ou désactivé sous Statut.',
   'staff.problem.login': 'Écrivez 2 à 64 lettres, chiffres, points ou tirets, sans espace.',
   'staff.problem.name': 'Le nom est abîmé, trop long ou contient des parenthèses. Retapez-le.',
-  'staff.problem.role': 'Écrivez agent, superviseur, administrateur, auditeur ou partenaire.',
+  'staff.problem.role': 'Écrivez agent, superviseur, administrateur, gestionnaire de liste ou auditeur.',
   'staff.problem.status': 'Le statut n’est pas clair. Écrivez actif, désactivé ou rien.',
   'staff.problem.yes_or_no': 'Écrivez oui, non ou rien.',
   'staff.problem.duplicate': 'Une autre ligne a le même identifiant. Gardez une ligne par personne.',

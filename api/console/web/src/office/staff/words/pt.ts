@@ -35,7 +35,7 @@ export default {
   'staff.problem.remark': 'Uma observação indica uma saída. Escreva ativo ou desativado em Estado.',
   'staff.problem.login': 'Escreva 2 a 64 letras, algarismos, pontos ou hífenes, sem espaços.',
   'staff.problem.name': 'O nome está danificado, é demasiado longo ou tem parênteses. Escreva-o de novo.',
-  'staff.problem.role': 'Escreva agente, supervisor, administrador, auditor ou parceiro.',
+  'staff.problem.role': 'Escreva agente, supervisor, administrador, gestor de lista ou auditor.',
   'staff.problem.status': 'O estado não é claro. Escreva ativo, desativado ou nada.',
   'staff.problem.yes_or_no': 'Escreva sim, não ou nada.',
   'staff.problem.duplicate': 'Outra linha tem o mesmo identificador. Mantenha uma linha por pessoa.',

@@ -67,7 +67,7 @@ export default {
   'today.entries.counted': 'Counted {at}',
   'today.entries.uncounted': 'The node has not finished counting.',
   'today.entries.overdue': '{n, plural, one {# review} other {# reviews}} overdue',
-  'today.entries.ending': '{n, plural, one {# entry ends} other {# entries end}} within 15 days',
+  'today.entries.ending': '{n, plural, one {# entry ends} other {# entries end}} within {days} days',
   'today.entries.never': '{n, plural, one {# entry} other {# entries}} cannot raise a lead',
   'today.entries.document': '{n, plural, one {# entry raises} other {# entries raise}} a lead only with a known document',
   'today.entries.displaced': '{n, plural, one {# entry raises} other {# entries raise}} fewer leads because of other lists',
@@ -94,4 +94,5 @@ export default {
   'today.arrests.free': 'Closed as executed, but the person was released.',
   'today.arrests.escaped': 'Closed as executed, but the person has escaped.',
   'today.specimens': 'Specimens, counted apart: {n}',
+  'today.entries.review': '{n, plural, one {# entry} other {# entries}} to review within {days} days',
 }

@@ -69,7 +69,7 @@ export default {
   'today.entries.counted': 'Comptage du {at}',
   'today.entries.uncounted': 'Le serveur n’a pas fini de compter.',
   'today.entries.overdue': '{n, plural, one {# fiche} other {# fiches}} à revoir maintenant',
-  'today.entries.ending': '{n, plural, one {# fiche expire} other {# fiches expirent}} sous 15 jours',
+  'today.entries.ending': '{n, plural, one {# fiche expire} other {# fiches expirent}} sous {days} jours',
   'today.entries.never': '{n, plural, one {# fiche ne peut} other {# fiches ne peuvent}} pas donner de piste',
   'today.entries.document': '{n, plural, one {# fiche ne donne} other {# fiches ne donnent}} de piste qu’avec un document connu',
   'today.entries.displaced': '{n, plural, one {# fiche donne} other {# fiches donnent}} moins de pistes à cause d’autres listes',
@@ -96,4 +96,5 @@ export default {
   'today.arrests.free': 'Fiche close comme exécutée, mais la personne a été relâchée.',
   'today.arrests.escaped': 'Fiche close comme exécutée, mais la personne s’est évadée.',
   'today.specimens': 'Spécimens, comptés à part : {n}',
+  'today.entries.review': '{n, plural, one {# fiche} other {# fiches}} à revoir sous {days} jours',
 }

@@ -67,7 +67,7 @@ export default {
   'today.entries.counted': 'Contagem de {at}',
   'today.entries.uncounted': 'O nó ainda não acabou de contar.',
   'today.entries.overdue': '{n, plural, one {# revisão} other {# revisões}} em atraso',
-  'today.entries.ending': '{n, plural, one {# ficha expira} other {# fichas expiram}} dentro de 15 dias',
+  'today.entries.ending': '{n, plural, one {# ficha expira} other {# fichas expiram}} dentro de {days} dias',
   'today.entries.never': '{n, plural, one {# ficha não pode} other {# fichas não podem}} dar pista',
   'today.entries.document': '{n, plural, one {# ficha só dá pista} other {# fichas só dão pista}} com um documento conhecido',
   'today.entries.displaced': '{n, plural, one {# ficha dá} other {# fichas dão}} menos pistas por causa de outras listas',
@@ -94,4 +94,5 @@ export default {
   'today.arrests.free': 'Encerrado como executado, mas a pessoa foi libertada.',
   'today.arrests.escaped': 'Encerrado como executado, mas a pessoa evadiu-se.',
   'today.specimens': 'Espécimes, contados à parte: {n}',
+  'today.entries.review': '{n, plural, one {# ficha} other {# fichas}} a rever dentro de {days} dias',
 }

@@ -1,0 +1,16 @@
+<!-- A warning about a written entry, with the way to the entry under which its person is still listed. -->
+<script lang="ts">
+  import type { Schemas } from '../../api'
+  import { to } from '../../route.svelte'
+  import { word } from '../../words.svelte'
+  import { t } from '../words'
+
+  let { of }: { of: Schemas['Warning'] } = $props()
+  const { code, detail } = $derived(of)
+  const successor = $derived(code === 'still_listed' && /[A-Z]{3}-[0-9a-f-]{36}/.exec(detail)?.[0])
+</script>
+
+<p class="problem" role="alert">
+  <span aria-hidden="true">▲</span> {word('warning', code, detail)}
+  {#if successor}<a class="back" href={to('entries', successor)}>{t('entry.successor')}</a>{/if}
+</p>

@@ -1,0 +1,162 @@
+<!-- The office's table: one search box, filters, the total, sorting, pages, and a selection with its actions. -->
+<script lang="ts" generics="Row extends { id: string }, Filters extends Record<string, string>">
+  import { onMount, type Snippet, tick } from 'svelte'
+  import { share } from '../faults'
+  import Fault from '../parts/Fault.svelte'
+  import Input from '../parts/Input.svelte'
+  import Shown from '../parts/Shown.svelte'
+  import { Reading } from '../read.svelte'
+  import { number, t } from '../words'
+  import Pager from './Pager.svelte'
+  import { type Column, maxSelected, type Page, pageSize, type Place, type Query } from './place.svelte'
+
+  type Props = {
+    place: Place<Row, Filters>
+    label: string
+    searchLabel: string
+    none: string
+    columns: Column[]
+    /** The order until the reader chooses one. */
+    usualSort: string
+    load: (query: Query) => Promise<Page<Row>>
+    row: Snippet<[Row]>
+    filters: Snippet
+    /** Names a row that can be selected, and gives nothing for another. Without it the table has no selection. */
+    nameSelectable?: ((row: Row) => string | undefined) | undefined
+    actions?: Snippet
+    /** Stands in the place of the actions while nothing is selected. */
+    links?: Snippet
+  }
+  let { place, label, searchLabel, none, columns, usualSort, load, row, filters, nameSelectable, actions, links }: Props = $props()
+
+  const sort = $derived(place.sort || usualSort)
+  const page = new Reading(async (consistency) => {
+    const { words, offset } = place
+    return { ...(await load({ words, sort, offset, limit: pageSize, consistency })), offset }
+  })
+  const everything = new Reading((consistency) => load({ words: place.words, sort, offset: 0, limit: maxSelected, consistency }))
+  const total = $derived(page.value?.total ?? 0)
+  const listSelectable = (rows: Row[] = []): Row[] => rows.filter((one) => nameSelectable?.(one))
+  const selectable = $derived(listSelectable(page.value?.items))
+  const isPageSelected = $derived(selectable.length > 0 && selectable.every((one) => place.isSelected(one)))
+  const id = $props.id()
+  share({ id, problem: () => page.problem })
+  let section = $state<HTMLElement>()
+
+  /** Reads the page again, or the last one if the list has shrunk below it. */
+  export async function refresh(): Promise<void> {
+    await page.look()
+    if (page.problem) page.value = null // The rows before would pass for the answer.
+    else if (!page.busy && place.offset > 0 && place.offset >= total) await turn(Math.max(Math.ceil(total / pageSize) - 1, 0) * pageSize)
+  }
+
+  function turn(offset: number): Promise<void> {
+    place.offset = offset
+    return refresh()
+  }
+
+  function search(e?: Event): void {
+    e?.preventDefault()
+    place.words = place.typed.trim()
+    void turn(0)
+  }
+
+  function sortBy(column: string): void {
+    place.sort = sort === column ? `-${column}` : column
+    void turn(0)
+  }
+
+  async function selectAll(): Promise<void> {
+    await everything.look()
+    if (!everything.problem) place.select(listSelectable(everything.value?.items), true)
+  }
+
+  async function turnFromBelow(offset: number): Promise<void> {
+    await turn(offset)
+    section?.querySelector<HTMLElement>('.scroll')?.focus({ preventScroll: true })
+    scrollTo({ top: 0 })
+  }
+
+  const findDirection = (column?: string) => (sort === column ? 'ascending' : sort === `-${column}` ? 'descending' : undefined)
+
+  onMount(async () => {
+    await refresh()
+    await tick()
+    section?.querySelector<HTMLElement>(`[data-row="${place.opened}"] a`)?.focus()
+    place.opened = ''
+  })
+</script>
+
+<section class="data" bind:this={section} aria-busy={page.busy}>
+  <form class="filters" role="search" aria-label={label} onsubmit={search}
+    onchange={(e) => e.target instanceof HTMLSelectElement && search()}>
+    <Input label={searchLabel} at="/words" type="search" maxlength={200} bind:value={place.typed}
+      oninput={(e) => !e.currentTarget.value && place.words && search()} />
+    {@render filters()}
+    <button>{t('table.search')}</button>
+  </form>
+  <div class="tools">
+    {#if place.selected.length}
+      <strong role="status">{t('table.selected', { n: number(place.selected.length) })}</strong>
+      {#if place.selected.length > maxSelected}{t('table.most', { n: maxSelected })}{:else}{@render actions?.()}{/if}
+      {#if isPageSelected && total > Math.max(place.selected.length, pageSize) && total <= maxSelected}
+        <button type="button" class="quiet" onclick={selectAll}>{t('table.select.all', { n: total })}</button>
+      {/if}
+      <button type="button" class="quiet" onclick={() => (place.selected = [])}>{t('table.clear')}</button>
+    {:else}{@render links?.()}{/if}
+    <span class="range" role="status">
+      {#if page.value?.items.length}
+        {@const { offset, items } = page.value}
+        {t('table.range', { from: number(offset + 1), to: number(offset + items.length), total: number(total) })}
+      {/if}
+    </span>
+    <Pager offset={place.offset} {total} {turn} />
+  </div>
+  <Fault of={everything.problem} />
+  <Shown of={page}>
+    {#snippet children({ items, incomplete })}
+      {#if incomplete}<p class="problem">▲ {t('table.incomplete')}</p>{/if}
+      {#if items.length}
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+        <div class="scroll" role="region" aria-label={label} tabindex="0">
+          <table>
+            <thead>
+              <tr>
+                {#if nameSelectable}
+                  <td class="pick">
+                    <input type="checkbox" aria-label={t('table.select.page')} checked={isPageSelected} disabled={!selectable.length}
+                      onchange={(e) => place.select(selectable, e.currentTarget.checked)} />
+                  </td>
+                {/if}
+                {#each columns as { head, sort: column } (head)}
+                  <th scope="col" aria-sort={column ? findDirection(column) : undefined}>
+                    {#if column}<button type="button" onclick={() => sortBy(column)}>{head}</button>{:else}{head}{/if}
+                  </th>
+                {/each}
+              </tr>
+            </thead>
+            <tbody>
+              {#each items as one (one.id)}
+                <tr data-row={one.id} class:selected={place.isSelected(one)} onfocusin={() => (place.opened = one.id)}>
+                  {#if nameSelectable}
+                    {@const name = nameSelectable(one)}
+                    <td class="pick">
+                      {#if name}
+                        <input type="checkbox" aria-label={t('table.select', { name })} checked={place.isSelected(one)}
+                          onchange={(e) => place.select([one], e.currentTarget.checked)} />
+                      {/if}
+                    </td>
+                  {/if}
+                  {@render row(one)}
+                </tr>
+              {/each}
+            </tbody>
+          </table>
+        </div>
+        <div class="below"><Pager offset={place.offset} {total} turn={turnFromBelow} /></div>
+      {:else}
+        <p role="status">{none}</p>
+      {/if}
+    {/snippet}
+  </Shown>
+</section>

@@ -1,0 +1,12 @@
+<script lang="ts">
+  import { t } from '../words'
+  import { pageSize } from './place.svelte'
+
+  let { offset, total, turn }: { offset: number; total: number; turn: (offset: number) => void } = $props()
+</script>
+
+{#if total > pageSize}
+  <button type="button" class="quiet" aria-label={t('table.previous')} disabled={!offset} onclick={() => turn(offset - pageSize)}>←</button>
+  <button type="button" class="quiet" aria-label={t('table.next')} disabled={offset + pageSize >= total}
+    onclick={() => turn(offset + pageSize)}>→</button>
+{/if}
