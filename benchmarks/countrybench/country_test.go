@@ -52,11 +52,7 @@ func startCountry(b *testing.B) *country {
 	// All machines share this one's cores, so the voters get the timeouts of a regional link.
 	settings := map[string]string{"link.profile": "regional"}
 	c := &country{b: b, home: startCluster(b, clustertest.Options{Nodes: 3, Partners: true, Set: settings})}
-	c.names = gen.Names(1, *entryCount)
-	for at := 0; at < *entryCount; at += harness.ImportLines {
-		body := harness.EncodeImport(at, *entryCount, func(i int) map[string]any { return harness.MakeEntry(c.names[i], nil, "") })
-		must(b, c.importLines("/v1/imports/country/entries", body))
-	}
+	c.importEntries(*entryCount)
 	must(b, c.importDocuments(0, *documentCount))
 	b.ReportMetric(0, "ns/op")
 	return c
@@ -115,5 +111,13 @@ func reportAtMost(b *testing.B, value, goal float64, unit string) {
 	b.ReportMetric(value, unit)
 	if value > goal {
 		b.Errorf("%s misses its goal", unit)
+	}
+}
+
+func (c *country) importEntries(count int) {
+	c.names = gen.Names(1, count)
+	for at := 0; at < count; at += harness.ImportLines {
+		body := harness.EncodeImport(at, count, func(i int) map[string]any { return harness.MakeEntry(c.names[i], nil, "") })
+		must(c.b, c.importLines("/v1/imports/country/entries", body))
 	}
 }
