@@ -195,15 +195,15 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} entries of this country end within 15 days: withdraw or extend them."
-          resume: "{{ $value }} fiches de ce pays prennent fin sous 15 jours : les retirer ou les prolonger."
+          summary: "{{ $value }} entries of this country end within 30 days: withdraw or extend them."
+          resume: "{{ $value }} fiches de ce pays prennent fin sous 30 jours : les retirer ou les prolonger."
       - alert: VigieReviewsDue
         expr: max by (job) (vigie_entries_review_due_soon) > 0
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} entries of this country are to be reviewed within 15 days."
-          resume: "{{ $value }} fiches de ce pays sont à réexaminer sous 15 jours."
+          summary: "{{ $value }} entries of this country are to be reviewed within 30 days."
+          resume: "{{ $value }} fiches de ce pays sont à réexaminer sous 30 jours."
       - alert: VigieReviewsOverdue
         expr: max by (job) (vigie_entries_review_overdue) > 0
         for: 24h
