@@ -71,9 +71,11 @@ func hasYearAndOrigin(p listedPerson) bool  { return hasYear(p) && (p.hasParents
 func hasParentsNoDay(p listedPerson) bool   { return p.hasParents && p.listedBirth.Day == 0 }
 func hasOnlyParents(p listedPerson) bool    { return p.hasParents && p.listedBirth.IsZero() }
 func hasDayAndParents(p listedPerson) bool  { return p.hasParents && p.listedBirth.Day != 0 }
-func canBeWife(p listedPerson) bool         { return hasDayAndParents(p) && p.isWoman && !p.isRenamed() }
+func canBeWife(p listedPerson) bool         { return hasDayAndParents(p) && p.isWoman() && !p.isRenamed() }
 
-func canHaveBrother(p listedPerson) bool  { return hasDayAndParents(p) && !p.isWoman && !p.isRenamed() }
+func canHaveBrother(p listedPerson) bool {
+	return hasDayAndParents(p) && !p.isWoman() && !p.isRenamed()
+}
 func hasTwin(p listedPerson) bool         { return p.twin != "" }
 func hasInventedName(p listedPerson) bool { return p.isInvented }
 

@@ -28,7 +28,7 @@ func (s *stream) renameSome(p listedPerson) listedPerson {
 		listed := s.r.IntN(2)
 		p.name = p.name.ReplaceGiven(pair[listed])
 		p.twin = pair[1-listed]
-		p.isWoman = false
+		p.sex = watchlist.SexUnknown
 	case x < 2*renamedShare:
 		p.name = fitnames.InventName(s.r)
 		p.father = s.drawFather(p.name, false)

@@ -125,7 +125,7 @@ func writePAXLST(travellers []papers) []byte {
 	segments := segmentsPerTraveller*len(travellers) + otherSegments
 	for _, p := range travellers {
 		out = fmt.Appendf(out, "NAD+FL+++%s'", escape.Replace(p.written))
-		if p.isWoman {
+		if p.isWoman() {
 			out = append(out, "ATT+2++F'"...)
 			segments++
 		}

@@ -28,7 +28,7 @@ func TestManifestHoldsThePapers(t *testing.T) {
 		for field, isSame := range map[string]bool{
 			"name":        strings.EqualFold(got.Names[0].Full, want.written),
 			"birth":       got.Birth.From == want.birth,
-			"sex":         (got.Sex == watchlist.SexFemale) == want.isWoman,
+			"sex":         (got.Sex == watchlist.SexFemale) == want.isWoman(),
 			"nationality": got.Nationality == want.nationality,
 			"passport":    got.Documents[0].Number == want.passport,
 		} {

@@ -182,8 +182,8 @@ func (n *node) entryOf(p listedPerson) object {
 	if !p.listedBirth.IsZero() {
 		e["births"] = []object{birthOf(p.listedBirth, p.place, p.hasPlace)}
 	}
-	if p.isWoman {
-		e["sex"] = watchlist.SexFemale
+	if p.sex != "" {
+		e["sex"] = p.sex
 	}
 	if p.hasParents {
 		e["parents"] = object{"father": p.father, "mother": p.mother.Recorded()}
@@ -225,8 +225,8 @@ func (n *node) search(ctx context.Context, key string, p papers) (l lead, err er
 		"names": []object{{"full": p.written}}, "birth": birthOf(p.birth, p.place, p.tellsPlace),
 		"nationality": p.nationality, "documents": p.documents(),
 	}
-	if p.isWoman {
-		probe["sex"] = watchlist.SexFemale
+	if p.sex != "" {
+		probe["sex"] = p.sex
 	}
 	if len(p.cannotAnswer) > 0 {
 		probe["cannot_answer"] = p.cannotAnswer

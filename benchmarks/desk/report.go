@@ -123,6 +123,7 @@ func (r *Report) persons(count int) int { return count / max(1, r.Splits) }
 func (r *Report) Goals() []benchmarks.Goal {
 	usual := func(row Row) bool { return row.isUsual() }
 	minority := func(row Row) bool { return row.Names == namesMinority }
+	youngMen := func(row Row) bool { return row.Names == namesYoungMen }
 	all := func(Row) bool { return true }
 	each := func(pick func(Row) Count) func(Row) (Count, int) {
 		return func(row Row) (Count, int) { return pick(row), pick(row).Of }
@@ -157,6 +158,7 @@ func (r *Report) Goals() []benchmarks.Goal {
 		r.judge(atMost("hidden by their own face and parents", 0), all, each(func(row Row) Count { return row.Hidden })),
 		r.judge(atMost("a minority's innocents referred", 0.03), minority, innocent),
 		r.judge(atLeast("found, a minority's dated entries", 0.97), minority, dated),
+		r.judge(atMost("innocent young men referred", 0.015), youngMen, innocent),
 		slower("p50", r.Speed.Now.P50, r.Speed.Release.P50),
 		slower("p99", r.Speed.Now.P99, r.Speed.Release.P99),
 		slower("an officer's mean", r.Speed.OfficerNow, r.Speed.OfficerRelease),

@@ -47,24 +47,29 @@ const (
 	namesUnfitted     = "unfitted"
 	namesConcentrated = "concentrated"
 	namesMinority     = "minority"
+	// namesYoungMen are the officials' names, where the listed and the travellers are all men of 18 to 40.
+	namesYoungMen = "young-men"
 )
 
 const (
 	// usualSize is the length of the list on which all but the officials' names at the shipped settings are measured.
 	usualSize = 2000
+	// shortSize is the length of a list in its first days.
+	shortSize = 20
 	// strictTarget is the match.target_fpir that is measured besides the shipped one.
 	strictTarget = 0.001
 )
 
 // These parts of a run are not named after a set of names.
 const (
+	partShort  = "short"
 	partStrict = "strict"
 	partSpeed  = "speed"
 )
 
 // ListParts returns the parts of a run: the series, and the time of a search.
 func ListParts() []string {
-	return []string{namesOfficials, partStrict, namesUnfitted, namesConcentrated, namesMinority, partSpeed}
+	return []string{partShort, namesOfficials, partStrict, namesUnfitted, namesConcentrated, namesMinority, namesYoungMen, partSpeed}
 }
 
 func (o Options) includes(part string) bool {
@@ -104,11 +109,13 @@ func Run(ctx context.Context, o Options) (*Report, error) {
 		names  *fitnames.Region
 		sizes  []int
 	}{
+		{partShort, series{Names: namesOfficials}, officials, []int{shortSize}},
 		{namesOfficials, series{Names: namesOfficials}, officials, o.Sizes},
 		{partStrict, series{Names: namesOfficials, Target: strictTarget}, officials, []int{usualSize}},
 		{namesUnfitted, series{Names: namesUnfitted}, officials.Unfitted(o.makeRandom(unfittedStream)), []int{usualSize}},
 		{namesConcentrated, series{Names: namesConcentrated}, officials.Concentrated(), []int{usualSize}},
 		{namesMinority, series{Names: namesMinority}, officials, []int{usualSize}},
+		{namesYoungMen, series{Names: namesYoungMen}, officials.WithoutGivenNames(womensNames), []int{usualSize}},
 	} {
 		if !o.includes(run.part) {
 			continue
@@ -147,7 +154,7 @@ func (o Options) measureSeries(
 		// All settings and encoders meet the same list and travellers, since the seed is the round's.
 		round := round{
 			Options: o, number: number, settings: settings, faces: faces, calibration: fold.calibration,
-			stream:   stream{o.makeRandom(roundsStream + number), names, s.Names == namesMinority},
+			stream:   stream{o.makeRandom(roundsStream + number), names, s.Names == namesMinority, s.Names == namesYoungMen},
 			enrolled: fold.halves[number%2], strangers: fold.halves[1-number%2],
 		}
 		if err := round.measure(ctx, rows); err != nil {

@@ -53,18 +53,24 @@ var minorityNames = fitnames.NewRegion(
 		Shiferaw Demissie Ayele Teshome Legesse Mekonnen Yilma Tefera Abera Gizaw`),
 )
 
+// womensNames are the officials' given names that no man bears. The choice is model-labelled.
+var womensNames = strings.Fields(`Fatou Ndèye Ndeye Ndéye Aminata Marie Marième Khady Coumba Khadidiatou Rokhaya Sophie Awa Sokhna Seynabou
+	Maimouna Bintou Thioro Aïssatou Soda Ramatoulaye Kiné Oumou Mbossé Abibatou Adji`)
+
 // person is what is true of a made-up person.
 type person struct {
 	name        fitnames.Written
 	birth       watchlist.PartialDate
 	nationality watchlist.Country
 	passport    string
-	isWoman     bool
+	sex         watchlist.Sex
 	// father has the child's surname.
 	father string
 	mother fitnames.Written
 	place  string
 }
+
+func (p person) isWoman() bool { return p.sex == watchlist.SexFemale }
 
 // listedPerson is a person with what the list knows.
 type listedPerson struct {
@@ -102,7 +108,12 @@ type stream struct {
 	names *fitnames.Region
 	// minority makes the list Senegalese but for minorityShare, and all strangers the minority's.
 	minority bool
+	// youngMen makes everybody a man of 18 to 40, as most are at a land crossing.
+	youngMen bool
 }
+
+// Young men are born in youngYears years from firstYoungYear, most of them in the middle.
+const firstYoungYear, youngYears = 1986, 23
 
 // drawName draws a name of the region, or a given name and a surname of the minority.
 func (s *stream) drawName(minority bool) fitnames.Written {
@@ -133,7 +144,14 @@ func (s *stream) drawPerson(minority bool) person {
 	p.father = s.drawFather(p.name, minority)
 	p.place = places[s.r.IntN(len(places))]
 	p.birth = s.drawBirth(1960 + s.r.IntN(25) + s.r.IntN(22))
-	p.isWoman = s.r.Float64() < womenShare
+	if s.r.Float64() < womenShare {
+		p.sex = watchlist.SexFemale
+	}
+	if s.youngMen {
+		const half = (youngYears + 1) / 2
+		p.birth = s.drawBirth(firstYoungYear + s.r.IntN(half) + s.r.IntN(half))
+		p.sex = watchlist.SexMale
+	}
 	if minority {
 		p.nationality = minorityCountry
 	}

@@ -39,6 +39,15 @@ func ReadOfficials(dir string) (*Region, error) {
 	return &Region{given: keep(g.given, "given"), surnames: keep(g.surnames, "surname")}, nil
 }
 
+// WithoutGivenNames gives the same names without some given names and their other spellings.
+func (g *Region) WithoutGivenNames(left []string) *Region {
+	isLeft := func(form string) bool { return slices.Contains(left, form) }
+	given := slices.DeleteFunc(slices.Clone(g.given), func(f family) bool {
+		return isLeft(f.canonical) || slices.ContainsFunc(f.forms, isLeft)
+	})
+	return &Region{given: given, surnames: g.surnames}
+}
+
 // Concentrated gives the same names with counts so uneven that two people share a given name twice
 // as often, and a surname too.
 func (g *Region) Concentrated() *Region {
