@@ -19,7 +19,9 @@ func (x *Index) BornAlike(probe []watchlist.Name, birth watchlist.Birth) []watch
 	defer x.mu.RUnlock()
 	var spelt [][]*spelling
 	for _, n := range probe {
-		spelt = append(spelt, spellName(n, x.list.lookUp)...)
+		for _, reading := range names.ProbeReadings(n) {
+			spelt = append(spelt, spellName(reading, x.list.lookUp)...)
+		}
 	}
 	asTyped := len(distinctWords(spelt))
 	for _, n := range probe {

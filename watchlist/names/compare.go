@@ -23,7 +23,17 @@ type Comparison struct {
 	Score float64
 	// Pairs covers every token of both sides, the probe's in order first.
 	Pairs []Pair
+	// orderCost is what Score has lost because the words come in another order.
+	orderCost float64
 }
+
+// InAnyOrder returns the comparison with a score that is up to MaxOrderCost higher, as if the words came in the same order.
+func (c Comparison) InAnyOrder() Comparison {
+	return Comparison{Score: min(1, c.Score+c.orderCost), Pairs: c.Pairs}
+}
+
+// MaxOrderCost is the most that another order of the words takes off a score.
+const MaxOrderCost = 3 * orderCost
 
 // Compare pairs the words of two names so that the total is greatest, in any
 // order, and scores the whole.
@@ -39,6 +49,7 @@ func Compare(probe, entry []*Token) Comparison {
 	}
 	a := align(probe, entry, &sims)
 	c := Comparison{Score: a.score, Pairs: slices.Grow([]Pair(nil), max(len(probe), len(entry)))}
+	c.orderCost = a.orderCost
 	usedEntry := [MaxTokens]bool{}
 	usedProbe := [MaxTokens]bool{}
 	for i := range probe {
@@ -188,10 +199,11 @@ func limit(t []*Token) []*Token {
 }
 
 type alignment struct {
-	score   float64
-	support float64
-	match   [MaxTokens]int
-	joined  [MaxTokens]int
+	score     float64
+	support   float64
+	orderCost float64
+	match     [MaxTokens]int
+	joined    [MaxTokens]int
 }
 
 // The shape of the score. Words left over on both sides contradict each other
@@ -285,7 +297,8 @@ func align(probe, entry []*Token, sims *[MaxTokens][MaxTokens]float32) alignment
 		total += conflictCost
 	}
 	if total > 0 {
-		a.score = max(0, matched/total-orderCost*float64(min(3, inversions(&a.match, len(probe)))))
+		a.orderCost = orderCost * float64(min(3, inversions(&a.match, len(probe))))
+		a.score = max(0, matched/total-a.orderCost)
 	}
 	return a
 }

@@ -44,12 +44,6 @@ func Readings(n watchlist.Name) []watchlist.Name {
 	return r.out
 }
 
-// ProbeReadings is Readings for a name that is searched for: it leaves out a nickname that stands
-// alone, since a comparison lowers only the weak names of entries.
-func ProbeReadings(n watchlist.Name) []watchlist.Name {
-	return slices.DeleteFunc(Readings(n), func(r watchlist.Name) bool { return r.Kind != n.Kind })
-}
-
 // isPlain reports quickly whether a name surely has no reading but the written one.
 func isPlain(full string) bool {
 	if strings.ContainsAny(full, openingBrackets+doubleQuotes+"@") || strings.Contains(full, " '") || strings.Contains(full, " ‘") ||

@@ -87,9 +87,26 @@ func TestReadingsOfAnMRZ(t *testing.T) {
 	}
 }
 
-func TestProbeReadingsLeaveANicknameOut(t *testing.T) {
-	if got := describeReadings(ProbeReadings(watchlist.Name{Full: "Oumar KONE dit Petit Lion"})); got != "Oumar KONE; KONE Petit Lion" {
-		t.Errorf("got %s", got)
+func TestProbeReadings(t *testing.T) {
+	for full, want := range map[string]string{
+		"Oumar KONE dit Petit Lion": "Oumar KONE; Petit Lion; KONE Petit Lion",
+		"UDDIN Kamal":               "UDDIN Kamal; Kamal UDDIN",
+		"PENXXA JUXXRGEN":           "PENXXA JUXXRGEN; PEÑA JÜRGEN",
+		"Awa Marie SECK":            "Awa Marie SECK",
+	} {
+		if got := describeReadings(ProbeReadings(watchlist.Name{Full: full})); got != want {
+			t.Errorf("%s: got %s", full, got)
+		}
+	}
+}
+
+func TestIsOneWord(t *testing.T) {
+	for full, want := range map[string]bool{
+		"Tandian": true, " N'Diaye ": true, "Al-Dulaimi": true, "DIOP/AWA": false, "Kamal Uddin": false, "王小明": false, "": false,
+	} {
+		if got := IsOneWord([]watchlist.Name{{Full: full}}); got != want {
+			t.Errorf("%q: %v", full, got)
+		}
 	}
 }
 
