@@ -59,14 +59,15 @@ func (q *query) withoutDoubts(evidence []watchlist.Evidence, face *faceHit) []wa
 
 func (q *query) cannotAnswer(code string) bool { return slices.Contains(q.probe.CannotAnswer, code) }
 
-// isUnsettled reports whether a namesake stays in doubt for want of an answer. Missing papers alone make nobody unsettled.
+// isUnsettled reports whether a namesake stays in doubt for want of an answer, or of anything to ask.
+// Missing papers alone make nobody unsettled.
 func (q *query) isUnsettled(c *scored) bool {
 	// Other parents answer for a namesake. The holder of a cleared document is asked for a photo in place of a referral,
 	// and no word replaces that photo.
 	if c.Cleared == nil && hasOtherParents(c.Evidence) {
 		return false
 	}
-	if c.Cleared == nil && c.lacksOneParent {
+	if c.Cleared == nil && (c.lacksOneParent || c.hasRoom) {
 		return true
 	}
 	return slices.ContainsFunc(c.questions, func(code string) bool { return q.cannotAnswer(code) && !slices.Contains(paperQuestions, code) })

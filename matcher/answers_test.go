@@ -51,8 +51,8 @@ func TestNoAnswerClearsNobody(t *testing.T) {
 	d.wantAsked("one known parent", d.check("Moussa Diop", date, namesParents("NSP", "Kadiatou Barry")), "refer 1:strong")
 	d.wantAsked("one other parent", d.check("Moussa Diop", date, namesParents("NSP", "Awa Seck")), "none")
 	d.wantAsked("the parent that the entry lacks", d.check("Mamadou Diallo", date, namesParents("", "Awa Seck")), again)
-	d.wantAsked("placeholders in an entry", d.check("Ibrahima Ndiaye", date), "none")
-	d.wantAsked("two placeholders do not agree", d.check("Ibrahima Ndiaye", date, namesParents("NSP", "-")), "none")
+	d.wantAsked("placeholders in an entry", d.check("Ibrahima Ndiaye", date), "refer 3:weak")
+	d.wantAsked("two placeholders do not agree", d.check("Ibrahima Ndiaye", date, namesParents("NSP", "-")), "refer 3:weak")
 }
 
 func TestWithheldParentLeavesANamesakeUnsettled(t *testing.T) {

@@ -54,8 +54,8 @@ func TestQuestionSettlesANamesake(t *testing.T) {
 	d.wantAsked("the same parents", d.check("Moussa Diop", date, namesParents("Alfa Diop", "Kadjatou Bary")), "refer 2:strong")
 	d.wantAsked("other parents", d.check("Moussa Diop", date, namesParents("Ousmane", "Awa Seck")), "none")
 
-	d.wantAsked("an entry that can use no answer", d.check("Ibrahima Ndiaye", date), "none")
-	d.wantAsked("nor a date of birth", d.check("Ibrahima Ndiaye", ""), "none")
+	d.wantAsked("an entry that can use no answer", d.check("Ibrahima Ndiaye", date), "refer 3:weak")
+	d.wantAsked("nor a date of birth", d.check("Ibrahima Ndiaye", ""), "refer 3:weak")
 	pictured.Sex = "M"
 	d.wantAsked("papers that disagree", d.check("Mamadou Diallo", date, func(p *watchlist.Probe) { p.Sex = "F" }), "none")
 }

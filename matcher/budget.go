@@ -18,6 +18,9 @@ const (
 	// find a person under false papers. A short gallery gets less: enoughFMR for each of its templates.
 	mostForFaces = 1.0 / 3
 	enoughFMR    = 1e-4
+	// roomShare is the share of the false-alert budget up to which it has room for exact namesakes. The rest is a margin: a short
+	// list says little of how common the commonest names are at a post.
+	roomShare = 0.5
 	// ownShare is the share of each budget that a country's own entries keep.
 	ownShare = 0.5
 	// agreeingShare is the share of the questions that papers without any disagreement keep. On a long list, namesakes of
@@ -33,7 +36,8 @@ const (
 
 // limits are the least LLRs at which the fused evidence refers a traveller, and at which papers raise a question.
 // askDisagreeing stands for ask where nationality or date of birth disagrees.
-type limits struct{ refer, ask, askDisagreeing float64 }
+// namesake is the same for an exact name with nothing against it. It is below refer while the budget has room.
+type limits struct{ refer, namesake, ask, askDisagreeing float64 }
 
 // budgets say how the budgets for false alerts and for questions are spent on probes of one shape.
 type budgets struct {
@@ -48,7 +52,7 @@ type budgets struct {
 
 // leastBudgets hold where nothing is known of the list, or the probe has no name.
 var leastBudgets = func() budgets {
-	l := limits{refer: leastThreshold, ask: leastToAsk, askDisagreeing: leastToAsk}
+	l := limits{refer: leastThreshold, namesake: leastThreshold, ask: leastToAsk, askDisagreeing: leastToAsk}
 	return budgets{own: l, foreign: l, alone: l}
 }()
 
@@ -109,11 +113,16 @@ func (m *Matcher) spendBudgets(list *watchlist.ListMakeup, key budgetKey) (b bud
 	}
 	isOwn := func(e watchlist.EntryProfile) bool { return m.isOwn(e.Owner, e.Public) }
 	isForeign := func(e watchlist.EntryProfile) bool { return !isOwn(e) }
-	own, ownAgreeing := predictPapers(list, key.shape, faces != nil, isOwn)
-	foreign, foreignAgreeing := predictPapers(list, key.shape, faces != nil, isForeign)
+	own, ownAgreeing, ownExact := predictPapers(list, key.shape, faces != nil, isOwn)
+	foreign, foreignAgreeing, foreignExact := predictPapers(list, key.shape, faces != nil, isForeign)
 
 	alerts, foreignAlerts := own.alerts(faces), foreign.alerts(faces)
 	b.floor = alerts[floorBin] + foreignAlerts[floorBin]
+	room := roomShare * key.alerts
+	b.own.namesake, b.foreign.namesake, _ = divideBudget(alerts.withNamesakes(ownExact), foreignAlerts.withNamesakes(foreignExact), room, 0)
+	b.alone.namesake, _ = alerts.withNamesakes(ownExact).thresholdFor(room, 0)
+	alerts.payForNamesakes(ownExact, b.own.namesake)
+	foreignAlerts.payForNamesakes(foreignExact, b.foreign.namesake)
 	b.own.refer, b.foreign.refer, b.spent = divideBudget(alerts, foreignAlerts, key.alerts, leastThreshold)
 	ownQuestions, foreignQuestions := own.questions(b.own.refer), foreign.questions(b.foreign.refer)
 	b.own.ask, b.foreign.ask, _ = divideBudget(ownQuestions, foreignQuestions, key.questions, leastToAsk)

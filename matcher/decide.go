@@ -17,6 +17,8 @@ type scored struct {
 	questions []string
 	// lacksOneParent tells that one parent agrees, and that it takes the other, whom the traveller did not name, to pass.
 	lacksOneParent bool
+	// hasRoom is the result of hasRoomFor.
+	hasRoom bool
 }
 
 // passes reports whether a candidate reaches the first line. Four things need no threshold on the
@@ -95,12 +97,14 @@ func (q *query) decide(list []*scored) {
 	var visible, hidden []*scored
 	for _, c := range list {
 		if q.hidden(c.Entry) {
+			c.Unsettled = c.hasRoom && c.Cleared == nil
 			hidden = append(hidden, c)
 			continue
 		}
 		visible = append(visible, c)
 	}
 	q.setOutcome(visible)
+	q.cueCommonName(visible)
 	q.lead.Withheld = ranked(q.selectCandidates(hidden, true), q.probe.Limit)
 
 	// An officer is told nothing of a person whom the traveller almost certainly is not. Programs rely on the namesakes.

@@ -242,11 +242,15 @@ func TestEntryMadeToAlertAnyway(t *testing.T) {
 	if len(impact.ToAdd) != 3 || impact.NameAlerts < 1 || impact.NameAlerts > 5 {
 		t.Errorf("to add %v, %v alerts a day", impact.ToAdd, impact.NameAlerts)
 	}
-	d.want("a namesake", d.check("Mamadou Diallo", "1984-05-17"), "none")
+	passes := func() bool { return d.check("Mamadou Diallo", "1984-05-17").Candidates[0].AboveThreshold }
 	common.AlertOverride = &watchlist.AlertOverride{ProposedBy: "a", ProposedAt: 1}
-	d.want("proposed to alert anyway", d.check("Mamadou Diallo", "1984-05-17"), "none")
+	if passes() {
+		t.Error("a namesake passes before the approval")
+	}
 	common.AlertOverride.ApprovedBy, common.AlertOverride.ApprovedAt = "b", 2
-	d.want("approved", d.check("Mamadou Diallo", "1984-05-17"), "refer 1:weak")
+	if !passes() {
+		t.Error("a namesake does not pass after the approval")
+	}
 }
 
 // TestFalseAlertBudget: the threshold rises with the list, so that the share of strangers who are
@@ -292,7 +296,7 @@ func TestThresholdIsTheSameOnAllNodes(t *testing.T) {
 	}
 	predict := func(x *biographic.Index) *histogram {
 		all := func(watchlist.EntryProfile) bool { return true }
-		papers, _ := predictPapers(x.Makeup(), probeShape{birth: watchlist.BirthByDay}, false, all)
+		papers, _, _ := predictPapers(x.Makeup(), probeShape{birth: watchlist.BirthByDay}, false, all)
 		return papers.alerts(nil)
 	}
 	if *predict(d.biographics) != *predict(rebuilt) {

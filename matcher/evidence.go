@@ -14,7 +14,7 @@ const (
 	// NameThreshold is the least score of a name comparison, 0 to 1, that brings
 	// an entry into the candidate list by its name. DESIGN.md, section 3, has what
 	// it was measured to cost and to find.
-	NameThreshold = 0.78
+	NameThreshold = score.AlikeFrom
 	// weakNameLLR caps what a weak alias may add.
 	weakNameLLR = 1.0
 	// undecided is the |LLR| up to which a face comparison says nothing.
@@ -58,10 +58,12 @@ type Admission struct {
 	// Birth: the date of birth and part of a name agree. Such an entry is listed only when its
 	// fused evidence passes the threshold.
 	Birth bool
+	// Word: a name holds the one word that an investigation asks for.
+	Word bool
 }
 
 // any reports whether an entry belongs in the wide list.
-func (a Admission) any() bool { return a.Face || a.Name || a.Document }
+func (a Admission) any() bool { return a.Face || a.Name || a.Document || a.Word }
 
 // compare draws up the evidence between the probe and an entry: one line for
 // each thing that both know. What either does not know says nothing.
@@ -82,6 +84,7 @@ func (q *query) compare(s *suspect) ([]watchlist.Evidence, Admission) {
 	if ev, weak, ok := q.compareNames(e); ok {
 		by.Name = !weak && ev.Score >= NameThreshold
 		by.Birth = (s.byBirth || s.unindexed) && !weak && ev.LLR >= 0 && ev.Code != score.CodeNameDifferent
+		by.Word = q.listsBearers && countAgreeingWords(ev) > 0
 		if !by.Name && !by.Birth {
 			if part, found := q.compareNamesInPart(e); found {
 				ev, by.Birth = part, true
@@ -156,10 +159,16 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 		return ev, false, false
 	}
 	among := q.nationalityOf(e)
+	isSameDay := q.sharesDay(e)
 	compare := func(list []watchlist.Name) (watchlist.Evidence, bool) {
-		return q.names(list, q.counts.among(among, q.probe.Nationality != ""))
+		count := q.counts.among(among, q.probe.Nationality != "")
+		ev, ok := q.names(list, count)
+		if ev.Params[score.ParamNeedsDate] != "" && !isSameDay {
+			return q.parseNames().CompareStrictly(list, count)
+		}
+		return ev, ok
 	}
-	keyOf := func(n watchlist.Name) nameKey { return nameKey{n, among} }
+	keyOf := func(n watchlist.Name) nameKey { return nameKey{n, among, isSameDay} }
 	ev, ok = shareLine(q.shared.names, e.Names, keyOf, func() (watchlist.Evidence, bool) { return compare(e.Names) })
 	if !ok || !isWeak(ev) {
 		return ev, false, ok

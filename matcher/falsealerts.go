@@ -63,6 +63,21 @@ func (h *histogram) add(other *histogram, from, upTo float64) {
 	}
 }
 
+// withNamesakes returns the histogram with only the exact namesakes below leastThreshold, since nobody else is referred there.
+func (h *histogram) withNamesakes(exact *histogram) *histogram {
+	out := new(histogram)
+	out.add(exact, lowestLLR, leastThreshold)
+	out.add(h, leastThreshold, math.Inf(1))
+	return out
+}
+
+// payForNamesakes counts the exact namesakes from an LLR on as if they reached leastThreshold.
+func (h *histogram) payForNamesakes(exact *histogram, from float64) {
+	for bin := binOf(from); bin < binOf(leastThreshold); bin++ {
+		h[binOf(leastThreshold)] += exact[bin]
+	}
+}
+
 // probeShape is what the thresholds depend on of a probe that has a name: which other things its papers say.
 type probeShape struct {
 	birth                 watchlist.BirthPrecision
@@ -107,8 +122,9 @@ func (n *nameCounts) add(bin int, share int64, agrees bool) {
 	}
 }
 
-// classCounts holds the names of one class of entries. whole is the part that the floor refers if the date is the same too.
-type classCounts struct{ names, whole nameCounts }
+// classCounts holds the names of one class of entries. exact is the part with the whole name, and whole the part
+// of that which the floor refers if the date is the same too.
+type classCounts struct{ names, exact, whole nameCounts }
 
 // raiseToFloor moves the strangers with a whole name and the same date from the LLR of their papers to floorBin.
 func (h *histogram) raiseToFloor(whole *[llrBins]int64, sameDate score.Chance) {
@@ -127,10 +143,12 @@ func histogramOf(counts *[llrBins]int64) *histogram {
 }
 
 // predictPapers predicts the evidence between a stranger's papers and those entries of the list that keep accepts.
-// faces tells that faces are compared. The second result counts only the papers whose nationality and date of birth do not disagree.
+// faces tells that faces are compared. The second result counts only the papers whose nationality and date of birth do not disagree,
+// and the third only those of exact namesakes for whom there is no question.
 func predictPapers(
 	list *watchlist.ListMakeup, shape probeShape, faces bool, keep func(watchlist.EntryProfile) bool,
-) (p, agreeing prediction) {
+) (p, agreeing prediction, exact *histogram) {
+	exact = new(histogram)
 	cal := score.Shipped()
 	var names [answerSets][watchlist.BirthByDay + 1]*classCounts
 	var sameYear, dated int64
@@ -166,12 +184,16 @@ func predictPapers(
 			p[a].add(histogramOf(&counts.names.all).combine(births), lowestLLR, math.Inf(1))
 			births = slices.DeleteFunc(slices.Clone(births), func(c score.Chance) bool { return c.LLR <= -undecided })
 			agreeing[a].add(histogramOf(&counts.names.agreeing).combine(births), lowestLLR, math.Inf(1))
+			if answers(a)&(answerPhoto|answerParents) == 0 {
+				births = slices.DeleteFunc(births, func(c score.Chance) bool { return c.LLR != 0 && c.LLR < corroborates })
+				exact.add(histogramOf(&counts.exact.agreeing).combine(births), lowestLLR, math.Inf(1))
+			}
 			sameDate := cal.SameDateChance(watchlist.BirthPrecision(birth), ofYear)
 			p[a].raiseToFloor(&counts.whole.all, sameDate)
 			agreeing[a].raiseToFloor(&counts.whole.agreeing, sameDate)
 		}
 	}
-	return p, agreeing
+	return p, agreeing, exact
 }
 
 // addNameChances adds how strangers' names, nationalities, sexes and passports compare with one entry.
@@ -193,6 +215,9 @@ func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeSh
 			bin, share := binOf(c.LLR+llr), int64(c.Share*max(1, e.Weight)/shareUnit)
 			counts.names.add(bin, share, agrees)
 			// The first chance is that of the whole name.
+			if i == 0 {
+				counts.exact.add(bin, share, agrees)
+			}
 			if i == 0 && e.HasFullDate && shape.birth == watchlist.BirthByDay {
 				counts.whole.add(bin, share, agrees)
 			}

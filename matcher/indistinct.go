@@ -70,6 +70,7 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 	out.When = t.condition(&plain, f.budgets)
 	if out.When.Indistinct() {
 		out.ToAdd = t.toAdd(&plain, f.budgets)
+		out.AsNamesake = !e.AlertsAnyway() && t.reachesSecondLine(&plain, f.budgets)
 	}
 	switch {
 	case e.AlertsAnyway():
@@ -115,15 +116,27 @@ func findOwnName(e *watchlist.Entry) []watchlist.Name {
 	return e.Names[i : i+1]
 }
 
+func (t trial) newQuery(p *watchlist.Probe, b budgets) *query {
+	return &query{
+		m: t.m, probe: p, spaces: t.m.spaces, table: t.table, thresholds: thresholds{dated: b, shown: b},
+		lead: &watchlist.Lead{Stamp: watchlist.ListStamp{Connected: true}}, load: &loader{now: t.m.c.Clock()},
+		names: t.names, counts: t.counts,
+	}
+}
+
+// reachesSecondLine reports whether all papers that an entry's person may hold refer him, at least as a namesake.
+func (t trial) reachesSecondLine(e *watchlist.Entry, b budgets) bool {
+	return !slices.ContainsFunc(ownPapers(e), func(p watchlist.Probe) bool {
+		c, ok := t.newQuery(&p, b).weigh(&suspect{entry: e})
+		return !ok || !c.AboveThreshold && !c.hasRoom
+	})
+}
+
 // condition is the worst that becomes of the papers that an entry's person may hold.
 func (t trial) condition(e *watchlist.Entry, b budgets) watchlist.AlertCondition {
 	worst := watchlist.AlertsAlways
 	for _, p := range ownPapers(e) {
-		q := &query{
-			m: t.m, probe: &p, spaces: t.m.spaces, table: t.table, thresholds: thresholds{dated: b, shown: b},
-			lead: &watchlist.Lead{Stamp: watchlist.ListStamp{Connected: true}}, load: &loader{now: t.m.c.Clock()},
-			names: t.names, counts: t.counts,
-		}
+		q := t.newQuery(&p, b)
 		switch c, ok := q.weigh(&suspect{entry: e}); {
 		case ok && c.AboveThreshold:
 		case ok && len(c.questions) > 0 && !q.hidden(e):

@@ -8,6 +8,7 @@ import (
 	"runtime/debug"
 	"time"
 
+	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -53,6 +54,8 @@ func (m *Matcher) match(ctx context.Context, probe watchlist.Probe, spaces []spa
 		m: m, probe: &probe, spaces: spaces, parts: len(spaces) < len(m.spaces), wide: wide,
 		lead: &watchlist.Lead{Query: m.c.NewQueryID(), Models: m.leadModels()},
 	}
+	isInvestigation := probe.Purpose == watchlist.PurposeInvestigation && !probe.FirstLine && probe.Besides == nil
+	q.listsBearers = wide && isInvestigation && names.IsOneWord(probe.Names)
 	defer func() { q.early.stop() }()
 	for _, step := range []struct {
 		name string
@@ -152,6 +155,10 @@ type query struct {
 	table *names.Table
 	// names compares the probe's names with an entry's.
 	names compareWithEntry
+	// parsed caches the result of parseNames.
+	parsed *score.Names
+	// listsBearers tells that an investigation asks for one word, and is shown all who bear it.
+	listsBearers bool
 	// shared holds the lines of evidence that entries have in common.
 	shared sharedLines
 }

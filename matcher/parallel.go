@@ -6,6 +6,8 @@ import (
 	"hash/maphash"
 	"runtime"
 
+	"vigie/matcher/score"
+
 	"golang.org/x/sync/errgroup"
 )
 
@@ -67,6 +69,15 @@ func (q *query) weighAll(ctx context.Context, suspects []*suspect) ([]*scored, e
 // makeCaches gives the query empty caches of names, counts and lines of evidence.
 func (q *query) makeCaches() {
 	q.names = q.m.compare.names(q.table, q.probe.Names)
+	q.parsed = nil
 	q.counts = newListCounts(q.m.c.Biographics)
 	q.shared = newSharedLines()
+}
+
+// parseNames returns the probe's names for the comparisons that few entries need.
+func (q *query) parseNames() score.Names {
+	if q.parsed == nil {
+		q.parsed = new(score.NewNamesBy(q.table, q.probe.Names).WithCache())
+	}
+	return *q.parsed
 }

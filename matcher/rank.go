@@ -107,12 +107,13 @@ func (q *query) weigh(s *suspect) (c *scored, ok bool) {
 	c.LogOdds, c.Adjustments, c.Band = fused.LogOdds, fused.Adjustments, fused.Band
 	undenied := withoutDenials(evidence)
 	c.deciding = q.withoutDoubts(undenied, s.face)
-	c.AboveThreshold = q.passes(c, s.face)
+	c.AboveThreshold = q.passes(c, s.face) && q.holdsWithNationality(s)
 	switch {
 	case !c.AboveThreshold:
 		c.Band = watchlist.BandWeak
 		c.questions = q.questions(c)
 		c.lacksOneParent = q.lacksOneParent(c)
+		c.hasRoom = q.hasRoomFor(c) && q.holdsWithNationality(s)
 	case len(undenied) < len(evidence):
 		c.Band = q.m.c.Fuser.Fuse(undenied, by, c.Prior).Band
 	}

@@ -21,6 +21,10 @@ const (
 	namesakeLLR = leastThreshold
 	// furtherWordLLR is what each further word adds to that, if the whole name agrees.
 	furtherWordLLR = 1.5
+	// everydayWords is the number of everyday names that many people bear together: Mamadou Lamine Diallo.
+	everydayWords = 3
+	// otherDayCost keeps another everyday name with another day of the same year below every threshold.
+	otherDayCost = 0.4
 )
 
 // findLine gives the line of a kind, or the zero value.
@@ -40,6 +44,8 @@ func looksLikeSibling(name, birth watchlist.Evidence) bool {
 	switch {
 	case name.Code == score.CodeNameOfTwin:
 		return true
+	case score.IsWholeName(name):
+		return false
 	case gap == score.GapPlain:
 		return unmatched != "" || name.Code == score.CodeNameNear
 	case gap == score.GapWide, gap == score.GapRegistered:
@@ -48,13 +54,23 @@ func looksLikeSibling(name, birth watchlist.Evidence) bool {
 	return false
 }
 
+// isAnotherName reports whether two names differ in a word, and not only by one that is left out.
+func isAnotherName(name watchlist.Evidence) bool {
+	return !score.IsWholeName(name) && (name.Code == score.CodeNameNear || name.Params[score.ParamUnmatched] == score.UnmatchedInBoth)
+}
+
 // excessOfName gives what name and nationality are worth beyond a namesake's, where the dates of birth tell two persons apart.
 func excessOfName(evidence []watchlist.Evidence) float64 {
 	name, birth := findLine(evidence, watchlist.EvidenceName), findLine(evidence, watchlist.EvidenceBirth)
+	gap, isEveryday := birth.Params[score.ParamGap], name.Params[score.ParamEveryday] != ""
 	limit := namesakeLLR
 	switch {
 	case looksLikeSibling(name, birth):
-	case birth.Params[score.ParamGap] == score.GapPlain:
+	case isEveryday && birth.Code == score.CodeBirthYearOnly && isAnotherName(name):
+		limit -= birth.LLR + otherDayCost
+	case isEveryday && (gap == score.GapPlain || birth.Code == score.CodeBirthDiffers):
+		limit += furtherWordLLR * float64(max(0, countAgreeingWords(name)-everydayWords))
+	case gap == score.GapPlain:
 		limit += furtherWordLLR * float64(max(0, countAgreeingWords(name)-2))
 	default:
 		return 0
@@ -112,7 +128,7 @@ func (q *query) compareNamesInPart(e *watchlist.Entry) (watchlist.Evidence, bool
 		return watchlist.Evidence{}, false
 	}
 	count := q.counts.among(q.nationalityOf(e), p.Nationality != "")
-	ev, ok := score.NewNamesBy(q.table, p.Names).CompareInPart(e.Names, count)
+	ev, ok := q.parseNames().CompareInPart(e.Names, count)
 	isSameDate := q.sharesFullDate(e)
 	switch ev.Code {
 	case score.CodeNameSingle:

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/watchlist"
+	"vigie/watchlist/names"
 )
 
 // How many entries are taken by face and by document. Both are more than the largest
@@ -111,6 +112,9 @@ func (q *query) search(ctx context.Context) error {
 	return nil
 }
 
+// oneWordThreshold is about the score of one word beside a name of six that holds it.
+const oneWordThreshold = 0.35
+
 // tableTries is how many tables of spelling families are tried for one that stays
 // in force while the names are searched.
 const tableTries = 3
@@ -119,9 +123,13 @@ const tableTries = 3
 // went by: the names are scored by the same. Tables change so rarely that a second
 // try meets the new one.
 func (q *query) searchNames(ctx context.Context) (more bool, err error) {
+	least := NameThreshold - names.MaxOrderCost
+	if q.listsBearers {
+		least = oneWordThreshold
+	}
 	for try := 1; ; try++ {
 		q.table = q.m.c.NameTable()
-		q.found.names, more, err = q.m.c.Names.Alike(ctx, q.probe.Names, NameThreshold)
+		q.found.names, more, err = q.m.c.Names.Alike(ctx, q.probe.Names, least)
 		if err != nil || q.m.c.NameTable() == q.table || try == tableTries {
 			return more, wrap("name search", err)
 		}

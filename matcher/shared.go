@@ -22,7 +22,8 @@ type sharedLines struct {
 type nameKey struct {
 	name watchlist.Name
 	// among is the nationality among which the name is weighed.
-	among watchlist.Country
+	among     watchlist.Country
+	isSameDay bool
 }
 
 type nationalityKey struct {

@@ -32,18 +32,45 @@ func (q *query) limitsFor(e *watchlist.Entry) limits {
 	return b.foreign
 }
 
+// findLimits returns the thresholds for the probe's papers, without those of faces.
+func (q *query) findLimits() (t thresholds) {
+	if len(q.probe.Names) == 0 || q.m.c.Biographics == nil {
+		return thresholds{dated: leastBudgets, shown: leastBudgets}
+	}
+	list := q.m.c.Biographics.Makeup()
+	shape := probeShape{birth: watchlist.BirthByDay, nationality: q.probe.Nationality != "", document: len(q.probe.Documents) > 0}
+	t.dated = q.m.budgetsFor(list, shape)
+	shape.birth = q.probe.Birth.Precision()
+	t.shown = q.m.budgetsFor(list, shape)
+	return t
+}
+
+// holdsWithNationality reports whether papers that state no nationality would refer their holder with each of the entry's too. The
+// two have their own thresholds, and a lead that a true answer would take away is none.
+func (q *query) holdsWithNationality(s *suspect) bool {
+	if q.probe.Nationality != "" || len(q.probe.Names) == 0 || q.m.c.Biographics == nil {
+		return true
+	}
+	with, probe := *q, *q.probe
+	with.probe, with.shared = &probe, sharedLines{}
+	for _, probe.Nationality = range s.entry.Nationalities {
+		if probe.Nationality == "" {
+			continue
+		}
+		with.thresholds = with.findLimits()
+		with.thresholds.faces = q.thresholds.faces
+		if c, ok := with.weigh(s); !ok || !c.AboveThreshold && !c.hasRoom {
+			return false
+		}
+	}
+	return true
+}
+
 // setThresholds takes the limits for the probe's papers, gives the faces what those leave of the false-alert
 // budget, and states the result in the lead. Photos and parents have no bearing on the limits.
 func (q *query) setThresholds() {
 	target := q.m.target()
-	t := thresholds{dated: leastBudgets, shown: leastBudgets}
-	if len(q.probe.Names) > 0 && q.m.c.Biographics != nil {
-		list := q.m.c.Biographics.Makeup()
-		shape := probeShape{birth: watchlist.BirthByDay, nationality: q.probe.Nationality != "", document: len(q.probe.Documents) > 0}
-		t.dated = q.m.budgetsFor(list, shape)
-		shape.birth = q.probe.Birth.Precision()
-		t.shown = q.m.budgetsFor(list, shape)
-	}
+	t := q.findLimits()
 	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: min(t.dated.own.refer, t.shown.own.refer)}
 	if len(q.probes) > 0 {
 		t.faces = q.points

@@ -27,6 +27,9 @@ type AlertForecast struct {
 	// ReliesOnWord tells that the entry alerts after a question that no photo settles. Its person goes free by naming
 	// other parents or another place of birth, like an honest namesake.
 	ReliesOnWord bool
+	// AsNamesake tells that the person of an indistinct entry is sent to the second line all the same, as an unsettled namesake.
+	// That ends when the list has grown to spend the false-alert budget.
+	AsNamesake bool
 	// ToAdd names what would make an indistinct entry alert, the most telling first. It is empty for any other entry.
 	ToAdd []Settle
 	// FloorOverBudget is the share of strangers who are expected to have a listed name and its full date of birth, if

@@ -81,7 +81,7 @@ type Candidate struct {
 	// AboveThreshold tells that the candidate passes Lead.Decision.
 	AboveThreshold bool
 	// Unsettled tells that the candidate is below the threshold, and is referred because the traveller could not answer
-	// what would have settled it. The first line is shown no warning and no measure for it.
+	// what would have settled it, or has the exact name and nothing can be asked. The first line is shown no warning and no measure for it.
 	Unsettled bool
 	// CarriedBy are the kinds of evidence that support the candidate, the strongest
 	// first; ContradictedBy those that speak against.

@@ -15,7 +15,7 @@ func MarkUnsettled(kinds []EvidenceKind) []EvidenceKind {
 	return slices.Concat(kinds[:1], kinds[:min(len(kinds), maxCarriedBy-1)])
 }
 
-// IsUnsettled reports whether the candidate was a mere namesake, about whom a question stayed unanswered.
+// IsUnsettled reports whether the candidate was a mere namesake, whom no answer settled.
 func (e *Encounter) IsUnsettled() bool {
 	return len(e.CarriedBy) > 1 && e.CarriedBy[0] == e.CarriedBy[1]
 }

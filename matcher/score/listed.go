@@ -93,6 +93,19 @@ func (m nameMatch) weighPair(p names.Pair) float64 {
 	return m.cal.pair(a, b, p.Rule, p.Score, m.frequencyOf(p))
 }
 
+// omitsTitledName reports whether one side alone has a title that is also a given name. It counts where it agrees, so it costs what
+// any given name does where it is left out.
+func (m nameMatch) omitsTitledName(p names.Pair) bool {
+	if m.listed == nil || p.Rule != names.RuleMissing {
+		return false
+	}
+	words, at := m.probe, p.Probe
+	if at < 0 {
+		words, at = m.entry, p.Entry
+	}
+	return words[at].Class == names.Honorific && words[at].IsGivenName()
+}
+
 // nameLLR turns the sum over a name's words into the LLR of the name; highest is the cap that
 // the kind of agreement sets. The fitted curve flattens for large sums because it was fitted
 // without a list's counts. With them the sum itself is the better estimate there.

@@ -41,6 +41,10 @@ type nameMatch struct {
 	listed NationalCounter
 	// slips has the LLR of each word of the probe that is one slip from its pair, by its place.
 	slips map[int]float64
+	// isStrict is as in Names.
+	isStrict bool
+	// hasWholeName tells that another of the entry's names agrees as a whole, though it is worth less.
+	hasWholeName bool
 }
 
 func (m nameMatch) evidence(explain bool) watchlist.Evidence {
@@ -58,6 +62,12 @@ func (m nameMatch) evidence(explain bool) watchlist.Evidence {
 		ev.Reason += " Ce nom est répandu dans la région."
 	}
 	m.noteRelatives(&ev, llrs)
+	if m.listed != nil {
+		m.noteDoubts(&ev, llrs)
+	}
+	if m.hasWholeName && !IsWholeName(ev) {
+		ev.Params[paramOtherName] = "whole"
+	}
 	if m.reordered() {
 		ev.Params["order"] = "changed"
 	}
@@ -93,10 +103,17 @@ func (m nameMatch) weigh() (each []float64, total float64) {
 			leftProbe++
 		case p.Probe < 0 && m.entry[p.Entry].Class == names.Core:
 			leftEntry++
+		case m.omitsTitledName(p):
+			each[i] = m.cal.data.Words.Omitted.LLR
+			agree += each[i]
 		case p.Probe >= 0 && p.Entry >= 0:
 			each[i] = m.weighPair(p)
 			if asSlip, ok := m.slips[p.Probe]; ok {
 				each[i] = max(each[i], asSlip)
+			}
+			// A listed particle says nothing when it is the same, so a word that only resembles it says no more.
+			if m.listed != nil && p.Joined == 0 && m.entry[p.Entry].Class == names.Particle {
+				each[i] = min(each[i], 0)
 			}
 			agree += each[i]
 		}

@@ -87,13 +87,13 @@ func TestKindsOfTwoNames(t *testing.T) {
 	}
 }
 
-// TestNicknameAloneIsWeak: a nickname of several words is found, but counts as a weak alias does.
+// TestNicknameAloneIsWeak: an entry's nickname of several words is found, but counts as a weak alias does.
 func TestNicknameAloneIsWeak(t *testing.T) {
 	both := compareBothWays("Petit Lion", "Oumar KONE dit Petit Lion")
 	if ev := both[0]; ev.Params["kind"] != string(watchlist.NameWeak) || ev.Score < alike {
 		t.Errorf("the nickname as the probe: %s", describe(ev))
 	}
-	if ev := both[1]; ev.Score >= alike {
+	if ev := both[1]; ev.Score < alike {
 		t.Errorf("the nickname as the entry: %s", describe(ev))
 	}
 	if ev := compareBothWays("Petit Lion Koné", "Oumar KONE dit Petit Lion")[0]; ev.Score < 0.95 {

@@ -25,7 +25,9 @@ type Names struct {
 	readings []nameReading
 	// listed is set in the copy that one comparison with a listed entry works on.
 	listed NationalCounter
-	cache  nameCache
+	// isStrict is set in that copy by CompareStrictly.
+	isStrict bool
+	cache    nameCache
 }
 
 // nameReading is one reading of a name with its words.
@@ -68,13 +70,18 @@ func (n Names) Compare(entry []watchlist.Name, explain bool) (watchlist.Evidence
 	return best.evidence(explain), true
 }
 
-// best is the pair of names that is most alike; of equals the one that speaks most for
-// the person, so that the order of the names does not matter.
+// best returns the pair of names that chooseMatch prefers, so the order of the names does not matter.
 func (n Names) best(entry []watchlist.Name) (nameMatch, bool) {
 	best := nameMatch{score: -1, cal: n.cal}
 	for place, name := range entry {
 		for _, p := range getOrMake(n.cache.pairings, name, n.pairReadings) {
 			n.improve(&best, p, place)
+			if n.listed == nil || len(entry) == 1 {
+				continue
+			}
+			if shorter, ok := n.dropOtherNames(p, entry); ok {
+				n.improve(&best, shorter, place)
+			}
 		}
 	}
 	return best, best.score >= 0
@@ -113,17 +120,20 @@ func (n Names) pairReadings(name watchlist.Name) (out []pairing) {
 // A derived reading counts only by its surname: a nickname without the surname is a weak name.
 func (n Names) improve(best *nameMatch, p pairing, place int) {
 	probe, entry := p.probe, p.entry
+	if n.listed != nil {
+		p.words = p.words.InAnyOrder()
+	}
 	m := newNameMatch(p.words, probe.tokens, entry.tokens, entry.Kind)
 	m.cal, m.name, m.probeSurname, m.entrySurname = n.cal, place, probe.Surname, entry.Surname
 	if n.listed != nil {
 		m.listed = n.listed
 		m = m.allowForSlips()
 	}
-	if m.score < best.score || probe.lacksSurname(m.c, true) || entry.lacksSurname(m.c, false) {
-		return
+	if m.isStrict = n.isStrict; m.isStrict {
+		m = m.separateTwoNames()
 	}
-	if m.score > best.score || m.evidence(false).LLR > best.evidence(false).LLR {
-		*best = m
+	if !probe.lacksSurname(m.c, true) && !entry.lacksSurname(m.c, false) {
+		*best = chooseMatch(*best, m)
 	}
 }
 

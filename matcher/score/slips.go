@@ -31,7 +31,7 @@ func (m nameMatch) allowForSlips() nameMatch {
 	if len(llrs) == 0 {
 		return m
 	}
-	read := compareTokens(corrected, m.entry, m.kind)
+	read := newNameMatch(names.Compare(corrected, m.entry).InAnyOrder(), corrected, m.entry, m.kind)
 	for i, p := range read.c.Pairs {
 		if llrs[p.Probe] == 0 {
 			continue

@@ -14,6 +14,11 @@ func (m nameMatch) surnamesDiffer(llrs []float64) bool {
 	}
 	leftProbe, leftEntry := false, false
 	probe, entry := maybeSurname(m.probe, m.probeSurname), maybeSurname(m.entry, m.entrySurname)
+	if m.listed != nil {
+		// Where the traveller's surname stands depends on the form of his papers, so the entry alone says which word is one.
+		probe = func(i int) bool { return m.probe[i].Class == names.Core }
+		entry = withoutGivenNames(m.entry, entry)
+	}
 	for k, p := range m.c.Pairs {
 		if p.Rule != names.RuleMissing && llrs[k] >= 0 {
 			continue
@@ -23,7 +28,7 @@ func (m nameMatch) surnamesDiffer(llrs []float64) bool {
 			leftProbe = leftProbe || probe(p.Probe)
 		case p.Probe < 0:
 			leftEntry = leftEntry || entry(p.Entry)
-		case probe(p.Probe) || entry(p.Entry):
+		case m.listed == nil && probe(p.Probe), entry(p.Entry):
 			return true
 		}
 	}
@@ -70,4 +75,15 @@ func maybeSurname(tokens []*names.Token, surname string) func(i int) bool {
 		}
 		return i == first || i == last
 	}
+}
+
+// withoutGivenNames narrows the result of maybeSurname to the words that are not known as given names, if there are any.
+func withoutGivenNames(tokens []*names.Token, mayBe func(i int) bool) func(i int) bool {
+	narrower := func(i int) bool { return mayBe(i) && !tokens[i].IsGivenName() }
+	for i := range tokens {
+		if narrower(i) {
+			return narrower
+		}
+	}
+	return mayBe
 }

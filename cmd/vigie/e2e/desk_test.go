@@ -74,7 +74,7 @@ func TestE2EDesk(t *testing.T) {
 		t.Fatalf("flagged entries: %+v", common)
 	}
 	v.has(v.ok("entry", "impact", common[0].Id, "--reason", "end-to-end"), "SINGLES NOBODY OUT", "date of birth", "false leads a day")
-	if lead := check("Mamadou Diallo", "--birth", "1979-08-23"); lead.Outcome != client.LeadOutcomeNone {
+	if lead := check("Mamadou Diallo", "--birth", "1979-08-23"); len(lead.Candidates) != 1 || !lead.Candidates[0].Unsettled {
 		t.Errorf("a common name without a date: outcome %s", lead.Outcome)
 	}
 	v.ok("entry", "edit", common[0].Id, "--set", `births=[{"date":"1979-08-23","place":"Labé"}]`)

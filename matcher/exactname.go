@@ -1,0 +1,49 @@
+package matcher
+
+import (
+	"slices"
+
+	"vigie/matcher/score"
+	"vigie/watchlist"
+	"vigie/watchlist/names"
+)
+
+// CueCommonName tells somebody behind the first line that the traveller's name is listed, and is too common to raise a lead.
+const CueCommonName = "name_listed_but_common"
+
+// isExactNamesake reports whether the traveller has a whole listed name, and nothing speaks against the entry.
+func isExactNamesake(c *scored) bool {
+	name := findLine(c.Evidence, watchlist.EvidenceName)
+	return c.by.Name && score.IsWholeName(name) && !slices.ContainsFunc(c.Evidence, speaksAgainst)
+}
+
+// speaksAgainst is disagrees, and takes any other date of birth for a disagreement however near it is. A photo that says nothing
+// for the entry has answered its question.
+func speaksAgainst(ev watchlist.Evidence) bool {
+	switch ev.Code {
+	case score.CodeBirthYearOnly, score.CodeBirthDayMonth, score.CodeBirthNear:
+		return true
+	}
+	return disagrees(ev) || ev.Kind == watchlist.EvidenceFace && ev.LLR <= 0
+}
+
+// hasRoomFor reports whether a candidate is an exact namesake whom no question would settle, and the false-alert budget has room
+// to send him to the second line. One word is no ground for that.
+func (q *query) hasRoomFor(c *scored) bool {
+	if len(c.questions) > 0 || !isExactNamesake(c) {
+		return false
+	}
+	return q.reaches(c, c.deciding, q.limitsFor(c.Entry).namesake) && !names.IsOneWord(q.probe.Names)
+}
+
+// cueCommonName says why an exact namesake raises no lead. The first line is not told that a name is listed.
+func (q *query) cueCommonName(list []*scored) {
+	if q.probe.FirstLine || q.lead.Outcome != watchlist.OutcomeNone {
+		return
+	}
+	at := slices.IndexFunc(list, func(c *scored) bool { return c.Cleared == nil && isExactNamesake(c) })
+	if at >= 0 {
+		q.cue(watchlist.Cue{Code: CueCommonName, Entry: list[at].Entry.ID, Reason: "Ce nom est sur la liste, mais trop de gens le portent " +
+			"pour qu'il donne une piste : la fiche a besoin d'une date de naissance complète, d'une photo ou des parents."})
+	}
+}
