@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/weblink"
 )
 
 var (
@@ -47,26 +48,46 @@ var (
 
 func joinWords(text string) string { return strings.Join(cell.Words(text), " ") }
 
-func (p *Person) addDoubt(doubt *cell.Error) {
+// addDoubt notes a doubt with the source's words that raise it, if there are any.
+func (p *Person) addDoubt(doubt *cell.Error, words ...string) {
 	if !slices.Contains(p.Doubts, doubt) {
 		p.Doubts = append(p.Doubts, doubt)
 	}
+	if p.quotes == nil {
+		p.quotes = map[*cell.Error][]string{}
+	}
+	for _, text := range words {
+		if text = strings.TrimSpace(text); text != "" && len(p.quotes[doubt]) < maxQuotes && !slices.Contains(p.quotes[doubt], text) {
+			p.quotes[doubt] = append(p.quotes[doubt], text)
+		}
+	}
 }
+
+const maxQuotes = 5
+
+// Quote returns the source's words that raise one of the person's doubts, or "".
+func (p *Person) Quote(doubt *cell.Error) string { return strings.Join(p.quotes[doubt], " … ") }
 
 // judgeRemark looks in a free text for what speaks against listing the person.
 func (p *Person) judgeRemark(text string) {
-	for clause := range strings.FieldsFuncSeq(text, func(r rune) bool { return strings.ContainsRune(".,;:()\n", r) }) {
+	for sentence := range strings.FieldsFuncSeq(weblink.Drop(text), func(r rune) bool { return r == '.' || r == '\n' }) {
+		p.judgeSentence(sentence)
+	}
+}
+
+func (p *Person) judgeSentence(sentence string) {
+	for clause := range strings.FieldsFuncSeq(sentence, func(r rune) bool { return strings.ContainsRune(",;:()", r) }) {
 		clause = joinWords(clause)
 		if namesProtected.MatchString(clause) {
 			p.Refusal = errVictim
 		} else if mayBeProtected.MatchString(clause) {
-			p.addDoubt(doubtNotTarget)
+			p.addDoubt(doubtNotTarget, sentence)
 		}
 		if saysDead.MatchString(clause) {
-			p.addDoubt(doubtDead)
+			p.addDoubt(doubtDead, sentence)
 		}
 		if saysEnded.MatchString(clause) {
-			p.addDoubt(doubtEnded)
+			p.addDoubt(doubtEnded, sentence)
 		}
 	}
 }
@@ -77,8 +98,8 @@ func (p *Person) judgeStatus(status string) {
 	switch status = joinWords(status); {
 	case status == "" || slices.Contains(activeStatuses, status) || saysDead.MatchString(status):
 	case slices.Contains(endedStatuses, status):
-		p.addDoubt(doubtEnded)
+		p.addDoubt(doubtEnded, status)
 	default:
-		p.addDoubt(doubtNotTarget)
+		p.addDoubt(doubtNotTarget, status)
 	}
 }

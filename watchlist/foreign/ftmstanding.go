@@ -76,13 +76,13 @@ func judgeEntity(p *Person, e *entity, fileHasSigns bool) {
 	switch {
 	case slices.Contains(topics, "role.rca") && !slices.Contains(topics, "sanction") && !slices.Contains(topics, "wanted"),
 		isRelative && !hasSign:
-		p.addDoubt(doubtRelative)
+		p.addDoubt(doubtRelative, remarks...)
 	case e.Target != nil && !*e.Target, len(topics) > 0 && !hasTopic, fileHasSigns && !hasSign,
 		(mayBeOther || linkNamesVictim) && !e.isAccused(), slices.Contains(e.texts("keywords"), "specimen"):
-		p.addDoubt(doubtNotTarget)
+		p.addDoubt(doubtNotTarget, remarks...)
 	}
 	if e.first("deathDate") != "" {
-		p.addDoubt(doubtDead)
+		p.addDoubt(doubtDead, "deathDate: "+e.first("deathDate"))
 	}
 	judgeSanctions(p, e)
 }

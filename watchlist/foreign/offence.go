@@ -39,7 +39,7 @@ func (p *Person) setOffence(codes []string, description, expiry string) {
 	if d, err := p.dates.Read(expiry); err == nil && d.Day > 0 {
 		p.Entry.ExpiresAt = time.Date(d.Year, time.Month(d.Month), d.Day, 23, 59, 59, 0, time.UTC).UnixMilli()
 		if p.Entry.ExpiresAt < p.dates.Today.UnixMilli() {
-			p.addDoubt(doubtEnded)
+			p.addDoubt(doubtEnded, expiry)
 		}
 	} else if !cell.Empty(expiry) {
 		p.setAside("expiry", expiry)
@@ -59,15 +59,15 @@ func (p *Person) judgeTransaction(kind, civil string) {
 	switch strings.ToUpper(tidy(kind)) {
 	case "", "CPS", "ATP", "SUP", "CAR", "CNA":
 	case "DEK", "DEU":
-		p.addDoubt(doubtDead)
+		p.addDoubt(doubtDead, kind)
 	case "DFP":
-		p.addDoubt(doubtEnded)
+		p.addDoubt(doubtEnded, kind)
 	default:
-		p.addDoubt(doubtNotTarget)
+		p.addDoubt(doubtNotTarget, kind)
 	}
 	p.addNamedFact("type of transaction", kind)
 	if civil != "" {
-		p.addDoubt(doubtNotTarget)
+		p.addDoubt(doubtNotTarget, civil)
 		p.addNamedFact("civil record", civil)
 		p.judgeRemark(civil)
 	}

@@ -28,6 +28,7 @@ type Person struct {
 	Warnings []*cell.Error
 	// Doubts are reasons to ask before the person is listed: "relative", "not_target", "dead" and "listing_ended".
 	Doubts []*cell.Error
+	quotes map[*cell.Error][]string
 	// Partial marks a person of a delta, which may lack documents and sanctions that have not changed. If only those have changed,
 	// the person has no name, and nothing but the ID, the documents and the doubts.
 	Partial bool

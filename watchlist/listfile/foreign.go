@@ -119,6 +119,7 @@ func (l *List) makeRecord(p *foreign.Person, opt *Options) (*Record, error) {
 	}
 	for _, doubt := range p.Doubts {
 		l.askOfPerson(s, doubt.Code, doubt.Detail, doubt.Code == "dead" || doubt.Code == "listing_ended")
+		s.quote(doubt.Code, p.Quote(doubt))
 	}
 	for _, w := range p.Warnings {
 		l.Warnings = append(l.Warnings, Problem{Line: p.Line, Code: w.Code, Detail: w.Detail})

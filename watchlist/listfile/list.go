@@ -84,6 +84,8 @@ type List struct {
 	fileDigest string
 	// partSheets has the sheet of each run of lines; see RowOf.
 	partSheets []string
+	// kindsOf caches the results of listKinds.
+	kindsOf map[string][]string
 }
 
 // CodeFieldsMissing is the code of the Question about required fields that the file lacks.

@@ -9,6 +9,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/roster"
 )
 
@@ -147,8 +148,34 @@ func (x *PhotoIndex) Resolve(records []*Record) (good []*Record, problems []Prob
 	return good, problems
 }
 
+// DropLinks takes the web addresses out of the records' photos, and returns one warning if there were any. An address stays if it
+// names a file of the index that no other address names.
+func (x *PhotoIndex) DropLinks(records []*Record) []Problem {
+	claims, dropped := map[string]int{}, 0
+	for _, r := range records {
+		for _, name := range r.Photos {
+			file, _ := x.Find(name)
+			claims[file]++
+		}
+	}
+	for _, r := range records {
+		before := len(r.Photos)
+		r.Photos = slices.DeleteFunc(r.Photos, func(name string) bool {
+			file, err := x.Find(name)
+			return weblink.List(name) != nil && (err != nil || claims[file] > 1)
+		})
+		dropped += before - len(r.Photos)
+	}
+	if dropped == 0 {
+		return nil
+	}
+	return []Problem{{Field: "photos", Code: "photos_linked", Detail: fmt.Sprintf("photos that are web addresses are not fetched (%d), and "+
+		"their persons are listed without them: to add them, give the files as a folder or zip file", dropped)}}
+}
+
 // resolve is Resolve for a list. A line that names no photo gets the file that is named after its case or document.
 func (x *PhotoIndex) resolve(l *List) []*Record {
+	l.Warnings = append(l.Warnings, x.DropLinks(l.Records)...)
 	good, problems := x.Resolve(l.Records)
 	if l.Problems = append(l.Problems, problems...); x == nil {
 		return good

@@ -12,6 +12,7 @@ const (
 	// maxSingleQuestions is how many questions of one kind an office's own list asks one by one.
 	maxSingleQuestions = 10
 	maxExamples        = 3
+	maxQuoteLength     = 400
 	maxExampleLength   = 160
 )
 
@@ -28,6 +29,9 @@ var kindDetails = map[string]string{
 
 // findKind returns the kind with whose other questions a question may be asked, or "" if it is always asked alone.
 func (l *List) findKind(question *Hold) string {
+	if (question.Code == "label" || question.Code == "offence") && l.listKinds(question.Column) != nil {
+		return "" // One answer must not list two kinds of person.
+	}
 	switch question.Code {
 	case codeWithdrawn, "heading", "hidden":
 		return ""
@@ -99,4 +103,14 @@ func (l *List) joinHolds(kind string, holds []*Hold) *Hold {
 		joined.Text += fmt.Sprintf(" | … (+%d)", more)
 	}
 	return joined
+}
+
+// quote adds the file's words to the step's question of a code. They are added after the question is asked, because remembered
+// answers are found by the question without them.
+func (s *Step) quote(code, words string) {
+	for _, hold := range s.Holds {
+		if hold.Code == code && hold.Text == "" {
+			hold.Text = shorten(words, maxQuoteLength)
+		}
+	}
 }

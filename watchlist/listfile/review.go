@@ -10,6 +10,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/wanted"
+	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -59,6 +60,11 @@ type reviewer struct {
 func memoize(read func(string) wanted.Meaning) func(string) wanted.Meaning {
 	known := map[string]wanted.Meaning{}
 	return func(text string) wanted.Meaning {
+		if bare := weblink.Drop(text); bare != text {
+			if text = bare; text == "" {
+				return wanted.Neutral
+			}
+		}
 		meaning, ok := known[text]
 		if !ok {
 			if meaning = read(text); len(known) < 10_000 {
@@ -112,64 +118,6 @@ func newReviewer(l *List, today time.Time) *reviewer {
 	return v
 }
 
-// maxLabelWords is the most words of a role or status. A column with longer texts holds remarks.
-const maxLabelWords = 5
-
-// labelCounts says what the cells of a column hold.
-type labelCounts struct {
-	filled, labels            int
-	hasProtected, hasSentence bool
-	// hasVictimCode tells of a lone V, which stands for "victim" in all four languages that are written in Latin letters.
-	hasVictimCode bool
-}
-
-// areLabels reports whether enough cells are roles or statuses for the others to be so too. One odd cell decides nothing.
-func (n labelCounts) areLabels() bool {
-	areSeveral := n.labels > 1 && n.labels*10 >= n.filled
-	return areSeveral || n.labels*2 >= n.filled || n.hasVictimCode
-}
-
-// findLabelColumns tells the columns of roles and statuses by their cells, whatever their headers say.
-func (v *reviewer) findLabelColumns() {
-	counts := map[string]labelCounts{}
-	for i := range v.list.rows {
-		for _, text := range v.listCells(&v.list.rows[i]) {
-			kind := v.kinds[text.Column]
-			if isTicked, _ := wanted.ReadTick(text.Value); kind == wanted.Searches && isTicked {
-				v.mixed[text.Column] = true
-			}
-			mayHoldLabels := kind == wanted.Labels || kind == wanted.Other || kind == wanted.Details
-			if mayHoldLabels && !cell.Empty(text.Value) {
-				counts[text.Column] = v.countLabel(counts[text.Column], kind, text.Value)
-			}
-		}
-	}
-	for name, n := range counts {
-		switch {
-		case v.kinds[name] != wanted.Labels && !n.areLabels():
-		case n.hasProtected:
-			v.kinds[name], v.mixed[name] = wanted.Labels, true
-		case v.kinds[name] == wanted.Other && n.hasSentence:
-			v.kinds[name] = wanted.Remarks
-		default:
-			v.kinds[name] = wanted.Labels
-		}
-	}
-}
-
-func (v *reviewer) countLabel(n labelCounts, kind wanted.Column, text string) labelCounts {
-	meaning := v.readLabel(text)
-	isRole := meaning == wanted.Offender || meaning == wanted.Sought
-	n.filled++
-	if meaning == wanted.Protected || isRole && kind == wanted.Other {
-		n.labels++
-	}
-	n.hasVictimCode = n.hasVictimCode || text == "V" && kind == wanted.Other
-	n.hasProtected = n.hasProtected || meaning == wanted.Protected
-	n.hasSentence = n.hasSentence || strings.Count(text, " ") >= maxLabelWords
-	return n
-}
-
 // listCells returns a row's cells in the columns of kinds, as the file has them. Leaving a column out does not unsay it.
 func (v *reviewer) listCells(row *roster.Row) (texts []roster.Text) {
 	if len(v.kinds) == 0 {
@@ -185,7 +133,7 @@ func (v *reviewer) listCells(row *roster.Row) (texts []roster.Text) {
 			if i >= len(part.Cells) || part != row && part.Cells[i] == "" {
 				continue
 			}
-			if text := (roster.Text{Column: name, Value: part.Cells[i]}); !slices.Contains(texts[first:], text) {
+			if text := (roster.Text{Column: name, Value: weblink.Drop(part.Cells[i])}); !slices.Contains(texts[first:], text) {
 				texts = append(texts, text)
 			}
 		}
@@ -250,6 +198,10 @@ func (v *reviewer) reviewRow(s *Step, row *roster.Row) error {
 	}
 	for _, doubt := range row.Doubts {
 		v.list.askOfPerson(s, doubt.Code, doubt.Detail, false)
+		at := slices.IndexFunc(row.Columns(), func(c roster.Column) bool { return c.Name() == doubt.Column })
+		if at >= 0 && at < len(row.Cells) {
+			s.quote(doubt.Code, row.Cells[at])
+		}
 	}
 	return nil
 }
@@ -403,9 +355,11 @@ const adultAge = 18
 // reviewAge holds a person who may be a child: on a smuggler's list, most children are passengers.
 func (l *List) reviewAge(s *Step, today time.Time) {
 	limit := today.AddDate(-adultAge, 0, 1)
-	if slices.ContainsFunc(s.Person.Births, func(b watchlist.Birth) bool {
-		return !b.From.IsZero() && !b.From.Passed(limit) || !b.To.IsZero() && !b.To.Passed(limit)
-	}) {
-		l.askOfPerson(s, "child", "by the date of birth the person may be under 18", false)
+	for _, b := range s.Person.Births {
+		if !b.From.IsZero() && !b.From.Passed(limit) || !b.To.IsZero() && !b.To.Passed(limit) {
+			l.askOfPerson(s, "child", "by the date of birth the person may be under 18", false)
+			s.quote("child", cmp.Or(b.To, b.From).String())
+			return
+		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/roster"
 )
 
@@ -125,7 +126,7 @@ func (l *List) readEntryRow(row *roster.Row, unused map[roster.Field]bool, revie
 	for _, text := range row.Texts(roster.Photo) {
 		// Beside an embedded picture, the cell often says just "oui".
 		if len(row.Pictures) == 0 && !saysWhetherPhoto.MatchString(cell.Fold(text.Value)) {
-			r.Photos = append(r.Photos, cell.Split(text.Value)...)
+			r.Photos = slices.Concat(r.Photos, cell.Split(weblink.Drop(text.Value)), weblink.List(text.Value))
 		}
 	}
 	if len(row.Nationalities) == 0 && len(row.Texts(roster.Nationality)) > 0 {

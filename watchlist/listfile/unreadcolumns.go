@@ -9,6 +9,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/internal/columnkind"
+	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/roster"
 )
 
@@ -64,7 +65,7 @@ func (v *reviewer) reviewUnreadColumns(s *Step, row *roster.Row) {
 	}
 	for _, text := range row.Texts(roster.Unused) {
 		isRead := slices.ContainsFunc(row.Documents, func(d watchlist.Document) bool { return strings.Contains(text.Value, d.Number) })
-		if slices.Contains(v.unread, text.Column) && strings.ContainsFunc(text.Value, unicode.IsDigit) && !isRead {
+		if slices.Contains(v.unread, text.Column) && strings.ContainsFunc(weblink.Drop(text.Value), unicode.IsDigit) && !isRead {
 			id := makeHoldID("unread " + text.Column)
 			v.list.ask(s, Hold{ID: id, Code: codeColumnUnread, Column: text.Column, Text: text.Column, Detail: detailColumnUnread}, false)
 		}

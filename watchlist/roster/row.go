@@ -12,6 +12,7 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/columnkind"
 	"vigie/watchlist/internal/field"
+	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/sheet"
 )
 
@@ -258,6 +259,7 @@ func (r *Row) readSex() {
 func (r *Row) readDocuments(index int) {
 	t := r.table
 	numbers := r.readText(&t.columns[index])
+	numbers.Value = weblink.Drop(numbers.Value)
 	documents := r.readNumbers(numbers)
 	if len(documents) == 0 {
 		return

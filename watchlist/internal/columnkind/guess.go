@@ -10,6 +10,7 @@ import (
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/weblink"
 )
 
 // Kind is what a column's values look like.
@@ -61,7 +62,7 @@ var (
 func Guess(header string, values iter.Seq[string], today time.Time) Kind {
 	var samples []string
 	for text := range values {
-		if !cell.Empty(text) {
+		if text = weblink.Drop(text); !cell.Empty(text) {
 			samples = append(samples, docnum.Digits(text))
 		}
 		if len(samples) == maxSamples {

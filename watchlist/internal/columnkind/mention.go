@@ -9,6 +9,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/weblink"
 )
 
 const (
@@ -42,7 +43,7 @@ type Mention struct {
 
 // FindMentions returns what looks like a document's number or a birth in a text that stands under a header.
 func FindMentions(header, text string, today time.Time) (found []Mention) {
-	text = docnum.Digits(text)
+	text = docnum.Digits(weblink.Drop(text))
 	if len(text) < 4 || !strings.ContainsAny(text, "0123456789") {
 		return nil
 	}

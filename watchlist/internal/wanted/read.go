@@ -81,6 +81,8 @@ func ReadLabel(text string) Meaning {
 	switch first := findFirst(classes); {
 	case strings.Contains(text, "?") || isQualified(text, offender, sought, inForce):
 		return Unknown
+	case first == inForce && hasAny(classes, unknownWord) && !hasAny(classes, sought, offender) && anyMeasure.MatchString(text):
+		return Unknown
 	case first == sought || first == inForce || first == offender && hasAny(classes, sought):
 		return Sought
 	case first == offender:

@@ -213,7 +213,8 @@ const (
 		a versé, aurait payé, a embarqué le, a embarqué à, voulait partir, voulait rejoindre, a signalé, reported the,
 		recruté/e par, transporté/e par, recruited by, transported by, smuggled by, aliciad/o/a, was a client, paid the agent,
 		paid an agent, client/e, escroqué/e par, recrutée, recruited for, recruited as, de force, domestique, domestic work, à bord,
-		on the boat, on board, a perdu son, a perdu sa, voyageuse, simple voyageur, traveller`
+		on the boat, on board, a perdu son, a perdu sa, voyageuse, simple voyageur, traveller, notice/s jaune/s, yellow notice/s,
+		aviso/s amarelo/s, difusão amarela, notificação amarela, notificación amarilla, نشرة صفراء`
 
 	relativeWords = `épouse/s, époux, femme, mari, frère/s, sœur/s, soeur/s, fils, fille/s, père, mère, parent/s, famille/s,
 		proche/s, entourage, cousin/e, oncle, voisin/s, ami/e/s, clients, clientes, avocat/s, garant/s, contacts, enfants,
