@@ -9361,6 +9361,7 @@ components:
             `face_search_off`: no face was compared. `face_not_compared`: a photo shows no usable face,
             and the papers were searched without it. `minor_cut_off`: a candidate is a
             minor, whom only the second line is shown while there is a link.
+            `name_listed_but_common`: the exact name is listed, and is too common to raise a lead; never for officers.
             `document_expired`: a document of the probe is past its date of expiry.
             `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
             for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
@@ -9486,7 +9487,8 @@ components:
         unsettled:
           type: boolean
           description: |
-            A namesake below the threshold, referred because the traveller could not answer. Officers get only its id and
+            A namesake below the threshold, referred because the traveller could not answer, or because he has the exact name and
+            the entry offers nothing else to compare. He is not a suspect. Officers get only its id and
             revision: the lists are empty, and `category` and `action` read `withheld`. Their only verdict is `possible`.
     Limited:
       description: |
@@ -10360,6 +10362,8 @@ components:
         alert_override: {$ref: '#/components/schemas/AlertOverride'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
+        as_namesake: {type: boolean, description: 'Of an indistinct entry: while the list is short, its exact name still goes to the
+          second line, as an `unsettled` namesake.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
         to_add: {type: array, description: 'Of an indistinct entry: what would make it raise leads, the most useful first.', items: {$ref: '#/components/schemas/Settle'}}
@@ -10502,6 +10506,8 @@ components:
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry raise leads on its name alone.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
+        as_namesake: {type: boolean, description: 'Of an indistinct entry: while the list is short, its exact name still goes to the
+          second line, as an `unsettled` namesake.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
         case_reference: {type: string}
@@ -10716,6 +10722,8 @@ components:
         truncated: {type: boolean, description: 'There are more entries like it.'}
         alerts: {$ref: '#/components/schemas/AlertCondition'}
         displaced: {type: boolean, description: 'The entry would raise leads more readily without partners'' entries and public lists.'}
+        as_namesake: {type: boolean, description: 'Of an indistinct entry: while the list is short, its exact name still goes to the
+          second line, as an `unsettled` namesake.'}
         relies_on_word: {type: boolean, description: 'The person goes free by naming other parents or another birthplace, like an honest
           namesake.'}
         indistinct: {type: boolean, description: 'The person could pass with a new passport and no question, unless two administrators have made the entry raise leads on its name alone.'}

@@ -3430,7 +3430,8 @@ type Candidate struct {
 	// Threshold Where the candidate stands to the lead's `decision`. `below` occurs only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.
 	Threshold CandidateThreshold `json:"threshold"`
 
-	// Unsettled A namesake below the threshold, referred because the traveller could not answer. Officers get only its id and
+	// Unsettled A namesake below the threshold, referred because the traveller could not answer, or because he has the exact name and
+	// the entry offers nothing else to compare. He is not a suspect. Officers get only its id and
 	// revision: the lists are empty, and `category` and `action` read `withheld`. Their only verdict is `possible`.
 	Unsettled bool `json:"unsettled,omitempty,omitzero"`
 
@@ -3904,6 +3905,7 @@ type Cue struct {
 	// `face_search_off`: no face was compared. `face_not_compared`: a photo shows no usable face,
 	// and the papers were searched without it. `minor_cut_off`: a candidate is a
 	// minor, whom only the second line is shown while there is a link.
+	// `name_listed_but_common`: the exact name is listed, and is too common to raise a lead; never for officers.
 	// `document_expired`: a document of the probe is past its date of expiry.
 	// `photo_eyes_covered`, `photo_mouth_covered`, `photo_too_dark`, `photo_backlit`, `photo_blurred` and,
 	// for any other cause, `photo_poor`: the photo was searched, but rules nobody out and answers no
@@ -4288,12 +4290,15 @@ type Entry struct {
 	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
 	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
 	// for an entry that has ended, and for a reader who sees only a part of the entry.
-	Alerts        AlertCondition `json:"alerts,omitempty,omitzero"`
-	Assessments   string         `json:"assessments,omitempty,omitzero"`
-	Births        []Birth        `json:"births,omitempty,omitzero"`
-	CaseReference string         `json:"case_reference"`
-	Category      Category       `json:"category"`
-	Caveats       []string       `json:"caveats,omitempty,omitzero"`
+	Alerts AlertCondition `json:"alerts,omitempty,omitzero"`
+
+	// AsNamesake Of an indistinct entry: while the list is short, its exact name still goes to the second line, as an `unsettled` namesake.
+	AsNamesake    bool     `json:"as_namesake,omitempty,omitzero"`
+	Assessments   string   `json:"assessments,omitempty,omitzero"`
+	Births        []Birth  `json:"births,omitempty,omitzero"`
+	CaseReference string   `json:"case_reference"`
+	Category      Category `json:"category"`
+	Caveats       []string `json:"caveats,omitempty,omitzero"`
 
 	// Contact Whom to call about a lead: a service and its number.
 	Contact   string    `json:"contact,omitempty,omitzero"`
@@ -4634,10 +4639,13 @@ type EntrySummary struct {
 	// Vigie asks for. `with_document`: only with a document that the entry lists. `never`: by no papers.
 	// It follows the list's size and make-up. A draft or suspended entry is judged as if it were active. It is left out
 	// for an entry that has ended, and for a reader who sees only a part of the entry.
-	Alerts        AlertCondition `json:"alerts,omitempty,omitzero"`
-	Births        []Birth        `json:"births,omitempty,omitzero"`
-	CaseReference string         `json:"case_reference,omitempty,omitzero"`
-	Category      Category       `json:"category"`
+	Alerts AlertCondition `json:"alerts,omitempty,omitzero"`
+
+	// AsNamesake Of an indistinct entry: while the list is short, its exact name still goes to the second line, as an `unsettled` namesake.
+	AsNamesake    bool     `json:"as_namesake,omitempty,omitzero"`
+	Births        []Birth  `json:"births,omitempty,omitzero"`
+	CaseReference string   `json:"case_reference,omitempty,omitzero"`
+	Category      Category `json:"category"`
 
 	// Displaced The entry would raise leads more readily without partners' entries and public lists.
 	Displaced bool      `json:"displaced,omitempty,omitzero"`
@@ -5509,6 +5517,9 @@ type Impact struct {
 
 	// Alike Active entries like this one, the most alike first.
 	Alike []Candidate `json:"alike"`
+
+	// AsNamesake Of an indistinct entry: while the list is short, its exact name still goes to the second line, as an `unsettled` namesake.
+	AsNamesake bool `json:"as_namesake,omitempty,omitzero"`
 
 	// Displaced The entry would raise leads more readily without partners' entries and public lists.
 	Displaced bool `json:"displaced,omitempty,omitzero"`

@@ -119,7 +119,7 @@ func (h *Reader) summarise(ctx context.Context, v access.Visibility, found []*wa
 		out[i].Limited, out[i].Source = limited, wire.SourceOut(part.Source)
 		f := forecasts.ForEntry(e)
 		out[i].Alerts, out[i].Indistinct, out[i].Displaced = gen.AlertCondition(f.When), len(f.ToAdd) > 0, f.Displaced
-		out[i].ReliesOnWord = f.ReliesOnWord
+		out[i].ReliesOnWord, out[i].AsNamesake = f.ReliesOnWord, f.AsNamesake
 		c.Event.Entries = append(c.Event.Entries, e.ID)
 	}
 	return out
@@ -145,7 +145,7 @@ func (h *Reader) GetEntry(ctx context.Context, req gen.GetEntryRequestObject) (g
 	out := wire.EntryOut(part, h.Now())
 	f := access.NewForecasts(h.Forecasts, v, h.Now()).ForEntry(e)
 	out.Limited, out.Alerts, out.Displaced = limited, gen.AlertCondition(f.When), f.Displaced
-	out.ReliesOnWord = f.ReliesOnWord
+	out.ReliesOnWord, out.AsNamesake = f.ReliesOnWord, f.AsNamesake
 	out.ToAdd = wire.MapOrNil(f.ToAdd, wire.SettleOut)
 	if v.GroupsOf(e).Has(sharing.Identity) {
 		if out.OtherWarrants, err = h.Warrants.listOthers(c, e); err != nil {

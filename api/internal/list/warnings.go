@@ -170,7 +170,7 @@ func (h *Editor) warnOfIndistinct(e *watchlist.Entry) []gen.Warning {
 	}
 	return []gen.Warning{{
 		Pointer: "/names", Code: codeIndistinct,
-		Detail: "too many travellers fit this entry, so it raises no lead for a person with a new passport: add " + add,
+		Detail: "too many travellers fit this entry, so it may raise no lead for a person with a new passport: add " + add,
 	}}
 }
 

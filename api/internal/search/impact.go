@@ -46,7 +46,7 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 	answer := h.impactOut(out)
 	if forecast.When != "" { // The matcher's ToAdd may rest on a slightly older list, and must not contradict the condition.
 		answer.Alerts, answer.Displaced = gen.AlertCondition(forecast.When), forecast.Displaced
-		answer.ReliesOnWord = forecast.ReliesOnWord
+		answer.ReliesOnWord, answer.AsNamesake = forecast.ReliesOnWord, forecast.AsNamesake
 		answer.Indistinct, answer.ToAdd = len(forecast.ToAdd) > 0, wire.MapOrNil(forecast.ToAdd, wire.SettleOut)
 	}
 	access.ApplyLimits(answer.Alike, limited)

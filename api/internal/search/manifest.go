@@ -274,7 +274,7 @@ func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, e
 	}
 	event := &request.CallOf(ctx).Event
 	event.Evidence = listEvidenceKinds(probe)
-	lead, err := r.handler.searchProbe(ctx, probe, false)
+	lead, err := r.handler.searchProbe(ctx, probe, findNameGap(probe, false, false))
 	if !pointsInto(err, "/names") {
 		return lead, err
 	}
@@ -283,7 +283,7 @@ func (r *screening) match(ctx context.Context, p *manifest.Person) (*gen.Lead, e
 	}
 	probe.Names = nil
 	event.Evidence = listEvidenceKinds(probe)
-	return r.handler.searchProbe(ctx, probe, false)
+	return r.handler.searchProbe(ctx, probe, gapNone)
 }
 
 // audit records a search. A lead whose event can't be written is withheld.

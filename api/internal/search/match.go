@@ -69,8 +69,7 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 			return nil, err
 		}
 	}
-	// A name was sent and none is searched if the name field held only the data line of an MRZ.
-	out, err := h.searchProbe(ctx, p, len(in.Names) > 0 && len(p.Names) == 0)
+	out, err := h.searchProbe(ctx, p, findNameGap(p, len(in.Names) > 0, zone != nil))
 	if err != nil {
 		return nil, convertMatchError(err, in)
 	}
@@ -85,9 +84,8 @@ func (h *Handler) Match(ctx context.Context, req gen.MatchRequestObject) (gen.Ma
 }
 
 // searchProbe searches for one traveller and returns the lead as the caller may see it, with its receipt. It fills in the
-// audit event of the call in ctx, which must be recorded before the lead leaves the node. With needsName, the caller is
-// asked for the traveller's name unless the rest of the probe is enough to refer.
-func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName bool) (*gen.Lead, error) {
+// audit event of the call in ctx, which must be recorded before the lead leaves the node.
+func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameGap) (*gen.Lead, error) {
 	c := request.CallOf(ctx)
 	v, err := h.Access.VisibilityOf(c)
 	if err != nil {
@@ -106,9 +104,7 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 		}
 		lead.Query = watchlist.QueryID(id)
 	}
-	if needsName {
-		askForName(lead, p)
-	}
+	askForName(lead, p, gap)
 	// A program gets namesakes in order to ask about them, which is over once the questions are.
 	if p.FirstLine && len(p.CannotAnswer) > 0 && lead.Outcome != watchlist.OutcomeNeedMore {
 		lead.Candidates = slices.DeleteFunc(lead.Candidates, func(x watchlist.Candidate) bool { return !x.AboveThreshold && !x.Unsettled })
@@ -133,18 +129,6 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, needsName
 		return nil, err
 	}
 	return &out, nil
-}
-
-// askForName turns the outcome none into a request for the traveller's name. A traveller who can't give it is not checked.
-func askForName(lead *watchlist.Lead, p *watchlist.Probe) {
-	switch {
-	case lead.Outcome == watchlist.OutcomeRefer || lead.Outcome == watchlist.OutcomeNeedMore:
-	case slices.Contains(p.CannotAnswer, watchlist.SettleNameOfTraveller):
-		lead.Outcome = watchlist.OutcomeNotChecked
-	default:
-		advice, _ := watchlist.SettleAdvice(watchlist.SettleNameOfTraveller)
-		lead.Outcome, lead.AskFor = watchlist.OutcomeNeedMore, []watchlist.Settle{{Code: watchlist.SettleNameOfTraveller, Advice: advice}}
-	}
 }
 
 // auditLead adds to the audit event which list a lead saw and what it showed.

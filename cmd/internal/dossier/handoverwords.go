@@ -22,7 +22,7 @@ var handoverWords = map[string][3]string{
 	"no_photo":      {"aucune photo", "no photo", "sem fotografia"},
 	"photo_missing": {"photo indisponible pour l'instant", "photo not available at present", "fotografia indisponível de momento"},
 	"stated":        {"déclaré", "stated", "declarado"},
-	"namesake":      {"Homonyme, question sans réponse.", "A namesake, question unanswered.", "Homónimo, pergunta sem resposta."},
+	"namesake":      {"Homonyme non écarté.", "A namesake, not settled.", "Homónimo por esclarecer."},
 	"carried":       {"La piste de la machine reposait sur", "The machine's lead rested on", "A pista da máquina assentava em"},
 	"alert":         {"Le signalement", "The alert", "A indicação"},
 	"owner":         {"Émis par", "Issued by", "Emitida por"},

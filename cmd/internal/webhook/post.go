@@ -56,7 +56,7 @@ type Record struct {
 	Conflict watchlist.Conflict `json:"conflict,omitempty"`
 	// Skipped reports that the officer went on without a verdict.
 	Skipped bool `json:"skipped,omitempty"`
-	// Unsettled reports that the record is about a mere namesake, about whom a question stayed unanswered.
+	// Unsettled reports that the record is about a mere namesake, whom no answer settled.
 	Unsettled bool `json:"unsettled,omitempty"`
 	// Partner is the country that has sent a hit report.
 	Partner watchlist.Country `json:"partner,omitempty"`

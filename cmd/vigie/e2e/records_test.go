@@ -48,7 +48,8 @@ func testE2ERecords(t *testing.T, c *clustertest.Cluster) {
 	// A slow count is not repeated at once: the entry may be in the next.
 	until(t, 2*time.Minute, "the status tells of entries that end soon", func() bool {
 		out := v.ok("status")
-		return strings.Contains(out, "OF THEM WITHIN 30 DAYS") && strings.Contains(out, "vigie entry list --ending-within 122") && !strings.Contains(out, " 0 within 30 days")
+		return strings.Contains(out, "OF THEM WITHIN 30 DAYS") && strings.Contains(out, "vigie entry list --ending-within 122") &&
+			!strings.Contains(out, " 0 within 30 days")
 	})
 	v.fails(exitFailure, "say in 20 characters or more why this entry is still needed", "entry", "edit", w.Id, "--set", "expires_at="+day(400)+"T00:00:00Z")
 	v.fails(exitUsage, "--assessment", "entry", "extend", w.Id, "--until", day(400))

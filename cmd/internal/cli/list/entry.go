@@ -206,7 +206,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	if o := e.AlertOverride; o.State != "" {
 		w.Fieldf(cli.ChooseLabel(w, "leads on name alone", "alerts anyway"), "%s: %s", w.Word(o.State), o.Reason)
 	}
-	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.ToAdd)
+	writeAlerts(w, e.Status, e.Alerts, e.Displaced, e.ReliesOnWord, e.AsNamesake, e.ToAdd)
 	for _, n := range e.Names {
 		w.Field(string(n.Kind)+" name", n.Full)
 	}
@@ -277,7 +277,7 @@ func awaitsActivation(status client.EntryStatus) bool {
 
 // writeAlerts says when an entry alerts and what would improve that.
 func writeAlerts(
-	w *cli.Printer, status client.EntryStatus, when client.AlertCondition, displaced, reliesOnWord bool, toAdd []client.Settle,
+	w *cli.Printer, status client.EntryStatus, when client.AlertCondition, displaced, reliesOnWord, asNamesake bool, toAdd []client.Settle,
 ) {
 	label := cli.ChooseLabel(w, "leads", "alerts")
 	if awaitsActivation(status) {
@@ -286,6 +286,9 @@ func writeAlerts(
 	}
 	if when != "" {
 		w.Field(label, w.Word(cmp.Or(conditionTexts[when], string(when))))
+	}
+	if asNamesake {
+		w.Fieldf("", "but while the list is short, the exact name goes to the second line as a namesake")
 	}
 	if reliesOnWord {
 		w.Fieldf("", "the person goes free by lying about parents or birthplace: add a photo or a full date of birth")

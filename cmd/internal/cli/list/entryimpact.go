@@ -64,7 +64,7 @@ func writeImpact(w *cli.Printer, i *client.Impact) {
 	expected := cli.ChooseLabel(w, "expected false leads", "expected false alerts")
 	w.Fieldf(expected, "%.3g a day at %g travellers a day (as many typical faces: %.3g)",
 		i.AlertsPerDay, i.TravellersPerDay, i.TypicalAlertsPerDay)
-	writeAlerts(w, i.Status, i.Alerts, i.Displaced, i.ReliesOnWord, i.ToAdd)
+	writeAlerts(w, i.Status, i.Alerts, i.Displaced, i.ReliesOnWord, i.AsNamesake, i.ToAdd)
 	if i.Indistinct {
 		w.Fieldf("SINGLES NOBODY OUT", "too many travellers fit its name and birth")
 		overridden := cli.ChooseLabel(w, "with leads on name alone", "if made to alert anyway")

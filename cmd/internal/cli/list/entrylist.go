@@ -131,6 +131,9 @@ func formatAlerts(l cli.Language, e *client.EntrySummary) string {
 		return l.Text("none (not active)")
 	}
 	text := cli.Dash(l.Word(e.Alerts))
+	if e.AsNamesake {
+		text += l.Text(" (only as a namesake)")
+	}
 	if e.ReliesOnWord {
 		text += l.Text(" (a liar passes)")
 	}
