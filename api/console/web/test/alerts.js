@@ -42,8 +42,8 @@ test('the office counts the entries by when they alert, lists those to complete,
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop })
   await page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
   const conditions = {
-    [wanted]: 'Toujours', 'Amadou DIOP': 'Après une question', 'Moussa FALL': '▲\u00a0Seulement avec un document inscrit',
-    'Fatou NDIAYE': '▲\u00a0Jamais',
+    [wanted]: 'Toujours', 'Amadou DIOP': 'Après une question', 'Moussa FALL': '▲\u00a0Comme homonyme',
+    'Fatou NDIAYE': '▲\u00a0Comme homonyme',
   }
   for (const [name, condition] of Object.entries(conditions)) {
     assert.equal((await page.getByRole('row', { name }).getByRole('cell').last().innerText()).trim(), condition, name)
@@ -67,7 +67,7 @@ test('the office counts the entries by when they alert, lists those to complete,
   assert.equal(await page.getByLabel('À traiter').inputValue(), 'indistinct')
 
   await page.getByRole('link', { name: 'Fatou NDIAYE' }).click()
-  await page.getByText(/Cette fiche ne donne jamais de piste.*Ajoutez si possible/s).waitFor()
+  await page.getByText(/que comme homonyme.*Ajoutez si possible/s).waitFor()
   await accessible(page, 'an entry that never alerts')
   await shot(page, 'office-alerts-entry', { fullPage: true })
   assert.deepEqual(wrong, [])

@@ -349,13 +349,13 @@ test('the review queue takes at most three taps an entry, and an assessment of e
     await heading.waitFor()
     assert.equal(await assessment.inputValue(), '')
     await owner.evaluate(() => (globalThis.taps = 0))
-    await act()
+    await act(name)
     await heading.waitFor({ state: 'detached' })
     return owner.evaluate(() => globalThis.taps)
   }
-  async function keep() {
+  async function keep(name) {
     await assessment.click()
-    await owner.keyboard.type('Le juge maintient le mandat.')
+    await owner.keyboard.type(`Le juge maintient le mandat contre ${name}.`)
     await press(owner, 'Garder')
   }
   async function end() {

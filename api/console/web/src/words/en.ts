@@ -226,7 +226,7 @@ const en: Words = {
   'lead.do.poor_photo': 'Nothing was found. Compare the traveller with the document yourself.',
   'lead.do.not_checked': 'Follow the post’s rule for a traveller without papers.',
   'lead.do.yourself': 'Compare for yourself, then give your verdict.',
-  'lead.why.unsettled': 'This is not a suspicion: only an answer is missing.',
+  'lead.why.unsettled': 'This is not a suspicion: only the name is the same.',
   'lead.why.not_checked': 'This is neither a clearance nor a reason to refer.',
   'lead.nameless': 'No name given',
   'lead.send': 'Send to the second line',
@@ -507,6 +507,7 @@ const en: Words = {
   'notice.others': 'Other travellers to see to: {n}',
   'measure.escaped': 'Escaped',
   'stop.warrant': 'His other warrant',
+  'cue.name_listed_but_common': 'This name is listed, but is too common to raise a lead.',
 }
 
 export default en

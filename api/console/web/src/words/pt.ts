@@ -226,7 +226,7 @@ const pt: Words = {
   'lead.do.poor_photo': 'Nada foi encontrado. Compare o viajante com o documento.',
   'lead.do.not_checked': 'Siga a regra do posto para um viajante sem documentos.',
   'lead.do.yourself': 'Compare pessoalmente e dê o seu veredicto.',
-  'lead.why.unsettled': 'Não é uma suspeita: falta apenas uma resposta.',
+  'lead.why.unsettled': 'Não é uma suspeita: só o nome corresponde.',
   'lead.why.not_checked': 'Não é luz verde nem motivo de envio para a segunda linha.',
   'lead.nameless': 'Sem nome',
   'lead.send': 'Enviar à segunda linha',
@@ -507,6 +507,7 @@ const pt: Words = {
   'notice.others': 'Outros viajantes a ver: {n}',
   'measure.escaped': 'Evasão',
   'stop.warrant': 'O seu outro mandado',
+  'cue.name_listed_but_common': 'Este nome está na lista, mas é demasiado comum para dar uma pista.',
 }
 
 export default pt

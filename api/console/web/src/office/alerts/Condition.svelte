@@ -5,13 +5,13 @@
   import { missesNewPassport } from './counts'
   import { t } from './words'
 
-  let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'displaced' | 'relies_on_word' | 'to_add'> } = $props()
+  let { entry }: { entry: Pick<Schemas['Entry'], 'alerts' | 'as_namesake' | 'displaced' | 'relies_on_word' | 'to_add'> } = $props()
   const misses = $derived(missesNewPassport(entry.alerts))
 </script>
 
 {#if entry.alerts}
   <p class:problem={misses}>
-    {misses ? '▲ ' : ''}{t(`alerts.${entry.alerts}.help`)}
+    {misses ? '▲ ' : ''}{t(`alerts.${entry.as_namesake ? 'namesake' : entry.alerts}.help`)}
     {entry.displaced ? t('alerts.displaced') : ''}
     {entry.to_add?.length ? t('alerts.add') : ''}
   </p>

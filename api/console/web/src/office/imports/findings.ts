@@ -9,7 +9,7 @@ export type Finding = Schemas['ListProblem'] & { advice?: Schemas['Advice'] }
 /** The codes whose detail holds a count or a line number, which their translation repeats. */
 const withNumber = [
   'linked_line', 'other_case_line',
-  'line_repeated', 'duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused',
+  'line_repeated', 'duplicate_line', 'likely_duplicate_line', 'rows_hidden', 'pictures_loose', 'photos_unused', 'photos_linked',
 ] as const
 /** The codes with many causes, which only the node's English detail tells apart. */
 const withDetail = ['file_unreadable', 'value_set_aside']

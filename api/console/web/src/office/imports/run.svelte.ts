@@ -60,7 +60,8 @@ export class Run {
 
   /** The lines that this import has written before, and whose records were withdrawn since, as by an undo. */
   get withdrawn() {
-    return this.phase === 'checked' ? this.problems.filter((problem) => problem.code === 'bad_transition') : []
+    const codes = ['bad_transition', 'entry_withdrawn', 'entry_erased']
+    return this.phase === 'checked' ? this.problems.filter((problem) => codes.includes(problem.code ?? '')) : []
   }
 
   /** Checks every line and writes nothing. */

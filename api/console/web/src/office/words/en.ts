@@ -575,7 +575,7 @@ const en: Words = {
   'warning.letters_changed': 'Some letters in this name were garbled by another program. Retype it from the source.',
   'warning.already_ended': 'The end date has already passed, so no search finds this. Correct the date.',
   'warning.may_have_expired': 'The end date has passed by the node’s clock, which is in doubt. Check both.',
-  'warning.indistinct': 'The person passes with a new passport: add a date of birth, a photo or the parents’ names.',
+  'warning.indistinct': 'The person may pass with a new passport: add a date of birth, a photo or the parents’ names.',
   'fault.duplicate_person': 'This person seems to be on the list already.',
   'column.facts': 'Facts',
   'column.assessments': 'Assessments',
@@ -702,6 +702,9 @@ const en: Words = {
   'rule.entry_erased': 'This entry was erased. Enter the person anew.',
   'rule.entry_withdrawn': 'This entry was withdrawn. Delete the row, or list the person again from the entry.',
   'decided.unticketed': 'No ticket',
+  'rule.photos_linked':
+    'Photos given as web addresses are not fetched ({n}). The persons are listed without them: add the files if you have them.',
+  'rule.still_listed': 'This entry has ended, and another goes on in its place. Change that one.',
 }
 
 export default en

@@ -582,7 +582,7 @@ const fr = {
   'warning.letters_changed': 'Un autre logiciel a changé des lettres de ce nom : écrivez-le comme à la source.',
   'warning.already_ended': 'La date de fin est déjà passée : aucune recherche ne trouvera ceci. Corrigez la date.',
   'warning.may_have_expired': 'La date de fin est passée selon l’horloge du serveur, qui est douteuse. Vérifiez les deux.',
-  'warning.indistinct': 'La personne passe avec un nouveau passeport : ajoutez une date de naissance, une photo ou les noms des parents.',
+  'warning.indistinct': 'La personne peut passer avec un nouveau passeport : ajoutez une date de naissance, une photo ou les parents.',
   'fault.duplicate_person': 'Cette personne semble déjà inscrite.',
   'column.facts': 'Faits',
   'column.assessments': 'Appréciations',
@@ -710,6 +710,10 @@ const fr = {
   'rule.entry_erased': 'Cette fiche a été effacée. Inscrivez la personne à nouveau.',
   'rule.entry_withdrawn': 'Cette fiche a été retirée. Supprimez la ligne, ou réinscrivez la personne depuis la fiche.',
   'decided.unticketed': 'Sans ticket',
+  'rule.photos_linked':
+    'Les photos données par une adresse web ne sont pas téléchargées ({n}). Les personnes sont inscrites sans elles : joignez les ' +
+    'fichiers si vous les avez.',
+  'rule.still_listed': 'Cette fiche a pris fin, et une autre la remplace. Modifiez celle-là.',
 }
 
 export default fr

@@ -578,7 +578,7 @@ const pt: Words = {
   'warning.letters_changed': 'Outro programa danificou algumas letras deste nome. Escreva-o de novo a partir da fonte.',
   'warning.already_ended': 'A data de fim já passou: nenhuma pesquisa encontrará isto. Corrija a data.',
   'warning.may_have_expired': 'A data de fim passou segundo o relógio do nó, que está em dúvida. Verifique ambos.',
-  'warning.indistinct': 'A pessoa passa com um passaporte novo: junte uma data de nascimento, uma foto ou os nomes dos pais.',
+  'warning.indistinct': 'A pessoa pode passar com um passaporte novo: junte uma data de nascimento, uma foto ou os nomes dos pais.',
   'fault.duplicate_person': 'Esta pessoa parece já estar inscrita.',
   'column.facts': 'Factos',
   'column.assessments': 'Apreciações',
@@ -705,6 +705,10 @@ const pt: Words = {
   'rule.entry_erased': 'Esta ficha foi apagada. Registe a pessoa de novo.',
   'rule.entry_withdrawn': 'Esta ficha foi retirada. Apague a linha, ou volte a registar a pessoa a partir da ficha.',
   'decided.unticketed': 'Sem senha',
+  'rule.photos_linked':
+    'As fotos dadas por um endereço web não são descarregadas ({n}). As pessoas são inscritas sem elas: junte os ficheiros, se os ' +
+    'tiver.',
+  'rule.still_listed': 'Esta ficha terminou e outra continua no seu lugar. Altere essa.',
 }
 
 export default pt

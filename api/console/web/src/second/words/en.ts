@@ -34,7 +34,7 @@ const en: Words = {
   'attention.question': 'Question skipped',
   'attention.question.help':
     'The officer went on without the answer that would tell the traveller from this namesake. Nothing of the traveller is kept.',
-  'record.unsettled': 'A question got no answer. The evidence is below the threshold: most often this is somebody else.',
+  'record.unsettled': 'No answer has settled it. The evidence is below the threshold: most often this is somebody else.',
   'attention.dismissed': 'Dismissed by the first line alone',
   'attention.dismissed.help': 'The first line alone dismissed this strong lead. Its grounds: {grounds}.',
   'attention.agree': 'Agree on these grounds',

@@ -32,7 +32,7 @@ const fr = {
   'attention.question': 'Question laissée sans réponse',
   'attention.question.help':
     'L’agent a continué sans la réponse qui distinguerait le voyageur de cet homonyme. Rien du voyageur n’est gardé : voyez l’agent.',
-  'record.unsettled': 'Une question est restée sans réponse. Les indices sont sous le seuil : c’est le plus souvent une autre personne.',
+  'record.unsettled': 'Aucune réponse n’a permis de trancher. Les indices sont sous le seuil : c’est le plus souvent une autre personne.',
   'attention.dismissed': 'Écartée par la première ligne seule',
   'attention.dismissed.help': 'La première ligne a écarté seule cette piste forte. Ses raisons : {grounds}.',
   'attention.agree': 'Approuver pour ces raisons',

@@ -34,7 +34,7 @@ const pt: Words = {
   'attention.question': 'Pergunta deixada sem resposta',
   'attention.question.help':
     'O agente continuou sem a resposta que distinguiria o viajante deste homónimo. Nada do viajante é guardado: fale com o agente.',
-  'record.unsettled': 'Uma pergunta ficou sem resposta. Os indícios estão abaixo do limiar: quase sempre é outra pessoa.',
+  'record.unsettled': 'Nenhuma resposta permitiu decidir. Os indícios estão abaixo do limiar: quase sempre é outra pessoa.',
   'attention.dismissed': 'Afastada só pela primeira linha',
   'attention.dismissed.help': 'A primeira linha afastou sozinha esta pista forte. As suas razões: {grounds}.',
   'attention.agree': 'Aprovar por estas razões',

@@ -38,4 +38,6 @@ export default {
     'leads}} less readily, because the list is longer.',
   'alerts.counting': 'Counting when the entries raise leads…',
   'alerts.uncounted': 'The node has not counted when the entries raise leads, before and after. See the list of entries.',
+  'alerts.namesake': 'As a namesake',
+  'alerts.namesake.help': 'With a new passport, the person goes to the second line only as a namesake. On a longer list they will pass.',
 }

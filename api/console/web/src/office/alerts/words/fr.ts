@@ -45,4 +45,7 @@ export default {
     'piste, car la liste est plus longue.',
   'alerts.counting': 'Comptage des fiches qui donnent une piste…',
   'alerts.uncounted': 'Le serveur n’a pas compté quand les fiches donnent une piste, avant et après. Voyez la liste des fiches.',
+  'alerts.namesake': 'Comme homonyme',
+  'alerts.namesake.help':
+    'Avec un nouveau passeport, la personne ne va en deuxième ligne que comme homonyme. Sur une liste plus longue, elle passera.',
 }

@@ -42,4 +42,6 @@ export default {
     'porque a lista é mais longa.',
   'alerts.counting': 'A contar quando as fichas dão pista…',
   'alerts.uncounted': 'O nó não contou quando as fichas dão pista, antes e depois. Veja a lista de fichas.',
+  'alerts.namesake': 'Como homónimo',
+  'alerts.namesake.help': 'Com um passaporte novo, a pessoa só vai à segunda linha como homónimo. Numa lista mais longa, passará.',
 }
