@@ -24,6 +24,7 @@ func fullEntry() *watchlist.Entry {
 	e.Objects = []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}}
 	e.Person = person(2).ID
 	e.End.Kind = watchlist.EndLifted
+	e.References = []string{"W-1"}
 	return e
 }
 
@@ -35,8 +36,8 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 	places := map[string]place{
 		"ReleasableTo": {home, sharing.Case}, "WithdrawnReason": {home, sharing.Case}, "Extensions": {home, sharing.Case},
 		"Distinct": {home, sharing.Case}, "AlertOverride": {home, sharing.Case}, "Creation": {home, home},
-		"Source": {home, sharing.Case},
-		"End":    {home, sharing.Case}, // No body has it. It goes abroad in revocation sets.
+		"Source": {home, sharing.Case}, "References": {home, home},
+		"End": {home, sharing.Case}, // No body has it. It goes abroad in revocation sets.
 	}
 	for group, fields := range map[sharing.Groups][]string{
 		sharing.Core: {
