@@ -10,6 +10,7 @@
   const lacksPapers = $derived(question === 'birth' && listQuestions(lead).includes('document') && !traveller.zone && !traveller.number)
   const label = $derived.by(() => {
     if (lacksPapers) return t('ask.unable.papers')
+    if (question === 'name' && /^[^\d<]+$/.test(traveller.name)) return t('ask.unable.name')
     return t(question === 'photo' || question === 'document' ? `ask.unable.${question}` : 'ask.unable')
   })
 

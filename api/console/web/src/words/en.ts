@@ -508,6 +508,7 @@ const en: Words = {
   'measure.escaped': 'Escaped',
   'stop.warrant': 'His other warrant',
   'cue.name_listed_but_common': 'This name is listed, but is too common to raise a lead.',
+  'ask.unable.name': 'Has only one name',
 }
 
 export default en

@@ -510,6 +510,7 @@ const fr = {
   'measure.escaped': 'Évasion',
   'stop.warrant': 'Son autre mandat',
   'cue.name_listed_but_common': 'Ce nom est sur la liste, mais trop courant pour donner une piste.',
+  'ask.unable.name': 'N’a qu’un seul nom',
 }
 
 export default fr

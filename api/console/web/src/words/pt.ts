@@ -508,6 +508,7 @@ const pt: Words = {
   'measure.escaped': 'Evasão',
   'stop.warrant': 'O seu outro mandado',
   'cue.name_listed_but_common': 'Este nome está na lista, mas é demasiado comum para dar uma pista.',
+  'ask.unable.name': 'Só tem um nome',
 }
 
 export default pt
