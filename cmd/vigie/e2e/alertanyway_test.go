@@ -40,18 +40,19 @@ func TestE2EAlertAnyway(t *testing.T) {
 	}
 	namesake := []byte(`{"purpose":"border_check","reason":"lane 3","names":[{"full":"Mamadou DIALLO"}],"birth":{"date":"1990-02-03"},
 		"nationality":"SEN","documents":[{"type":"passport","number":"A01234567","issuer":"SEN"}]}`)
-	wantOutcome := func(c *clustertest.Cluster, want client.LeadOutcome, when string) {
+	wantThreshold := func(c *clustertest.Cluster, want client.CandidateThreshold, when string) {
 		t.Helper()
 		var lead client.Lead
-		if call(t, c, 0, "POST", "/v1/match", namesake).decode(t, &lead); lead.Outcome != want {
-			t.Errorf("%s a namesake's outcome is %q, want %q", when, lead.Outcome, want)
+		call(t, c, 0, "POST", "/v1/match", namesake).decode(t, &lead)
+		if len(lead.Candidates) != 1 || lead.Candidates[0].Threshold != want {
+			t.Errorf("%s a namesake's candidates are %+v, want one %s the threshold", when, lead.Candidates, want)
 		}
 	}
 	o.homeV.fails(exitFailure, "people_only", step("propose", "--yes")...)
 	awa.fails(exitFailure, "nothing was changed", step("propose")...)
 	awa.ok(step("propose", "--yes")...)
 	awa.fails(exitFailure, "same_person", step("approve", "--yes")...)
-	wantOutcome(o.home, client.LeadOutcomeNone, "before the approval")
+	wantThreshold(o.home, client.CandidateThresholdBelow, "before the approval")
 	code, _, shown := binta.run(t.Context(), "yes\n", step("approve")...)
 	if code != exitOK {
 		t.Fatalf("approve: exit %d\n%s", code, shown)
@@ -63,8 +64,8 @@ func TestE2EAlertAnyway(t *testing.T) {
 	awaitEntry(t, o.post, "the override at the post", id, func(e *client.Entry) bool {
 		return e.Facts == "seen again" && e.AlertOverride.State == client.AlertOverrideStateApproved
 	})
-	wantOutcome(o.home, client.LeadOutcomeRefer, "at home")
-	wantOutcome(o.post, client.LeadOutcomeRefer, "at the post")
+	wantThreshold(o.home, client.CandidateThresholdAbove, "at home")
+	wantThreshold(o.post, client.CandidateThresholdAbove, "at the post")
 	awa.has(mustPatch(`{"names":[{"kind":"primary","full":"Ibrahima BA"}]}`), "alert_override_ended")
 	awaitEntry(t, o.post, "the end of the override", id, func(e *client.Entry) bool { return e.AlertOverride.State == "" })
 	binta.fails(exitFailure, "nothing is proposed", step("approve", "--yes")...)
