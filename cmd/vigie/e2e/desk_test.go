@@ -25,7 +25,7 @@ func TestE2EDesk(t *testing.T) {
 		"D-1;Ibrahima TANDIAN;1982-06-17;;Sékou;Saran KEITA;armed, escape_risk;Brigade 800 00 17\n"+
 		"D-2;Abdourahmane Ismaïla BAH;1990-03-04;;;;;\n"+
 		"D-3;Mamadou DIALLO;;;;;;\n"))
-	if out := v.ok("import", "csv", list, "--mapping", mapping); strings.Count(out, "raises no lead") != 1 {
+	if out := v.ok("import", "csv", list, "--mapping", mapping); strings.Count(out, "may raise no lead") != 1 {
 		t.Errorf("the import should warn of one entry:\n%s", out)
 	}
 	args := func(name string, more ...string) []string {
