@@ -77,7 +77,7 @@ test('lines that a person pastes or types into the name are read as a document, 
   await goOn()
   await paste('PERPETUAVAMZOLIQUINTRELLXAVIERA')
   await page.keyboard.press('Enter')
-  await goOn()
+  await page.getByRole('button', { name: 'N’a qu’un seul nom' }).waitFor()
   assert.deepEqual((await searches()).map((s) => [s.mrz?.lines, s.names?.[0].full]), [
     [lines, undefined], [lines, undefined], [lines, 'Awa'], [undefined, 'PERPETUAVAMZOLIQUINTRELLXAVIERA'],
   ])

@@ -143,7 +143,7 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
   await open(page, 'Fiches')
   const row = page.getByRole('row', { name: wanted })
   await row.locator('img').evaluate((photo) => photo.decode())
-  assert.match(await row.innerText(), /12\/08\/1974\s+Interpeller[^]*01\/02\/\d{4}/)
+  assert.match(await row.innerText(), /12\/08\/1974\s+SPECIMEN\s+Interpeller[^]*01\/02\/\d{4}/)
   for (const width of [600, 736, 1024, 1280, 800]) {
     await page.setViewportSize({ width, height: 1000 })
     assert.deepEqual(await listHidden(), [], `at ${width} px`)
@@ -160,12 +160,12 @@ test('an administrator on a tablet sees every screen, photos and actions, day-fi
 
   await open(page, 'Chiffres')
   const readSearches = async () => Number((await page.getByRole('row').nth(1).getByRole('cell').first().innerText()).replace(/\D/g, ''))
-  await page.getByText('Nombres exacts').waitFor()
+  await page.getByText('Nombres exacts').first().waitFor()
   const exact = await readSearches()
   assert.equal(exact, (await world.cluster.vigie('statistics', '--exact')).rows.at(-1).searches)
   await shot(page, 'office-figures-tablet')
   await page.getByLabel('Arrondir, pour publier').check()
-  await page.getByText('Chaque nombre est arrondi').waitFor()
+  await page.getByText('≈ Chaque nombre est arrondi').waitFor()
   assert.equal(await readSearches(), Math.round(exact / 5) * 5)
 
   // A date that is none must not pass for a key without an end.

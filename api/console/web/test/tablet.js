@@ -1,5 +1,6 @@
 // What a cheap tablet on a poor link needs, in a real browser against real nodes.
 import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { enter, fr, password, seated, until, world } from './world.js'
@@ -27,8 +28,11 @@ test('the sign-in can be used before the scripts are here, and keeps what is typ
 })
 
 test('scripts, a style and a sign-in that a change of network broke off come by themselves, a screen at a touch', async () => {
+  // Scripts are named by their hashes, so that of the entries is found by the order that it asks for.
+  const assets = new URL('../../pages/app/assets/', import.meta.url)
+  const screen = new RegExp(readdirSync(assets).find((file) => readFileSync(new URL(file, assets)).includes('-updated_at')))
   // What the page is left without, one after the other: it has to be opened anew.
-  const losses = [/\/index-.*\.js$/, /\.css$/, /\/Screen-.*\.js$/, /\/Screen-.*\.js$/] // a screen is asked for twice: beforehand, and to run it
+  const losses = [/\/index-.*\.js$/, /\.css$/, screen, screen] // a screen is asked for twice: beforehand, and to run it
   const { page, context } = await tablet(world.browser, world.url, {
     viewport: sizes.desktop,
     first: (page) => page.route('**/assets/*', (route) => {

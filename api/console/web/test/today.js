@@ -79,7 +79,7 @@ test('two hits read 2 in a supervisor’s figures, and never 0 when rounded', as
   const confirmed = page.getByRole('region', { name: fr['figures.title'] }).getByRole('cell').nth(2)
   assert.equal(await confirmed.innerText(), '2')
   await page.getByLabel(fr['figures.publish']).check()
-  await page.getByText('Chaque nombre est arrondi').waitFor()
+  await page.getByText('≈ Chaque nombre est arrondi').waitFor()
   assert.equal(await confirmed.innerText(), '0–2')
   await shot(page, 'today-rounded')
 })
