@@ -14,8 +14,11 @@ import (
 	"vigie/cmd/internal/specimen"
 )
 
-// loadList writes the list through the API. Those with a portrait come first, and so head the console's list.
+// loadList writes the list through the API. Those with a portrait come last, and so head the console's list.
 func (d *demo) loadList(ctx context.Context) error {
+	if err := d.importCrowd(ctx); err != nil {
+		return err
+	}
 	if err := d.enrolGuests(ctx); err != nil {
 		return err
 	}
@@ -23,9 +26,6 @@ func (d *demo) loadList(ctx context.Context) error {
 		if _, err := p.enrol(ctx, d.home.admin[0]); err != nil {
 			return err
 		}
-	}
-	if err := d.importCrowd(ctx); err != nil {
-		return err
 	}
 	if err := d.reportStolenPassport(ctx); err != nil {
 		return err
