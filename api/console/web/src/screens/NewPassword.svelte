@@ -2,8 +2,8 @@
   import { Refused } from '../api'
   import Password from '../parts/Password.svelte'
   import Problem from '../parts/Problem.svelte'
+  import { t } from '../passkey/words'
   import { session } from '../session.svelte'
-  import { t } from '../words.svelte'
 
   // Just typed at the sign-in: not asked for again.
   const known = session.once
