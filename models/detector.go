@@ -4,7 +4,7 @@ package models
 const DetectorName = "yunet"
 
 // DetectorURL is the address of the folder in which the detector's makers publish it.
-const DetectorURL = "https://raw.githubusercontent.com/ShiqiYu/libfacedetection.train/0047ac24a/onnx/"
+const DetectorURL = "https://raw.githubusercontent.com/ShiqiYu/libfacedetection.train/0047ac24afb1a50a0c6105001c89d1b5b805dbf1/onnx/"
 
 // Detector returns the model file of that detector.
 func Detector() File {

@@ -1,18 +1,14 @@
 package models
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"net/http"
-	"net/url"
 	"os"
 	"path/filepath"
-	"time"
 
 	"vigie/internal/durable"
 	"vigie/models/openvino"
@@ -56,31 +52,6 @@ func FolderSource(dir string) Source {
 			return nil, path, fmt.Errorf("%s is missing", path)
 		}
 		return f, path, err
-	}
-}
-
-// WebSource downloads the files from the folder at an address, until ctx ends.
-func WebSource(ctx context.Context, folder *url.URL) Source {
-	const answerTimeout = 15 * time.Second
-	ctx, cancel := context.WithCancelCause(ctx)
-	return func(name string) (io.ReadCloser, string, error) {
-		address := folder.JoinPath(name)
-		request, err := http.NewRequestWithContext(ctx, http.MethodGet, address.String(), nil)
-		if err != nil {
-			return nil, "", err
-		}
-		// Where a firewall drops packets, no answer ever begins, and the wait for one is cut short.
-		timer := time.AfterFunc(answerTimeout, func() { cancel(fmt.Errorf("no answer within %s", answerTimeout)) })
-		response, err := http.DefaultClient.Do(request)
-		timer.Stop()
-		if err != nil {
-			return nil, "", err
-		}
-		if response.StatusCode != http.StatusOK {
-			response.Body.Close()
-			return nil, "", fmt.Errorf("%s answers with status %d", address.Redacted(), response.StatusCode)
-		}
-		return response.Body, address.Redacted(), nil
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"time"
 
 	"vigie/models"
 )
@@ -45,7 +44,5 @@ func installDlib(from, to string) error {
 		return models.InstallDlib(models.FolderSource(from), to)
 	}
 	fmt.Fprintln(os.Stderr, "downloading dlib's models from", address.Redacted())
-	ctx, cancel := context.WithTimeout(context.Background(), 15*time.Minute)
-	defer cancel()
-	return models.InstallDlib(models.WebSource(ctx, address), to)
+	return models.InstallDlib(models.Download(context.Background(), address, os.Stderr), to)
 }

@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -18,9 +17,6 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/models"
 )
-
-// downloadTimeout bounds the download of a model. A link of 16 kbit/s carries the recommended one in that time.
-const downloadTimeout = 30 * time.Minute
 
 // addFlags holds the flags of 'vigie models add'.
 type addFlags struct{ recipe, file, from, url, to string }
@@ -144,10 +140,8 @@ func installPublished(
 		if err != nil || folder.Scheme != "https" && folder.Scheme != "http" || folder.Host == "" {
 			return cli.Usagef("--url: give an address that begins with https:// or http://; for a folder of this machine use --from")
 		}
-		ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
-		defer cancel()
 		env.Note("downloading from %s", folder.Redacted())
-		source = models.WebSource(ctx, folder)
+		source = models.Download(ctx, folder, env.Err)
 	}
 	err := install(source)
 	if _, local := errors.AsType[*fs.PathError](err); local && errors.Is(err, fs.ErrPermission) {
