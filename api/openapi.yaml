@@ -7504,6 +7504,7 @@ components:
         domain: {type: string, description: 'The relying party''s id.'}
         user: {$ref: '#/components/schemas/Base64Url'}
         login: {type: string}
+        post: {type: string, description: 'The edge post at which alone the passkey will work. Show it beside the login.'}
         algorithms: {type: array, description: 'COSE algorithms, the best first.', items: {type: integer}}
         known: {type: array, description: 'Credentials that the account has: an authenticator makes no second one.', items: {$ref: '#/components/schemas/Base64Url'}}
     PasskeyCreate:
@@ -11442,6 +11443,7 @@ components:
         service_flags: {type: array, description: 'For administrators: the services on which somebody must decide.', items: {$ref: '#/components/schemas/OfficeWarning'}}
         incidents: {type: array, description: 'Those whose clock runs: tell the data protection authority by then.', items: {$ref: '#/components/schemas/RunningCase'}}
         reader: {type: integer, description: 'The version of replicated commands that every node was able to read, and that may be written: what a new version of Vigie brings waits until all nodes run it. Older versions refuse the data from then on.'}
+        address_problem: {$ref: '#/components/schemas/Advice'} # The machine lacks an IP address that the node listens at.
         certificate_problem: {type: string, description: 'For administrators: what is wrong with the files of this node''s `api.certificate_file`, and the remedy.'}
         expiries: {type: array, description: 'The earliest first.', items: {$ref: '#/components/schemas/Expiry'}}
     Settings:
@@ -11498,8 +11500,9 @@ components:
         code:
           type: string
           description: |
-            The worst first: `lacks_withdrawal`, `silent`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`, `nobody_decides`, `unsent`,
-            `provisional`, `models`, `lacks_keys`, `invitation_ended`. These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+            The worst first: `lacks_withdrawal`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
+            `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
+            These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
         detail: {type: string}
         remedy: {type: string}
     PostReport:

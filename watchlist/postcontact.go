@@ -61,11 +61,25 @@ type PostState struct {
 	// Unsent counts the verdicts, measures and alerts that wait for the home, and Provisional the entries that only the post has.
 	Unsent      uint32 `cbor:"8,keyasint,omitempty"`
 	Provisional uint32 `cbor:"9,keyasint,omitempty"`
+	// Setup needs feature level 12.
+	Setup PostSetup `cbor:"10,keyasint,omitzero"`
+}
+
+// PostSetup is the rest of what a home needs to tell whether a post checks as it does.
+type PostSetup struct {
+	// Reported is false for a post of an older release.
+	Reported bool `cbor:"1,keyasint,omitempty"`
+	// Detector is "" if the face engine is off. SecondCalibration is the one in use for SecondModel.
+	Detector          string `cbor:"2,keyasint,omitempty"`
+	SecondCalibration string `cbor:"3,keyasint,omitempty"`
+	HasPasskeys       bool   `cbor:"4,keyasint,omitempty"`
+	// LacksAddress tells that the machine lacks an IP address that the node listens at.
+	LacksAddress bool `cbor:"5,keyasint,omitempty"`
 }
 
 // Valid reports whether the state is within its bounds.
 func (s PostState) Valid() bool {
-	for _, word := range []string{s.Release, s.Model, s.SecondModel, s.Calibration, s.Disk} {
+	for _, word := range []string{s.Release, s.Model, s.SecondModel, s.Calibration, s.Disk, s.Setup.Detector, s.Setup.SecondCalibration} {
 		if !reportedWordRE.MatchString(word) {
 			return false
 		}

@@ -1,9 +1,11 @@
 package auth
 
 import (
+	"crypto/sha256"
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/go-webauthn/webauthn/protocol"
@@ -67,7 +69,23 @@ type PasskeyProof struct {
 }
 
 // User is the account that a proof claims to be of.
-func (a *PasskeyProof) User() watchlist.UserID { return watchlist.UserID(a.UserRef) }
+func (a *PasskeyProof) User() watchlist.UserID {
+	id, _, _ := strings.Cut(string(a.UserRef), handleSeparator)
+	return watchlist.UserID(id)
+}
+
+// handleSeparator ends the account's id in the user handle of an edge post.
+const handleSeparator = "\x00"
+
+// UserHandle returns the handle under which a device keeps an account's passkey for an edge post, or for the home if post is "".
+// They differ, because a device keeps only one passkey for each domain and handle. A handle has at most 64 bytes.
+func UserHandle(user watchlist.UserID, post string) []byte {
+	if post == "" {
+		return []byte(user)
+	}
+	sum := sha256.Sum256([]byte(post))
+	return fmt.Appendf(nil, "%s%s%x", user, handleSeparator, sum[:8])
+}
 
 // Proved is what a good proof says.
 type Proved struct {
@@ -95,7 +113,7 @@ func (p *Passkeys) Check(a *PasskeyProof, list []watchlist.Passkey) (Proved, err
 	if err != nil {
 		return refuse(err)
 	}
-	owner := holder{id: a.User(), list: list}
+	owner := holder{id: watchlist.UserID(a.UserRef), list: list}
 	_, got, err := p.rp.ValidatePasskeyLogin(func([]byte, []byte) (webauthn.User, error) { return owner, nil }, s, answer)
 	if err != nil {
 		return refuse(err)

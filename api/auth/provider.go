@@ -118,8 +118,14 @@ func (p *Provider) Begin(ctx context.Context) (address, ticket string, err error
 	if ticket, err = p.tickets.Give(purposeProvider, v, p.now().Add(ProviderLife)); err != nil {
 		return "", "", err
 	}
-	return p.oauth(known).AuthCodeURL(v.State, oidc.Nonce(v.Nonce), oauth2.S256ChallengeOption(v.Verifier),
-		oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", "0")), ticket, nil
+	options := []oauth2.AuthCodeOption{
+		oidc.Nonce(v.Nonce), oauth2.S256ChallengeOption(v.Verifier),
+		oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", "0"),
+	}
+	if len(p.cfg.TwoFactorACR) > 0 { // Many providers ask for a second factor only on request.
+		options = append(options, oauth2.SetAuthURLParam("acr_values", strings.Join(p.cfg.TwoFactorACR, " ")))
+	}
+	return p.oauth(known).AuthCodeURL(v.State, options...), ticket, nil
 }
 
 func draw() string {

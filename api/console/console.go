@@ -40,7 +40,7 @@ var files = load(pages)
 func load(from fs.FS) map[string]page {
 	out := map[string]page{}
 	_ = fs.WalkDir(from, "pages", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
+		if err != nil || d.IsDir() || strings.Contains(name, "/.vite/") { // The bundler's notes are no pages.
 			return err
 		}
 		body, err := fs.ReadFile(from, name)

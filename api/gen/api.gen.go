@@ -3680,6 +3680,9 @@ type ClusterStatus struct {
 	// AccessWarnings For administrators: where the second factor is not set up, and keys that have outlived their makers.
 	AccessWarnings []Advice `json:"access_warnings,omitempty,omitzero"`
 
+	// AddressProblem One short instruction for whoever takes the photo or reads the document.
+	AddressProblem Advice `json:"address_problem,omitempty,omitzero"`
+
 	// Alerts The active entries by when they raise a lead. Only for accounts that may read entries, and only of
 	// owners whose entries the rules between services show the account in full.
 	Alerts       AlertCounts `json:"alerts,omitempty,omitzero"`
@@ -7308,6 +7311,9 @@ type PasskeyOffer struct {
 	Known []Base64Url `json:"known"`
 	Login string      `json:"login"`
 
+	// Post The edge post at which alone the passkey will work. Show it beside the login.
+	Post string `json:"post,omitempty,omitzero"`
+
 	// Ticket Base64url without padding.
 	Ticket Base64Url `json:"ticket"`
 
@@ -7540,8 +7546,9 @@ type PostPhone = string
 
 // PostProblem defines model for PostProblem.
 type PostProblem struct {
-	// Code The worst first: `lacks_withdrawal`, `silent`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`, `nobody_decides`, `unsent`,
-	// `provisional`, `models`, `lacks_keys`, `invitation_ended`. These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
+	// Code The worst first: `lacks_withdrawal`, `silent`, `address`, `quarantine`, `unconfirmed`, `list_old`, `disk`, `clock`,
+	// `nobody_decides`, `unsent`, `provisional`, `models`, `one_factor`, `lacks_keys`, `invitation_ended`.
+	// These are no trouble: `contact_unknown`, `not_reported`, `late_findings`.
 	Code   string `json:"code"`
 	Detail string `json:"detail"`
 	Remedy string `json:"remedy"`

@@ -44,6 +44,10 @@ func (s *Server) noteContact(ctx context.Context, r *request) (wantsState bool) 
 	if err != nil {
 		return false
 	}
+	level, err := s.cfg.Registry.Reader()
+	if err != nil {
+		return false
+	}
 	now, _ := s.Clock()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -51,7 +55,7 @@ func (s *Server) noteContact(ctx context.Context, r *request) (wantsState bool) 
 	if own := s.contacts[r.to]; own.Feed == r.post.Feed && own.Supersedes(last, now.UnixMilli()) {
 		last = own
 	}
-	contact := readContact(r, &f, last, hasOtherHistory, now)
+	contact := fitToLevel(readContact(r, &f, last, hasOtherHistory, now), level)
 	s.contacts[r.to] = contact
 	if hasChanged(r.post.Contact, contact) {
 		s.hasNews.Store(true)

@@ -9,6 +9,7 @@ import (
 
 	"vigie/cluster/registry"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // askAt returns the contact after a request at a Unix time, for a feed of five leaves.
@@ -53,6 +54,25 @@ func TestAContactDropsAStateOutOfBounds(t *testing.T) {
 		text, _, _ := EncodePostState(state)
 		if c := askAt(watchlist.PostContact{}, 1000, "clock=1000&state="+text); c.HasState() || c.At == 0 {
 			t.Errorf("%+v", c)
+		}
+	}
+}
+
+func TestASetupIsAskedForOnceItCanBeRecorded(t *testing.T) {
+	for _, isNew := range []bool{false, true} {
+		state := watchlist.PostState{Disk: "ok", Setup: watchlist.PostSetup{Reported: isNew}}
+		text, _, _ := EncodePostState(state)
+		whole := askAt(watchlist.PostContact{}, 1000, "clock=1000&state="+text)
+		before := fitToLevel(whole, command.StopsReader)
+		tick := command.New(Actor, command.FeedTick{Contacts: &[]watchlist.PostContact{before}})
+		if !before.HasState() || before.State.Setup.Reported || tick.MinReader > command.StopsReader {
+			t.Errorf("during the upgrade: %+v", before)
+		}
+		if after := fitToLevel(before, command.PostSetupReader); after.HasState() == isNew {
+			t.Errorf("after the upgrade: %+v", after)
+		}
+		if got := fitToLevel(whole, command.PostSetupReader); got != whole {
+			t.Errorf("sent again: %+v", got)
 		}
 	}
 }

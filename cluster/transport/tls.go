@@ -9,6 +9,8 @@ import (
 	"net"
 	"slices"
 
+	"vigie/internal/address"
+
 	"vigie/cluster/pki"
 	"vigie/watchlist"
 )
@@ -99,6 +101,10 @@ func (t *Transport) dialChecked(ctx context.Context, id watchlist.NodeID, proto 
 	addr, err := t.cfg.Directory.Address(id)
 	if err != nil {
 		return nil, fmt.Errorf("finding the address of node %s: %w", id, err)
+	}
+	// A member that nobody can reach must not become the leader. It may also be a copy of a machine that still has the address.
+	if address.IsMissing(t.cfg.Listen) {
+		return nil, fmt.Errorf("dialling node %s: this machine does not have its address %s", id, t.cfg.Listen)
 	}
 	raw, err := t.cfg.Dial(ctx, "tcp", addr)
 	if err != nil {

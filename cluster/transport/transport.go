@@ -11,7 +11,10 @@ import (
 	"slices"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
+
+	"vigie/internal/address"
 
 	"vigie/cluster/pki"
 )
@@ -40,7 +43,9 @@ func Listen(ctx context.Context, cfg Config) (*Transport, error) {
 	cfg.setDefaults()
 	ln := cfg.Listener
 	if ln == nil {
-		lc := net.ListenConfig{KeepAliveConfig: keepAlive(), Control: socketOptions}
+		lc := net.ListenConfig{KeepAliveConfig: keepAlive(), Control: func(network, at string, c syscall.RawConn) error {
+			return errors.Join(socketOptions(network, at, c), address.AllowMissing(network, at, c))
+		}}
 		l, err := lc.Listen(ctx, "tcp", cfg.Listen)
 		if err != nil {
 			return nil, fmt.Errorf("binding the cluster port: %w", err)

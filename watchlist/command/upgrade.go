@@ -1,6 +1,10 @@
 package command
 
-import "vigie/watchlist"
+import (
+	"slices"
+
+	"vigie/watchlist"
+)
 
 // ReaderPut says that every member reads commands up to a reader version, so that
 // they may be written from now on. The version never falls, and a binary that does
@@ -67,7 +71,7 @@ func fieldsReader(b Body) uint16 {
 			least = max(least, since(f.Measure != nil && f.Measure.HasDetails(), CustodyReader))
 		}
 	case FeedTick:
-		return since(v.Contacts != nil, StopsReader)
+		return contactsReader(v.Contacts)
 	case EdgePostPut:
 		return since(v.Replace || v.Post.Successor != nil || v.Post.Phone != "", StopsReader)
 	case Checkpoint:
@@ -107,6 +111,14 @@ func fieldsReader(b Body) uint16 {
 		}
 	}
 	return least
+}
+
+func contactsReader(contacts *[]watchlist.PostContact) uint16 {
+	if contacts == nil {
+		return 1
+	}
+	hasSetup := func(c watchlist.PostContact) bool { return c.State.Setup != watchlist.PostSetup{} }
+	return max(StopsReader, since(slices.ContainsFunc(*contacts, hasSetup), PostSetupReader))
 }
 
 func sessionReader(s *watchlist.Session) uint16 {
@@ -242,3 +254,6 @@ const RoutesReader uint16 = 12
 
 // KeepersReader is the feature level from which there are list keepers, and entries have the references of a program.
 const KeepersReader uint16 = 12
+
+// PostSetupReader is the feature level from which a home records how its edge posts are set up.
+const PostSetupReader uint16 = 12

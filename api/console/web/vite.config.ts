@@ -23,6 +23,8 @@ export default defineConfig({
   build: {
     outDir: '../pages/app',
     emptyOutDir: true,
+    // tools/notices.sh reads the licences of the bundled packages from .vite/license.md.
+    license: true,
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     target: 'chrome100',

@@ -166,9 +166,14 @@ func (h *Handler) BeginMyPasskey(ctx context.Context, req gen.BeginMyPasskeyRequ
 	if err != nil {
 		return nil, err
 	}
+	post := ""
+	if home := h.Cluster.Status().Home; home != nil {
+		post = home.Post
+	}
+	handle := auth.UserHandle(u.ID, post)
 	return gen.BeginMyPasskey200JSONResponse{
-		Ticket: o.Ticket, Challenge: o.Challenge, Domain: h.passkeys.Domain(), User: base64.RawURLEncoding.EncodeToString([]byte(u.ID)),
-		Login: u.Login, Algorithms: o.Algorithms, Known: o.Known,
+		Ticket: o.Ticket, Challenge: o.Challenge, Domain: h.passkeys.Domain(), User: base64.RawURLEncoding.EncodeToString(handle),
+		Login: u.Login, Post: post, Algorithms: o.Algorithms, Known: o.Known,
 	}, nil
 }
 

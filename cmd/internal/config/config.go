@@ -2,11 +2,11 @@ package config
 
 import (
 	"fmt"
-	"io"
-	"log/slog"
 	"path/filepath"
 	"strings"
 	"time"
+
+	"vigie/internal/address"
 
 	"go.yaml.in/yaml/v3"
 
@@ -97,6 +97,11 @@ type Listen struct {
 	// authenticated by the keys on their cards), "" (the default) for none: partners
 	// then get files, or ask another node.
 	Partners string `yaml:"partners"`
+}
+
+// FindMissing returns the first IP address among these that this machine does not have, or "".
+func (l Listen) FindMissing() string {
+	return address.FindMissing(l.API, l.Cluster, l.Partners, l.Metrics)
 }
 
 // Advertise says under which addresses others reach this node.
@@ -326,19 +331,6 @@ func (d Duration) MarshalText() ([]byte, error) { return []byte(time.Duration(d)
 
 // Std returns d as a time.Duration.
 func (d Duration) Std() time.Duration { return time.Duration(d) }
-
-// Logger returns a logger that writes to w in the configured format, from the configured level up.
-func (c Log) Logger(w io.Writer) *slog.Logger {
-	var level slog.Level
-	if err := level.UnmarshalText([]byte(c.Level)); err != nil {
-		level = slog.LevelInfo // Load has checked the level.
-	}
-	opt := &slog.HandlerOptions{Level: level}
-	if c.Format == "text" {
-		return slog.New(slog.NewTextHandler(w, opt))
-	}
-	return slog.New(slog.NewJSONHandler(w, opt))
-}
 
 // Second is an optional second face encoder, an ONNX model that a recipe
 // describes. A node that is asked for one and can't run it does not start.

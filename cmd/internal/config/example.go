@@ -29,13 +29,12 @@ func Example(set map[string]string) ([]byte, error) {
 		for key := range strings.SplitSeq(path, ".") {
 			n = child(n, key)
 		}
-		if n == nil || n.Kind != yaml.ScalarNode {
+		if n == nil {
 			return nil, fmt.Errorf("the configuration has no key %q", path)
 		}
-		if n.Tag == "!!str" || n.Tag == "" {
-			n.Style = yaml.DoubleQuotedStyle
+		if err := setValue(n, set[path]); err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
 		}
-		n.Value = set[path]
 	}
 	var out bytes.Buffer
 	enc := yaml.NewEncoder(&out)
@@ -44,4 +43,31 @@ func Example(set map[string]string) ([]byte, error) {
 		return nil, fmt.Errorf("write the example: %w", err)
 	}
 	return out.Bytes(), enc.Close()
+}
+
+// setValue replaces the value of a key. A list or a map is written as in the file, and a list may lack its brackets.
+func setValue(n *yaml.Node, text string) error {
+	if n.Kind == yaml.ScalarNode {
+		if n.Tag == "!!str" || n.Tag == "" {
+			n.Style = yaml.DoubleQuotedStyle
+		}
+		n.Value = text
+		return nil
+	}
+	if n.Style != yaml.FlowStyle {
+		return fmt.Errorf("this is a section: name one of its keys, such as %s", n.Content[0].Value)
+	}
+	form := "a map, such as {key: value}"
+	if n.Kind == yaml.SequenceNode {
+		form = "a list, such as [first, second]"
+		if !strings.HasPrefix(strings.TrimSpace(text), "[") {
+			text = "[" + text + "]"
+		}
+	}
+	var parsed yaml.Node
+	if yaml.Unmarshal([]byte(text), &parsed) != nil || len(parsed.Content) != 1 || parsed.Content[0].Kind != n.Kind {
+		return fmt.Errorf("give %s", form)
+	}
+	n.Content = parsed.Content[0].Content
+	return nil
 }

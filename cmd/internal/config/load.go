@@ -48,6 +48,9 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
+// SystemFile is the configuration of the package's service.
+const SystemFile = "/etc/vigie/vigie.yaml"
+
 // Find returns the configuration file to use: asked, $VIGIE_CONFIG, or the first of ./vigie.yaml and
 // /etc/vigie/vigie.yaml that exists. If there is none it returns "vigie.yaml".
 func Find(asked string, getenv func(string) string) string {
@@ -57,7 +60,7 @@ func Find(asked string, getenv func(string) string) string {
 	if p := getenv("VIGIE_CONFIG"); p != "" {
 		return p
 	}
-	for _, p := range []string{"vigie.yaml", "/etc/vigie/vigie.yaml"} {
+	for _, p := range []string{"vigie.yaml", SystemFile} {
 		if _, err := os.Stat(p); err == nil {
 			return p
 		}

@@ -20,11 +20,19 @@ func minutesAgo(n time.Duration) int64 { return testNow.Add(-n * time.Minute).Un
 
 type post = api.EdgePostStatus
 
+var testHome = standard{
+	twoFactors: []watchlist.Role{watchlist.RoleSupervisor},
+	state: watchlist.PostState{
+		Model: "dlib", SecondModel: "both", Calibration: "c1", Disk: disk.Healthy.String(), DiskFreePercent: 50,
+		Setup: watchlist.PostSetup{Reported: true, Detector: "yunet", SecondCalibration: "c2", HasPasskeys: true},
+	},
+}
+
 func makeHealthyPost() post {
 	return post{EdgePost: watchlist.EdgePost{
 		Name: "kidira", JoinedAt: minutesAgo(1000), Accounts: []watchlist.PostAccount{{Role: watchlist.RoleSupervisor, Decides: true}},
 		Contact: watchlist.PostContact{
-			At: minutesAgo(2), CurrentAt: minutesAgo(2), StateMark: 1, State: watchlist.PostState{Disk: disk.Healthy.String(), DiskFreePercent: 50},
+			At: minutesAgo(2), CurrentAt: minutesAgo(2), StateMark: 1, State: testHome.state,
 		},
 	}}
 }
@@ -48,6 +56,7 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 		{"trouble silent", func(p *post) { p.Contact.At, p.Contact.CurrentAt = minutesAgo(60), minutesAgo(60) }},
 		{"trouble silent", func(p *post) { p.Contact.At = minutesAgo(-60) }},
 		{"trouble silent not_reported", func(p *post) { p.Contact = watchlist.PostContact{} }},
+		{"trouble address", func(p *post) { p.Contact.State.Setup.LacksAddress = true }},
 		{"trouble quarantine", func(p *post) { p.InQuarantine = true }},
 		{"trouble list_old", func(p *post) { p.Contact.CurrentAt = minutesAgo(16) }},
 		{"trouble disk", func(p *post) { p.Contact.State.DiskFreePercent = 9 }},
@@ -57,17 +66,25 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Key = true }},
 		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Left = true }},
 		{"trouble nobody_decides", func(p *post) { p.AccountsHeard, p.Accounts[0].ChangedAt, p.Accounts[0].GrantedAt = 1, 2, 2 }},
+		{"trouble nobody_decides", func(p *post) { p.Accounts[0].Role, p.Contact.State.Setup.HasPasskeys = watchlist.RoleOfficer, false }},
 		{"trouble unsent", func(p *post) { p.Contact.UnsentSince = minutesAgo(16) }},
 		{"trouble provisional", func(p *post) { p.Contact.State.Provisional = 1 }},
 		{"trouble models", func(p *post) { p.Contact.State.ModelsBehind = true }},
+		{"trouble models", func(p *post) { p.Contact.State.SecondModel = "" }},
+		{"trouble models", func(p *post) { p.Contact.State.Calibration = "c0" }},
+		{"trouble models", func(p *post) { p.Contact.State.Setup.SecondCalibration = "c0" }},
+		{"trouble models", func(p *post) { p.Contact.State.Setup.Detector = "hog" }},
+		{"trouble models not_reported", func(p *post) { p.Contact.State.SecondModel, p.Contact.State.Setup = "", watchlist.PostSetup{} }},
+		{"trouble one_factor", func(p *post) { p.Contact.State.Setup.HasPasskeys = false }},
 		{"trouble invitation_ended", func(p *post) { p.JoinedAt, p.EndsAt = 0, minutesAgo(1) }},
 		{"unknown not_reported", func(p *post) { p.Contact.StateMark, p.Contact.State = 0, watchlist.PostState{} }},
+		{"unknown not_reported", func(p *post) { p.Contact.State.Setup = watchlist.PostSetup{} }},
 		{"ok", func(p *post) { p.LacksSince, p.Contact.UnsentSince = minutesAgo(1), minutesAgo(1) }},
 		{"", func(p *post) { p.RemovedAt, p.Contact.At = minutesAgo(60), minutesAgo(60) }},
 	} {
 		p := makeHealthyPost()
 		tc.change(&p)
-		judgePost(&p, testNow, true)
+		judgePost(&p, testHome, testNow, true)
 		if got := describeJudgement(p); got != tc.want {
 			t.Errorf("case %d is %q, want %q", i, got, tc.want)
 		}
@@ -81,7 +98,7 @@ func TestProblemsAndTheirOrder(t *testing.T) {
 func TestNoPostIsCalledSilentBeforeTheNodesShareContacts(t *testing.T) {
 	p := makeHealthyPost()
 	p.Contact, p.LacksSince = watchlist.PostContact{}, minutesAgo(60)
-	judgePost(&p, testNow, false)
+	judgePost(&p, testHome, testNow, false)
 	if got := describeJudgement(p); got != "unknown contact_unknown" {
 		t.Error(got)
 	}

@@ -17,6 +17,8 @@ type Surveyor struct {
 	Registry    *registry.Store
 	LastContact func(*watchlist.EdgePost) watchlist.PostContact
 	Now         func() time.Time
+	// DescribeHome returns this node's own models and calibrations.
+	DescribeHome func() watchlist.PostState
 	// Seen returns the last request of a partner to this node.
 	Seen func(to string) (feedserve.Contact, bool)
 
@@ -55,7 +57,8 @@ func (s *Surveyor) ListLacking(record string) ([]api.EdgePostStatus, error) {
 func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostStatus, err error) {
 	level, errLevel := s.Registry.Reader()
 	posts, errPosts := s.Registry.EdgePosts()
-	if err := errors.Join(errLevel, errPosts); err != nil {
+	roles, errRoles := s.Registry.TwoFactorRoles()
+	if err := errors.Join(errLevel, errPosts, errRoles); err != nil {
 		return nil, err
 	}
 	out := make([]api.EdgePostStatus, len(posts))
@@ -64,6 +67,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 		out[i].Contact = s.LastContact(&posts[i])
 	}
 	now := s.Now()
+	home := standard{state: s.DescribeHome(), twoFactors: roles}
 	v, err := s.Registry.View()
 	if err != nil {
 		return nil, err
@@ -85,7 +89,7 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 				return nil, err
 			}
 		}
-		judgePost(p, now, level >= command.StopsReader)
+		judgePost(p, home, now, level >= command.StopsReader)
 	}
 	return out, nil
 }

@@ -35,6 +35,10 @@ var problemKinds = []problemKind{
 		"Call it, and have it check every lead with the home before any measure.",
 	},
 	{"silent", api.PostTrouble, "POST is silent.", "Call it, and have power, link and 'vigie status' checked there."},
+	{
+		"address", api.PostTrouble, "POST has lost its network address, so its tablets may not reach it.",
+		"Have its cable checked and its address given back, or do what 'vigie-run doctor' says there.",
+	},
 	{"quarantine", api.PostTrouble, "POST refuses the list, which is IN QUARANTINE there.", "Read 'vigie status' there, or set it up anew."},
 	{
 		"unconfirmed", api.PostTrouble, "POST gets NO NEW ENTRIES since the restore.",
@@ -56,8 +60,12 @@ var problemKinds = []problemKind{
 		"Read 'vigie provisional list' there, and enter them at home.",
 	},
 	{
-		"models", api.PostTrouble, "POST lacks a face model or calibration that the list needs.",
-		"Run 'vigie doctor' there, and install the home's version and models.",
+		"models", api.PostTrouble, "POST lacks a face model or calibration of the home, or runs another.",
+		"Give both the same version, models and settings under faces: see 'vigie-run doctor' on each.",
+	},
+	{
+		"one_factor", api.PostTrouble, "At POST, a password alone opens accounts that need two factors.",
+		"Set sign_in.domain there, and restart it.",
 	},
 	{
 		"lacks_keys", api.PostTrouble, "POST has not taken the new keys.",
@@ -68,7 +76,7 @@ var problemKinds = []problemKind{
 		"contact_unknown", api.PostUnknown, "POST has not asked this node lately, and may ask another.",
 		"Upgrade all nodes of the home, which then share their contacts.",
 	},
-	{"not_reported", api.PostUnknown, "POST has not reported its whole state.", "Start it, or upgrade it if it runs an older version."},
+	{"not_reported", api.PostUnknown, "POST has not reported its whole state.", "Start it, or finish the upgrade there and at home."},
 	{
 		"late_findings", "", "POST sent verdicts or discreet leads after its removal, which count for nothing.",
 		"Look for late_finding in 'vigie audit list --lines' on the nodes that it asks, and call its officers.",
@@ -76,7 +84,7 @@ var problemKinds = []problemKind{
 }
 
 // judgePost fills in a post's problems and health. sharesContacts is false while each node knows only the posts that ask it.
-func judgePost(p *api.EdgePostStatus, now time.Time, sharesContacts bool) {
+func judgePost(p *api.EdgePostStatus, home standard, now time.Time, sharesContacts bool) {
 	var found map[string]bool
 	switch {
 	case p.RemovedAt > 0:
@@ -87,7 +95,7 @@ func judgePost(p *api.EdgePostStatus, now time.Time, sharesContacts bool) {
 	default:
 		p.Health = api.PostOK
 		p.Deciders = countDeciders(&p.EdgePost)
-		found = findProblems(p, now, sharesContacts)
+		found = findProblems(p, home, now, sharesContacts)
 	}
 	p.Unheard = found["silent"] || found["contact_unknown"]
 	p.CutOff = found["silent"] || found["quarantine"]
@@ -98,14 +106,18 @@ func judgePost(p *api.EdgePostStatus, now time.Time, sharesContacts bool) {
 		if len(p.Problems) == 0 {
 			p.Health = kind.health
 		}
+		details := []string{strings.ReplaceAll(kind.detail, "POST", p.Name)}
+		if kind.code == "models" {
+			details = append(details, home.listDifferences(p.Contact)...)
+		}
 		p.Problems = append(p.Problems, api.PostProblem{
-			Code: kind.code, Detail: strings.ReplaceAll(kind.detail, "POST", p.Name), Remedy: strings.ReplaceAll(kind.remedy, "POST", p.Name),
+			Code: kind.code, Detail: strings.Join(details, " "), Remedy: strings.ReplaceAll(kind.remedy, "POST", p.Name),
 		})
 	}
 }
 
 // findProblems says, by code, what is wrong with a post in service.
-func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map[string]bool {
+func findProblems(p *api.EdgePostStatus, home standard, now time.Time, sharesContacts bool) map[string]bool {
 	isOlder := func(at int64, limit time.Duration) bool { return at > 0 && now.Sub(time.UnixMilli(at)).Abs() > limit }
 	c, state := p.Contact, p.Contact.State
 	isUnheard := isOlder(cmp.Or(c.At, p.JoinedAt), maxSilence)
@@ -113,6 +125,7 @@ func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map
 	isCutOff := isUnheard || p.InQuarantine
 	isWithdrawalLate := isCutOff || isOlder(p.LacksSince, maxSilence)
 	isDiskBad := state.Disk != disk.Healthy.String() || state.DiskFreePercent < minFreePercent
+	lacksSetup := !state.Setup.Reported && home.needsSetup(&p.EdgePost)
 	return map[string]bool{
 		"lacks_withdrawal": p.LacksSince > 0 && isWithdrawalLate && !isElsewhere,
 		"silent":           isUnheard && !isElsewhere,
@@ -124,10 +137,12 @@ func findProblems(p *api.EdgePostStatus, now time.Time, sharesContacts bool) map
 		"nobody_decides":   p.Deciders == 0,
 		"unsent":           isOlder(c.UnsentSince, maxDelay),
 		"provisional":      state.Provisional > 0,
-		"models":           state.ModelsBehind,
+		"models":           state.ModelsBehind || len(home.listDifferences(c)) > 0,
+		"one_factor":       state.Setup.Reported && !state.Setup.HasPasskeys && home.demandsTwoFactors(&p.EdgePost),
+		"address":          state.Setup.LacksAddress,
 		"lacks_keys":       p.LacksKeys,
 		"contact_unknown":  isElsewhere,
-		"not_reported":     !c.HasState() && !isElsewhere,
+		"not_reported":     (!c.HasState() || lacksSetup) && !isElsewhere,
 	}
 }
 

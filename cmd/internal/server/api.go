@@ -12,6 +12,8 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/address"
+
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"vigie/api"
@@ -64,11 +66,21 @@ func (s *server) openAPI(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.listener, err = (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.API); err != nil {
-		return hint.Wrap(fmt.Errorf("listen for the API: %w", err),
-			"Is another vigie running, or is listen.api not an address of this machine? 'vigie doctor' tells.")
+	if s.listener, err = address.Listen(ctx, s.conf.Listen.API); err != nil {
+		return hint.Wrap(fmt.Errorf("listen for the API: %w", err), "Is another vigie running? 'vigie doctor' tells.")
+	}
+	if advice := s.DescribeMissingAddress(); advice.English != "" {
+		s.log.Error(advice.English, "event", "address_missing")
 	}
 	return nil
+}
+
+// DescribeMissingAddress says what to do if the machine lacks an address that the node listens at. Otherwise the advice is empty.
+func (s *server) DescribeMissingAddress() watchlist.Advice {
+	if host := s.conf.Listen.FindMissing(); host != "" {
+		return address.Advise(host, s.conf.Path())
+	}
+	return watchlist.Advice{}
 }
 
 // apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
@@ -159,7 +171,7 @@ func (s *server) openMetrics(ctx context.Context) error {
 	if s.conf.Listen.Metrics == "" {
 		return nil
 	}
-	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.Metrics)
+	l, err := address.Listen(ctx, s.conf.Listen.Metrics)
 	if err != nil {
 		return fmt.Errorf("listen for metrics: %w", err)
 	}

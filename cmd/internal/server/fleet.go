@@ -15,25 +15,42 @@ const freeStep = 5
 
 // newSurveyor goes by the time that the contacts are dated with.
 func (s *server) newSurveyor() *fleet.Surveyor {
-	return &fleet.Surveyor{Registry: s.node.Registry(), LastContact: s.partners.LastContact, Seen: s.partners.Seen, Now: func() time.Time {
-		now, _ := s.partners.Clock()
-		return now
-	}}
+	return &fleet.Surveyor{
+		Registry: s.node.Registry(), LastContact: s.partners.LastContact, Seen: s.partners.Seen, DescribeHome: s.describeChecks,
+		Now: func() time.Time {
+			now, _ := s.partners.Clock()
+			return now
+		},
+	}
+}
+
+// describeChecks returns the part of a state that a post and its home must have in common.
+func (s *server) describeChecks() watchlist.PostState {
+	first := s.galleries.First
+	state := watchlist.PostState{
+		Model: first.Model(), Calibration: first.Status().Used,
+		Setup: watchlist.PostSetup{Reported: true, Detector: s.faces.Detector(), HasPasskeys: s.conf.SignIn.Domain != ""},
+	}
+	if second := s.galleries.Second; second != nil {
+		state.SecondModel = second.Model()
+		state.Setup.SecondCalibration = second.Status().Used
+	}
+	return state
 }
 
 // describePost returns what this node tells its home if it is an edge post. The figures are coarse, because each change is sent.
 func (s *server) describePost() watchlist.PostState {
 	disk, first := s.node.Disk(), s.galleries.First
 	free := uint8(min(100, 100*disk.Free/max(disk.Size, 1)))
-	state := watchlist.PostState{
-		Release: s.version, Model: first.Model(), Calibration: first.Status().Used,
-		ModelsBehind: lacksCalibration(first) || first.Stats().Skipped > 0,
-		Disk:         disk.State.String(), DiskFreePercent: free - free%freeStep,
-		Unsent: uint32(s.node.LocalRecords().Backlog.Count()), Provisional: uint32(len(s.node.Provisional().All())),
-	}
-	state.Unsent += uint32(s.node.Trails().Uplink.CountOverdue())
+	state := s.describeChecks()
+	state.Release = s.version
+	state.Disk = disk.State.String()
+	state.DiskFreePercent = free - free%freeStep
+	state.Unsent = uint32(s.node.LocalRecords().Backlog.Count()) + uint32(s.node.Trails().Uplink.CountOverdue())
+	state.Provisional = uint32(len(s.node.Provisional().All()))
+	state.Setup.LacksAddress = s.conf.Listen.FindMissing() != ""
+	state.ModelsBehind = lacksCalibration(first) || first.Stats().Skipped > 0
 	if second := s.galleries.Second; second != nil {
-		state.SecondModel = second.Model()
 		state.ModelsBehind = state.ModelsBehind || lacksCalibration(second)
 	}
 	return state

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"vigie/internal/address"
+
 	"vigie/cluster"
 	"vigie/cluster/feedserve"
 	"vigie/cmd/internal/hint"
@@ -69,9 +71,9 @@ func (s *server) openPartners(ctx context.Context) error {
 	if s.conf.Listen.Partners == "" {
 		return nil
 	}
-	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", s.conf.Listen.Partners)
+	l, err := address.Listen(ctx, s.conf.Listen.Partners)
 	if err != nil {
-		return hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is listen.partners an address of this machine, and free?")
+		return hint.Wrap(fmt.Errorf("listen for partners: %w", err), "Is the port of listen.partners free?")
 	}
 	s.log.Info("partners are served", "address", l.Addr().String())
 	wg.Go(func() {

@@ -13,6 +13,8 @@ import (
 	"syscall"
 	"time"
 
+	"vigie/internal/address"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
@@ -138,6 +140,7 @@ func (s *server) run(ctx context.Context) (err error) {
 			return err
 		}
 	}
+	listener := address.WithLoopback(s.listener)
 	s.texts.Start(s.node.Registry()) // The text index starts last, because it reads the whole list.
 	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Addr(), "node", string(s.node.ID()),
 		"version", s.version, "console", "https://"+s.conf.Advertise.API+"/")
@@ -151,7 +154,7 @@ func (s *server) run(ctx context.Context) (err error) {
 			notifyStopping()
 		}
 	}()
-	return s.api.Serve(ctx, feedserve.Cap(s.listener, maxClients, maxClientsPerHost))
+	return s.api.Serve(ctx, feedserve.Cap(listener, maxClients, maxClientsPerHost))
 }
 
 // onStop registers a function that stops a component.

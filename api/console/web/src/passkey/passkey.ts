@@ -44,9 +44,11 @@ export async function prove(): Promise<Schemas['PasskeyProof']> {
 /** Makes a passkey for whoever is signed in. */
 export async function make(password: string, name: string) {
   const o = await answer(api.POST('/v1/me/passkeys/challenge', { body: password ? { password } : {} }))
+  // A device that holds a person's passkeys for the home and for a post lets him choose by this label.
+  const label = o.post ? `${o.login} (${o.post})` : o.login
   const { id, response } = await ask<AuthenticatorAttestationResponse>(navigator.credentials.create({
     publicKey: {
-      challenge: bytes(o.challenge), rp: { id: o.domain, name: 'Vigie' }, user: { id: bytes(o.user), name: o.login, displayName: o.login },
+      challenge: bytes(o.challenge), rp: { id: o.domain, name: 'Vigie' }, user: { id: bytes(o.user), name: label, displayName: label },
       pubKeyCredParams: o.algorithms.map((alg) => ({ type: 'public-key', alg })), excludeCredentials: o.known.map((k) => ({ type: 'public-key', id: bytes(k) })),
       authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' }, attestation: 'none',
     },

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../../api'
-  import { moment } from '../../words.svelte'
+  import { advice, moment } from '../../words.svelte'
   import { maxBackupAge } from './limits'
   import { t } from './words'
 
@@ -8,6 +8,7 @@
   const backup = $derived(status.last_backup)
 </script>
 
+{#if status.address_problem}<p class="problem">▲ {advice(status.address_problem)}</p>{/if}
 {#if status.webhooks_set_aside || status.webhooks_disabled || status.webhooks_failing}
   <p class="problem">▲ {t('safety.webhooks')}</p>
 {/if}

@@ -3,7 +3,7 @@ import { t } from './words'
 
 const codes = [
   'lacks_withdrawal', 'silent', 'quarantine', 'unconfirmed', 'list_old', 'disk', 'clock', 'nobody_decides', 'unsent', 'provisional',
-  'models', 'lacks_keys', 'invitation_ended', 'contact_unknown', 'not_reported', 'late_findings',
+  'address', 'models', 'one_factor', 'lacks_keys', 'invitation_ended', 'contact_unknown', 'not_reported', 'late_findings',
 ] as const
 
 /** Translates the problems of an edge post, each with what to do. One that this console does not know stays in English. */
