@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"runtime"
 	"runtime/debug"
 
@@ -50,6 +51,9 @@ func (env *Env) LoadConfig() (*config.Config, error) {
 		return c, nil
 	case errors.As(err, &problems):
 		return nil, hint.Wrap(problems, "Every key is explained by 'vigie config example'.")
+	case errors.Is(err, fs.ErrPermission):
+		return nil, hint.Wrap(fmt.Errorf("read the configuration: %w", err),
+			"Run it as the node's user, through vigie-run. If root has copied the file there: chown vigie: %s", ShellQuote(path))
 	}
 	return nil, hint.Wrap(fmt.Errorf("read the configuration: %w", err),
 		"Begin with 'vigie init' (new cluster) or 'vigie join' (one more node); both write it.")

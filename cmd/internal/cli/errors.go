@@ -75,6 +75,7 @@ func (env *Env) Exit(cmd *cobra.Command, err error) int {
 		l = English
 		text, _ = describeFailure(l, err)
 	}
+	env.Err = config.AddPriorities(env.Err)
 	env.Note("vigie: %s", text)
 	switch {
 	case errors.As(err, new(*usageError)):

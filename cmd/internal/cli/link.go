@@ -59,8 +59,8 @@ func (env *Env) NodeGroup(use, short, long string, subs ...*cobra.Command) *cobr
 	return env.WithLinkFlags(Group(use, short, long, subs...))
 }
 
-// ContextPath returns the path of the context file, which need not exist yet.
-func (env *Env) ContextPath() string {
+// NewContextPath returns where a new context file goes.
+func (env *Env) NewContextPath() string {
 	return cmp.Or(env.ContextFile, env.Getenv("VIGIE_CONTEXT"), env.DefaultContextPath())
 }
 
@@ -128,7 +128,7 @@ func (env *Env) ResolveLink() (Link, error) {
 	if err != nil {
 		return f, err
 	}
-	f.Server = cmp.Or(env.link.server, env.Getenv("VIGIE_SERVER"), f.Server)
+	f.Server = cmp.Or(env.link.server, env.Getenv("VIGIE_SERVER"), env.followLocalNode(env.ContextPath(), f))
 	if key := cmp.Or(env.link.key, env.Getenv("VIGIE_KEY"), f.Key); key != f.Key {
 		f.Key, f.Token = key, "" // A key given now replaces the stored session.
 	}
@@ -141,8 +141,7 @@ func (env *Env) ResolveLink() (Link, error) {
 		f.CA = string(pem)
 	}
 	if f.Server == "" {
-		return f, hint.Wrap(errors.New("no node to ask"),
-			"Give --server https://HOST:PORT and --ca FILE, or run 'vigie demo' or 'vigie init' first.")
+		return f, env.explainNoNode()
 	}
 	if !strings.Contains(f.Server, "://") {
 		f.Server = "https://" + f.Server

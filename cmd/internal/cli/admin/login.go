@@ -92,12 +92,7 @@ func runLogin(ctx context.Context, env *cli.Env, f cli.Link, login string, chang
 		}
 		f.Token = s.Token
 	}
-	kept, err := cli.ReadContext(env.ContextPath())
-	if err != nil {
-		return err
-	}
-	f.Key = kept.Key // Keep the API key: it was shown once and can't be recovered.
-	err = cli.WriteContext(env.ContextPath(), f)
+	err = env.SaveSession(f)
 	end := cli.FormatTime(s.ExpiresAt)
 	if s.IdleS > 0 {
 		end += fmt.Sprintf(", or %.3g min without a command", float64(s.IdleS)/60)

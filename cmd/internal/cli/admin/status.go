@@ -90,6 +90,12 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)
 	cli.Lines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
+	if st.Home.Post != "" && st.SecondEncoder.Recipe == "" {
+		cli.Row(w, "This post runs no second face encoder. If its home does, it misses more listed persons: see 'vigie-run doctor'.")
+	}
+	if st.AddressProblem.En != "" {
+		cli.Rowf(w, "ADDRESS: %s", st.AddressProblem.En)
+	}
 	for _, warning := range st.AccessWarnings {
 		cli.Rowf(w, "ACCESS: %s", warning.En)
 	}

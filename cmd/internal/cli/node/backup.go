@@ -110,15 +110,26 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 	if err != nil {
 		return err
 	}
-	now, folder := time.Now(), backupFolder{f.dir, c.Node.Name}
+	clock := readBackupClock(c)
+	folder := backupFolder{dir: f.dir, node: c.Node.Name, now: clock.trusted}
 	if f.dir != "" {
-		f.to = folder.nameFile(now)
+		f.to = folder.nameNext()
 	}
 	job := &backupJob{path: f.to, recipients: recipients, incomplete: f.incomplete, opt: backup.Options{
-		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Version: env.Build().Version, Now: now,
+		Dir: c.Node.DataDir, NodeKeyFile: c.Node.NodeKeyFile, ClusterKeyFile: c.Node.ClusterKeyFile, Version: env.Build().Version, Now: clock.now,
 	}}
 	defer job.close()
 	rep, err := job.run(ctx)
+	if isNoRoom(err) && f.keep > 0 {
+		// As many as --keep stay until the new backup is verified.
+		freed, _ := folder.deleteOld(f.keep, "")
+		if len(freed) > 0 {
+			env.Note("note: the disk is full, so the backups beyond --keep were deleted first")
+			job.close()
+			rep, err = job.run(ctx)
+			rep.Deleted = freed
+		}
+	}
 	if err != nil {
 		return err
 	}
@@ -126,7 +137,9 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 		env.Note("warning: the backup is good, but 'vigie status' may not show it: %v", err)
 	}
 	if f.keep > 0 {
-		if rep.Deleted, err = folder.deleteOld(f.keep, f.to); err != nil {
+		deleted, err := folder.deleteOld(f.keep-1, f.to)
+		rep.Deleted = append(rep.Deleted, deleted...)
+		if err != nil {
 			return fmt.Errorf("%s is good, but older backups could not be deleted: %w", f.to, err)
 		}
 	}

@@ -96,7 +96,7 @@ func (j *backupJob) write(ctx context.Context, w io.Writer, recipients []agefile
 		return hint.Wrap(err,
 			"A photo is not whole on this node: back up another one, and run 'vigie fsck' here. If no other one is left: --incomplete.")
 	case isNoRoom(err):
-		return hint.Wrap(err, "Make room where the backup is written, or name another disk by --to. Nothing is wrong with the node.")
+		return hint.Wrap(err, "Make room where the backup is written, lower --keep, or name another disk. Nothing is wrong with the node.")
 	}
 	return hint.Wrap(err, "%s", otherwise)
 }
@@ -112,5 +112,6 @@ func (j *backupJob) recordSuccess(proved backup.Verified) error {
 func (j *backupJob) close() {
 	if j.running != nil {
 		j.running.Close()
+		j.running = nil
 	}
 }

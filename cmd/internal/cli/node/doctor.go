@@ -13,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"vigie/internal/address"
+
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/cpu"
 
@@ -84,7 +86,7 @@ use it while the node runs. The exit code is 1 if a check failed.`,
 func (d *doctor) run(ctx context.Context) {
 	conf, err := d.env.LoadConfig()
 	if err != nil {
-		d.fail("config", "mend it, or begin with 'vigie init' or 'vigie join'", "%v", err)
+		d.fail("config", hint.Of(err), "%v", err)
 		def := config.Default()
 		conf = &def
 	} else {
@@ -93,6 +95,8 @@ func (d *doctor) run(ctx context.Context) {
 		d.checkKeys(conf)
 		d.checkContextFiles(ctx, conf)
 		d.checkCertificate(conf)
+		d.checkCAFile(conf)
+		d.checkStartAtBoot(ctx, conf)
 		d.checkBackup(conf)
 		d.checkPorts(ctx, conf)
 		d.checkPopulation(conf)
@@ -158,6 +162,10 @@ func (d *doctor) checkDisk(c *config.Config) {
 
 // checkPorts finds out whether the addresses are free or already served.
 func (d *doctor) checkPorts(ctx context.Context, c *config.Config) {
+	if host := c.Listen.FindMissing(); host != "" {
+		d.fail("ports", "", "%s", address.Advise(host, c.Path()).English)
+		return
+	}
 	for _, a := range []struct{ name, addr string }{{"listen.api", c.Listen.API}, {"listen.cluster", c.Listen.Cluster}} {
 		l, err := net.Listen("tcp", a.addr)
 		if err == nil {

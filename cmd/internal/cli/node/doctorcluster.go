@@ -17,7 +17,7 @@ import (
 func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 	c, err := d.env.Dial()
 	if err != nil {
-		d.warn("cluster", "give --server and --ca, or run 'vigie login'", "not asked: %v", err)
+		d.warn("cluster", cmp.Or(hint.Of(err), "run 'vigie login'"), "not asked: %v", err)
 		d.checkNotedTime(conf)
 		return
 	}
@@ -77,13 +77,8 @@ func (d *doctor) checkCluster(ctx context.Context, conf *config.Config) {
 
 // checkNotedTime compares the clock with the time noted in the data folder, for a node that can't be asked.
 func (d *doctor) checkNotedTime(conf *config.Config) {
-	n := &conf.Node
-	doubt := cluster.ReadClockDoubt(cluster.Config{
-		DataDir: n.DataDir, MaxDowntime: n.MaxDowntime.Std(),
-		MaxClockJump: n.MaxClockJump.Std(),
-	})
-	if !doubt.IsZero() {
-		d.fail("clock", doubt.Remedy().English, "the clock of %s is in doubt. %s", n.Name, doubt.Notice().English)
+	if doubt := readClockDoubt(conf); !doubt.IsZero() {
+		d.fail("clock", doubt.Remedy().English, "the clock of %s is in doubt. %s", conf.Node.Name, doubt.Notice().English)
 	}
 }
 

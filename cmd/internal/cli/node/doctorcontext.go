@@ -5,7 +5,6 @@ import (
 	"errors"
 	"net/http"
 	"os"
-	"path/filepath"
 	"slices"
 	"time"
 
@@ -17,7 +16,7 @@ import (
 // checkContextFiles looks for an administrator's key in the places where init, join and restore leave one.
 func (d *doctor) checkContextFiles(ctx context.Context, c *config.Config) {
 	var seen []os.FileInfo
-	for _, path := range []string{d.env.ContextPath(), d.env.DefaultContextPath(), filepath.Join(filepath.Dir(c.Path()), "context.json")} {
+	for _, path := range []string{d.env.ContextPath(), d.env.DefaultContextPath(), cli.ContextBeside(c.Path())} {
 		st, err := os.Stat(path)
 		if err == nil && !slices.ContainsFunc(seen, func(other os.FileInfo) bool { return os.SameFile(st, other) }) {
 			seen = append(seen, st)

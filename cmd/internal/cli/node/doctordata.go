@@ -2,7 +2,6 @@ package node
 
 import (
 	"os"
-	"time"
 
 	"vigie/cluster/backup"
 	"vigie/cluster/seal"
@@ -40,7 +39,7 @@ func (d *doctor) checkKeys(c *config.Config) {
 func (d *doctor) checkBackup(c *config.Config) {
 	const do = "run 'vigie backup' daily, as the package's vigie-backup.timer does once /etc/vigie/backup.recipients exists"
 	last, err := backup.ReadLast(c.Node.DataDir)
-	switch age := time.Since(last.Taken).Abs(); {
+	switch age := readBackupClock(c).now.Sub(last.Taken).Abs(); {
 	case err != nil:
 		d.warn("backup", do, "%v", err)
 	case last.Taken.IsZero():

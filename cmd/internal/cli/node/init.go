@@ -25,6 +25,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
+	"vigie/internal/durable"
 	"vigie/models"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -261,7 +262,7 @@ func writeCA(c *config.Config, der []byte) (path, fingerprint string, err error)
 			return "", "", fmt.Errorf("keep the earlier CA certificate: %w", err)
 		}
 	}
-	if err := os.WriteFile(path, encodeCertPEM(der), 0o644); err != nil {
+	if err := durable.WriteFile(path, encodeCertPEM(der), 0o644); err != nil {
 		return "", "", fmt.Errorf("write the CA certificate: %w", err)
 	}
 	return path, hex.EncodeToString(sum[:]), nil
@@ -270,14 +271,16 @@ func writeCA(c *config.Config, der []byte) (path, fingerprint string, err error)
 // saveContext writes the context file and returns its path. The file goes beside the configuration if the usual path
 // is taken or lies in the data folder.
 func saveContext(env *cli.Env, c *config.Config, f cli.Link) (string, error) {
-	path := env.ContextPath()
-	beside := filepath.Join(filepath.Dir(c.Path()), "context.json")
+	path := env.NewContextPath()
+	beside := cli.ContextBeside(c.Path())
 	if _, err := os.Stat(path); err == nil {
 		path = beside
-		env.Note("%s exists and is left alone; use the new one with --context %s", env.ContextPath(), path)
+		env.Note("%s exists and is left alone; use the new one with --context %s", env.NewContextPath(), path)
 	} else if isInside(path, c.Node.DataDir) && !isInside(beside, c.Node.DataDir) {
 		path = beside
-		env.Note("no key is written into the data folder, which may be stolen: use VIGIE_CONTEXT=%s", path)
+		if c.Path() != config.SystemFile { // Commands find that one by themselves.
+			env.Note("no key is written into the data folder, which may be stolen: use VIGIE_CONTEXT=%s", path)
+		}
 	}
 	if err := cli.WriteContext(path, f); err != nil {
 		return "", fmt.Errorf("write the context file: %w", err)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -33,9 +34,8 @@ there is none yet. Country and authority come from the cluster: --country and --
 are not needed, and must agree with it if given.
 
 At its first start, the node downloads the list in pieces, even over a bad link, and then
-becomes a member. 'vigie status' on another node shows the progress. If the other nodes run
-the second face encoder, install it here first ('vigie models add reid-0095'): a new
-configuration then turns it on.
+becomes a member. 'vigie status' on another node shows the progress. A new configuration
+turns the second face encoder on if it is installed, as it is with the package.
 
 On a satellite or 2G link, --feed takes an invitation of 'vigie cluster post add' instead.
 The machine becomes an edge post: it follows the cluster's list with little traffic,
@@ -213,14 +213,18 @@ func joinFeed(ctx context.Context, env *cli.Env, flags *nodeFlags, text string, 
 	if err := cluster.Vacant(c.Node.DataDir, c.Node.NodeKeyFile, c.Node.ClusterKeyFile); err != nil {
 		return undo(hint.Wrap(err, "Choose another node.data_dir, or move what the old one holds elsewhere, with its keys."))
 	}
+	if err := checkCreatable(filepath.Dir(c.Path())); err != nil {
+		return undo(refuseSetUp(err, "The tablets' ca.pem goes beside the configuration: give that folder to the node's user."))
+	}
 	home, err := feedpull.Join(ctx, inv, feedpull.Options{})
 	if err != nil {
 		return undo(hint.Wrap(fmt.Errorf("join the home cluster: %w", err),
-			"An invitation works once and for a week; its addresses must be reachable from here. A new one: vigie cluster post add"))
+			"An invitation works once and for a week; its addresses must be reachable from here. "+
+				"A new one: vigie cluster post add, or 'replace' if the home shows this post as joined."))
 	}
 	out, err := initCluster(ctx, env, c, setup, command.New("local", command.HomePut{Home: home}))
 	if out == nil {
-		return undo(err)
+		return undo(hint.Wrap(err, "The invitation is used up. Mend this, and get a new one: vigie cluster post replace %s", home.Post))
 	}
 	if setup.noKey {
 		out.AdminPassword = "" // Nobody has to keep it: the home runs the post.

@@ -126,7 +126,10 @@ func loadOrCreateConfig(env *cli.Env, n *nodeFlags) (c *config.Config, created b
 			return nil, false, cli.Usagef("%s exists and its values count: leave the flags out, or name another file with --config", path)
 		}
 		c, err := loadConfigAsOwner(env)
-		return c, false, err
+		if err != nil {
+			return nil, false, err
+		}
+		return c, false, checkPlaces(env, c)
 	} else if !errors.Is(err, fs.ErrNotExist) {
 		return nil, false, err
 	}
@@ -155,11 +158,14 @@ func writeConfig(env *cli.Env, path string, given map[string]string) (*config.Co
 	if err := checkOwner(c.Node.DataDir); err != nil {
 		return nil, err
 	}
+	if err := checkPlaces(env, c); err != nil {
+		return nil, err
+	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return nil, err
 	}
 	if err := durable.WriteFile(path, b, 0o640); err != nil {
-		return nil, fmt.Errorf("write the configuration: %w", err)
+		return nil, refuseSetUp(fmt.Errorf("write the configuration: %w", err), "With the package, use --config "+config.SystemFile+".")
 	}
 	return c, nil
 }

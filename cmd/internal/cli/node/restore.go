@@ -59,6 +59,7 @@ type restoreOutput struct {
 
 	created     bool // created reports that a configuration with default values was written.
 	contextFlag string
+	start       string
 	faces       config.Faces
 }
 
@@ -158,6 +159,7 @@ func restoreInto(ctx context.Context, env *cli.Env, c *config.Config, a *backup.
 	}
 	out.CAFile, out.CAFingerprint, out.ContextFile, err = saveAccessFiles(env, c, res.Cluster, token)
 	out.contextFlag = contextFlag(env, out.ContextFile)
+	out.start = startCommand(env, c.Path())
 	return out, err
 }
 
@@ -182,7 +184,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	if out.created {
 		cli.Row(w, "  "+adviceRestoreConfig)
 	}
-	cli.Row(w, "  vigie serve --config "+cli.ShellQuote(out.ConfigFile))
+	cli.Row(w, "  "+out.start)
 	cli.Row(w, "  vigie status"+out.contextFlag, "what to check and confirm; until then, edge posts get no new entries")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
 	cli.Row(w, "  vigie country returned"+out.contextFlag,
