@@ -23,6 +23,7 @@ GO_TEST = GO=$(GO) tools/gotest.sh
 E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO_TEST) ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
 .PHONY: help build release sbom install check-prefix install-data install-manual test-install deb test-deb test-debian console deps
+.PHONY: usb test-appliance
 .PHONY: models models-recommended try-recommended models-eval demo-faces mrz-oracle demo generate fmt clean
 
 help: ## list the targets; help-bench lists the benchmarks
@@ -32,8 +33,10 @@ build: deps console bin/vigie-decode ## bin/vigie, and bin/vigie-decode, which r
 	$(GO) build -trimpath -ldflags '$(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
 # release: bin/vigie for every x86-64 processor with AVX2 (x86-64-v3)
+# The compiler is named without its folder, so that all checkouts share the compiled C++.
+RELEASE_GO = PATH="$(CURDIR)/matcher/face/dlib:$$PATH" CXX=cxx-v3 $(GO)
 release: deps console bin/vigie-decode
-	CXX=$(CURDIR)/matcher/face/dlib/cxx-v3 $(GO) build -trimpath -ldflags '$(LDFLAGS)' -o bin/vigie ./cmd/vigie
+	$(RELEASE_GO) build -trimpath -ldflags '-s $(LDFLAGS)' -o bin/vigie ./cmd/vigie
 
 bin/vigie-decode: $(wildcard cmd/vigie-decode/*) | deps
 	@mkdir -p bin
@@ -48,12 +51,11 @@ PREFIX ?= /usr/local
 # The program finds share/vigie from its own path, so the installed tree may be moved.
 ROOT = $(DESTDIR)$(patsubst ~/%,$(HOME)/%,$(PREFIX))
 DOC = $(ROOT)/share/doc/vigie
-install: check-prefix build install-data try-recommended ## program, models, portraits and manual, under PREFIX (/usr/local) and DESTDIR
+install: check-prefix build install-data ## program, models, portraits and manual, under PREFIX (/usr/local) and DESTDIR
 	install -D -m 0755 -t "$(ROOT)/bin" bin/vigie bin/vigie-decode
-	find $(ENCODERS) -name '*.onnx' -exec install -m 0644 -t "$(ROOT)/share/vigie/models" {} +
 
 # FROM=DIR or URL=ADDRESS names another source of the models. DOWNLOAD=no leaves their makers alone, as tests and benchmarks do.
-export DOWNLOAD ?= $(if $(filter install deb demo models %-recommended,$(MAKECMDGOALS)),yes,no)
+export DOWNLOAD ?= $(if $(filter install deb usb demo models %-recommended,$(MAKECMDGOALS)),yes,no)
 FROM_DIR = $(patsubst ~/%,$(HOME)/%,$(FROM))
 MODEL_PLACES = --to $(ENCODERS) $(if $(FROM),--from "$(FROM_DIR)",$(if $(URL),--url "$(URL)"))
 NO_DETECTOR = echo "*** Going on without the detector that finds covered faces. To add it later, run 'vigie models add yunet'." >&2
@@ -72,10 +74,16 @@ check-prefix:
 	@for d in bin share; do [ -d "$(ROOT)/$$d" ] || install -d "$(ROOT)/$$d"; [ -w "$(ROOT)/$$d" ] || \
 	  { echo "$(ROOT)/$$d is not writable: run make as root, or give another place, such as PREFIX=$$HOME/.local" >&2; exit 1; }; done
 
-install-data: $(MODELS) $(RUNTIME) $(FACES) install-manual
-	install -D -m 0644 -t "$(ROOT)/share/vigie/models" $(MODELS) $(RUNTIME)
+RECOMMENDED := face-reidentification-retail-0095.onnx yunet_n_dynamic.onnx
+install-data: $(MODELS) $(RUNTIME) $(FACES) install-manual try-recommended
+	install -D -m 0644 -t "$(ROOT)/share/vigie/models" $(MODELS) $(RUNTIME) $$(ls $(RECOMMENDED:%=$(ENCODERS)/%) 2>/dev/null)
 	install -D -m 0644 -t "$(ROOT)/share/vigie/demo-faces" $(wordlist 1,4,$(FACES))
-	install -m 0644 packaging/*.copyright "$(DOC)"
+	GO=$(GO) tools/notices.sh >bin/libraries.copyright
+	install -m 0644 packaging/*.copyright bin/libraries.copyright "$(DOC)"
+	bin/vigie completion bash | install -D -m 0644 /dev/stdin "$(ROOT)/share/bash-completion/completions/vigie"
+	bin/vigie completion zsh | install -D -m 0644 /dev/stdin "$(ROOT)/share/zsh/vendor-completions/_vigie"
+	bin/vigie completion fish | install -D -m 0644 /dev/stdin "$(ROOT)/share/fish/vendor_completions.d/vigie.fish"
+	gzip -9n <packaging/vigie.1 | install -D -m 0644 /dev/stdin "$(ROOT)/share/man/man1/vigie.1.gz"
 	install -D -m 0644 -t "$(DOC)/vigie-decode" cmd/vigie-decode/*
 
 # The pages keep their places in the tree, so that their links and pictures work.
@@ -92,16 +100,24 @@ test-install:
 NUMBER = $(firstword $(subst -, ,$(subst +, ,$(VERSION))))
 STAMP = $(shell TZ=UTC git log -1 --format=%cd.%h --date=format-local:%Y%m%d%H%M)
 DEB_VERSION = $(NUMBER:v%=%)$(if $(filter-out $(NUMBER),$(VERSION)),+$(STAMP))
+WARN_OF_MODELS = for model in $(RECOMMENDED); do [ -f var/deb/usr/share/vigie/models/$$model ] || \
+  echo "*** The package LACKS the recommended $$model, and misses more faces. Build it again with internet, or FROM=DIR." >&2; done
 deb: APT += dpkg-dev
 deb: release ## bin/vigie_VERSION_ARCH.deb: what install puts in place, and the systemd units
 	@rm -rf bin/*.deb var/deb
-	@$(MAKE) --no-print-directory install-data DESTDIR=var/deb PREFIX=/usr
+	@$(MAKE) --no-print-directory --old-file=build install-data DESTDIR=var/deb PREFIX=/usr
+	gzip -9n <CHANGELOG.md >var/deb/usr/share/doc/vigie/changelog.gz
 	bin/vigie version --sbom >bin/vigie.cdx.json
 	@# dpkg-shlibdeps names the packages of the libraries that this build links. It insists on a control file.
 	@mkdir var/deb/debian && : >var/deb/debian/control
 	cd var/deb && dpkg-shlibdeps -Tdepends ../../bin/vigie ../../bin/vigie-decode 2>log || { cat log >&2; exit 1; }
 	VERSION='$(DEB_VERSION)' ARCH=$$(dpkg --print-architecture) LIBRARIES="$$(sed 's/^shlibs:Depends=//' var/deb/depends)" \
 	  $(GO) tool -modfile=tools/deb/go.mod nfpm package -f packaging/nfpm.yaml -p deb -t bin/
+	@$(WARN_OF_MODELS)
+
+usb: deb ## bin/vigie-usb: the package and Debian's libraries, to install or upgrade without a link
+	tools/usb.sh bin/*.deb bin/vigie-usb
+	@$(WARN_OF_MODELS)
 
 # test-deb: install, run, upgrade and remove the package in a copy of this machine's files (root)
 test-deb: deb

@@ -15,15 +15,17 @@ description: |
 license: Apache-2.0 AND GPL-3.0-only
 depends: [adduser, "${LIBRARIES}"]
 # OpenBLAS speeds go-face up. systemd needs the two libtss2 packages for a TPM credential that it has made itself.
-recommends: [libopenblas0, ca-certificates, libtss2-esys-3.0.2-0, libtss2-rc0]
+recommends: [libopenblas0, ca-certificates, bash-completion, libtss2-esys-3.0.2-0, libtss2-rc0]
 contents:
   - {src: bin/vigie, dst: /usr/bin/vigie, file_info: {mode: 0755}}
   - {src: bin/vigie-decode, dst: /usr/bin/vigie-decode, file_info: {mode: 0755}}
   - {src: packaging/vigie-run, dst: /usr/sbin/vigie-run, file_info: {mode: 0755}}
-  # make deb lays these two out as make install does.
-  - {src: var/deb/usr/share/vigie, dst: /usr/share/vigie, type: tree}
-  - {src: var/deb/usr/share/doc/vigie, dst: /usr/share/doc/vigie, type: tree}
-  - {src: LICENSE, dst: /usr/share/doc/vigie/copyright, file_info: {mode: 0644}}
+  # make deb lays this out as make install does.
+  - {src: var/deb/usr/share, dst: /usr/share, type: tree}
+  - {src: packaging/copyright, dst: /usr/share/doc/vigie/copyright, file_info: {mode: 0644}}
+  - {src: packaging/vigie-run.bash, dst: /usr/share/bash-completion/completions/vigie-run, file_info: {mode: 0644}}
+  - {src: ../man1/vigie.1.gz, dst: /usr/share/man/man8/vigie-run.8.gz, type: symlink}
+  - {src: vigie.1.gz, dst: /usr/share/man/man1/vigie-decode.1.gz, type: symlink}
   - {src: bin/vigie.cdx.json, dst: /usr/share/doc/vigie/vigie.cdx.json, file_info: {mode: 0644}}
   - {src: packaging/vigie.service, dst: /lib/systemd/system/vigie.service, file_info: {mode: 0644}}
   - {src: packaging/vigie-backup.service, dst: /lib/systemd/system/vigie-backup.service, file_info: {mode: 0644}}
@@ -31,6 +33,7 @@ contents:
   - {src: packaging/vigie-unseal.socket, dst: /lib/systemd/system/vigie-unseal.socket, file_info: {mode: 0644}}
   - {src: packaging/vigie-unseal@.service, dst: /lib/systemd/system/vigie-unseal@.service, file_info: {mode: 0644}}
 scripts:
+  preinstall: packaging/preinst
   postinstall: packaging/postinst
   preremove: packaging/prerm
   postremove: packaging/postrm

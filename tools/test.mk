@@ -57,7 +57,7 @@ test-slow: deps ## the short tests that `make test` leaves out; CI runs both
 
 # `make test-long LONG='long-race test-deb'` runs some of the stages.
 LONG ?= long-unit long-cluster long-race long-e2e-a-l long-e2e-rest long-releases test-console test-nodlib test-fuzz sim-short \
-  test-install test-deb test-debian
+  test-install test-deb test-appliance test-debian
 test-long: RAPID_SEED = 0
 test-long: ## before a release: every test, in stages; it leaves out those that have passed on this commit
 	@$(STAGES) --resume $(LONG)
@@ -83,6 +83,25 @@ long-e2e-rest:
 
 long-releases:
 	$(LONG_E2E) -run 'Release|Upgrade'
+
+# Boots Debian in QEMU and installs from bin/vigie-usb (root). The test has a network of its own, with nothing but loopback.
+test-appliance: APT += qemu-system-x86 debootstrap e2fsprogs iproute2 dpkg-dev
+test-appliance: deps var/appliance/disk var/appliance/$(lastword $(RELEASES)).deb
+	$(MAKE) --no-print-directory usb ENCODERS=var/appliance/models FROM="$(or $(FROM),$(VIGIE_TESTDATA:%=%/models),../shared/data/models)"
+	VIGIE_APPLIANCE=$(CURDIR)/$(lastword $^) $(E2E) -exec 'unshare --net' -vet=off -v -timeout 90m -run '^TestAppliance'
+
+var/appliance/disk: tools/applianceimage.sh | deps
+	tools/applianceimage.sh $(@D)
+
+# A release's package, made by its own Makefile from this tree's downloads.
+var/appliance/%.deb: | deps $(MODELS) $(RUNTIME) $(FACES)
+	@rm -rf $@.src && mkdir -p $@.src/var
+	git archive $* | tar -x -C $@.src
+	cp -r var/models var/demo-faces $@.src/var
+	cd $@.src && $(RELEASE_GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
+	$(MAKE) --no-print-directory -C $@.src --old-file=release bin/vigie-decode deb 'VERSION=$$(TREE_VERSION)'
+	mv $@.src/bin/*.deb $@
+	@rm -rf $@.src
 
 lint: lint-go lint-console ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
 

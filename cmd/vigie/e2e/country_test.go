@@ -24,6 +24,8 @@ const (
 	countryGuide  = "docs/guide/country.md"
 	postsGuide    = "docs/guide/edge-posts.md"
 	accountsGuide = "docs/guide/accounts.md"
+
+	installCommand = "sh /media/usb/vigie-usb/install.sh"
 )
 
 // technician types the commands of the country guide. A machine is a folder and a loopback address. He stands in for apt, scp,
@@ -37,6 +39,8 @@ type technician struct {
 	sheet    string
 	nodes    map[string]*os.Process
 	commands int
+	// booted are the machines that run the package, where he stands in for nothing.
+	booted map[string]*virtualMachine
 }
 
 var (
@@ -79,10 +83,13 @@ func (te *technician) typeText(text string) (printed string) {
 func (te *technician) typeLine(machine, line string) (printed string) {
 	te.t.Helper()
 	switch rest, starts := strings.CutPrefix(line, "vigie-run --start "); {
-	case strings.HasSuffix(line, "apt install ./vigie.deb"):
-		must(te.t, os.Mkdir(te.path(machine, ""), 0o700))
+	case te.booted[machine] != nil:
+		printed = te.booted[machine].run(te.fillWords(line))
+		te.noteWords(printed)
+	case strings.HasSuffix(line, installCommand):
+		must(te.t, os.MkdirAll(te.path(machine, ""), 0o700))
 	case line == "scp root@10.0.0.1:/etc/vigie/ca.pem .":
-		writeFile(te.t, te.path(machine, "ca.pem"), readFile(te.t, te.path("dakar-1", "ca.pem")))
+		writeFile(te.t, te.path(machine, "ca.pem"), te.readCA("dakar-1"))
 	case line == "editor staff.csv":
 		writeFile(te.t, te.path(machine, "staff.csv"), []byte(te.sheet))
 	case starts:
@@ -94,7 +101,32 @@ func (te *technician) typeLine(machine, line string) (printed string) {
 	return printed
 }
 
+func (te *technician) readCA(machine string) []byte {
+	if m := te.booted[machine]; m != nil {
+		return []byte(m.run("cat /etc/vigie/ca.pem"))
+	}
+	return readFile(te.t, te.path(machine, "ca.pem"))
+}
+
+func (te *technician) fillWords(line string) string {
+	for word, value := range te.words {
+		line = strings.ReplaceAll(line, " "+word, " "+value)
+	}
+	return line
+}
+
+func (te *technician) noteWords(printed string) {
+	for word, pattern := range guideWords {
+		if found := pattern.FindStringSubmatch(printed); found != nil {
+			te.words[word] = found[1]
+		}
+	}
+}
+
 func (te *technician) localise(text string) string {
+	if te.network == "" {
+		return text
+	}
 	return guideAddress.ReplaceAllString(text, te.network+".1${1}${2}")
 }
 
@@ -107,10 +139,7 @@ func (te *technician) makeCommand(machine, args string) *exec.Cmd {
 
 func (te *technician) runVigie(machine, args string) string {
 	te.t.Helper()
-	args = te.localise(args)
-	for word, value := range te.words {
-		args = strings.ReplaceAll(args, " "+word, " "+value)
-	}
+	args = te.fillWords(te.localise(args))
 	var out []byte
 	until(te.t, patience, args, func() bool {
 		cmd := te.makeCommand(machine, args)
@@ -121,11 +150,7 @@ func (te *technician) runVigie(machine, args string) string {
 		}
 		return err == nil
 	})
-	for word, pattern := range guideWords {
-		if found := pattern.FindSubmatch(out); found != nil {
-			te.words[word] = string(found[1])
-		}
-	}
+	te.noteWords(string(out))
 	return string(out)
 }
 
@@ -190,7 +215,7 @@ func (te *technician) awaitWord(person *cli, word string, args ...string) (out s
 
 // pairWithMali follows the guide's section on a partner, whose own commands are not counted.
 func (te *technician) pairWithMali() {
-	te.typeLine("bamako", "apt install ./vigie.deb")
+	te.typeLine("bamako", installCommand)
 	te.typeLine("bamako", "vigie-run --start init --host 10.9.0.1 --country MLI --authority Police")
 	card := te.runVigie("bamako", "partner init ../office/mali.card --name Police --key mali.key --address 10.9.0.1:8445")
 	te.words["FINGERPRINT"] = cardFingerprint.FindString(card)

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"debug/buildinfo"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -57,9 +58,27 @@ func checkNotices(t *testing.T, prefix string) {
 	t.Helper()
 	for name, owner := range map[string]string{
 		"demo-faces.copyright": "Themesberg", "onnxruntime.copyright": "Microsoft", "vigie-decode.copyright": "poppler",
+		"models.copyright": "Intel", "libraries.copyright": "HashiCorp",
 	} {
 		if !strings.Contains(string(readFile(t, filepath.Join(prefix, "share/doc/vigie", name))), owner) {
 			t.Errorf("%s does not name %s", name, owner)
+		}
+	}
+}
+
+// TestNoticesNameEveryModule holds the generated notices against what the linker wrote into the program.
+func TestNoticesNameEveryModule(t *testing.T) {
+	t.Parallel()
+	notices := runOutside(t, repoRoot, "tools/notices.sh")
+	linked, err := buildinfo.ReadFile(vigieBinary(t))
+	must(t, err)
+	wanted := []string{"## svelte", "## fflate", "The Go Authors"}
+	for _, module := range linked.Deps {
+		wanted = append(wanted, "==== "+module.Path+"@"+module.Version)
+	}
+	for _, title := range wanted {
+		if !strings.Contains(notices, title) {
+			t.Errorf("no notice for %s", title)
 		}
 	}
 }

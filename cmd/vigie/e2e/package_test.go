@@ -87,13 +87,19 @@ dpkg -i /package.deb
 vigie demo --once >demo.log 2>&1 || { cat demo.log; false; }
 grep -q 'A face is found' demo.log
 test -L /etc/systemd/system/timers.target.wants/vigie-backup.timer
+test -L /etc/systemd/system/multi-user.target.wants/vigie.service
+test -s /usr/share/bash-completion/completions/vigie
+vigie-run --start init 2>&1 | grep 'nothing was set up'
 test "$(stat -c %U:%a /var/backups/vigie)" = vigie:700
 test "$(stat -c %U:%a /var/lib/vigie)" = vigie:700
 test -s /usr/share/vigie/models/libonnxruntime.so.1
 as env VIGIE_CONTEXT=/etc/vigie/context.json vigie init --config /etc/vigie/vigie.yaml --name n1 --country SEN --authority Test --api 127.0.0.1:PORT1 --cluster 127.0.0.1:PORT2 >/dev/null
 run
-rm /etc/systemd/system/timers.target.wants/vigie-backup.timer
+rm /etc/systemd/system/timers.target.wants/vigie-backup.timer /etc/systemd/system/multi-user.target.wants/vigie.service
+# A model that the former package brought outlasts a package without it.
+echo weights >/usr/share/vigie/models/former.onnx; echo /usr/share/vigie/models/former.onnx >>/var/lib/dpkg/info/vigie.list
 dpkg -i /package.deb
+test -s /usr/share/vigie/models/former.onnx -a ! -L /etc/systemd/system/multi-user.target.wants/vigie.service
 test ! -L /etc/systemd/system/timers.target.wants/vigie-backup.timer
 run
 as vigie fsck --config /etc/vigie/vigie.yaml
@@ -115,7 +121,7 @@ if as vigie fsck --config /etc/vigie/vigie.yaml; then false; fi
 vigie backup key --out /tmp/backup.key | grep -o 'age1[a-z0-9]*' | head -1 >/tmp/recipient; chown vigie /tmp/backup.key
 vigie-run backup --config /etc/vigie/vigie.yaml --to /var/backups/vigie/b --recipient "$(cat /tmp/recipient)"
 before=$(cat /etc/credstore.encrypted/vigie-master)
-rm -rf /var/lib/vigie/*
+rm -rf /var/lib/vigie/*; chown root: /var/lib/vigie /etc/vigie/vigie.yaml
 vigie-run restore /var/backups/vigie/b --identity /tmp/backup.key --reason 'a test' --config /etc/vigie/vigie.yaml >/dev/null
 sealed "$(ls /var/lib/vigie/keys/*.key | wc -l)"
 test "$before" = "$(cat /etc/credstore.encrypted/vigie-master)" -a -z "$(find /run -name 'vigie-run.*')"

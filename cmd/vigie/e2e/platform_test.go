@@ -177,7 +177,7 @@ exec chroot "$root" env -i HOME=/root PATH=/usr/local/go/bin:/usr/local/bin:/usr
 // insideRoot uses the compiler of releases throughout, so that the C++ is compiled once.
 const insideRoot = `set -eux
 cd /src
-export CXX=/src/matcher/face/dlib/cxx-v3 GOFLAGS=-trimpath
+export PATH=/src/matcher/face/dlib:$PATH CXX=cxx-v3 GOFLAGS=-trimpath
 make deps
 make install DOWNLOAD=no
 (cd /tmp && vigie demo --once >demo.log 2>&1 && grep 'A face is found' demo.log || { cat demo.log; false; })

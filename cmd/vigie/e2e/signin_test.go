@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -55,7 +56,9 @@ func (w *signInWorld) enrol(s client.Session, password string) {
 	w.Helper()
 	var o client.PasskeyOffer
 	w.as(s.Token, 0, "POST", "/v1/me/passkeys/challenge", client.PasskeyBegin{Password: password}).decode(w.T, &o)
-	d, err := passkeytest.New([]byte(s.User.Id))
+	handle, err := base64.RawURLEncoding.DecodeString(o.User)
+	must(w.T, err)
+	d, err := passkeytest.New(handle)
 	if err != nil {
 		w.Fatal(err)
 	}
