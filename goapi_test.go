@@ -12,6 +12,7 @@ import (
 // operation in the interfaces generated from openapi.yaml, and constants that are meant to change.
 var allowedChange = regexp.MustCompile(`^- \./(` +
 	`api/(client|gen)\.\w*Interface\.\w+: added` +
+	`|models\.DetectorURL: value changed .*` +
 	`|(cluster/registry\.Format|watchlist/command\.Reader|watchlist/names\.Version|matcher/score\.MaxBirthLLR): value changed .*)$`)
 
 var (

@@ -134,7 +134,8 @@ func TestTwoFactorsAtTheProvider(t *testing.T) {
 	v := newVisitor(t)
 	v.s.opt.SignIn.Provider.TwoFactorACR = []string{"gold"}
 	v.useRules().ofMembers = []watchlist.Role{officer}
-	if to := v.want(303, ask{method: "GET", path: "/v1/sessions/provider"}).Header().Get("Location"); !strings.Contains(to, "acr_values=gold") {
+	to := v.want(303, ask{method: "GET", path: "/v1/sessions/provider"}).Header().Get("Location")
+	if !strings.Contains(to, "acr_values=gold") {
 		t.Errorf("the provider is not asked for two factors: %s", to)
 	}
 	for want, cases := range map[string][]map[string]any{

@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# usage, as root: applianceimage.sh FOLDER
+# usage, as root: applianceimage.sh FOLDER PACKAGE
 #
 # Writes the kernel and the disk of a minimal Debian, of this machine's release, for TestAppliance. The system takes its address
-# by DHCP, and has a root shell on its second serial port.
+# by DHCP, and has a root shell on its second serial port. A second disk, "master", also has the PACKAGE installed.
 set -euo pipefail
 out=$(realpath -m "$1")
+package=$(realpath "$2")
+tools=$(realpath "$(dirname "$0")")
 root=$out/root
 rm -rf --one-file-system "$root"
 mkdir -p "$out"
@@ -12,7 +14,8 @@ cd "$out"
 
 suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' 'Identifier: Packages' | sed -n 1p)
-unshare --mount debootstrap --variant=minbase --include=systemd,systemd-sysv,dbus,iproute2,udev,kmod "$suite" "$root" "$mirror" >log
+system=systemd,systemd-sysv,dbus,iproute2,udev,kmod,ca-certificates
+unshare --mount debootstrap --variant=minbase --include=$system "$suite" "$root" "$mirror" >log
 rm -f "$root"/var/cache/apt/archives/*.deb
 
 # This kernel needs no initrd on an NVMe disk, so its package is only unpacked.
@@ -40,7 +43,12 @@ WantedBy=multi-user.target
 END
 chroot "$root" systemctl enable --quiet systemd-networkd keyboard
 
-rm -f disk.partial
+rm -f disk.partial master
 mke2fs -q -t ext4 -d "$root" disk.partial 3G
+
+"$tools/usb.sh" "$package" "$root/mnt/usb" >>log
+unshare --mount chroot "$root" env -u TMPDIR sh -c 'mount -t proc none /proc && sh /mnt/usb/install.sh' >>log
+rm -r "$root/mnt/usb"
+mke2fs -q -t ext4 -d "$root" master 3G
 mv disk.partial disk
 rm -rf --one-file-system "$root"

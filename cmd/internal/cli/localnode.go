@@ -82,7 +82,8 @@ func (env *Env) explainNoNode() error {
 	err := errors.New("no node to ask")
 	c, unread := config.Load(config.Find(env.ConfigFile, env.Getenv))
 	if unread == nil {
-		return hint.Wrap(err, "Sign in to this machine's node: vigie login LOGIN --server %s --ca FILE, with the cluster's ca.pem.", c.Advertise.API)
+		return hint.Wrap(err, "Sign in to this machine's node: vigie login LOGIN --server %s --ca FILE, with the cluster's ca.pem.",
+			c.Advertise.API)
 	}
 	if _, closed := os.Stat(config.SystemFile); errors.Is(closed, fs.ErrPermission) {
 		return hint.Wrap(err, "Give --server https://HOST:PORT and --ca FILE. On a node, root needs neither.")

@@ -11,10 +11,7 @@ import (
 	"time"
 )
 
-const (
-	operationsGuide = "docs/guide/operations.md"
-	usbFolder       = "bin/vigie-usb"
-)
+const operationsGuide = "docs/guide/operations.md"
 
 // byInstructions lets a machine's time pass by its instructions. Otherwise emulation exceeds the time limits of the face engine.
 var byInstructions = []string{"-icount", "shift=1,sleep=on"}
@@ -76,7 +73,7 @@ func TestAppliancePost(t *testing.T) {
 	te.startNode("office", "10.9.0.1:8443")
 	te.listWanted()
 
-	post := newVirtualMachine(t, usbFolder)
+	post := newVirtualMachine(t, "disk")
 	te.booted = map[string]*virtualMachine{"kidira": post}
 	post.boot("")
 	post.run(installCommand, "is installed")
@@ -118,24 +115,22 @@ func TestAppliancePost(t *testing.T) {
 // TestApplianceUpgrade sets a home up with the last release's package and upgrades it from the stick. Then its clock's battery dies.
 func TestApplianceUpgrade(t *testing.T) {
 	te := newApplianceTechnician(t)
-	former := os.Getenv("VIGIE_APPLIANCE")
-	home := newVirtualMachine(t, usbFolder, former)
+	home := newVirtualMachine(t, "master")
 	te.booted = map[string]*virtualMachine{"dakar-1": home}
-	home.boot("")
-	home.run("echo 'deb [trusted=yes] file:/media/usb/vigie-usb ./' >/etc/apt/sources.list; apt-get -qq update")
-	home.run("DEBIAN_FRONTEND=noninteractive apt-get install -qy /media/usb/" + filepath.Base(former) + " && rm /etc/apt/sources.list && sync")
 	home.boot("10.0.0.1", byInstructions...)
 	firstVoter, _, _ := strings.Cut(readSection(t, countryGuide, "The home"), "Add the other voters")
 	te.typeText(strings.Replace(firstVoter, "\n"+installCommand, "", 1))
 	te.listWanted()
 
-	te.follow("docs/guide/upgrade.md", "Upgrade the nodes")
+	// The last release left the service of a master image disabled.
+	te.shell("office").has(te.follow("docs/guide/upgrade.md", "Upgrade the nodes"), "Run 'systemctl enable vigie'")
+	home.run("systemctl enable vigie")
 	version := strings.Fields(te.runVigie("office", "version"))[1]
 	te.shell("office").has(te.runVigie("office", "status"), "version "+version)
 	te.findWanted("office")
 	home.run("vigie-run doctor || true", "the service starts at boot", "the node answers", "reid-0095, which is installed")
 	home.run("systemctl start vigie-backup")
-	before := strings.TrimSpace(home.run("ls /var/backups/vigie"))
+	before := strings.TrimSpace(home.run("sync; ls /var/backups/vigie"))
 
 	t.Log("the power fails, and the clock starts in the past")
 	home.boot("10.0.0.1", append([]string{"-rtc", "base=2010-01-01"}, byInstructions...)...)

@@ -18,6 +18,10 @@ import (
 // emulatedPatience is how long anything may take on an emulated processor.
 const emulatedPatience = 20 * time.Minute
 
+// kernelOptions also spare the emulator work: with random addresses, it would translate each program anew at every start.
+const kernelOptions = "root=/dev/nvme0n1 rw rootwait quiet console=ttyS0 systemd.journald.forward_to_console " +
+	"norandmaps mitigations=off init_on_alloc=0"
+
 // virtualMachine is the Debian of tools/applianceimage.sh in QEMU, with a USB stick's folder and an empty data disk.
 type virtualMachine struct {
 	t        *testing.T
@@ -27,13 +31,14 @@ type virtualMachine struct {
 	screen   *bufio.Scanner
 }
 
-// newVirtualMachine makes the disks. The stick has the FAT file system, and holds the given files and folders.
-func newVirtualMachine(t *testing.T, onStick ...string) *virtualMachine {
+// newVirtualMachine makes the disks, with the named image as the system. The stick has the FAT file system.
+func newVirtualMachine(t *testing.T, image string) *virtualMachine {
 	m := &virtualMachine{t: t, dir: t.TempDir()}
-	runOutside(t, repoRoot, "cp", "--sparse=always", "var/appliance/disk", "var/appliance/vmlinuz", m.dir)
+	runOutside(t, repoRoot, "cp", "--sparse=always", "var/appliance/"+image, filepath.Join(m.dir, "disk"))
+	runOutside(t, repoRoot, "cp", "var/appliance/vmlinuz", m.dir)
 	runOutside(t, m.dir, "mke2fs", "-q", "-t", "ext4", "data", "2G")
 	must(t, os.Mkdir(filepath.Join(m.dir, "stick"), 0o755))
-	runOutside(t, repoRoot, "cp", append([]string{"-rt", filepath.Join(m.dir, "stick")}, onStick...)...)
+	runOutside(t, repoRoot, "cp", "-r", "bin/vigie-usb", filepath.Join(m.dir, "stick"))
 	t.Cleanup(func() {
 		m.cutPower()
 		if console, _ := os.ReadFile(filepath.Join(m.dir, "console")); t.Failed() {
@@ -50,7 +55,8 @@ func (m *virtualMachine) boot(address string, options ...string) {
 	m.cutPower()
 	network := "none"
 	if address != "" {
-		runOutside(m.t, m.dir, "ip", "address", "replace", address, "dev", "lo")
+		// The machine would drop a connection that comes from its own address.
+		runOutside(m.t, m.dir, "ip", "route", "replace", "local", address, "dev", "lo", "src", "127.0.0.1", "table", "local")
 		subnet := address[:strings.LastIndex(address, ".")]
 		network = fmt.Sprintf("user,model=virtio-net-pci,ipv6=off,net=%[1]s.0/24,host=%[1]s.254,dns=%[1]s.253,dhcpstart=%[2]s,"+
 			"hostfwd=tcp:%[2]s:8443-%[2]s:8443", subnet, address)
@@ -59,10 +65,10 @@ func (m *virtualMachine) boot(address string, options ...string) {
 	must(m.t, err)
 	defer port.Close()
 	m.qemu = exec.Command("qemu-system-x86_64", append([]string{
-		"-M", "q35", "-cpu", "Haswell-v4", "-m", "2048", "-nodefaults", "-display", "none", "-nic", network,
+		"-M", "q35", "-cpu", "Haswell-v4,-erms", "-m", "2048", "-nodefaults", "-display", "none", "-nic", network,
 		"-drive", "file=disk,format=raw,if=none,id=system", "-device", "nvme,drive=system,serial=1",
 		"-drive", "file=fat:stick,format=raw,if=virtio,readonly=on", "-drive", "file=data,format=raw,if=virtio",
-		"-kernel", "vmlinuz", "-append", "root=/dev/nvme0n1 rw rootwait quiet mitigations=off console=ttyS0 systemd.journald.forward_to_console",
+		"-kernel", "vmlinuz", "-append", kernelOptions,
 		"-serial", "file:console", "-serial", "tcp:" + port.Addr().String(),
 	}, options...)...)
 	m.qemu.Dir = m.dir
@@ -76,7 +82,8 @@ func (m *virtualMachine) boot(address string, options ...string) {
 	}
 	m.screen = bufio.NewScanner(m.keyboard)
 	m.readAnswer()
-	m.run("systemctl is-system-running --wait; mkdir -p /media/usb; mount -r /dev/vda1 /media/usb")
+	m.run("systemctl is-system-running --wait; until [ -e /dev/vda1 ]; do sleep 1; done")
+	m.run("mkdir -p /media/usb; mount -r /dev/vda1 /media/usb")
 	if address != "" {
 		m.run("until ip address | grep -qw " + address + "; do sleep 1; done")
 	}
@@ -103,7 +110,7 @@ func (m *virtualMachine) run(command string, want ...string) string {
 	out, code := m.readAnswer()
 	m.t.Logf("%4.0f s  %.100s", time.Since(began).Seconds(), command)
 	if code != "0" {
-		m.t.Fatalf("exit %s:\n%s", code, out)
+		m.t.Errorf("exit %s:\n%s", code, out)
 	}
 	for _, words := range want {
 		if !strings.Contains(out, words) {

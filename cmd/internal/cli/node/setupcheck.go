@@ -27,7 +27,7 @@ func checkPlaces(env *cli.Env, c *config.Config) error {
 				"Make it a folder of the node's user, on a disk that can be written: install -d -o vigie -m 700 "+cli.ShellQuote(place.dir))
 		}
 	}
-	if err := disk.CheckRoom(findExisting(node.DataDir)); err != nil {
+	if err := checkRoom(findExisting(node.DataDir)); err != nil {
 		return refuseSetUp(fmt.Errorf("node.data_dir: %w", err), "Make room, or mount a larger disk there.")
 	}
 	if err := seal.CheckCreate(); err != nil {
@@ -37,6 +37,15 @@ func checkPlaces(env *cli.Env, c *config.Config) error {
 		env.Note("warning: %s", address.Advise(host, c.Path()).English)
 	}
 	return nil
+}
+
+// checkRoom fails if a node would count the disk as full, or if it could not even hold an empty node.
+func checkRoom(dir string) error {
+	const leastMiB = 16
+	if free, err := freeSpace(dir); err == nil && free>>20 < leastMiB {
+		return fmt.Errorf("%s has %d MiB free, and needs at least %d", dir, free>>20, leastMiB)
+	}
+	return disk.CheckRoom(dir)
 }
 
 func refuseSetUp(err error, remedy string) error {
