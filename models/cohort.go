@@ -19,6 +19,9 @@ const (
 	MinMatedPairs = 30
 )
 
+// Ungrouped names the only group of a cohort that was not sorted into groups. Its fairness is unmeasured.
+const Ungrouped = "ungrouped"
+
 // ErrCohort: the file does not say on how many persons it rests, or they are too
 // few or not in balance.
 var ErrCohort = errors.New("the cohort can't carry a calibration")
@@ -33,7 +36,8 @@ func ShippedCalibration() []byte { return bytes.Clone(defaultCalibration) }
 // readable.
 func (c *Calibration) CheckCohort() error {
 	groups := c.data.Cohort.Groups
-	if len(groups) < 2 {
+	isUngrouped := len(groups) == 1 && groups[0].Name == Ungrouped
+	if len(groups) < 2 && !isUngrouped {
 		return fmt.Errorf("%w: %d groups are counted, at least 2 needed", ErrCohort, len(groups))
 	}
 	total, mated, weights, heaviest := 0, 0, 0.0, 0
@@ -55,7 +59,7 @@ func (c *Calibration) CheckCohort() error {
 	switch {
 	case math.Abs(weights-1) > 1e-6:
 		return fmt.Errorf("%w: the groups' weights sum to %.6f, not to 1", ErrCohort, weights)
-	case top > 0.5+1e-6:
+	case top > 0.5+1e-6 && !isUngrouped:
 		return fmt.Errorf("%w: group %d weighs %.3f, more than half", ErrCohort, heaviest+1, top)
 	case total < 2*MinSidePersons:
 		return fmt.Errorf("%w: %d persons, at least %d needed", ErrCohort, total, 2*MinSidePersons)

@@ -1,6 +1,6 @@
 package models
 
-// DetectorName names the face detector that runs beside the recommended second encoder.
+// DetectorName names the face detector that runs beside a second encoder.
 const DetectorName = "yunet"
 
 // DetectorURL is the address of the folder in which the detector's makers publish it.

@@ -37,7 +37,7 @@ type Recipe struct {
 	Format        string `json:"format"`
 	FormatVersion int    `json:"format_version"`
 	// ID names encoder and recipe in template models; another recipe needs another
-	// ID, since its templates can't be compared with these.
+	// ID, since its templates can't be compared with these. In a file, NAME/* stands for NAME and the Fingerprint.
 	ID string `json:"id"`
 	// File is the model file, with its digest, licence, source and card.
 	File File `json:"file"`
@@ -111,7 +111,25 @@ func (in RecipeInput) Pixels() int { return cmp.Or(in.Side, RecipeSide) }
 type RecipeAlignment struct {
 	LeftEye  [2]float64 `json:"left_eye"`
 	RightEye [2]float64 `json:"right_eye"`
-	NoseBase [2]float64 `json:"nose_base"`
+	NoseBase [2]float64 `json:"nose_base,omitzero"`
+	// With these three, a face is aligned by YuNet's five points. NoseBase may then be left out.
+	NoseTip    [2]float64 `json:"nose_tip,omitzero"`
+	MouthLeft  [2]float64 `json:"mouth_left,omitzero"`
+	MouthRight [2]float64 `json:"mouth_right,omitzero"`
+}
+
+// HasFivePoints reports whether the alignment names the tip of the nose or the corners of the mouth.
+func (a RecipeAlignment) HasFivePoints() bool {
+	return cmp.Or(a.NoseTip, a.MouthLeft, a.MouthRight) != [2]float64{}
+}
+
+// FindNoseBase returns NoseBase, or else its usual place: a good third of the way from the tip of the nose to the mouth.
+func (a RecipeAlignment) FindNoseBase() [2]float64 {
+	var usual [2]float64
+	for i, tip := range a.NoseTip {
+		usual[i] = tip + 0.35*((a.MouthLeft[i]+a.MouthRight[i])/2-tip)
+	}
+	return cmp.Or(a.NoseBase, usual)
 }
 
 // RecipeOutput is what the model gives.
@@ -146,6 +164,9 @@ func ParseRecipe(r io.Reader) (Recipe, error) {
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
 		return Recipe{}, errors.New("read recipe: something follows the recipe")
 	}
+	if name, isDerived := strings.CutSuffix(out.ID, DerivedVersion); isDerived {
+		out.ID = name + "/" + out.Fingerprint()
+	}
 	if err := out.Check(); err != nil {
 		return Recipe{}, err
 	}
@@ -159,6 +180,8 @@ func (r Recipe) Check() error {
 		return p[0] >= 0 && p[0] <= RecipeSide && p[1] >= 0 && p[1] <= RecipeSide
 	}
 	a, o, plain := r.Alignment, r.Original, r.Original == Original{}
+	eyes, base, byThree := max(a.LeftEye[1], a.RightEye[1]), a.FindNoseBase(), !a.HasFivePoints()
+	below := func(p [2]float64, y float64) bool { return square(p) && p[1] > y }
 	for _, rule := range []struct {
 		ok           bool
 		field, wants string
@@ -183,7 +206,11 @@ func (r Recipe) Check() error {
 		{r.Input.Pixels() >= 64 && r.Input.Pixels() <= 256, "input.side", "use 64 to 256"},
 		{square(a.LeftEye), "alignment.left_eye", "use 0 to 112"},
 		{square(a.RightEye) && a.RightEye[0]-a.LeftEye[0] >= 10, "alignment.right_eye", "use 0 to 112, at least 10 right of the left eye"},
-		{square(a.NoseBase) && a.NoseBase[1] > max(a.LeftEye[1], a.RightEye[1]), "alignment.nose_base", "use 0 to 112, below the eyes"},
+		{byThree || below(a.NoseTip, eyes), "alignment.nose_tip", "use 0 to 112, below the eyes"},
+		{byThree || below(a.MouthLeft, a.NoseTip[1]), "alignment.mouth_left", "use 0 to 112, below the nose"},
+		{byThree || below(a.MouthRight, a.NoseTip[1]), "alignment.mouth_right", "use 0 to 112, below the nose"},
+		{byThree || a.MouthRight[0] > a.MouthLeft[0], "alignment.mouth_right", "put it right of mouth_left, as on the picture"},
+		{below(base, eyes), "alignment.nose_base", "use 0 to 112, below the eyes"},
 		{r.Output.Dim >= 32 && r.Output.Dim <= 512, "output.dim", "use 32 to 512"},
 		{oneOf(r.Output.Normalise, "l2", "none"), "output.normalise", `use "l2" or "none"`},
 		{oneOf(r.Mirror, MirrorNone, MirrorReferences, MirrorBoth), "mirror", `use "none", "references" or "both"`},
@@ -218,3 +245,15 @@ func (r Recipe) TemplateDim() int {
 // CompositeModel names templates that hold a dlib template and, after it, the
 // recipe's encoding of the same face.
 func (r Recipe) CompositeModel() string { return DlibModel + watchlist.ModelJoin + r.ID }
+
+// DerivedVersion ends the id of a recipe file whose version is its Fingerprint.
+const DerivedVersion = "/*"
+
+// Fingerprint is a short digest of all that the recipe's templates depend on. Stored templates carry it, so it must never change.
+func (r Recipe) Fingerprint() string {
+	in, a, out := r.Input, r.Alignment, r.Output
+	return digestOf(fmt.Appendln(nil,
+		r.File.SHA256, in.Channels, in.Layout, in.Subtract, in.Divide, in.Pixels(),
+		a.LeftEye, a.RightEye, a.NoseBase, a.NoseTip, a.MouthLeft, a.MouthRight, out.Name, out.Dim, out.Normalise, r.Mirror,
+	))[:10]
+}

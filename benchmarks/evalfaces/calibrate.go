@@ -17,7 +17,7 @@ import (
 // machine give the same bytes; the hash of the folder is recorded in it. parts divide
 // composite templates (calibrate.PartsFor), none those of one encoder.
 func Calibrate(ctx context.Context, dir, anchor string, engine Engine, parts []calibrate.Part, o Options) (*models.Calibration, *Set, error) {
-	if err := balanced(dir, anchor); err != nil {
+	if err := CheckCohort(dir, anchor); err != nil {
 		return nil, nil, err
 	}
 	set, err := Load(ctx, dir, engine, o)
@@ -29,6 +29,9 @@ func Calibrate(ctx context.Context, dir, anchor string, engine Engine, parts []c
 			return nil, nil, fmt.Errorf("look for photos under two labels: %w", err)
 		}
 	}
+	if len(set.Groups) == 1 {
+		set.Groups[0].Name = models.Ungrouped
+	}
 	c, err := calibrate.Fit(calibrate.Input{
 		Model: set.Model, Parts: parts, Groups: set.Templates(), Excluded: set.Corrected(), InputSHA256: set.InputSHA256,
 	}, calibrate.Options{Anchor: anchor})
@@ -38,8 +41,8 @@ func Calibrate(ctx context.Context, dir, anchor string, engine Engine, parts []c
 	return c, set, nil
 }
 
-// balanced refuses a folder by its labels alone, before minutes go into its photos.
-func balanced(dir, anchor string) error {
+// CheckCohort refuses a folder by its labels alone, before minutes go into its photos.
+func CheckCohort(dir, anchor string) error {
 	l, err := listPhotos(dir)
 	if err != nil {
 		return fmt.Errorf("face folder: %w", err)
@@ -60,6 +63,9 @@ func balanced(dir, anchor string) error {
 		}
 		g.Mated, g.Impostor = g.Mated+same, g.Impostor+f.number-1-same
 		same++
+	}
+	if len(groups) == 1 {
+		groups[0].Group = models.Ungrouped
 	}
 	if err := (calibrate.Options{Anchor: anchor}).Balanced(groups); err != nil {
 		return fmt.Errorf("calibrate: %w", err)

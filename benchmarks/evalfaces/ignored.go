@@ -59,10 +59,8 @@ func (g ignored) String() string {
 // hint says what a folder without a single photo at its place seems to be.
 func (g ignored) hint() string {
 	switch {
-	case g[inGroup] > 0:
-		return fmt.Sprintf("%d photos lie one level too high: every person's folder goes into a folder of the group, such as all/<person>/<photo>.jpg", g[inGroup])
 	case g[inFolder] > 0:
-		return fmt.Sprintf("%d photos lie in the folder itself: each goes into a folder of its person, and that into one of the group", g[inFolder])
+		return fmt.Sprintf("%d photos lie in the folder itself: each goes into a folder of its person", g[inFolder])
 	case g[inPerson] > 0:
 		return fmt.Sprintf("%d folders lie where photos were expected: perhaps one of the folders in it is meant", g[inPerson])
 	case g.total() > 0:

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"vigie/models"
 )
 
 // photoFile is one photo of a folder. person is the name of the person's folder, with
@@ -37,12 +39,16 @@ func isPhoto(name string) bool {
 	return false
 }
 
-// listPhotos lists DIR/<group>/<person>/<photo> and opens every photo once, so
+// listPhotos lists DIR/<group>/<person>/<photo> or DIR/<person>/<photo>, and opens every photo once, so
 // that a long run does not find an unreadable one at its end. Symbolic links are
 // followed; the depth is fixed, so that a circle ends. Names that begin with a dot
 // don't count.
 func listPhotos(dir string) (listing, error) {
 	var l listing
+	if countPhotos(dir, 2) > countPhotos(dir, 3) {
+		err := l.group(dir, models.Ungrouped)
+		return l, err
+	}
 	groups, err := entries(dir)
 	if err != nil {
 		return l, fmt.Errorf("read the folder: %w", plain(err))
@@ -62,7 +68,7 @@ func listPhotos(dir string) (listing, error) {
 			return l, fmt.Errorf("group %q: the name goes into tables; use printable characters without |", group)
 		}
 		before := len(l.files)
-		if err := l.group(dir, group); err != nil {
+		if err := l.group(filepath.Join(dir, group), group); err != nil {
 			return l, err
 		}
 		if len(l.files) == before {
@@ -76,21 +82,36 @@ func listPhotos(dir string) (listing, error) {
 	return l, nil
 }
 
-// group adds the photos of a group.
+// countPhotos counts the photos that lie so many levels below dir. What can't be read is left to the listing.
+func countPhotos(dir string, depth int) (count int) {
+	names, _ := entries(dir)
+	for _, name := range names {
+		if depth > 1 {
+			count += countPhotos(filepath.Join(dir, name), depth-1)
+		} else if isPhoto(name) {
+			count++
+		}
+	}
+	return count
+}
+
+// group adds the photos of the persons' folders in dir.
 func (l *listing) group(dir, group string) error {
-	persons, err := entries(filepath.Join(dir, group))
+	persons, err := entries(dir)
 	if err != nil {
 		return fmt.Errorf("read group %q: %w", group, plain(err))
 	}
 	number := 0
 	for k, person := range persons {
-		path := filepath.Join(dir, group, person)
+		path := filepath.Join(dir, person)
 		isDir, err := isFolder(path)
 		if err != nil {
 			return fmt.Errorf("group %q, entry %d by name: %w", group, k+1, err)
 		}
 		if !isDir {
-			l.ignored.file(person, inGroup)
+			if person != excludeFile || group != models.Ungrouped {
+				l.ignored.file(person, inGroup)
+			}
 			continue
 		}
 		photos, err := entries(path)

@@ -43,7 +43,6 @@ func TestExcludedInAnotherEncoding(t *testing.T) {
 // TestMisplacedPhotos: a folder without photos at their place says where they lie.
 func TestMisplacedPhotos(t *testing.T) {
 	for path, want := range map[string]string{
-		"p/1.jpg":         "1 photos lie one level too high",
 		"1.jpg":           "1 photos lie in the folder itself",
 		"set/g/p/1.jpg":   "1 folders lie where photos were expected",
 		"g/p/1.HEIC":      "there are 1 .heic",

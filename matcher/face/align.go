@@ -47,6 +47,7 @@ func (j *job) align(worker encoder, p view, box image.Rectangle) (*aligned, erro
 	if byYuNet == nil {
 		return nil, errNoFace()
 	}
+	face.five = &byYuNet.Points
 	expected, misfit := convertLandmarks(byYuNet.Points), 0.0
 	for i, at := range expected {
 		misfit = max(misfit, cmplx.Abs(at-toComplex(face.Points[i])))

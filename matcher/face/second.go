@@ -3,11 +3,9 @@ package face
 import (
 	"errors"
 	"fmt"
-	"image"
 	"slices"
 	"time"
 
-	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
 )
@@ -52,10 +50,19 @@ func (s *second) mirrored(p purpose) bool {
 	return s.recipe.Mirror == models.MirrorBoth || s.recipe.Mirror == models.MirrorReferences && p == asReference
 }
 
+// cutChip aligns by five points if the recipe asks for that and YuNet has found them, and otherwise by dlib's landmarks.
+func (s *second) cutChip(face *aligned) (*onnx.Chip, error) {
+	to, picture := s.recipe.Alignment, onnx.Picture(face.seen)
+	if to.HasFivePoints() && face.five != nil {
+		return onnx.AlignByFive(to, picture, *face.five)
+	}
+	return onnx.Align(to, picture, face.Points)
+}
+
 // encode gives the encodings of a face as a probe, as a reference, or both; nil
 // for what the purpose does not ask for.
-func (s *second) encode(p dlib.Pixels, points [5]image.Point, as purpose) (probe, reference []float32, err error) {
-	chip, err := onnx.Align(s.recipe.Alignment, onnx.Picture(p), points)
+func (s *second) encode(face *aligned, as purpose) (probe, reference []float32, err error) {
+	chip, err := s.cutChip(face)
 	if err != nil {
 		return nil, nil, errCorrupt(err)
 	}
@@ -94,7 +101,7 @@ func (j *job) embedWithAll(worker encoder, face *aligned) error {
 	}
 	var probe, reference []float32
 	err := runTogether(func() (err error) {
-		probe, reference, err = s.encode(face.seen, face.Points, j.template)
+		probe, reference, err = s.encode(face, j.template)
 		return err
 	}, func() error { return j.embed(worker, face) })
 	j.lap(StageSecond)

@@ -21,7 +21,7 @@ import (
 func twofold(t *testing.T, o onnx.Options) *Engine {
 	t.Helper()
 	engine(t) // skips without models
-	e, err := NewEngine(Options{ModelDir: modelDir, Workers: 2, Second: &o})
+	e, err := NewEngine(Options{ModelDir: modelDir, Workers: 2, Second: &o, HOG: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -81,7 +81,7 @@ func TestCompositeTemplateIsStable(t *testing.T) {
 	for name, o := range map[string]onnx.Options{"specimen": specimenEncoder(t, models.MirrorReferences), "evaluation": evaluationEncoder(t)} {
 		t.Run(name, func(t *testing.T) {
 			if o.Model == "" {
-				t.Skip("SKIPPED: no evaluation model; run `make models-eval`")
+				t.Skip("SKIPPED: it needs the evaluation model: make test-long runs it")
 			}
 			e, photo := twofold(t, o), watchlist.Photo{Bytes: jpegOf(t, dlib.Specimen(), 90)}
 			want, _, err := e.Enrol(context.Background(), photo)

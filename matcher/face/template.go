@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"vigie/matcher/face/dlib"
+	"vigie/matcher/face/onnx"
 )
 
 // crop is one of the chips that are encoded. A template is the mean direction of
@@ -37,6 +38,8 @@ type aligned struct {
 	// seen is the picture that it is cut from, box its place there.
 	seen dlib.Pixels
 	box  image.Rectangle
+	// five are YuNet's landmarks in seen, or nil.
+	five *onnx.Landmarks
 	// even is the steady chip once it was cut; only the goroutine that encodes
 	// steady crops uses it.
 	even dlib.Pixels

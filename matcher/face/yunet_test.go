@@ -7,20 +7,20 @@ import (
 	"image/color"
 	"image/draw"
 	"math"
-	"os"
 	"path/filepath"
 	"slices"
 	"sync"
 	"testing"
 
 	"vigie/matcher/face/onnx"
+	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 	"vigie/watchlist"
 )
 
 func recommendedOptions() (Options, error) {
 	r, err := models.OpenRecipe(models.RecommendedRecipe)
-	second := onnx.Options{Library: filepath.Join(modelDir, "libonnxruntime.so.1"), Model: filepath.Join(modelDir, r.File.Name), Recipe: r}
+	second := onnx.Options{Library: modelDir + "/libonnxruntime.so.1", Model: modelDir + "-test/" + r.File.Name, Recipe: r}
 	return Options{ModelDir: modelDir, Workers: 2, Second: &second}, err
 }
 
@@ -35,9 +35,10 @@ var sharedYuNet = sync.OnceValues(func() (*Engine, error) {
 // yunetEngine returns the shared engine with the recommended models.
 func yunetEngine(t testing.TB) *Engine {
 	t.Helper()
-	if _, err := os.Stat(filepath.Join(modelDir, models.Detector().Name)); err != nil || !onnx.Available() {
-		t.Skip("SKIPPED: YuNet can't run; run `make models-recommended`")
+	if !onnx.Available() {
+		t.Skip("SKIPPED: this build has no face engine")
 	}
+	onnxtest.Recommended(t, "../..")
 	e, err := sharedYuNet()
 	if err != nil || e.Detector() != models.DetectorName {
 		t.Fatalf("no engine with YuNet: %v", err)

@@ -73,6 +73,9 @@ func (in Input) cohort(o Options) models.Cohort {
 		words = append(words, fmt.Sprintf("%s %d persons, %d photos, %d mated pairs, weight %.3f", g.Name, len(persons), len(g.Samples), s[0], weights[i]))
 	}
 	c.Text = "measured on " + strings.Join(words, "; ")
+	if len(in.Groups) == 1 {
+		c.Text += "; fairness between groups is unmeasured"
+	}
 	return c
 }
 

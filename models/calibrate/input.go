@@ -237,7 +237,8 @@ func (in Input) counts() []Count {
 }
 
 func (o Options) balanced(persons []Count, with string) error {
-	if len(persons) < 2 {
+	isUngrouped := len(persons) == 1 && persons[0].Group == models.Ungrouped
+	if len(persons) < 2 && !isUngrouped {
 		return fmt.Errorf("unbalanced cohort: groups of %d persons or more%s: %d, at least 2 needed", o.MinPersons, with, len(persons))
 	}
 	anchor, others := 0, 0

@@ -11,11 +11,14 @@ import (
 	"runtime"
 	"strings"
 
+	"vigie/matcher/face"
+
 	"github.com/prometheus/client_golang/prometheus"
 
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
 	"vigie/matcher/face/apart"
+	"vigie/matcher/face/onnx"
 )
 
 // workerSetup holds the settings that a node sends to its worker process.
@@ -23,12 +26,17 @@ type workerSetup struct {
 	Faces config.Faces
 	Log   config.Log
 	Model string
+	// Uncalibrated is a second encoder that is only tried, in place of that of Faces.
+	Uncalibrated *onnx.Options
 }
 
 // WorkerCommand is the name of the hidden subcommand that calls RunWorker.
 const WorkerCommand = "face-worker"
 
 func openInWorker(s *workerSetup, log *slog.Logger) (Engine, error) {
+	if s.Uncalibrated != nil {
+		return face.NewEngine(face.Options{ModelDir: s.Faces.ModelsDir, Workers: s.Faces.Workers, Second: s.Uncalibrated, Logger: log})
+	}
 	second, err := LoadSecond(s.Faces.Second)
 	if err != nil {
 		return nil, err
@@ -45,7 +53,16 @@ func StartWorker(c config.Faces, logs config.Log, model string, log *slog.Logger
 	if c.Workers == 0 {
 		c.Workers = runtime.NumCPU()
 	}
-	setup, err := json.Marshal(workerSetup{c, logs, model})
+	worker, err := startWorker(workerSetup{Faces: c, Log: logs, Model: model}, log)
+	if err != nil {
+		return nil, err
+	}
+	return worker, nil
+}
+
+func startWorker(s workerSetup, log *slog.Logger) (*apart.Engine, error) {
+	c := s.Faces
+	setup, err := json.Marshal(s)
 	if err != nil {
 		return nil, fmt.Errorf("tell the face worker its settings: %w", err)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"vigie/matcher/face"
 	"vigie/matcher/face/onnx"
+	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 	"vigie/watchlist"
 )
@@ -15,14 +16,14 @@ import (
 // openEngines returns an engine of dlib alone, and one with the recommended models.
 func openEngines(t *testing.T) (hog, yunet *face.Engine) {
 	t.Helper()
-	const dir = "../../../var/models"
+	dir := onnxtest.Recommended(t, "../../..")
 	r, err := models.OpenRecipe(models.RecommendedRecipe)
 	if err != nil {
 		t.Fatal(err)
 	}
 	second := onnx.Options{Library: filepath.Join(dir, "libonnxruntime.so.1"), Model: filepath.Join(dir, r.File.Name), Recipe: r}
-	if !onnx.Available() || second.FindDetector() == "" {
-		t.Skip("SKIPPED: YuNet can't run; run `make models-recommended`")
+	if !onnx.Available() {
+		t.Skip("SKIPPED: this build has no face engine")
 	}
 	open := func(second *onnx.Options) *face.Engine {
 		e, err := face.NewEngine(face.Options{ModelDir: dir, Workers: 1, Second: second})

@@ -38,17 +38,17 @@ func (c *Chip) Mirror() *Chip {
 type similarity struct{ a, b, tx, ty float64 }
 
 // fit gives the similarity that brings from to to with the least squares.
-func fit(from, to [3][2]float64) (s similarity, err error) {
-	const n = 3
+func fit(from, to [][2]float64) (s similarity, err error) {
+	n := float64(len(from))
 	var fx, fy, gx, gy float64
-	for i := range n {
+	for i := range from {
 		fx += from[i][0] / n
 		fy += from[i][1] / n
 		gx += to[i][0] / n
 		gy += to[i][1] / n
 	}
 	var square, even, odd float64
-	for i := range n {
+	for i := range from {
 		x, y, u, v := from[i][0]-fx, from[i][1]-fy, to[i][0]-gx, to[i][1]-gy
 		square += float64(x*x) + float64(y*y)
 		even += float64(x*u) + float64(y*v)
@@ -70,10 +70,24 @@ func Align(to models.RecipeAlignment, p Picture, points [5]image.Point) (*Chip, 
 	middle := func(i, j int) [2]float64 {
 		return [2]float64{float64(points[i].X+points[j].X) / 2, float64(points[i].Y+points[j].Y) / 2}
 	}
-	s, err := fit(
-		[3][2]float64{to.LeftEye, to.RightEye, to.NoseBase},
-		[3][2]float64{middle(2, 3), middle(0, 1), {float64(points[4].X), float64(points[4].Y)}},
+	return cutChip(p,
+		[][2]float64{to.LeftEye, to.RightEye, to.FindNoseBase()},
+		[][2]float64{middle(2, 3), middle(0, 1), {float64(points[4].X), float64(points[4].Y)}},
 	)
+}
+
+// AlignByFive is Align for the detector's landmarks and an alignment that has five points.
+func AlignByFive(to models.RecipeAlignment, p Picture, points Landmarks) (*Chip, error) {
+	var found [][2]float64
+	for _, at := range points {
+		found = append(found, [2]float64{real(at), imag(at)})
+	}
+	return cutChip(p, [][2]float64{to.LeftEye, to.RightEye, to.NoseTip, to.MouthLeft, to.MouthRight}, found)
+}
+
+// cutChip cuts the chip in which the points found in the picture come closest to the wanted ones.
+func cutChip(p Picture, wanted, found [][2]float64) (*Chip, error) {
+	s, err := fit(wanted, found)
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ func TestFit(t *testing.T) {
 	for i, p := range from {
 		to[i] = [2]float64{want.a*p[0] - want.b*p[1] + want.tx, want.b*p[0] + want.a*p[1] + want.ty}
 	}
-	got, err := fit(from, to)
+	got, err := fit(from[:], to[:])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func TestFit(t *testing.T) {
 			t.Fatalf("got %+v, want %+v", got, want)
 		}
 	}
-	if _, err := fit(from, [3][2]float64{{5, 5}, {5, 5}, {5, 5}}); err == nil {
+	if _, err := fit(from[:], [][2]float64{{5, 5}, {5, 5}, {5, 5}}); err == nil {
 		t.Error("three landmarks in one place span a face")
 	}
 }
@@ -122,5 +122,31 @@ func TestScale(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestFivePointsLandWhereTheRecipeWantsThem(t *testing.T) {
+	to := models.RecipeAlignment{
+		LeftEye: [2]float64{38, 52}, RightEye: [2]float64{74, 52}, NoseTip: [2]float64{56, 72},
+		MouthLeft: [2]float64{42, 92}, MouthRight: [2]float64{70, 92},
+	}
+	wanted := [][2]float64{to.LeftEye, to.RightEye, to.NoseTip, to.MouthLeft, to.MouthRight}
+	p := Picture{W: 200, H: 200, Pix: make([]byte, 3*200*200)}
+	var found Landmarks
+	for i, at := range wanted {
+		found[i] = complex(at[0], at[1])*1i + 150 + 20i // The face lies on its side.
+		p.Pix[3*(200*int(imag(found[i]))+int(real(found[i])))] = byte(50 * (i + 1))
+	}
+	chip, err := AlignByFive(to, p, found)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, at := range wanted {
+		if got := math.Round(float64(chip[3*(Side*int(at[1])+int(at[0]))])); got != float64(50*(i+1)) {
+			t.Errorf("point %d has the level %v", i, got)
+		}
+	}
+	if base := to.FindNoseBase(); base != [2]float64{56, 79} {
+		t.Errorf("without the detector, the base of the nose goes to %v", base)
 	}
 }

@@ -156,7 +156,7 @@ func pick(what string, list []ort.InputOutputInfo, name string, want ort.Shape) 
 		}
 		fits := len(i.Dimensions) == len(want) && i.DataType == ort.TensorElementDataTypeFloat
 		for k := range want {
-			fits = fits && (i.Dimensions[k] == want[k] || k == 0 && i.Dimensions[k] < 1)
+			fits = fits && (i.Dimensions[k] == want[k] || i.Dimensions[k] < 1)
 		}
 		if !fits {
 			return i, fmt.Errorf("its %s is %v of %v, and the recipe's is %v of float32", what, i.Dimensions, i.DataType, want)

@@ -31,18 +31,15 @@ type Options struct {
 	Recipe models.Recipe
 }
 
-// FindDetector returns the path of the face detector if it lies beside the model and that is the recommended encoder's,
-// the only one that it was measured with. Otherwise it returns "".
+// FindDetector returns the path of the face detector if it lies beside the model or beside the library, and otherwise "".
 func (o Options) FindDetector() string {
-	recommended, err := models.OpenRecipe(models.RecommendedRecipe)
-	if err != nil || recommended.CompositeModel() != o.Recipe.CompositeModel() {
-		return ""
+	for _, neighbour := range []string{o.Model, o.Library} {
+		path := filepath.Join(filepath.Dir(neighbour), models.Detector().Name)
+		if _, err := os.Stat(path); !errors.Is(err, os.ErrNotExist) {
+			return path
+		}
 	}
-	path := filepath.Join(filepath.Dir(o.Model), models.Detector().Name)
-	if _, err := os.Stat(path); errors.Is(err, os.ErrNotExist) {
-		return ""
-	}
-	return path
+	return ""
 }
 
 // check verifies recipe and library, and gives the verified bytes of the model.

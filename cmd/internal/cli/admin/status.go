@@ -89,6 +89,10 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	cli.Lines(w, replicationLines(&st.Replication, time.Now())...)
 	cli.Lines(w, cli.PartnerListLines(st.Partners, st.Origin.Country)...)
 	cli.Lines(w, secondEncoderLines(st.SecondEncoder)...)
+	if alone, second := st.Gallery.Templates, st.SecondEncoder; second.Recipe != "" && alone > 0 {
+		cli.Rowf(w, "BY DLIB ALONE: %d of %d templates, which their owners have not encoded with %s. Those persons are missed more often.",
+			alone, alone+second.Gallery.Templates, second.Recipe)
+	}
 	cli.Lines(w, textLine(st.Text), describeBackup(st.LastBackup), describeWebhooks(st))
 	if st.Home.Post != "" && st.SecondEncoder.Recipe == "" {
 		cli.Row(w, "This post runs no second face encoder. If its home does, it misses more listed persons: see 'vigie-run doctor'.")

@@ -20,6 +20,7 @@ import (
 	"vigie/cmd/internal/engine"
 	"vigie/internal/durable"
 	"vigie/matcher/face"
+	"vigie/matcher/face/onnx"
 	"vigie/matcher/score"
 	"vigie/models"
 )
@@ -37,14 +38,19 @@ func CalibrateCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "calibrate DIR --out FILE",
 		Short: "Compute a face calibration from labelled photos", Args: cli.ExactArgs(1, "a folder of photos"),
-		Long: `Reads DIR/<group>/<person>/<photo> and writes a calibration. DIR/exclude.csv lists pairs of
-persons to leave out. The calibration contains means, covariance, score tables and each
-group's error curve (DET). It contains no photo and no template.
+		Long: `Reads DIR/<person>/<photo> or DIR/<group>/<person>/<photo> and writes a calibration.
+DIR/exclude.csv lists pairs of persons to leave out. The calibration contains means,
+covariance, score tables and error curves (DET). It contains no photo and no template.
 
-You need 450 persons in one group (west_african, if that group exists), 150 in the other
-groups together, and 20 in each group. 30 of the persons need two photos. The same folder,
-models and kind of machine always give the same file. With --recipe, the calibration is for
-dlib and that second encoder together, with the recipe's weights.
+You need 450 persons, 30 of them with two photos, or fewer persons with more photos. With
+groups, these are of one group (west_african, if it exists), and you need 150 in the others
+together and 20 in each. Without groups, fairness is unmeasured. The same folder, models and
+kind of machine always give the same file.
+
+With --recipe, the calibration is for dlib and that second encoder together. The command also
+says whether they miss fewer persons than the models in force: those of the node's
+configuration, or else those that a new node would run. Without --out it only compares, for
+which 30 persons suffice, 10 of them with two photos.
 
 With --cache, an interrupted run continues where it stopped. The cache folder contains
 templates, which are BIOMETRIC DATA, so only you may have access to it. The templates are
@@ -55,30 +61,34 @@ removed after a successful run, unless you give --keep-cache.`,
 			if err := f.cache.check(); err != nil {
 				return err
 			}
+			if f.out == "" && f.second.recipe == "" {
+				return cli.Usagef("say where the calibration goes: --out FILE")
+			}
+			if f.out != "" {
+				if err := checkWritable(f.out); err != nil {
+					return err
+				}
+			}
+			if f.second.recipe != "" {
+				return compareEncoders(cmd.Context(), env, args[0], f)
+			}
 			return calibrateFaces(cmd.Context(), env, args[0], f)
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&f.out, "out", "", "file to write (required)")
+	flags.StringVar(&f.out, "out", "", "file to write (required without --recipe)")
 	flags.StringVar(&f.anchor, "anchor", "", "group whose impostor scores set the false match rates (default: "+
 		"west_african where there is such a group, else the one whose strangers are most alike)")
 	flags.StringVar(&f.models, "models", "", "folder of the models (default: the folder that 'vigie serve' uses)")
 	f.cache.add(flags)
 	f.second.add(flags)
+	env.AddConfigFlag(cmd)
 	cmd.AddCommand(calibrateNamesCmd(env))
-	cli.RequireFlags(cmd, "say where the calibration goes: --out FILE", "out")
 	return cmd
 }
 
-// calibrateFaces fits a calibration, writes its file and prints a summary.
+// calibrateFaces fits a calibration for dlib alone, writes its file and prints a summary.
 func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f calibrateFlags) (err error) {
-	if err := checkWritable(f.out); err != nil {
-		return err
-	}
-	parts, err := f.second.parts()
-	if err != nil {
-		return err
-	}
 	encoder, err := startEngine(env, f.models, f.second)
 	if err != nil {
 		return err
@@ -89,24 +99,40 @@ func calibrateFaces(ctx context.Context, env *cli.Env, dir string, f calibrateFl
 		return err
 	}
 	defer func() { err = closeCache(env, f.cache, options.Cache, err) }()
-	c, set, err := evalfaces.Calibrate(ctx, dir, f.anchor, encoder, parts, options)
+	c, _, err := evalfaces.Calibrate(ctx, dir, f.anchor, encoder, nil, options)
 	if err != nil {
 		return err
 	}
 	if err := durable.Write(f.out, 0o644, c.Data().Write); err != nil {
 		return err
 	}
-	return env.Emit(struct {
-		File    string `json:"file"`
-		Version string `json:"version"`
-		Model   string `json:"model"`
-		Groups  int    `json:"groups"`
-		Cohort  string `json:"cohort"`
-	}{f.out, c.Version(), c.Model(), len(set.Groups), c.Cohort()}, func(w io.Writer) {
-		cli.Row(w, "written", f.out)
-		cli.Row(w, "version", c.Version())
-		cli.Row(w, "model", c.Model())
-		cli.Row(w, "measured on", c.Cohort())
+	return emitCalibration(env, f.out, c, nil)
+}
+
+// emitCalibration prints the calibration that was written to file, and a comparison. Either may be nil.
+func emitCalibration(env *cli.Env, file string, c *models.Calibration, compared *comparison) error {
+	out := struct {
+		File       string      `json:"file,omitempty"`
+		Version    string      `json:"version,omitempty"`
+		Model      string      `json:"model,omitempty"`
+		Groups     int         `json:"groups,omitempty"`
+		Cohort     string      `json:"cohort,omitempty"`
+		Comparison *comparison `json:"comparison,omitempty"`
+	}{Comparison: compared}
+	if c != nil {
+		out.File, out.Version, out.Model = file, c.Version(), c.Model()
+		out.Groups, out.Cohort = len(c.Data().Cohort.Groups), c.Cohort()
+	}
+	return env.Emit(out, func(w io.Writer) {
+		if c != nil {
+			cli.Row(w, "written", file)
+			cli.Row(w, "version", c.Version())
+			cli.Row(w, "model", c.Model())
+			cli.Row(w, "measured on", c.Cohort())
+		}
+		if compared != nil {
+			writeComparison(w, compared)
+		}
 	})
 }
 
@@ -120,6 +146,11 @@ func startEngine(env *cli.Env, modelsDir string, second secondFlags) (*face.Engi
 	if err != nil {
 		return nil, err
 	}
+	return openEngine(env, dir, o)
+}
+
+// openEngine starts and tests an engine with the models in dir, and with a second encoder unless o is nil.
+func openEngine(env *cli.Env, dir string, o *onnx.Options) (*face.Engine, error) {
 	e, err := face.NewEngine(face.Options{
 		ModelDir: dir, Workers: runtime.NumCPU(), Queue: 1000, Second: o, Logger: slog.New(slog.DiscardHandler),
 	})

@@ -34,6 +34,7 @@ func evaluateFacesCmd(env *cli.Env) *cobra.Command {
 		Long: `Measures the face pipeline on your own photos and machine:
 
   DIR/<group>/<person>/<photo>.jpg   also .jpeg, .png, .webp; links are followed
+  DIR/<person>/<photo>.jpg           the same without groups
   DIR/exclude.csv                    optional: person_1,person_2 a line, pairs that may be
                                      one person and are left out of impostor scores; more
                                      columns, such as a reason, are yours

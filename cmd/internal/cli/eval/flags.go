@@ -14,7 +14,6 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/matcher/face/onnx"
 	"vigie/models"
-	"vigie/models/calibrate"
 )
 
 // The default folders of dlib's models, and of second encoders other than the recommended one.
@@ -51,28 +50,22 @@ func (f secondFlags) options(modelsDir string) (*onnx.Options, error) {
 		return err == nil
 	}
 	dir := f.dir
-	if dir == secondDir && holdsModel(modelsDir) {
+	if beside := filepath.Dir(f.recipe); dir == secondDir && beside != "." && holdsModel(beside) {
+		dir = beside
+	} else if dir == secondDir && holdsModel(modelsDir) {
 		dir = modelsDir
 	} else if f.recipe == models.RecommendedRecipe && !holdsModel(dir) {
 		return nil, hint.Wrap(fmt.Errorf("%s is not installed: %s is missing", f.recipe, r.File.Name),
 			"Run %s; or name its folder with --recipe-dir.", engine.InstallRecommended)
 	}
+	o := &onnx.Options{Library: filepath.Join(dir, library.File.Name), Model: filepath.Join(dir, r.File.Name), Recipe: r}
 	if err := engine.VerifyRuntime(dir); err != nil {
-		return nil, err
+		if f.dir != secondDir || engine.VerifyRuntime(modelsDir) != nil {
+			return nil, err
+		}
+		o.Library = filepath.Join(modelsDir, library.File.Name)
 	}
-	return &onnx.Options{Library: filepath.Join(dir, library.File.Name), Model: filepath.Join(dir, r.File.Name), Recipe: r}, nil
-}
-
-// parts returns how the combined templates divide between the two encoders.
-func (f secondFlags) parts() ([]calibrate.Part, error) {
-	if f.recipe == "" {
-		return nil, nil
-	}
-	r, err := models.OpenRecipe(f.recipe)
-	if err != nil {
-		return nil, err
-	}
-	return calibrate.PartsFor(r), nil
+	return o, nil
 }
 
 // cacheFlags holds the flags that say where templates are cached while many photos are encoded.
@@ -91,6 +84,14 @@ func (f cacheFlags) check() error {
 		return cli.Usagef("--keep-cache needs --cache DIR")
 	}
 	return nil
+}
+
+// below returns the flags for a second cache, in a folder of the first.
+func (f cacheFlags) below(name string) cacheFlags {
+	if f.dir != "" {
+		f.dir = filepath.Join(f.dir, name)
+	}
+	return f
 }
 
 // open opens the cache for a model, or returns nil if no cache is requested.

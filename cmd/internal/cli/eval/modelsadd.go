@@ -32,14 +32,18 @@ by size and SHA-256, and converted for the ONNX Runtime. They go beside dlib's m
 where 'vigie init', 'vigie join' and 'vigie evaluate faces --recipe' find them. A node
 that exists already changes only when its configuration says so: faces.second.
 
-In place of a recipe, yunet names the face detector (323 kB). A node that runs reid-0095
+In place of a recipe, yunet names the face detector (323 kB). A node with a second encoder
 uses it if it is in the same folder, and then finds covered and dark faces too.
 
 For other recipes, --file names the ONNX file, which is copied if its digest matches the
 recipe. 'vigie calibrate --recipe' then fits a calibration for dlib and that encoder
-together.`,
+together, and says whether they are better.
+
+An ONNX file without a recipe gets one: give the file in place of RECIPE, or a new name and
+--file. What the file does not say is assumed from the ArcFace convention, and printed.`,
 		Example: `  vigie models add reid-0095
   vigie models add yunet
+  vigie models add arcface.onnx
   vigie models add reid-0095 --from /media/usb/intel
   vigie models add sface-2021dec --file face_recognition_sface_2021dec.onnx --to /usr/share/vigie/models`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -48,6 +52,12 @@ together.`,
 					return cli.Usagef("name the recipe once: as the argument, or with --recipe")
 				}
 				f.recipe = args[0]
+			}
+			if strings.EqualFold(filepath.Ext(f.recipe), ".onnx") && f.file == "" {
+				f.file, f.recipe = f.recipe, ""
+			}
+			if f.needsDraft() {
+				return addWithDraft(env, f)
 			}
 			if f.recipe == "" {
 				return cli.Usagef("name the recipe, such as %s; 'vigie models recipes' lists them", models.RecommendedRecipe)
@@ -68,7 +78,7 @@ together.`,
 	flags.StringVar(&f.file, "file", "", "the recipe's ONNX file")
 	flags.StringVar(&f.from, "from", "", "folder that holds the publisher's files")
 	flags.StringVar(&f.url, "url", "", "address of a folder to download those files from (default: the publisher's)")
-	flags.StringVar(&f.to, "to", "", "folder to install into (default: that of dlib's models for reid-0095, else "+secondDir+")")
+	flags.StringVar(&f.to, "to", "", "folder to install into (default: that of dlib's models, but "+secondDir+" for a recipe's --file)")
 	cmd.MarkFlagsMutuallyExclusive("file", "from", "url")
 	return cmd
 }

@@ -27,6 +27,6 @@ func addDetector(ctx context.Context, env *cli.Env, f addFlags) (err error) {
 	if err != nil {
 		return err
 	}
-	env.Note("note: a node that runs %s from this folder uses the detector from its next start", models.RecommendedRecipe)
+	env.Note("note: a node that runs a second encoder from this folder uses the detector from its next start")
 	return env.Say("%s is right. Licence: %s", path, file.Licence)
 }

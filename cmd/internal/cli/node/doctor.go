@@ -371,7 +371,7 @@ func (d *doctor) checkSecond(c *config.Config) {
 		s.Recipe.ID, forward.Milliseconds(), s.Calibration.Version(), f.Licence)
 	if e.Detector() == models.DetectorName {
 		d.ok("detector", "%s; licence: %s", e.Detector(), models.Detector().Licence)
-	} else if c.Faces.Second.Recipe == models.RecommendedRecipe && c.Faces.Engine != "go-face" {
+	} else if c.Faces.Engine != "go-face" {
 		d.warn("detector", fmt.Sprintf("run 'vigie models add %s --to %s', and restart the node", models.DetectorName, c.Faces.Second.Dir),
 			"faces are found by dlib's detector, which misses most covered ones")
 	}

@@ -15,6 +15,9 @@ import (
 // under root, the repository's folder; without it the test is skipped, loudly.
 func Library(t testing.TB, root string) string {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("it needs the evaluation model: make test-long runs it")
+	}
 	path, err := filepath.Abs(filepath.Join(root, "var", "models-eval", "libonnxruntime.so.1"))
 	if err != nil {
 		t.Fatal(err)
@@ -26,14 +29,24 @@ func Library(t testing.TB, root string) string {
 }
 
 // Runtime gives the path of the ONNX Runtime for a test that needs no evaluation model
-// beside it: that of `make models-recommended`, else as Library does.
+// beside it: that of `make test-models`.
 func Runtime(t testing.TB, root string) string {
 	t.Helper()
 	path, err := filepath.Abs(filepath.Join(root, "var", "models", "libonnxruntime.so.1"))
 	if _, absent := os.Stat(path); err != nil || absent != nil {
-		return Library(t, root)
+		t.Skip("SKIPPED: the ONNX Runtime is not in var/models")
 	}
 	return path
+}
+
+// Recommended returns the folder in which `make test-models` puts all models that the package has. Without them the test is skipped.
+func Recommended(t testing.TB, root string) string {
+	t.Helper()
+	dir := filepath.Dir(Runtime(t, root)) + "-test"
+	if _, err := os.Stat(filepath.Join(dir, models.Detector().Name)); err != nil {
+		t.Skip("SKIPPED: the recommended models are not in var/models-test; set VIGIE_TESTDATA")
+	}
+	return dir
 }
 
 // Recipe gives a recipe for Model(dim, layout), shaped as SFace's is.

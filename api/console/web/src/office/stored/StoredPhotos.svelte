@@ -7,12 +7,14 @@
 
   let { status, changed }: { status: Schemas['ClusterStatus']; changed: () => Promise<void> } = $props()
   const progress = $derived(status.second_encoder?.reencoding)
+  const alone = $derived(status.second_encoder ? status.gallery.templates : 0)
   const mayCheck = $derived(session.may('entries.write') && !status.home)
 </script>
 
-{#if progress || mayCheck}
+{#if progress || alone || mayCheck}
   <section class="panel" aria-labelledby="stored">
     <h2 id="stored">{t('stored.title')}</h2>
+    {#if alone}<p class="problem">▲ {t('stored.alone', { n: alone })}</p>{/if}
     {#if progress}<Reencoding {progress} {changed} />{/if}
     {#if mayCheck}<Check />{/if}
   </section>

@@ -30,4 +30,5 @@ export default {
   'stored.repaired': 'Turned upright.',
   'stored.repair': '{n, plural, one {Turn the photo upright} other {Turn the # photos upright}}',
   'stored.repair.help': 'Each photo is turned and its template made again. The entry’s history records it.',
+  'stored.alone': 'Templates that only the first encoder compares here: {n, number}. Those persons are missed more often.',
 }

@@ -31,4 +31,5 @@ export default {
   'stored.repaired': 'Endireitada.',
   'stored.repair': '{n, plural, one {Endireitar a foto} other {Endireitar as # fotos}}',
   'stored.repair.help': 'Cada foto é rodada e o seu modelo refeito. O histórico do registo guarda-o.',
+  'stored.alone': 'Modelos que só o primeiro codificador compara aqui: {n, number}. Essas pessoas escapam mais vezes.',
 }
