@@ -4,6 +4,7 @@
 # Makes the targets one after another, since the race detector beside real processes starves their timeouts. It ends with
 # each stage's result and the count of skipped tests by reason, which it keeps in var/stages with the logs.
 # With --resume it goes on after a failure, and leaves out the stages that have passed on this very commit.
+# With VIGIE_STRICT_SKIPS=1, a stage fails if a test skips for a reason that expected-skips.txt does not list.
 set -uo pipefail
 resume=false
 if [ "$1" = --resume ]; then
@@ -19,11 +20,19 @@ has_passed() {
   [[ $commit != *-dirty ]] && grep -qs " passed  $commit " "$dir/$1.result"
 }
 
+# Prints the unexpected reasons in the file $1. Tests may lack the test data only where there is none at all.
+print_unexpected_skips() {
+  local without_data=()
+  [ -d "${VIGIE_TESTDATA:-../shared/data}" ] || without_data=(-e VIGIE_TESTDATA)
+  grep -vE -f <(grep -v '^#' "$(dirname "$0")/expected-skips.txt") "${without_data[@]}" "$1" | sed 's/^/UNEXPECTED SKIP: /'
+}
+
 run_stage() {
   local began=$SECONDS result=passed
   rm -f "$dir/$1.result"
   : >"$dir/$1.skips"
   VIGIE_SKIPS=$dir/$1.skips "${MAKE:-make}" --no-print-directory -j1 "$1" 2>&1 | tee "$dir/$1.log" || result=FAILED
+  if [ -n "${VIGIE_STRICT_SKIPS:-}" ] && print_unexpected_skips "$dir/$1.skips"; then result=FAILED; fi
   printf '%-16s %s  %s %6d s\n' "$1" $result "$commit" $((SECONDS - began)) >"$dir/$1.result"
   [ $result = passed ]
 }

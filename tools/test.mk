@@ -15,7 +15,7 @@ SLOW_UNIT := AgainstPlainScan CodesGiveWay ForgottenTree LongScans
 # Packages that `make test` runs under the race detector, and only so.
 QUICK_RACE := ./cluster/internal/replica ./cluster/transport
 # End-to-end tests that are quick, without "Test".
-QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenLeads ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
+QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenFaces E2EGoldenLeads ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
 # The console's test files that are quick, without ".test.js". The longest comes first.
 QUICK_CONSOLE := start reach words
 
@@ -47,13 +47,23 @@ STAGES = MAKE='$(MAKE)' tools/stages.sh
 .PHONY: test-nodlib test-once test-cgo test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64
 
 # One run of make installs packages once, so a target names what its later stages need.
-test test-slow test-e2e: APT += chromium-headless-shell swtpm nginx-light curl
+test test-slow test-e2e: APT += chromium-headless-shell swtpm nginx-light curl strace
 test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector, the main journeys
-	@$(MAKE) --no-print-directory -j2 lint build models demo-faces mrz-oracle
+	@$(MAKE) --no-print-directory -j2 lint build test-models demo-faces mrz-oracle
 	@$(STAGES) quick-unit quick-race quick-e2e quick-console
 
 test-slow: deps ## the short tests that `make test` leaves out; CI runs both
 	@$(STAGES) slow-unit slow-race slow-e2e slow-console
+
+# The ONNX Runtime, and the recommended models if the test data or var/models has them. They get a folder of their own, because a node
+# turns on what lies beside dlib's models.
+.PHONY: test-models
+PUBLISHED = $(or $(VIGIE_TESTDATA),../shared/data)/models
+TEST_DETECTOR := var/models-test/yunet_n_dynamic.onnx
+test-models: $(MODELS) $(RUNTIME) $(if $(wildcard $(PUBLISHED)/yunet var/models/yunet_n_dynamic.onnx),$(TEST_DETECTOR))
+$(TEST_DETECTOR): | build $(MODELS) $(RUNTIME)
+	@mkdir -p $(@D) && ln -f var/models/* $(@D)
+	for model in reid-0095 yunet; do bin/vigie models add $$model --from "$(PUBLISHED)" --to $(@D) || exit 1; done
 
 # `make test-long LONG='long-race test-deb'` runs some of the stages.
 LONG ?= long-unit long-cluster long-race long-e2e-a-l long-e2e-rest long-releases test-console test-nodlib test-fuzz sim-short \
@@ -63,7 +73,7 @@ test-long: ## before a release: every test, in stages; it leaves out those that 
 	@$(STAGES) --resume $(LONG)
 
 .PHONY: long-unit long-cluster long-race long-e2e-a-l long-e2e-rest long-releases
-long-unit: test-asm build models demo-faces mrz-oracle
+long-unit: test-asm build test-models models-eval demo-faces mrz-oracle
 	@$(GO_TEST) -vet=off -timeout 60m $(call packages,./...,./cluster/...)
 
 long-cluster: deps
@@ -74,7 +84,7 @@ long-race: deps
 
 # The end-to-end tests are divided by their names. Each stage finds the released programs, whatever a test is called.
 LONG_E2E = VIGIE_ALL_PHOTOS=1 VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 60m
-long-e2e-a-l long-e2e-rest long-releases: build models demo-faces var/vigie-shifted $(RELEASES:%=var/bench/vigie-%)
+long-e2e-a-l long-e2e-rest long-releases: build test-models models-eval demo-faces var/vigie-shifted $(RELEASES:%=var/bench/vigie-%)
 long-e2e-a-l:
 	$(LONG_E2E) -run '^TestE2E[A-L]' -skip 'Release|Upgrade'
 
@@ -86,12 +96,12 @@ long-releases:
 
 # Boots Debian in QEMU and installs from bin/vigie-usb (root). The test has a network of its own, with nothing but loopback.
 test-appliance: APT += qemu-system-x86 debootstrap e2fsprogs iproute2 dpkg-dev
-test-appliance: deps var/appliance/disk var/appliance/$(lastword $(RELEASES)).deb
-	$(MAKE) --no-print-directory usb ENCODERS=var/appliance/models FROM="$(or $(FROM),$(VIGIE_TESTDATA:%=%/models),../shared/data/models)"
-	VIGIE_APPLIANCE=$(CURDIR)/$(lastword $^) $(E2E) -exec 'unshare --net' -vet=off -v -timeout 90m -run '^TestAppliance'
+test-appliance: deps var/appliance/disk
+	$(MAKE) --no-print-directory usb ENCODERS=var/appliance/models FROM="$(or $(FROM),$(PUBLISHED))"
+	VIGIE_APPLIANCE=1 $(E2E) -exec 'unshare --net' -vet=off -v -timeout 90m -run '^TestAppliance'
 
-var/appliance/disk: tools/applianceimage.sh | deps
-	tools/applianceimage.sh $(@D)
+var/appliance/disk: var/appliance/$(lastword $(RELEASES)).deb tools/applianceimage.sh | deps
+	tools/applianceimage.sh $(@D) $<
 
 # A release's package, made by its own Makefile from this tree's downloads.
 var/appliance/%.deb: | deps $(MODELS) $(RUNTIME) $(FACES)
@@ -119,11 +129,11 @@ lint-go: deps $(CONSOLE)
 lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
 
-quick-unit: deps bin/vigie-decode $(CONSOLE) models demo-faces mrz-oracle test-asm
+quick-unit: deps bin/vigie-decode $(CONSOLE) test-models demo-faces mrz-oracle test-asm
 	@$(SHORT) -skip $(call pattern,$(SLOW_UNIT)) $(call packages,./...,$(SLOW_PACKAGES) $(QUICK_RACE))
 
 # Only the folders that hold a slow test are linked again.
-slow-unit: deps bin/vigie-decode $(CONSOLE) models demo-faces mrz-oracle
+slow-unit: deps bin/vigie-decode $(CONSOLE) test-models demo-faces mrz-oracle
 	$(SHORT) $(SLOW_PACKAGES)
 	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
 	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))
@@ -136,7 +146,7 @@ quick-race: deps
 slow-race: deps $(CONSOLE) models demo-faces
 	@$(SHORT) -race $(call packages,$(RACE),$(QUICK_RACE))
 
-quick-e2e: build models demo-faces
+quick-e2e: build test-models demo-faces
 	$(SHORT_E2E) -run $(call pattern,$(QUICK_E2E))
 
 # The program with a clock that tests can shift. Go knows when it is out of date.
@@ -144,8 +154,8 @@ quick-e2e: build models demo-faces
 var/vigie-shifted: $(CONSOLE)
 	tools/shifted.sh $@
 
-slow-e2e e2e long-e2e-a-l long-e2e-rest: APT += swtpm nginx-light curl
-slow-e2e: build models demo-faces var/vigie-shifted
+slow-e2e e2e long-e2e-a-l long-e2e-rest: APT += swtpm nginx-light curl strace
+slow-e2e: build test-models demo-faces var/vigie-shifted
 	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
 
 quick-console slow-console test-console screenshots: APT += chromium-headless-shell
@@ -186,7 +196,7 @@ test-cgo: test-unit e2e
 test-asm:
 	$(GO) test -C index/face/kernel/asm .
 
-e2e: build models demo-faces ## every test that drives the running binary; RUN=PATTERN for some
+e2e: build test-models demo-faces ## every test that drives the running binary; RUN=PATTERN for some
 	$(E2E) -v -timeout 60m -run '$(RUN)'
 
 # Pins what this commit offers and stores in testdata/releases. Run it on the commit of a release.

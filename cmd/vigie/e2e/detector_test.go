@@ -22,7 +22,6 @@ import (
 // TestE2EDetector adds YuNet to a node that has enrolled with dlib's detector. The node then finds that entry by a
 // covered face.
 func TestE2EDetector(t *testing.T) {
-	skipIfShort(t)
 	t.Parallel()
 	dir, _ := linkPackagedModels(t)
 	data, missing := testFaces()

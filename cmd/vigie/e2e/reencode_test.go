@@ -261,9 +261,4 @@ func TestE2EReencodingWaitsForUpgrade(t *testing.T) {
 	l.awaitProgress(0, client.Reencoding{State: "done", Total: 1, Done: 1})
 }
 
-// recommendedDir is where `make models-recommended` installs.
-func recommendedDir(t *testing.T) string {
-	dir, err := filepath.Abs(filepath.Join(repoRoot, "var", "models"))
-	must(t, err)
-	return dir
-}
+func recommendedDir(t *testing.T) string { return onnxtest.Recommended(t, repoRoot) }

@@ -46,7 +46,8 @@ func TestE2ESecondEncoder(t *testing.T) {
 	if _, stderr, err := evaluate("--recipe", recipe, "--recipe-dir", own); err == nil || !strings.Contains(stderr, "no calibration is built in") || !strings.Contains(stderr, "vigie calibrate DIR --recipe") {
 		t.Errorf("an encoder without calibration: %v, %s", err, stderr)
 	}
-	if _, stderr, err := vigieRun(t, "calibrate", dir, "--models", dlibModels, "--recipe", recipe, "--recipe-dir", own, "--out", filepath.Join(t.TempDir(), "c.json")); err == nil || !strings.Contains(stderr, "unbalanced cohort") {
+	_, stderr, err = vigieRun(t, "calibrate", dir, "--models", dlibModels, "--recipe", recipe, "--recipe-dir", own)
+	if err == nil || !strings.Contains(stderr, "too few to tell") {
 		t.Errorf("a calibration of five photos: %v, %s", err, stderr)
 	}
 	for _, name := range []string{"specimen.onnx", "libonnxruntime.so.1"} {
