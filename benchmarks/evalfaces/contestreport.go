@@ -7,15 +7,15 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"gonum.org/v1/gonum/floats"
-
 	"vigie/benchmarks"
 )
 
 const (
-	// Thresholds let falseLeadShare of the searches raise a false lead, but at least minFalseLeads: fewer would make them a matter of luck.
-	falseLeadShare, minFalseLeads = 0.01, 5
-	resamplings                   = 1000
+	// Thresholds let falseLeadShare of the searches raise a false lead. In a small folder they let more through, up to minFalseLeads or
+	// maxFalseLeadShare: a threshold that rests on a few pairs of look-alikes moves the misses more than an encoder does.
+	falseLeadShare, maxFalseLeadShare = 0.01, 0.1
+	minFalseLeads                     = 30
+	resamplings                       = 1000
 	// minDecisive is the least number of persons on whom a difference must rest. Five coins all fall alike once in sixteen times.
 	minDecisive = 6
 	// Models are alike if they are known to differ by no more than alikeWithin, which takes minAlike persons with two photos.
@@ -120,7 +120,8 @@ func (a crossings) findThreshold(drawn []int) float64 {
 		scores[n] = a[i][0].stranger
 	}
 	slices.Sort(scores)
-	allowed := max(minFalseLeads, int(falseLeadShare*float64(len(scores))))
+	searches := float64(len(scores))
+	allowed := int(min(max(falseLeadShare*searches, minFalseLeads), maxFalseLeadShare*searches))
 	return scores[len(scores)-1-allowed]
 }
 
@@ -176,10 +177,16 @@ func (s selection) measure(members []member, sides [3]crossings) ContestRow {
 		low, high := benchmarks.WilsonInterval(e.Missed.Value, row.Mated)
 		e.Missed.Low, e.Missed.High = min(e.Missed.Low, low), max(e.Missed.High, high)
 	}
-	differences := make([]float64, 1+resamplings)
-	row.MoreMissed = summariseDraws(floats.SubTo(differences, misses[0], misses[1]))
-	row.MoreThanToday = summariseDraws(floats.SubTo(differences, misses[0], misses[2]))
+	row.MoreMissed = summariseDraws(subtractEach(misses[0], misses[1]))
+	row.MoreThanToday = summariseDraws(subtractEach(misses[0], misses[2]))
 	return row
+}
+
+func subtractEach(from, values []float64) (differences []float64) {
+	for i, v := range values {
+		differences = append(differences, from[i]-v)
+	}
+	return differences
 }
 
 // summariseDraws takes the measured value, followed by those of the resamplings.

@@ -82,9 +82,7 @@ func TestE2EOwnEncoder(t *testing.T) {
 	t.Parallel()
 	w, v := newWorkshop(t, readFile(t, recommendedDir(t)+"/face-reidentification-retail-0095.onnx")), &cli{t: t}
 	v.has(w.follow("vigie models add", ""), "128 pixels", "256 values", "red, green, blue", "levels from 0 to 255")
-	// Its makers describe another order of colours, and their own five points.
-	w.edit(w.recipe(), `"rgb"`, `"bgr"`, "38.2946", "35.35", "73.5318", "76.45", "51.5014", "51.70", "41.5493", "39.14", "70.7299", "73.18",
-		"92.2041", "92.37")
+	w.edit(w.recipe(), `"rgb"`, `"bgr"`) // Its makers say so.
 	v.has(w.follow("vigie models add", ""), "stays as it is")
 	w.gatherPhotos(600)
 	var result struct{ Comparison evalfaces.ContestReport }
