@@ -14,7 +14,8 @@ import (
 const systemctlStandIn = `#!/bin/sh
 case "$*" in
 *disable*) rm -f "$WANTED" ;;
-*enable*) : >"$WANTED" ;;
+is-enabled*) test -e "$WANTED" ;;
+enable*vigie.service) : >"$WANTED" ;;
 esac
 `
 
@@ -23,14 +24,14 @@ esac
 func TestServiceStaysEnabled(t *testing.T) {
 	dir := t.TempDir()
 	bin, wanted := filepath.Join(dir, "bin"), filepath.Join(dir, "etc/systemd/system/multi-user.target.wants/vigie.service")
-	for _, d := range []string{bin, filepath.Dir(wanted), filepath.Join(dir, "run/systemd/system")} {
+	for _, d := range []string{bin, filepath.Dir(wanted), filepath.Join(dir, "run/systemd/system"), dir + "/etc/vigie"} {
 		if err := os.MkdirAll(d, 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
 	const idle = "#!/bin/sh\n"
 	standIns := map[string]string{
-		"systemctl": systemctlStandIn, "adduser": idle, "install": idle, "deb-systemd-helper": idle, "deb-systemd-invoke": idle,
+		"systemctl": systemctlStandIn, "adduser": idle, "install": idle, "deb-systemd-helper": systemctlStandIn, "deb-systemd-invoke": idle,
 	}
 	for name, text := range standIns {
 		if err := os.WriteFile(filepath.Join(bin, name), []byte(text), 0o700); err != nil { //nolint:gosec // it is run
@@ -40,6 +41,7 @@ func TestServiceStaysEnabled(t *testing.T) {
 	run := func(script string, args ...string) {
 		t.Helper()
 		text := strings.NewReplacer("/run/systemd", dir+"/run/systemd", "/etc/", dir+"/etc/", "/var/lib/", dir+"/var/lib/").Replace(string(readFile(t, repoRoot+"/packaging/"+script)))
+		text = strings.ReplaceAll(text, "/usr/share/", dir+"/usr/share/")
 		cmd := exec.Command("sh", append([]string{"-c", text, script}, args...)...)
 		cmd.Env = []string{"PATH=" + bin + ":" + os.Getenv("PATH"), "WANTED=" + wanted}
 		if out, err := cmd.CombinedOutput(); err != nil {
@@ -54,6 +56,7 @@ func TestServiceStaysEnabled(t *testing.T) {
 	enabled := func() bool { _, err := os.Stat(wanted); return err == nil }
 
 	run("postinst", "configure", "")
+	writeFile(t, dir+"/etc/vigie/vigie.yaml", nil)
 	again()
 	if !enabled() {
 		t.Error("installed again, the node does not start with the machine")
