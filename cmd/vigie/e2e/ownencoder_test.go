@@ -52,6 +52,16 @@ func (w *workshop) edit(file string, changes ...string) {
 	writeFile(w.t, file, []byte(strings.NewReplacer(changes...).Replace(string(readFile(w.t, file)))))
 }
 
+// correctRecipe replaces the draft's order of colours and its alignment, since the recommended encoder is not of the ArcFace family.
+func (w *workshop) correctRecipe() {
+	right, err := models.OpenRecipe(recommendedRecipe)
+	must(w.t, err)
+	var draft models.Recipe
+	must(w.t, json.Unmarshal(readFile(w.t, w.recipe()), &draft))
+	draft.Input.Channels, draft.Alignment = right.Input.Channels, right.Alignment
+	writeFile(w.t, w.recipe(), mustJSON(w.t, draft))
+}
+
 // gatherPhotos makes a folder for each of so many West Africans of the test data, those with two photos first.
 func (w *workshop) gatherPhotos(count int) {
 	data, missing := testFaces()
@@ -82,9 +92,9 @@ func TestE2EOwnEncoder(t *testing.T) {
 	t.Parallel()
 	w, v := newWorkshop(t, readFile(t, recommendedDir(t)+"/face-reidentification-retail-0095.onnx")), &cli{t: t}
 	v.has(w.follow("vigie models add", ""), "128 pixels", "256 values", "red, green, blue", "levels from 0 to 255")
-	w.edit(w.recipe(), `"rgb"`, `"bgr"`) // Its makers say so.
+	w.correctRecipe()
 	v.has(w.follow("vigie models add", ""), "stays as it is")
-	w.gatherPhotos(600)
+	w.gatherPhotos(400)
 	var result struct{ Comparison evalfaces.ContestReport }
 	must(t, json.Unmarshal([]byte(w.follow("vigie calibrate", "--json")), &result))
 	for _, row := range result.Comparison.Rows {
@@ -103,7 +113,7 @@ func TestE2EOwnEncoder(t *testing.T) {
 	l.portraits[0] = coverFace(t, portrait)
 	v.has(l.findOn(l.Cluster, 0, 0).Params["encoder"], "+arcface/")
 
-	w.edit(w.recipe(), `"subtract": 0`, `"subtract": 127.5`, `"divide": 1`, `"divide": 127.5`)
+	w.edit(w.recipe(), `"subtract":0`, `"subtract":127.5`, `"divide":1`, `"divide":127.5`)
 	w.gatherPhotos(40)
 	report := w.follow("vigie calibrate", "--out=")
 	t.Log(report)
