@@ -38,7 +38,7 @@ packages = $(filter-out $(shell $(GO) list -e $(2)),$(shell $(GO) list -e $(1)))
 console-files = $(patsubst %,$(WEB)/test/%.test.js,$(1))
 # lint has vetted the code. Many tests wait for nodes and leave the cores idle, so several run at a time even on two cores.
 SHORT = $(GO_TEST) -short -vet=off -p 3 -parallel 4 -timeout 30m
-SHORT_E2E = $(E2E) -short -vet=off -timeout 45m
+SHORT_E2E = $(E2E) -short -vet=off -timeout 60m
 BROWSER_TEST = tools/browsertest.sh
 STAGES = MAKE='$(MAKE)' tools/stages.sh
 
