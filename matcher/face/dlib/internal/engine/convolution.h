@@ -12,7 +12,7 @@
 #include <new>
 #include <vector>
 
-#include <dlib/dnn.h>
+#include "weights.h"
 
 namespace vigie {
 
@@ -34,18 +34,16 @@ struct feature_map {
 // convolution is not changed by use, so all workers share it.
 class convolution {
 public:
-	// The constructor takes the weights of one of dlib's con_ layers, and folds the affine layer that follows into them.
+	// The constructor folds the affine layer into the filters.
 	// With avx512 it computes more outputs at once. Each is summed in the same order, so the bits are the same.
-	template <typename con_type>
-	convolution(const con_type &con, const dlib::affine_ &affine, bool avx512)
-		: avx512(avx512), outputs(con.num_filters()), size(con.nr()), stride(con.stride_y()), padding(con.padding_y()) {
-		const dlib::tensor &params = con.get_layer_params();
-		const long depth = long(params.size()) / outputs - 1;
+	convolution(const convolution_weights &layer, bool avx512)
+		: avx512(avx512), outputs(layer.outputs), size(layer.size), stride(layer.stride), padding(layer.padding) {
+		const long depth = long(layer.filters.size()) / outputs - 1;
 		const long block = 2 * (avx512 ? wide::lanes : narrow::lanes);
-		if (con.bias_is_disabled() || outputs % block != 0 || depth % (size * size) != 0 || long(affine.get_gamma().get().size()) != outputs)
+		if (depth < 1 || outputs % block != 0 || depth % (size * size) != 0 || long(layer.affine.size()) != 2 * outputs)
 			throw dlib::error("the encoder model has a convolution of an unknown form");
 		inputs = depth / (size * size);
-		const float *filters = params.host(), *gamma = affine.get_gamma().get().host(), *beta = affine.get_beta().get().host();
+		const float *filters = layer.filters.data(), *gamma = layer.affine.data(), *beta = gamma + outputs;
 		weights.reset(new (cache_line) float[size_t(outputs * depth)]);
 		for (long o = 0; o < outputs; o++) {
 			biases.push_back(filters[outputs * depth + o] * gamma[o] + beta[o]);

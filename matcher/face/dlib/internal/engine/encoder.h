@@ -1,17 +1,16 @@
-// The forward pass of dlib's face recognition ResNet (network.h). It sums in another order than dlib, so its values differ
+// The forward pass of dlib's face recognition ResNet (weights.h). It sums in another order than dlib, so its values differ
 // from go-face's by rounding alone.
 #ifndef VIGIE_ENCODER_H
 #define VIGIE_ENCODER_H
 
 #include <algorithm>
 #include <cstdint>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "convolution.h"
 #include "engine.h"
-#include "network.h"
+#include "weights.h"
 
 namespace vigie {
 
@@ -23,14 +22,12 @@ public:
 		feature_map current, inner, next;
 	};
 
-	encoder(const std::string &file, bool avx512) : avx512(avx512) {
-		const auto net = std::make_unique<network>();
-		dlib::deserialize(file) >> *net;
-		const auto &input = dlib::input_layer(*net);
-		mean = {input.get_avg_red(), input.get_avg_green(), input.get_avg_blue()};
-		const dlib::affine_ *affine = nullptr;
-		dlib::visit_computational_layers(*net, [&](const auto &layer) { take(layer, affine); });
-		std::reverse(layers.begin(), layers.end()); // dlib visits from the output to the input
+	encoder(const std::string &file, bool avx512) {
+		const network_weights net = weights_reader(file).read_network();
+		mean = net.mean;
+		projection = net.projection;
+		for (const auto &weights : net.convolutions)
+			layers.emplace_back(weights, avx512);
 		if (long(projection.size()) != layers.back().output_channels() * VIGIE_TEMPLATE)
 			throw dlib::error("the encoder does not give 128 values");
 	}
@@ -57,17 +54,6 @@ public:
 	}
 
 private:
-	// The overloads of take keep the weights of a layer. An affine layer is visited just before its convolution.
-	template <typename other> void take(const other &, const dlib::affine_ *&) {}
-	void take(const dlib::affine_ &layer, const dlib::affine_ *&affine) { affine = &layer; }
-	template <long n, long rows, long cols, int sy, int sx, int py, int px>
-	void take(const dlib::con_<n, rows, cols, sy, sx, py, px> &layer, const dlib::affine_ *&affine) {
-		layers.emplace_back(layer, *affine, avx512);
-	}
-	void take(const dlib::fc_<VIGIE_TEMPLATE, dlib::FC_NO_BIAS> &layer, const dlib::affine_ *&) {
-		projection.assign(layer.get_layer_params().begin(), layer.get_layer_params().end());
-	}
-
 	static void convolve(const convolution &layer, const feature_map &in, feature_map &out) {
 		out.reset(layer.output_side(in.side), layer.output_channels());
 		layer.add_to(in, out);
@@ -110,7 +96,6 @@ private:
 		}
 	}
 
-	bool avx512;
 	std::vector<float> mean;         // of red, green and blue in training
 	std::vector<convolution> layers; // the first one, then two for each residual block
 	std::vector<float> projection;

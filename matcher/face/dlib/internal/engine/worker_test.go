@@ -1,6 +1,8 @@
 //go:build cgo && !nodlib
 
-package engine
+// A test inside the package would have the C++ compiled a second time.
+
+package engine_test
 
 import (
 	"math/rand/v2"
@@ -8,6 +10,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/cpu"
+
+	"vigie/matcher/face/dlib/internal/engine"
 )
 
 func TestAVX512GivesTheSameBits(t *testing.T) {
@@ -15,10 +19,10 @@ func TestAVX512GivesTheSameBits(t *testing.T) {
 	if _, err := os.Stat(modelDir); err != nil || !cpu.X86.HasAVX512F {
 		t.Skip("SKIPPED: this needs a CPU with AVX-512, and `make models`")
 	}
-	chip := make([]byte, ChipBytes)
+	chip := make([]byte, engine.ChipBytes)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(chip)
 	encode := func(avx512 bool) [128]float32 {
-		w, err := Open(modelDir, avx512)
+		w, err := engine.Open(modelDir, avx512)
 		if err != nil {
 			t.Fatal(err)
 		}
