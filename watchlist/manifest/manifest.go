@@ -43,6 +43,8 @@ type Options struct {
 	Today time.Time
 	// DateOrder is "dmy" or "mdy" for a table whose dates could be read both ways, and otherwise "".
 	DateOrder string
+	// Done, when it is closed, ends the reading of a table with context.Canceled.
+	Done <-chan struct{}
 }
 
 // Manifest is the content of a file.
@@ -83,7 +85,7 @@ func (p *Person) Searchable() bool { return len(p.Names)+len(p.Documents) > 0 }
 // search that finds nothing then does not clear the person. The warnings give the reason.
 func (p *Person) PartlyRead() bool { return slices.ContainsFunc(p.Warnings, Warning.mayHideLead) }
 
-// Read reads a manifest. The error is an *Error. Read is safe for concurrent use.
+// Read reads a manifest. The error is an *Error, or context.Canceled. Read is safe for concurrent use.
 func Read(file []byte, opt Options) (*Manifest, error) {
 	if len(file) > MaxBytes {
 		return nil, errTooManyBytes()

@@ -2,6 +2,7 @@ package manifest
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"regexp"
 	"slices"
@@ -96,7 +97,7 @@ func mapFields(columns []roster.Column) map[[2]string]string {
 
 func (opt Options) makeTableOptions() roster.Options {
 	order := map[string]cell.Order{"dmy": cell.DayFirst, "mdy": cell.MonthFirst}[opt.DateOrder]
-	return roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order}
+	return roster.Options{Kind: roster.Travellers, Today: opt.Today, MaxRows: MaxPersons, Order: order, Done: opt.Done}
 }
 
 // loadTable reads a file by its headers or, if it is a text without any, as one traveller a line.
@@ -278,6 +279,9 @@ func convertTableWarning(p roster.Problem) (Warning, bool) {
 
 // convertTableError words the refusal of a table. The table reader gives its details in English only.
 func convertTableError(err error) error {
+	if errors.Is(err, context.Canceled) {
+		return err
+	}
 	if large, ok := errors.AsType[sheet.TooLargeError](err); ok {
 		return &Error{"table_too_large", true, formatAdvice(
 			"Le tableau est trop grand, et personne n’a été recherché. Découpez-le en fichiers de %d personnes au plus (%s).",

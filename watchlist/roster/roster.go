@@ -34,6 +34,8 @@ type Options struct {
 	Columns map[string]Field
 	// Values replaces whole cells before they are read, as in NIG → NER. Names and numbers are never replaced.
 	Values map[string]string
+	// Done, when it is closed, ends the reading of a table with context.Canceled.
+	Done <-chan struct{}
 }
 
 func (opt *Options) assigns(c *Column) bool {
@@ -112,7 +114,7 @@ func Read(file []byte, opt Options) (*List, error) {
 
 // Load is the first half of Read: it returns the file's cells.
 func Load(file []byte, opt Options) (*sheet.Book, error) {
-	book, err := sheet.Load(file, sheet.Limits{Rows: cmp.Or(opt.MaxRows, DefaultMaxRows)})
+	book, err := sheet.Load(file, sheet.Limits{Rows: cmp.Or(opt.MaxRows, DefaultMaxRows), Done: opt.Done})
 	if bad := new(sheet.Error); errors.As(err, bad) {
 		return nil, Problem{Line: bad.Line, Code: "file_unreadable", Detail: bad.Detail}
 	}

@@ -2,6 +2,7 @@ package roster
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"regexp"
 	"slices"
@@ -294,6 +295,11 @@ func (t *table) readBlock(list *List, opt *Options) error {
 	first := len(list.Rows)
 	list.Rows = slices.Grow(list.Rows, len(records))
 	for _, raw := range records {
+		select {
+		case <-opt.Done:
+			return context.Canceled
+		default:
+		}
 		row := t.readRow(raw.Row)
 		row.Headings = t.listHeadings(raw.section)
 		// Among rows that say much, a lone name may as well be a subtitle, or the officer who signed.

@@ -31,6 +31,8 @@ const (
 type Limits struct {
 	// Rows is the most rows of data in all sheets together.
 	Rows int
+	// Done, when it is closed, ends the reading with context.Canceled.
+	Done <-chan struct{}
 }
 
 // TooLargeError is the refusal of a file beyond a limit.
@@ -90,8 +92,17 @@ type Row struct {
 // IsWorkbook reports whether a file begins as a workbook does, and not as a text.
 func IsWorkbook(file []byte) bool { return begins(file, packed...) || isMarkup(file) }
 
-// Load reads a file. The error is an Error or a TooLargeError.
+// Load reads a file. The error is an Error, a TooLargeError, or context.Canceled.
 func Load(file []byte, limits Limits) (*Book, error) {
+	book, err := loadByContent(file, limits)
+	// A reader that was cut short takes the file for damaged.
+	if ended := limits.checkCancelled(); ended != nil {
+		return nil, ended
+	}
+	return book, err
+}
+
+func loadByContent(file []byte, limits Limits) (*Book, error) {
 	switch {
 	case len(file) > MaxFileBytes:
 		return nil, TooLargeError{fmt.Sprintf("the file has more than %d MiB: split it, and keep photos in a folder", MaxFileBytes>>20)}
@@ -110,6 +121,7 @@ func Load(file []byte, limits Limits) (*Book, error) {
 	if err := checkUnpackedSize(archive, limits); err != nil {
 		return nil, err
 	}
+	archive.RegisterDecompressor(zip.Deflate, limits.openDeflated)
 	has := func(name string) bool {
 		return slices.ContainsFunc(archive.File, func(f *zip.File) bool { return strings.EqualFold(f.Name, name) })
 	}
@@ -154,6 +166,9 @@ func (l Limits) maxCells() int { return (l.Rows+spareRows)*cellsPerRow + 1<<16 }
 
 // addRow appends a row to a sheet unless it is empty.
 func (b *budget) addRow(s *Sheet, row Row) error {
+	if err := b.checkCancelled(); err != nil {
+		return err
+	}
 	tidy(row.Cells)
 	for len(row.Cells) > 0 && row.Cells[len(row.Cells)-1] == "" {
 		row.Cells = row.Cells[:len(row.Cells)-1]

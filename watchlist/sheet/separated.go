@@ -29,6 +29,9 @@ func loadText(file []byte, limits Limits) (*Book, error) {
 	s := Sheet{separator: separator}
 	rows := reader(text, separator)
 	for {
+		if err := limits.checkCancelled(); err != nil {
+			return nil, err
+		}
 		from := rows.InputOffset()
 		cells, err := rows.Read()
 		if errors.Is(err, io.EOF) {

@@ -118,8 +118,7 @@ func (found *xlsxFeatures) scan(content io.Reader, s *scannedSheet) error {
 					s.setHeight(line, "0.001") // 0 would stand for the default.
 				}
 			case "c":
-				named, _ := excelize.ColumnNameToNumber(strings.TrimRight(attribute(t, "r"), "0123456789"))
-				column = cmp.Or(max(named, 0), column+1)
+				column = cmp.Or(parseColumn(attribute(t, "r")), column+1)
 				c = scannedCell{kind: cmp.Or(attribute(t, "t"), "n")}
 				c.column, c.picture = column-1, attribute(t, "vm")
 				c.struck = getItem(found.struckStyles, atoi(cmp.Or(attribute(t, "s"), rowStyle, "0")))
@@ -210,11 +209,23 @@ func (s *scannedSheet) addMerge(area string) {
 
 // checkCell notes a rounded number. It returns false for a formula without a result; one that gives text may be empty.
 func (found *xlsxFeatures) checkCell(c scannedCell) bool {
+	if c.value == "" {
+		return !c.formula || c.kind == "str"
+	}
 	if number, err := strconv.ParseFloat(c.value, 64); c.kind == "n" && err == nil && number >= 1e15 {
 		exponent := strconv.FormatFloat(number, 'E', -1, 64)
 		found.rounded[c.value], found.rounded[strconv.FormatFloat(number, 'f', -1, 64)] = exponent, exponent
 	}
-	return !c.formula || c.value != "" || c.kind == "str"
+	return true
+}
+
+// parseColumn returns the column of a reference such as "B7", from 1, or 0 if it names none.
+func parseColumn(reference string) int {
+	if reference == "" {
+		return 0
+	}
+	column, _ := excelize.ColumnNameToNumber(strings.TrimRight(reference, "0123456789"))
+	return max(column, 0)
 }
 
 func attribute(element xml.StartElement, name string) string {
@@ -227,6 +238,9 @@ func attribute(element xml.StartElement, name string) string {
 }
 
 func atoi(text string) int {
+	if text == "" {
+		return 0 // Most attributes are absent, and an error would be allocated for each.
+	}
 	n, _ := strconv.Atoi(text)
 	return n
 }
