@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"math/big"
 	"strings"
-
-	"golang.org/x/crypto/argon2"
 )
 
 // passwordAlphabet leaves out letters and digits that are easily confused.
@@ -44,5 +42,5 @@ func DrawHashedPassword() (password, hash string, err error) {
 		return "", "", fmt.Errorf("draw a salt: %w", err)
 	}
 	p := drawnParams
-	return password, p.phc(salt, argon2.IDKey([]byte(password), salt, p.Time, p.Memory, p.Threads, hashSize)), nil
+	return password, p.phc(salt, p.deriveKey(password, salt, hashSize)), nil
 }

@@ -84,11 +84,11 @@ func (h *Hasher) Hash(ctx context.Context, password string) (string, error) {
 	if _, err := rand.Read(salt); err != nil {
 		return "", fmt.Errorf("draw a salt: %w", err)
 	}
-	sum, err := h.run(ctx, password, salt, h.params, hashSize)
-	if err != nil {
+	if err := h.acquireSlot(ctx); err != nil {
 		return "", err
 	}
-	return h.params.phc(salt, sum), nil
+	defer h.slots.Release(1)
+	return h.params.phc(salt, h.params.deriveKey(password, salt, hashSize)), nil
 }
 
 // Verify checks a password against a PHC string. With an empty hash it does the
@@ -104,28 +104,30 @@ func (h *Hasher) Verify(ctx context.Context, hash, password string) error {
 	if err != nil {
 		return err
 	}
-	if p == drawnParams {
-		// The time must not tell that the account still has its first password.
-		if _, err := h.run(ctx, password, salt, h.params, hashSize); err != nil {
-			return err
-		}
-	}
-	got, err := h.run(ctx, password, salt, p, uint32(len(want)))
-	if err != nil {
+	if err := h.acquireSlot(ctx); err != nil {
 		return err
 	}
+	defer h.slots.Release(1)
+	if p == drawnParams {
+		// The time must not tell that the account still has its first password.
+		h.params.deriveKey(password, salt, hashSize)
+	}
+	got := p.deriveKey(password, salt, uint32(len(want)))
 	if subtle.ConstantTimeCompare(got, want) != 1 || absent {
 		return ErrPassword
 	}
 	return nil
 }
 
-func (h *Hasher) run(ctx context.Context, password string, salt []byte, p Params, size uint32) ([]byte, error) {
+func (h *Hasher) acquireSlot(ctx context.Context) error {
 	if err := h.slots.Acquire(ctx, 1); err != nil {
-		return nil, fmt.Errorf("wait to check a password: %w", watchlist.ErrOverloaded)
+		return fmt.Errorf("wait to check a password: %w", watchlist.ErrOverloaded)
 	}
-	defer h.slots.Release(1)
-	return argon2.IDKey([]byte(password), salt, p.Time, p.Memory, p.Threads, size), nil
+	return nil
+}
+
+func (p Params) deriveKey(password string, salt []byte, size uint32) []byte {
+	return argon2.IDKey([]byte(password), salt, p.Time, p.Memory, p.Threads, size)
 }
 
 // parsePHC reads "$argon2id$v=19$m=65536,t=3,p=1$salt$hash".
