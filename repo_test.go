@@ -38,16 +38,17 @@ var arrows = map[string][]string{
 
 // apiArrows lists, per package of api/internal, the others that it may import. No area imports another area.
 var apiArrows = map[string][]string{
-	"backend":  {},
-	"wire":     {},
-	"edition":  {},
-	"resend":   {},
-	"staff":    {},
-	"request":  {"backend", "wire"},
-	"access":   {"backend", "wire", "request"},
-	"offices":  {"backend", "wire", "request"},
-	"accounts": append([]string{"staff"}, apiShared...),
-	"search":   apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
+	"backend":   {},
+	"wire":      {},
+	"edition":   {},
+	"resend":    {},
+	"staff":     {},
+	"admission": {},
+	"request":   {"admission", "backend", "wire"},
+	"access":    {"backend", "wire", "request"},
+	"offices":   {"backend", "wire", "request"},
+	"accounts":  append([]string{"staff"}, apiShared...),
+	"search":    apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
 }
 

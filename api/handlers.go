@@ -1,8 +1,6 @@
 package api
 
 import (
-	"golang.org/x/sync/semaphore"
-
 	"vigie/api/auth"
 	"vigie/api/internal/access"
 	"vigie/api/internal/accounts"
@@ -55,7 +53,6 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	env := newEnv(d, opt, metrics)
 	audit := &request.Recorder{Env: env, Auditor: d.Auditor}
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
-	slots := &request.Slots{Metrics: metrics, Free: semaphore.NewWeighted(int64(opt.MaxMatches)), Timeout: opt.MatchPatience}
 	records := newRecords(d, env)
 	filter, adjudications := records.Access, records.Adjudications
 	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops}
@@ -77,7 +74,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		return nil, nil, err
 	}
 	h.searchHandler = &search.Handler{
-		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos, Slots: slots, Matcher: budget.LimitMatcher(d.Matcher),
+		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos, Matcher: budget.LimitMatcher(d.Matcher),
 		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
 		Referrals: d.Referrals,
 	}
@@ -87,7 +84,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks,
 	}
 	h.Editor = &list.Editor{
-		Env: env, Access: filter, Photos: photos, Slots: slots, Validator: validator, Entries: d.Entries, Reports: d.Reports,
+		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.FindStoppedEntries,
@@ -163,6 +160,10 @@ func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
 	return &request.Env{
 		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
 		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
+		Scheduler: request.NewScheduler(metrics, request.SchedulerLimits{
+			MaxMatches: opt.MaxMatches, PhotoWorkers: opt.PhotoWorkers, PhotoQueue: opt.PhotoQueue, PasswordSlots: opt.PasswordSlots,
+			Timeout: opt.MatchPatience,
+		}),
 	}
 }
 

@@ -71,17 +71,15 @@ type Options struct {
 
 	// MaxPhotoBytes caps one photo; default 30 MiB.
 	MaxPhotoBytes int64
-	// MaxMatches is how many matches and replays run at once, default 16 per
-	// core: the gallery serves up to eight that wait for it in one pass, and
-	// photos are encoded in a queue of their own. MatchPatience is how long one
-	// waits for its turn, default 2 s. Then 503.
+	// MaxMatches is how many searches by papers, and how many by templates, one account may have running or next in line; default 16
+	// per core. MatchPatience is how long further work waits for such a place, default 2 s. Then 503.
 	MaxMatches    int
 	MatchPatience time.Duration
-	// MaxUploadBytes is how much the bodies above 64 KiB may have declared
-	// together while they are received and worked on, default 64 MiB; a body
-	// without a length counts as the most that its operation takes. Memory peaks
-	// at four to five times as much, since a photo in JSON is held as text, as a
-	// value and as bytes. Then 503.
+	// PhotoWorkers is how many photos the face engine works on at once, default one per core. PhotoQueue is how many requests with
+	// photos one account may have next in line, default 32.
+	PhotoWorkers, PhotoQueue int
+	// MaxUploadBytes bounds what has arrived of the bodies in flight, beyond the first 64 KiB of each; default 64 MiB. Then 503.
+	// Memory peaks at four to five times as much, since a photo in JSON is held as text, as a value and as bytes.
 	MaxUploadBytes int64
 	// ReadPatience bounds the wait of a read for min_index or for the leader;
 	// default 5 s. Then 503.
@@ -140,6 +138,8 @@ func (o Options) withDefaults() Options {
 	def(&o.PasswordSlots, 2)
 	def(&o.MaxPhotoBytes, 30<<20)
 	def(&o.MaxMatches, 16*runtime.GOMAXPROCS(0))
+	def(&o.PhotoWorkers, runtime.NumCPU())
+	def(&o.PhotoQueue, 32)
 	def(&o.MatchPatience, 2*time.Second)
 	def(&o.MaxUploadBytes, 64<<20)
 	def(&o.ReadPatience, 5*time.Second)

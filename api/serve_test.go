@@ -228,41 +228,6 @@ func TestHugeHeader(t *testing.T) {
 	}
 }
 
-// TestUploadsAreBounded: bodies that declare more at once than is kept in memory
-// are sent away before they are read.
-func TestUploadsAreBounded(t *testing.T) {
-	t.Parallel()
-	r := newRig(t, func(o *Options) { o.MaxUploadBytes = 8<<20 + request.SmallBody })
-	pr, pw := io.Pipe()
-	first := r.request(ask{method: "POST", path: "/v1/match", role: officer, kind: request.MediaJSON})
-	reading := make(chan struct{})
-	first.Body = io.NopCloser(io.TeeReader(pr, signal(reading)))
-	first.ContentLength = -1
-	done := make(chan int, 1)
-	go func() {
-		rec := newRecorder()
-		r.s.Handler().ServeHTTP(rec, first)
-		done <- rec.Code
-	}()
-	if _, err := pw.Write([]byte(`{"purpose":"test",`)); err != nil {
-		t.Fatal(err)
-	}
-	<-reading
-	r.problem("overloaded", ask{
-		method: "POST", path: "/v1/match", role: officer,
-		body: probeInput(map[string]any{"reason": strings.Repeat("x", request.SmallBody)}),
-	})
-	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()}) // small ones need no slot
-	if _, err := pw.Write([]byte(`"reason":"slow","names":[{"full":"A"}]}`)); err != nil {
-		t.Fatal(err)
-	}
-	pw.Close()
-	if code := <-done; code != 200 {
-		t.Errorf("the slow one got %d", code)
-	}
-	r.want(200, ask{method: "POST", path: "/v1/match", role: officer, body: probeInput()})
-}
-
 // TestUploadsCountBytes: the limit is on bytes, not on how many send them, and a
 // body that is over it alone passes alone.
 func TestUploadsCountBytes(t *testing.T) {
@@ -293,9 +258,9 @@ func TestUploadsCountBytes(t *testing.T) {
 			t.Fatalf("sent away with %d", code)
 		}
 	}
-	send(photo(awa, 300<<10))                    // 400 KiB in base64
-	r.problem("overloaded", photo(awa, 300<<10)) // more than an account's share
-	send(photo(binta, 300<<10))
+	send(photo(awa, 360<<10))                    // 480 KiB in base64
+	r.problem("overloaded", photo(awa, 360<<10)) // more than an account's share
+	send(photo(binta, 360<<10))
 	r.problem("overloaded", photo(omar, 300<<10))
 	passed := func() {
 		t.Helper()
@@ -309,19 +274,6 @@ func TestUploadsCountBytes(t *testing.T) {
 	send(photo(awa, 3<<20))
 	r.problem("overloaded", photo(omar, 300<<10))
 	passed()
-}
-
-// signal closes ch at the first write.
-func signal(ch chan struct{}) io.Writer { return &signaller{ch: ch} }
-
-type signaller struct {
-	once sync.Once
-	ch   chan struct{}
-}
-
-func (s *signaller) Write(p []byte) (int, error) {
-	s.once.Do(func() { close(s.ch) })
-	return len(p), nil
 }
 
 func TestCompression(t *testing.T) {

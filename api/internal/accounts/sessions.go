@@ -25,7 +25,7 @@ const (
 	loginKeys  = 10000
 	AddrBurst  = 40
 	addrEvery  = 2 * time.Second
-	// hashTimeout bounds the wait for a slot to check a password.
+	// hashTimeout bounds the wait for a slot to check the password of somebody who is signed in.
 	hashTimeout = 3 * time.Second
 )
 
@@ -105,9 +105,7 @@ func (h *Handler) checkPassword(ctx context.Context, login, password string) (wa
 	if err == nil {
 		request.CallOf(ctx).Caller.Principal = watchlist.Principal{ID: string(u.ID), Name: u.Login, Role: u.Role, Post: u.Post}
 	}
-	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
-	defer cancel()
-	err = h.hasher.Verify(hctx, u.PasswordHash, password)
+	err = h.Scheduler.Run(ctx, request.SignIns, func() error { return h.hasher.Verify(ctx, u.PasswordHash, password) })
 	if errors.Is(err, auth.ErrPassword) {
 		err = request.Fail("invalid_credentials")
 	}
@@ -248,9 +246,12 @@ func (h *Handler) hashNewPassword(ctx context.Context, password, login, pointer 
 	if err := auth.CheckNewPassword(password, login, pointer); err != nil {
 		return "", err
 	}
-	hctx, cancel := context.WithTimeout(ctx, hashTimeout)
-	defer cancel()
-	return h.hasher.Hash(hctx, password)
+	var hash string
+	err := h.Scheduler.Run(ctx, request.SignIns, func() (err error) {
+		hash, err = h.hasher.Hash(ctx, password)
+		return err
+	})
+	return hash, err
 }
 
 const (

@@ -29,11 +29,18 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 	if in.DryRun {
 		request.CallOf(ctx).Event.Changes = []string{"dry_run"}
 	}
-	read, err := staff.Read(in.File, in.Sheet)
-	if errors.As(err, new(sheet.TooLargeError)) {
-		return nil, request.FailField("list_too_large", "/file", "too_long", err.Error())
-	} else if err != nil {
-		return nil, request.FailField("list_unreadable", "/file", "file_unreadable", err.Error())
+	var read *staff.Sheet
+	err := h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
+		read, err = staff.Read(ctx, in.File, in.Sheet)
+		if errors.As(err, new(sheet.TooLargeError)) {
+			return request.FailField("list_too_large", "/file", "too_long", err.Error())
+		} else if err != nil {
+			return request.FailField("list_unreadable", "/file", "file_unreadable", err.Error())
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
 	importer := staffImporter{h}
 	cluster, err := importer.readStaff(ctx, in.NewPosts)

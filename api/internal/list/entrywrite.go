@@ -26,7 +26,6 @@ type Editor struct {
 	Access       *access.Filter
 	Warrants     *Warrants
 	Photos       *request.Photos
-	Slots        *request.Slots
 	Validator    *request.Validator
 	Entries      backend.EntryReader
 	Reports      backend.ReportReader

@@ -35,6 +35,7 @@ type Importer struct {
 // ImportEntries writes the lines of one request of a batch.
 func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesRequestObject) (gen.ImportEntriesResponseObject, error) {
 	c := request.CallOf(ctx)
+	c.IsBulk = true
 	c.KeepsPictures = req.Params.XKeepPictures
 	c.RecordBatch(req.Batch, req.Params.DryRun)
 	if err := h.CatchUp(ctx); err != nil && !req.Params.DryRun {

@@ -35,7 +35,12 @@ func (h *Importer) ReadList(ctx context.Context, req gen.ReadListRequestObject) 
 	if in.Forget {
 		remembered = listfile.SourceSettings{}
 	}
-	kind, edition, err := readList(in, remembered, h.Now())
+	var kind roster.Kind
+	var edition *listfile.Edition
+	err = h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
+		kind, edition, err = readList(ctx, in, remembered, h.Now())
+		return err
+	})
 	var problem listfile.Problem
 	switch {
 	case errors.As(err, new(sheet.TooLargeError)):
@@ -103,12 +108,14 @@ func decideGone(read *listfile.List, gone []gen.GoneEntry, refused []int) gen.Wi
 	return gen.WithdrawalPlan(plan)
 }
 
-func readList(in *gen.ListRequest, remembered listfile.SourceSettings, now time.Time) (roster.Kind, *listfile.Edition, error) {
+func readList(
+	ctx context.Context, in *gen.ListRequest, remembered listfile.SourceSettings, now time.Time,
+) (roster.Kind, *listfile.Edition, error) {
 	if len(in.File) > maxListBytes {
 		return 0, nil, sheet.TooLargeError{Detail: "the file has more than 32 MiB: split it, or use 'vigie import file'"}
 	}
 	opt := listfile.Options{Set: in.Set, Only: in.Only, All: in.All, Wanted: in.Wanted, Source: in.Source}
-	opt.AllSheets = in.AllSheets
+	opt.AllSheets, opt.Done = in.AllSheets, ctx.Done()
 	opt.Today, opt.Sheet, opt.Order, opt.Values = now, in.Sheet, cell.Order(in.DateOrder), in.Values
 	opt.Columns = map[string]roster.Field{}
 	for column, field := range in.Columns {

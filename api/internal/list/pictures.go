@@ -19,7 +19,12 @@ var unencodable = []string{
 
 // enrolPhoto returns the face of a photo and the file to store. On request, a photo that cannot be encoded becomes a mere picture.
 func (h *Editor) enrolPhoto(ctx context.Context, id string, in *gen.PhotoInput) (watchlist.Face, []byte, error) {
-	sample, kept, err := h.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Image, Face: wire.BoxIn(in.Face)})
+	var sample watchlist.FaceSample
+	var kept []byte
+	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
+		sample, kept, err = h.Enroller.Enrol(ctx, watchlist.Photo{Bytes: in.Image, Face: wire.BoxIn(in.Face)})
+		return err
+	})
 	if h.shouldKeepPicture(request.CallOf(ctx), err) {
 		kept, err = h.ConvertToJPEG(ctx, in.Image)
 		return watchlist.NewPicture(id, kept), kept, err

@@ -213,7 +213,11 @@ func (h *Editor) DecideAlertOverride(
 func (h *Editor) estimateNameAlerts(ctx context.Context, id watchlist.EntryID, reason string) (float64, error) {
 	var impact *watchlist.Impact
 	q := watchlist.ImpactQuery{Entry: id, Purpose: watchlist.PurposeInvestigation, Reason: reason}
-	if err := h.Slots.Run(ctx, func() (err error) { impact, err = h.Matcher.Impact(ctx, q); return err }); err != nil {
+	search := func() (err error) {
+		impact, err = h.Matcher.Impact(ctx, q)
+		return err
+	}
+	if err := h.Scheduler.Run(ctx, request.LongJobs, search); err != nil {
 		return 0, err
 	}
 	return wire.Finite(impact.NameAlerts), nil

@@ -62,7 +62,7 @@ func (h *Handler) RemoveEdgePost(ctx context.Context, req gen.RemoveEdgePostRequ
 	return gen.RemoveEdgePost204Response{}, err
 }
 
-// MoveHome returns an edge post new addresses of its home.
+// MoveHome gives an edge post new addresses at which to call its home.
 func (h *Handler) MoveHome(ctx context.Context, req gen.MoveHomeRequestObject) (gen.MoveHomeResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Changes = "home", []string{"addresses=" + strings.Join(req.Body.Addresses, ",")}

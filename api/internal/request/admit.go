@@ -11,7 +11,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/labstack/echo/v4"
 
@@ -26,6 +25,22 @@ const (
 	// the checker several hundred, so that the size of the body alone bounds no memory.
 	MaxValues = 8192
 )
+
+// countUpload counts a body among the uploads in flight, and refuses the request if it finds no room.
+func (pl *Pipeline) countUpload(next echo.HandlerFunc) echo.HandlerFunc {
+	return func(ec echo.Context) error {
+		r := ec.Request()
+		upload := pl.uploads.Open(CallOf(r.Context()).Caller.ID, r.Body, r.ContentLength)
+		defer upload.Release()
+		r.Body = upload
+		err := next(ec)
+		// Whoever read the body has taken it for a broken one.
+		if err != nil && upload.IsRefused() {
+			return pl.Metrics.refuseAsBusy(queueUploads)
+		}
+		return err
+	}
+}
 
 // admit checks what can be checked before a body is understood: media types, query parameters, size, depth. A JSON body is read
 // here, once; a multipart one is left to its handler, behind the same cap.
@@ -53,18 +68,6 @@ func (pl *Pipeline) admit(next echo.HandlerFunc) echo.HandlerFunc {
 		media, err := pl.normaliseMedia(r, op)
 		if err != nil {
 			return err
-		}
-		// A body above the limit passes if no other is in flight.
-		if weight := min(op.weighBody(r.ContentLength, media == MediaMultipart), pl.MaxUploadBytes); weight > 0 {
-			by := CallOf(r.Context()).Caller.ID
-			if !pl.quotas.reserve(by, weight, pl.MaxUploadBytes/uploadShare) {
-				return Fail("overloaded")
-			}
-			defer pl.quotas.release(by, weight)
-			if !pl.uploads.TryAcquire(weight) {
-				return Fail("overloaded")
-			}
-			defer pl.uploads.Release(weight)
 		}
 		if media == MediaMultipart {
 			r.Body = http.MaxBytesReader(ec.Response().Writer, r.Body, op.MaxMultipart)
@@ -119,17 +122,15 @@ func readBody(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, erro
 	if r.ContentLength > limit {
 		return nil, Fail("body_too_large")
 	}
-	var buf bytes.Buffer
-	if r.ContentLength > 0 {
-		buf.Grow(int(r.ContentLength) + bytes.MinRead)
-	}
-	if _, err := buf.ReadFrom(http.MaxBytesReader(w, r.Body, limit)); err != nil {
+	// Memory is taken as bytes arrive, whatever length the sender declares.
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
+	if err != nil {
 		return nil, convertBodyError(err)
 	}
-	if buf.Len() == 0 {
+	if len(body) == 0 {
 		return nil, Fail("body_missing")
 	}
-	return buf.Bytes(), nil
+	return body, nil
 }
 
 // convertBodyError distinguishes the ways in which reading a body fails.
@@ -195,35 +196,4 @@ func isAcceptable(accept, produces []string) bool {
 		}
 	}
 	return false
-}
-
-// uploadShare limits uploads: one account may take 1/uploadShare of the room for them.
-const uploadShare = 4
-
-// uploadQuotas counts the bytes that each account has in flight. The zero value is ready, and it is safe for concurrent use.
-type uploadQuotas struct {
-	mu sync.Mutex
-	m  map[string]int64 // guarded by mu
-}
-
-// reserve adds n bytes to an account's count, unless the account has some in flight and would exceed most.
-func (s *uploadQuotas) reserve(by string, n, most int64) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if has := s.m[by]; has > 0 && has+n > most {
-		return false
-	}
-	if s.m == nil {
-		s.m = map[string]int64{}
-	}
-	s.m[by] += n
-	return true
-}
-
-func (s *uploadQuotas) release(by string, n int64) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.m[by] -= n; s.m[by] == 0 {
-		delete(s.m, by)
-	}
 }

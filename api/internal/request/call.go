@@ -28,6 +28,10 @@ type Call struct {
 	Trace string
 	// arrived is read from the machine's own clock, not from Env.Now.
 	arrived time.Time
+	// admitted is when the request last got a seat, or else when it arrived.
+	admitted time.Time
+	// IsBulk tells that the call is part of an import or a manifest, whose work gives way to other searches.
+	IsBulk bool
 	// PadLatency delays the answer, so that its time reveals nothing.
 	PadLatency bool
 	// Operation is nil for an address outside the contract.
@@ -72,6 +76,7 @@ func WithCall(ctx context.Context, c *Call) context.Context {
 func (c *Call) Fork(event watchlist.AuditEvent) *Call {
 	return &Call{
 		Trace: c.Trace, arrived: c.arrived, Operation: c.Operation, Caller: c.Caller, IP: c.IP, Headers: map[string]string{}, Event: event,
+		admitted: c.admitted, IsBulk: c.IsBulk,
 	}
 }
 
@@ -80,6 +85,7 @@ func newCall(op *Operation, ip string) *Call {
 	// crypto/rand.Read never fails since Go 1.24.
 	_, _ = rand.Read(b[:])
 	c := &Call{Trace: hex.EncodeToString(b[:]), arrived: time.Now(), Operation: op, IP: ip, outcome: "ok", Headers: map[string]string{}}
+	c.admitted = c.arrived
 	if op != nil {
 		c.Event = watchlist.AuditEvent{Kind: op.Audit, Operation: op.ID}
 	}

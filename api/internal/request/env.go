@@ -28,6 +28,7 @@ type Env struct {
 	Consistency backend.Consistency
 	Logger      *slog.Logger
 	Metrics     *Metrics
+	Scheduler   *Scheduler
 	Now         func() time.Time
 	NewID       func() (string, error)
 	Post        string

@@ -1,14 +1,12 @@
 package request
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"strconv"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"golang.org/x/sync/semaphore"
 
 	"vigie/watchlist"
 )
@@ -28,10 +26,15 @@ type Metrics struct {
 	panics        prometheus.Counter
 }
 
-// The queues that a search can be refused by.
+// The queues that a request can be refused by.
 const (
 	queueSlots   = "slots"
 	queueGallery = "gallery"
+	queuePhotos  = "photos"
+	queueJobs    = "jobs"
+	queueSignIns = "sign_ins"
+	queueUploads = "uploads"
+	queueOther   = "other"
 )
 
 // NewMetrics registers the API's counters.
@@ -52,7 +55,7 @@ func NewMetrics(reg prometheus.Registerer) (*Metrics, error) {
 		}),
 		refused: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "vigie_searches_refused_total",
-			Help: "Matches and replays refused because the node was busy: no slot in time, or the gallery's queue was full.",
+			Help: "Searches and other work refused because the node was busy, by the queue that was full.",
 		}, []string{"queue"}),
 		Logins: prometheus.NewCounterVec(prometheus.CounterOpts{Name: "vigie_logins_total", Help: "Sign-ins by outcome."},
 			[]string{"outcome"}),
@@ -64,7 +67,7 @@ func NewMetrics(reg prometheus.Registerer) (*Metrics, error) {
 		}),
 		panics: prometheus.NewCounter(prometheus.CounterOpts{Name: "vigie_http_panics_total", Help: "Requests that panicked."}),
 	}
-	for _, queue := range []string{queueSlots, queueGallery} {
+	for _, queue := range []string{queueSlots, queueGallery, queuePhotos, queueJobs, queueSignIns, queueUploads, queueOther} {
 		m.refused.WithLabelValues(queue) // from 0, so that the first one is seen as an increase
 	}
 	var errs []error
@@ -97,34 +100,16 @@ func (m *Metrics) ObserveLead(l *watchlist.Lead) {
 	}
 }
 
-// Slots limits how many searches and photo readings run at once.
-type Slots struct {
-	Metrics *Metrics
-	// Free counts the free slots, and Timeout bounds the wait for one.
-	Free    *semaphore.Weighted
-	Timeout time.Duration
+// refuseAsBusy counts and returns the refusal of work that found no place in a queue.
+func (m *Metrics) refuseAsBusy(queue string) *Error {
+	m.refused.WithLabelValues(queue).Inc()
+	detail := "More is waiting than this node takes. Nothing was searched or changed: send it again in a moment."
+	return &Error{Code: "overloaded", Detail: detail, isCounted: true}
 }
 
-// busyDetail is the answer to a search that found no slot, or no place in the gallery's queue.
-const busyDetail = "More searches are waiting than this node takes. Nothing was searched: send it again in a moment."
-
-// Run waits for a free slot and runs a search in it, whatever its number of photos. A search that can't have its turn is
-// counted and refused.
-func (s *Slots) Run(ctx context.Context, search func() error) error {
-	sctx, cancel := context.WithTimeout(ctx, s.Timeout)
-	defer cancel()
-	if err := s.Free.Acquire(sctx, 1); err != nil {
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		s.Metrics.refused.WithLabelValues(queueSlots).Inc()
-		return FailDetail("overloaded", busyDetail)
+// countOtherRefusal counts the refusals for overload that come from behind the queues, such as from the cluster.
+func (m *Metrics) countOtherRefusal(e *Error) {
+	if !e.isCounted && (e.Code == "overloaded" || e.Code == watchlist.FaceEngineOverload) {
+		m.refused.WithLabelValues(queueOther).Inc()
 	}
-	defer s.Free.Release(1)
-	err := search()
-	if errors.Is(err, watchlist.ErrOverloaded) {
-		s.Metrics.refused.WithLabelValues(queueGallery).Inc()
-		return FailDetail("overloaded", busyDetail)
-	}
-	return err
 }

@@ -13,10 +13,10 @@ import (
 	"unicode"
 
 	"github.com/labstack/echo/v4"
-	"golang.org/x/sync/semaphore"
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/admission"
 )
 
 // Pipeline is the middleware around the handlers.
@@ -27,18 +27,17 @@ type Pipeline struct {
 	Guard     *Guard
 	// Operations are the contract's, by RouteKey.
 	Operations map[string]*Operation
-	// MaxUploadBytes is how much the bodies in flight may declare together.
+	// MaxUploadBytes is how much the bodies in flight may hold together.
 	MaxUploadBytes int64
 
-	uploads *semaphore.Weighted
-	quotas  uploadQuotas
+	uploads *admission.UploadRoom
 }
 
 // Install registers the handlers at e, behind the middleware. It may be called once.
 func (pl *Pipeline) Install(e *echo.Echo, handlers gen.StrictServerInterface) {
-	pl.uploads = semaphore.NewWeighted(pl.MaxUploadBytes)
+	pl.uploads = admission.NewUploadRoom(pl.MaxUploadBytes)
 	e.JSONSerializer = serializer{}
-	e.Use(pl.observe, pl.Guard.authorise, pl.admit, pl.validate)
+	e.Use(pl.observe, pl.Guard.authorise, pl.countUpload, pl.admit, pl.validate)
 	gen.RegisterHandlers(e, gen.NewStrictHandler(handlers, []gen.StrictMiddlewareFunc{pl.auditAnswer}))
 }
 
@@ -70,6 +69,7 @@ func (pl *Pipeline) observe(next echo.HandlerFunc) echo.HandlerFunc {
 // answerError appends the audit event of a failed request and then writes its problem.
 func (pl *Pipeline) answerError(ctx context.Context, c *Call, ec echo.Context, err error) {
 	e := AsError(err)
+	pl.Metrics.countOtherRefusal(e)
 	if aerr := pl.Audit.Record(ctx, c, e.Code); aerr != nil {
 		e = AsError(aerr)
 	}
@@ -215,12 +215,13 @@ func (pl *Pipeline) auditAnswer(next gen.StrictHandlerFunc, _ string) gen.Strict
 // fraction of a millisecond, which would otherwise show.
 const LatencyStep = 25 * time.Millisecond
 
-// PadLatency delays an answer until its time is a multiple of LatencyStep, if the call asks for that.
+// PadLatency delays an answer until its time is a multiple of LatencyStep, if the call asks for that. The time counts from the
+// end of the wait for a seat. Otherwise a queue or a slow upload could move a search to the edge of a step, where its cost would show.
 func PadLatency(ctx context.Context, c *Call) {
 	if !c.PadLatency {
 		return
 	}
-	took := time.Since(c.arrived)
+	took := time.Since(c.admitted)
 	t := time.NewTimer(LatencyStep - took%LatencyStep)
 	defer t.Stop()
 	select {

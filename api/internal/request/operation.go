@@ -42,25 +42,6 @@ type parameter struct {
 	schema   *quick.Schema
 }
 
-// SmallBody is the declared size up to which a body isn't counted among the uploads in flight.
-const SmallBody = 64 << 10
-
-// weighBody returns what a body counts for among the uploads in flight: its declared length, the operation's limit if it declares
-// none (-1), or 0 if it is small.
-func (o *Operation) weighBody(length int64, form bool) int64 {
-	limit := o.MaxBody
-	if form {
-		limit = o.MaxMultipart
-	}
-	if length < 0 {
-		length = limit
-	}
-	if length <= SmallBody {
-		return 0
-	}
-	return min(length, limit)
-}
-
 // formRoom is what a form may hold besides one photo of the largest size.
 const formRoom = 1 << 20
 

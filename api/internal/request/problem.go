@@ -276,6 +276,8 @@ type Error struct {
 	// history says which indexes a replay can ask for; nil for other problems.
 	history *watchlist.HistoryError
 	Cause   error
+	// isCounted tells that the metrics have this refusal for overload already.
+	isCounted bool
 }
 
 // Error implements error.

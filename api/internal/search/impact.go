@@ -34,7 +34,11 @@ func (h *Handler) EntryImpact(ctx context.Context, req gen.EntryImpactRequestObj
 		Purpose: watchlist.Purpose(in.Purpose), Reason: in.Reason, Hidden: v.HiddenEntries(),
 	}
 	var out *watchlist.Impact
-	if err := h.Slots.Run(ctx, func() (err error) { out, err = h.Matcher.Impact(ctx, q); return err }); err != nil {
+	search := func() (err error) {
+		out, err = h.Matcher.Impact(ctx, q)
+		return err
+	}
+	if err := h.Scheduler.Run(ctx, request.LongJobs, search); err != nil {
 		return nil, err
 	}
 	c.SetStamp(out.Stamp)
@@ -132,7 +136,11 @@ func (h *Handler) ReplaySearch(ctx context.Context, req gen.ReplaySearchRequestO
 		c.Event.Evidence = []watchlist.EvidenceKind{watchlist.EvidenceFace}
 	}
 	var out *watchlist.Replay
-	if err := h.Slots.Run(ctx, func() (err error) { out, err = h.Matcher.Replay(ctx, q); return err }); err != nil {
+	search := func() (err error) {
+		out, err = h.Matcher.Replay(ctx, q)
+		return err
+	}
+	if err := h.Scheduler.Run(ctx, request.LongJobs, search); err != nil {
 		if _, ok := errors.AsType[*watchlist.FaceError](err); ok {
 			return nil, convertFaceError(err, len(in.Photos), len(in.Templates))
 		}

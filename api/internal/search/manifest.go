@@ -28,7 +28,12 @@ import (
 func (h *Handler) MatchManifest(ctx context.Context, req gen.MatchManifestRequestObject) (gen.MatchManifestResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Purpose, c.Event.Reason = watchlist.Purpose(in.Purpose), in.Reason
-	m, err := manifest.Read(in.File, manifest.Options{Today: h.LatestTime(), DateOrder: string(in.DateOrder)})
+	c.IsBulk = true
+	var m *manifest.Manifest
+	err := h.Scheduler.Run(ctx, request.LongJobs, func() (err error) {
+		m, err = manifest.Read(in.File, manifest.Options{Today: h.LatestTime(), DateOrder: string(in.DateOrder), Done: ctx.Done()})
+		return err
+	})
 	if err != nil {
 		return nil, convertManifestError(err)
 	}
@@ -204,7 +209,7 @@ func (r *screening) earlyFailure() error {
 // screenPart searches the next travellers and returns them once their audit events are durable.
 func (r *screening) screenPart(ctx context.Context) []gen.ManifestTraveller {
 	searches := make([]travellerSearch, min(PartSize, len(r.persons)-r.next))
-	// One search per core leaves most of the node's search slots to the desks.
+	// One search per core keeps the node busy, and leaves seats to the desks.
 	var searchers errgroup.Group
 	searchers.SetLimit(runtime.GOMAXPROCS(0))
 	for i := range searches {

@@ -25,7 +25,6 @@ type Handler struct {
 	Receipts  *access.Receipts
 	Audit     *request.Recorder
 	Photos    *request.Photos
-	Slots     *request.Slots
 	Matcher   backend.Matcher
 	Enroller  backend.Enroller
 	Entries   backend.EntryReader
@@ -94,7 +93,11 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameG
 	p.FirstLine, p.Hidden = c.Caller.Role == watchlist.RoleOfficer, v.HiddenEntries()
 	p.Program = c.Caller.Machine
 	var lead *watchlist.Lead
-	if err := h.Slots.Run(ctx, func() (err error) { lead, err = h.Matcher.Match(ctx, *p); return err }); err != nil {
+	search := func() (err error) {
+		lead, err = h.Matcher.Match(ctx, *p)
+		return err
+	}
+	if err := h.Scheduler.RunSearch(ctx, p, search); err != nil {
 		return nil, err
 	}
 	if lead.Query == "" {
@@ -320,7 +323,11 @@ func (h *Handler) SearchForSubject(ctx context.Context, req gen.SearchForSubject
 	}
 	p.Hidden = v.HiddenEntries()
 	var lead *watchlist.Lead
-	if err := h.Slots.Run(ctx, func() (err error) { lead, err = h.Matcher.Match(ctx, *p); return err }); err != nil {
+	search := func() (err error) {
+		lead, err = h.Matcher.Match(ctx, *p)
+		return err
+	}
+	if err := h.Scheduler.Run(ctx, request.LongJobs, search); err != nil {
 		return nil, convertFaceError(err, len(p.Photos), 0)
 	}
 	h.auditLead(c, lead)

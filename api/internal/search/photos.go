@@ -42,12 +42,12 @@ func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 	return gen.ScanMrz200JSONResponse(out), nil
 }
 
-// usePageReader runs read in a search's slot, so that pictures cannot push searches aside.
+// usePageReader runs read when it is the caller's turn among the photos.
 func (h *Handler) usePageReader(ctx context.Context, read func(backend.PageReader) error) error {
 	if h.Pages == nil {
 		return request.Fail(watchlist.FaceEngineAbsent)
 	}
-	return h.Slots.Run(ctx, func() error { return read(h.Pages) })
+	return h.Scheduler.Run(ctx, request.PhotoReadings, func() error { return read(h.Pages) })
 }
 
 // readScanRequest returns the picture of a request, and its JSON pointer.
@@ -115,8 +115,7 @@ var verdictCodes = []string{
 	watchlist.FaceOverexposed, watchlist.FaceTurnedAway,
 }
 
-// JudgePhoto says whether a photo would be accepted and what to fix. Nothing of the photo is kept. It takes a search's slot, so
-// that previews can't crowd out searches.
+// JudgePhoto says whether a photo would be accepted and what to fix. Nothing of the photo is kept.
 func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObject) (gen.JudgePhotoResponseObject, error) {
 	in := new(gen.FaceInput)
 	if req.JSONBody != nil {
@@ -136,7 +135,7 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 		out.Detector = engine.Detector()
 	}
 	var sample watchlist.FaceSample
-	err := h.Slots.Run(ctx, func() (err error) {
+	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
 		sample, err = h.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)}, out.Use == "reference")
 		return err
 	})

@@ -1,6 +1,7 @@
 package staff
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -48,8 +49,8 @@ type person struct {
 }
 
 // Read reads a file in any format of package sheet. name chooses among several sheets, and may be "".
-func Read(file []byte, name string) (*Sheet, error) {
-	book, err := sheet.Load(file, sheet.Limits{Rows: maxRows})
+func Read(ctx context.Context, file []byte, name string) (*Sheet, error) {
+	book, err := sheet.Load(file, sheet.Limits{Rows: maxRows, Done: ctx.Done()})
 	if err != nil {
 		return nil, err
 	}

@@ -69,7 +69,7 @@ func TestPlan(t *testing.T) {
 		"login,name,post\nab,Ba, Ali,rosso\ncd,Sy,rosso":       "2 row",
 		"name,post\nAli Ba,rosso":                              "0 no_headers",
 	} {
-		s, err := Read([]byte(table), "")
+		s, err := Read(t.Context(), []byte(table), "")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -160,7 +160,8 @@ faces:
   # Photos encoded at once; 0: one per core. Each takes about 150 MB,
   # and up to 160 MB more while it decodes a large photo.
   workers: 0
-  # How many photos may wait for a worker. Further photos get the answer 503.
+  # How many photos of one account may wait for a worker. Further ones get the
+  # answer 503, unless they move up within 2 s.
   max_queue: 32
   # Largest photo file, in bytes, and largest decoded photo, in pixels. A photo
   # that takes more than 160 MB to decode is refused all the same.

@@ -52,6 +52,8 @@ func (s *server) openAPI(ctx context.Context) error {
 		Reason:        s.conf.Node.Reason,
 		TargetFPIR:    s.conf.Match.TargetFPIR,
 		MaxPhotoBytes: s.conf.Faces.MaxBytes,
+		PhotoWorkers:  s.conf.Faces.Workers,
+		PhotoQueue:    s.conf.Faces.MaxQueue,
 		StopGrace:     s.conf.Node.StopGrace.Std(),
 		Now:           s.node.Now,
 		ReceiptKeys:   func() ([][]byte, error) { return s.node.DeriveKeys("vigie/receipt/1") },

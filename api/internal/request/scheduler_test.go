@@ -1,0 +1,73 @@
+package request
+
+import (
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+)
+
+func newTestScheduler(t *testing.T) *Scheduler {
+	metrics, err := NewMetrics(prometheus.NewRegistry())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return NewScheduler(metrics, SchedulerLimits{MaxMatches: 1, PhotoWorkers: 1, PasswordSlots: 2, Timeout: time.Minute})
+}
+
+// timeAnswer returns how long the padded answer to work of a given length takes, on synctest's clock.
+func timeAnswer(t *testing.T, s *Scheduler, kind Work, length time.Duration) time.Duration {
+	c := newCall(nil, "")
+	c.PadLatency = true
+	ctx := WithCall(t.Context(), c)
+	err := s.Run(ctx, kind, func() error {
+		time.Sleep(length)
+		return nil
+	})
+	if err != nil {
+		t.Error(err)
+	}
+	PadLatency(ctx, c)
+	return time.Since(c.arrived)
+}
+
+func TestNoWaitExposesTheCostOfADiscreetLead(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newTestScheduler(t)
+		for _, kind := range []Work{PaperSearches, TemplateSearches, PhotoReadings} {
+			for wait := time.Millisecond; wait <= LatencyStep; wait += time.Millisecond {
+				timeBehindOther := func(length time.Duration) time.Duration {
+					var other sync.WaitGroup
+					defer other.Wait()
+					other.Go(func() { timeAnswer(t, s, kind, wait) })
+					synctest.Wait()
+					return timeAnswer(t, s, kind, length)
+				}
+				if without, with := timeBehindOther(3*time.Millisecond), timeBehindOther(4*time.Millisecond); without != with {
+					t.Errorf("work %d after a wait of %v: %v without the lead, %v with it", kind, wait, without, with)
+				}
+			}
+		}
+	})
+}
+
+func TestSignInsGiveWayToSearches(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newTestScheduler(t)
+		timeAnswer(t, s, PaperSearches, 0)
+		for _, want := range []time.Duration{2 * time.Second, time.Second} {
+			began := time.Now()
+			var both sync.WaitGroup
+			for range 2 {
+				both.Go(func() { timeAnswer(t, s, SignIns, time.Second) })
+			}
+			both.Wait()
+			if took := time.Since(began).Truncate(time.Second); took != want {
+				t.Errorf("two sign-ins took %v, want %v", took, want)
+			}
+			time.Sleep(yieldPeriod)
+		}
+	})
+}
