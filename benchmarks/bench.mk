@@ -1,6 +1,6 @@
 # Benchmarks, chaos and simulation. The Makefile includes this file; `make help-bench` lists its targets.
 .PHONY: help-bench bench bench-core var/faces bench-encoder bench-faces bench-search bench-morphs bench-recaptures bench-mrz
-.PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security
+.PHONY: bench-lists bench-fusion bench-desk bench-manifest bench-backup bench-names bench-cluster bench-regional bench-security bench-load
 .PHONY: chaos sim sim-short sim-bugs fuzz-search calibrate-faces calibrate-names soak bench-thin-link bench-cutouts bench-post bench-country
 
 help-bench:
@@ -49,16 +49,25 @@ bench-recaptures: models ## simulated photos of prints and screens: what cues fi
 	$(LAY_OUT_FACES) && \
 	$(GO) run ./benchmarks/cmd/bench -area recaptures -portraits "$(VIGIE_TESTDATA)/faces/london_frll" -faces var/faces
 
-bench-mrz: build models demo-faces ## zones read in specimens and in generated camera pictures; the time of a reading
+bench-mrz: build models demo-faces ## zones read in specimens and in generated camera pictures
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScanCameraPictures$$/tablet' ./matcher/face -pages 500
 	$(GO) test -count=1 -timeout 60m -v -run '^TestScan' -skip Pictures/tablet ./matcher/face -pages 51
-	$(E2E) -v -run '^TestScanTime$$'
 
 LONDON = $(VIGIE_TESTDATA)/faces/london_frll/img_675
 VIGIE_LAST_RELEASE ?= var/bench/vigie-$(lastword $(RELEASES))
 bench-thin-link: build bench-encoder demo-faces $(VIGIE_LAST_RELEASE) ## scan to answer on a slow tablet, beside the last release
 	$(call need-data,$(LONDON))
 	node $(WEB)/test/thin.bench.js "$(VIGIE_TESTDATA)/faces" $(VIGIE_LAST_RELEASE)
+
+# With AVX2=only, nodes and go-face run as on a processor without AVX-512.
+WITH_PROCESSOR = $(if $(AVX2),-exec 'env LD_PRELOAD=$(abspath var/bench/noavx512.so)')
+bench-load: build test-models demo-faces var/bench/noavx512.so $(VIGIE_LAST_RELEASE) ## an officer beside a busy gate; portraits and zones
+	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models-test) \
+	  $(GO) test $(WITH_PROCESSOR) -v -run '^$$' -bench Node -benchtime 1x -timeout 30m ./benchmarks/core $(BENCH)
+
+var/bench/noavx512.so: benchmarks/peers/noavx512.c
+	@mkdir -p $(@D)
+	$(CC) -O2 -Wall -shared -fPIC -Wl,-z,initfirst -o $@ $<
 
 bench-cutouts: build bench-encoder demo-faces ## persons found and cues raised by what the console sends, against the whole photo
 	$(call need-data,$(LONDON))

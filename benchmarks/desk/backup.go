@@ -16,6 +16,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 )
 
 // writeInterval is the pause between two new entries while searches are timed.
@@ -60,7 +61,6 @@ type nodeStatus struct {
 		Index uint64 `json:"applied_index"`
 		Hash  string `json:"state_hash"`
 	}
-	Text struct{ State string }
 }
 
 // MeasureBackup times searches under write load, with and without a backup of the node. It fails if a search does, or if
@@ -101,20 +101,10 @@ func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, 
 	return report, nil
 }
 
-// awaitTextIndex waits until the node has built its text index.
-func (n *node) awaitTextIndex(ctx context.Context) error {
-	for st := (nodeStatus{}); st.Text.State != "ready"; time.Sleep(time.Second) {
-		if err := n.call(ctx, n.cluster.Admin.Key, "GET", "/v1/cluster", nil, &st); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // timeAfterImport waits for the text index, and lists the drafts, of which there are none.
 func (n *node) timeAfterImport(ctx context.Context) (textIndex, drafts time.Duration, err error) {
 	start := time.Now()
-	if err := n.awaitTextIndex(ctx); err != nil {
+	if err := harness.AwaitTextIndex(ctx, n.cluster); err != nil {
 		return 0, 0, err
 	}
 	textIndex, start = time.Since(start), time.Now()

@@ -53,7 +53,7 @@ func MeasureManifest(ctx context.Context, o ManifestOptions) (report *ManifestRe
 	}
 	defer func() { err = errors.Join(err, n.close()) }()
 	// Building the text index would take one core from the first passes.
-	if err := n.awaitTextIndex(ctx); err != nil {
+	if err := harness.AwaitTextIndex(ctx, n.cluster); err != nil {
 		return nil, err
 	}
 	report = &ManifestReport{Entries: o.Entries, Travellers: o.Travellers}

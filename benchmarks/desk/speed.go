@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/benchmarks"
+	"vigie/benchmarks/internal/harness"
 )
 
 // Speed is the time of a search by papers, from the request to its answer.
@@ -27,7 +28,10 @@ func (s Speed) format() string {
 	row := func(what string, now, release float64) string {
 		return fmt.Sprintf("| %s | %.1f | %.1f | %.2f |\n", what, now, release, now/release)
 	}
-	return fmt.Sprintf("| among %d entries | this tree, ms | last release, ms | ratio |\n|---|---|---|---|\n", s.Entries) +
+	summary := fmt.Sprintf("Among %d entries, a supervisor's %d searches take %.1f ms (p50), %.1f ms (p95) and %.1f ms (p99). "+
+		"An officer's padded search takes %.1f ms on average.\n", s.Entries, s.Now.Count, s.Now.P50, s.Now.P95, s.Now.P99, s.OfficerNow)
+	return summary + benchmarks.Details +
+		fmt.Sprintf("| among %d entries | this tree, ms | last release, ms | ratio |\n|---|---|---|---|\n", s.Entries) +
 		row(fmt.Sprintf("a supervisor's %d searches, p50", s.Now.Count), s.Now.P50, s.Release.P50) +
 		row("p95", s.Now.P95, s.Release.P95) + row("p99", s.Now.P99, s.Release.P99) +
 		row("an officer's padded search, mean", s.OfficerNow, s.OfficerRelease)
@@ -58,7 +62,7 @@ func measureSpeed(ctx context.Context, o Options, s *stream) (speed Speed, err e
 	}
 	// A node builds its text index after each start, which would slow the searches of both nodes.
 	o.Progress("waiting for the text indexes")
-	if err := errors.Join(now.awaitTextIndex(ctx), release.awaitTextIndex(ctx)); err != nil {
+	if err := errors.Join(harness.AwaitTextIndex(ctx, now.cluster), harness.AwaitTextIndex(ctx, release.cluster)); err != nil {
 		return speed, err
 	}
 	o.Progress("searching")

@@ -92,3 +92,12 @@ func ListEntries(ctx context.Context, c *clustertest.Cluster, node int, query st
 		cursor = "&cursor=" + url.QueryEscape(page.Next)
 	}
 }
+
+// AwaitTextIndex waits until the first node has built its text index, which would take a core from a measurement.
+func AwaitTextIndex(ctx context.Context, c *clustertest.Cluster) error {
+	return Poll(ctx, time.Second, func() (bool, error) {
+		var status struct{ Text struct{ State string } }
+		err := Call(ctx, c, 0, http.MethodGet, "/v1/cluster", nil, &status)
+		return status.Text.State == "ready", err
+	})
+}

@@ -5,7 +5,6 @@ package e2e
 import (
 	"encoding/binary"
 	"encoding/json"
-	"fmt"
 	"image"
 	"math/rand/v2"
 	"path/filepath"
@@ -153,39 +152,4 @@ func testChip(t *testing.T, c *clustertest.Cluster, portrait image.Image, id str
 	faceless := client.MatchRequest{Purpose: "test", Reason: "end-to-end", Chip: client.ChipInput{Dg2: jp2}}
 	r := call(t, c, 0, "POST", "/v1/match", mustJSON(t, faceless))
 	v.has(string(r.body), "no_face", "/chip/dg2")
-}
-
-// TestScanTime compares readings with photo searches of the same traveller, in turns on one node.
-func TestScanTime(t *testing.T) {
-	skipIfShort(t)
-	models, faces := needFaces(t)
-	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models})
-	timeRequest := func(path string, body any) time.Duration {
-		encoded, start := mustJSON(t, body), time.Now()
-		if r := call(t, c, 0, "POST", path, encoded); r.status != 200 && r.code() != mrz.CodeNotFound {
-			t.Fatalf("%s: %d %s", path, r.status, r.body)
-		}
-		return time.Since(start)
-	}
-	random := rand.New(rand.NewPCG(5, 6))
-	var readings, searches []time.Duration
-	var readingSum, searchSum time.Duration
-	for i := range 100 {
-		file := filepath.Join(faces, fmt.Sprintf("profile-picture-%d.jpg", 1+i%4))
-		page := ocrtest.Tablet.Photograph(random, ocrtest.DrawPage(random, ocrtest.RandomLines(random), readPicture(t, file)))
-		reading := timeRequest("/v1/mrz/scan", client.MrzScanRequest{Image: page})
-		search := timeRequest("/v1/match", client.MatchRequest{
-			Purpose: "test", Reason: "end-to-end", Photos: []client.PhotoInput{{Image: readFile(t, file)}},
-		})
-		readings, searches = append(readings, reading), append(searches, search)
-		readingSum, searchSum = readingSum+reading, searchSum+search
-	}
-	slices.Sort(readings)
-	slices.Sort(searches)
-	ratio := float64(readings[50]) / float64(searches[50])
-	t.Logf("reading: median %v, 95th percentile %v; photo search: median %v, 95th percentile %v; ratio of medians %.2f, of means %.2f",
-		readings[50], readings[94], searches[50], searches[94], ratio, float64(readingSum)/float64(searchSum))
-	if ratio > 2 {
-		t.Error("a reading takes longer than two photo searches")
-	}
 }
