@@ -45,6 +45,9 @@ func (e *Entry) Clone() *Entry {
 	if e.AlertOverride != nil {
 		c.AlertOverride = new(*e.AlertOverride)
 	}
+	if e.Creation != nil {
+		c.Creation = new(*e.Creation)
+	}
 	c.Extensions = append([]Extension(nil), e.Extensions...)
 	c.Distinct = append([]Distinction(nil), e.Distinct...)
 	c.Faces = append([]Face(nil), e.Faces...)
