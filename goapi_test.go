@@ -1,6 +1,7 @@
 package vigie_test
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -49,7 +50,7 @@ func runAPIDiff(t *testing.T, args ...string) string {
 	t.Helper()
 	var errs strings.Builder
 	cmd := exec.CommandContext(t.Context(), "go", append([]string{"tool", "-modfile=tools/apidiff/go.mod", "apidiff", "-m"}, args...)...)
-	cmd.Env = append(cmd.Environ(), "GOFLAGS=-trimpath -tags=nodlib") // as the release's was recorded
+	cmd.Env = append(cmd.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -trimpath -tags=nodlib") // as the release's was recorded
 	cmd.Stderr = &errs
 	out, err := cmd.Output()
 	if err != nil {

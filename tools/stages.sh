@@ -28,7 +28,9 @@ print_unexpected_skips() {
 }
 
 run_stage() {
-  local began=$SECONDS result=passed
+  local began=$SECONDS result=passed estimate=
+  if [[ " ${MINUTES:-}" =~ \ $1=([0-9]+) ]]; then estimate=": about ${BASH_REMATCH[1]} min on two cores the first time"; fi
+  echo "== Stage $1$estimate"
   rm -f "$dir/$1.result"
   : >"$dir/$1.skips"
   VIGIE_SKIPS=$dir/$1.skips "${MAKE:-make}" --no-print-directory -j1 "$1" 2>&1 | tee "$dir/$1.log" || result=FAILED

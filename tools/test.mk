@@ -31,6 +31,15 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	cd $@.src && $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
+# The last release without its face engine, which would take minutes to compile. A copy of the source may lack the history.
+MIXED_RELEASE := var/bench/nodlib-$(lastword $(RELEASES))
+var/bench/nodlib-%:
+	@rm -rf $@.src && mkdir -p $@.src
+	if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \
+	  $(GO) build -tags nodlib -buildvcs=false -ldflags '-s -X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie; \
+	else echo "*** The mixed cluster is SKIPPED: this clone lacks the commit $*." >&2; fi
+	@rm -rf $@.src
+
 RACE := ./cluster/... ./index/... ./api/...
 # pattern turns names into an argument of -run or -skip; packages lists the packages of $(1) that are not in $(2).
 pattern = '^Test($(subst $() ,|,$(strip $(1))))$$'
@@ -40,7 +49,9 @@ console-files = $(patsubst %,$(WEB)/test/%.test.js,$(1))
 SHORT = $(GO_TEST) -short -vet=off -p 3 -parallel 4 -timeout 30m
 SHORT_E2E = $(E2E) -short -vet=off -timeout 60m
 BROWSER_TEST = tools/browsertest.sh
-STAGES = MAKE='$(MAKE)' tools/stages.sh
+# About how many minutes each stage takes on two cores, the first time.
+MINUTES := quick-unit=5 lint=4 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=5 slow-race=12 slow-e2e=20 slow-console=12
+STAGES = MAKE='$(MAKE)' MINUTES='$(MINUTES)' tools/stages.sh
 
 .PHONY: test test-slow test-long lint lint-go lint-console test-unit test-race test-race-cluster test-race-search test-e2e test-console
 .PHONY: quick-unit quick-race quick-e2e quick-console slow-unit slow-race slow-e2e slow-console screenshots
@@ -49,8 +60,8 @@ STAGES = MAKE='$(MAKE)' tools/stages.sh
 # One run of make installs packages once, so a target names what its later stages need.
 test test-slow test-e2e: APT += chromium-headless-shell swtpm nginx-light curl strace
 test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector, the main journeys
-	@$(MAKE) --no-print-directory -j2 lint build test-models demo-faces mrz-oracle
-	@$(STAGES) quick-unit quick-race quick-e2e quick-console
+	@$(MAKE) --no-print-directory -j2 build test-models demo-faces mrz-oracle
+	@$(STAGES) quick-unit lint quick-race quick-e2e quick-console
 
 test-slow: deps ## the short tests that `make test` leaves out; CI runs both
 	@$(STAGES) slow-unit slow-race slow-e2e slow-console
@@ -108,21 +119,22 @@ var/appliance/%.deb: | deps $(MODELS) $(RUNTIME) $(FACES)
 	@rm -rf $@.src && mkdir -p $@.src/var
 	git archive $* | tar -x -C $@.src
 	cp -r var/models var/demo-faces $@.src/var
-	cd $@.src && $(RELEASE_GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
+	cd $@.src && $(GO) build -buildvcs=false -ldflags '-s -X main.version=$*' -o bin/vigie ./cmd/vigie
 	$(MAKE) --no-print-directory -C $@.src --old-file=release bin/vigie-decode deb 'VERSION=$$(TREE_VERSION)'
 	mv $@.src/bin/*.deb $@
 	@rm -rf $@.src
 
-lint: lint-go lint-console ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
+lint: ## gofumpt, vet and staticcheck; ESLint and the type checker for the console
+	@$(MAKE) --no-print-directory -j2 lint-go lint-console
 
 lint-go: deps $(CONSOLE)
-	@out="$$($(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
+	@out="$$($(RARE_GC) $(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
 	@# vet and staticcheck read cgo files where the build cache first saw them, and that checkout may be gone.
 	@out="$$($(GO) vet -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** vet SKIPS its check of cgo calls, whose files another checkout compiled; after 'go clean -cache' it reads them" >&2; \
 	$(GO) vet -cgocall=false -tags e2e ./...
 	$(GO) vet -tags nodlib ./matcher/face/... ./cmd/vigie
-	@out="$$($(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
+	@out="$$(GOGC=400 GOMEMLIMIT=3GiB $(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
 	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\|heif\|pdf\|rows\)') ./cmd/vigie/e2e
 
@@ -132,9 +144,10 @@ lint-console: $(CONSOLE)
 quick-unit: deps bin/vigie-decode $(CONSOLE) test-models demo-faces mrz-oracle test-asm
 	@$(SHORT) -skip $(call pattern,$(SLOW_UNIT)) $(call packages,./...,$(SLOW_PACKAGES) $(QUICK_RACE))
 
-# Only the folders that hold a slow test are linked again.
+# The simulation runs its first seeds, two hours of virtual time. Only the folders that hold a slow test are linked again.
 slow-unit: deps bin/vigie-decode $(CONSOLE) test-models demo-faces mrz-oracle
 	$(SHORT) $(SLOW_PACKAGES)
+	$(GO_TEST) -vet=off -run '^TestSimulation$$' ./cluster/sim
 	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
 	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))
 
@@ -155,8 +168,8 @@ var/vigie-shifted: $(CONSOLE)
 	tools/shifted.sh $@
 
 slow-e2e e2e long-e2e-a-l long-e2e-rest: APT += swtpm nginx-light curl strace
-slow-e2e: build test-models demo-faces var/vigie-shifted
-	$(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
+slow-e2e: build test-models demo-faces var/vigie-shifted $(MIXED_RELEASE)
+	VIGIE_MIXED_RELEASE=$$(realpath -eq $(MIXED_RELEASE)) $(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
 
 quick-console slow-console test-console screenshots: APT += chromium-headless-shell
 quick-console: build models demo-faces

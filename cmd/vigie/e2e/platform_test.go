@@ -174,10 +174,10 @@ bind var/debian-cache /root/.cache/go-build
 mount -t proc none "$root/proc"
 exec chroot "$root" env -i HOME=/root PATH=/usr/local/go/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin GOPROXY=off bash -c "$INSIDE"`
 
-// insideRoot uses the compiler of releases throughout, so that the C++ is compiled once.
+// insideRoot uses make's compiler and flags throughout, so that the C++ is compiled once.
 const insideRoot = `set -eux
 cd /src
-export PATH=/src/matcher/face/dlib:$PATH CXX=cxx-v3 GOFLAGS=-trimpath
+eval "$(make env)"
 make deps
 make install DOWNLOAD=no
 (cd /tmp && vigie demo --once >demo.log 2>&1 && grep 'A face is found' demo.log || { cat demo.log; false; })

@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"os"
 	"testing"
 
 	"vigie/cluster/clustertest"
@@ -15,6 +16,16 @@ func TestE2EUpgradeFromTheRelease(t *testing.T) {
 	for _, release := range []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease} {
 		t.Run(release, func(t *testing.T) { upgradeUnderLoad(t, startRelease(t, release, clustertest.Options{Nodes: 3})) })
 	}
+}
+
+// TestE2EMixedCluster is the part of the upgrade tests that CI runs: the last release beside this tree, without the face engine.
+func TestE2EMixedCluster(t *testing.T) {
+	t.Parallel()
+	binary := os.Getenv("VIGIE_MIXED_RELEASE")
+	if binary == "" {
+		loudSkip(t, "needs the last release: make test-slow runs it")
+	}
+	upgradeUnderLoad(t, startNodes(t, clustertest.Options{Nodes: 3, Binary: binary}))
 }
 
 func upgradeUnderLoad(t *testing.T, c *clustertest.Cluster) {

@@ -11,6 +11,6 @@
 // longjmp. Pixels do not depend on the CPU; the last bits of a template may.
 //
 // BLAS is held at one thread, since the workers already fill the cores. On amd64 the C++ is compiled for x86-64-v3, and on a
-// lesser CPU cpu.c ends the program with a sentence that names what is missing. go-face asks for -march=native, so a program
-// for other machines is built with CXX=cxx-v3.
+// lesser CPU cpu.c ends the program with a sentence that names what is missing. go-face asks for -march=native, so the
+// Makefile builds with CXX=cxx-v3, whose programs run on other machines too.
 package dlib
