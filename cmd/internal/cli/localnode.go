@@ -46,6 +46,9 @@ func (env *Env) followLocalNode(path string, link Link) string {
 	if err != nil {
 		return link.Server
 	}
+	if _, err := os.Stat(c.Node.DataDir); errors.Is(err, fs.ErrNotExist) {
+		return link.Server // This is a copy of another machine's configuration.
+	}
 	path, _ = filepath.Abs(path)
 	isOfSetUp := link.ClusterID != "" && path == ContextBeside(c.Path())
 	if !isOfSetUp && stored != c.Listen.API {
@@ -86,7 +89,7 @@ func (env *Env) explainNoNode() error {
 			c.Advertise.API)
 	}
 	if _, closed := os.Stat(config.SystemFile); errors.Is(closed, fs.ErrPermission) {
-		return hint.Wrap(err, "Give --server https://HOST:PORT and --ca FILE. On a node, root needs neither.")
+		return hint.Wrap(err, "Give --server https://HOST:PORT and --ca FILE. On the first node or a post, root needs neither.")
 	}
 	return hint.Wrap(err, "Give --server https://HOST:PORT and --ca FILE, or run 'vigie demo' or 'vigie init' first.")
 }

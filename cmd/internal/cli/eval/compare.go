@@ -46,10 +46,15 @@ func findInForce(env *cli.Env, modelsDir string) (config.Second, error) {
 	if !errors.Is(err, fs.ErrNotExist) {
 		env.Note("warning: the models in force are taken to be those of a new node: %v", err)
 	}
+	return findDefaultSecond(modelsDir), nil
+}
+
+// findDefaultSecond returns the second encoder that a new node would run, which may be none.
+func findDefaultSecond(modelsDir string) config.Second {
 	if dir, err := engine.FindRecommended(modelsDir); err == nil {
-		return config.Second{Recipe: models.RecommendedRecipe, Dir: dir}, nil
+		return config.Second{Recipe: models.RecommendedRecipe, Dir: dir}
 	}
-	return config.Second{}, nil
+	return config.Second{}
 }
 
 // openSide starts an engine and its cache. The returned function ends both, given the result of the run.
@@ -82,7 +87,11 @@ func loadInForce(env *cli.Env, modelsDir, library string) (*onnx.Options, *model
 	second, err := engine.LoadSecond(configured)
 	if err != nil {
 		// A node that was given the candidate before it had a calibration has never run it.
-		env.Note("warning: the candidate is compared with dlib alone, since the configured encoder can't run: %v", err)
+		env.Note("warning: the candidate is compared with the models of a new node, since the configured encoder can't run: %v", err)
+		second, err = engine.LoadSecond(findDefaultSecond(modelsDir))
+	}
+	if err != nil {
+		return nil, nil, err
 	}
 	if second == nil {
 		c, err := models.DefaultCalibration()
@@ -141,7 +150,7 @@ func compareEncoders(ctx context.Context, env *cli.Env, dir string, f calibrateF
 func saveCandidate(contest *evalfaces.Contest, f calibrateFlags) (*models.Calibration, error) {
 	c, err := contest.Fit(f.anchor)
 	if err != nil {
-		return nil, hint.Wrap(err, "The comparison holds, but no calibration was written. Add persons, or leave --out out.")
+		return nil, hint.Wrap(err, "The comparison holds, but no calibration was written. Add persons, or run it without --out.")
 	}
 	if err := durable.Write(f.out, 0o644, c.Data().Write); err != nil {
 		return nil, err

@@ -122,7 +122,10 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 	rep, err := job.run(ctx)
 	if isNoRoom(err) && f.keep > 0 {
 		// As many as --keep stay until the new backup is verified.
-		freed, _ := folder.deleteOld(f.keep, "")
+		freed, undeleted := folder.deleteOld(f.keep, "")
+		if undeleted != nil {
+			env.Note("warning: the disk is full, and old backups could not be deleted: %v", undeleted)
+		}
 		if len(freed) > 0 {
 			env.Note("note: the disk is full, so the backups beyond --keep were deleted first")
 			job.close()
