@@ -72,7 +72,7 @@ type Options struct {
 	// MaxPhotoBytes caps one photo; default 30 MiB.
 	MaxPhotoBytes int64
 	// MaxMatches is how many searches by papers, and how many by templates, one account may have running or next in line; default 16
-	// per core. MatchPatience is how long further work waits for such a place, default 2 s. Then 503.
+	// per core. MatchPatience is how long further work waits for such a place, default 2 s, and photos five times that. Then 503.
 	MaxMatches    int
 	MatchPatience time.Duration
 	// PhotoWorkers is how many photos the face engine works on at once, default one per core. PhotoQueue is how many requests with

@@ -31,6 +31,8 @@ var queueLabels = [workKinds]string{queueSlots, queueSlots, queuePhotos, queueJo
 const (
 	// yieldPeriod is how long after a search long jobs and sign-ins leave half of their seats empty.
 	yieldPeriod = 5 * time.Second
+	// photoPatience is how many times longer photos may wait, because their queue moves slowly on a cheap processor.
+	photoPatience = 5
 	// These many long jobs of one account, and sign-ins from one address, may wait beyond the timeout.
 	jobsDepth, signInsDepth = 4, 32
 )
@@ -64,6 +66,7 @@ func NewScheduler(metrics *Metrics, limits SchedulerLimits) *Scheduler {
 	for _, q := range s.queues {
 		q.Timeout = limits.Timeout
 	}
+	s.queues[PhotoReadings].Timeout *= photoPatience
 	return s
 }
 

@@ -151,7 +151,7 @@ type Faces struct {
 	// core, at most 64. Each takes about 150 MB.
 	Workers int `yaml:"workers"`
 	// MaxQueue is how many photos of one account may wait for a worker, default 32, 1 to 10000. Further ones get 503 with
-	// Retry-After unless they move up within 2 s.
+	// Retry-After unless they move up within 10 s.
 	MaxQueue int `yaml:"max_queue"`
 	// MaxBytes caps one photo file, default 31457280 (30 MiB), 64 KiB to 64
 	// MiB.

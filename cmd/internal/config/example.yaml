@@ -161,7 +161,7 @@ faces:
   # and up to 160 MB more while it decodes a large photo.
   workers: 0
   # How many photos of one account may wait for a worker. Further ones get the
-  # answer 503, unless they move up within 2 s.
+  # answer 503, unless they move up within 10 s.
   max_queue: 32
   # Largest photo file, in bytes, and largest decoded photo, in pixels. A photo
   # that takes more than 160 MB to decode is refused all the same.
