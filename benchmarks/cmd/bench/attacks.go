@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 
+	"vigie/benchmarks"
 	"vigie/benchmarks/morphs"
 	"vigie/benchmarks/recaptures"
 	"vigie/matcher"
@@ -42,7 +43,8 @@ func measureMorphs(ctx context.Context, f flags) error {
 		return err
 	}
 	text := f.machine.Heading("Results", "make bench-morphs") + report.Markdown()
-	return f.publish("morphs", report, text, true)
+	fmt.Println(text)
+	return benchmarks.WriteJSON(f.out, "morphs", report)
 }
 
 // recapturePersons bounds the real photos of a group.
@@ -67,5 +69,6 @@ func measureRecaptures(ctx context.Context, f flags) error {
 		return err
 	}
 	text := f.machine.Heading("Results", "make bench-recaptures") + report.Markdown()
-	return f.publish("recaptures", report, text, true)
+	fmt.Println(text)
+	return benchmarks.WriteJSON(f.out, "recaptures", report)
 }

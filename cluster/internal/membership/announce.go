@@ -91,7 +91,7 @@ var errShutOut = errors.New("no member that answers counts this node among them"
 // ShutOutAdvice is for the operator of a node that was removed, perhaps while it was off.
 const ShutOutAdvice = "the other nodes refuse this one, whose list only gets older. " +
 	"If 'vigie cluster members' on another one does not show it, it was taken out: " +
-	"stop it, move what its data folder holds elsewhere, since its audit log is there alone, and join it again. " +
+	"stop it, move what its data folder holds elsewhere, since its last audit events may be only there, and join it again. " +
 	"If it does, look at this machine's clock"
 
 // tellShutOut notes whether this node is a member no more, and tells the log of a change.

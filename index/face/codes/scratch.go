@@ -30,7 +30,7 @@ type Scratch struct {
 	thr2    int32
 	every   bool // nothing can be pruned
 	left    int  // of that many rows both planes are read at once
-	patient int  // how many the next time
+	patient int  // the last value given to left, which doubles while one plane prunes too little
 	stats   Stats
 	rooms   *kernel.Rooms // made for the first ScanAll
 }
