@@ -21,7 +21,7 @@
 // Searches of a node are not counted while its process is down, nor while its
 // syncs are made to fail: it can't record them then, and refuses.
 //
-// What it does not do: the registry's file is not damaged.
+// The post also gets flipped bits in its registry, raft log, records and audit log. A voter's registry is not damaged.
 // Hunt shows that the checks can fail.
 //
 // It needs the right to mount (root), mkfs.ext4 and loop devices for power cuts,

@@ -18,8 +18,7 @@ import (
 )
 
 // kind is one kind of fault; do makes it, ends it, and has all nodes run again. share is
-// how many of 27 rounds it has, after each kind had one: 16 clusters of 101 rounds make the 500
-// kills, 300 power cuts, 100 full disks and 100 flipped bits that the product is to survive.
+// how many of 31 rounds it has, after each kind had one.
 type kind struct {
 	name  string
 	needs need
@@ -62,6 +61,10 @@ func faults() []kind {
 		{"post_cut_off", network, 1, cutOff},
 		{"post_cut_off_power_cut", network | ext4, 1, cutOffPowerCut},
 		{"post_slow_link", network, 0, slowLink},
+		{"post_registry_flip", nothing, 1, damageFile("registry.db")},
+		{"post_raft_flip", nothing, 1, damageFile("raft/*.wal")},
+		{"post_records_flip", nothing, 1, damageFile("referrals/records")},
+		{"post_audit_flip", nothing, 1, damageAuditLog},
 	}
 }
 
@@ -161,17 +164,7 @@ func bitFlip(ctx context.Context, r *run, node int) error {
 	if err != nil || len(segments) == 0 {
 		return fmt.Errorf("no raft log to damage: %w", errors.Join(err, os.ErrNotExist))
 	}
-	path := segments[r.rnd.IntN(len(segments))]
-	good, err := os.ReadFile(path)
-	if err != nil {
-		return fmt.Errorf("reading the log to damage: %w", err)
-	}
-	used := len(bytes.TrimRight(good, "\x00"))
-	if used == 0 {
-		return r.restart(ctx, node)
-	}
-	at := int64(r.rnd.IntN(used))
-	if err := flip(path, at, good[at]^1<<r.rnd.IntN(8)); err != nil {
+	if err := r.flipAnyBit(segments); err != nil {
 		return err
 	}
 	before := r.setAside(node)

@@ -28,14 +28,21 @@ type upgradeStep struct {
 	exporters []int
 }
 
-// TestE2EUpgradeCountry follows the upgrade guide in a country that works on the last release. The home's desk is at node1, so it is
-// first old under a new leader, and then new under an old one. The post at Rosso stays old.
+// TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last two releases.
 func TestE2EUpgradeCountry(t *testing.T) {
 	skipIfShort(t)
 	t.Parallel()
+	for _, release := range []string{fourthRelease, fifthRelease} {
+		t.Run(release, func(t *testing.T) { upgradeCountry(t, release) })
+	}
+}
+
+// upgradeCountry tries both orders. The home's desk is at node1, so it is first old under a new leader, and then new under an old
+// one. The post at Rosso stays old.
+func upgradeCountry(t *testing.T, release string) {
 	t.Run("home first", func(t *testing.T) {
 		t.Parallel()
-		newWorkingCountry(t).upgrade([]upgradeStep{
+		newWorkingCountry(t, release).upgrade([]upgradeStep{
 			{machine: "node2", desks: []string{"dakar"}, cutOff: "rosso", leader: "node2", exporters: []int{0, 1}},
 			{machine: "node1", desks: []string{"dakar", "rosso"}, leader: "node3"},
 			{machine: "node3", desks: []string{"dakar"}, cutOff: "rosso"},
@@ -44,7 +51,7 @@ func TestE2EUpgradeCountry(t *testing.T) {
 	})
 	t.Run("home last", func(t *testing.T) {
 		t.Parallel()
-		newWorkingCountry(t).upgrade([]upgradeStep{
+		newWorkingCountry(t, release).upgrade([]upgradeStep{
 			{machine: "kidira", desks: []string{"kidira"}, cutOff: "kidira"},
 			{machine: "bamako"},
 			{machine: "node3"},
@@ -57,6 +64,7 @@ func TestE2EUpgradeCountry(t *testing.T) {
 // workingCountry is Senegal, with three voters and two edge posts, and its partner Mali.
 type workingCountry struct {
 	t          *testing.T
+	release    string
 	rng        *rand.Rand
 	home, mali *clustertest.Cluster
 	// desks are dakar, kidira, rosso and bamako.
@@ -65,8 +73,8 @@ type workingCountry struct {
 	clerk    *cli
 }
 
-func newWorkingCountry(t *testing.T) *workingCountry {
-	w := &workingCountry{t: t, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), desks: map[string]*lifeWorld{}}
+func newWorkingCountry(t *testing.T, release string) *workingCountry {
+	w := &workingCountry{t: t, release: release, rng: rand.New(rand.NewPCG(chooseSeed(t), 0)), desks: map[string]*lifeWorld{}}
 	w.home = w.startMachines(clustertest.Options{Country: "SEN", Partners: true}, "node1", "node2", "node3")
 	w.mali = w.startMachines(clustertest.Options{Country: "MLI", Partners: true}, "bamako")
 	pairCountries(t, w.home, w.mali)
@@ -80,7 +88,7 @@ func newWorkingCountry(t *testing.T) *workingCountry {
 }
 
 func (w *workingCountry) startMachines(opt clustertest.Options, names ...string) *clustertest.Cluster {
-	opt.Binary, opt.Nodes = findRelease(w.t, fourthRelease), len(names)
+	opt.Binary, opt.Nodes = findRelease(w.t, w.release), len(names)
 	opt.Set = map[string]string{"watch.stop_at": "0"} // One officer meets all the wanted men.
 	c := startNodes(w.t, opt)
 	for i, name := range names {
@@ -129,6 +137,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		w.makeCases([]upgradeStory{foreignPrisoner}, "bamako"),
 	)
 	w.playCases("before all", lasting, (*upgradeCase).begin)
+	deliverFiles := w.sendCouriers()
 	w.backUp()
 	for _, step := range steps {
 		cases := w.makeCases(linkedStories, step.desks...)
@@ -143,6 +152,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		}
 		w.checkReplicas()
 	}
+	deliverFiles()
 	exchanged := w.makeCases([]upgradeStory{foreignPrisoner}, "dakar", "kidira", "rosso", "bamako")
 	w.playCases("listed afterwards", exchanged, (*upgradeCase).begin)
 	w.playCases("after all", slices.Concat(lasting, exchanged), (*upgradeCase).finish)
@@ -152,6 +162,32 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 	for _, m := range w.machines {
 		m.awaitRound(w.t)
 		newCLI(w.t, m.cluster).ok("audit", "verify", "--config", filepath.Join(m.cluster.Dir(m.node), "vigie.yaml"))
+	}
+}
+
+// sendCouriers pairs the home with the Gambia, which has no link and stays old, and puts a file on the road in each direction. The
+// returned function delivers both, and then the home's next file.
+func (w *workingCountry) sendCouriers() (deliver func()) {
+	t := w.t
+	if w.release == fourthRelease {
+		return func() {}
+	}
+	abroad := startRelease(t, w.release, describeCountry("GMB"))
+	sen := &courierOffice{cli: newCLI(t, w.home), list: &listOwner{t: t, c: w.home, partner: "GMB"}}
+	gambia := &courierOffice{cli: newCLI(t, abroad), list: &listOwner{t: t, c: abroad, partner: "SEN"}}
+	sen.ok(append(initCountry(gambia.cli, "--courier"), "--courier", "--share", guideShare)...)
+	card := filepath.Join(t.TempDir(), "senegal.card")
+	fingerprint := fingerprintRE.FindString(sen.ok("partner", "card", card))
+	gambia.ok("partner", "add", card, "--fingerprint", fingerprint, "--courier", "--share", guideShare)
+	toGambia, toSenegal := sen.work(), gambia.work()
+	return func() {
+		gambia.read(toGambia)
+		gambia.checkListOf(sen)
+		sen.read(toSenegal)
+		sen.ok("entry", "show", gambia.active[0])
+		carryFile(gambia.cli, "SEN", sen.cli)
+		gambia.read(sen.work())
+		gambia.checkListOf(sen)
 	}
 }
 
@@ -269,6 +305,9 @@ func (w *workingCountry) checkReplicas() {
 // checkCourtFiles has a voter export the hits that go to court. Each file verifies, bears the digests of the page that was printed at
 // the arrest, and lacks only the logs of the given posts.
 func (w *workingCountry) checkCourtFiles(cases []*upgradeCase, voter int, silentPosts ...string) {
+	if w.release != fourthRelease {
+		silentPosts = nil // Later posts send their logs home.
+	}
 	cases = slices.DeleteFunc(slices.Clone(cases), func(c *upgradeCase) bool { return !c.story.goesToCourt })
 	w.playCases("the file from "+w.home.Name(voter), cases, func(c *upgradeCase) {
 		clerk := &cli{t: c.t, env: w.clerk.env}
