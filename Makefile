@@ -8,7 +8,9 @@ TREE_VERSION := $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/vigie/root.g
 VERSION := $(or $(shell git describe --tags --match 'v[0-9]*' --dirty 2>/dev/null),$(TREE_VERSION)$(addprefix +,\
   $(shell git describe --always --exclude '*' --dirty 2>/dev/null)))
 LDFLAGS := -X main.version=$(VERSION)
-TOOL := $(GO) tool -modfile=tools/go.mod
+# `go tool` would ignore the build flags below, and compile the standard library a second time.
+GOFUMPT := $(GO) run -modfile=tools/go.mod mvdan.cc/gofumpt
+STATICCHECK := GOGC=400 GOMEMLIMIT=3GiB $(GO) run -modfile=tools/go.mod honnef.co/go/tools/cmd/staticcheck
 # Debian and Ubuntu have the same names for these packages.
 APT := libdlib-dev libopenblas-dev liblapack-dev libjpeg-dev libopenjp2-7-dev libpng-dev libde265-dev libdav1d-dev pkg-config g++ \
   libpoppler-cpp-dev libtiff-dev libseccomp-dev
@@ -228,7 +230,7 @@ generate: ## code made from api/openapi.yaml, and the assembly of the face searc
 	$(GO) generate ./api/... ./index/face/kernel/...
 
 fmt: ## gofumpt
-	$(TOOL) gofumpt -w $$(git ls-files '*.go' | grep -v '\.gen\.go$$')
+	$(GOFUMPT) -w $$(git ls-files '*.go' | grep -v '\.gen\.go$$')
 
 clean: ## all that was built or installed under this folder
 	rm -rf bin var benchmarks/out api/console/pages/app $(WEB)/node_modules

@@ -49,7 +49,8 @@ func TestReleasedGoAPI(t *testing.T) {
 func runAPIDiff(t *testing.T, args ...string) string {
 	t.Helper()
 	var errs strings.Builder
-	cmd := exec.CommandContext(t.Context(), "go", append([]string{"tool", "-modfile=tools/apidiff/go.mod", "apidiff", "-m"}, args...)...)
+	run := []string{"run", "-modfile=tools/apidiff/go.mod", "golang.org/x/exp/cmd/apidiff", "-m"}
+	cmd := exec.CommandContext(t.Context(), "go", append(run, args...)...)
 	cmd.Env = append(cmd.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -trimpath -tags=nodlib") // as the release's was recorded
 	cmd.Stderr = &errs
 	out, err := cmd.Output()

@@ -50,7 +50,7 @@ SHORT = $(GO_TEST) -short -vet=off -p 3 -parallel 4 -timeout 30m
 SHORT_E2E = $(E2E) -short -vet=off -timeout 60m
 BROWSER_TEST = tools/browsertest.sh
 # About how many minutes each stage takes on two cores, the first time.
-MINUTES := quick-unit=5 lint=4 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=5 slow-race=12 slow-e2e=20 slow-console=12
+MINUTES := quick-unit=6 lint=5 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=5 slow-race=12 slow-e2e=20 slow-console=12
 STAGES = MAKE='$(MAKE)' MINUTES='$(MINUTES)' tools/stages.sh
 
 .PHONY: test test-slow test-long lint lint-go lint-console test-unit test-race test-race-cluster test-race-search test-e2e test-console
@@ -128,15 +128,16 @@ lint: ## gofumpt, vet and staticcheck; ESLint and the type checker for the conso
 	@$(MAKE) --no-print-directory -j2 lint-go lint-console
 
 lint-go: deps $(CONSOLE)
-	@out="$$($(RARE_GC) $(TOOL) gofumpt -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))"; if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
+	@out="$$($(GOFUMPT) -l $$(git ls-files '*.go' | grep -v '\.gen\.go$$'))" || exit 1; \
+	if [ -n "$$out" ]; then echo "not gofumpt-ed:" $$out; exit 1; fi
 	@# vet and staticcheck read cgo files where the build cache first saw them, and that checkout may be gone.
 	@out="$$($(GO) vet -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** vet SKIPS its check of cgo calls, whose files another checkout compiled; after 'go clean -cache' it reads them" >&2; \
 	$(GO) vet -cgocall=false -tags e2e ./...
 	$(GO) vet -tags nodlib ./matcher/face/... ./cmd/vigie
-	@out="$$(GOGC=400 GOMEMLIMIT=3GiB $(TOOL) staticcheck -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
+	@out="$$($(STATICCHECK) -tags e2e ./... 2>&1)" && exit 0; if ! grep -q 'raw cgo file' <<<"$$out"; then echo "$$out"; exit 1; fi; \
 	echo "*** staticcheck SKIPS the cgo files, which another checkout compiled; after 'go clean -cache' it reads them" >&2; \
-	$(TOOL) staticcheck -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\|heif\|pdf\|rows\)') ./cmd/vigie/e2e
+	$(STATICCHECK) -tags nodlib,e2e $$($(GO) list ./... | grep -v '/face/\(dlib\|onnx\|jp2\|heif\|pdf\|rows\)') ./cmd/vigie/e2e
 
 lint-console: $(CONSOLE)
 	cd $(WEB) && npm run --silent lint && npm run --silent check
