@@ -35,7 +35,7 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 MIXED_RELEASE := var/bench/nodlib-$(lastword $(RELEASES))
 var/bench/nodlib-%:
 	@rm -rf $@.src && mkdir -p $@.src
-	if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \
+	@if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \
 	  $(GO) build -tags nodlib -buildvcs=false -ldflags '-s -X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie; \
 	else echo "*** The mixed cluster is SKIPPED: this clone lacks the commit $*." >&2; fi
 	@rm -rf $@.src
