@@ -34,10 +34,10 @@ func (h *Handler) ImportStaff(ctx context.Context, req gen.ImportStaffRequestObj
 		read, err = staff.Read(ctx, in.File, in.Sheet)
 		if errors.As(err, new(sheet.TooLargeError)) {
 			return request.FailField("list_too_large", "/file", "too_long", err.Error())
-		} else if err != nil {
+		} else if err != nil && !errors.Is(err, context.Canceled) {
 			return request.FailField("list_unreadable", "/file", "file_unreadable", err.Error())
 		}
-		return nil
+		return err
 	})
 	if err != nil {
 		return nil, err

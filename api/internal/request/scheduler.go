@@ -111,8 +111,8 @@ func (s *Scheduler) run(ctx context.Context, kind Work, width int, work func() e
 	c.admitted = time.Now()
 	err = work()
 	switch {
-	case err != nil && ctx.Err() != nil:
-		return ctx.Err()
+	case errors.Is(err, context.Canceled) && ctx.Err() != nil:
+		return ctx.Err() // The face engine reports a caller who has left as an overload.
 	case errors.Is(err, watchlist.ErrOverloaded):
 		return s.metrics.refuseAsBusy(queueGallery)
 	}

@@ -1,10 +1,14 @@
 package request
 
 import (
+	"context"
+	"errors"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"vigie/api/auth"
 
 	"github.com/prometheus/client_golang/prometheus"
 )
@@ -70,4 +74,16 @@ func TestSignInsGiveWayToSearches(t *testing.T) {
 			time.Sleep(yieldPeriod)
 		}
 	})
+}
+
+func TestLeavingHidesNoWrongPassword(t *testing.T) {
+	ctx, leave := context.WithCancel(WithCall(t.Context(), newCall(nil, "")))
+	defer leave()
+	err := newTestScheduler(t).Run(ctx, SignIns, func() error {
+		leave()
+		return auth.ErrPassword
+	})
+	if !errors.Is(err, auth.ErrPassword) {
+		t.Errorf("the attempt would be audited as %v", err)
+	}
 }
