@@ -85,4 +85,4 @@ func rootCommand(env *cli.Env) *cobra.Command {
 }
 
 // version is the release that this tree leads to. The Makefile reads it here, and has the linker replace it with what git says.
-var version = "v1.2.0"
+var version = "v1.3.0"

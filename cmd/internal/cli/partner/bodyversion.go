@@ -15,7 +15,7 @@ func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 6"),
 		Long: `A partner gets entries without parents, warnings and contact (body version 1) until Vigie
 knows that the partner can read these fields. A partner with a link reports its body version
-automatically once all its nodes are upgraded. After Vigie 1.2.0, so do its card and its
+automatically once all its nodes are upgraded. From Vigie 1.3.0, so do its card and its
 files. That report overrides this command.
 
 If an older partner has no link, ask its operator what 'vigie version' prints on its
@@ -26,7 +26,7 @@ changelog.
   3  from Vigie 1.0.0: boats, vehicles and phones, where the policy grants them
   4  from Vigie 1.1.0: how an alert ended; measures and clearances in hit reports
   5  from Vigie 1.2.0: links between warrants; tickets and waiting times in hit reports
-  6  after Vigie 1.2.0: photos and disclosures in files; the last word on an executed alert
+  6  from Vigie 1.3.0: photos and disclosures in files; the last word on an executed alert
 
 Never set a higher body version than the partner can read: an older Vigie sets aside every
 entry that has a field it does not know, and does not find that person. After a change, the
