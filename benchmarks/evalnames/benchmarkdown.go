@@ -37,7 +37,8 @@ func (b *Bench) Markdown() string {
 	return s.String()
 }
 
-// writeRecalls writes the table of recalls. The summary leaves out candidates, times, and all subsets of zones but the weakest.
+// writeRecalls writes the table of recalls. The summary leaves out candidates, times, the rules without their table, and all subsets
+// of zones but the weakest.
 func (b *Bench) writeRecalls(s *strings.Builder, detailed bool) {
 	row := func(summary, details string) {
 		if s.WriteString(summary); detailed {
@@ -48,7 +49,9 @@ func (b *Bench) writeRecalls(s *strings.Builder, detailed bool) {
 	row("| set | searches | persons or families | recall at 1 | at 10 | at the threshold |", " candidates at 200 | p50 ms | p99 ms |")
 	row("|---|---|---|---|---|---|", "---|---|---|")
 	for _, r := range b.Recalls {
-		if detailed || !strings.Contains(r.Set, ": ") || strings.Contains(r.Set, "Arabic") {
+		isMinorSubset := strings.Contains(r.Set, ": ") && !strings.Contains(r.Set, "Arabic")
+		isShipped := !strings.Contains(r.Set, "rules alone")
+		if detailed || isShipped && !isMinorSubset {
 			row(fmt.Sprintf("| %s | %d | %d | %s | %s | %s |", r.Set, r.Queries, r.Clusters, r.At1, r.At10, r.Reached),
 				fmt.Sprintf(" %s | %.2f | %.2f |", r.At200, r.Latency.P50, r.Latency.P99))
 		}

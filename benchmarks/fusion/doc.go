@@ -5,4 +5,6 @@
 // the region's names, births, documents and nationalities are drawn, faces are real
 // templates of the test photos. Results are counts and shares; no name, photo or
 // template leaves the package.
+//
+// Deprecated: Use package desk, which measures the same through a running node.
 package fusion

@@ -30,7 +30,9 @@ func measureBorder(ctx context.Context, f flags) error {
 		if err != nil {
 			return err
 		}
-		if err := f.publish(part.section, report, f.machine.Heading(part.title, "make bench-faces")+report.Markdown(), true); err != nil {
+		text := f.machine.Heading(part.title, "make bench-faces") + report.Markdown()
+		isDocumented := part.model == cohort.Model
+		if err := f.publish(part.section, report, text, isDocumented); err != nil {
 			return err
 		}
 	}
