@@ -16,15 +16,25 @@ import (
 
 var writeReference = flag.Bool("write-reference", false, "write docs/reference/commands.md anew")
 
-func listCommands(page *strings.Builder, parent *cobra.Command) {
+func listSubcommands(prefix string, parent *cobra.Command) (names []string) {
 	for _, cmd := range parent.Commands() {
-		if cmd.Hidden {
-			continue
+		switch {
+		case cmd.Hidden:
+		case cmd.HasSubCommands():
+			names = append(names, listSubcommands(prefix+cmd.Name()+" ", cmd)...)
+		default:
+			names = append(names, "`"+prefix+cmd.Name()+"`")
 		}
-		if !cmd.HasSubCommands() {
-			fmt.Fprintf(page, "- `%s`: %s\n", strings.TrimPrefix(cmd.CommandPath(), "vigie "), cmd.Short)
+	}
+	return names
+}
+
+func writeCommands(page *strings.Builder, root *cobra.Command) {
+	page.WriteString("| command | purpose | subcommands |\n|---|---|---|\n")
+	for _, cmd := range root.Commands() {
+		if !cmd.Hidden {
+			fmt.Fprintf(page, "| `%s` | %s | %s |\n", cmd.Name(), cmd.Short, strings.Join(listSubcommands("", cmd), ", "))
 		}
-		listCommands(page, cmd)
 	}
 }
 
@@ -46,8 +56,8 @@ func TestReferenceListsEveryCommandAndSetting(t *testing.T) {
 	const path = "../../docs/reference/commands.md"
 	var page strings.Builder
 	page.WriteString("# Commands and settings\n\n<!-- Generated: go test ./cmd/vigie -run TestReference -write-reference -->\n\n" +
-		"## Commands\n\n`vigie COMMAND --help` gives flags and examples.\n\n")
-	listCommands(&page, rootCommand(&cli.Env{Getenv: func(string) string { return "" }}))
+		"## Commands\n\n`vigie COMMAND --help` explains each, with flags and examples.\n\n")
+	writeCommands(&page, rootCommand(&cli.Env{Getenv: func(string) string { return "" }}))
 
 	page.WriteString("\n## Settings\n\n`vigie config example` explains each. The values shown are those of that example.\n\n")
 	example, err := os.ReadFile("../internal/config/example.yaml")
