@@ -268,17 +268,20 @@ func patiently(t *testing.T, c *clustertest.Cluster, i int, method, path string,
 	}
 }
 
+// backOff pauses between two polls, longer as the wait goes on. A poll that starts the program would otherwise keep a core busy.
+func backOff(begin time.Time) {
+	time.Sleep(min(20*time.Millisecond+time.Since(begin)/3, time.Second))
+}
+
 // until polls for what no signal tells of.
 func until(t *testing.T, limit time.Duration, what string, ok func() bool) time.Duration {
 	t.Helper()
 	begin := time.Now()
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
 	for !ok() {
 		if time.Since(begin) > limit {
 			t.Fatalf("after %v: %s", limit, what)
 		}
-		<-tick.C
+		backOff(begin)
 	}
 	return time.Since(begin)
 }

@@ -94,12 +94,12 @@ func (c *cli) fails(code int, want string, args ...string) {
 // nodes say of themselves comes a moment later.
 func (c *cli) until(words []string, args ...string) (out string) {
 	c.t.Helper()
-	for late := time.Now().Add(patience); ; time.Sleep(50 * time.Millisecond) {
+	for begin := time.Now(); ; backOff(begin) {
 		out = c.ok(args...)
 		if !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(out, w) }) {
 			return out
 		}
-		if time.Now().After(late) {
+		if time.Since(begin) > patience {
 			c.t.Fatalf("vigie %s: no %q in:\n%s", strings.Join(args, " "), words, out)
 		}
 	}
