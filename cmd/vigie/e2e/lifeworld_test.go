@@ -42,6 +42,9 @@ func (w *lifeWorld) playStories(persons int, mustReach ...string) {
 		persons, steps = 4*persons, 2*steps
 	}
 	for n := range persons {
+		if n%storiesPerShift == storiesPerShift-1 && w.edge == nil {
+			w.relieveOfficer(n)
+		}
 		s := w.listPerson(n)
 		for step := 0; step < steps && !s.isFinished(); step++ {
 			s.playEvent()
@@ -107,6 +110,15 @@ func (w *lifeWorld) signIn(user object) {
 	login := mustJSON(w.t, object{"login": user["login"], "password": password})
 	call(w.t, w.desk, 0, "POST", "/v1/sessions", login, "Authorization", "").decode(w.t, &session)
 	w.tokens[user["login"].(string)] = session.Token
+}
+
+const storiesPerShift = 4
+
+// relieveOfficer gives the desk to a new account. Every check reads all the officer's referrals, which would else take most of the run.
+func (w *lifeWorld) relieveOfficer(n int) {
+	login := fmt.Sprintf("officer%d", n)
+	w.signIn(object{"login": login, "role": "officer"})
+	w.tokens["officer"] = w.tokens[login]
 }
 
 // send makes a request as a person. The centre is a supervisor at home.
