@@ -144,13 +144,14 @@ func TestE2EReencoding(t *testing.T) {
 	must(t, l.Stop(leader))
 	must(t, l.Restart(t.Context(), leader))
 	l.awaitProgress(0, client.Reencoding{State: "done", Total: n + 1, Done: n, NoPhoto: 1})
-	l.add(2, readPortrait(t, n))
-	l.awaitProgress(0, client.Reencoding{State: "done", Total: n + 2, Done: n + 1, NoPhoto: 1})
 
 	before.Faces[0].Model = both
 	if d := cmp.Diff(before, l.readEntry(0)); d != "" {
 		t.Errorf("the entry (-want +got)\n%s", d)
 	}
+	// Only now, since one more namesake on the list may change when that entry raises a lead.
+	l.add(2, readPortrait(t, n))
+	l.awaitProgress(0, client.Reencoding{State: "done", Total: n + 2, Done: n + 1, NoPhoto: 1})
 	if got := l.findOn(l.Cluster, 0, 0).Params["encoder"]; got != both {
 		t.Errorf("compared by %s", got)
 	}

@@ -133,7 +133,9 @@ func (s *secondCluster) finds(node, portrait int, entry, encoder, calibration st
 	s.t.Helper()
 	lead := s.match(node, portrait)
 	line := faceLine(lead, entry)
-	if line == nil || lead.Candidates[0].EntryId != entry || line.Code != "face_threshold_reached" || line.Params["encoder"] != encoder || line.Params["calibration"] != calibration {
+	// The fourth portrait is a weak reference, which has a stricter threshold.
+	isReached := line != nil && (line.Code == "face_threshold_reached" || portrait == 3 && line.Code == "face_low_quality_threshold_reached")
+	if !isReached || lead.Candidates[0].EntryId != entry || line.Params["encoder"] != encoder || line.Params["calibration"] != calibration {
 		s.t.Errorf("%s finds %s by %+v, want %q and %q; %d candidates", s.Name(node), entry, line, encoder, calibration, len(lead.Candidates))
 	}
 	return lead
