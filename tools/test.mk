@@ -5,7 +5,7 @@ FUZZ ?= .
 export RAPID_SEED ?= 2026
 
 # These five lists divide the short tests between `make test` and `make test-slow`. Each quick stage and its slow stage
-# take opposite sides of one list, so every test runs in one of them. To move a test, add or remove its name here.
+# take opposite sides of one list, so no test is forgotten. To move a test, add or remove its name here.
 # Packages whose tests are slow as a whole: they run benchmark drivers, the face engine, whole nodes or large indexes.
 SLOW_PACKAGES := ./benchmarks/... ./matcher/face ./matcher/face/apart ./matcher/face/dlib ./models/calibrate ./index/text \
   ./index/face/codes ./cluster ./cluster/backup ./cluster/feedpull ./cluster/feedserve ./cluster/fsck ./cluster/sim ./cluster/transfer \
@@ -18,6 +18,19 @@ QUICK_RACE := ./cluster/internal/replica ./cluster/transport
 QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenFaces E2EGoldenLeads ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
 # The console's test files that are quick, without ".test.js". The longest comes first.
 QUICK_CONSOLE := start reach words
+
+# `make test-slow` leaves these to `make test-long`, so that CI takes less than an hour.
+# Packages that CI runs without the race detector only.
+LONG_RACE := $(addprefix ./cluster/,backup feed feedpull fsck fsm sim transfer)
+# End-to-end tests of rare events and of further variants, without "TestE2E".
+LONG_JOURNEYS := CaseSystemStaysInStep ChangeOfEncoder CountryKeysByLink DamagedCopyIsBackedUpAndMended DamagedFiles \
+  DroppedCopiesReturn EndedEntryAtEdgePost EndedEntryOfAPartner HandoverHeads LifeCycleModelAtEdgePost LostCluster LostPolicy \
+  NginxAsInTheGuide PictureTravels PostHoldsNotes PostHoldsPhotos PostStartsOnADiskThatRootHasFilled PublishedTables Quality Repair \
+  ResetPasswordAlone RestoreAsksWhoStays RestoreReopensNoAccountOfAPost ReturnedEntryInAnEdition RotateAuthority Runbook \
+  SmallEdgePost SnapshotPutBack StolenMachines StolenQuorum StopHasOneOrderAtEdgePost StreamOnAnEdgePost \
+  TerminalFitsTheCommonCommands TheftListsChanges
+# The console's test files.
+LONG_CONSOLE := camera counter courier cutoff demo doors fleet notices page provider recovery tables thin
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
 RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178
@@ -33,6 +46,7 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 
 # The last release without its face engine, which would take minutes to compile. A copy of the source may lack the history.
 MIXED_RELEASE := var/bench/nodlib-$(lastword $(RELEASES))
+WITH_MIXED = VIGIE_MIXED_RELEASE=$$(realpath -eq $(MIXED_RELEASE))
 var/bench/nodlib-%:
 	@rm -rf $@.src && mkdir -p $@.src
 	@if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \
@@ -50,7 +64,7 @@ SHORT = $(GO_TEST) -short -vet=off -p 3 -parallel 4 -timeout 30m
 SHORT_E2E = $(E2E) -short -vet=off -timeout 60m
 BROWSER_TEST = tools/browsertest.sh
 # About how many minutes each stage takes on two cores, the first time.
-MINUTES := quick-unit=6 lint=5 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=5 slow-race=12 slow-e2e=20 slow-console=12
+MINUTES := quick-unit=6 lint=5 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=7 slow-race=7 slow-e2e=18 slow-console=10
 STAGES = MAKE='$(MAKE)' MINUTES='$(MINUTES)' tools/stages.sh
 
 .PHONY: test test-slow test-long lint lint-go lint-console test-unit test-race test-race-cluster test-race-search test-e2e test-console
@@ -63,7 +77,7 @@ test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector
 	@$(MAKE) --no-print-directory -j2 build test-models demo-faces mrz-oracle
 	@$(STAGES) quick-unit lint quick-race quick-e2e quick-console
 
-test-slow: deps ## the short tests that `make test` leaves out; CI runs both
+test-slow: deps ## most of the short tests that `make test` leaves out; CI runs both
 	@$(STAGES) slow-unit slow-race slow-e2e slow-console
 
 # The ONNX Runtime, and the recommended models if the test data or var/models has them. They get a folder of their own, because a node
@@ -94,13 +108,13 @@ long-race: deps
 	$(GO_TEST) -vet=off -race -timeout 90m ./cluster/...
 
 # The end-to-end tests are divided by their names. Each stage finds the released programs, whatever a test is called.
-LONG_E2E = VIGIE_ALL_PHOTOS=1 VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 60m
+LONG_E2E = VIGIE_ALL_PHOTOS=1 VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 90m
 long-e2e-a-l long-e2e-rest long-releases: build test-models models-eval demo-faces var/vigie-shifted $(RELEASES:%=var/bench/vigie-%)
 long-e2e-a-l:
 	$(LONG_E2E) -run '^TestE2E[A-L]' -skip 'Release|Upgrade'
 
-long-e2e-rest:
-	$(LONG_E2E) -skip '^TestE2E[A-L]|Release|Upgrade'
+long-e2e-rest: $(MIXED_RELEASE)
+	$(WITH_MIXED) $(LONG_E2E) -skip '^TestE2E[A-L]|Release|Upgrade'
 
 long-releases:
 	$(LONG_E2E) -run 'Release|Upgrade'
@@ -158,7 +172,7 @@ quick-race: deps
 	$(SHORT) -race -run $(call pattern,ThreeNodes WritesShareEntries IdempotentWriteSurvivesFailover Concurrent) ./cluster ./index/text
 
 slow-race: deps $(CONSOLE) models demo-faces
-	@$(SHORT) -race $(call packages,$(RACE),$(QUICK_RACE))
+	@$(SHORT) -race $(call packages,$(RACE),$(QUICK_RACE) $(LONG_RACE))
 
 quick-e2e: build test-models demo-faces
 	$(SHORT_E2E) -run $(call pattern,$(QUICK_E2E))
@@ -170,14 +184,14 @@ var/vigie-shifted: $(CONSOLE)
 
 slow-e2e e2e long-e2e-a-l long-e2e-rest: APT += swtpm nginx-light curl strace
 slow-e2e: build test-models demo-faces var/vigie-shifted $(MIXED_RELEASE)
-	VIGIE_MIXED_RELEASE=$$(realpath -eq $(MIXED_RELEASE)) $(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E))
+	$(WITH_MIXED) $(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E) $(LONG_JOURNEYS:%=E2E%))
 
 quick-console slow-console test-console screenshots: APT += chromium-headless-shell
 quick-console: build models demo-faces
 	$(BROWSER_TEST) $(call console-files,$(QUICK_CONSOLE))
 
 slow-console: build models demo-faces
-	$(BROWSER_TEST) $(filter-out $(call console-files,$(QUICK_CONSOLE)),$(wildcard $(call console-files,*)))
+	$(BROWSER_TEST) $(filter-out $(call console-files,$(QUICK_CONSOLE) $(LONG_CONSOLE)),$(wildcard $(call console-files,*)))
 
 test-unit: ## lint, and the short unit tests of both suites
 	@$(STAGES) lint quick-unit slow-unit
