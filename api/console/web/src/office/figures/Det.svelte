@@ -33,6 +33,8 @@
   const columns = $derived([1, 2, 3, 4, 5].filter((n) => points.some((p) => near(p.fmr, n))))
   const near = (fmr: number, n: number) => Math.abs(Math.log10(fmr) + n) < 1e-6
   const at = (c: Curve, n: number) => c.points.find((p) => near(p.fmr, n))
+  /** There are four colours. A curve that repeats one gets another dash and marker, so that the two can be told apart. */
+  const choosePattern = (curve: number): number => (curve + Math.floor(curve / 4)) % 4
 </script>
 
 <figure class="plot" bind:clientWidth={width}>
@@ -42,12 +44,13 @@
     {#each { length: last - first + 1 } as _, i (i)}<path class="grid-line" d="M{x(10 ** -(first + i))} {edge.top}V{height - edge.bottom}" /><text x={x(10 ** -(first + i))} y={height - 20} text-anchor={i === last - first ? 'end' : 'middle'}>{number(10 ** (first + i))}</text>{/each}
     <path class="now" d="M{x(now.fmr)} {edge.top}V{height - edge.bottom}" />
     {#each all as c, i (c.group)}
-      <path class="line-{i % 4}" stroke-dasharray={dashes[i % 4]} d="M{c.points.map((p) => `${x(p.fmr)} ${y(p.fnmr)}`).join('L')}" />
-      {#each c.points.filter((p) => [1, 2, 3, 4, 5].some((n) => near(p.fmr, n))) as p (p.fmr)}<path class="point line-{i % 4}" transform="translate({x(p.fmr)} {y(p.fnmr)})" d={forms[i % 4]} />{/each}
+      {@const dash = dashes[choosePattern(i)]}
+      <path class="line-{i % 4}" stroke-dasharray={dash} d="M{c.points.map((p) => `${x(p.fmr)} ${y(p.fnmr)}`).join('L')}" />
+      {#each c.points.filter((p) => [1, 2, 3, 4, 5].some((n) => near(p.fmr, n))) as p (p.fmr)}<path class="point line-{i % 4}" transform="translate({x(p.fmr)} {y(p.fnmr)})" d={forms[choosePattern(i)]} />{/each}
     {/each}
   </svg>
   <ul class="legend">
-    {#each all as c, i (c.group)}<li><svg class="line-{i % 4}" viewBox="-16 -8 32 16" aria-hidden="true"><path stroke-dasharray={dashes[i % 4]} d="M-16 0H16" /><path class="point" d={forms[i % 4]} /></svg>{group(c.group)}</li>{/each}
+    {#each all as c, i (c.group)}<li><svg class="line-{i % 4}" viewBox="-16 -8 32 16" aria-hidden="true"><path stroke-dasharray={dashes[choosePattern(i)]} d="M-16 0H16" /><path class="point" d={forms[choosePattern(i)]} /></svg>{group(c.group)}</li>{/each}
     <li><svg class="now" viewBox="-16 -8 32 16" aria-hidden="true"><path d="M0 -8V8" /></svg>{t('det.now')}</li>
   </ul>
   <p class="hint">{t('det.axes')}{#if !report.det?.length}{' '}{t('det.few')}{/if}</p>
