@@ -133,8 +133,11 @@ func (s *secondCluster) finds(node, portrait int, entry, encoder, calibration st
 	s.t.Helper()
 	lead := s.match(node, portrait)
 	line := faceLine(lead, entry)
-	// The fourth portrait is a weak reference, which has a stricter threshold.
-	isReached := line != nil && (line.Code == "face_threshold_reached" || portrait == 3 && line.Code == "face_low_quality_threshold_reached")
+	code := "face_threshold_reached"
+	if portrait == 3 { // It is a weak reference, which has a stricter threshold.
+		code = "face_low_quality_threshold_reached"
+	}
+	isReached := line != nil && line.Code == code
 	if !isReached || lead.Candidates[0].EntryId != entry || line.Params["encoder"] != encoder || line.Params["calibration"] != calibration {
 		s.t.Errorf("%s finds %s by %+v, want %q and %q; %d candidates", s.Name(node), entry, line, encoder, calibration, len(lead.Candidates))
 	}
