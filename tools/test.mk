@@ -19,7 +19,7 @@ QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenFaces E2EGoldenLeads Re
 # The console's test files that are quick, without ".test.js". The longest comes first.
 QUICK_CONSOLE := start reach words
 
-# `make test-slow` leaves these to `make test-long`, so that CI takes less than an hour.
+# `make test-slow` leaves these to `make test-long`, because CI should take less than an hour.
 # Packages that CI runs without the race detector only.
 LONG_RACE := $(addprefix ./cluster/,backup feed feedpull fsck fsm sim transfer)
 # End-to-end tests of rare events and of further variants, without "TestE2E".
