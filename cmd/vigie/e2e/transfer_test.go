@@ -9,6 +9,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -95,6 +96,8 @@ func importList(t *testing.T, c *clustertest.Cluster, n int) {
 type link struct {
 	// upward counts the bytes towards the target.
 	upward byteCounter
+	// open counts the connections that are being passed on.
+	open atomic.Int32
 
 	ln net.Listener
 	wg sync.WaitGroup
@@ -180,6 +183,8 @@ func (l *link) cut() {
 }
 
 func (l *link) pass(near net.Conn) {
+	l.open.Add(1)
+	defer l.open.Add(-1)
 	defer near.Close()
 	l.mu.Lock()
 	target := l.target
