@@ -81,8 +81,12 @@ func TestE2EAPIGuide(t *testing.T) {
 
 	admin.has(curl("cases-0412/entries"), `"outcome":"created"`)
 	admin.has(curl("cases-0412/entries"), `"outcome":"unchanged"`)
+	// The leader closes the record a moment after its entry was withdrawn, and that is a change too.
 	var first client.EntryList
-	must(t, json.Unmarshal([]byte(curl("since=")), &first))
+	until(t, patience, "the record is closed", func() bool {
+		must(t, json.Unmarshal([]byte(curl("since=")), &first))
+		return len(first.Changes.Hits) > 0 && first.Changes.Hits[0].Verdict == client.VerdictInconclusive
+	})
 	expectEqual(t, "hits", len(first.Changes.Hits), 1)
 	env = append(env, "CURSOR="+first.Changes.Cursor)
 	admin.has(curl("since="), `"entries":[]`, `"hits":[]`)
