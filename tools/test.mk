@@ -13,24 +13,30 @@ SLOW_PACKAGES := ./benchmarks/... ./matcher/face ./matcher/face/apart ./matcher/
 # Slow tests of the other packages, without "Test".
 SLOW_UNIT := AgainstPlainScan CodesGiveWay ForgottenTree LongScans
 # Packages that `make test` runs under the race detector, and only so.
-QUICK_RACE := ./cluster/internal/replica ./cluster/transport
+QUICK_RACE := ./api/internal/admission ./cluster/internal/replica ./cluster/transport
 # End-to-end tests that are quick, without "Test".
 QUICK_E2E := DemoOnce E2EEndedEntry E2EFirstDay E2EGoldenFaces E2EGoldenLeads ReleasedData ReleasedSurface SurfaceBreaksAreFound Unit
 # The console's test files that are quick, without ".test.js". The longest comes first.
 QUICK_CONSOLE := start reach words
 
 # `make test-slow` leaves these to `make test-long`, because CI should take less than an hour.
-# Packages that CI runs without the race detector only.
-LONG_RACE := $(addprefix ./cluster/,backup feed feedpull fsck fsm sim transfer)
 # End-to-end tests of rare events and of further variants, without "TestE2E".
-LONG_JOURNEYS := CaseSystemStaysInStep ChangeOfEncoder CountryKeysByLink DamagedCopyIsBackedUpAndMended DamagedFiles \
-  DroppedCopiesReturn EndedEntryAtEdgePost EndedEntryOfAPartner HandoverHeads LifeCycleModelAtEdgePost LostCluster LostPolicy \
-  NginxAsInTheGuide PictureTravels PostHoldsNotes PostHoldsPhotos PostStartsOnADiskThatRootHasFilled PublishedTables Quality Repair \
-  ResetPasswordAlone RestoreAsksWhoStays RestoreReopensNoAccountOfAPost ReturnedEntryInAnEdition RotateAuthority Runbook \
-  SmallEdgePost SnapshotPutBack StolenMachines StolenQuorum StopHasOneOrderAtEdgePost StreamOnAnEdgePost \
-  TerminalFitsTheCommonCommands TheftListsChanges
+LONG_JOURNEYS := ArrestsOutliveTheirVerdicts CaseSystemStaysInStep ChangeOfEncoder ComparisonEndsOnTheExtract CountryKeysByLink \
+  CourierCarriesPhotos CourierLoss CutOffVoterAnnouncesExpiry CutOffVoterFinishesACase DamagedCopyIsBackedUpAndMended DamagedFiles \
+  DroppedCopiesReturn EdgePostHomeRestored EdgePostNeighbour EndedEntryAtEdgePost EndedEntryOfAPartner EvaluateFaces FullNames \
+  HandoverHeads HandoverListsEachWarrant HomeDisablesPostAccounts HonestWorkRaisesNoAlarm InactiveEntrySaysThatItAlertsNobody \
+  LifeCycleModelAtEdgePost LiftStop LostCluster LostCountryKey LostEnd LostPolicy NginxAsInTheGuide OneAccountConfirmsOnce PartnerOrigin \
+  PartnerRestore PartnershipEndsAndBeginsAgain PictureTravels PlanWarnsOfAPrisonersIdentity PostGoesOnWithANewLog PostHoldsNotes \
+  PostHoldsPartnersPhotos PostHoldsPhotos PostIncidentsReachTheHome PostStartsOnADiskThatRootHasFilled PostsCheckAsTheirHome \
+  PublishedTables Quality Repair ResetPasswordAlone RestoreAsksWhoStays RestoreKeepsTheOrderOfFacts RestoreReopensNoAccountOfAPost \
+  ReturnedEntryInAnEdition RotateAuthority RotateKeys Runbook SixWeeksOfCouriers SmallEdgePost SnapshotPutBack StolenMachines \
+  StolenQuorum StopHasOneOrderAtEdgePost StreamEndsWithTheAccount StreamOnAnEdgePost TerminalFitsTheCommonCommands TheftListsChanges \
+  TrailOutlivesItsVoter TwoFactorsEverywhere UndoneEditionReachesAPostThatHoldsSomebody VotersMendAndBackUpEachOther
+# End-to-end tests with a shifted clock. Their program takes minutes to compile.
+LONG_CLOCKS := DoctorWithWrongClock DoubtUntilConfirmed EndsAreAnnounced JoinWithClockAhead KeyEndedByLeap PartnerIsWitness \
+  RestoreAfterLeap WitnessOutranksConfirmation WrongClocks
 # The console's test files.
-LONG_CONSOLE := camera counter courier cutoff demo doors fleet notices page provider recovery tables thin
+LONG_CONSOLE := admin audit camera counter courier cutoff demo doors fleet notices page provider recovery stops tables thin
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
 RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178
@@ -64,11 +70,11 @@ SHORT = $(GO_TEST) -short -vet=off -p 3 -parallel 4 -timeout 30m
 SHORT_E2E = $(E2E) -short -vet=off -timeout 60m
 BROWSER_TEST = tools/browsertest.sh
 # About how many minutes each stage takes on two cores, the first time.
-MINUTES := quick-unit=6 lint=5 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=7 slow-race=7 slow-e2e=18 slow-console=10
+MINUTES := quick-unit=6 lint=5 quick-race=2 quick-e2e=1 quick-console=1 slow-unit=6 slow-e2e=18 slow-console=7
 STAGES = MAKE='$(MAKE)' MINUTES='$(MINUTES)' tools/stages.sh
 
 .PHONY: test test-slow test-long lint lint-go lint-console test-unit test-race test-race-cluster test-race-search test-e2e test-console
-.PHONY: quick-unit quick-race quick-e2e quick-console slow-unit slow-race slow-e2e slow-console screenshots
+.PHONY: quick-unit quick-race quick-e2e quick-console slow-unit slow-e2e slow-console screenshots
 .PHONY: test-nodlib test-once test-cgo test-asm e2e record-release e2e-calibrate test-fuzz fuzz test-arm64
 
 # One run of make installs packages once, so a target names what its later stages need.
@@ -78,7 +84,7 @@ test: deps $(CONSOLE) ## lint and the quick suite: unit tests, the race detector
 	@$(STAGES) quick-unit lint quick-race quick-e2e quick-console
 
 test-slow: deps ## most of the short tests that `make test` leaves out; CI runs both
-	@$(STAGES) slow-unit slow-race slow-e2e slow-console
+	@$(STAGES) slow-unit slow-e2e slow-console
 
 # The ONNX Runtime, and the recommended models if the test data or var/models has them. They get a folder of their own, because a node
 # turns on what lies beside dlib's models.
@@ -104,8 +110,9 @@ long-unit: test-asm build test-models models-eval demo-faces mrz-oracle
 long-cluster: deps
 	$(GO_TEST) -vet=off -timeout 60m ./cluster/...
 
-long-race: deps
+long-race: deps $(CONSOLE) models demo-faces
 	$(GO_TEST) -vet=off -race -timeout 90m ./cluster/...
+	$(SHORT) -race ./index/... ./api/...
 
 # The end-to-end tests are divided by their names. Each stage finds the released programs, whatever a test is called.
 LONG_E2E = VIGIE_ALL_PHOTOS=1 VIGIE_RELEASES=$(CURDIR)/var/bench $(E2E) -vet=off -timeout 90m
@@ -166,13 +173,10 @@ slow-unit: deps bin/vigie-decode $(CONSOLE) test-models demo-faces mrz-oracle
 	$(SHORT) -run $(call pattern,$(SLOW_UNIT)) \
 	  $(sort $(dir $(shell grep -rlw --include='*_test.go' --exclude-dir=node_modules $(SLOW_UNIT:%=-e Test%) .)))
 
-# The second line is a sample of concurrent tests from packages that slow-race runs whole.
+# The second line is a sample of concurrent tests from packages that long-race runs whole.
 quick-race: deps
 	$(SHORT) -race $(QUICK_RACE)
 	$(SHORT) -race -run $(call pattern,ThreeNodes WritesShareEntries IdempotentWriteSurvivesFailover Concurrent) ./cluster ./index/text
-
-slow-race: deps $(CONSOLE) models demo-faces
-	@$(SHORT) -race $(call packages,$(RACE),$(QUICK_RACE) $(LONG_RACE))
 
 quick-e2e: build test-models demo-faces
 	$(SHORT_E2E) -run $(call pattern,$(QUICK_E2E))
@@ -183,8 +187,8 @@ var/vigie-shifted: $(CONSOLE)
 	tools/shifted.sh $@
 
 slow-e2e e2e long-e2e-a-l long-e2e-rest: APT += swtpm nginx-light curl strace
-slow-e2e: build test-models demo-faces var/vigie-shifted $(MIXED_RELEASE)
-	$(WITH_MIXED) $(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E) $(LONG_JOURNEYS:%=E2E%))
+slow-e2e: build test-models demo-faces $(MIXED_RELEASE)
+	$(WITH_MIXED) $(SHORT_E2E) -skip $(call pattern,$(QUICK_E2E) $(addprefix E2E,$(LONG_JOURNEYS) $(LONG_CLOCKS)))
 
 quick-console slow-console test-console screenshots: APT += chromium-headless-shell
 quick-console: build models demo-faces
