@@ -39,7 +39,7 @@ func eachSample(t *testing.T, folder string, check func(*testing.T, *File, expec
 	answers, err := os.ReadFile(filepath.Join(dir, "EXPECTED.json"))
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "*** SKIPPED %s: no samples in %s; set VIGIE_TESTDATA\n", t.Name(), dir)
-		t.Skip(err)
+		t.Skipf("set VIGIE_TESTDATA (%v)", err)
 	}
 	var all struct{ Files map[string]expected }
 	if err := json.Unmarshal(answers, &all); err != nil || len(all.Files) == 0 {
