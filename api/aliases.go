@@ -123,6 +123,37 @@ type (
 	Writer             = backend.Writer
 )
 
+// Further interfaces that the values in Deps may implement. Each turns a feature on.
+type (
+	AddressChecker     = backend.AddressChecker
+	AddressLister      = backend.AddressLister
+	ArrestLister       = backend.ArrestLister
+	BatchLister        = backend.BatchLister
+	CertificateChecker = backend.CertificateChecker
+	CourierWriter      = backend.CourierWriter
+	CustodySupport     = backend.CustodySupport
+	DetectorNamer      = backend.DetectorNamer
+	EndConfirmer       = backend.EndConfirmer
+	EntryRows          = backend.EntryRows
+	FactorRules        = backend.FactorRules
+	FormerLogLister    = backend.FormerLogLister
+	GapReader          = backend.GapReader
+	IndexedLog         = backend.IndexedLog
+	KeyReplacer        = backend.KeyReplacer
+	ListHistory        = backend.ListHistory
+	LossLister         = backend.LossLister
+	OwnerTasks         = backend.OwnerTasks
+	PartnerSurveyor    = backend.PartnerSurveyor
+	PositionReader     = backend.PositionReader
+	Recovery           = backend.Recovery
+	ServedPosts        = backend.ServedPosts
+	SmallCopies        = backend.SmallCopies
+	StopSupport        = backend.StopSupport
+	TheftChanges       = backend.TheftChanges
+	UnsettledLister    = backend.UnsettledLister
+	WriteCounter       = backend.WriteCounter
+)
+
 // DescribeScan converts the reading of a picture as the operation scanMrz answers it. It fails as mrz.ParseAt does.
 func DescribeScan(scan mrz.Scan, now time.Time) (gen.MrzScan, error) {
 	return search.DescribeScan(scan, now)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -28,14 +29,9 @@ func (fl *Filter) markArrests(candidates []gen.Candidate) {
 	}
 }
 
-// arrestLister knows the arrests that have not left this node yet. Filter.Local may implement it.
-type arrestLister interface {
-	Arrests(watchlist.EntryID) ([]watchlist.Arrest, error)
-}
-
 // listArrests returns the arrests on an entry of which a reader is warned.
 func (fl *Filter) listArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
-	if local, ok := fl.Local.(arrestLister); ok {
+	if local, ok := fl.Local.(backend.ArrestLister); ok {
 		return local.Arrests(entry)
 	}
 	if fl.Notes == nil {

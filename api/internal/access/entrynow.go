@@ -7,6 +7,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -16,11 +17,6 @@ import (
 
 // fieldsOfLead are the fields of an entry of whose changes an officer is told.
 var fieldsOfLead = []string{"action", "births", "category", "caveats", "contact", "documents", "faces", "names", "parents", "warnings"}
-
-// endConfirmer knows whether a partner has said that its entry has ended. Filter.Notes may implement it.
-type endConfirmer interface {
-	IsEndUnconfirmed(watchlist.EntryID) (bool, error)
-}
 
 // FindAlert returns what this node knows now of a record's entry or reported document.
 func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
@@ -34,7 +30,7 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 	if err == nil && alert.End.Kind == watchlist.EndExecuted && rs.Access.Notes != nil {
 		alert.Arrests, err = rs.Access.Notes.Arrests(alert.ID)
 	}
-	if feeds, ok := rs.Access.Notes.(endConfirmer); ok && err == nil {
+	if feeds, ok := rs.Access.Notes.(backend.EndConfirmer); ok && err == nil {
 		err = alert.DoubtExpiry(feeds.IsEndUnconfirmed)
 	}
 	if alert.Ended != "" {

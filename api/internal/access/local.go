@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -48,7 +49,7 @@ func (rs *Records) RequireAppointed(c *request.Call) error {
 
 // ListLosses returns what damage may have cost this node lately, as far as its records say so.
 func (rs *Records) ListLosses() []loss.Loss {
-	if local, ok := rs.Local.(interface{ ListLosses() []loss.Loss }); ok {
+	if local, ok := rs.Local.(backend.LossLister); ok {
 		return local.ListLosses()
 	}
 	return nil

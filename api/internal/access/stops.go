@@ -6,6 +6,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -14,13 +15,13 @@ import (
 
 // HasStops reports whether the cluster that stores this node's records takes findings on whole stops.
 func (rs *Records) HasStops() bool {
-	local, ok := rs.Local.(interface{ HasStops() bool })
+	local, ok := rs.Local.(backend.StopSupport)
 	return ok && local.HasStops()
 }
 
 // HasCustody reports whether that cluster also takes the details of measures.
 func (rs *Records) HasCustody() bool {
-	local, ok := rs.Local.(interface{ HasCustody() bool })
+	local, ok := rs.Local.(backend.CustodySupport)
 	return ok && local.HasCustody()
 }
 

@@ -7,15 +7,10 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
-
-// factorRules is implemented by Accounts that know of which roles other machines demand two factors.
-type factorRules interface {
-	// ListTwoFactorRoles returns the roles that the members name, and those that an edge post's home names.
-	ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error)
-}
 
 var secondFactorElsewhere = gen.Advice{
 	Fr: "Votre rôle exige une clé d'accès, que ce nœud ne sait pas vérifier. Utilisez un autre nœud et prévenez l'administrateur.",
@@ -24,7 +19,7 @@ var secondFactorElsewhere = gen.Advice{
 }
 
 func listTwoFactorRoles(accounts auth.Accounts) (ofMembers, ofHome []watchlist.Role, err error) {
-	if rules, ok := accounts.(factorRules); ok {
+	if rules, ok := accounts.(backend.FactorRules); ok {
 		return rules.ListTwoFactorRoles()
 	}
 	return nil, nil, nil

@@ -67,7 +67,7 @@ func (r *ReleaseSearcher) SearchIfDue(ctx context.Context, a *watchlist.Adjudica
 
 // readListVersion returns a number that changes when an entry is added or changed.
 func (r *ReleaseSearcher) readListVersion() uint64 {
-	if counter, ok := r.Records.Access.Entries.(interface{ CountEntryWrites() uint64 }); ok {
+	if counter, ok := r.Records.Access.Entries.(backend.WriteCounter); ok {
 		return counter.CountEntryWrites()
 	}
 	return 0
@@ -157,9 +157,7 @@ func (r *ReleaseSearcher) isLeftToPost(stop lifecycle.Stop) bool {
 
 // awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
 func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
-	store, ok := r.Records.Access.Entries.(interface {
-		Position() (uint64, uint64, string)
-	})
+	store, ok := r.Records.Access.Entries.(backend.PositionReader)
 	if !ok {
 		return nil
 	}

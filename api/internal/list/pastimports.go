@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -18,15 +19,10 @@ const (
 	reportBatchPrefix = "reports/"
 )
 
-// batchLister is what the Importer's Editions may also implement.
-type batchLister interface {
-	Batches() ([]watchlist.Batch, error)
-}
-
 // ListMyImports lists the caller's batches that can still be undone, the newest first.
 func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequestObject) (gen.ListMyImportsResponseObject, error) {
 	out := gen.ListMyImports200JSONResponse{Items: []gen.PastImport{}}
-	lister, ok := h.Editions.(batchLister)
+	lister, ok := h.Editions.(backend.BatchLister)
 	if !ok {
 		return out, nil
 	}

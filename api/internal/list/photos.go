@@ -15,6 +15,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
+	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -93,14 +94,9 @@ func firstPhoto(e *watchlist.Entry) watchlist.BlobID {
 	return ""
 }
 
-// smallCopies is implemented by the Blobs of a node that may be an edge post.
-type smallCopies interface {
-	ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte
-}
-
 // readFirstPhoto prefers an edge post's small copy, which costs its link nothing.
 func (h *Reader) readFirstPhoto(ctx context.Context, e *watchlist.Entry) ([]byte, error) {
-	if copies, ok := h.Blobs.(smallCopies); ok {
+	if copies, ok := h.Blobs.(backend.SmallCopies); ok {
 		if small := copies.ReadSmallCopy(e.ID, firstPhoto(e)); small != nil {
 			return small, nil
 		}

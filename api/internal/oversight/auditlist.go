@@ -101,11 +101,6 @@ func readForward(log backend.AuditReader, after uint64, limit int) ([]watchlist.
 	return events, events[len(events)-1].Seq, nil
 }
 
-// indexedLog is a backend.AuditReader that finds an entry's events without reading the others, as audit.Log does.
-type indexedLog interface {
-	ListEntryEvents(ctx context.Context, id watchlist.EntryID, last uint64, limit int) ([]watchlist.AuditEvent, error)
-}
-
 // readBackward returns at most limit events before the number before, or from the end if that is 0. With an entry it returns only
 // events about that entry. next is the number to go on before, or 0 at the beginning of the log.
 func readBackward(
@@ -114,7 +109,7 @@ func readBackward(
 	if next = log.Count() + 1; before > 0 {
 		next = min(next, before)
 	}
-	if indexed, ok := log.(indexedLog); ok && about != "" {
+	if indexed, ok := log.(backend.IndexedLog); ok && about != "" {
 		out, err = indexed.ListEntryEvents(ctx, about, next-1, limit+1)
 		if err != nil || len(out) <= limit {
 			return out, 0, err

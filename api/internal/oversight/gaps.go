@@ -8,14 +8,9 @@ import (
 	"vigie/api/internal/request"
 )
 
-// gapReader is what Evidence may also implement.
-type gapReader interface {
-	ReadGaps(file []byte) ([]backend.TrailGap, error)
-}
-
 // announceGaps tells the caller and the audit log what a file for a court lacks.
 func (h *Handler) announceGaps(c *request.Call, file []byte) error {
-	reader, ok := h.Evidence.(gapReader)
+	reader, ok := h.Evidence.(backend.GapReader)
 	if !ok {
 		return nil
 	}

@@ -9,14 +9,9 @@ import (
 	"vigie/watchlist"
 )
 
-// addressLister is a backend.EdgePosts that knows where posts can call.
-type addressLister interface {
-	ListPostAddresses() ([]string, error)
-}
-
 // prepareInvitation fills in the default addresses, and returns the machine that the invitation replaces, if any.
 func (h *Handler) prepareInvitation(ctx context.Context, in *gen.EdgePostInput) (former gen.EdgePost, err error) {
-	if lister, ok := h.EdgePosts.(addressLister); ok && len(in.Addresses) == 0 {
+	if lister, ok := h.EdgePosts.(backend.AddressLister); ok && len(in.Addresses) == 0 {
 		in.Addresses, err = lister.ListPostAddresses()
 	}
 	if err != nil {

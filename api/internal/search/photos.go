@@ -131,7 +131,7 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 		return nil, err
 	}
 	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe")}
-	if engine, ok := h.Enroller.(interface{ Detector() string }); ok {
+	if engine, ok := h.Enroller.(backend.DetectorNamer); ok {
 		out.Detector = engine.Detector()
 	}
 	var sample watchlist.FaceSample

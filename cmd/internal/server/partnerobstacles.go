@@ -177,8 +177,6 @@ func (o *obstacles) add(code string, facts ...string) {
 	o.found = append(o.found, api.PartnerObstacle{Receiving: o.receiving, Code: code, Detail: cause, Remedy: name.Replace(words.remedy)})
 }
 
-var _ api.ObstacleFinder = partnerAdapter{}
-
 // Obstacles implements api.ObstacleFinder.
 func (a partnerAdapter) Obstacles(ctx context.Context, p api.PartnerStatus, held watchlist.PartnerList) ([]api.PartnerObstacle, error) {
 	own, err := a.reg.Border()

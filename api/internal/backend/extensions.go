@@ -1,0 +1,92 @@
+package backend
+
+import (
+	"context"
+
+	"vigie/internal/loss"
+	"vigie/watchlist"
+)
+
+// A released interface cannot gain a method, so the API finds later methods by type assertion. A backend that lacks one loses
+// the feature in silence. cmd/internal/server/extensions.go therefore has the compiler check that the node implements them all.
+
+// ArrestLister knows the arrests that have not left this node yet. Deps.Local may implement it.
+type ArrestLister interface {
+	Arrests(watchlist.EntryID) ([]watchlist.Arrest, error)
+}
+
+// LossLister knows what damaged files may have cost. Deps.Local may implement it.
+type LossLister interface {
+	ListLosses() []loss.Loss
+}
+
+// StopSupport knows whether the cluster that stores the records takes findings on whole stops. Deps.Local may implement it.
+type StopSupport interface {
+	HasStops() bool
+}
+
+// CustodySupport knows whether the cluster that stores the records takes the details of measures. Deps.Local may implement it.
+type CustodySupport interface {
+	HasCustody() bool
+}
+
+// EndConfirmer knows whether a partner has said that its entry has ended. Deps.Notes may implement it.
+type EndConfirmer interface {
+	IsEndUnconfirmed(watchlist.EntryID) (bool, error)
+}
+
+// FactorRules knows of which roles other machines demand two factors. Deps.Accounts may implement it.
+type FactorRules interface {
+	// ListTwoFactorRoles returns the roles that the members name, and those that an edge post's home names.
+	ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error)
+}
+
+// WriteCounter knows how often entries were written. Deps.Entries may implement it.
+type WriteCounter interface {
+	CountEntryWrites() uint64
+}
+
+// PositionReader knows the last command that the registry has applied. Deps.Entries may implement it.
+type PositionReader interface {
+	Position() (index, term uint64, stateHash string)
+}
+
+// BatchLister knows the past imports. Deps.Editions may implement it.
+type BatchLister interface {
+	Batches() ([]watchlist.Batch, error)
+}
+
+// SmallCopies knows the small copies of photos that an edge post holds. Deps.Blobs may implement it.
+type SmallCopies interface {
+	ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte
+}
+
+// AddressChecker knows whether the machine has the addresses that the node listens at. Deps.Cluster may implement it.
+type AddressChecker interface {
+	DescribeMissingAddress() watchlist.Advice
+}
+
+// CertificateChecker knows what is wrong with the organisation's own certificate. Deps.Calendar may implement it.
+type CertificateChecker interface {
+	DescribeCertificateProblem() string
+}
+
+// IndexedLog knows an entry's events without reading the others. Deps.AuditReader may implement it.
+type IndexedLog interface {
+	ListEntryEvents(ctx context.Context, id watchlist.EntryID, last uint64, limit int) ([]watchlist.AuditEvent, error)
+}
+
+// GapReader knows the gaps that a file of evidence states. Deps.Evidence may implement it.
+type GapReader interface {
+	ReadGaps(file []byte) ([]TrailGap, error)
+}
+
+// AddressLister knows where posts can call. Deps.EdgePosts may implement it.
+type AddressLister interface {
+	ListPostAddresses() ([]string, error)
+}
+
+// DetectorNamer knows which face detector is in use. Deps.Enroller may implement it.
+type DetectorNamer interface {
+	Detector() string
+}
