@@ -10,13 +10,14 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// The commits of the releases, with the feature levels 7 to 11.
+// The commits of the releases, with the feature levels 7 to 12.
 const (
 	firstRelease  = "0060e6d0"
 	secondRelease = "53427f55"
 	thirdRelease  = "a905abc0"
 	fourthRelease = "cf1cf5e1"
 	fifthRelease  = "3f5d3178"
+	sixthRelease  = "fe0a5f5f"
 )
 
 // findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.

@@ -13,7 +13,7 @@ import (
 // and search.
 func TestE2EUpgradeFromTheRelease(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease} {
+	for _, release := range []string{firstRelease, secondRelease, thirdRelease, fourthRelease, fifthRelease, sixthRelease} {
 		t.Run(release, func(t *testing.T) { upgradeUnderLoad(t, startRelease(t, release, clustertest.Options{Nodes: 3})) })
 	}
 }
@@ -23,7 +23,7 @@ func TestE2EMixedCluster(t *testing.T) {
 	t.Parallel()
 	binary := os.Getenv("VIGIE_MIXED_RELEASE")
 	if binary == "" {
-		loudSkip(t, "needs the last release: make test-slow runs it")
+		loudSkip(t, "needs the last release: make test-e2e SIZE=medium runs it")
 	}
 	upgradeUnderLoad(t, startNodes(t, clustertest.Options{Nodes: 3, Binary: binary}))
 }
