@@ -1,10 +1,10 @@
 package watchlist
 
 import (
-	"regexp"
 	"unicode/utf8"
 
 	"vigie/watchlist/frozen"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The bounds of a calibration decision: a reason that a court can read has at
@@ -16,7 +16,7 @@ const (
 
 // calibrationRE is the form of a calibration's version, which also names a
 // folder.
-var calibrationRE = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,63}$`)
+var calibrationRE = lazyregexp.New(`^[a-z0-9][a-z0-9-]{0,63}$`)
 
 // ValidCalibration reports whether v has the form of a calibration's version:
 // 1 to 64 lower-case letters, digits and dashes.

@@ -1,11 +1,11 @@
 package watchlist
 
-import "regexp"
+import "vigie/watchlist/internal/lazyregexp"
 
 // MaxEdgePosts bounds the edge posts of a cluster: each write is published to every one.
 const MaxEdgePosts = 64
 
-var edgePostRE = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
+var edgePostRE = lazyregexp.New(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
 // EdgePost is an own post on a poor link, as its home cluster knows it: a cluster by
 // itself that follows the home's signed feed in place of its log. Times are stamped,

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"net"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"vigie/watchlist/frozen"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The limits of a card.
@@ -19,7 +19,7 @@ const (
 	maxRecipient   = 4 << 10
 )
 
-var spkiRE = regexp.MustCompile(`^[0-9a-f]{64}$`)
+var spkiRE = lazyregexp.New(`^[0-9a-f]{64}$`)
 
 // PartnerCard is what a country tells another at pairing. Nothing in it is secret; a
 // card that was changed on the way shows in its fingerprint.
@@ -156,7 +156,7 @@ type Border struct {
 }
 
 // A card says at the end of its name which version of a feed's bodies the country reads. Older releases refuse a card with another line.
-var cardVersionRE = regexp.MustCompile(`^(.+) \[format ([1-9][0-9]?)\]$`)
+var cardVersionRE = lazyregexp.New(`^(.+) \[format ([1-9][0-9]?)\]$`)
 
 // SplitCardName returns the service in the name on a card, and the version that it reads, or 0 if the name states none.
 func SplitCardName(name string) (service string, bodies uint8) {

@@ -1,11 +1,11 @@
 package watchlist
 
-import "regexp"
+import "vigie/watchlist/internal/lazyregexp"
 
 var (
-	postPhoneRE = regexp.MustCompile(`^[0-9+(][0-9 +().,/-]{2,63}$`)
+	postPhoneRE = lazyregexp.New(`^[0-9+(][0-9 +().,/-]{2,63}$`)
 	// reportedWordRE matches what is safe in a terminal and in a metric's label.
-	reportedWordRE = regexp.MustCompile(`^[ -~]{0,96}$`)
+	reportedWordRE = lazyregexp.New(`^[ -~]{0,96}$`)
 )
 
 // ValidPostPhone reports whether a text may be stored as the phone numbers of a post. It may be empty.

@@ -4,10 +4,11 @@ import (
 	"crypto/x509"
 	"fmt"
 	"net/url"
-	"regexp"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
-var webhookRE = regexp.MustCompile(`^[a-z0-9][a-z0-9-]{0,39}$`)
+var webhookRE = lazyregexp.New(`^[a-z0-9][a-z0-9-]{0,39}$`)
 
 // The bounds of webhooks. They are part of the replicated behaviour.
 const (

@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // pages holds the notice, and below app what `make console` has built, if it has.
@@ -34,8 +35,8 @@ var kinds = map[string]string{
 	".svg": "image/svg+xml", ".png": "image/png", ".webmanifest": "application/manifest+json",
 }
 
-// files lists what is served by address. The console takes the notice's place.
-var files = load(pages)
+// loadFiles lists what is served by address. The console takes the notice's place.
+var loadFiles = sync.OnceValue(func() map[string]page { return load(pages) })
 
 func load(from fs.FS) map[string]page {
 	out := map[string]page{}
@@ -73,12 +74,12 @@ func load(from fs.FS) map[string]page {
 
 // Paths lists the addresses that Handler answers.
 func Paths() []string {
-	return slices.Collect(maps.Keys(files))
+	return slices.Collect(maps.Keys(loadFiles()))
 }
 
 // Built tells whether this program holds the console, or only the notice.
 func Built() bool {
-	for _, p := range files {
+	for _, p := range loadFiles() {
 		if p.lasting {
 			return true
 		}
@@ -91,7 +92,7 @@ func Built() bool {
 // names them is never kept.
 func Handler() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		p, ok := files[r.URL.Path]
+		p, ok := loadFiles()[r.URL.Path]
 		if !ok {
 			http.NotFound(w, r)
 			return

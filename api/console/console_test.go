@@ -57,7 +57,7 @@ func checkPage(t *testing.T, name, page string) {
 		t.Errorf("%s breaks its own policy: %s", name, m)
 	}
 	for _, m := range links.FindAllStringSubmatch(page, -1) {
-		if _, ok := files[m[1]]; !ok && m[1] != "/openapi.json" && m[1] != "/health/live" {
+		if _, ok := loadFiles()[m[1]]; !ok && m[1] != "/openapi.json" && m[1] != "/health/live" {
 			t.Errorf("%s points to %s, which doesn't exist", name, m[1])
 		}
 	}

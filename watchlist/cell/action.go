@@ -1,26 +1,26 @@
 package cell
 
 import (
-	"regexp"
 	"strings"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The words of an office's order, as keys. The lists are model-written.
 var (
 	// reservation matches a negation, a condition, a choice or an order that is over.
-	reservation = regexp.MustCompile(`(^| )(ne|pas|plus|non|ni|sans|jamais|aucune?|eviter|inutile|interdite?|sauf|si|s il|ou|cas|apres|` +
+	reservation = lazyregexp.New(`(^| )(ne|pas|plus|non|ni|sans|jamais|aucune?|eviter|inutile|interdite?|sauf|si|s il|ou|cas|apres|` +
 		`avant|uniquement|seulement|deja|(annul|lev|effectu|execut|cess)ee?|suspendue?|no|not|don|never|without|avoid|unless|if|or|only|` +
 		`after|before|cancelled|lifted|made|effected|nao|nunca|sem|sin|se|salvo|cesada|لا|عدم|دون)( |$)`)
 	// emphasis matches words that leave an order as it is.
-	emphasis = regexp.MustCompile(`\b(sans delai|without delay|en cas de decouverte|if (seen|found)|on sight|a vue|immediate(ment|ly)?|` +
+	emphasis = lazyregexp.New(`\b(sans delai|without delay|en cas de decouverte|if (seen|found)|on sight|a vue|immediate(ment|ly)?|` +
 		`imediata(mente)?|inmediata|discretement|discreetly|sans (eveiller|attirer) (l attention|les soupcons)|l interessee?|l individu|` +
 		`movements?)\b`)
 	// opening matches the words before the verb of an order.
-	opening = regexp.MustCompile(`^ *((priere de?|proceder a|son|please|a|l|le) )+`)
+	opening = lazyregexp.New(`^ *((priere de?|proceder a|son|please|a|l|le) )+`)
 	// sequel matches the beginning of what may follow the verb of an order.
-	sequel = regexp.MustCompile(`^(et|puis|and|then|e|y|aviser|informer|prevenir|conduire|inform|notify|report|call|contact)$`)
+	sequel = lazyregexp.New(`^(et|puis|and|then|e|y|aviser|informer|prevenir|conduire|inform|notify|report|call|contact)$`)
 )
 
 // readActionWording reads an order such as "Interpeller et aviser la brigade". It must begin with an action, and have no other

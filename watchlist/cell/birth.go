@@ -1,7 +1,6 @@
 package cell
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +8,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // ApproximateYears is how far "vers 1980" reaches to either side.
@@ -34,18 +34,18 @@ const aboutWords = `vers|v|ver|circa|ca|c|env|environ|autour de|about|abt|around
 
 var (
 	// approximate matches a folded date with a sign of doubt before or after it.
-	approximate = regexp.MustCompile(
+	approximate = lazyregexp.New(
 		`^(?:(?:nee?|born|nascid[oa]) )?(?:(?:(?:` + aboutWords + `)\b\.?|~|≈|±|\+/?-) ?)+(.+)$|^(.*\d),? ?\(?(?:` + aboutWords + `|` +
 			`\?)\.?\)?$`)
-	age       = regexp.MustCompile(`\b\d{1,2} ?(ans|years?|yrs|anos)\b`)
-	yearRange = regexp.MustCompile(`^((?:19|20)\d\d) ?[-/–] ?((?:19|20)\d\d|1[3-9]|[2-9]\d)$`)
-	dateRange = regexp.MustCompile(`^(?:(?:entre|between) (.+) (?:et|and|e)|(?:de |du |from )?(.*\d{4}(?:-\d\d){0,2}) ?(?:a|au|to|ate|` +
+	age       = lazyregexp.New(`\b\d{1,2} ?(ans|years?|yrs|anos)\b`)
+	yearRange = lazyregexp.New(`^((?:19|20)\d\d) ?[-/–] ?((?:19|20)\d\d|1[3-9]|[2-9]\d)$`)
+	dateRange = lazyregexp.New(`^(?:(?:entre|between) (.+) (?:et|and|e)|(?:de |du |from )?(.*\d{4}(?:-\d\d){0,2}) ?(?:a|au|to|ate|` +
 		` -|–|\.\.)) ?(\d.*)$`)
 	// dateSeparator matches what stands between alternative dates. A slash counts only between two whole dates.
-	dateSeparator = regexp.MustCompile(`(?i)\s(?:ou|or)\s|[;|\n]`)
-	slashedDates  = regexp.MustCompile(`(\d[-/.]\d{4})(?: ?/ |, ?| )(\d{1,2}[-/.]\d)`)
+	dateSeparator = lazyregexp.New(`(?i)\s(?:ou|or)\s|[;|\n]`)
+	slashedDates  = lazyregexp.New(`(\d[-/.]\d{4})(?: ?/ |, ?| )(\d{1,2}[-/.]\d)`)
 	// birthPlace matches a date that is followed by its place: "12/03/1984 à Thiès", "1984, Mbour", "1984 (Kayes)".
-	birthPlace = regexp.MustCompile(`^(.*\d\d)(?:,?\s+(?i:à|a|au|at|in|em|en)\s+|\s*[,(/-]\s*|\s+)(\pL[^\d]{2,}?)\)?$`)
+	birthPlace = lazyregexp.New(`^(.*\d\d)(?:,?\s+(?i:à|a|au|at|in|em|en)\s+|\s*[,(/-]\s*|\s+)(\pL[^\d]{2,}?)\)?$`)
 )
 
 // cutPlace separates a place of birth from the date before it.

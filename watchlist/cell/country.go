@@ -1,7 +1,6 @@
 package cell
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -11,6 +10,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/country"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // ErrCountry is the error for a text that names no country.
@@ -20,9 +20,9 @@ var ErrCountry = &Error{"country_unknown", "this is not known as a country: writ
 const CodeCountryAmbiguous = "country_ambiguous"
 
 var (
-	countrySeparator = regexp.MustCompile(`(?i)[/,;|+&\n]|\s(et|and|e|ou|or|-)\s`)
+	countrySeparator = lazyregexp.New(`(?i)[/,;|+&\n]|\s(et|and|e|ou|or|-)\s`)
 	// countryTitle matches the words around a country's name that do not tell countries apart.
-	countryTitle = regexp.MustCompile(`^(de )?(nationalite |nacionalidade )|^(the|la|le|l) | (citizenship|nationality)$|` +
+	countryTitle = lazyregexp.New(`^(de )?(nationalite |nacionalidade )|^(the|la|le|l) | (citizenship|nationality)$|` +
 		`^(the )?((islamic|federal) )?(republi(que|c|ca)|rep|royaume|kingdom|reino|etat|state)( (islami(que|ca)|federale?))? ` +
 		`(of( the)?|du|de( l| la)?|d|da|do) `)
 )

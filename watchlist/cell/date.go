@@ -1,7 +1,6 @@
 package cell
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Order says in which order a date that consists of numbers gives day, month and year.
@@ -42,13 +42,13 @@ var (
 )
 
 var (
-	clockTime = regexp.MustCompile(`(t|,? (a |as |at )?)\d{1,2}[:h]\d\d(:\d\d([.,]\d+)?)?( ?[ap]m)?( ?(z|utc|gmt|[+-]\d\d(:?\d\d)?))?$`)
+	clockTime = lazyregexp.New(`(t|,? (a |as |at )?)\d{1,2}[:h]\d\d(:\d\d([.,]\d+)?)?( ?[ap]m)?( ?(z|utc|gmt|[+-]\d\d(:?\d\d)?))?$`)
 	// dayNumber matches a spreadsheet's count of days, which may have a fraction for the time of day.
-	dayNumber = regexp.MustCompile(`^(\d\d) ?(\d{3})([.,]\d{1,3}|[.,]\d{5,})?$`)
+	dayNumber = lazyregexp.New(`^(\d\d) ?(\d{3})([.,]\d{1,3}|[.,]\d{5,})?$`)
 	// yearNumber matches a year, also one that a spreadsheet has formatted as an amount: 1 984 or 1984,00.
-	yearNumber = regexp.MustCompile(`^([12])[ ,.]?(\d{3})([.,]0+)?$`)
-	dateToken  = regexp.MustCompile(`\d+|\pL+|[?*_]+|--|\.\.`)
-	dateMarks  = regexp.MustCompile(`^[\pL\d?*_ ./,'’°º\\–—-]*$`)
+	yearNumber = lazyregexp.New(`^([12])[ ,.]?(\d{3})([.,]0+)?$`)
+	dateToken  = lazyregexp.New(`\d+|\pL+|[?*_]+|--|\.\.`)
+	dateMarks  = lazyregexp.New(`^[\pL\d?*_ ./,'’°º\\–—-]*$`)
 
 	fillerWords = makeSet(`le, en, de, du, of, the, on, in, em, a, er, eme, e, st, nd, rd, th, o, º, ne, nee, born, nascido, nascida,
 		lundi, mardi, mercredi, jeudi, vendredi, samedi, dimanche, monday, tuesday, wednesday, thursday, friday, saturday, sunday,

@@ -1,12 +1,12 @@
 package cell
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 const (
@@ -19,17 +19,17 @@ const (
 var (
 	// nameMarker matches what introduces another name. "aka", "dita", "nee" and "born" count in small letters only,
 	// since people bear them as names.
-	nameMarker = regexp.MustCompile(`(?:^|[\s,]+)(?:((?i:` + marriedWords + `)|ep|nee|born)|(?i:` + nicknameWords + `)|aka|` +
+	nameMarker = lazyregexp.New(`(?:^|[\s,]+)(?:((?i:` + marriedWords + `)|ep|nee|born)|(?i:` + nicknameWords + `)|aka|` +
 		`dit[oa])\s*:?\s+|\s@`)
-	maidenMarker = regexp.MustCompile(`\s(?:n[ée]e|born|nascida)\s`)
+	maidenMarker = lazyregexp.New(`\s(?:n[ée]e|born|nascida)\s`)
 	// aside matches words in brackets or quotation marks.
-	aside = regexp.MustCompile(`\(([^()]*)\)|\[([^\[\]]*)\]|"([^"]*)"|«([^«»]*)»|“([^“”]*)”`)
+	aside = lazyregexp.New(`\(([^()]*)\)|\[([^\[\]]*)\]|"([^"]*)"|«([^«»]*)»|“([^“”]*)”`)
 	// nameSeparator matches what stands between two names. The slash in "A/Rahman" and the surname "OU" are none.
-	nameSeparator  = regexp.MustCompile(`[;|]|\s/|/\s|\s(?:ou|or)\s`)
-	aliasSeparator = regexp.MustCompile(`[;|\n,]|\s/|/\s|\s(?:ou|or|et|and|&|-)\s`)
-	joiningSlash   = regexp.MustCompile(`(\pL{2})/(\pL{2})`)
+	nameSeparator  = lazyregexp.New(`[;|]|\s/|/\s|\s(?:ou|or)\s`)
+	aliasSeparator = lazyregexp.New(`[;|\n,]|\s/|/\s|\s(?:ou|or|et|and|&|-)\s`)
+	joiningSlash   = lazyregexp.New(`(\pL{2})/(\pL{2})`)
 	// filiation matches O/ or M/, for Ould or Mint, with the spaces that follow.
-	filiation = regexp.MustCompile(`(?i)((?:^|[\s,;(/-])[om]/)\s+`)
+	filiation = lazyregexp.New(`(?i)((?:^|[\s,;(/-])[om]/)\s+`)
 	// remarks are words in brackets that say something about the person and name nobody.
 	remarks = makeSet(`décédé, décédée, dcd, mineur, mineure, en fuite, détenu, détenue, phonétique, à vérifier, deceased, minor, phonetic,
 		falecido, falecida, menor, m, f, h, mr, mrs, ms, mme, mlle, inf, infant, chd, child, enfant, bébé, chauffeur, driver, capitaine,

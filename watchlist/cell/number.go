@@ -1,7 +1,6 @@
 package cell
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"vigie/watchlist/country"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/internal/items"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The errors of document numbers.
@@ -26,19 +26,19 @@ var (
 const wholeNumber = `(?:[A-Za-z]{1,3}\d{6,}[A-Z]?|[A-Z]{1,2} \d{6,}|\d{7,}[A-Z]?|\d\d[A-Z]{2}\d{5}|[A-Z]\d[A-Z\d]{7})`
 
 var (
-	exponent = regexp.MustCompile(`^[0-9]([.,][0-9]+[eE][+]?|[eE][+])[0-9]+$`)
-	decimals = regexp.MustCompile(`^[0-9]+[.,]0{1,2}$`)
-	onlyDate = regexp.MustCompile(`^(\d\d?/\d\d?/(19|20)\d\d|(19|20)\d\d-\d\d-\d\d)$`)
-	plain    = regexp.MustCompile(`^[A-Z]{0,2}[0-9]*[1-9][0-9]*$`)
+	exponent = lazyregexp.New(`^[0-9]([.,][0-9]+[eE][+]?|[eE][+])[0-9]+$`)
+	decimals = lazyregexp.New(`^[0-9]+[.,]0{1,2}$`)
+	onlyDate = lazyregexp.New(`^(\d\d?/\d\d?/(19|20)\d\d|(19|20)\d\d-\d\d-\d\d)$`)
+	plain    = lazyregexp.New(`^[A-Z]{0,2}[0-9]*[1-9][0-9]*$`)
 	// numberSeparator matches what people write between two numbers, and rangeSeparator between the ends of a run.
-	numberSeparator = regexp.MustCompile(`(?i)[/;,|&+\n]|\s(et|ou|and|or|e)\s`)
-	rangeSeparator  = regexp.MustCompile(`(?i)\s([-–]|à|a|au|to|até)\s`)
+	numberSeparator = lazyregexp.New(`(?i)[/;,|&+\n]|\s(et|ou|and|or|e)\s`)
+	rangeSeparator  = lazyregexp.New(`(?i)\s([-–]|à|a|au|to|até)\s`)
 	// spacedNumbers has the gap between two numbers as its group. No single number is written in groups that long.
-	spacedNumbers = regexp.MustCompile(`\b` + wholeNumber + `(\s+)` + wholeNumber + `\b`)
+	spacedNumbers = lazyregexp.New(`\b` + wholeNumber + `(\s+)` + wholeNumber + `\b`)
 	// digitGroups matches a number among remarks.
-	digitGroups = regexp.MustCompile(`\pL?[0-9][0-9 .-]*`)
+	digitGroups = lazyregexp.New(`\pL?[0-9][0-9 .-]*`)
 	// strayWords matches words that remain within a number, or a date that remains of the words.
-	strayWords = regexp.MustCompile(`[:°º№]|\(\pL{2}|\p{Ll}\)|^\d\d\.\d\d\.[12]\d{3}$|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
+	strayWords = lazyregexp.New(`[:°º№]|\(\pL{2}|\p{Ll}\)|^\d\d\.\d\d\.[12]\d{3}$|(^|[^\pL\pN])(\p{Ll}{3,}|\pL{5,})([^\pL\pN]|$)`)
 )
 
 // Documents reads the document numbers of a cell without their labels and remarks: "CNI n° 1751198401238",

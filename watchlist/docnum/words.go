@@ -1,10 +1,11 @@
 package docnum
 
 import (
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The tables hold words in capitals without accents. They are only read.
@@ -46,9 +47,9 @@ const datePattern = `(?:[0-3]?\d[./-][0-3]?\d[./-](?:19|20)?\d\d|(?:19|20)\d\d[.
 	`[0-3]?\d(?:er)?[ ./-]+(?:de )?\pL{3,9}[ ./-]+(?:de )?(?:19|20)\d\d)\b`
 
 var (
-	date        = regexp.MustCompile(`\b` + datePattern)
-	leadingDate = regexp.MustCompile(`^` + datePattern)
-	year        = regexp.MustCompile(`^(19|20)\d\d$`)
+	date        = lazyregexp.New(`\b` + datePattern)
+	leadingDate = lazyregexp.New(`^` + datePattern)
+	year        = lazyregexp.New(`^(19|20)\d\d$`)
 )
 
 // word is a run of letters and digits in a text.

@@ -1,11 +1,11 @@
 package foreign
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/weblink"
 )
 
@@ -27,16 +27,16 @@ const (
 
 var (
 	// namesProtected matches a clause that says what the person is, unlike "migrant smuggler" or "he beat a victim".
-	namesProtected = regexp.MustCompile(`^` + qualifiers + protectedWords + `($| (rescued|secourue?|mineure?|aged|in the case)\b|` +
+	namesProtected = lazyregexp.New(`^` + qualifiers + protectedWords + `($| (rescued|secourue?|mineure?|aged|in the case)\b|` +
 		` (of|de|du|do|da) (\w+ ){0,2}(traff?ic|smuggl|traite|trata|exploit|network|reseau))`)
-	mayBeProtected = regexp.MustCompile(`^` + qualifiers + `(victime?|victima|vitima|witness|temoin)\b|\b(is|as|est) (a |une )?victime?\b`)
-	mentionsOthers = regexp.MustCompile(`\b` + protectedWords + `s?\b`)
-	namesOffender  = regexp.MustCompile(`\b(smuggl|trafficker|passeur|trafiquant|trafic|wanted|recherche)`)
-	namesRelative  = regexp.MustCompile(`^(wife|husband|spouse|widow|daughter|sister|mother|relative|epouse|fille) (of|de|du)\b`)
-	saysDead       = regexp.MustCompile(`\b(deceased|died|decedee?|fallecid[oa]|fallecio|falecid[oa]|faleceu|muerto|` +
+	mayBeProtected = lazyregexp.New(`^` + qualifiers + `(victime?|victima|vitima|witness|temoin)\b|\b(is|as|est) (a |une )?victime?\b`)
+	mentionsOthers = lazyregexp.New(`\b` + protectedWords + `s?\b`)
+	namesOffender  = lazyregexp.New(`\b(smuggl|trafficker|passeur|trafiquant|trafic|wanted|recherche)`)
+	namesRelative  = lazyregexp.New(`^(wife|husband|spouse|widow|daughter|sister|mother|relative|epouse|fille) (of|de|du)\b`)
+	saysDead       = lazyregexp.New(`\b(deceased|died|decedee?|fallecid[oa]|fallecio|falecid[oa]|faleceu|muerto|` +
 		`(is|was|been|be|reportedly|reported|presumed|believed|confirmed) (dead|killed)|(his|her|date of) death|death (was )?confirmed|` +
 		`(est|serait|presumee?) morte?|ete tuee?|son deces)\b|^(dead|morte?|killed (in|on|by|during))\b|توفي|متوفي`)
-	saysEnded = regexp.MustCompile(`\b(de ?listed|removed from (the )?(\w+ )?list|(radiee?|retiree?) de la liste|` +
+	saysEnded = lazyregexp.New(`\b(de ?listed|removed from (the )?(\w+ )?list|(radiee?|retiree?) de la liste|` +
 		`no longer (wanted|listed|sanctioned)|(warrant|notice|sanctions?) (was |were )?(lifted|cancelled|withdrawn|revoked)|mandat leve|` +
 		`(suprimid|excluid|retirad)[oa] de la lista)\b`)
 

@@ -3,11 +3,11 @@ package foreign
 import (
 	"cmp"
 	"encoding/base64"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -82,7 +82,7 @@ var interpolRead = strings.Fields("RecordCategoryCode ImageReferenceIdentificati
 	"TransactionMetadata NationalPersonIdentifier ExpirationDate OffenceDescriptionCode OffenceDescriptionText RecordCivil PersonName " +
 	"PersonAliases PersonBirthDate PersonBirthDateRange PersonCitizenshipISO3166Alpha3Code PersonSexCode PersonFather PersonMother")
 
-var sensitiveElement = regexp.MustCompile(`Race|Ethnic|Religio|Politic`)
+var sensitiveElement = lazyregexp.New(`Race|Ethnic|Religio|Politic`)
 
 // keepOtherElements keeps among the facts the elements of a description that no field takes.
 func keepOtherElements(p *Person, group *element) {

@@ -5,13 +5,13 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -22,7 +22,7 @@ var interpolFields = map[int]string{
 	95: "civil_code", 96: "civil",
 }
 
-var interpolDomain = regexp.MustCompile(`(?i)^\s*INT(ERPOL|-?I)?([^a-z]|$)`)
+var interpolDomain = lazyregexp.New(`(?i)^\s*INT(ERPOL|-?I)?([^a-z]|$)`)
 
 var warnDomain = &cell.Error{Code: "nist_domain", Detail: "field 1.013 does not name INTERPOL's numbering, so only the Type-2 " +
 	"fields that were given as columns are read, such as 2.018=name"}

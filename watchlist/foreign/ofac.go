@@ -2,8 +2,8 @@ package foreign
 
 import (
 	"bytes"
-	"regexp"
 
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -12,10 +12,10 @@ var errOFAC = sheet.Error{Line: 1, Detail: "this is a file of OFAC, which is not
 	"or the CSV file of the US consolidated screening list"}
 
 var (
-	ofacRoot = regexp.MustCompile(`<(\w+:)?(sdnList|sanctionsData)[\s>]|<(\w+:)?Sanctions\s[^>]*(?i:ofac|un\.org/sanctions)|` +
+	ofacRoot = lazyregexp.New(`<(\w+:)?(sdnList|sanctionsData)[\s>]|<(\w+:)?Sanctions\s[^>]*(?i:ofac|un\.org/sanctions)|` +
 		`<DistinctParties`)
 	// ofacRow matches the first line of OFAC's tables, which have no headers, begin with a number and write -0- for nothing.
-	ofacRow = regexp.MustCompile(`^\d+[,|@].*[,|@]"?-0- ?"?([,|@]|\s*$)`)
+	ofacRow = lazyregexp.New(`^\d+[,|@].*[,|@]"?-0- ?"?([,|@]|\s*$)`)
 )
 
 // isOFAC reports whether the start of a file is that of a list in one of OFAC's own formats. Its table is read like any

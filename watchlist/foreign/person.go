@@ -1,7 +1,6 @@
 package foreign
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,6 +9,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Person is one record of a source.
@@ -151,7 +151,7 @@ func (p *Person) setSex(text string) {
 }
 
 // numberInProse matches a document number among words: "Libyan passport No. 513519".
-var numberInProse = regexp.MustCompile(`\b(?:[A-Z]{1,3}[ /-]?)?\d[\dA-Z]*(?:[ /.-]\d[\dA-Z]*|/[A-Z]+\b)*`)
+var numberInProse = lazyregexp.New(`\b(?:[A-Z]{1,3}[ /-]?)?\d[\dA-Z]*(?:[ /.-]\d[\dA-Z]*|/[A-Z]+\b)*`)
 
 // addDocuments adds the documents whose numbers a text gives; the rest is as in d.
 func (p *Person) addDocuments(text string, d watchlist.Document) {

@@ -2,15 +2,15 @@ package listfile
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // This file finds damage that spreadsheets and editors do to names and numbers, which field validation misses.
 
-var digits = regexp.MustCompile(`^[0-9]+$`)
+var digits = lazyregexp.New(`^[0-9]+$`)
 
 // series identifies the documents of one kind and issuer.
 type series struct {
@@ -27,7 +27,7 @@ type locatedNumber struct {
 
 // nameSeparator matches what joins several names in one text: "SOW Aïssata / BA Aïcha", "alias", "ou". It does not
 // match "dit", which is part of a name in some countries, or the slash in "A/Rahman".
-var nameSeparator = regexp.MustCompile(`[;|]|\s/|/\s|\s(?i:alias)\s|\sou\s`)
+var nameSeparator = lazyregexp.New(`[;|]|\s/|/\s|\s(?i:alias)\s|\sou\s`)
 
 // Doubts lists warnings about names and document numbers that look wrong but may be right.
 func Doubts(list []*Record) (out []Problem) {

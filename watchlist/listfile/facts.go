@@ -1,18 +1,18 @@
 package listfile
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/wanted"
 	"vigie/watchlist/roster"
 )
 
 // headcount matches a number of persons, which says nothing about any of them.
-var headcount = regexp.MustCompile(`^\d{1,3}$`)
+var headcount = lazyregexp.New(`^\d{1,3}$`)
 
 // IsKept reports whether a column fits no field, and its cells are kept among the entries' facts.
 func (l *List) IsKept(c roster.Column) bool { return c.Field == roster.Unused && l.kept[c.Name()] }

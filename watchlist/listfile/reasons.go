@@ -2,17 +2,17 @@ package listfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/wanted"
 	"vigie/watchlist/roster"
 )
 
 // reasonDate matches a date within a reason. Reasons that differ only in their dates are of one kind.
-var reasonDate = regexp.MustCompile(`(?i)\s*\b((le|du|depuis|on|since|em|desde) )*(\d\d?[/.]\d\d?[/.]\d{2,4}|\d{4}-\d\d-\d\d)\b`)
+var reasonDate = lazyregexp.New(`(?i)\s*\b((le|du|depuis|on|since|em|desde) )*(\d\d?[/.]\d\d?[/.]\d{2,4}|\d{4}-\d\d-\d\d)\b`)
 
 // listReasons returns a row's offences, and its cells in other columns that say why the person is sought.
 func (v *reviewer) listReasons(row *roster.Row) []roster.Text {

@@ -2,10 +2,10 @@ package listfile
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 )
 
@@ -16,7 +16,7 @@ const (
 	fewNames = 6
 )
 
-var nameShape = regexp.MustCompile(`^\p{Lu}[\pL'’.,-]*( \p{Lu}[\pL'’.-]*){1,5}$`)
+var nameShape = lazyregexp.New(`^\p{Lu}[\pL'’.,-]*( \p{Lu}[\pL'’.-]*){1,5}$`)
 
 // findRepeatedNames returns the question about a column of names that has a few values for many persons, as one of categories has.
 // It returns nil for any other table, and if the caller has said where the names are.

@@ -2,13 +2,13 @@ package listfile
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/wanted"
 	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/roster"
@@ -34,7 +34,7 @@ var holdDetails = map[string]string{
 }
 
 // documentEnd matches the folded words that, beside a document's number, are about the document and not about the search.
-var documentEnd = regexp.MustCompile(`\b(expir|an+ul|cancel|caduc|retir|revo|withdrawn|missing|found|retrouv)\w*`)
+var documentEnd = lazyregexp.New(`\b(expir|an+ul|cancel|caduc|retir|revo|withdrawn|missing|found|retrouv)\w*`)
 
 // documentColumns are the columns of document numbers.
 var documentColumns = []roster.Field{

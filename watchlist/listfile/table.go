@@ -3,10 +3,10 @@ package listfile
 import (
 	"iter"
 	"maps"
-	"regexp"
 	"slices"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/roster"
 )
@@ -144,7 +144,7 @@ func isTerm[T ~string](terms cell.Terms[T], text string) bool {
 	return err == nil
 }
 
-var saysWhetherPhoto = regexp.MustCompile(`^(oui|non|yes|no|sim|nao|ci.jointe?|voir .*|disponible|pas de photo|sans photo|no photo)$`)
+var saysWhetherPhoto = lazyregexp.New(`^(oui|non|yes|no|sim|nao|ci.jointe?|voir .*|disponible|pas de photo|sans photo|no photo)$`)
 
 // readReportRows makes a report of each row of the table, or sets the Question.
 func (l *List) readReportRows(opt *Options) iter.Seq2[*Report, error] {

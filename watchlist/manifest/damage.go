@@ -1,14 +1,15 @@
 package manifest
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // joinedSegment matches the end of a value and the next element, with "+" between them, where a terminator was lost.
-var joinedSegment = regexp.MustCompile(`(?:NAD\+(?:FL|FM|DDU|DDT)|(?:ATT|NAT|GEI|EMP)\+\d|(?:DTM|LOC|CNT|UNT)\+\d{1,5}|DOC\+[A-Z]{1,2}|` +
+var joinedSegment = lazyregexp.New(`(?:NAD\+(?:FL|FM|DDU|DDT)|(?:ATT|NAT|GEI|EMP)\+\d|(?:DTM|LOC|CNT|UNT)\+\d{1,5}|DOC\+[A-Z]{1,2}|` +
 	`(?:RFF|FTX|MEA)\+[A-Z]{2,3})$`)
 
 // readJoinedSegments reads a segment, and those that lost terminators have joined to it.

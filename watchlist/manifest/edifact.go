@@ -2,13 +2,13 @@ package manifest
 
 import (
 	"bytes"
-	"regexp"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
 
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -25,9 +25,9 @@ const (
 
 var (
 	// interchangeStart finds the first segment: UNA with the separators, the header of an interchange, or that of a message.
-	interchangeStart = regexp.MustCompile(`(?m)(?:^|[\r\x02])[ \t"]*(UNA[^\pL\pN\s]{2}[^\pL\pN]{4}|UNB *[+\x1d] *[A-Z]{4}|UN[GH] *[+\x1d])`)
+	interchangeStart = lazyregexp.New(`(?m)(?:^|[\r\x02])[ \t"]*(UNA[^\pL\pN\s]{2}[^\pL\pN]{4}|UNB *[+\x1d] *[A-Z]{4}|UN[GH] *[+\x1d])`)
 	// anyTag matches a well-formed tag.
-	anyTag = regexp.MustCompile(`^[A-Z]{3}$`)
+	anyTag = lazyregexp.New(`^[A-Z]{3}$`)
 )
 
 // knownTags are the tags of PAXLST and of its envelope.

@@ -2,13 +2,13 @@ package manifest
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/names"
 )
@@ -20,9 +20,9 @@ var (
 	// titles are the forms of address and the passenger types that reservation systems join to a name.
 	titles = strings.Fields(`MR MRS MS MISS MSTR MST MASTER MISTER MX MME MLLE MLE MELLE MDM MADAM MADAME MONSIEUR SR SRA SRTA
 		DR DRA PROF REV SIR LADY CAPT ENG ENGR HON CHD INF`)
-	nameWord = regexp.MustCompile(`[\pL\pM'’]+`)
+	nameWord = lazyregexp.New(`[\pL\pM'’]+`)
 	// syllabicLetter matches a character that can be a whole name.
-	syllabicLetter = regexp.MustCompile(`[\p{Han}\p{Hangul}]`)
+	syllabicLetter = lazyregexp.New(`[\p{Han}\p{Hangul}]`)
 )
 
 // addUntitledNames adds the readings of the person's names without a title that is joined to a word: AWA for AWAMRS. The

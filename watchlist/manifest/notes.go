@@ -1,13 +1,13 @@
 package manifest
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/columnkind"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -19,11 +19,11 @@ const crewWords = `chauffeur|conduct(?:eur|rice|or)|condutor|conduit par|driven 
 
 var (
 	// crewLabel matches a role with what parts it from the name.
-	crewLabel = regexp.MustCompile(`(?i)(?:^|[^\pL])(?:` + crewWords + `)s?(?:(?:['’]s)? name| d[eou] \pL+| ?\d| \pL+ ?:)?` +
+	crewLabel = lazyregexp.New(`(?i)(?:^|[^\pL])(?:` + crewWords + `)s?(?:(?:['’]s)? name| d[eou] \pL+| ?\d| \pL+ ?:)?` +
 		`(?:[\s:=,;–-]+|$)`)
-	crewHeader = regexp.MustCompile(`(?i)^(?:nom du |name of |nome do )?(?:` + crewWords + `)(?:(?:['’]s)? name)?$`)
+	crewHeader = lazyregexp.New(`(?i)^(?:nom du |name of |nome do )?(?:` + crewWords + `)(?:(?:['’]s)? name)?$`)
 	// nextLabel matches the label of something else in the same line, as in "Aly SY Plaque : DK-4471".
-	nextLabel = regexp.MustCompile(`[ ,]+(\pL+ ?:)`)
+	nextLabel = lazyregexp.New(`[ ,]+(\pL+ ?:)`)
 )
 
 // addNotedPersons adds the travellers who are named outside the rows of the table, such as the driver in its title. It returns the lines
@@ -114,7 +114,7 @@ func isCrewName(label, name string) bool {
 }
 
 // formWord matches the folded beginning of what a form prints behind a role.
-var formWord = regexp.MustCompile(`^(?:and|or|et|ou|of|authori[sz]ed|signature|members?)\b`)
+var formWord = lazyregexp.New(`^(?:and|or|et|ou|of|authori[sz]ed|signature|members?)\b`)
 
 // mentionsPerson reports whether a text has a birth or a document's number. A bare number may be the vehicle's, unless a name is near.
 func mentionsPerson(text string, today time.Time) bool {

@@ -2,7 +2,6 @@ package manifest
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -12,19 +11,20 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/internal/columnkind"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
 
 var (
-	dateInText = regexp.MustCompile(`(?i)\b(?:\d\d?[./-]\d\d?[./-](?:\d\d){1,2}|\d{4}[/-]\d\d[/-]\d\d|` +
+	dateInText = lazyregexp.New(`(?i)\b(?:\d\d?[./-]\d\d?[./-](?:\d\d){1,2}|\d{4}[/-]\d\d[/-]\d\d|` +
 		`\d\d?(?:er)?[ -]?(?:jan|f[eé][bv]|ma[riy]|a[bpv]r|ju[iln]|a[ogu]|se[pt]|o[cu]t|nov|d[eéi][cz])\pL{0,6}\.?[ -]?(?:\d\d){1,2})\b`)
 	// lostNumber matches what a spreadsheet leaves of a number that is too long for it.
-	lostNumber = regexp.MustCompile(`^(?:\d[.,]\d+[eE]\+?\d+|##+)$`)
+	lostNumber = lazyregexp.New(`^(?:\d[.,]\d+[eE]\+?\d+|##+)$`)
 	// beforeNextNumber matches a number that may have run into an age, a seat or a phone. Its group is the number alone.
-	beforeNextNumber = regexp.MustCompile(`^(.*?\d{5}|.*\d{3}) \d\d?\b`)
+	beforeNextNumber = lazyregexp.New(`^(.*?\d{5}|.*\d{3}) \d\d?\b`)
 	// numberInText matches a number with the letters of its series, or digits in groups.
-	numberInText = regexp.MustCompile(`\b[A-Za-z]{1,4}\d{6}[A-Za-z\d]*|\b\d{8}[A-Za-z\d]*|` +
+	numberInText = lazyregexp.New(`\b[A-Za-z]{1,4}\d{6}[A-Za-z\d]*|\b\d{8}[A-Za-z\d]*|` +
 		`\+?\b(?:[A-Z]{1,2}[ -])?[A-Za-z]*\d[A-Za-z\d]*(?:[ .-]\d+\b)*`)
 )
 

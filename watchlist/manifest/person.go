@@ -1,13 +1,13 @@
 package manifest
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )
@@ -16,7 +16,7 @@ import (
 const maxNumber = 40
 
 // lostLetters matches the signs that stand in a name where letters were lost.
-var lostLetters = regexp.MustCompile(`\pL[*%$=^~]+\pL|\pL[#?]|[#?]\pL`)
+var lostLetters = lazyregexp.New(`\pL[*%$=^~]+\pL|\pL[#?]|[#?]\pL`)
 
 // warn adds a warning to the person. A full list makes room for the first warning that may hide a lead.
 func (p *Person) warn(w Warning) {

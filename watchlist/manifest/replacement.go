@@ -1,11 +1,11 @@
 package manifest
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -13,14 +13,14 @@ import (
 // These patterns match folded texts. The words are model-written.
 var (
 	// replacedThing matches a remark that may be about a paper or a seat, and not about who travels.
-	replacedThing = regexp.MustCompile(`\b(?:billet|ticket|bilhete|pass?[ea]?porte?|cni|carte|card|siege|seat|cabine?|repas|meal)\b`)
-	remarkHeader  = regexp.MustCompile(`\b(?:obs|observ\w*|remar\w*|comm?ent\w*|not[ea]s?)\b`)
+	replacedThing = lazyregexp.New(`\b(?:billet|ticket|bilhete|pass?[ea]?porte?|cni|carte|card|siege|seat|cabine?|repas|meal)\b`)
+	remarkHeader  = lazyregexp.New(`\b(?:obs|observ\w*|remar\w*|comm?ent\w*|not[ea]s?)\b`)
 )
 
 var (
-	capitalisedWords = regexp.MustCompile(`\p{Lu}[\pL'’-]+ \p{Lu}[\pL'’-]+`)
+	capitalisedWords = lazyregexp.New(`\p{Lu}[\pL'’-]+ \p{Lu}[\pL'’-]+`)
 	// personInRemark matches a name that is written like "Awa SOW" behind other words, and any name behind an arrow.
-	personInRemark = regexp.MustCompile(`\S (?:\p{Lu}\p{Ll}+ \p{Lu}{2,}|\p{Lu}{2,} \p{Lu}\p{Ll}+)|` +
+	personInRemark = lazyregexp.New(`\S (?:\p{Lu}\p{Ll}+ \p{Lu}{2,}|\p{Lu}{2,} \p{Lu}\p{Ll}+)|` +
 		`(?:[-=]>|→) ?` + capitalisedWords.String())
 )
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/columnkind"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/mrz"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
@@ -192,7 +192,7 @@ func convertRow(row *roster.Row, fields map[[2]string]string, year int) Person {
 }
 
 // placeholderName matches the folded words that a booking has in place of a name. The list is model-written.
-var placeholderName = regexp.MustCompile(`^(?:(?:tb[acdn]|[fl]nu|no|sans|sem|name|nome?|pax|passager|passenger|bebe|enfant|infant|child|` +
+var placeholderName = lazyregexp.New(`^(?:(?:tb[acdn]|[fl]nu|no|sans|sem|name|nome?|pax|passager|passenger|bebe|enfant|infant|child|` +
 	`illisible|a confirmer|mrs?|mme|\d+)(?: |$))+$`)
 
 // hasPlaceholderName reports whether a row's name seems to be none. Without a birth or a document, that goes for any single word
@@ -209,7 +209,7 @@ func (p *Person) hasPlaceholderName(row *roster.Row, usesCapitals bool) bool {
 }
 
 // companion matches a remark that names somebody who travels along.
-var companion = regexp.MustCompile(`^(?i:\+|et|avec|and|with) ?(?:[\p{Ll}\d]+ )*(\p{Lu}\pL+(?: \p{Lu}\pL+)+)$`)
+var companion = lazyregexp.New(`^(?i:\+|et|avec|and|with) ?(?:[\p{Ll}\d]+ )*(\p{Lu}\pL+(?: \p{Lu}\pL+)+)$`)
 
 // addRemarks searches what the table reader took out of a name: a companion, or a word that may be a name too, such as MENOR.
 func (p *Person) addRemarks(row *roster.Row, fields map[[2]string]string) {

@@ -1,13 +1,13 @@
 package manifest
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
@@ -17,19 +17,19 @@ const maxTypedLine = 1000
 
 var (
 	// lineNumber matches the number or the bullet that a line begins with. Either group is the rest of the line.
-	lineNumber = regexp.MustCompile(`^(?:(?:[Nn]° ?)?\d{1,4}(?: ?[-–.)/:°]+\s*| +)|[-–•*·]\s*)(\pL.*)|^\d{1,3}[.)]\s+(.+)`)
+	lineNumber = lazyregexp.New(`^(?:(?:[Nn]° ?)?\d{1,4}(?: ?[-–.)/:°]+\s*| +)|[-–•*·]\s*)(\pL.*)|^\d{1,3}[.)]\s+(.+)`)
 	// tableLine matches a line that a program has written: its separators have no space behind them.
-	tableLine = regexp.MustCompile(`[;,|]\S|\t`)
+	tableLine = lazyregexp.New(`[;,|]\S|\t`)
 	// titleLine matches the folded beginning of a line about the journey, and roleLabel what may stand before a name.
-	titleLine = regexp.MustCompile(`^(?:(?:list[ea]?|manif\w+|passag\w+|passengers?|voyageurs|bus|ferry|vol|flight|depart\w*|dat[ea]|` +
+	titleLine = lazyregexp.New(`^(?:(?:list[ea]?|manif\w+|passag\w+|passengers?|voyageurs|bus|ferry|vol|flight|depart\w*|dat[ea]|` +
 		`nom[es]?|names?)\b|[\pL ]+:)`)
-	roleLabel = regexp.MustCompile(`(?i)^(?:` + crewWords + `|nome?|name|passager|passenger)[ \d]*: *`)
+	roleLabel = lazyregexp.New(`(?i)^(?:` + crewWords + `|nome?|name|passager|passenger)[ \d]*: *`)
 	// nameEnd matches the first separator or number behind a name, and pieceEnd any separator.
-	pieceEnd = regexp.MustCompile(`[,;\t|]| [-–—/] | \d\d?[.)] `)
-	nameEnd  = regexp.MustCompile(pieceEnd.String() + `|\([^)]*\d|(?:\b[A-Z] )?[\pL+]*\d`)
+	pieceEnd = lazyregexp.New(`[,;\t|]| [-–—/] | \d\d?[.)] `)
+	nameEnd  = lazyregexp.New(pieceEnd.String() + `|\([^)]*\d|(?:\b[A-Z] )?[\pL+]*\d`)
 	// detailWord matches the folded words between a name and a number, beside the types of document.
-	detailWord = regexp.MustCompile(`^(?:[mfh]|n[°ºo]?|ne\(?e?\)?|le|born|on|dob|ddn|tel|)$`)
-	bornBefore = regexp.MustCompile(`\b(?:nee?|born|nas?cid[oa]|dob|ddn|naissance)\b[^\d,;]*$`)
+	detailWord = lazyregexp.New(`^(?:[mfh]|n[°ºo]?|ne\(?e?\)?|le|born|on|dob|ddn|tel|)$`)
+	bornBefore = lazyregexp.New(`\b(?:nee?|born|nas?cid[oa]|dob|ddn|naissance)\b[^\d,;]*$`)
 )
 
 // typedHeaders head the table that typed lines are turned into. It is only read.

@@ -1,7 +1,6 @@
 package manifest
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +8,7 @@ import (
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/columnkind"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/roster"
 )
 
@@ -17,19 +17,19 @@ const minAge = 11
 
 // The words of folded headers that the table reader does not know. The lists are model-written.
 var (
-	nameHeader  = regexp.MustCompile(`nom(?:s|e|es|bres?)?\b|name|naam|\bpren|given|first|apel|\bfn\b|اسم`)
-	birthHeader = regexp.MustCompile(`naiss|birth|nasc|nacim|gebo|gebu|\b(?:born|nee?|dob|ddn|bday|aa|yy)\b|ميلاد|ولادة`)
+	nameHeader  = lazyregexp.New(`nom(?:s|e|es|bres?)?\b|name|naam|\bpren|given|first|apel|\bfn\b|اسم`)
+	birthHeader = lazyregexp.New(`naiss|birth|nasc|nacim|gebo|gebu|\b(?:born|nee?|dob|ddn|bday|aa|yy)\b|ميلاد|ولادة`)
 	// placeHeader tells the place of birth from the date.
-	placeHeader = regexp.MustCompile(`\b(?:lieu|pays|ville|place|country|city|town|local|pais|lugar)\b|geburtsort`)
+	placeHeader = lazyregexp.New(`\b(?:lieu|pays|ville|place|country|city|town|local|pais|lugar)\b|geburtsort`)
 	// otherHeader matches the columns about the journey, the fare and other people.
-	otherHeader = regexp.MustCompile(`\b(?:port|porto|embar\w*|d[ei]s?e?m?bar\w*|destin\w*|orig\w*|provenance|depart\w*|arriv\w*|` +
+	otherHeader = lazyregexp.New(`\b(?:port|porto|embar\w*|d[ei]s?e?m?bar\w*|destin\w*|orig\w*|provenance|depart\w*|arriv\w*|` +
 		`from|to|route|trajet|transit|seat|siege|assento|cabin\w*|class\w*|ticket|billet|bilhete|boarding|pnr|booking|reserv\w*|` +
 		`prix|price|tarif\w*|fare|montant|amount|preco|bag\w*|poids|weight|tel|tele\w*|phone|mobile|e?mail|contact\w*|ad+ress\w*|` +
 		`morada|residence|domicile|profes\w*|profissao|occupation|rank|rating|grade|fonction|role|statut|status|type|titre|title|civilite|` +
 		`obs|observ\w*|remar\w*|comment\w*|notes?|signature|ship|vessel|navire|navio|vol|flight|voo|vehic\w*|compagnie|company|` +
 		`agen\w*|hotel|chauffeur|driver|pere|mere|father|mother|pai|mae|kin|issue\w*|deliv\w*|emiss\w*|age|idade)\b`)
 	// dateShape matches a date in a layout that the table reader may not know.
-	dateShape = regexp.MustCompile(`^\d{1,4}\W*(?:\pL{3,9}|\W\d{1,2}\W)\W*\d{2,4}$`)
+	dateShape = lazyregexp.New(`^\d{1,4}\W*(?:\pL{3,9}|\W\d{1,2}\W)\W*\d{2,4}$`)
 )
 
 // unreadColumns finds the travellers whose name, birth or document stands in a column that the table reader did not use.

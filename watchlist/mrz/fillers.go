@@ -2,9 +2,10 @@ package mrz
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // No check digit guards the name, and optical readers often take its fillers for letters, K
@@ -25,13 +26,13 @@ const (
 
 var (
 	// joinedTail matches fillers that were read as letters at the end of a word.
-	joinedTail = regexp.MustCompile(`(?:[KLC]*KK|(?:[KLC]{3}|EEE|SSS|XXX|RRR)[` + fillerLetters + `]*)$`)
+	joinedTail = lazyregexp.New(`(?:[KLC]*KK|(?:[KLC]{3}|EEE|SSS|XXX|RRR)[` + fillerLetters + `]*)$`)
 	// shortTail matches fewer of them, which could as well end a name.
-	shortTail = regexp.MustCompile(`K[KLC]?$`)
+	shortTail = lazyregexp.New(`K[KLC]?$`)
 	// fillerRun matches more fillers, read right or as K, than lie between any two names.
-	fillerRun = regexp.MustCompile(`[<K]{6}`)
+	fillerRun = lazyregexp.New(`[<K]{6}`)
 	// oddK matches a K that the region's names do not have inside a word.
-	oddK = regexp.MustCompile(`^(?:.K(?:[BDFGJMNSTVZ][AEIOUY]|MB|ND|NG)|[BDFGHJMPTVWYZ]K)`)
+	oddK = lazyregexp.New(`^(?:.K(?:[BDFGJMNSTVZ][AEIOUY]|MB|ND|NG)|[BDFGHJMPTVWYZ]K)`)
 )
 
 // likelyName turns the digits of a name field into letters, and the letters after the name into

@@ -1,7 +1,6 @@
 package mrz
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +8,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/country"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // CodeInName is the code of the advice on a zone that stands in a name field and can't be read.
@@ -25,14 +25,14 @@ const (
 
 var (
 	// documentCode matches the beginning of a first line whose document code is one letter.
-	documentCode = regexp.MustCompile(`^[PVIAC]<[A-Z0-9]`)
+	documentCode = lazyregexp.New(`^[PVIAC]<[A-Z0-9]`)
 	// nameSeparator matches the fillers between the surname and the given names.
-	nameSeparator = regexp.MustCompile(`[^<]<<+[^<]`)
+	nameSeparator = lazyregexp.New(`[^<]<<+[^<]`)
 	// datesAndSex matches the middle of a data line, and longCode a data line that is misread there.
-	datesAndSex = regexp.MustCompile(`\d{7}[MFX]\d{6}`)
-	longCode    = regexp.MustCompile(`[A-Za-z0-9]{24}`)
+	datesAndSex = lazyregexp.New(`\d{7}[MFX]\d{6}`)
+	longCode    = lazyregexp.New(`[A-Za-z0-9]{24}`)
 	// notInName matches what no name field has: a number, a second document, or text after the fillers that end the name.
-	notInName = regexp.MustCompile(`\d{3}|<[PV]<[A-Z]{3}.*<<|<<<<.*[^<KLCES]{2}`)
+	notInName = lazyregexp.New(`\d{3}|<[PV]<[A-Z]{3}.*<<|<<<<.*[^<KLCES]{2}`)
 )
 
 // InName reports whether the text of a name field is a zone or a line of one. A name that merely keeps fillers between or

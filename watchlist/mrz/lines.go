@@ -2,13 +2,13 @@ package mrz
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"vigie/watchlist"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 const (
@@ -122,7 +122,7 @@ func printedCharacter(r rune) rune {
 }
 
 // wordGap matches the spaces between two words.
-var wordGap = regexp.MustCompile(`\b[ \t\x{a0}]+\b`)
+var wordGap = lazyregexp.New(`\b[ \t\x{a0}]+\b`)
 
 // fillSpaces puts fillers for the spaces between words.
 func fillSpaces(line string) string {

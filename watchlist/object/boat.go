@@ -2,7 +2,6 @@ package object
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,29 +9,30 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/names"
 )
 
 // These match in folded texts, but for quoted.
 var (
-	boatLabel = regexp.MustCompile(`\b(?:(?:la|le|une?|the|a|el) |l['’])?(?:pirogue|bateau|embarcation|navire|barque|boat|canoe|vessel|` +
+	boatLabel = lazyregexp.New(`\b(?:(?:la|le|une?|the|a|el) |l['’])?(?:pirogue|bateau|embarcation|navire|barque|boat|canoe|vessel|` +
 		`piroga|canoa|barco|embarcacao|cayuco|patera|embarcacion|[mf]/v)s?\b|(?:ال)?(?:قارب|زورق)`)
-	nameLabel    = regexp.MustCompile(`\b(?:denommee?|nommee?|baptisee?|appelee?|named|called|denominada|chamada|llamad[oa]|sous le)\b`)
-	registration = regexp.MustCompile(`\b(?:(?:[a-z]+[-/.])+(?:\d\d?[-/.])?|[a-z]{1,3} ?)?\d{3,}(?:[-/.][a-z0-9]{1,4}\b| ?[a-z]{1,2}\b)*`)
-	year         = regexp.MustCompile(`^(?:19|20)\d\d$`)
-	latinWord    = regexp.MustCompile(`^\p{Latin}{2,}$`)
-	romanNumber  = regexp.MustCompile(`^[ivx]+$`)
+	nameLabel    = lazyregexp.New(`\b(?:denommee?|nommee?|baptisee?|appelee?|named|called|denominada|chamada|llamad[oa]|sous le)\b`)
+	registration = lazyregexp.New(`\b(?:(?:[a-z]+[-/.])+(?:\d\d?[-/.])?|[a-z]{1,3} ?)?\d{3,}(?:[-/.][a-z0-9]{1,4}\b| ?[a-z]{1,2}\b)*`)
+	year         = lazyregexp.New(`^(?:19|20)\d\d$`)
+	latinWord    = lazyregexp.New(`^\p{Latin}{2,}$`)
+	romanNumber  = lazyregexp.New(`^[ivx]+$`)
 	// remark matches what is said of a boat and is no part of a name. quality matches what may be either, as in "Cap Vert".
-	remark = regexp.MustCompile(`\b(?:oui|non|yes|sim|nao|sans|sem|sin|inconnue?|unknown|unnamed|couleur|wooden|fibre|moteurs?|` +
+	remark = lazyregexp.New(`\b(?:oui|non|yes|sim|nao|sans|sem|sin|inconnue?|unknown|unnamed|couleur|wooden|fibre|moteurs?|` +
 		`motorisee?|engine|yamaha|artisanale|saisie|seized|voir|plusieurs|proprietaire|\d+ ?(?:m|metres|cv|hp|places))\b`)
-	quality = regexp.MustCompile(`\b(?:bleue?|blanc|blanche|rouge|verte?|jaune|noire?|blue|white|red|green|yellow|azul|branca|bois|` +
+	quality = lazyregexp.New(`\b(?:bleue?|blanc|blanche|rouge|verte?|jaune|noire?|blue|white|red|green|yellow|azul|branca|bois|` +
 		`peche|fishing|deux|trois|capitaine)\b`)
-	quoted = regexp.MustCompile(`[«"“]([^«»"“”]+)[»"”]`)
+	quoted = lazyregexp.New(`[«"“]([^«»"“”]+)[»"”]`)
 	// shipNumber has the groups imoNumber, mmsiNumber and callSign.
-	shipNumber = regexp.MustCompile(`\b(?:imo|omi)(?: number| nr)?[ :.#-]*(\d(?: ?\d){6})\b|` +
+	shipNumber = lazyregexp.New(`\b(?:imo|omi)(?: number| nr)?[ :.#-]*(\d(?: ?\d){6})\b|` +
 		`\bmmsi(?: number| nr)?[ :.#-]*(\d(?: ?\d){8})\b|\b(?:call ?sign|indicati(?:f|vo)(?: d['’]appel| radio)?)[ :.]+([a-z\d]{4,7})\b`)
 	// bareShipNumber matches what has the length of an IMO number or a ship's MMSI, unless it ends a registration.
-	bareShipNumber = regexp.MustCompile(`(?:^|[ (,;:])(?:\d{7}|[2-7]\d{8})\b`)
+	bareShipNumber = lazyregexp.New(`(?:^|[ (,;:])(?:\d{7}|[2-7]\d{8})\b`)
 )
 
 // boatNumber is one of a boat's numbers. Its kind is an index of a scope.
@@ -85,7 +85,7 @@ func hasIMOCheckDigit(digits string) bool {
 }
 
 func dropBoatLabels(folded string) string {
-	for _, label := range []*regexp.Regexp{boatLabel, nameLabel, numberLabel} {
+	for _, label := range []*lazyregexp.Regexp{boatLabel, nameLabel, numberLabel} {
 		folded = label.ReplaceAllString(folded, " : ")
 	}
 	return folded

@@ -1,11 +1,12 @@
 package object
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/nyaruka/phonenumbers"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // A number with so many digits, without its country code and leading zeros, is taken whatever libphonenumber says. A listed number
@@ -13,20 +14,20 @@ import (
 const minNational, maxNational = 7, 11
 
 var (
-	phoneRun = regexp.MustCompile(`\(?(?:\+ ?\(?)?\d[\d ().-]{5,}\d`)
+	phoneRun = lazyregexp.New(`\(?(?:\+ ?\(?)?\d[\d ().-]{5,}\d`)
 	// notPhone matches a date, and a number that a spreadsheet has rounded or given a decimal place.
-	notPhone = regexp.MustCompile(`(?i)(?:^|\s)(?:[0-3]\d[.-][01]\d[.-]20\d\d|20\d\d-[01]\d-[0-3]\d)\b|\d+e\+?\d+|\.0$`)
+	notPhone = lazyregexp.New(`(?i)(?:^|\s)(?:[0-3]\d[.-][01]\d[.-]20\d\d|20\d\d-[01]\d-[0-3]\d)\b|\d+e\+?\d+|\.0$`)
 )
 
 // renumberings are the plans that put digits before every number, which libphonenumber does not record. Each pattern matches a
 // number of today, and its group is the former number.
 var renumberings = []struct {
 	code    string
-	pattern *regexp.Regexp
+	pattern *lazyregexp.Regexp
 }{
-	{"220", regexp.MustCompile(`^8[3679](\d{7})$`)},   // The Gambia
-	{"225", regexp.MustCompile(`^[02][157](\d{8})$`)}, // Côte d'Ivoire
-	{"229", regexp.MustCompile(`^01(\d{8})$`)},        // Benin
+	{"220", lazyregexp.New(`^8[3679](\d{7})$`)},   // The Gambia
+	{"225", lazyregexp.New(`^[02][157](\d{8})$`)}, // Côte d'Ivoire
+	{"229", lazyregexp.New(`^01(\d{8})$`)},        // Benin
 }
 
 // phone is one way to read a number's digits. The country code may be empty.

@@ -1,31 +1,31 @@
 package object
 
 import (
-	"regexp"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
 	// numberLabel and vehicleLabel match in folded texts.
-	numberLabel = regexp.MustCompile(`\b(?:immat[a-z]*|matricul[a-z]*|plaque|plate|placa|regist[a-z]*|reg|numero)\b\.?|` +
+	numberLabel = lazyregexp.New(`\b(?:immat[a-z]*|matricul[a-z]*|plaque|plate|placa|regist[a-z]*|reg|numero)\b\.?|` +
 		`\bn ?[°º]|\bno\b[. ]`)
-	vehicleLabel = regexp.MustCompile(`\b(?:vehicule|voiture|camion|camionnette|moto|taxi|bus|minibus|car|van|vehicle|truck|viatura|` +
+	vehicleLabel = lazyregexp.New(`\b(?:vehicule|voiture|camion|camionnette|moto|taxi|bus|minibus|car|van|vehicle|truck|viatura|` +
 		`veiculo|carro|vehiculo|coche|4x4|pick.?up|toyota|peugeot|renault|mercedes|nissan|bmw|kia|daf|ktm|tvs)\b`)
 	// plateInText matches the region's usual plates among other words: DK-1234-AB, BJL 1234 A, 1234 AB 00, 12-34-CD and DK-1234.
-	plateInText = regexp.MustCompile(`\b[a-z]{1,3}-\d{3,5}(?:-[a-z]{1,3}\d?| [a-z]{1,2})?\b|` +
+	plateInText = lazyregexp.New(`\b[a-z]{1,3}-\d{3,5}(?:-[a-z]{1,3}\d?| [a-z]{1,2})?\b|` +
 		`\b[a-z]{2,3}[ .]?\d{3,4}[ .-]?[a-z]{1,2}\d?\b|\b\d{4}[ -]?[a-z]{2}[ -]?\d\d\b|\b\d\d-\d\d-[a-z]{2}\b`)
-	longWord = regexp.MustCompile(`\pL{4}`)
+	longWord = lazyregexp.New(`\pL{4}`)
 	// wordOrBracket matches what no plate holds: a long word without a digit, such as a make or a colour, and punctuation.
-	wordOrBracket = regexp.MustCompile(`\b[a-z]{4,}\b|[^\x00-\x7f]{4,}|[(),;:]`)
+	wordOrBracket = lazyregexp.New(`\b[a-z]{4,}\b|[^\x00-\x7f]{4,}|[(),;:]`)
 	// plateAfterModel matches a model with a digit before M 4513 MD, ST-45-AB, 12345-A-6 or 1234 BCD.
-	plateAfterModel = regexp.MustCompile(`(?:[a-z]\d+|\d{3}) +` +
+	plateAfterModel = lazyregexp.New(`(?:[a-z]\d+|\d{3}) +` +
 		`([a-z] \d{4} [a-z]{2}|[a-z]{2}-\d\d-[a-z]{2}|\d{3,5}-\pL-\d\d?|\d{4} ?[a-z]{3})$`)
-	shortPlate = regexp.MustCompile(`^[a-z]{2}\d\d[a-z]{2}$`)
-	modelYear  = regexp.MustCompile(`(?:^| )(?:19[89]|20[0-3])\d$`)
+	shortPlate = lazyregexp.New(`^[a-z]{2}\d\d[a-z]{2}$`)
+	modelYear  = lazyregexp.New(`(?:^| )(?:19[89]|20[0-3])\d$`)
 	// vin matches a vehicle identification number (ISO 3779) with its label.
-	vin = regexp.MustCompile(`\b(?:(?:vin|niv)[ :.n°ºo]*)?[a-z\d]{17}\b`)
+	vin = lazyregexp.New(`\b(?:(?:vin|niv)[ :.n°ºo]*)?[a-z\d]{17}\b`)
 )
 
 const vinLength = 17
@@ -104,4 +104,4 @@ func findUsualPlates(text string) (found []string) {
 }
 
 // plateTail follows a match that was a model and the first letters of the plate, as in "GLE 350 DK-1234-AB".
-var plateTail = regexp.MustCompile(`^(?:-\d{3,4}| \d{3,4} [a-z]{1,2}\b)`)
+var plateTail = lazyregexp.New(`^(?:-\d{3,4}| \d{3,4} [a-z]{1,2}\b)`)

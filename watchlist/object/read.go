@@ -1,7 +1,6 @@
 package object
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,11 +9,12 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
-	separator   = regexp.MustCompile(`[;,|\n،]| / | (?:ou|or) `)
-	conjunction = regexp.MustCompile(` (?:et|and) `)
+	separator   = lazyregexp.New(`[;,|\n،]| / | (?:ou|or) `)
+	conjunction = lazyregexp.New(` (?:et|and) `)
 )
 
 // Read returns the objects in a cell. They are of the column's kind, unless the cell calls a vehicle a boat or the reverse.
@@ -57,10 +57,10 @@ func listParts(kind watchlist.ObjectKind, header, text string) (parts []string) 
 	return parts
 }
 
-var enclosed = regexp.MustCompile(quoted.String() + `|\([^()]*\)`)
+var enclosed = lazyregexp.New(quoted.String() + `|\([^()]*\)`)
 
 // splitCell cuts a cell at the separators that stand outside of quotation marks and brackets.
-func splitCell(text string, separator *regexp.Regexp) (parts []string) {
+func splitCell(text string, separator *lazyregexp.Regexp) (parts []string) {
 	masked := enclosed.ReplaceAllStringFunc(text, func(s string) string { return strings.Repeat("x", len(s)) })
 	from := 0
 	for _, at := range separator.FindAllStringIndex(masked, -1) {
@@ -70,10 +70,10 @@ func splitCell(text string, separator *regexp.Regexp) (parts []string) {
 }
 
 var (
-	phoneHeader   = regexp.MustCompile(`\b(?:tel|telephones?|phones?|telefon[eo]s?)\b`)
-	vehicleHeader = regexp.MustCompile(`\b(?:vehicules?|voitures?|plaques?|vehicles?|cars?|plates?|viaturas?|veh?iculos?)\b|سيارة`)
+	phoneHeader   = lazyregexp.New(`\b(?:tel|telephones?|phones?|telefon[eo]s?)\b`)
+	vehicleHeader = lazyregexp.New(`\b(?:vehicules?|voitures?|plaques?|vehicles?|cars?|plates?|viaturas?|veh?iculos?)\b|سيارة`)
 	// seriesAfterDigits tells a plate, such as DK-1234-AB, from a boat's registration, which usually ends in its number.
-	seriesAfterDigits = regexp.MustCompile(`\d[ .-]?[A-Z]`)
+	seriesAfterDigits = lazyregexp.New(`\d[ .-]?[A-Z]`)
 )
 
 // chooseKind returns the kind of a value under a header such as "Pirogue / véhicule". Both texts are folded.

@@ -2,7 +2,6 @@ package roster
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -11,6 +10,7 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/internal/items"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -29,21 +29,21 @@ const (
 const minBirthYears = 15
 
 var (
-	partHeaders = map[birthPart]*regexp.Regexp{
-		birthDay:   regexp.MustCompile(`^(jour|jj?|day|dd?|dia|ال?يوم|يوم)$`),
-		birthMonth: regexp.MustCompile(`^(mois|mm?|month|mes|الشهر|شهر)$`),
-		birthYear:  regexp.MustCompile(`^(annee|an|a+|year|y+|ano|السنة|سنة)$`),
+	partHeaders = map[birthPart]*lazyregexp.Regexp{
+		birthDay:   lazyregexp.New(`^(jour|jj?|day|dd?|dia|ال?يوم|يوم)$`),
+		birthMonth: lazyregexp.New(`^(mois|mm?|month|mes|الشهر|شهر)$`),
+		birthYear:  lazyregexp.New(`^(annee|an|a+|year|y+|ano|السنة|سنة)$`),
 	}
-	birthWord = regexp.MustCompile(`naiss|birth|nasc|nacim|\b(dob|nee?|born)\b|ميلاد`)
-	ageHeader = regexp.MustCompile(`^(approx\w* )?(ages?|idade|edad|العمر|السن)( (du|de|l|of|ans|years|yrs|approx\w*|estime|presume))*$`)
+	birthWord = lazyregexp.New(`naiss|birth|nasc|nacim|\b(dob|nee?|born)\b|ميلاد`)
+	ageHeader = lazyregexp.New(`^(approx\w* )?(ages?|idade|edad|العمر|السن)( (du|de|l|of|ans|years|yrs|approx\w*|estime|presume))*$`)
 	// ageText matches a folded age. Its groups are a word of doubt, the age, the end of a range, the unit and another word of doubt.
-	ageText = regexp.MustCompile(`^(?:agee? d(?:e |['’])|aged? |de )?(environ |env\.? |about |abt\.? |approx\.? |cerca de |unos |[~±] ?)?` +
+	ageText = lazyregexp.New(`^(?:agee? d(?:e |['’])|aged? |de )?(environ |env\.? |about |abt\.? |approx\.? |cerca de |unos |[~±] ?)?` +
 		`(\d\d?)(?: ?(?:-|/|a|to) ?(\d\d))? ?(ans?|years?|yrs?|anos?|سنة|mois|months?|meses)?\.?(?: old| de idade| de edad)?` +
 		`( \(?(?:environ|env|approx|aprox\w*)\.?\)?)?$`)
-	ageInText   = regexp.MustCompile(`(?i)\d+(?: ?(?:ans|years|yrs))?`)
-	numericDate = regexp.MustCompile(`\d\d?[-/.]\d\d?[-/.]\d{4}|\d{4}-\d\d-\d\d`)
+	ageInText   = lazyregexp.New(`(?i)\d+(?: ?(?:ans|years|yrs))?`)
+	numericDate = lazyregexp.New(`\d\d?[-/.]\d\d?[-/.]\d{4}|\d{4}-\d\d-\d\d`)
 	// placeFirst matches "à Podor le 17/03/1984", "Podor, 17/03/1984" and "à Podor".
-	placeFirst = regexp.MustCompile(`^(?:(?i:à|a|au|at|in|em|en) )?(\p{Lu}\D*?)(?:,? (?:le|on|el|em|en|in|a|aos) |, | )((?:vers )?\d.*)$|` +
+	placeFirst = lazyregexp.New(`^(?:(?i:à|a|au|at|in|em|en) )?(\p{Lu}\D*?)(?:,? (?:le|on|el|em|en|in|a|aos) |, | )((?:vers )?\d.*)$|` +
 		`^(?i:à|a|au|at|in|em|en) (\D+)$`)
 )
 

@@ -2,11 +2,11 @@ package roster
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -19,13 +19,13 @@ type block struct {
 
 var (
 	// personalHeader matches the headers of details that belong to one person, and remarkHeader those that belong to the whole row.
-	personalHeader = regexp.MustCompile(`\b(age|idade|edad|tel\w*|phone|mobile|portable|contact\w*|ad+ress\w*|domicil\w*|morada|` +
+	personalHeader = lazyregexp.New(`\b(age|idade|edad|tel\w*|phone|mobile|portable|contact\w*|ad+ress\w*|domicil\w*|morada|` +
 		`residen\w*|prof\w*|occupation|ethnie|tribe|village|quartier|origine?|lien|sante|blessures?)\b`)
-	remarkHeader = regexp.MustCompile(`\b(obs|observ\w*|remar\w*|comment\w*|suites?|decision|execution|mainlevee|outcome)\b`)
+	remarkHeader = lazyregexp.New(`\b(obs|observ\w*|remar\w*|comment\w*|suites?|decision|execution|mainlevee|outcome)\b`)
 	// identityHeader matches the group headers that say nothing about who a person is.
-	identityHeader = regexp.MustCompile(`^(etat civil|identi\w+( complete)?|renseignements|(personal )?(details|particulars|data)|` +
+	identityHeader = lazyregexp.New(`^(etat civil|identi\w+( complete)?|renseignements|(personal )?(details|particulars|data)|` +
 		`dados pessoais|datos personales)$`)
-	yesOrNo = regexp.MustCompile(`^((oui|non|yes|no|sim|nao|si)( (oui|non|yes|no|sim|nao|si))?|.?|\d.*)$`)
+	yesOrNo = lazyregexp.New(`^((oui|non|yes|no|sim|nao|si)( (oui|non|yes|no|sim|nao|si))?|.?|\d.*)$`)
 )
 
 func (b *block) isBystander() bool { return bystanderWord.MatchString(joinWords(b.label)) }

@@ -1,11 +1,11 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -16,7 +16,7 @@ const (
 )
 
 var (
-	dittoMark = regexp.MustCompile(`^(?:[-–( ]*(?:["“”„«»〃″ ]+|''|’’|,,|//|(?i:idem|[ií]dem\.?|ditto|same as above|as above)|id\.|` +
+	dittoMark = lazyregexp.New(`^(?:[-–( ]*(?:["“”„«»〃″ ]+|''|’’|,,|//|(?i:idem|[ií]dem\.?|ditto|same as above|as above)|id\.|` +
 		`same|même)[-–) ]*|- ?(?i:do|ii|d°) ?-|d°)$`)
 	errDitto = &cell.Error{Code: "ditto_unresolved", Detail: "a ditto mark has no value above it: write the value"}
 )

@@ -2,7 +2,6 @@ package roster
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +9,7 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/internal/field"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // languages are in the order of headerWords.
@@ -32,15 +32,15 @@ type meaning struct {
 }
 
 var (
-	genderEnding = regexp.MustCompile(`\((s|e|es|a|le)\)|['’]s\b`)
-	numberSign   = regexp.MustCompile(`\bn\.? ?[°º˚]s?|№|#`)
+	genderEnding = lazyregexp.New(`\((s|e|es|a|le)\)|['’]s\b`)
+	numberSign   = lazyregexp.New(`\bn\.? ?[°º˚]s?|№|#`)
 	// valueDigits matches the digits of a document number, which no header has.
-	valueDigits = regexp.MustCompile(`\d(?: ?\d){4}`)
-	camelCase   = regexp.MustCompile(`(\p{Ll})(\p{Lu}\p{Ll})`)
+	valueDigits = lazyregexp.New(`\d(?: ?\d){4}`)
+	camelCase   = lazyregexp.New(`(\p{Ll})(\p{Lu}\p{Ll})`)
 	// dateHint matches a layout that a header names, such as (JJ/MM/AAAA).
-	dateHint = regexp.MustCompile(`\b(?:((?:jj|dd)\W?mm\W?(?:aa|yy)+)|(mm\W?(?:jj|dd)\W?(?:aa|yy)+)|((?:aa|yy)+\W?mm\W?(?:jj|dd)))\b`)
+	dateHint = lazyregexp.New(`\b(?:((?:jj|dd)\W?mm\W?(?:aa|yy)+)|(mm\W?(?:jj|dd)\W?(?:aa|yy)+)|((?:aa|yy)+\W?mm\W?(?:jj|dd)))\b`)
 	// headerParts matches what separates the languages of a header, or a header from its explanation.
-	headerParts = regexp.MustCompile(`[/(\n|:]| - | ou | or `)
+	headerParts = lazyregexp.New(`[/(\n|:]| - | ou | or `)
 
 	fullWidth   = strings.NewReplacer("（", "(", "）", ")", "／", "/", "：", ":")
 	articles    = strings.Fields("de du des d la le l et ou of the and or da do das dos e if appropriate en in y del el")

@@ -2,12 +2,12 @@ package roster
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/items"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // maxAsideWords is the length of a clause from which it has a subject of its own.
@@ -17,21 +17,21 @@ const documentLabel = `pass?[ea]?porte?s?|national id\w*|id(?:entity)? card|cni|
 
 var (
 	// proseHeader matches the result of splitHeader for the columns in which labelled values are read.
-	proseHeader = regexp.MustCompile(`^((other |additional |further |identifying |autres )?(info|informations?|details|remar(k|que)s?|` +
+	proseHeader = lazyregexp.New(`^((other |additional |further |identifying |autres )?(info|informations?|details|remar(k|que)s?|` +
 		`comment(aire)?s?\d?|notes?|obs|observa\w+|renseignements)|ids|)$`)
 	// labelledValue matches a clause that opens with what it gives. Its groups are a birth, a nationality, an alias, a document and the
 	// word before the document's type.
-	labelledValue = regexp.MustCompile(`(?i)^(?:alt\. )?(?:(?:dob|date of birth|date de naissance|born on|n[ée]e? le)[: ]+(.+)|` +
+	labelledValue = lazyregexp.New(`(?i)^(?:alt\. )?(?:(?:dob|date of birth|date de naissance|born on|n[ée]e? le)[: ]+(.+)|` +
 		`(?:nationality|citizen)[: ]+(.+)|[af]\.k\.a\. '(.+)'|((?:(\pL+) )??(?:` + documentLabel + `)[^\pL\d][^\d]{0,45}\d.*))`)
 	// clauseBreaks match the gap between two clauses, with the end of one and the beginning of the other as their groups.
-	clauseBreaks = []*regexp.Regexp{
-		regexp.MustCompile(`(\pL{4}|[\d)])\. *(\p{Lu}\p{Ll}|[DP]OB|CNI)`),
-		regexp.MustCompile(`([^:\s])\s*[\n|]\s*(\p{Lu}\p{Ll}|[DP]OB|CNI)`),
-		regexp.MustCompile(`([^,:;\s]) +((?:(?:Passport|National [Ii]dentification) [Nn](?:o|umber)\.?|[DP]OB|Nationality|Address|` +
+	clauseBreaks = []*lazyregexp.Regexp{
+		lazyregexp.New(`(\pL{4}|[\d)])\. *(\p{Lu}\p{Ll}|[DP]OB|CNI)`),
+		lazyregexp.New(`([^:\s])\s*[\n|]\s*(\p{Lu}\p{Ll}|[DP]OB|CNI)`),
+		lazyregexp.New(`([^,:;\s]) +((?:(?:Passport|National [Ii]dentification) [Nn](?:o|umber)\.?|[DP]OB|Nationality|Address|` +
 			`Listed on|Other information):)`),
 	}
 	// issuerCode matches the end of "Passport, U00242309, TR", which would pass for a part of the number.
-	issuerCode = regexp.MustCompile(`, [A-Z]{2}(,.*)?$`)
+	issuerCode = lazyregexp.New(`, [A-Z]{2}(,.*)?$`)
 )
 
 // These patterns tell whose a value is. Their words are model-written.
@@ -41,14 +41,14 @@ var (
 		`niece|relative|widow|partner|(?:girl|boy)?friend|associate|accomplice|married|accompanied|epouse|epoux|femme|mari|conjointe?|` +
 		`fils|fille|frere|soeur|pere|mere|enfant|oncle|tante|neveu|cousine|complice|espos[oa]|marido|mulher|filh[oa]|irmao?|pai|mae|` +
 		`hij[oa]|herman[oa]|padre|madre`)
-	parentName  = regexp.MustCompile(`^(father|mother)( ?s)? name\b`)
+	parentName  = lazyregexp.New(`^(father|mother)( ?s)? name\b`)
 	otherHolder = compileWords(`stolen|borrowed|false|fake|forged|belong\w*|owne[rd]|held by|issued to|name of|not h(?:is|er)|another|` +
 		`some(?:one|body)|volee?|faux|emprunt\w*|usurp\w*|appart[ei]\w+|au nom|celui|tiers|roubad[oa]|pertenc\w+`)
 	// namedHolder matches "Passport of Awa SOW" and "A04418273 de Awa SOW", and namedCompanion "seen with Awa SOW".
-	namedHolder    = regexp.MustCompile(`(?:\d{5}\w*,?|^\pL+) \(?(?:(?:of|for|d[eoa]) \pL|d['’]\p{Lu}|\p{Lu}\p{Ll}+ \p{Lu}{2,}\b)`)
-	namedCompanion = regexp.MustCompile(`\b(?:with|avec|com|con) \p{Lu}\pL+ \p{Lu}`)
+	namedHolder    = lazyregexp.New(`(?:\d{5}\w*,?|^\pL+) \(?(?:(?:of|for|d[eoa]) \pL|d['’]\p{Lu}|\p{Lu}\p{Ll}+ \p{Lu}{2,}\b)`)
+	namedCompanion = lazyregexp.New(`\b(?:with|avec|com|con) \p{Lu}\pL+ \p{Lu}`)
 	// plainClause matches the folded words of a clause that holds a label, a value and its dates, and nothing else.
-	plainClause = regexp.MustCompile(`^(?:(?:` + documentLabel + `|carte d identite|no?|number|numero|dob|date|of birth|de naissance|` +
+	plainClause = lazyregexp.New(`^(?:(?:` + documentLabel + `|carte d identite|no?|number|numero|dob|date|of birth|de naissance|` +
 		`born|on|nee?|le|du|delivree?|issued|expire[ds]?|\d+ \pL+ \d{4}|\w*\d\w*|\pL)(?: |$))*$`)
 )
 

@@ -1,7 +1,6 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -9,34 +8,35 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/items"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
 var (
-	titleBefore = regexp.MustCompile(`(?i)^(?:(?:mrs?|ms|miss|mstr|mme|mlle|melle|monsieur|madame|mademoiselle|dra?|sra?|srta|` +
+	titleBefore = lazyregexp.New(`(?i)^(?:(?:mrs?|ms|miss|mstr|mme|mlle|melle|monsieur|madame|mademoiselle|dra?|sra?|srta|` +
 		`senhora?|señora?|doña|(?:le )?sieur|la dame|l[ea] nomm[ée]e?|السيدة?)(?:\.\s*|\s+))+(\pL.*)`)
 	// monsieur matches "M." before a whole name. Before a surname alone it may be an initial.
-	monsieur   = regexp.MustCompile(`^M\.\s+(\S+\s+\S.*)`)
-	titleAfter = regexp.MustCompile(`(?i)(\pL),?\s+\(?(?:mrs?|ms|miss|mstr|mme|mlle|dr)\.?\)?$`)
+	monsieur   = lazyregexp.New(`^M\.\s+(\S+\s+\S.*)`)
+	titleAfter = lazyregexp.New(`(?i)(\pL),?\s+\(?(?:mrs?|ms|miss|mstr|mme|mlle|dr)\.?\)?$`)
 	// remarkBefore matches what stands before a name and says something about the person.
-	remarkBefore = regexp.MustCompile(`(?i)^(?:feue?|(?:the )?late|d[ée]funte?|falecid[oa]|المرحومة?|(?:x,? )?se disant|xsd|soi-disant|` +
+	remarkBefore = lazyregexp.New(`(?i)^(?:feue?|(?:the )?late|d[ée]funte?|falecid[oa]|المرحومة?|(?:x,? )?se disant|xsd|soi-disant|` +
 		`une? certaine?|(?:m\.?p\.?|minist[èe]re public) (?:c/|c\.|contre)|(?:the )?state vs?\.?|\pL+\s?:)\s+`)
 	// unknownBefore matches the placeholder of a person who is known by a nickname alone.
-	unknownBefore = regexp.MustCompile(`(?i)^(?:inconnue?|unknown|x),? (?:alias|dite?|aka) `)
-	noteMark      = regexp.MustCompile(`^[*+]+|[†✝]|\*+(?:$|\s)|\s\+$`)
+	unknownBefore = lazyregexp.New(`(?i)^(?:inconnue?|unknown|x),? (?:alias|dite?|aka) `)
+	noteMark      = lazyregexp.New(`^[*+]+|[†✝]|\*+(?:$|\s)|\s\+$`)
 	// remarkWord matches the folded words that keep a bracket from being an alias, beside those of headingWord.
 	remarkWord = compileWords(`frere|soeur|cousin|oncle|voir|prison|morte?|feue?|late|minor|brother|sister|see|capitaine|chauffeur|` +
 		`captain|driver|bail|pres[oa]|ans|pecheur`)
-	conjunction = regexp.MustCompile(`(?i)\s(?:et|and|avec|with)\s|\s?[&+]\s?`)
+	conjunction = lazyregexp.New(`(?i)\s(?:et|and|avec|with)\s|\s?[&+]\s?`)
 	// listSeparator matches what may stand between two persons, but also within one name or between its spellings.
-	listSeparator = regexp.MustCompile(`\s[ey]\s|\sو\s|\s-\s|[,;/\n]`)
+	listSeparator = lazyregexp.New(`\s[ey]\s|\sو\s|\s-\s|[,;/\n]`)
 
 	doubtTwoPersons = &cell.Error{Code: "two_persons", Detail: "the cell seems to name several persons: give each a row"}
 	doubtHeader     = &cell.Error{Code: "name_is_header", Detail: "the name is a word of a header: delete the row if it is nobody"}
 )
 
 // markerWord matches the folded words that the patterns for titles, remarks and clauses can't do without.
-var markerWord = regexp.MustCompile(`^(?:mrs?|ms|miss|mstr|mme|me?lle|monsieur|madame|mademoiselle|dra?|srt?a?|senh?ora?|dona|sieur|` +
+var markerWord = lazyregexp.New(`^(?:mrs?|ms|miss|mstr|mme|me?lle|monsieur|madame|mademoiselle|dra?|srt?a?|senh?ora?|dona|sieur|` +
 	`l[ae]|feue?|late|defunte?|disant|xsd|certaine?|contre|inconnue?|unknown|x|nee?|born|nas?cid[oa]|dob|ddn|des?|of|en|in|at|hors|tel|` +
 	`telephone|demeurant|domiciliee?|residing|residente|nationalit[ey]|nacionalidade?|et|and|avec|with|alias|dite?|epouse|veuve|partie)$`)
 
@@ -69,7 +69,7 @@ func (r *Row) takeName(source Text, field Field) string {
 	if at := enumerator.FindStringIndex(text); at != nil && strings.IndexFunc(text[at[1]:], unicode.IsLetter) == 0 {
 		text = text[at[1]:]
 	}
-	for _, pattern := range []*regexp.Regexp{noteMark, remarkBefore, unknownBefore} {
+	for _, pattern := range []*lazyregexp.Regexp{noteMark, remarkBefore, unknownBefore} {
 		text = strings.TrimSpace(pattern.ReplaceAllStringFunc(text, func(found string) string {
 			if aliasClause.MatchString(found) {
 				return found
@@ -182,12 +182,12 @@ func (r *Row) readNames() {
 }
 
 // surnameFirst matches "AL KUNI, Amid", which is one name.
-var surnameFirst = regexp.MustCompile(`^([\p{Lu}' -]+), ('?\p{Lu}'?\p{Ll}[^,(/]*)$`)
+var surnameFirst = lazyregexp.New(`^([\p{Lu}' -]+), ('?\p{Lu}'?\p{Ll}[^,(/]*)$`)
 
 // directionMark matches the invisible characters that publishers leave around Arabic names, and that no entry may have.
-var directionMark = regexp.MustCompile(`[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
+var directionMark = lazyregexp.New(`[\x{202a}-\x{202e}\x{2066}-\x{2069}]`)
 
-var nestedBracket = regexp.MustCompile(`(\([^()]*)\(([^()]*)\)`)
+var nestedBracket = lazyregexp.New(`(\([^()]*)\(([^()]*)\)`)
 
 // splitAliases cuts a cell at semicolons and numbers first, because a comma may stand within a name.
 func (r *Row) splitAliases(text string) []string {

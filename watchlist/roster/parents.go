@@ -2,24 +2,24 @@ package roster
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
 	// parentage matches "fils de Modou et de Awa DIOP".
-	parentage = regexp.MustCompile(`(?is)^(?:(?:fils|fille|son|daughter|filh[oa]|hij[oa]) |[sd]/o\.? )?(?:des? |d['’]|of )?(.+?)` +
+	parentage = lazyregexp.New(`(?is)^(?:(?:fils|fille|son|daughter|filh[oa]|hij[oa]) |[sd]/o\.? )?(?:des? |d['’]|of )?(.+?)` +
 		`(?:\s(?:et|and|e|y|&)\s|\s/\s?|\s?[;\n]\s?|/\s?)(?:de |d['’]|of )?(.+)$`)
 	// ould matches the O/ and M/ of Mauritanian names, whose slash parts no parents.
-	ould = regexp.MustCompile(`(?i)(^|\s)o/\s*`)
-	mint = regexp.MustCompile(`(?i)(^|\s)m/\s*`)
+	ould = lazyregexp.New(`(?i)(^|\s)o/\s*`)
+	mint = lazyregexp.New(`(?i)(^|\s)m/\s*`)
 	// parentLabel matches the word before a parent's name. Its group is set for the father.
-	parentLabel = regexp.MustCompile(`(?i)(?:^|[\s,;/])(?:((?:p[èe]re|father|pai|padre|[fp])\s?:|[fp]/)|` +
+	parentLabel = lazyregexp.New(`(?i)(?:^|[\s,;/])(?:((?:p[èe]re|father|pai|padre|[fp])\s?:|[fp]/)|` +
 		`(?:m[èe]re|mother|m[ãa]e|madre|m)\s?:|m/)`)
-	secondParent = regexp.MustCompile(`\s(?:et|y|and|e de)\s`)
-	lateParent   = regexp.MustCompile(`(?i)^(?:feue?s?|(?:the )?late|falecid[oa]|difunt[oa])\s+|†|` +
+	secondParent = lazyregexp.New(`\s(?:et|y|and|e de)\s`)
+	lateParent   = lazyregexp.New(`(?i)^(?:feue?s?|(?:the )?late|falecid[oa]|difunt[oa])\s+|†|` +
 		`\((?:feue?|late|d[ée]c[ée]d[ée]e?|dcd|deceased|falecid[oa])\)`)
 )
 

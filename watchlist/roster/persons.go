@@ -3,7 +3,6 @@ package roster
 import (
 	"cmp"
 	"iter"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,6 +10,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // maxPersonsOfID is how many different persons under one identifier a row is compared with. maxRowsOfPerson bounds the work too.
@@ -92,7 +92,7 @@ func (t *table) mergePersons(rows []Row, records []record) []Row {
 }
 
 // aliasSuffix matches the last part of an alias's identifier. Its group is a letter that belongs to the part before.
-var aliasSuffix = regexp.MustCompile(`(?:[ ._(-]*\pL+|[ ._(-]+\d{1,2}|(\pL)\d{1,2})\)?$`)
+var aliasSuffix = lazyregexp.New(`(?:[ ._(-]*\pL+|[ ._(-]+\d{1,2}|(\pL)\d{1,2})\)?$`)
 
 // findMainKey returns the key of the person whose identifier an alias's extends: "7a", "7a1" and "7.2" belong to "7", and "71" does not.
 func findMainKey(alias personKey, persons map[personKey][]*Row) personKey {

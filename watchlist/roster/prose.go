@@ -2,7 +2,6 @@ package roster
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,15 +9,16 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/internal/items"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
-	proseDate = regexp.MustCompile(`\b(\d\d?[./-]\d\d?[./-](\d\d){1,2}|\d{4}-\d\d-\d\d|(\d\d? )?\pL{3,9}\.? (19|20)\d\d)($|[^\w/-])`)
+	proseDate = lazyregexp.New(`\b(\d\d?[./-]\d\d?[./-](\d\d){1,2}|\d{4}-\d\d-\d\d|(\d\d? )?\pL{3,9}\.? (19|20)\d\d)($|[^\w/-])`)
 	// proseNumber matches a number with its series, also one that is written in groups.
-	proseNumber = regexp.MustCompile(`\b(?:[A-Z]{1,2}[ /-])?[A-Z]*\d[A-Z\d]*(?:[ ./-]{1,2}\d[A-Z\d]*|[/-][A-Z][A-Z\d]*)*\b`)
+	proseNumber = lazyregexp.New(`\b(?:[A-Z]{1,2}[ /-])?[A-Z]*\d[A-Z\d]*(?:[ ./-]{1,2}\d[A-Z\d]*|[/-][A-Z][A-Z\d]*)*\b`)
 	// These two match the folded words before a number: those that announce a further document, and those of any other number.
-	furtherNumber = regexp.MustCompile(`^(and|or|et|ou|e)?$|\b(pass?[ea]?porte?|card|id|cni)( (no?|nr|number|numero))?$`)
-	foreignNumber = regexp.MustCompile(`\b(tel\w*|phone|issue|ref|dossier|pv|case|box)( (no?|nr|number|numero))?$`)
+	furtherNumber = lazyregexp.New(`^(and|or|et|ou|e)?$|\b(pass?[ea]?porte?|card|id|cni)( (no?|nr|number|numero))?$`)
+	foreignNumber = lazyregexp.New(`\b(tel\w*|phone|issue|ref|dossier|pv|case|box)( (no?|nr|number|numero))?$`)
 )
 
 // readDescribedNumbers reads a cell that describes each document in a sentence. err is what cell.Documents says of the whole cell.

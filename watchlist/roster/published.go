@@ -1,41 +1,41 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
 // These patterns match the folded words of a whole cell.
 var (
-	personType = regexp.MustCompile(`^((natural )?person|individual|individuo?|personne|(personne )?physique|` +
+	personType = lazyregexp.New(`^((natural )?person|individual|individuo?|personne|(personne )?physique|` +
 		`(pessoa|persona)( singular| fisica)?)s?$`)
-	thingType = regexp.MustCompile(`^((legal ?)?entit(y|ies|e)|entidade?|legal person|(personne )?morale|(pessoa|persona) (colec?tiva|` +
+	thingType = lazyregexp.New(`^((legal ?)?entit(y|ies|e)|entidade?|legal person|(personne )?morale|(pessoa|persona) (colec?tiva|` +
 		`juridica)|company|societe|ent(er|re)prise|empresa|organi[sz]ation|publicbody|vessel|ship|navire|navio|buque|bateau|pirogue|boat|` +
 		`aircraft|airplane|aeronef|cryptowallet|security)s?$`)
-	primaryType = regexp.MustCompile(`^((primary|prime|main)( name| alias)?|(nome? |nombre |identite )?principale?)$`)
-	aliasType   = regexp.MustCompile(`\b([afn] ?k ?a|alias|known as|varia\w+|script|spelling|surnom|alcunha)\b`)
-	weakType    = regexp.MustCompile(`^(low|weak|faible)\b`)
+	primaryType = lazyregexp.New(`^((primary|prime|main)( name| alias)?|(nome? |nombre |identite )?principale?)$`)
+	aliasType   = lazyregexp.New(`\b([afn] ?k ?a|alias|known as|varia\w+|script|spelling|surnom|alcunha)\b`)
+	weakType    = lazyregexp.New(`^(low|weak|faible)\b`)
 )
 
 // These patterns match the result of splitHeader.
 var (
 	// personIDHeader says that equal values mean one person. Under recordIDHeader, numbers may begin again in each annex.
-	personIDHeader = regexp.MustCompile(`^((entity )?(logical|unique|person|individual|entity|subject|data) ?id|uid|ssid|ent num|` +
+	personIDHeader = lazyregexp.New(`^((entity )?(logical|unique|person|individual|entity|subject|data) ?id|uid|ssid|ent num|` +
 		`(id|identifiant) (de la |du )?(unique|personne|individu|registre))$`)
-	recordIDHeader = regexp.MustCompile(`^((record )?id|identifiant)$`)
-	typeHeader     = regexp.MustCompile(`\b(type|tipo|nature|schema)\b`)
-	nameTypeHeader = regexp.MustCompile(`^(name type|type (of|de) (name|nom))$`)
-	qualityHeader  = regexp.MustCompile(`^(alias|name) (quality|strength)$`)
-	numberedName   = regexp.MustCompile(`^(?:(?:name|nom|nome) ?([1-9])|(first|second|third|fourth) name)$`)
-	innerCapital   = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	recordIDHeader = lazyregexp.New(`^((record )?id|identifiant)$`)
+	typeHeader     = lazyregexp.New(`\b(type|tipo|nature|schema)\b`)
+	nameTypeHeader = lazyregexp.New(`^(name type|type (of|de) (name|nom))$`)
+	qualityHeader  = lazyregexp.New(`^(alias|name) (quality|strength)$`)
+	numberedName   = lazyregexp.New(`^(?:(?:name|nom|nome) ?([1-9])|(first|second|third|fourth) name)$`)
+	innerCapital   = lazyregexp.New(`(\p{Ll})(\p{Lu})`)
 )
 
 // legalForm matches a name that begins or ends like a company's.
-var legalForm = regexp.MustCompile(`(?i)^(gie|ets|soci[ée]t[ée]|su?arl)\.? |` +
+var legalForm = lazyregexp.New(`(?i)^(gie|ets|soci[ée]t[ée]|su?arl)\.? |` +
 	` (su?arl|s\.a(\.r\.l)?|gie|ltd|limited|llc|inc|plc|gmbh|lda|company|corporation)\.?$`)
 
 var doubtThing = &cell.Error{Code: "not_a_person", Detail: "the row has no birth, and may be a company or a ship"}

@@ -1,11 +1,11 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The folded words that describe people and name nobody. The lists are model-written. They only tell how a table is laid out:
@@ -38,18 +38,18 @@ var (
 	stateWord     = compileWords(stateWords, `victime?|vitima|victima|temoin|plaignante?`)
 	officialWord  = compileWords(`agent|juge|avocat|opj|enqueteur|greffier|officer|judge|lawyer|investigator|juiz|navire|pirogue`)
 	headingWord   = compileWords(subjectWords, bystanderWords, stateWords, groupWords)
-	onlyHeading   = regexp.MustCompile(`^(?:(?:` + strings.Join([]string{subjectWords, bystanderWords, stateWords, groupWords}, "|") +
+	onlyHeading   = lazyregexp.New(`^(?:(?:` + strings.Join([]string{subjectWords, bystanderWords, stateWords, groupWords}, "|") +
 		`)(?:e?s)? |(?:` + linkWords + `) )+$`)
 	// companionHeader matches the header of a second traveller in a row.
-	companionHeader = regexp.MustCompile(`^((nom de l |nome do |name of )?(accompagna(nt|teur)|acompanh?ante|companion)s?|` +
+	companionHeader = lazyregexp.New(`^((nom de l |nome do |name of )?(accompagna(nt|teur)|acompanh?ante|companion)s?|` +
 		`accompagnee? (de|par)|accompanied by)$`)
 	// countHeader matches a header that counts people, such as "Nombre de victimes".
-	countHeader = regexp.MustCompile(`^(nombre de|nbre?|nb|number of|no of|numero de|total|effectif)\b.*s$`)
+	countHeader = lazyregexp.New(`^(nombre de|nbre?|nb|number of|no of|numero de|total|effectif)\b.*s$`)
 )
 
 // compileWords returns a pattern that finds any of the words, also in the plural, in a text from joinWords.
-func compileWords(lists ...string) *regexp.Regexp {
-	return regexp.MustCompile(`(?:^| )((?:` + strings.Join(lists, "|") + `)(?:e?s)?)(?: |$)`)
+func compileWords(lists ...string) *lazyregexp.Regexp {
+	return lazyregexp.New(`(?:^| )((?:` + strings.Join(lists, "|") + `)(?:e?s)?)(?: |$)`)
 }
 
 func joinWords(text string) string { return strings.Join(cell.Words(text), " ") }
@@ -60,7 +60,7 @@ func isHeading(text string) bool {
 	return onlyHeading.MatchString(words+" ") && headingWord.MatchString(words)
 }
 
-var letters = regexp.MustCompile(`[\pL\pM]+`)
+var letters = lazyregexp.New(`[\pL\pM]+`)
 
 // cutRole separates the role that a header names, as it is written, from the header's other words, which are folded.
 func cutRole(header string) (role, rest string) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"html"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/columnkind"
 	"vigie/watchlist/internal/field"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/weblink"
 	"vigie/watchlist/sheet"
 )
@@ -132,8 +132,8 @@ func (r *Row) readText(c *Column) Text {
 }
 
 var (
-	styleTag = regexp.MustCompile(`</?(?:b|i|u|em|strong|span|font)(?: [^<>]*)?>`)
-	entity   = regexp.MustCompile(`&#?\w{2,8};`)
+	styleTag = lazyregexp.New(`</?(?:b|i|u|em|strong|span|font)(?: [^<>]*)?>`)
+	entity   = lazyregexp.New(`&#?\w{2,8};`)
 )
 
 // dropMarkup removes the HTML that an export from a web page leaves in a cell. A tag that strikes text out stays, since it has a meaning.
@@ -182,7 +182,7 @@ var (
 	errParents = &cell.Error{Code: "parents_form", Detail: "father and mother can't be told apart: " +
 		"write them like de Modou et de Awa DIOP"}
 
-	longDigits = regexp.MustCompile(`\d{3}|^\d+$`)
+	longDigits = lazyregexp.New(`\d{3}|^\d+$`)
 )
 
 // readRow reads what identifies a person or a document.

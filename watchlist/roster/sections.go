@@ -1,11 +1,11 @@
 package roster
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -25,16 +25,16 @@ const (
 
 // These patterns match folded texts.
 var (
-	countText = regexp.MustCompile(`^((sous.|sub.?|grand )?tota(l|ux)\b|(page|pagina) ?:? ?\d|nombre\b|number of|a reporter|المجموع)`)
+	countText = lazyregexp.New(`^((sous.|sub.?|grand )?tota(l|ux)\b|(page|pagina) ?:? ?\d|nombre\b|number of|a reporter|المجموع)`)
 	// legendText matches a note that may be about any row, and closingText the date and signature of a list.
-	legendText  = regexp.MustCompile(`^(\(?[*†]+[^*]*$|n\.b\b|(nb|ps|note|nota|legende|legend) ?[:0-9])`)
-	closingText = regexp.MustCompile(`^(arretee? (la|le|a) (presente?|liste|nombre)|fait a|fait le|feito em|done at|etabli|certifi|` +
+	legendText  = lazyregexp.New(`^(\(?[*†]+[^*]*$|n\.b\b|(nb|ps|note|nota|legende|legend) ?[:0-9])`)
+	closingText = lazyregexp.New(`^(arretee? (la|le|a) (presente?|liste|nombre)|fait a|fait le|feito em|done at|etabli|certifi|` +
 		`prepared|signed|signature|assinatura|cachet|confidenti|le (chef|commissaire|directeur|commandant|capitaine|juge|greffier))`)
 	// titleWord matches what titles have and names rarely do.
-	titleWord = regexp.MustCompile(`\b(du|des|les|en|non|sans|par|pour|of|the|not|to|for)\b|^[a-e][.)] |:$|^\pL+s$`)
-	emptySeat = regexp.MustCompile(`^(libre|place libre|vide|vacant|empty|livre|neant|nil|ras)$`)
+	titleWord = lazyregexp.New(`\b(du|des|les|en|non|sans|par|pour|of|the|not|to|for)\b|^[a-e][.)] |:$|^\pL+s$`)
+	emptySeat = lazyregexp.New(`^(libre|place libre|vide|vacant|empty|livre|neant|nil|ras)$`)
 	// enumerator matches the number of a line or section: "1.", "B)", "II -".
-	enumerator = regexp.MustCompile(`^(?:\d{1,3}(?:°\)?|\s?[.)-])\s*|(?:[A-E]|[IVX]{1,4})\s?[.)-]?$)`)
+	enumerator = lazyregexp.New(`^(?:\d{1,3}(?:°\)?|\s?[.)-])\s*|(?:[A-E]|[IVX]{1,4})\s?[.)-]?$)`)
 )
 
 // listValues returns the different texts of a row without its number, and the column of the first.

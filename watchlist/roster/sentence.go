@@ -2,13 +2,13 @@ package roster
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The words that begin the clauses of an identity sentence: "Awa SOW, née le 17/03/1984 à Podor, fille de Modou et de Fatou BA".
@@ -30,30 +30,30 @@ const (
 )
 
 var (
-	clauseStart  = regexp.MustCompile(`(?i)(?:^|[\s,;])(?:` + clauseWords + `)`)
-	firstClause  = regexp.MustCompile(`(?i)^(?:\(.*\)$|` + aliasWords + `|` + clauseWords + `|(?-i:(?:et )?de .* et d|et de |à ))`)
-	birthClause  = regexp.MustCompile(`(?i)(?:^|\s)` + birthStart)
-	bornPrefix   = regexp.MustCompile(`(?i)^` + bornWords + `[\s:]+`)
-	aliasClause  = regexp.MustCompile(`(?i)^` + aliasWords)
-	numberClause = regexp.MustCompile(`(?i)^` + numberStart)
-	holderPrefix = regexp.MustCompile(`(?i)^(?:titulaire d\S+ (?:la )?|holder of |portadora? d[oe] |con )`)
-	nationPrefix = regexp.MustCompile(`(?i)^` + nationWords)
-	childPrefix  = regexp.MustCompile(`(?i)^(?:` + childWords + `)`)
-	bothParents  = regexp.MustCompile(`(?i)^d(?:es? |['’]).* (?:et|e|y) d(?:e |['’])`)
-	motherClause = regexp.MustCompile(`^(?:et|e|y) d(?:e |['’])(.+)`)
-	placeClause  = regexp.MustCompile(`^(?i:natural de) (\D+)$`)
+	clauseStart  = lazyregexp.New(`(?i)(?:^|[\s,;])(?:` + clauseWords + `)`)
+	firstClause  = lazyregexp.New(`(?i)^(?:\(.*\)$|` + aliasWords + `|` + clauseWords + `|(?-i:(?:et )?de .* et d|et de |à ))`)
+	birthClause  = lazyregexp.New(`(?i)(?:^|\s)` + birthStart)
+	bornPrefix   = lazyregexp.New(`(?i)^` + bornWords + `[\s:]+`)
+	aliasClause  = lazyregexp.New(`(?i)^` + aliasWords)
+	numberClause = lazyregexp.New(`(?i)^` + numberStart)
+	holderPrefix = lazyregexp.New(`(?i)^(?:titulaire d\S+ (?:la )?|holder of |portadora? d[oe] |con )`)
+	nationPrefix = lazyregexp.New(`(?i)^` + nationWords)
+	childPrefix  = lazyregexp.New(`(?i)^(?:` + childWords + `)`)
+	bothParents  = lazyregexp.New(`(?i)^d(?:es? |['’]).* (?:et|e|y) d(?:e |['’])`)
+	motherClause = lazyregexp.New(`^(?:et|e|y) d(?:e |['’])(.+)`)
+	placeClause  = lazyregexp.New(`^(?i:natural de) (\D+)$`)
 	// parentsAfter matches parents who follow a place without a comma.
-	parentsAfter = regexp.MustCompile(`\sde \p{Lu}[^,;\n]* et d(?:e |['’])`)
-	clauseEnd    = regexp.MustCompile(`[,;\n]\s*|\s[-–]\s`)
-	dateSequel   = regexp.MustCompile(`^(?:\d{4}\b|à |le \d|in |at |em \p{Lu}|en \p{Lu})`)
-	brackets     = regexp.MustCompile(`\([^()]*\)|\[[^\[\]]*\]`)
+	parentsAfter = lazyregexp.New(`\sde \p{Lu}[^,;\n]* et d(?:e |['’])`)
+	clauseEnd    = lazyregexp.New(`[,;\n]\s*|\s[-–]\s`)
+	dateSequel   = lazyregexp.New(`^(?:\d{4}\b|à |le \d|in |at |em \p{Lu}|en \p{Lu})`)
+	brackets     = lazyregexp.New(`\([^()]*\)|\[[^\[\]]*\]`)
 	// wordsAfterSurname matches small letters behind a name like "Awa SOW", and nameSequel those that still belong to a name.
-	wordsAfterSurname = regexp.MustCompile(`^(?:\p{Lu}\p{Ll}\S* )+\p{Lu}{2,} (\p{Ll}{2})`)
-	nameSequel        = regexp.MustCompile(`^(?:ould|mint|ben|bint?|ibn|ag|[ae]l|d[aeiou]s?|del|na|van|von|et|and|avec|with|junior|jr)\b`)
+	wordsAfterSurname = lazyregexp.New(`^(?:\p{Lu}\p{Ll}\S* )+\p{Lu}{2,} (\p{Ll}{2})`)
+	nameSequel        = lazyregexp.New(`^(?:ould|mint|ben|bint?|ibn|ag|[ae]l|d[aeiou]s?|del|na|van|von|et|and|avec|with|junior|jr)\b`)
 	// otherPerson matches a further name within a clause.
-	otherPerson = regexp.MustCompile(`(?:^|\s)(?:et|and|e|y|&) \p{Lu}\S+ \p{Lu}`)
-	agePrefix   = regexp.MustCompile(`(?i)^(aged? \d\d?(?: years| yrs)?(?: old)?) (of .*)`)
-	anyWord     = regexp.MustCompile(`\S+`)
+	otherPerson = lazyregexp.New(`(?:^|\s)(?:et|and|e|y|&) \p{Lu}\S+ \p{Lu}`)
+	agePrefix   = lazyregexp.New(`(?i)^(aged? \d\d?(?: years| yrs)?(?: old)?) (of .*)`)
+	anyWord     = lazyregexp.New(`\S+`)
 )
 
 func hasClause(text string) bool { return clauseStart.MatchString(text) || brackets.MatchString(text) }
@@ -69,7 +69,7 @@ func maskBrackets(text string) string {
 // cutSentence separates a name from the clauses behind it.
 func cutSentence(text string) (name string, clauses []string) {
 	masked, end := maskBrackets(text), len(text)
-	for _, pattern := range []*regexp.Regexp{clauseStart, parentsAfter} {
+	for _, pattern := range []*lazyregexp.Regexp{clauseStart, parentsAfter} {
 		if at := pattern.FindStringIndex(masked); at != nil {
 			end = min(end, at[0])
 		}
@@ -177,7 +177,7 @@ func (r *Row) readClause(source Text, clause string) {
 }
 
 // demonymEnding tells a nationality from a country, where the person may only live.
-var demonymEnding = regexp.MustCompile(`(aise?|ien|enne|een|[ie]an|ese|esa?|ense|ian[oa]|aine?)$`)
+var demonymEnding = lazyregexp.New(`(aise?|ien|enne|een|[ie]an|ese|esa?|ense|ian[oa]|aine?)$`)
 
 func (r *Row) addRemark(source Text, remark string) {
 	if source.Value = tidySpaces(remark); source.Value != "" {

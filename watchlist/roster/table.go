@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/sheet"
 )
 
@@ -167,7 +167,7 @@ func resemblesRowsBelow(rows []sheet.Row) bool {
 	return false
 }
 
-var numberOrYear = regexp.MustCompile(`^\d+$|\b19\d\d\b`)
+var numberOrYear = lazyregexp.New(`^\d+$|\b19\d\d\b`)
 
 // areSure reports whether headers can't be the cells of a person, among which "Passeur" and "Passeport" may be.
 func (all columns) areSure() bool {
@@ -199,7 +199,7 @@ func countFilled(cells []string) (n int) {
 
 // footer matches the beginning of a folded line that closes or divides a list. Words that are also surnames, such as
 // Page and Fonte, count only before a colon or a number.
-var footer = regexp.MustCompile(`^((arretee?|fait a|fait le|feito em|done at|etabli|certifie|certified|prepared|signed|sous.total|total|` +
+var footer = lazyregexp.New(`^((arretee?|fait a|fait le|feito em|done at|etabli|certifie|certified|prepared|signed|sous.total|total|` +
 	`totaux|nombre|number of|signature|assinatura|cachet|n\.b|fin de|end of|liste? (de|des|of)|lista d[aeo]s?|region d[eu]|equipage|` +
 	`passagers|passengers|confidentiel|confidential|le (chef|commissaire|directeur|commandant|capitaine)|the master|o (chefe|diretor))\b|` +
 	`(date|data|page|pagina|nb|note|nota|source|fonte) ?[:0-9]|crew( list)?$|\*)`)

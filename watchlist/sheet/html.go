@@ -4,9 +4,10 @@ import (
 	"cmp"
 	"encoding/base64"
 	"encoding/xml"
-	"regexp"
 	"slices"
 	"strings"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
@@ -57,12 +58,12 @@ func loadHTML(text []byte, limits Limits) (*Book, error) {
 }
 
 var (
-	cssComment = regexp.MustCompile(`(?s)/\*.*?\*/|<!--|-->`)
+	cssComment = lazyregexp.New(`(?s)/\*.*?\*/|<!--|-->`)
 	// cssCondition matches the parts of a selector that are not evaluated: pseudo-classes, and the values of attributes.
-	cssCondition = regexp.MustCompile(`:+[\w-]+(?:\([^)]*\))?|[~|^$*]?=[^\]]*`)
-	cssName      = regexp.MustCompile(`[.#\[]?[\pL\d_-]+`)
+	cssCondition = lazyregexp.New(`:+[\w-]+(?:\([^)]*\))?|[~|^$*]?=[^\]]*`)
+	cssName      = lazyregexp.New(`[.#\[]?[\pL\d_-]+`)
 	// cssDetail matches a selector whose subject is no row and holds none: a column, generated text, or a small element.
-	cssDetail = regexp.MustCompile(`::|:(?:before|after|empty)|\btd:\S+$|(?:^|[\s>+~])(?:thead|th|caption|span|a|img|br|input|button)$`)
+	cssDetail = lazyregexp.New(`::|:(?:before|after|empty)|\btd:\S+$|(?:^|[\s>+~])(?:thead|th|caption|span|a|img|br|input|button)$`)
 )
 
 // readRules notes each rule that strikes through or hides under the last class, id or attribute of its selector, or else under its

@@ -7,11 +7,12 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // odsReader reads content.xml of an OpenDocument spreadsheet token by token.
@@ -203,7 +204,7 @@ func (r *odsReader) readCell(cell xml.StartElement, style string, s *Sheet, row 
 }
 
 // monthAndYear matches a date that is shown without its day.
-var monthAndYear = regexp.MustCompile(`^(\d\d?|\pL+)[ ./-]+\d{4}$|^\d{4}[./-]\d\d?$`)
+var monthAndYear = lazyregexp.New(`^(\d\d?|\pL+)[ ./-]+\d{4}$|^\d{4}[./-]\d\d?$`)
 
 // odsValue returns a date with the year first, a number in full, and anything else as the cell shows it.
 func odsValue(cell xml.StartElement, shown string, monthOnly bool) string {

@@ -1,10 +1,11 @@
 package sheet
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 const (
@@ -16,9 +17,9 @@ const (
 
 var (
 	// pageCode matches a formatting code of Excel's headers and footers (ECMA-376 part 1, 18.3.1.46).
-	pageCode = regexp.MustCompile(`&(?:"[^"]*"|K[\da-fA-F+-]{6}|\d+|\[\w+\]|.)`)
+	pageCode = lazyregexp.New(`&(?:"[^"]*"|K[\da-fA-F+-]{6}|\d+|\[\w+\]|.)`)
 	// pageField matches a field with the words that belong to it, as in "Page 1 of 3".
-	pageField = regexp.MustCompile(`(?i)(?:\b(?:page|p[aá]gina|p\.) *)?` + fieldMark + `(?: *(?:/|sur|of|de) *` + fieldMark + `)?`)
+	pageField = lazyregexp.New(`(?i)(?:\b(?:page|p[aá]gina|p\.) *)?` + fieldMark + `(?: *(?:/|sur|of|de) *` + fieldMark + `)?`)
 )
 
 // pageTexts are the lines that are printed above and below each page of a sheet.

@@ -7,9 +7,10 @@ import (
 	"image/jpeg"
 	"image/png"
 	"io"
-	"regexp"
 	"strconv"
 	"strings"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Cropping decodes a picture, so the pixels of one picture and of all in a file are limited.
@@ -74,7 +75,7 @@ func (p *parts) readPicture(view pictureView) []byte {
 }
 
 // turnedByExif matches an Exif orientation other than upright, in both byte orders.
-var turnedByExif = regexp.MustCompile(`\x01\x12\x00\x03\x00\x00\x00\x01\x00[\x02-\x08]|\x12\x01\x03\x00\x01\x00\x00\x00[\x02-\x08]\x00`)
+var turnedByExif = lazyregexp.New(`\x01\x12\x00\x03\x00\x00\x00\x01\x00[\x02-\x08]|\x12\x01\x03\x00\x01\x00\x00\x00[\x02-\x08]\x00`)
 
 // measurePicture returns the size of a JPEG or PNG and its decoder. The size of any other file is zero.
 func measurePicture(file []byte) (image.Config, func(io.Reader) (image.Image, error)) {

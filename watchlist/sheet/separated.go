@@ -5,7 +5,8 @@ import (
 	"encoding/csv"
 	"errors"
 	"io"
-	"regexp"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // loadText reads a table of separated values.
@@ -78,7 +79,7 @@ func hasEndlessLine(text []byte, separator byte) bool {
 	return false
 }
 
-var workbookTag = regexp.MustCompile(`<(\w+:)?Workbook[\s>]`)
+var workbookTag = lazyregexp.New(`<(\w+:)?Workbook[\s>]`)
 
 // isMarkup reports whether a file begins as HTML and XML do, in UTF-8 or UTF-16.
 func isMarkup(file []byte) bool {

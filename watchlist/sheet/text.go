@@ -3,13 +3,14 @@ package sheet
 import (
 	"bytes"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Error is what is wrong with a file or with one of its rows.
@@ -113,7 +114,7 @@ func Yes(cell string) (yes, ok bool) {
 }
 
 // failed is what spreadsheets put where a formula has no result, in any language.
-var failed = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/[AD]|##+|Err:[0-9]{3})$`)
+var failed = lazyregexp.New(`^(#[\p{Lu}/0]+[!?]|#N/[AD]|##+|Err:[0-9]{3})$`)
 
 // Failed reports whether a cell holds no value but what a spreadsheet shows for one that it
 // does not have or has no room for: #N/A, #REF!, #NOM?, ####.
@@ -128,7 +129,7 @@ const NoValue = "a spreadsheet has no value here, or no room to show it: mend th
 // misread finds the traces of an encoding taken for another in a name: letters that were
 // given up, UTF-8 read as Windows-1252 (KantÃ©, Ø§Ù„), files of MS-DOS and Macintosh read so
 // (Kant‚, KantŽ), and Arabic letters read so (ãÍãÏ).
-var misread = regexp.MustCompile(`[\x{FFFD}\x{80}-\x{9F}‚ˆ‰‡]|` +
+var misread = lazyregexp.New(`[\x{FFFD}\x{80}-\x{9F}‚ˆ‰‡]|` +
 	`ƒ([^aeiouɛɔ]|$)|` + // before a vowel it is a letter of Ewe
 	`[ÃÄÅØÙÚÛ][€¡-ª¬-º¼-¿]|Ã[‘’“”•–—…«»]\pL|Â[¡-¿]|â€|` +
 	`[a-zà-ÿ][ŠŽ]|[À-ÖØ-öø-ÿ]{3}`)

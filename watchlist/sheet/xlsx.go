@@ -4,11 +4,12 @@ import (
 	"bytes"
 	"cmp"
 	"math"
-	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // loadXLSX reads an Office Open XML workbook.
@@ -51,9 +52,9 @@ var dateLayouts = map[string]string{"day": "2006-01-02", "month": "2006-01", "ye
 
 var (
 	// literals matches the parts of a number format that are no codes.
-	literals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|\\.|[_*].|(?i:general|standard)`)
+	literals = lazyregexp.New(`"[^"]*"|\[[^\]]*\]|\\.|[_*].|(?i:general|standard)`)
 	// zeroPadded matches the formats that give numbers their leading zeros back.
-	zeroPadded = regexp.MustCompile(`^0[0 \\-]+0$`)
+	zeroPadded = lazyregexp.New(`^0[0 \\-]+0$`)
 )
 
 // markDateStyles replaces the workbook's number formats, so that cells are read by their values and not as one locale

@@ -2,7 +2,6 @@ package columnkind
 
 import (
 	"iter"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/weblink"
 )
 
@@ -34,27 +34,27 @@ const (
 
 // These patterns match the folded words of a header.
 var (
-	documentHeader = regexp.MustCompile(`\b(pass?\w?port\w*|ppt?|piece|papier|paper|doc|identi[td]\w+)s?\b|\bdocument|^pass\b`)
+	documentHeader = lazyregexp.New(`\b(pass?\w?port\w*|ppt?|piece|papier|paper|doc|identi[td]\w+)s?\b|\bdocument|^pass\b`)
 	// otherNumberHeader names the numbers that can have the very shape of a document's.
-	otherNumberHeader = regexp.MustCompile(`ticket|\b(tkt|billet|booking|reserv|pnr|boarding|bag|recu|receipt|factur|invoice|tel|phone|` +
+	otherNumberHeader = lazyregexp.New(`ticket|\b(tkt|billet|booking|reserv|pnr|boarding|bag|recu|receipt|factur|invoice|tel|phone|` +
 		`mobile|contact|fax|dossier|case|file|ref|proce|mandat|warrant|record|group|unique|logical|regist|immatric|plate|plaque|tax|` +
 		`account|compte|montant|amount|prix|price|fare|zip|postal|imo|mmsi|imei|flight|vol\b)`)
-	otherDateHeader = regexp.MustCompile(`\b(issu|deliv|emis|exped|expir|valid|list|inscri|design|publi|updat|start|since|depuis|` +
+	otherDateHeader = lazyregexp.New(`\b(issu|deliv|emis|exped|expir|valid|list|inscri|design|publi|updat|start|since|depuis|` +
 		`mandat|warrant|incorpor|creat|regist|death|deces|faits|offence|condamn|convict)`)
-	camelCase = regexp.MustCompile(`(\p{Ll})(\p{Lu})`)
+	camelCase = lazyregexp.New(`(\p{Ll})(\p{Lu})`)
 )
 
 // These patterns match values.
 var (
 	// seriesNumber is a number with the letters of a series, such as A01738264, 12AB34567 or C01X00T47.
-	seriesNumber = regexp.MustCompile(`^([A-Z]{1,4}\d{6,13}[A-Z]?|\d\d[A-Z]{2}\d{5}|\d{7,12}[A-Z]\d{0,3}|[A-Z]{1,2}\d[A-Z\d]{5,6}\d)$`)
-	longNumber   = regexp.MustCompile(`^\d{9,18}$`)
+	seriesNumber = lazyregexp.New(`^([A-Z]{1,4}\d{6,13}[A-Z]?|\d\d[A-Z]{2}\d{5}|\d{7,12}[A-Z]\d{0,3}|[A-Z]{1,2}\d[A-Z\d]{5,6}\d)$`)
+	longNumber   = lazyregexp.New(`^\d{9,18}$`)
 	// phoneNumber is written with a country's code or in pairs, or has the length and first digit of the region's mobile numbers.
-	phoneNumber = regexp.MustCompile(`^\(?(\+|00)|\d\d[ .-]\d\d[ .-]\d\d$|^([3679]\d{8}|0\d{9,10}|2[1-4]\d{8,10})$`)
+	phoneNumber = lazyregexp.New(`^\(?(\+|00)|\d\d[ .-]\d\d[ .-]\d\d$|^([3679]\d{8}|0\d{9,10}|2[1-4]\d{8,10})$`)
 	// caseNumber has a year as one of its parts.
-	caseNumber = regexp.MustCompile(`(^|[\pL/ -])20[0-4]\d[/-]|[/-]20[0-4]\d($|[/ -])`)
-	digitRun   = regexp.MustCompile(`\d(?: ?\d){4}`)
-	dateShape  = regexp.MustCompile(`\d[-/. ]\d\d?[-/. ]\d|\d.?\pL{3}.*\d\d|\pL{3}.* \d{4}|^(19|20)\d\d(\d{4})?$`)
+	caseNumber = lazyregexp.New(`(^|[\pL/ -])20[0-4]\d[/-]|[/-]20[0-4]\d($|[/ -])`)
+	digitRun   = lazyregexp.New(`\d(?: ?\d){4}`)
+	dateShape  = lazyregexp.New(`\d[-/. ]\d\d?[-/. ]\d|\d.?\pL{3}.*\d\d|\pL{3}.* \d{4}|^(19|20)\d\d(\d{4})?$`)
 )
 
 // Guess says what most of a column's filled cells look like, so one odd cell decides nothing. The header only settles what values

@@ -1,7 +1,6 @@
 package columnkind
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -9,6 +8,7 @@ import (
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/internal/weblink"
 )
 
@@ -22,14 +22,14 @@ const (
 
 var (
 	// dateOrNumber has a date as its group. Anything else that it matches is a year or a number.
-	dateOrNumber = regexp.MustCompile(`\b((?i:\d\d?[./-]\d\d?[./-](?:\d\d){1,2}|\d{4}[/-]\d\d[/-]\d\d|` +
+	dateOrNumber = lazyregexp.New(`\b((?i:\d\d?[./-]\d\d?[./-](?:\d\d){1,2}|\d{4}[/-]\d\d[/-]\d\d|` +
 		`\d\d?(?:er|st|nd|rd|th| de)?[ -]?` + monthName + `(?: de)?[ -]?\d{4}|` + monthName + ` \d\d?, \d{4}))\b|` +
 		`\+?\b[A-Za-z]*\d{5}[A-Za-z\d]*(?:[/-]\d+)*|\+?\b[A-Za-z]*\d[A-Za-z\d]*(?:[ ./-]\d+\b)*`)
-	onlyYear = regexp.MustCompile(`^(19|20)\d\d$`)
+	onlyYear = lazyregexp.New(`^(19|20)\d\d$`)
 	// These two match folded words.
-	birthLabel = regexp.MustCompile(`\b(born|birth\w*|dob|d o b|yob|ddn|naissance|nas?cid[oa]|nas?cimi?ento)\b|` +
+	birthLabel = lazyregexp.New(`\b(born|birth\w*|dob|d o b|yob|ddn|naissance|nas?cid[oa]|nas?cimi?ento)\b|` +
 		`\bnee?( e)?($| (le|en|vers|a|au)\b)|ميلاد|مولود`)
-	otherNumberLabel = regexp.MustCompile(`\b(tel\w*|phone|fax|whatsapp|ref|dossier|pv|case|box|ticket|billet|(tax|registration) id)` +
+	otherNumberLabel = lazyregexp.New(`\b(tel\w*|phone|fax|whatsapp|ref|dossier|pv|case|box|ticket|billet|(tax|registration) id)` +
 		`( (no?|nr|number|numero))?$`)
 )
 

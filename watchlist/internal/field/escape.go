@@ -2,17 +2,17 @@ package field
 
 import (
 	"fmt"
-	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
+	"vigie/watchlist/internal/lazyregexp"
 	"vigie/watchlist/plaintext"
 )
 
 // A few characters would not survive in a cell, so a table has their code instead: \u{7c} for a bar.
-var characterCode = regexp.MustCompile(`\\u\{[0-9a-fA-F]{1,6}\}`)
+var characterCode = lazyregexp.New(`\\u\{[0-9a-fA-F]{1,6}\}`)
 
 // escapeText replaces the fragile characters of a text, and the given separators, by their codes.
 func escapeText(text, separators string) string {

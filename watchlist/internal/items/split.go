@@ -1,17 +1,18 @@
 package items
 
 import (
-	"regexp"
 	"strings"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // marker matches the number or letter of an item: "(1)", "2)", "a)".
-var marker = regexp.MustCompile(`^(?:\((?:\d\d?|[a-zA-E])\)|(?:\d\d?|[a-zA-E])\))`)
+var marker = lazyregexp.New(`^(?:\((?:\d\d?|[a-zA-E])\)|(?:\d\d?|[a-zA-E])\))`)
 
 // dottedMarker matches "1. " and "2- ", which number items only in a text that dottedList matches.
-var dottedMarker = regexp.MustCompile(`(?:^|\s)(\d)[.-] `)
+var dottedMarker = lazyregexp.New(`(?:^|\s)(\d)[.-] `)
 
-var dottedList = regexp.MustCompile(`^1[.-] .{4,}\s2[.-] `)
+var dottedList = lazyregexp.New(`^1[.-] .{4,}\s2[.-] `)
 
 // Split cuts a text at the numbers or letters of its items and at any of the separators, except within brackets. It returns no
 // empty item.

@@ -1,10 +1,10 @@
 package wanted
 
 import (
-	"regexp"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Column is what the header of a column that fits no field says about its cells.
@@ -35,24 +35,24 @@ const (
 )
 
 var (
-	sensitiveHeader = regexp.MustCompile(`\b(ethni\w*|etni\w*|tribe|tribu|tribo|race|raca|raza|caste|religi\w*|confession|confrerie|` +
+	sensitiveHeader = lazyregexp.New(`\b(ethni\w*|etni\w*|tribe|tribu|tribo|race|raca|raza|caste|religi\w*|confession|confrerie|` +
 		`parti|politi\w*|sante|health|saude|salud|maladie|medical\w*)\b|قبيلة|ديانة`)
-	remarksHeader = regexp.MustCompile(`^(obs|remar|comm?ent|not[ae]|mention|antecedent|casier|update|suivi|evolution|follow|progress|` +
+	remarksHeader = lazyregexp.New(`^(obs|remar|comm?ent|not[ae]|mention|antecedent|casier|update|suivi|evolution|follow|progress|` +
 		`feedback|historique|precision|divers|(autres? |other |additional )?(info|renseignement|detail))|ملاحظ`)
-	labelsHeader = regexp.MustCompile(`^(type|tipo|suites?|sort)$|\b(statut|status|estatuto|situa[tc]\w+|role|rol|papel|qualite|` +
+	labelsHeader = lazyregexp.New(`^(type|tipo|suites?|sort)$|\b(statut|status|estatuto|situa[tc]\w+|role|rol|papel|qualite|` +
 		`qualidade|calidad|condicion|capacity|implication|involvement|position|profil|decision|outcome|result\w*|disposal|disposition|` +
 		`categor\w+|classification|suites? (donnee|judiciaire|reservee)s?|(type|tipo) \w+ pe[rs]so\w+|(etat|estado) d\w+|` +
 		`(lien|relation|relationship|link|fonction) (avec|dans|a bord|to|with)|destination donnee)\b|صفة|وضعية|حالة`)
-	privateLife   = regexp.MustCompile(`matrimonia|marital|famil|civil|profession|geograph|connue|known|اجتماعية`)
-	detailsHeader = regexp.MustCompile(`\b(prof\w*|metier|occupation|ocupa\w+|activite|emploi|job|grade|rank|alias|surnom|lieu|place|` +
+	privateLife   = lazyregexp.New(`matrimonia|marital|famil|civil|profession|geograph|connue|known|اجتماعية`)
+	detailsHeader = lazyregexp.New(`\b(prof\w*|metier|occupation|ocupa\w+|activite|emploi|job|grade|rank|alias|surnom|lieu|place|` +
 		`locali[sz]a\w+|location|whereabouts|paradeiro|paradero|domicil\w*|ad+ress\w*|residen\w+|morada|signalement|description)\b|مهنة`)
-	reasonsHeader = regexp.MustCompile(`^(motifs?|raisons?|causes?|reasons?|grounds?|motivos?|razao|causa|procurad[oa] por|case type)$|` +
+	reasonsHeader = lazyregexp.New(`^(motifs?|raisons?|causes?|reasons?|grounds?|motivos?|razao|causa|procurad[oa] por|case type)$|` +
 		`^(motif|raison|cause|objet|nature|type|reason|ground|motivo|razao|causa|natureza|tipo)s? (\w{1,3} ){1,2}` +
 		`(recherche|signalement|inscription|affaire|alert[ea]?|search|listing|case|procura|busca|inclusao|caso)s?$`)
 	// migrantHeader matches what is recorded of migrants alone.
-	migrantHeader = regexp.MustCompile(`\b(sauvetage|rescue|resgate|rescate|rapatriement|repatriation|` +
+	migrantHeader = lazyregexp.New(`\b(sauvetage|rescue|resgate|rescate|rapatriement|repatriation|` +
 		`(somme|montant|prix) (versee?|payee?)|(amount|fee|fare) paid)\b`)
-	validityHeader = regexp.MustCompile(`^((date|fin|data|fecha|de|d|of) )*(valid|valable|expir|caduc|vencim)\w*( (date|until|till|to|le|` +
+	validityHeader = lazyregexp.New(`^((date|fin|data|fecha|de|d|of) )*(valid|valable|expir|caduc|vencim)\w*( (date|until|till|to|le|` +
 		`jusqu au|ate|hasta))?$|^(au|jusqu au|until)$`)
 )
 

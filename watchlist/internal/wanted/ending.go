@@ -1,12 +1,12 @@
 package wanted
 
 import (
-	"regexp"
 	"strings"
 	"sync"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // The classes of the words about an ending. They occur only in loadEndings.
@@ -57,10 +57,10 @@ var loadEndings = sync.OnceValue(func() phrases {
 })
 
 var (
-	arrestPlace = regexp.MustCompile(`\s(?:à|au|en|de|at|in|em|no|na) \p{Lu}\p{Ll}[\p{L}-]+`)
-	courtPlace  = regexp.MustCompile(`\b(?i:tribunal|parquet|court) (?:de|of) \p{Lu}\p{Ll}[\p{L}-]+`)
+	arrestPlace = lazyregexp.New(`\s(?:à|au|en|de|at|in|em|no|na) \p{Lu}\p{Ll}[\p{L}-]+`)
+	courtPlace  = lazyregexp.New(`\b(?i:tribunal|parquet|court) (?:de|of) \p{Lu}\p{Ll}[\p{L}-]+`)
 	// reservation matches folded text that doubts an ending or only asks for it, as the misspelt "à levé" does.
-	reservation = regexp.MustCompile(`[?؟]|confirm|verifi|\btort\b|^a (leve|arrete|execute)|\b(mandat|mesure|fiche) a (leve|execute)`)
+	reservation = lazyregexp.New(`[?؟]|confirm|verifi|\btort\b|^a (leve|arrete|execute)|\b(mandat|mesure|fiche) a (leve|execute)`)
 )
 
 // ReadEnding returns the kind of ending that all of a row's texts agree on, or "". A wrong kind can free a prisoner, so it reads by
@@ -87,7 +87,7 @@ func ReadEnding(texts ...string) (kind watchlist.EndKind) {
 	return kind
 }
 
-func dropPlaces(text string, place *regexp.Regexp) string {
+func dropPlaces(text string, place *lazyregexp.Regexp) string {
 	return place.ReplaceAllStringFunc(text, func(found string) string {
 		if BearsOnEnding(found) {
 			return found

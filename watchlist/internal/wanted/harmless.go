@@ -2,26 +2,26 @@ package wanted
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 var (
 	// streetName matches the name of a street or a building, in which any word may stand.
-	streetName = regexp.MustCompile(`(\p{Lu}[\pL']+ ){1,2}(?i:road|rd|street|lane|highway|square|terminal|junction|estate|avenue$)\b|` +
+	streetName = lazyregexp.New(`(\p{Lu}[\pL']+ ){1,2}(?i:road|rd|street|lane|highway|square|terminal|junction|estate|avenue$)\b|` +
 		`\b(?i:(rue|avenue|boulevard|route|place|cité|quartier|gare|quai|terminal|rua|avenida|bairro|calle) ` +
 		`(d(es?|u|[ao]s?) (la |l['’])?\pL+|(?-i:\p{Lu}\p{Ll}+)))`)
-	paper = regexp.MustCompile(`(?i)\b(pass?[ea]?porte?|card|carte|cartão|bilhete|cni|cin|id|visa|visto|permi[st]|licen[cs]e|` +
+	paper = lazyregexp.New(`(?i)\b(pass?[ea]?porte?|card|carte|cartão|bilhete|cni|cin|id|visa|visto|permi[st]|licen[cs]e|` +
 		`documento?|pièce|titre de (séjour|voyage))s?\b`)
-	measure = regexp.MustCompile(`(?i)\b(manda[td]|warrant|avis|notice|list|mesure|measure|medida|recherch|fiche|signalement|alert|` +
+	measure = lazyregexp.New(`(?i)\b(manda[td]|warrant|avis|notice|list|mesure|measure|medida|recherch|fiche|signalement|alert|` +
 		`ban\b|interdiction|opposition|sanction|orde[rn]|dossier|case)`)
-	expiry       = regexp.MustCompile(`(?i)\b(expir|caduc)\pL*`)
-	cancellation = regexp.MustCompile(`(?i)\b(an+ul|cancel|r[eé]vo[kqg])\pL*`)
+	expiry       = lazyregexp.New(`(?i)\b(expir|caduc)\pL*`)
+	cancellation = lazyregexp.New(`(?i)\b(an+ul|cancel|r[eé]vo[kqg])\pL*`)
 	// death matches the folded words that say that somebody has died.
-	death = regexp.MustCompile(`\b(deceased|dead|died|(was|reportedly|believed|been) killed|decede|dcd|defunt|mort (le|en|a)\b|` +
+	death = lazyregexp.New(`\b(deceased|dead|died|(was|reportedly|believed|been) killed|decede|dcd|defunt|mort (le|en|a)\b|` +
 		`falec|fallec|morreu)|(^|[.;] )killed (in|on|by)|†|توف`)
 )
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // These are patterns of folded words, as compileTopics takes them. The lists of offences have no passive participle, such as
@@ -56,9 +57,9 @@ var (
 	notAccusedTopic   = compileTopics(notAccusedTopics)
 	circumstanceTopic = compileTopics(circumstanceTopics)
 	// tampering matches the folded offences that have a witness in their name.
-	tampering = regexp.MustCompile(`subornation de temoins?|witness (tampering|intimidation)`)
+	tampering = lazyregexp.New(`subornation de temoins?|witness (tampering|intimidation)`)
 	// migration matches the folded name of irregular migration as such.
-	migration = regexp.MustCompile(`^((irregular|illegal|clandestine) )?((e|im|in|i)?migra(tion|cao|cion)|backway)\b`)
+	migration = lazyregexp.New(`^((irregular|illegal|clandestine) )?((e|im|in|i)?migra(tion|cao|cion)|backway)\b`)
 )
 
 // ReadOffence reads the reason for which a person is listed, by allow-list. It returns Neutral for a known offence, and else

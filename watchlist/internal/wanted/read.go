@@ -1,11 +1,11 @@
 package wanted
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // Meaning is what a text says about a person. From Unknown on, the person is not listed without an answer.
@@ -67,7 +67,7 @@ func dropCountries(text string) string {
 }
 
 // harmlessLabel matches the folded values of a role or status that are about marriage, the list's edition, or the offence.
-var harmlessLabel = regexp.MustCompile(`^(mari|celib|divorc|veu|\w+game|marri|single|widow|casad|solte|` +
+var harmlessLabel = lazyregexp.New(`^(mari|celib|divorc|veu|\w+game|marri|single|widow|casad|solte|` +
 	`nouve|new|nov[oa]|inchang|unchang|urgen|priorit|en attente|a executer|traf|trait|trata|fraud|faux|\w* ?(smuggling|trafficking))`)
 
 // ReadLabel reads the cell of a role or status, or the header above a person.
@@ -109,11 +109,11 @@ func findAlarm(classes []class) Meaning {
 
 var (
 	// titleParts matches what separates an office's name from the subject of its list.
-	titleParts = regexp.MustCompile(`\s[-–—/|]\s|[:;\n(]|\b(?:liste?|lista|registre|personnes|persons)\b`)
+	titleParts = lazyregexp.New(`\s[-–—/|]\s|[:;\n(]|\b(?:liste?|lista|registre|personnes|persons)\b`)
 	// closingDate matches "arrêtée au 30 novembre", which dates a list. The plural would be about its persons.
-	closingDate = regexp.MustCompile(`\barretee? (au|le) \d`)
+	closingDate = lazyregexp.New(`\barretee? (au|le) \d`)
 	// reason matches why persons are sought, which may name their victims.
-	reason = regexp.MustCompile(`\b(recherche\w*|wanted|procurad\w+|buscad\w+) (pour|for|por|suite) [^(;]*`)
+	reason = lazyregexp.New(`\b(recherche\w*|wanted|procurad\w+|buscad\w+) (pour|for|por|suite) [^(;]*`)
 )
 
 // ReadTitle reads a title, a subtitle or the name of a sheet.
@@ -148,12 +148,12 @@ func ReadTitle(text string) Meaning {
 	return meaning
 }
 
-var clauseEnd = regexp.MustCompile(`[;,\n()\[\]]|\.\s|\s[-–—]\s`)
+var clauseEnd = lazyregexp.New(`[;,\n()\[\]]|\.\s|\s[-–—]\s`)
 
-var warrant = regexp.MustCompile(`(?i)\b(mandat|mandado|warrant|avis)\b`)
+var warrant = lazyregexp.New(`(?i)\b(mandat|mandado|warrant|avis)\b`)
 
 // stillSought matches the folded end of a remark that takes back what it said of an arrest.
-var stillSought = regexp.MustCompile(`\b(toujours|encore|reste|demeure|still|remains|ainda|continua|sigue|evadee?|escaped|jumped bail)\b`)
+var stillSought = lazyregexp.New(`\b(toujours|encore|reste|demeure|still|remains|ainda|continua|sigue|evadee?|escaped|jumped bail)\b`)
 
 // SearchText looks through free text for alarming words. It returns Neutral, Doubtful or Over.
 func SearchText(text string) Meaning {

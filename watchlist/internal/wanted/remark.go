@@ -1,11 +1,11 @@
 package wanted
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/internal/lazyregexp"
 )
 
 // ReadRemark reads a cell of remarks by allow-list. It returns what SearchText finds, or else Unknown if a sentence has no known
@@ -36,18 +36,18 @@ func ReadAside(text string) Meaning {
 
 var (
 	// sentenceEnd leaves out the full stop of a short abbreviation, such as "Tél." or "M.".
-	sentenceEnd = regexp.MustCompile(`\n|(\pL{4}|\d)\.\s`)
+	sentenceEnd = lazyregexp.New(`\n|(\pL{4}|\d)\.\s`)
 	// onlyRelated matches a folded remark that gives a tie to a suspect as the only reason for the row.
-	onlyRelated = regexp.MustCompile(`^(simple )?(homonyme|namesake)\b|^(son |sa |his |her )?(epouse|femme|mere|pere|fille|soeur|` +
+	onlyRelated = lazyregexp.New(`^(simple )?(homonyme|namesake)\b|^(son |sa |his |her )?(epouse|femme|mere|pere|fille|soeur|` +
 		`voisine?|wife|mother|father|daughter|sister|neighbour|esposa|mae)( (du|de la|of the|do|del) \pL+)?\.?$`)
 	// event matches a clause that opens with a past participle, such as "Ramené de Dakhla" or "was taken to Banjul". The first group
 	// is the clause from the participle on, and the second is the participle.
-	event = regexp.MustCompile(`(?i)^(?:(?:il|elle|a été|aurait été|s['’]est|se serait|est|serait|déjà|récemment|finalement|` +
+	event = lazyregexp.New(`(?i)^(?:(?:il|elle|a été|aurait été|s['’]est|se serait|est|serait|déjà|récemment|finalement|` +
 		`he|she|was|has been|has|already|recently|reportedly|foi|já|fue|ha sido)\s+)*` +
 		`((\pL{2,}(?:ée?s?|ed|ad[oa]|id[oa])|(?:re)?prise?|(?:re|ad)?mise?|(?:re)?conduite?|(?:rend|reven|entend|reten|vend)ue?|` +
 		`(?:pun|sais|sort|bann)ie?|shot|held|taken|sent|brought|put|sold|set|let|entregue|devuelt[oa]|puest[oa])(?:\s.*|\.?))$`)
 	// notParticiple matches the nouns and names that end like a participle.
-	notParticiple = regexp.MustCompile(`(?i)(ités?|[hm]ed|fred)$`)
+	notParticiple = lazyregexp.New(`(?i)(ités?|[hm]ed|fred)$`)
 )
 
 // endsSought reports whether the last clause of a text says that the search is on.

@@ -1,11 +1,12 @@
 package weblink
 
 import (
-	"regexp"
 	"strings"
+
+	"vigie/watchlist/internal/lazyregexp"
 )
 
-var address = regexp.MustCompile(`(?i)\b(?:(?:https?|ftp)://|www\.)[^\s<>"|;]+`)
+var address = lazyregexp.New(`(?i)\b(?:(?:https?|ftp)://|www\.)[^\s<>"|;]+`)
 
 // List returns the addresses in a text.
 func List(text string) []string {
