@@ -21,6 +21,14 @@ static int vigie_blas_single(void) {
 	return get();
 }
 
+// When OpenBLAS is loaded it starts a thread for each further core, and each spins for about 0.1 s in wait for work. That is more
+// than a whole command costs. This stops them, as OpenBLAS itself does before a fork; it starts them again if it needs them.
+__attribute__((constructor)) static void vigie_blas_stop_threads(void) {
+	int (*stop)(void) = (int (*)(void))dlsym(RTLD_DEFAULT, "blas_thread_shutdown_");
+	if (stop)
+		stop();
+}
+
 static void vigie_few_arenas(void) {
 #ifdef M_ARENA_MAX
 	mallopt(M_ARENA_MAX, 2);
