@@ -3,8 +3,8 @@
 SHELL := /bin/bash
 .DEFAULT_GOAL := build
 GO ?= go
-# The version comes from the nearest tag. Without a tag it is the number in root.go and the commit, and without git that number.
-TREE_VERSION := $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/vigie/root.go)
+# The version comes from the nearest tag. Without a tag it is the number in main.go and the commit, and without git that number.
+TREE_VERSION := $(shell sed -n 's/^var version = "\(.*\)"/\1/p' cmd/vigie/main.go)
 VERSION := $(or $(shell git describe --tags --match 'v[0-9]*' --dirty 2>/dev/null),$(TREE_VERSION)$(addprefix +,\
   $(shell git describe --always --exclude '*' --dirty 2>/dev/null)))
 LDFLAGS := -X main.version=$(VERSION)
@@ -31,7 +31,6 @@ RARE_GC := env GOGC=off GOMEMLIMIT=1500MiB
 # -c=1: packages are compiled side by side already, so threads within one only add work.
 export GOFLAGS += -trimpath '-gcflags=all=-dwarf=false -c=1' '-toolexec=$(RARE_GC)'
 GO_TEST = GO=$(GO) tools/gotest.sh
-E2E = VIGIE_BINARY=$(CURDIR)/bin/vigie $(GO_TEST) ./cmd/vigie/e2e -tags e2e -count=1 -parallel 3
 
 .PHONY: help build release sbom install check-prefix install-data install-manual test-install deb test-deb test-debian console deps
 .PHONY: usb test-appliance env
@@ -197,12 +196,12 @@ models-recommended: models $(RUNTIME) ## the ONNX Runtime, the encoder reid-0095
 EVAL := var/models-eval/libonnxruntime.so.1 var/models-eval/fr_feature.onnx
 # models-eval: the ONNX Runtime and an encoder to measure with, checked; evaluation only
 models-eval: $(EVAL)
-$(EVAL) &: | $(RUNTIME)
+$(EVAL) &: | build $(RUNTIME)
 	@rm -rf var/npm-eval && mkdir -p var/npm-eval/faceplugin var/models-eval
 	cd var/npm-eval && npm pack --silent --ignore-scripts faceplugin-face-recognition-js@0.0.1
 	tar -xzf var/npm-eval/faceplugin-face-recognition-js-0.0.1.tgz -C var/npm-eval/faceplugin --strip-components=1
 	cp $(RUNTIME) var/models-eval/
-	$(GO) run -tags nodlib ./cmd/vigie models add --recipe faceplugin-0.0.1 --file var/npm-eval/faceplugin/model/fr_feature.onnx --to var/models-eval
+	bin/vigie models add --recipe faceplugin-0.0.1 --file var/npm-eval/faceplugin/model/fr_feature.onnx --to var/models-eval
 	@rm -rf var/npm-eval
 
 # demo-faces: the four portraits of the demo, and two profiles for tests

@@ -65,7 +65,7 @@ var soleImporters = []struct {
 	{"github.com/yalue/onnxruntime_go", []string{"matcher/face/onnx"}, "the runtime's library is loaded in one place"},
 	{
 		"C",
-		[]string{"matcher/face/dlib", "matcher/face/jp2", "matcher/face/heif", "matcher/face/pdf", "matcher/face/rows"},
+		[]string{"matcher/face/dlib", "matcher/face/jp2", "matcher/face/heif", "matcher/face/pdf", "matcher/face/rows", "cmd/internal/cli/testbuild"},
 		"everything else builds without cgo",
 	},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},
@@ -103,7 +103,7 @@ var pureImports = map[string][]string{
 	"cluster/feed":       {"github.com/fxamacker/cbor/", "github.com/klauspost/compress/", "github.com/transparency-dev/merkle/", "golang.org/x/mod/sumdb/note"},
 }
 
-var programs = []string{"cmd/vigie", "cmd/internal/testlog", "benchmarks/cmd"}
+var programs = []string{"cmd/vigie", "cmd/internal/cli/testbuild", "cmd/internal/testlog", "benchmarks/cmd"}
 
 // bannedCalls lists calls that a folder must not make.
 var bannedCalls = []struct {
@@ -334,7 +334,7 @@ func TestInvariantsAreGuarded(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		named := regexp.MustCompile("`((?:Test|Fuzz)[A-Za-z0-9]+)`").FindAllStringSubmatch(string(text), -1)
+		named := namedTest.FindAllStringSubmatch(string(text), -1)
 		if len(named) < 15 {
 			t.Errorf("%s: only %d tests are named", file, len(named))
 		}

@@ -7,6 +7,7 @@ import (
 	"vigie/cluster/internal/rotation"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -14,7 +15,7 @@ import (
 // while entries are written; a node that was away comes back by itself, and neither the old
 // key nor a certificate of the old authority opens anything.
 func TestKeysByWhichNodesKnowEachOther(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	leader := c.leader()

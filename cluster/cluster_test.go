@@ -6,11 +6,12 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-func TestThreeNodes(t *testing.T) {
+func TestConcurrentNodes(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	t.Run("writes on every node", func(t *testing.T) {
@@ -99,7 +100,7 @@ func TestLeaderStops(t *testing.T) {
 }
 
 func TestLeaderCutOff(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old := c.leader()
@@ -126,7 +127,7 @@ func TestLeaderCutOff(t *testing.T) {
 	}
 }
 
-func TestIdempotentWriteSurvivesFailover(t *testing.T) {
+func TestConcurrentFailoverKeepsAWriteIdempotent(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old, others := c.split()

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -13,7 +14,7 @@ import (
 // all others have ended. It says that its clock is to be looked at, and is not recovered: the
 // others are there.
 func TestMembersThatANodeDistrusts(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	ahead := func() time.Time { return time.Now().Add(300 * 24 * time.Hour) }
 	var wrong *testNode
@@ -40,7 +41,7 @@ func TestMembersThatANodeDistrusts(t *testing.T) {
 // TestRecoverAfterAnotherAuthority: a node that was off while the cluster's authority was replaced
 // is not recovered while the others are there.
 func TestRecoverAfterAnotherAuthority(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	away := c.followers()[0]

@@ -7,10 +7,10 @@ import (
 	"vigie/watchlist/command"
 )
 
-// TestWritesShareEntries: what comes while others are on their way goes with the next
+// TestConcurrentWritesShareEntries: what comes while others are on their way goes with the next
 // entry of the log, each command with an outcome of its own; one client alone does not
 // wait for others.
-func TestWritesShareEntries(t *testing.T) {
+func TestConcurrentWritesShareEntries(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	n := c.leader()

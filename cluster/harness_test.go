@@ -29,14 +29,6 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("net/http.(*conn).closeWriteAndWait"))
 }
 
-// skipIfShort leaves a test that takes many seconds to the long run. A faster test must cover the same behaviour.
-func skipIfShort(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("too slow for -short")
-	}
-}
-
 // testOrigin owns every test entry.
 var testOrigin = watchlist.Origin{Country: "SEN", Authority: "DPAF"}
 

@@ -24,6 +24,7 @@ import (
 	"vigie/cluster/internal/membership"
 	"vigie/cluster/pki"
 	"vigie/cluster/transport"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -124,7 +125,7 @@ func TestRemoveLeader(t *testing.T) {
 // TestLeaderLosesItsRecord: a leader that must take itself out, since leadership came back to
 // it meanwhile, goes on like every removed node: it answers, says so, and ends in good order.
 func TestLeaderLosesItsRecord(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	old, others := c.split()

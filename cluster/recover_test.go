@@ -15,6 +15,7 @@ import (
 
 	"vigie/cluster/internal/datadir"
 	"vigie/internal/durable"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -188,7 +189,7 @@ func TestRecoverKnowsWhomToAsk(t *testing.T) {
 // starting, and is finished by the next call: not while the others have a leader again, and not
 // if nothing of it was done.
 func TestRecoverInterrupted(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"vigie/cluster/fsm"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -45,7 +46,7 @@ func (h *holdingIndex) Applied() uint64 { return h.applied.Load() }
 // configuration in its log, but not yet applied the member's record, must not
 // take it for a stranger.
 func TestLaggingLeaderKeepsNewMembers(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 2, nil)
 	lags := c.slot()

@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 )
 
 // spoilRecords flips a bit in the sealed value of one entry, wherever the file has it.
@@ -88,7 +89,7 @@ func TestRegistryIsMadeAnew(t *testing.T) {
 // TestRemadeRegistryWaits: without a leader a node can't know how much of its log counts, and must
 // not answer from its snapshot.
 func TestRemadeRegistryWaits(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().putAll(0, 20)

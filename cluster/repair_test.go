@@ -10,6 +10,7 @@ import (
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/rpc"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -57,7 +58,7 @@ func TestLogIsRepaired(t *testing.T) {
 // TestLostLogHasNoVote: a write is on the leader and on a node that then loses its log. With that
 // node's vote the third would lead, and the write be gone.
 func TestLostLogHasNoVote(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.sameState() // the one that lags knows both others for voters

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/manifest"
 	"vigie/watchlist/mrz"
@@ -103,7 +104,7 @@ func (d *desk) listHolder(h holder, number int) *watchlist.Entry {
 // forEachList calls try on a short and a long list, of generated and of real names, with listed holders and strangers.
 func forEachList(t *testing.T, try func(d *desk, listed, strangers []holder)) {
 	sample := 300
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		sample = 30
 	}
 	for name, draw := range map[string]func(*testing.T, *rand.Rand) []holder{"generated": generateHolders, "real": readRealHolders} {

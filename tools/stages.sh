@@ -3,7 +3,7 @@
 #
 # Makes the targets one after another, since the race detector beside real processes starves their timeouts. It ends with
 # each stage's result and the count of skipped tests by reason, which it keeps in var/stages with the logs.
-# With --resume it goes on after a failure, and leaves out the stages that have passed on this very commit.
+# With --resume it goes on after a failure, and leaves out the stages that have passed on this very commit at this SIZE.
 # With VIGIE_STRICT_SKIPS=1, a stage fails if a test skips for a reason that expected-skips.txt does not list.
 set -uo pipefail
 resume=false
@@ -17,7 +17,7 @@ commit=$(git rev-parse --short HEAD 2>/dev/null) || commit=unknown-dirty
 if [ -n "$(git status --porcelain 2>/dev/null)" ]; then commit+=-dirty; fi
 
 has_passed() {
-  [[ $commit != *-dirty ]] && grep -qs " passed  $commit " "$dir/$1.result"
+  [[ $commit != *-dirty ]] && grep -qs " passed  $commit ${SIZE:-small} " "$dir/$1.result"
 }
 
 # Prints the unexpected reasons in the file $1. Tests may lack the test data only where there is none at all.
@@ -28,14 +28,15 @@ print_unexpected_skips() {
 }
 
 run_stage() {
-  local began=$SECONDS result=passed estimate=
-  if [[ " ${MINUTES:-}" =~ \ $1=([0-9]+) ]]; then estimate=": about ${BASH_REMATCH[1]} min on two cores the first time"; fi
-  echo "== Stage $1$estimate"
+  local began=$SECONDS result=passed
+  echo "== Stage $1"
   rm -f "$dir/$1.result"
   : >"$dir/$1.skips"
-  VIGIE_SKIPS=$dir/$1.skips "${MAKE:-make}" --no-print-directory -j1 "$1" 2>&1 | tee "$dir/$1.log" || result=FAILED
+  : >"$dir/$1.tsv"
+  VIGIE_SKIPS=$dir/$1.skips VIGIE_RESULTS=$dir/$1.tsv \
+    "${MAKE:-make}" --no-print-directory -j1 "$1" 2>&1 | tee "$dir/$1.log" || result=FAILED
   if [ -n "${VIGIE_STRICT_SKIPS:-}" ] && print_unexpected_skips "$dir/$1.skips"; then result=FAILED; fi
-  printf '%-16s %s  %s %6d s\n' "$1" $result "$commit" $((SECONDS - began)) >"$dir/$1.result"
+  printf '%-16s %s  %s %s %6d s\n' "$1" $result "$commit" "${SIZE:-small}" $((SECONDS - began)) >"$dir/$1.result"
   [ $result = passed ]
 }
 

@@ -9,13 +9,12 @@ import (
 
 	"vigie/benchmarks/chaos/internal/casework"
 	"vigie/benchmarks/internal/harness"
+	"vigie/internal/testsize"
 )
 
 // TestChaos is the short form: one round of each fault, on real processes.
 func TestChaos(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped by -short: needs the built binary and real processes")
-	}
+	testsize.Mark(t, testsize.Medium)
 	binary, err := harness.ProvideBinary(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

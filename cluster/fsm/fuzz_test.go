@@ -12,12 +12,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"vigie/cluster/fsm"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-
-	"github.com/google/go-cmp/cmp"
 )
 
 // readSamples returns the golden commands by kind. Each is a generator: the fuzzer changes its fields to values that the state knows.
@@ -172,7 +173,7 @@ func TestEveryKindIsFuzzed(t *testing.T) {
 		return kind == command.KindClusterSetup || kind == command.KindReceivedPurge
 	})
 	for seed := range uint64(allSeeds) {
-		if testing.Short() && seed >= shortSeeds && len(missing) == 0 {
+		if !testsize.Runs(testsize.Large) && seed >= shortSeeds && len(missing) == 0 {
 			break
 		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/cluster/planted"
+	"vigie/internal/testsize"
 )
 
 const (
@@ -25,9 +26,7 @@ const (
 // TestPlantedBugs runs the ring against each planted bug; two at a time, one
 // worker each. Without a bug the same binary must find nothing.
 func TestPlantedBugs(t *testing.T) {
-	if testing.Short() {
-		t.Skip("the mutation gate takes minutes")
-	}
+	testsize.Mark(t, testsize.Large)
 	template := newTemplate(t)
 	control := hunt(t, template, "", controlSeeds)
 	if control.Caught {

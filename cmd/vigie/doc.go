@@ -3,8 +3,8 @@
 //
 // # Structure
 //
-// main turns signals into a context and exits with the result of Run. Run builds the root command from the command
-// groups under cmd/internal/cli. The node itself is wired in cmd/internal/server.
+// cmd/internal/cli/root builds the root command from the command groups under cmd/internal/cli. The node itself is wired in
+// cmd/internal/server.
 //
 // # Exit codes
 //

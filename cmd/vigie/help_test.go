@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/root"
 	"vigie/cmd/internal/cli/terminal"
 )
 
@@ -33,10 +34,10 @@ func checkHelp(t *testing.T, cmd *cobra.Command) string {
 	return shown
 }
 
-func TestEveryHelpFitsATerminal(t *testing.T) { checkHelp(t, rootCommand(&cli.Env{})) }
+func TestEveryHelpFitsATerminal(t *testing.T) { checkHelp(t, root.NewCommand(&cli.Env{})) }
 
 func TestCommonHelpSaysHowToReachANode(t *testing.T) {
-	root, r := rootCommand(&cli.Env{}), &runner{t: t}
+	root, r := root.NewCommand(&cli.Env{}), &runner{t: t}
 	for _, command := range []string{
 		"match name", "match photo", "match mrz", "match document", "hit report", "hit list", "hit show", "hit decide", "hit clear",
 		"entry add", "entry list", "entry show", "entry withdraw", "import file", "status", "today", "audit list", "user add", "login", "logout",

@@ -1,16 +1,14 @@
 package main
 
 import (
-	"context"
 	"os"
-	"os/signal"
-	"syscall"
+
+	"vigie/cmd/internal/cli/root"
 )
 
+// version is the release that this tree leads to. The Makefile reads it here, and has the linker replace it with what git says.
+var version = "v1.3.0"
+
 func main() {
-	// The first Ctrl-C or SIGTERM ends the context; from then on the default
-	// action is back, so that a second one ends the process at once.
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop)
-	os.Exit(Run(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.Getenv))
+	os.Exit(root.Main(version))
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/root"
 )
 
 var (
@@ -122,7 +123,7 @@ type callChecker struct {
 }
 
 func newCallChecker(t *testing.T) callChecker {
-	c := callChecker{root: rootCommand(&cli.Env{}), wrapper: readText(t, "packaging/vigie-run")}
+	c := callChecker{root: root.NewCommand(&cli.Env{}), wrapper: readText(t, "packaging/vigie-run")}
 	rule := regexp.MustCompile(`(?m)^([a-z][^:=\n]*):(?:[^=]|$)`)
 	for _, text := range readMatching(t, `^Makefile$|\.mk$`) {
 		for _, found := range rule.FindAllStringSubmatch(text, -1) {

@@ -12,6 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/root"
 )
 
 var writeReference = flag.Bool("write-reference", false, "write docs/reference/commands.md anew")
@@ -57,7 +58,7 @@ func TestReferenceListsEveryCommandAndSetting(t *testing.T) {
 	var page strings.Builder
 	page.WriteString("# Commands and settings\n\n<!-- Generated: go test ./cmd/vigie -run TestReference -write-reference -->\n\n" +
 		"## Commands\n\n`vigie COMMAND --help` explains each, with flags and examples.\n\n")
-	writeCommands(&page, rootCommand(&cli.Env{Getenv: func(string) string { return "" }}))
+	writeCommands(&page, root.NewCommand(&cli.Env{Getenv: func(string) string { return "" }}))
 
 	page.WriteString("\n## Settings\n\n`vigie config example` explains each. The values shown are those of that example.\n\n")
 	example, err := os.ReadFile("../internal/config/example.yaml")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/root"
 )
 
 func TestNextPage(t *testing.T) {
@@ -18,7 +19,7 @@ func TestNextPage(t *testing.T) {
 		{"audit list --newest --entry SEN-1", "cursor", "vigie audit list --entry SEN-1 --newest --cursor c2"},
 		{"entry history SEN-1 --context a;b", "cursor", "vigie entry history SEN-1 --context 'a;b' --cursor c2"},
 	} {
-		cmd, rest, err := rootCommand(&cli.Env{}).Find(strings.Fields(tc.typed))
+		cmd, rest, err := root.NewCommand(&cli.Env{}).Find(strings.Fields(tc.typed))
 		if err != nil {
 			t.Fatal(err)
 		}

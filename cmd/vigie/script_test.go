@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"os"
 	"testing"
 
@@ -13,11 +12,7 @@ import (
 var update = os.Getenv("VIGIE_UPDATE_SCRIPTS") != ""
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){
-		"vigie": func() {
-			os.Exit(Run(context.Background(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.Getenv))
-		},
-	})
+	testscript.Main(m, map[string]func(){"vigie": main})
 }
 
 // TestScripts runs the command line as a user would; each file in

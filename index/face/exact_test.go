@@ -14,6 +14,7 @@ import (
 
 	"vigie/index/indextest"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 )
 
 // TestExact: exact search returns what a brute-force float64
@@ -21,7 +22,7 @@ import (
 func TestExact(t *testing.T) {
 	racetest.SkipIfShort(t)
 	rounds := uint64(24)
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		rounds = 8
 	}
 	for seed := range rounds {
@@ -67,7 +68,7 @@ func FuzzExact(f *testing.F) {
 func TestExactMillion(t *testing.T) {
 	racetest.SkipIfShort(t)
 	total := int64(4000)
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		total = 1000
 	}
 	if s := os.Getenv("VIGIE_FUZZ_SEARCHES"); s != "" {
@@ -124,9 +125,7 @@ func oneWorld(t *testing.T, seed uint64) (searches int64) {
 // TestLargeGallery searches a gallery of several segments at its usual sizes,
 // while the background works on them.
 func TestLargeGallery(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes a second")
-	}
+	testsize.Mark(t, testsize.Medium)
 	for seed := uint64(7); seed < 9; seed++ {
 		w := newWorld(seed, 128)
 		w.style, w.many = 0, 5000

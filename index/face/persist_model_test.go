@@ -7,6 +7,7 @@ import (
 
 	"vigie/index/face/file"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -17,7 +18,7 @@ import (
 func TestKeeperModel(t *testing.T) {
 	racetest.SkipIfShort(t)
 	worlds := 12
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		worlds = 4
 	}
 	for seed := range uint64(worlds) {

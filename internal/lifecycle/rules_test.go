@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -24,7 +25,7 @@ var openings = []string{
 // two listed persons, and for one with two warrants. The four rules of the manual are judged from the events alone.
 func TestEverySequenceKeepsTheRules(t *testing.T) {
 	depth := 4
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		depth = 3
 	}
 	for _, opening := range openings {

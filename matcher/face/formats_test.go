@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/matcher/face/rows"
 	"vigie/watchlist"
 )
@@ -93,9 +94,7 @@ func TestFormats(t *testing.T) {
 
 // Large files give the face that a small one gives, and its box in their own pixels.
 func TestLargeFormats(t *testing.T) {
-	if testing.Short() {
-		t.Skip("decodes some 2,000 megapixels")
-	}
+	testsize.Mark(t, testsize.Large)
 	e := engine(t)
 	want, err := extract(t, e, listCards(t, "flate.pdf")["flate.pdf"])
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -74,9 +75,7 @@ func soakPhotos(t *testing.T, some int) [][]byte {
 // median over 2,000 photos, or a fifth of a shorter run. Every photo gives the same
 // answer each time it comes round.
 func TestSoak(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped by -short")
-	}
+	testsize.Mark(t, testsize.Large)
 	n, some := *soakImages, 80
 	if n < 20_000 {
 		some = 10 // so that each photo comes round

@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 	"vigie/watchlist/foreign"
@@ -107,9 +108,7 @@ func installLibrary(t *testing.T) string {
 
 // TestFollowTheMoneyLibrary checks both directions with the format's own library.
 func TestFollowTheMoneyLibrary(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it installs from PyPI")
-	}
+	testsize.Mark(t, testsize.Large)
 	python := installLibrary(t)
 	var lines []*Line
 	var export []byte

@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"vigie/api/client"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
 	"vigie/matcher/face/dlib"
@@ -32,6 +33,8 @@ type Env struct {
 	ContextFile string
 	link        linkFlags
 	lang        string
+	// clients are those that DialWith has made.
+	clients []*client.Client
 }
 
 // AddConfigFlag adds --config to a command that reads the configuration file.

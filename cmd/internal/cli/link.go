@@ -312,8 +312,16 @@ func (env *Env) DialWith(f Link) (*client.Client, error) {
 	c, err := NewClient(f, env.link.timeout, 0)
 	if err == nil {
 		c.Client = &keyWatcher{next: c.Client, env: env}
+		env.clients = append(env.clients, c)
 	}
 	return c, err
+}
+
+// CloseConnections closes the connections that the command has left open.
+func (env *Env) CloseConnections() {
+	for _, c := range env.clients {
+		c.CloseIdleConnections()
+	}
 }
 
 // Client is Dial for a command whose next step is a request. If the link can't be resolved, every request of the

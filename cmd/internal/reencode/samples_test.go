@@ -13,6 +13,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
@@ -85,8 +86,9 @@ func placeInFrame(t *testing.T, photo []byte) []byte {
 // TestSameSample measures both sides of sameSample with the real engine: the stored copy of a photo gives its template
 // again, and no other photo does.
 func TestSameSample(t *testing.T) {
-	if testing.Short() || !dlib.Available() {
-		t.Skip("SKIPPED: takes a minute, and the face engine")
+	testsize.Mark(t, testsize.Large)
+	if !dlib.Available() {
+		t.Skip("SKIPPED: needs the face engine")
 	}
 	photos := readPortraits(t, "london_frll", "img_675/neutral*.jpg", 17)
 	for i := range photos {

@@ -12,8 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"vigie/internal/address"
-
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"vigie/api"
@@ -21,6 +19,8 @@ import (
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/galleries"
 	"vigie/cmd/internal/hint"
+	"vigie/cmd/internal/passwordcost"
+	"vigie/internal/address"
 	"vigie/watchlist"
 )
 
@@ -47,6 +47,7 @@ func (s *server) openAPI(ctx context.Context) error {
 		TLS:           &tls.Config{MinVersion: tls.VersionTLS13, GetCertificate: chooseCertificate},
 		Contract:      s.contract,
 		SignIn:        signIn,
+		Passwords:     passwordcost.Get(),
 		Post:          postName(s.conf.Node.Post, s.node.Home()),
 		Purpose:       watchlist.Purpose(s.conf.Node.Purpose),
 		Reason:        s.conf.Node.Reason,

@@ -13,7 +13,10 @@ import (
 )
 
 // event is a line of 'go test -json'.
-type event struct{ Action, Package, Test, Output string }
+type event struct {
+	Action, Package, Test, Output string
+	Elapsed                       float64
+}
 
 // logPrefix is the file and line with which a test begins a message, such as the reason of a skip.
 var logPrefix = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (?:SKIPPED: )?(.*)$`)
@@ -22,18 +25,31 @@ var logPrefix = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (?:SKIPPED: )?(.*)$`)
 const maxContinuedLines = 10
 
 func main() {
-	skips, err := os.OpenFile(cmp.Or(os.Getenv("VIGIE_SKIPS"), os.DevNull), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
-	if err == nil {
-		err = filterEvents(os.Stdin, os.Stdout, skips)
-	}
-	if err != nil {
+	if err := filterInput(); err != nil {
 		fmt.Fprintln(os.Stderr, "testlog:", err)
 		os.Exit(1)
 	}
 }
 
+func filterInput() error {
+	skips, err := openNamedFile("VIGIE_SKIPS")
+	if err != nil {
+		return err
+	}
+	results, err := openNamedFile("VIGIE_RESULTS")
+	if err != nil {
+		return err
+	}
+	return filterEvents(os.Stdin, os.Stdout, skips, results)
+}
+
+// openNamedFile opens the file that a variable names, for appending.
+func openNamedFile(variable string) (*os.File, error) {
+	return os.OpenFile(cmp.Or(os.Getenv(variable), os.DevNull), os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
+}
+
 // filterEvents holds each test's output back until its end is known.
-func filterEvents(in io.Reader, out, skips io.Writer) error {
+func filterEvents(in io.Reader, out, skips, results io.Writer) error {
 	held := map[event][]byte{}
 	lines := bufio.NewScanner(in)
 	lines.Buffer(nil, 16<<20)
@@ -46,6 +62,7 @@ func filterEvents(in io.Reader, out, skips io.Writer) error {
 			continue
 		}
 		test := event{Package: e.Package, Test: e.Test}
+		skipReason := ""
 		switch {
 		case e.Test == "":
 			fmt.Fprint(out, e.Output)
@@ -54,11 +71,13 @@ func filterEvents(in io.Reader, out, skips io.Writer) error {
 			fmt.Fprintf(out, "%s", held[test])
 			repeatMessages(out, held[test])
 		case e.Action == "skip":
-			fmt.Fprintln(skips, readSkipReason(held[test]))
+			skipReason = readSkipReason(held[test])
+			fmt.Fprintln(skips, skipReason)
 		case e.Action != "pass":
 			held[test] = append(held[test], e.Output...)
 			continue
 		}
+		fmt.Fprintf(results, "%.2f\t%s\t%s\t%s\t%s\n", e.Elapsed, e.Action, e.Package, e.Test, skipReason)
 		delete(held, test)
 	}
 	// A crash or a timeout leaves tests without an end, and their output tells why.

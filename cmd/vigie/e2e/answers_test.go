@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -49,13 +50,13 @@ func TestE2EAnswersAtACutOffPost(t *testing.T) {
 	o.until("the list", func() bool { return o.finds("Mamadou DIALLO") })
 	q := newQuestioning(t, o.post)
 	o.appointSupervisor("second.line")
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	q.skipQuestion(entry)
 	q.settleNamesake(entry)
 
-	o.link = linkAt(t, o.link.addr())
-	o.link.to(o.served)
+	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link.LeadTo(o.served)
 	if a := home.waits(0, entry, 3); !a.Unsettled || a.Status != client.VerdictConfirmed {
 		t.Errorf("the home has %+v", a)
 	}

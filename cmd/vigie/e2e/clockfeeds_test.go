@@ -48,13 +48,13 @@ func (w *region) awaitEntry(n int, found bool, machines ...*machine) {
 func TestE2EDroppedCopiesReturn(t *testing.T) {
 	w, home, partner, post := newFeedWorld(t)
 	homeV, postV := newCLI(t, w.home), newCLI(t, w.post)
-	home.link.to("")
+	home.link.LeadTo("")
 	for _, m := range []*machine{post, partner} {
 		w.leapAhead(m, feedLeap)
 		newAccount(t, m.cluster, "post.awa", "officer", 0) // Any write stamps the wrong time.
 		w.restart(m, 0)
 	}
-	home.link.to(partnerAddr(t, w.home, 0))
+	home.link.LeadTo(partnerAddr(t, w.home, 0))
 	homeV.ok("entry", "withdraw", w.entries[2].id, "--reason", "found")
 	w.awaitEntry(2, false, post, partner)
 	postV.until([]string{"1 items are MISSING", "ahead of its home's", "vigie clock reset"}, "status")
@@ -100,7 +100,7 @@ func TestE2ERestoreAfterLeap(t *testing.T) {
 	must(t, w.home.Stop(0))
 	addr := freeAddr(t)
 	restored := serveRestored(t, homeV, file, key, addr)
-	home.link.to(addr)
+	home.link.LeadTo(addr)
 	restored.until([]string{"1 to be looked at"}, "partner", "show", "MLI")
 	w.awaitEntry(0, true, post) // So the post has not followed the leap either.
 	restored.until([]string{w.entries[2].id}, "country", "returned")
@@ -113,14 +113,14 @@ func TestE2EPartnerIsWitness(t *testing.T) {
 	w, home, partner, _ := newFeedWorld(t)
 	w.restart(home, feedLeap)
 	partnerLink := partner.link
-	partnerLink.to("")
+	partnerLink.LeadTo("")
 	partner.link = nil
 	w.leapAhead(partner, feedLeap)
 	newCLI(t, w.home).ok("entry", "withdraw", w.entries[2].id, "--reason", "found")
 	w.awaitEntry(2, false, partner)
 	newCLI(t, w.partner).until([]string{"its clock is behind or in doubt"}, "partner", "status")
 	w.awaitEntry(0, true, home)
-	partnerLink.to(partnerAddr(t, w.partner, 0))
+	partnerLink.LeadTo(partnerAddr(t, w.partner, 0))
 	w.awaitEntry(0, false, home)
 }
 
@@ -129,7 +129,7 @@ func TestE2EJoinWithClockAhead(t *testing.T) {
 	t.Parallel()
 	o := newOutpost(t)
 	var in client.EdgePostInvitation
-	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.addr(), "--json")), &in))
+	must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.Addr(), "--json")), &in))
 	for _, ahead := range []time.Duration{feedLeap, time.Hour, 0} {
 		dir := t.TempDir()
 		out, err := exec.CommandContext(t.Context(), shiftedBinary(t, ahead),

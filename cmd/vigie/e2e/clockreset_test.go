@@ -14,6 +14,8 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
+	"vigie/internal/testsize"
 )
 
 // leapBy is longer than a node's certificate lasts.
@@ -134,12 +136,11 @@ func TestE2EKeyEndedByLeap(t *testing.T) {
 
 // A home and its post have run with a wrong date. After the reset they and their partner find what was not erased.
 func TestE2EClockReset(t *testing.T) {
-	skipIfShort(t)
 	t.Parallel()
-	o := &outpost{t: t, link: newLink(t), served: freeAddr(t)}
+	o := &outpost{t: t, link: linktest.New(t), served: freeAddr(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": o.served}})
 	o.homeV = newCLI(t, o.home)
-	o.link.to(o.served)
+	o.link.LeadTo(o.served)
 	o.join()
 	mali := startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	v, dir, conf := o.homeV, t.TempDir(), filepath.Join(o.home.Dir(0), "vigie.yaml")
@@ -152,9 +153,9 @@ func TestE2EClockReset(t *testing.T) {
 	erased, hidden := enrolForDays(t, o.home, "Osmodia Wxogone", 10), enrolForDays(t, o.home, name, 15)
 	awaitSureMatch(t, name, hidden, o.home, o.post, mali)
 
-	o.link.to(freeAddr(t)) // The post must not hear the right time from its home first.
+	o.link.LeadTo(freeAddr(t)) // The post must not hear the right time from its home first.
 	post, home := startLeap(t, o.post), startLeap(t, o.home)
-	o.link.to(o.served)
+	o.link.LeadTo(o.served)
 	home.run("entry", "erase", erased, "--reason", "ended")
 	until(t, patience, "the post is not linked", func() bool { return strings.Contains(post.run("status", "--json"), `"connected": true`) })
 	v.fails(exitFailure, "Stop this node", "clock", "reset", "--config", conf)
@@ -191,7 +192,7 @@ func TestE2EClockReset(t *testing.T) {
 
 // A reset on one voter sets back the two that run on.
 func TestE2EClockResetOfThree(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 3})
 	const name, later = "Zerbinetta Wxohalt", "Quirinella Wxowatch"

@@ -257,7 +257,6 @@ func (te *technician) setUpCountry() map[string]string {
 
 func TestE2ECountryGuide(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
 	te := &technician{
 		t: t, dir: t.TempDir(), network: fmt.Sprintf("127.%d.%d", 1+rand.IntN(250), rand.IntN(250)),
 		words: map[string]string{}, nodes: map[string]*os.Process{},

@@ -252,7 +252,7 @@ func TestE2ERemovedPostMakesNoHit(t *testing.T) {
 	o.join()
 	o.until("the list", func() bool { return o.finds(wanted) })
 	officer := newAccount(t, o.post, "post.awa", "officer", 0)
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	given := (&hitWorld{t: t, c: o.post}).report(officer, o.matchPapers(officer, wanted), "confirmed")
 	o.homeV.has(o.homeV.ok("cluster", "post", "remove", "kidira"), "vigie cluster stolen kidira")

@@ -15,6 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -105,8 +106,8 @@ func TestE2ECutOffVoterFinishesACase(t *testing.T) {
 func TestE2EEdgePostFinishesACase(t *testing.T) {
 	t.Parallel()
 	w := newLifeWorld(t)
-	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: newLink(t)}
-	o.link.to(o.served)
+	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: linktest.New(t)}
+	o.link.LeadTo(o.served)
 	o.join()
 	owner := newDesk(t, w.partner, nil, nil)
 	entry := owner.enrols(referredName, watchlist.ActionArrest)
@@ -115,7 +116,7 @@ func TestE2EEdgePostFinishesACase(t *testing.T) {
 	o.until("the list", func() bool { return o.finds(referredName) })
 	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.post, "second.line", "supervisor", 0))
 	o.appointSupervisor("second.line")
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 
 	hit, page := d.finishCaseAlone(d.match(d.officer, referredName), newAccount(t, o.post, "next.shift", "officer", 0))
@@ -130,8 +131,8 @@ func TestE2EEdgePostFinishesACase(t *testing.T) {
 	until(t, patience, "the withdrawal does not arrive", func() bool {
 		return call(t, w.home, 0, "GET", "/v1/entries/"+entry, nil).status == http.StatusNotFound
 	})
-	o.link = linkAt(t, o.link.addr())
-	o.link.to(o.served)
+	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link.LeadTo(o.served)
 
 	admin := newAccount(t, w.home, "list.keeper", "administrator", 0)
 	checkCourtFile(t, admin, w.home.Admin.CAFile, hit, page)

@@ -17,6 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -213,7 +214,7 @@ func (x *crossing) tryEveryFile(column int) {
 	outcomes, restore := readOutcomes(x.t, column), x.saveFolders()
 	for k, kind := range x.listKinds(outcomes) {
 		for h, harm := range harms {
-			if testing.Short() && h != (k+column)%len(harms) {
+			if !testsize.Runs(testsize.Large) && h != (k+column)%len(harms) {
 				continue
 			}
 			restore()
@@ -240,7 +241,7 @@ func TestE2EDamagedFiles(t *testing.T) {
 		t.Parallel()
 		o, x := newOutpostOf(t, clustertest.Options{Faces: true, ModelsDir: models}), &crossing{}
 		x.listPersons(t, o.home, portraits)
-		o.link.to(partnerAddr(t, o.home, 0))
+		o.link.LeadTo(partnerAddr(t, o.home, 0))
 		o.opt.Faces, o.opt.Set = false, map[string]string{"faces.post_copies": "true"}
 		o.join()
 		d := openAccounts(t, o.post)

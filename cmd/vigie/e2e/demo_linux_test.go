@@ -13,9 +13,9 @@ import (
 	"unicode/utf8"
 )
 
-// TestDemoOnce runs an installed `vigie demo --once --json` outside the checkout, with dlib's models alone as after `make demo`.
+// TestJourneyDemoOnce runs an installed `vigie demo --once --json` outside the checkout, with dlib's models alone as after `make demo`.
 // The story goes to a terminal of 80 columns, and the outcome to standard output.
-func TestDemoOnce(t *testing.T) {
+func TestJourneyDemoOnce(t *testing.T) {
 	t.Parallel()
 	cmd, tmp, faces := demoCommand(t, "--once", "--json")
 	installed := filepath.Join(tmp, "bin", "vigie")

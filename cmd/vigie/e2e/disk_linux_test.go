@@ -28,7 +28,6 @@ const smallDisk = "size=160m"
 // smallDisks makes a folder with a small file system for each node, or skips.
 func smallDisks(t *testing.T, nodes int) string {
 	t.Helper()
-	vigieBinary(t) // skips by -short
 	dir := t.TempDir()
 	for i := range nodes {
 		mnt := filepath.Join(dir, fmt.Sprintf("node%d", i+1), "data")

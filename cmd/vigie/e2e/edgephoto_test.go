@@ -55,7 +55,7 @@ func TestE2EEdgePostPhoto(t *testing.T) {
 	if fetched.status != http.StatusOK || len(fetched.body) < 1000 {
 		t.Fatalf("the photo from home: %d, %d bytes", fetched.status, len(fetched.body))
 	}
-	o.link.close()
+	o.link.Close()
 	if again := call(t, o.post, 0, "GET", path, nil); again.status != http.StatusOK || !bytes.Equal(again.body, fetched.body) {
 		t.Errorf("the photo without a link: %d", again.status)
 	}

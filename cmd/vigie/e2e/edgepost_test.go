@@ -14,6 +14,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
+	"vigie/cmd/internal/linktest"
 	"vigie/cmd/internal/specimen"
 	"vigie/watchlist"
 )
@@ -24,7 +25,7 @@ type outpost struct {
 	t            *testing.T
 	home, post   *clustertest.Cluster
 	homeV, postV *cli
-	link         *link
+	link         *linktest.Link
 	served       string
 	opt          clustertest.Options
 	// entries are ids at home, by name.
@@ -38,8 +39,8 @@ func newOutpostOf(t *testing.T, opt clustertest.Options) *outpost {
 	o := &outpost{t: t, opt: opt, entries: map[string]string{}}
 	opt.Nodes, opt.Set = 1, map[string]string{"listen.partners": "127.0.0.1:0"}
 	o.home = startNodes(t, opt)
-	o.homeV, o.served, o.link = newCLI(t, o.home), partnerAddr(t, o.home, 0), newLink(t)
-	o.link.to(o.served)
+	o.homeV, o.served, o.link = newCLI(t, o.home), partnerAddr(t, o.home, 0), linktest.New(t)
+	o.link.LeadTo(o.served)
 	return o
 }
 
@@ -69,7 +70,7 @@ func (o *outpost) matchPapers(v *cli, name string) string {
 func (o *outpost) join() {
 	o.t.Helper()
 	var in client.EdgePostInvitation
-	must(o.t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.addr(), "--json")), &in))
+	must(o.t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.Addr(), "--json")), &in))
 	o.opt.Nodes, o.opt.Feed = 1, in.Invitation
 	o.post = startNodes(o.t, o.opt)
 	o.postV = newCLI(o.t, o.post)
@@ -154,7 +155,7 @@ func TestE2EEdgePost(t *testing.T) {
 
 	o.ordered()
 
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	o.provisional()
 	o.homeV.ok("entry", "withdraw", o.entries[gone], "--reason", "found")
@@ -173,8 +174,8 @@ func TestE2EEdgePost(t *testing.T) {
 	}
 	o.postV.until([]string{"CUT OFF", "NO LINK"}, "status")
 
-	o.link = linkAt(t, o.link.addr())
-	o.link.to(o.served)
+	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link.LeadTo(o.served)
 	o.until("the withdrawal", func() bool { return !o.finds(gone) })
 	if a := here.waits(0, o.entries[watched], 0); !a.Discreet || a.Post != "kidira" {
 		t.Errorf("home was told %+v", a)

@@ -29,7 +29,7 @@ func TestE2EEdgePostHomeRestored(t *testing.T) {
 	must(t, o.home.Stop(0))
 	o.homeV.ok("backup", "--config", filepath.Join(o.home.Dir(0), "vigie.yaml"), "--to", file, "--recipient", made.Recipient)
 	must(t, o.home.Restart(t.Context(), 0))
-	o.link.to(partnerAddr(t, o.home, 0))
+	o.link.LeadTo(partnerAddr(t, o.home, 0))
 
 	officer := newAccount(t, o.post, "post.awa", "officer", 0)
 	there, here := &hitWorld{t: t, c: o.post}, &hitWorld{t: t, c: o.home}
@@ -42,7 +42,7 @@ func TestE2EEdgePostHomeRestored(t *testing.T) {
 	for times := 1; times <= 2; times++ { // the second of the same backup knows nothing of the first
 		addr := freeAddr(t)
 		restored := serveRestored(t, o.homeV, file, key, addr)
-		o.link.to(addr)
+		o.link.LeadTo(addr)
 		o.until("what was found", func() bool {
 			list := restored.ok("hit", "list", "--all")
 			return strings.Contains(list, given.Id) && strings.Contains(list, o.entries[watched])

@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"vigie/internal/testsize"
 )
 
 // vigieRun runs the binary and gives its streams; err is that of a failed run.
@@ -221,7 +223,7 @@ func checkCard(t *testing.T, out, stdout string) {
 // TestE2EEvaluateOddFolders: what cannot be measured is said before the first
 // photo is, without the name of a person.
 func TestE2EEvaluateOddFolders(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, missing := testModels()
 	if missing != "" {

@@ -99,8 +99,8 @@ func (r terminal) startFromReadme(country, flags string) string {
 	return out
 }
 
-// TestE2EFirstDay: the README's commands lead from an empty folder to a first lead, and the node knows which steps are done.
-func TestE2EFirstDay(t *testing.T) {
+// TestJourneyFirstDay: the README's commands lead from an empty folder to a first lead, and the node knows which steps are done.
+func TestJourneyFirstDay(t *testing.T) {
 	t.Parallel()
 	r := newTerminal(t)
 	r.has(r.startFromReadme("SEN", ""), "open https://127.0.0.1:", "one-time password")

@@ -11,6 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -48,13 +49,13 @@ func (o *outpost) awaitOneView(voters ...int) map[string]client.EdgePost {
 func TestE2EFleet(t *testing.T) {
 	t.Parallel()
 	const wanted, phone = "Zerbinetta Wxohalt", "+221 33 000 00 01"
-	o := &outpost{t: t, entries: map[string]string{}, link: newLink(t)}
+	o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	o.homeV = newCLI(t, o.home)
 	v := o.homeV
 	o.enrols(wanted, watchlist.ActionArrest)
-	o.link.to(partnerAddr(t, o.home, 2))
-	v.ok("cluster", "post", "add", "kidira", "--address", o.link.addr(), "--phone", phone)
+	o.link.LeadTo(partnerAddr(t, o.home, 2))
+	v.ok("cluster", "post", "add", "kidira", "--address", o.link.Addr(), "--phone", phone)
 	o.join() // The second invitation keeps the number.
 	startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Feed: v.invitePostAt("diama", partnerAddr(t, o.home, 1))})
 	v.fails(exitFailure, "digits", "cluster", "post", "phone", "diama", "ask Awa")
@@ -76,7 +77,7 @@ func TestE2EFleet(t *testing.T) {
 	v.has(v.ok("status"), "2 in trouble", phone)
 	v.has(exported(t, o.home, 0), `vigie_edge_post_problem{post="diama",problem="not_reported"} 1`, `_disk_free_ratio{post="kidira"}`)
 
-	o.link.cut()
+	o.link.Break()
 	o.home.Kill9(2)
 	withoutVoter := o.awaitOneView(0, 1)
 	must(t, o.home.Restart(t.Context(), 2))
@@ -92,7 +93,7 @@ func TestE2EFleet(t *testing.T) {
 	o.until("the linked post confirms", func() bool { return !strings.Contains(v.ok("entry", "holders", id), "diama") })
 	v.has(v.ok("entry", "holders", id), "CALL kidira ("+phone)
 	v.has(v.ok("today"), "CALL kidira ("+phone)
-	o.link.to(partnerAddr(t, o.home, 1))
+	o.link.LeadTo(partnerAddr(t, o.home, 1))
 	o.until("the other post confirms", func() bool { return !strings.Contains(v.ok("entry", "holders", id)+v.ok("today"), "CALL") })
 	if o.finds(wanted) {
 		t.Error("the post is no longer named, but still finds the entry")
@@ -103,15 +104,15 @@ func TestE2EFleet(t *testing.T) {
 func TestE2EFleetOfAnOlderHome(t *testing.T) {
 	t.Parallel()
 	const wanted = "Zerbinetta Wxohalt"
-	o := &outpost{t: t, entries: map[string]string{}, link: newLink(t)}
+	o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
 	o.home = startRelease(t, fourthRelease, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	o.homeV = newCLI(t, o.home)
-	o.link.to(partnerAddr(t, o.home, 0))
+	o.link.LeadTo(partnerAddr(t, o.home, 0))
 	o.join()
 	o.enrols(wanted, watchlist.ActionArrest)
 	o.until("the entry", func() bool { return o.finds(wanted) })
 	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "not reported")
 	upgradeNode(t, o.home, 0)
-	o.link.to(partnerAddr(t, o.home, 0))
+	o.link.LeadTo(partnerAddr(t, o.home, 0))
 	o.untilSays(o.homeV, "Face model", "cluster", "post", "list")
 }

@@ -19,6 +19,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
 )
@@ -103,7 +104,7 @@ func TestE2EFormats(t *testing.T) {
 		v.has(v.ok("mrz", "scan", writeFile(t, filepath.Join(dir, "page.pdf"), wrapInPDF(t, page))), lines...)
 	})
 	t.Run("30MiB", func(t *testing.T) {
-		skipIfShort(t)
+		testsize.Mark(t, testsize.Large)
 		v, largest := newCLI(t, c), padHEIC(t, dir, 30<<20)
 		v.has(v.ok(search(largest)...), id)
 		v.has(v.ok(search(largest, largest)...), id)
@@ -134,7 +135,7 @@ func TestE2EFormats(t *testing.T) {
 
 // TestE2EExamplePhotos searches each file of VIGIE_TESTDATA's files/photos. It must find its own person and no other.
 func TestE2EExamplePhotos(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, _ := needFaces(t)
 	data := testdir.Find()

@@ -38,7 +38,7 @@ func TestE2EFullNames(t *testing.T) {
 	t.Parallel()
 	o := newOutpostOf(t, clustertest.Options{})
 	d, hit := confirmWithCentre(o, []string{"--name", "Centre SPECIMEN"}, []string{"--name", " Poste  SPECIMEN"})
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	page := d.printHandover(hit, "en")
 	d.second.has(page, "Centre SPECIMEN (centre.chief)", "Poste SPECIMEN (second.line)", "<b>first.line</b>")

@@ -16,8 +16,8 @@ import (
 // Release 1.2.0 gives the same. A change of detection, alignment, either encoder or the calibration moves them.
 var goldenScores = []float64{0.9713, 0.9899, 0.9850}
 
-// TestE2EGoldenFaces takes photos through a new node that has what the package has.
-func TestE2EGoldenFaces(t *testing.T) {
+// TestJourneyGoldenFaces takes photos through a new node that has what the package has.
+func TestJourneyGoldenFaces(t *testing.T) {
 	t.Parallel()
 	_, faces := needFaces(t)
 	opt := clustertest.Options{Binary: vigieBinary(t), Dir: t.TempDir(), Nodes: 1, Faces: true, ModelsDir: recommendedDir(t)}

@@ -14,11 +14,9 @@ import (
 	"net/http"
 	"net/textproto"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -29,50 +27,6 @@ import (
 	"vigie/matcher/face/dlib"
 	"vigie/models"
 )
-
-func TestMain(m *testing.M) {
-	// A program that is built here finds vigie-decode on PATH.
-	bin, _ := filepath.Abs(repoRoot + "/bin")
-	os.Setenv("PATH", os.Getenv("PATH")+":"+bin)
-	m.Run()
-	if builtIn != "" {
-		os.RemoveAll(builtIn)
-	}
-}
-
-// findBinary returns the program that VIGIE_BINARY names. Without that variable it builds the
-// program once, with the face engine if the tests have it.
-var findBinary = sync.OnceValues(func() (string, error) {
-	if path := os.Getenv("VIGIE_BINARY"); path != "" {
-		return path, nil
-	}
-	dir, err := os.MkdirTemp("", "vigie-test-")
-	if err != nil {
-		return "", err
-	}
-	builtIn = dir
-	out := filepath.Join(dir, "vigie")
-	args := []string{"build", "-trimpath", "-o", out}
-	if !dlib.Available() {
-		args = append(args, "-tags", "nodlib")
-	}
-	if text, err := exec.Command("go", append(args, "..")...).CombinedOutput(); err != nil {
-		return "", fmt.Errorf("go build: %w\n%s", err, text)
-	}
-	return out, nil
-})
-
-// builtIn is the folder that findBinary made, removed by TestMain.
-var builtIn string
-
-func vigieBinary(t *testing.T) string {
-	t.Helper()
-	path, err := findBinary()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return path
-}
 
 // repoRoot is the repository, seen from this package's folder.
 const repoRoot = "../../.."
@@ -114,14 +68,6 @@ func demoFaces() (dir, missing string) {
 		return "", "no portraits in var/demo-faces: run `make demo-faces`"
 	}
 	return dir, ""
-}
-
-// skipIfShort leaves a test that takes about a minute to `make test-long`.
-func skipIfShort(t *testing.T) {
-	t.Helper()
-	if testing.Short() {
-		t.Skip("slow: make test-long runs it")
-	}
 }
 
 // loudSkip skips in a way that is seen: the reason goes to standard error too.
@@ -268,7 +214,7 @@ func patiently(t *testing.T, c *clustertest.Cluster, i int, method, path string,
 	}
 }
 
-// backOff pauses between two polls, longer as the wait goes on. A poll that starts the program would otherwise keep a core busy.
+// backOff pauses between two polls, longer as the wait goes on. Many tests wait at a time, and share the cores.
 func backOff(begin time.Time) {
 	time.Sleep(min(20*time.Millisecond+time.Since(begin)/3, time.Second))
 }

@@ -11,6 +11,7 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/cluster/pki"
+	"vigie/internal/testsize"
 )
 
 func createToken(t *testing.T, v *cli) string {
@@ -64,7 +65,7 @@ func TestE2EJoinTakesTheOrigin(t *testing.T) {
 
 // TestE2EJoinReleasedCluster: a node joins a cluster of the released program without being told its owner.
 func TestE2EJoinReleasedCluster(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	v := newCLI(t, startReleased(t, clustertest.Options{Nodes: 1}))
 	r, api := terminal{v, t.TempDir()}, freeAddr(t)

@@ -21,10 +21,10 @@ import (
 
 var rewriteLeads = flag.Bool("rewrite", false, "rewrite testdata/leads.txt")
 
-// TestE2EGoldenLeads asks a node what stands after each "$ vigie match" of
+// TestJourneyGoldenLeads asks a node what stands after each "$ vigie match" of
 // testdata/leads.txt, on the list that stands after each "entry", and compares the
 // whole leads with what stands below. The head of the file says how it is read.
-func TestE2EGoldenLeads(t *testing.T) {
+func TestJourneyGoldenLeads(t *testing.T) {
 	t.Parallel()
 	const file = "testdata/leads.txt"
 	golden := string(readFile(t, filepath.FromSlash(file)))

@@ -15,6 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 )
 
 // TestE2ELifeCycleModel draws sequences of events for one wanted person after another, and holds the running program against the
@@ -38,7 +39,7 @@ func chooseSeed(t *testing.T) uint64 {
 // playStories plays so many stories, and four times as many long ones without -short. They must reach the given orders and events.
 func (w *lifeWorld) playStories(persons int, mustReach ...string) {
 	steps := 30
-	if !testing.Short() {
+	if testsize.Runs(testsize.Large) {
 		persons, steps = 4*persons, 2*steps
 	}
 	for n := range persons {

@@ -15,6 +15,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 )
 
 // disaster is Senegal's cluster with an edge post and the partner Mali, each behind a link of its own.
@@ -22,7 +23,7 @@ type disaster struct {
 	*outpost
 	mali       *clustertest.Cluster
 	maliV      *cli
-	maliLink   *link
+	maliLink   *linktest.Link
 	countryKey string
 	// restoredAt is where the restored node listens for partners.
 	restoredAt string
@@ -35,15 +36,15 @@ func newDisaster(t *testing.T) *disaster { return newDisasterWith(t, "") }
 // newDisasterWith runs the post and the partner on another program, unless binary is "".
 func newDisasterWith(t *testing.T, binary string) *disaster {
 	t.Helper()
-	d := &disaster{outpost: newOutpost(t), maliLink: newLink(t)}
-	d.maliLink.to(d.served)
+	d := &disaster{outpost: newOutpost(t), maliLink: linktest.New(t)}
+	d.maliLink.LeadTo(d.served)
 	d.opt.Binary = binary
 	listening := map[string]string{"listen.partners": "127.0.0.1:0"}
 	d.mali = startNodes(t, clustertest.Options{Nodes: 1, Country: "MLI", Set: listening, Binary: binary})
 	d.maliV = newCLI(t, d.mali)
 	first, _ := countrySetup(t, d.home)
 	d.countryKey = filepath.Join(filepath.Dir(first), "country.key")
-	d.homeV.ok("country", "setup", "--name", "DPAF", "--address", d.maliLink.addr())
+	d.homeV.ok("country", "setup", "--name", "DPAF", "--address", d.maliLink.Addr())
 	card := filepath.Join(t.TempDir(), "card.txt")
 	d.homeV.ok("partner", "card", card)
 	var own struct{ Fingerprint string }
@@ -97,7 +98,7 @@ func (d *disaster) backUp(dir string) (restore func() *cli) {
 func (d *disaster) reconnect(v *cli, who string) {
 	d.t.Helper()
 	v.has(v.ok("country", "returned"), who+" has not answered")
-	map[string]*link{"MLI": d.maliLink, "post/kidira": d.link}[who].to(d.restoredAt)
+	map[string]*linktest.Link{"MLI": d.maliLink, "post/kidira": d.link}[who].LeadTo(d.restoredAt)
 	until(d.t, patience, who+" answers", func() bool { return !strings.Contains(v.ok("country", "returned"), who+" has not answered") })
 }
 

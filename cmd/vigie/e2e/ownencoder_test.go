@@ -14,6 +14,7 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/clustertest"
 	"vigie/internal/durable"
+	"vigie/internal/testsize"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -88,7 +89,7 @@ func (w *workshop) switchOver(c *clustertest.Cluster) {
 
 // TestE2EOwnEncoder follows the guide with the recommended encoder under another name, and then spoils its recipe.
 func TestE2EOwnEncoder(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	w, v := newWorkshop(t, readFile(t, recommendedDir(t)+"/face-reidentification-retail-0095.onnx")), &cli{t: t}
 	v.has(w.follow("vigie models add", ""), "128 pixels", "256 values", "red, green, blue", "levels from 0 to 255")
@@ -138,7 +139,7 @@ func TestE2EChangeOfEncoder(t *testing.T) {
 	t.Parallel()
 	w := newWorkshop(t, onnxtest.Model(512, "nchw"))
 	w.follow("vigie models add", "")
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		w.borrowCalibration()
 	} else {
 		w.gatherPhotos(400)

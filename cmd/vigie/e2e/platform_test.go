@@ -17,6 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 )
 
 // TestLinkedLibraries holds all that the program loads at its start against the libraries whose licences have been read.
@@ -42,7 +43,7 @@ func TestLinkedLibraries(t *testing.T) {
 
 // TestE2EEveryFormat has the sandboxed process read the drawn face from every sample file.
 func TestE2EEveryFormat(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, _ := needFaces(t)
 	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models})
@@ -142,7 +143,7 @@ func TestInstallGoesOn(t *testing.T) {
 func TestVersionFollowsTag(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	runOutside(t, repoRoot, "cp", "--parents", "Makefile", "tools/test.mk", "benchmarks/bench.mk", "cmd/vigie/root.go", dir)
+	runOutside(t, repoRoot, "cp", "--parents", "Makefile", "tools/test.mk", "benchmarks/bench.mk", "cmd/vigie/main.go", dir)
 	const commit = "git -c user.name=t -c user.email=t@localhost commit -q --allow-empty -m t"
 	const number, later = `\d+\.\d+\.\d+`, `\+\d{12}\.\w+`
 	for _, step := range [][2]string{

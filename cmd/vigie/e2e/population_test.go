@@ -21,6 +21,7 @@ import (
 	"vigie/cmd/internal/specimen"
 	"vigie/index/face"
 	"vigie/internal/durable"
+	"vigie/internal/testsize"
 	"vigie/matcher/population"
 	"vigie/models"
 )
@@ -112,7 +113,7 @@ func counted(t *testing.T, list []uint64, threshold float64, photos ...client.Te
 // file, another model's, one that serves, whose counts are those of a plain scan,
 // and a damaged one. The file shows nothing, and no answer says who was shown.
 func TestE2EPopulation(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	c := startNodes(t, clustertest.Options{Nodes: 1, Set: map[string]string{"match.population": "people"}})
 	path, v := filepath.Join(c.Dir(0), "people"), newCLI(t, c)
@@ -191,7 +192,7 @@ func TestE2EPopulation(t *testing.T) {
 // TestE2EPopulationPhotos builds a population from portraits and shows it an entry
 // whose photo is one of them.
 func TestE2EPopulationPhotos(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, portraits := needFaces(t)
 	c := startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: map[string]string{"match.population": "people"}})

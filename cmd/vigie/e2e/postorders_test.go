@@ -11,16 +11,18 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
 // dropLink cuts the post off and waits until it knows. The function that it returns brings the link back.
 func (o *outpost) dropLink() (restore func()) {
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	return func() {
-		o.link = linkAt(o.t, o.link.addr())
-		o.link.to(o.served)
+		o.link = linktest.NewAt(o.t, o.link.Addr())
+		o.link.LeadTo(o.served)
 	}
 }
 
@@ -126,27 +128,27 @@ func TestE2EPostIncidentsReachTheHome(t *testing.T) {
 	must(t, o.home.Stop(0))
 	address := freeAddr(t)
 	restored := serveRestored(t, o.homeV, backup, key, address)
-	o.link.to(address)
+	o.link.LeadTo(address)
 	restored.until([]string{"post.chief"}, "cluster", "post", "list")
 	checkEachOnce(restored)
 }
 
 // TestE2EPostBesideTheLastRelease: a referral is decided at home whichever side is older, and the two catch up after its upgrade.
 func TestE2EPostBesideTheLastRelease(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	type starter func(*testing.T, clustertest.Options) *clustertest.Cluster
 	for name, start := range map[string]struct{ home, post starter }{
 		"old home": {startThirdRelease, startNodes}, "old post": {startNodes, startThirdRelease},
 	} {
 		t.Run(name, func(t *testing.T) {
-			o := &outpost{t: t, entries: map[string]string{}, link: newLink(t)}
+			o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
 			o.home = start.home(t, clustertest.Options{Nodes: 1, Set: map[string]string{"listen.partners": freeAddr(t)}})
 			o.homeV = newCLI(t, o.home)
-			o.link.to(partnerAddr(t, o.home, 0))
+			o.link.LeadTo(partnerAddr(t, o.home, 0))
 			o.enrols(referredName, watchlist.ActionArrest)
 			var in client.EdgePostInvitation
-			must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.addr(), "--json")), &in))
+			must(t, json.Unmarshal([]byte(o.homeV.ok("cluster", "post", "add", "kidira", "--address", o.link.Addr(), "--json")), &in))
 			o.post = start.post(t, clustertest.Options{Nodes: 1, Feed: in.Invitation})
 			o.postV = newCLI(t, o.post)
 			o.until("the list", func() bool { return o.finds(referredName) })

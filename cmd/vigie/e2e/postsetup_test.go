@@ -12,6 +12,7 @@ import (
 	"vigie/api/auth/passkeytest"
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 )
 
 // TestE2EPostsCheckAsTheirHome: the home names a post that lacks its face engine and its second factor. Once the post has passkeys,
@@ -20,12 +21,12 @@ func TestE2EPostsCheckAsTheirHome(t *testing.T) {
 	t.Parallel()
 	models, _ := needFaces(t)
 	const password = "une longue phrase de poste"
-	o := &outpost{t: t, link: newLink(t)}
+	o := &outpost{t: t, link: linktest.New(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models, Set: map[string]string{
 		"listen.partners": "127.0.0.1:0", "sign_in.domain": "localhost", "sign_in.both": "[supervisor]",
 	}})
 	o.homeV = newCLI(t, o.home)
-	o.link.to(partnerAddr(t, o.home, 0))
+	o.link.LeadTo(partnerAddr(t, o.home, 0))
 	o.join()
 	account := map[string]any{"login": "awa", "password": password, "role": "supervisor", "post": "kidira", "must_change": false}
 	if r := call(t, o.home, 0, "POST", "/v1/users", mustJSON(t, account)); r.status != http.StatusCreated {

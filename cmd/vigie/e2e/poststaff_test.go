@@ -169,7 +169,7 @@ func TestE2ERestoreReopensNoAccountOfAPost(t *testing.T) {
 	address := freeAddr(t)
 	restored := serveRestored(t, o.homeV, backup, key, address)
 	restored.until([]string{"kidira/made.here"}, "status", "--json")
-	o.link.to(address)
+	o.link.LeadTo(address)
 	awaitAccount(restored, "first.line", func(u client.User) bool { return u.Disabled && u.PostWarnings == nil })
 	restored.until([]string{"newcomer"}, "cluster", "post", "list", "--json")
 	if tryPassword(t, o.post, "made.here", forLocal) != nil || tryPassword(t, o.post, "first.line", forStaff) != nil {

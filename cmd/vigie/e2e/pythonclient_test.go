@@ -9,12 +9,13 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 )
 
 // TestE2EPythonClient generates a client from the contract that a node serves, as an integrator would, and works with it.
 // It installs the generator from PyPI.
 func TestE2EPythonClient(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	if exec.CommandContext(t.Context(), "python3", "-c", "import ensurepip").Run() != nil {

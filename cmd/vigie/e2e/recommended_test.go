@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -18,7 +19,7 @@ import (
 // TestE2ERecommendedEncoder follows an operator who has dlib's models and the runtime, as the package installs them.
 // doctor recommends the encoder, it is downloaded, a new cluster uses it, and an earlier node stays as it is.
 func TestE2ERecommendedEncoder(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	dir, faces := linkPackagedModels(t)
 	data, missing := testFaces()

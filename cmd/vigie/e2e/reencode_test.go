@@ -16,6 +16,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
 )
@@ -122,7 +123,6 @@ func (l *portraitList) awaitProgress(node int, want client.Reencoding) {
 // encoder takes over only when it is asked.
 func TestE2EReencoding(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
 	evalDir := filepath.Dir(onnxtest.Library(t, repoRoot))
 	both, other := findEncoder(t, recommendedRecipe, recommendedDir(t)), findEncoder(t, secondRecipe, evalDir)
 	const n = 16
@@ -180,7 +180,7 @@ func TestE2EReencoding(t *testing.T) {
 // and by both encoders once they have the second. The partner's own entry is left as it is.
 func TestE2EReencodingForRecipients(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	both := findEncoder(t, recommendedRecipe, recommendedDir(t))
 	for name, start := range map[string]func(*testing.T, clustertest.Options) *clustertest.Cluster{
 		"current": startNodes, "released": startReleased,
@@ -252,7 +252,7 @@ func keepPartnerPort(t *testing.T, c *clustertest.Cluster) {
 // TestE2EReencodingWaitsForUpgrade: a member on the older release could not apply the command.
 func TestE2EReencodingWaitsForUpgrade(t *testing.T) {
 	t.Parallel()
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	findEncoder(t, recommendedRecipe, recommendedDir(t))
 	l := newPortraitList(t, startReleased(t, facesOptions(t, 2)), 0, 1)
 	l.Install(0, vigieBinary(t))

@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -223,7 +224,6 @@ func (d *desk) checkNoOtherCopy() {
 // TestE2EReferralAtEdgePost: a post keeps the traveller while its link is down, then hands them to its home and keeps
 // nothing. Its officer learns the decision.
 func TestE2EReferralAtEdgePost(t *testing.T) {
-	skipIfShort(t)
 	t.Parallel()
 	o := newOutpost(t)
 	o.enrols(referredName, watchlist.ActionArrest)
@@ -232,15 +232,15 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 	awaitReader(t, o.post)
 	d := newDesk(t, o.post, newAccount(t, o.post, "first.line", "officer", 0), newAccount(t, o.home, "second.line", "supervisor", 0))
 
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	taken, note := d.refer(o.matchPapers(d.officer, referredName))
 	d.officer.has(note, "is attached")
 	record := taken.Id
 	d.officer.has(d.officer.ok("hit", "shift"), "The link is down")
 	awaitAttachments(t, o.post, 1)
-	o.link = linkAt(t, o.link.addr())
-	o.link.to(o.served)
+	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link.LeadTo(o.served)
 	d.awaitTraveller(record)
 	awaitAttachments(t, o.post, 1) // The link may fail again before the decision.
 
@@ -254,7 +254,6 @@ func TestE2EReferralAtEdgePost(t *testing.T) {
 // TestE2EReferralBesideTheRelease: while a member runs the released program, a person and a document are referred and
 // decided without their attachments. What that member can't read waits for its upgrade.
 func TestE2EReferralBesideTheRelease(t *testing.T) {
-	skipIfShort(t)
 	t.Parallel()
 	released := findRelease(t, firstRelease)
 	c, err := clustertest.Start(t.Context(), clustertest.Options{Nodes: 2, Binary: released, Dir: t.TempDir()})

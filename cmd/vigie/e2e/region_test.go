@@ -12,6 +12,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 )
 
 // region is a home of some voters, with an edge post and a partner, which share their entries.
@@ -30,7 +31,7 @@ type region struct {
 type machine struct {
 	cluster *clustertest.Cluster
 	node    int
-	link    *link
+	link    *linktest.Link
 	offset  time.Duration
 }
 
@@ -62,9 +63,9 @@ func newRegion(t *testing.T, voters int, partnerBinary string) *region {
 func (w *region) setUpCountry(c *clustertest.Cluster) (addresses, card []string) {
 	v, dir := newCLI(w.t, c), w.t.TempDir()
 	for i := range c.Len() {
-		m := &machine{cluster: c, node: i, link: newLink(w.t)}
-		m.link.to(partnerAddr(w.t, c, i))
-		w.machines, addresses = append(w.machines, m), append(addresses, "--address", m.link.addr())
+		m := &machine{cluster: c, node: i, link: linktest.New(w.t)}
+		m.link.LeadTo(partnerAddr(w.t, c, i))
+		w.machines, addresses = append(w.machines, m), append(addresses, "--address", m.link.Addr())
 	}
 	w.offlineKeys[c] = dir + "/key"
 	v.ok("country", "key", dir+"/key")
@@ -79,7 +80,7 @@ func (w *region) restart(m *machine, offset time.Duration) {
 	w.t.Logf("%s starts %s off", m.cluster.URL(m.node), offset)
 	m.offset = offset
 	if restartShifted(w.t, m.cluster, m.node, w.skipped+offset); m.link != nil {
-		m.link.to(partnerAddr(w.t, m.cluster, m.node))
+		m.link.LeadTo(partnerAddr(w.t, m.cluster, m.node))
 	}
 }
 

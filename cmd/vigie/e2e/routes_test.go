@@ -19,6 +19,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 )
 
 const guideShare = "identity,documents,templates,reports"
@@ -87,13 +88,13 @@ func carryFile(from *cli, country string, to *cli) {
 
 // openSwitchedLink returns an address that leads to a cluster's listener for partners, and the switch of that link.
 func openSwitchedLink(t *testing.T, c *clustertest.Cluster) (address string, set func(isUp bool)) {
-	l, served := newLink(t), partnerAddr(t, c, 0)
-	l.to(served)
-	return l.addr(), func(isUp bool) {
-		l.close()
+	l, served := linktest.New(t), partnerAddr(t, c, 0)
+	l.LeadTo(served)
+	return l.Addr(), func(isUp bool) {
+		l.Close()
 		if isUp {
-			l = linkAt(t, l.addr())
-			l.to(served)
+			l = linktest.NewAt(t, l.Addr())
+			l.LeadTo(served)
 		}
 	}
 }

@@ -19,6 +19,8 @@ import (
 	"time"
 
 	"vigie/cluster/clustertest"
+	commandline "vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/root"
 )
 
 // The program's exit codes.
@@ -29,7 +31,7 @@ const (
 	exitCannot  = 2 // fsck could not check the folder
 )
 
-// cli runs the vigie binary as a user would, with the variables in env.
+// cli runs vigie as a user would, with the variables in env.
 type cli struct {
 	t   *testing.T
 	env map[string]string
@@ -41,7 +43,18 @@ func newCLI(t *testing.T, c *clustertest.Cluster) *cli {
 
 // run runs one command. When ctx ends, the command is interrupted as by Ctrl-C.
 func (c *cli) run(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
-	binary, err := findBinary()
+	if !runsInProcess(c.t, args) {
+		return c.runProcess(ctx, stdin, args...)
+	}
+	var out, errs bytes.Buffer
+	env := &commandline.Env{In: strings.NewReader(stdin), Out: &out, Err: &errs, Getenv: func(name string) string { return c.env[name] }}
+	code = root.Run(ctx, env, args)
+	return code, out.String(), errs.String()
+}
+
+// runProcess is run with a process for the command.
+func (c *cli) runProcess(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
+	binary, err := findBinary(c.t)
 	if err != nil {
 		return -1, "", err.Error()
 	}

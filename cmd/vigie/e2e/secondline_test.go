@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -75,8 +76,8 @@ func newRosso(t *testing.T) (d *desk, colleague, admin *cli) {
 	return d, newAccount(t, c, "next.shift", "officer", 0), newAccount(t, c, "list.keeper", "administrator", 0)
 }
 
-// TestE2EEndedEntry: however an entry ends, the queue, the post and the webhook hear of it, and no hit is made.
-func TestE2EEndedEntry(t *testing.T) {
+// TestJourneyEndedEntry: however an entry ends, the queue, the post and the webhook hear of it, and no hit is made.
+func TestJourneyEndedEntry(t *testing.T) {
 	t.Parallel()
 	d, colleague, admin := newRosso(t)
 	var released sync.Map
@@ -167,15 +168,15 @@ func TestE2EEndedEntryAtEdgePost(t *testing.T) {
 	d.decide(open.Id, "confirmed")
 	d.officer.ok("hit", "await", open.Id)
 
-	o.link.close()
+	o.link.Close()
 	o.untilSays(o.postV, "NO LINK", "status")
 	o.homeV.ok("entry", "withdraw", o.entries[referredName], "--kind", "lifted", "--reason", "the warrant was lifted")
 	got := d.report(d.officer, lead, "confirmed")
 	if !strings.Contains(got.Instruction.Notice.En, "phone or radio") || got.EntryNow.Stamp.Connected || got.EntryNow.Stamp.AgeMs == 0 {
 		t.Errorf("a post that is cut off must say so: %s, %+v", got.Status, got.EntryNow)
 	}
-	o.link = linkAt(t, o.link.addr())
-	o.link.to(o.served)
+	o.link = linktest.NewAt(t, o.link.Addr())
+	o.link.LeadTo(o.served)
 	o.until("the withdrawal and the verdict", func() bool { return !o.finds(referredName) && len(d.readRecord(open.Id).Steps) == 3 })
 	d.officer.until([]string{releaseWords, "ended before"}, "hit", "await", open.Id)
 	d.second.until([]string{open.Id, "CONFLICT, RELEASE"}, "hit", "list", "--attention")

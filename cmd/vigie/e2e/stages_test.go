@@ -15,7 +15,7 @@ func TestAnUnexpectedSkipFailsItsStage(t *testing.T) {
 	dir := t.TempDir()
 	writeFile(t, filepath.Join(dir, "Makefile"), []byte("stage:\n\t@echo \"$$REASON\" >>$$VIGIE_SKIPS\n"))
 	for _, c := range []struct{ reason, data, want string }{
-		{"slow: make test-long runs it", dir, "passed"},
+		{"large test: make test SIZE=large runs it", dir, "passed"},
 		{"the ONNX Runtime is not in var/models", "absent", "FAILED"},
 		{"no photos; set VIGIE_TESTDATA", dir, "FAILED"},
 		{"no photos; set VIGIE_TESTDATA", "absent", "passed"},

@@ -184,7 +184,7 @@ func TestE2EStolenQuorum(t *testing.T) {
 	o := newOperator(t, w.home, 1)
 	o.env["VIGIE_CONTEXT"], o.words["KEYFILE"] = chief.env["VIGIE_CONTEXT"], w.offlineKeys[w.home]
 	o.follow("Lost quorum", 1, 2)
-	survivor.link.to(partnerAddr(t, w.home, 1))
+	survivor.link.LeadTo(partnerAddr(t, w.home, 1))
 	o.follow("Sign with the offline key", 1, 2, 3)
 	w.enrolAt(survivor, "MLI", 1000*time.Hour)
 

@@ -13,6 +13,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 )
 
 // stopStory is one wanted man and the travellers who are taken for him.
@@ -193,8 +194,8 @@ func (w *lifeWorld) playStopStories() {
 }
 
 func (w *lifeWorld) moveToEdgePost(opt clustertest.Options) {
-	w.edge = &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: partnerAddr(w.t, w.home, 0), link: newLink(w.t), opt: opt}
-	w.edge.link.to(w.edge.served)
+	w.edge = &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: partnerAddr(w.t, w.home, 0), link: linktest.New(w.t), opt: opt}
+	w.edge.link.LeadTo(w.edge.served)
 	w.edge.join()
 	w.desk = w.edge.post
 	w.signIn(object{"login": "officer", "role": "officer"})
@@ -205,10 +206,10 @@ func (w *lifeWorld) moveToEdgePost(opt clustertest.Options) {
 func (s *lifeStory) setLink(isUp bool) {
 	s.isCut = !isUp
 	if isUp {
-		s.edge.link = linkAt(s.t, s.edge.link.addr())
-		s.edge.link.to(s.edge.served)
+		s.edge.link = linktest.NewAt(s.t, s.edge.link.Addr())
+		s.edge.link.LeadTo(s.edge.served)
 	} else {
-		s.edge.link.close()
+		s.edge.link.Close()
 	}
 	s.await("the post does not notice", func() bool { return s.edge.readHome().Linked == isUp })
 }

@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -145,15 +146,15 @@ func TestE2EStreamOnACutOffVoter(t *testing.T) {
 func TestE2EStreamOnAnEdgePost(t *testing.T) {
 	t.Parallel()
 	w := newLifeWorld(t)
-	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: newLink(t)}
-	o.link.to(o.served)
+	o := &outpost{t: t, home: w.home, homeV: newCLI(t, w.home), served: partnerAddr(t, w.home, 0), link: linktest.New(t)}
+	o.link.LeadTo(o.served)
 	o.join()
 	o.entries = map[string]string{referredName: newDesk(t, w.home, nil, nil).enrols(referredName, watchlist.ActionArrest)}
 	o.until("the list", func() bool { return o.finds(referredName) })
 	d, stream := openStreamDesk(t, o.post)
 	o.appointSupervisor("second.line")
 	stream.checkResumes(d, func() {})
-	o.link.close()
+	o.link.Close()
 	stream.checkResumes(d, func() {
 		o.post.Kill9(0)
 		must(t, o.post.Restart(t.Context(), 0))

@@ -8,12 +8,12 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/watchlist"
 )
 
@@ -44,10 +44,10 @@ func destroyNode(t *testing.T, c *clustertest.Cluster, i int) {
 // last release sends no events until it is upgraded, which the export announces.
 func TestE2ETrailOutlivesItsPost(t *testing.T) {
 	t.Parallel()
-	o := &outpost{t: t, entries: map[string]string{}, link: newLink(t)}
+	o := &outpost{t: t, entries: map[string]string{}, link: linktest.New(t)}
 	o.home = startNodes(t, clustertest.Options{Nodes: 3, Set: map[string]string{"listen.partners": "127.0.0.1:0"}})
 	o.homeV = newCLI(t, o.home)
-	o.link.to(partnerAddr(t, o.home, 2))
+	o.link.LeadTo(partnerAddr(t, o.home, 2))
 	_, hit := confirmWithCentre(o, nil, nil)
 	searches := o.postV.countSearches()
 	admin := newAccount(t, o.home, "list.keeper", "administrator", 1)
@@ -104,13 +104,6 @@ func TestE2ETrailOutlivesItsVoter(t *testing.T) {
 	}
 }
 
-type byteCounter struct{ atomic.Int64 }
-
-func (c *byteCounter) Write(b []byte) (int, error) {
-	c.Add(int64(len(b)))
-	return len(b), nil
-}
-
 // TestE2ETrailIsCheapAndInTheBackup: searches reach the home for few bytes, and outlive both the post and the home.
 func TestE2ETrailIsCheapAndInTheBackup(t *testing.T) {
 	t.Parallel()
@@ -124,10 +117,10 @@ func TestE2ETrailIsCheapAndInTheBackup(t *testing.T) {
 		o.awaitOneView(0)
 		return o.homeV.countSearches() == 1
 	})
-	countBytes := func() int64 { return int64(o.link.sent()) + o.link.upward.Load() }
+	countBytes := func() int64 { return int64(o.link.CountDownward()) + o.link.CountUpward() }
 	searches := int64(1)
 	measureBurst := func() int64 {
-		o.until("only the connection for news is open", func() bool { return o.link.open.Load() == 1 })
+		o.until("only the connection for news is open", func() bool { return o.link.CountOpen() == 1 })
 		before := countBytes()
 		for range burst {
 			o.finds("Personne Wxonone")

@@ -3,32 +3,27 @@
 package e2e
 
 import (
-	"errors"
 	"fmt"
-	"io"
-	"net"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
 	"vigie/benchmarks/gen"
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
 	"vigie/models"
 )
 
 // TestE2ETransfer: a new node behind 512 kbit/s gets the list although the link is cut
 // five times, and no cut costs more than 256 KiB.
 func TestE2ETransfer(t *testing.T) {
-	skipIfShort(t)
 	t.Parallel()
 	const cuts, most = 5, 256 << 10
-	l := newLink(t)
-	set := map[string]string{"advertise.cluster": l.addr(), "faces.second.recipe": ""}
+	l := linktest.New(t)
+	set := map[string]string{"advertise.cluster": l.Addr(), "faces.second.recipe": ""}
 	c := startNodes(t, clustertest.Options{Nodes: 1, Set: set})
 	delete(set, "advertise.cluster") // the others are reached directly
-	l.to(c.ClusterAddr(0))
+	l.LeadTo(c.ClusterAddr(0))
 	importList(t, c, 2600)
 
 	join := func() (bytes int, took time.Duration) {
@@ -37,7 +32,7 @@ func TestE2ETransfer(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		before, begin := l.sent(), time.Now()
+		before, begin := l.CountDownward(), time.Now()
 		if err := c.Restart(t.Context(), node); err != nil {
 			t.Fatal(err)
 		}
@@ -49,14 +44,14 @@ func TestE2ETransfer(t *testing.T) {
 			t.Errorf("the list did not come in pieces:\n%s", log)
 		}
 		c.Kill9(node) // or the next one would fetch from it
-		return l.sent() - before, took
+		return l.CountDownward() - before, took
 	}
 	whole, quick := join()
-	l.slow(512_000/8, cuts, whole/(cuts+1))
+	l.Slow(512_000/8, cuts, whole/(cuts+1))
 	bytes, took := join()
-	t.Logf("%d bytes in %v without cuts, %d in %v with %d cuts: %d more per cut", whole, quick, bytes, took, l.cuts(), (bytes-whole)/cuts)
-	if l.cuts() != cuts || whole < 1<<20 {
-		t.Errorf("%d cuts of %d, %d bytes in all: that shows nothing", l.cuts(), cuts, whole)
+	t.Logf("%d bytes in %v without cuts, %d in %v with %d cuts: %d more per cut", whole, quick, bytes, took, l.CountBreaks(), (bytes-whole)/cuts)
+	if l.CountBreaks() != cuts || whole < 1<<20 {
+		t.Errorf("%d cuts of %d, %d bytes in all: that shows nothing", l.CountBreaks(), cuts, whole)
 	}
 	if bytes-whole > cuts*most {
 		t.Errorf("%d bytes were sent again, %d are allowed", bytes-whole, cuts*most)
@@ -90,157 +85,4 @@ func importList(t *testing.T, c *clustertest.Cluster, n int) {
 			t.Fatalf("import: %d %.300s", r.status, r.body)
 		}
 	}
-}
-
-// link passes connections on to a node, slowly if need be, and breaks them.
-type link struct {
-	// upward counts the bytes towards the target.
-	upward byteCounter
-	// open counts the connections that are being passed on.
-	open atomic.Int32
-
-	ln net.Listener
-	wg sync.WaitGroup
-
-	mu     sync.Mutex
-	target string
-	conns  map[net.Conn]bool
-	// bytes counts what came from the node.
-	bytes, broken int
-	rate          int // bytes per second, 0 for no limit
-	left, every   int // cuts to come, and the bytes between them
-	next          int // the count at which the next one comes
-	free          time.Time
-}
-
-func newLink(t *testing.T) *link { return linkAt(t, freeAddr(t)) }
-
-// linkAt makes a link at an address, such as that of one that was closed.
-func linkAt(t *testing.T, addr string) *link {
-	t.Helper()
-	ln, err := net.Listen("tcp", addr)
-	if err != nil {
-		t.Fatal(err)
-	}
-	l := &link{ln: ln, conns: map[net.Conn]bool{}}
-	l.wg.Go(func() {
-		for {
-			c, err := ln.Accept()
-			if err != nil {
-				return
-			}
-			l.wg.Go(func() { l.pass(c) })
-		}
-	})
-	t.Cleanup(l.close)
-	return l
-}
-
-// close ends the link: nobody can connect any more.
-func (l *link) close() {
-	l.ln.Close()
-	l.mu.Lock()
-	l.cut()
-	l.mu.Unlock()
-	l.wg.Wait()
-}
-
-func (l *link) addr() string { return l.ln.Addr().String() }
-
-func (l *link) to(target string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.target = target
-	l.cut() // what is there leads to somebody else
-}
-
-func (l *link) sent() int {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.bytes
-}
-
-func (l *link) cuts() int {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.broken
-}
-
-// slow limits the link from now on, and has it cut so many times, whenever so many bytes
-// have passed.
-func (l *link) slow(rate, cuts, every int) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.rate, l.left, l.every, l.next = rate, cuts, every, l.bytes+every
-}
-
-// cut breaks all connections; the caller holds mu.
-func (l *link) cut() {
-	for c := range l.conns {
-		c.Close()
-	}
-	clear(l.conns)
-}
-
-func (l *link) pass(near net.Conn) {
-	l.open.Add(1)
-	defer l.open.Add(-1)
-	defer near.Close()
-	l.mu.Lock()
-	target := l.target
-	l.mu.Unlock()
-	far, err := net.Dial("tcp", target)
-	if err != nil {
-		return
-	}
-	defer far.Close()
-	l.mu.Lock()
-	l.conns[near], l.conns[far] = true, true
-	l.mu.Unlock()
-	var wg sync.WaitGroup
-	wg.Go(func() {
-		_, _ = io.Copy(far, io.TeeReader(near, &l.upward))
-		far.Close()
-	})
-	b := make([]byte, 4096)
-	for {
-		n, err := far.Read(b)
-		if n > 0 {
-			err = errors.Join(err, l.count(n))
-		}
-		if err == nil {
-			_, err = near.Write(b[:n])
-		}
-		if err != nil {
-			break
-		}
-	}
-	near.Close()
-	wg.Wait()
-}
-
-// count lets bytes through when the link has time for them, or breaks it.
-func (l *link) count(n int) error {
-	l.mu.Lock()
-	l.bytes += n
-	if l.left > 0 && l.bytes >= l.next {
-		l.left--
-		l.broken++
-		l.next = l.bytes + l.every
-		l.cut()
-		l.mu.Unlock()
-		return io.ErrClosedPipe
-	}
-	var wait time.Duration
-	if l.rate > 0 {
-		now := time.Now()
-		if l.free.Before(now) {
-			l.free = now
-		}
-		l.free = l.free.Add(time.Duration(n) * time.Second / time.Duration(l.rate))
-		wait = l.free.Sub(now)
-	}
-	l.mu.Unlock()
-	time.Sleep(wait)
-	return nil
 }

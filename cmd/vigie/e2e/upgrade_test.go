@@ -22,8 +22,7 @@ import (
 func nextRelease(t *testing.T) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "vigie-next")
-	cmd := exec.Command("go", "build", "-trimpath", "-tags", "nodlib,nextrelease", "-o", path, "..")
-	cmd.Env = append(cmd.Environ(), "CGO_ENABLED=0")
+	cmd := exec.Command("go", "build", "-trimpath", "-tags", "nodlib,nextrelease", "-ldflags", "-s", "-o", path, "..")
 	if text, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("go build: %v\n%s", err, text)
 	}

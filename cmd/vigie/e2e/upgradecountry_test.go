@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"vigie/cluster/clustertest"
+	"vigie/cmd/internal/linktest"
+	"vigie/internal/testsize"
 	"vigie/watchlist/command"
 )
 
@@ -30,7 +32,7 @@ type upgradeStep struct {
 
 // TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last two releases.
 func TestE2EUpgradeCountry(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	for _, release := range []string{fourthRelease, fifthRelease} {
 		t.Run(release, func(t *testing.T) { upgradeCountry(t, release) })
@@ -107,9 +109,9 @@ func (w *workingCountry) openDesk(name string, at, home, partner *clustertest.Cl
 
 // addPost adds an edge post that follows one voter. Of its own accounts the home appoints one, and disables another.
 func (w *workingCountry) addPost(name string, voter int) {
-	o := &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: w.home.PartnerAddr(voter), link: newLink(w.t)}
-	o.link.to(o.served)
-	o.post = w.startMachines(clustertest.Options{Feed: o.homeV.invitePostAt(name, o.link.addr())}, name)
+	o := &outpost{t: w.t, home: w.home, homeV: newCLI(w.t, w.home), served: w.home.PartnerAddr(voter), link: linktest.New(w.t)}
+	o.link.LeadTo(o.served)
+	o.post = w.startMachines(clustertest.Options{Feed: o.homeV.invitePostAt(name, o.link.Addr())}, name)
 	o.postV = newCLI(w.t, o.post)
 	desk := w.openDesk(name, o.post, w.home, w.mali)
 	desk.edge, desk.tokens["centre"] = o, w.desks["dakar"].tokens["centre"]

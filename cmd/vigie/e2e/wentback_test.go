@@ -18,6 +18,7 @@ import (
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
 	"vigie/cluster/feed"
+	"vigie/internal/testsize"
 )
 
 // takeSnapshot copies the stopped home's folder. putBack leaves the home stopped, with that copy and without links.
@@ -36,8 +37,8 @@ func (d *disaster) takeSnapshot() (putBack func()) {
 }
 
 func (d *disaster) leadLinks(address string) {
-	d.link.to(address)
-	d.maliLink.to(address)
+	d.link.LeadTo(address)
+	d.maliLink.LeadTo(address)
 }
 
 func (d *disaster) holds(c *clustertest.Cluster, path string) bool {
@@ -64,7 +65,7 @@ func TestE2ESnapshotPutBack(t *testing.T) {
 }
 
 func TestE2ESnapshotBesideTheLastRelease(t *testing.T) {
-	skipIfShort(t)
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	checkSnapshotPutBack(newDisasterWith(t, findRelease(t, thirdRelease)), []string{"FAYEXI", "BAXO", "SOWXE"}, 0)
 }

@@ -8,6 +8,7 @@ import (
 
 	"vigie/index/face/kernel"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 )
 
 // scene is a segment and the vectors in it.
@@ -227,12 +228,12 @@ func (s *scene) codesOf(k *kernel.Set) *Codes {
 func TestScanLosesNothing(t *testing.T) {
 	racetest.SkipIfShort(t)
 	seed := uint64(2026)
-	if !testing.Short() {
+	if testsize.Runs(testsize.Large) {
 		seed = uint64(time.Now().UnixNano())
 	}
 	t.Logf("seed %d", seed)
 	scenes := 150
-	if testing.Short() {
+	if !testsize.Runs(testsize.Large) {
 		scenes = 30
 	}
 	searches := 0

@@ -1,4 +1,5 @@
 // The administrators' and auditors' screens.
+// size: large
 import { runInBrowser } from './suite.js'
 
 await runInBrowser(

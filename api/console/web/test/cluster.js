@@ -10,7 +10,8 @@ import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 
 export const root = resolve(import.meta.dirname, '../../../..')
-export const binary = join(root, 'bin/vigie')
+/** The shipped program, unless tools/browsertest.sh names the tests' build. */
+export const binary = process.env.VIGIE_TEST_BINARY ?? join(root, 'bin/vigie')
 /** How long anything may take on a machine that has much else to do, in milliseconds. */
 export const patience = Number(process.env.VIGIE_PATIENCE_MS ?? 120_000)
 /** With VIGIE_FACES=off, tests that show no photo run with a program that has no face engine. */
@@ -143,7 +144,7 @@ export class Cluster {
         return
       } catch (e) {
         if (Date.now() > late || node.process.exitCode !== null) throw new Error(`${node.name} is not ready: ${e.stderr ?? e}`)
-        await new Promise((ok) => setTimeout(ok, 200))
+        await new Promise((ok) => setTimeout(ok, 100))
       }
     }
   }

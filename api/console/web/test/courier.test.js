@@ -1,4 +1,5 @@
 // An administrator exchanges files with a partner, is told to call it, and ends the partnership.
+// size: large
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'

@@ -1,4 +1,5 @@
 // The console of `vigie demo`, opened with the address and the password that the command prints.
+// size: large
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -1,5 +1,6 @@
 // An administrator finds the one silent post among 45. That post is real, and so is the withdrawal that it lacks.
 // Its five minutes of silence and the 44 other posts are simulated.
+// size: large
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'

@@ -1,4 +1,5 @@
 // Boats, vehicles and phones.
+// size: medium
 import { runInBrowser } from './suite.js'
 
 await runInBrowser('./objects.js')

@@ -1,4 +1,5 @@
 // The lock screen of an account that comes from an identity provider, with a small provider on loopback.
+// size: large
 import assert from 'node:assert/strict'
 import { generateKeyPairSync, sign } from 'node:crypto'
 import { once } from 'node:events'

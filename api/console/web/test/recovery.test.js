@@ -1,4 +1,5 @@
 // A home is put back to a snapshot, and its administrator confirms who stays.
+// size: large
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { cp, rename, rm } from 'node:fs/promises'

@@ -1,4 +1,5 @@
 // A warrant, from the form to the auditor.
+// size: medium
 import { runInBrowser } from './suite.js'
 
 await runInBrowser('./warrant.js')

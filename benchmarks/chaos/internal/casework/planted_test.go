@@ -16,6 +16,7 @@ import (
 	"vigie/api/client"
 	"vigie/benchmarks/internal/harness"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 )
 
 const patience = 2 * time.Minute
@@ -125,9 +126,7 @@ func awaitFindings(ctx context.Context, t *testing.T, x *trial, want ...Kind) {
 }
 
 func TestPlantedFaultsAreCaught(t *testing.T) {
-	if testing.Short() {
-		t.Skip("skipped by -short: needs the built binary and real processes")
-	}
+	testsize.Mark(t, testsize.Large)
 	binary, err := harness.ProvideBinary(t.TempDir())
 	must(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)

@@ -5,5 +5,5 @@
 //	out := u.OK("entry", "list")
 //
 // Use it for a rule that takes many commands to check, since no command pays for a start of the program. The node is a real one
-// without the face engine. Journeys through the built program, and tests of several nodes, are in cmd/vigie/e2e.
+// without the face engine. Package regiontest connects three such nodes. Journeys through the built program are in cmd/vigie/e2e.
 package clitest

@@ -11,6 +11,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/node"
 	"vigie/cmd/internal/config"
+	"vigie/cmd/internal/passwordcost"
 	"vigie/cmd/internal/server"
 	"vigie/watchlist/command"
 )
@@ -23,25 +24,54 @@ type Node struct {
 	clustertest.Admin
 	URL string
 	API *client.Client
+	// PartnerAddr is where the node serves partners and edge posts. An edge post has none.
+	PartnerAddr string
 }
 
 // StartNode runs a node on loopback until the test ends, and waits until it has all features. Each setting is KEY=VALUE.
 func StartNode(t testing.TB, settings ...string) *Node {
 	t.Helper()
-	addrs, release, err := clustertest.Reserve(2)
+	return startNode(t, []string{"init", "--country", "SEN"}, settings)
+}
+
+// StartCountry is StartNode for a node that serves partners and edge posts.
+func StartCountry(t testing.TB, country string, settings ...string) *Node {
+	t.Helper()
+	addr := reserveAddr(t)
+	n := startNode(t, []string{"init", "--country", country}, append([]string{"listen.partners=" + addr}, settings...))
+	n.PartnerAddr = addr
+	return n
+}
+
+// StartPost is StartNode for an edge post of Senegal, which joins with an invitation.
+func StartPost(t testing.TB, invitation string, settings ...string) *Node {
+	t.Helper()
+	return startNode(t, []string{"join", "--feed", invitation, "--country", "SEN"}, settings)
+}
+
+func reserveAddr(t testing.TB) string {
+	addrs, release, err := clustertest.Reserve(1)
 	must(t, err)
 	t.Cleanup(release)
-	dir := t.TempDir()
+	return addrs[0]
+}
+
+// startNode creates a node with the command that args begin, and runs it.
+func startNode(t testing.TB, args, settings []string) *Node {
+	t.Helper()
+	passwordcost.LowerForTests()
+	dir, apiAddr := t.TempDir(), reserveAddr(t)
 	configFile := filepath.Join(dir, "vigie.yaml")
-	args := []string{
-		"init", "--config", configFile, "--data-dir", filepath.Join(dir, "data"), "--name", "node1", "--country", "SEN", "--authority", "DPAF",
-		"--api", addrs[0], "--cluster", addrs[1], "--set", "faces.engine=off", "--set", "faces.second.recipe=", "--set", "log.level=error",
-	}
+	args = append(args,
+		"--config", configFile, "--data-dir", filepath.Join(dir, "data"), "--name", "node1", "--authority", "DPAF",
+		"--api", apiAddr, "--cluster", reserveAddr(t),
+		"--set", "faces.engine=off", "--set", "faces.second.recipe=", "--set", "log.level=error",
+	)
 	for _, setting := range settings {
 		args = append(args, "--set", setting)
 	}
-	n := &Node{URL: "https://" + addrs[0]}
-	NewUser(t, node.InitCmd).Decode(&n.Admin, args...)
+	n := &Node{URL: "https://" + apiAddr}
+	NewUser(t, node.InitCmd, node.JoinCmd).Decode(&n.Admin, args...)
 	link, err := cli.ReadContext(n.ContextFile)
 	must(t, err)
 	n.API, err = cli.NewClient(link, timeout, 0)

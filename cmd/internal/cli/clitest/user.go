@@ -20,6 +20,8 @@ type Command = func(*cli.Env) *cobra.Command
 // User runs commands. They see no variables but those in Env.
 type User struct {
 	Env map[string]string
+	// Input is the standard input of each command.
+	Input string
 
 	t        testing.TB
 	commands []Command
@@ -30,10 +32,11 @@ func NewUser(t testing.TB, commands ...Command) *User {
 	return &User{Env: map[string]string{"HOME": t.TempDir()}, t: t, commands: commands}
 }
 
-// Run runs a command without input.
+// Run runs a command.
 func (u *User) Run(args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
-	env := &cli.Env{In: strings.NewReader(""), Out: &out, Err: &errs, Getenv: func(name string) string { return u.Env[name] }}
+	env := &cli.Env{In: strings.NewReader(u.Input), Out: &out, Err: &errs, Getenv: func(name string) string { return u.Env[name] }}
+	defer env.CloseConnections()
 	root := &cobra.Command{Use: "vigie", SilenceErrors: true, SilenceUsage: true, PersistentPreRunE: env.CheckFlags}
 	root.PersistentFlags().BoolVar(&env.JSON, "json", false, "")
 	for _, makeCommand := range u.commands {

@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/seal"
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/hint"
+	"vigie/cmd/internal/passwordcost"
 	"vigie/cmd/internal/passwordreset"
 	"vigie/watchlist"
 )
@@ -104,7 +105,7 @@ func drawPassword(ctx context.Context) (password, hash string, err error) {
 	if password, err = cli.OneTimePassword(); err != nil {
 		return "", "", err
 	}
-	h, err := auth.NewHasher(auth.DefaultParams(), 1)
+	h, err := auth.NewHasher(passwordcost.Get(), 1)
 	if err != nil {
 		return "", "", err
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/models"
 )
 
@@ -15,9 +16,7 @@ import (
 // under root, the repository's folder; without it the test is skipped, loudly.
 func Library(t testing.TB, root string) string {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("it needs the evaluation model: make test-long runs it")
-	}
+	testsize.Mark(t, testsize.Medium)
 	path, err := filepath.Abs(filepath.Join(root, "var", "models-eval", "libonnxruntime.so.1"))
 	if err != nil {
 		t.Fatal(err)

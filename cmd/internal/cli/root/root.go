@@ -1,8 +1,10 @@
-package main
+package root
 
 import (
 	"context"
-	"io"
+	"os"
+	"os/signal"
+	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -17,16 +19,24 @@ import (
 	"vigie/cmd/internal/cli/search"
 )
 
-// Run runs vigie with args (without the program's name) and returns the exit
-// code. It reads and writes the given streams only, asks getenv for the
-// environment, and returns soon after ctx ends.
-func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer, getenv func(string) string) int {
-	env := &cli.Env{In: stdin, Out: stdout, Err: stderr, Getenv: getenv, Version: version}
-	root := rootCommand(env)
-	root.SetArgs(args)
-	root.SetIn(stdin)
-	root.SetOut(stdout)
-	root.SetErr(stderr)
+// Main runs the command line of this process, and returns the exit code.
+func Main(version string) int {
+	// The first Ctrl-C or SIGTERM ends the context; from then on the default
+	// action is back, so that a second one ends the process at once.
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(ctx, stop)
+	return Run(ctx, &cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Version: version}, os.Args[1:])
+}
+
+// Run runs vigie with args (without the program's name) and returns the exit code. It uses the streams and variables of env,
+// and returns soon after ctx ends. Each call needs an Env of its own.
+func Run(ctx context.Context, env *cli.Env, args []string) int {
+	defer env.CloseConnections()
+	root := NewCommand(env)
+	root.SetArgs(append([]string{}, args...)) // For nil, cobra would take the arguments of the process.
+	root.SetIn(env.In)
+	root.SetOut(env.Out)
+	root.SetErr(env.Err)
 	cmd, err := root.ExecuteContextC(ctx)
 	return env.Exit(cmd, err)
 }
@@ -41,8 +51,8 @@ a person decides.
 
 Exit codes: 0 done, 1 failed, 2 wrong command line or configuration.`
 
-// rootCommand builds the command tree.
-func rootCommand(env *cli.Env) *cobra.Command {
+// NewCommand builds the command tree.
+func NewCommand(env *cli.Env) *cobra.Command {
 	root := &cobra.Command{
 		Use: "vigie", Short: "A replicated watchlist that matches faces, names and documents", Long: rootLong,
 		SilenceErrors: true, SilenceUsage: true,
@@ -83,6 +93,3 @@ func rootCommand(env *cli.Env) *cobra.Command {
 	root.AddCommand(node.FaceWorkerCmd(env), node.TPMCmd(env))
 	return root
 }
-
-// version is the release that this tree leads to. The Makefile reads it here, and has the linker replace it with what git says.
-var version = "v1.3.0"

@@ -1,0 +1,37 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/root"
+	"vigie/cmd/internal/passwordcost"
+)
+
+// version is set by the linker, as in the shipped program.
+var version = "test"
+
+func main() {
+	passwordcost.LowerForTests()
+	if err := shiftClockByName(filepath.Base(os.Args[0])); err != nil {
+		fmt.Fprintln(os.Stderr, "shift the clock:", err)
+		os.Exit(cli.ExitFailure)
+	}
+	os.Exit(root.Main(version))
+}
+
+func shiftClockByName(name string) error {
+	_, offset, hasOffset := strings.Cut(name, "@")
+	if !hasOffset {
+		return nil
+	}
+	seconds, err := strconv.ParseInt(offset, 10, 64)
+	if err != nil {
+		return err
+	}
+	return shiftClock(seconds)
+}

@@ -1,0 +1,7 @@
+// Package testsize lets a test say that it takes long:
+//
+//	testsize.Mark(t, testsize.Medium)
+//
+// A test without the mark is small. `go test -short` runs the small tests, and a plain `go test` the medium ones too.
+// VIGIE_TEST_SIZE=large adds the large ones.
+package testsize

@@ -1,0 +1,32 @@
+package testsize
+
+import (
+	"os"
+	"testing"
+)
+
+// Size says how long a test takes.
+type Size string
+
+const (
+	// Medium tests take seconds. CI runs them, and `make test` does not.
+	Medium Size = "medium"
+	// Large tests take about a minute of CPU or more. They run before a release.
+	Large Size = "large"
+)
+
+// Runs reports whether this run takes tests of a size. A test may choose its number of rounds by it.
+func Runs(size Size) bool {
+	if testing.Short() {
+		return false
+	}
+	return size == Medium || Size(os.Getenv("VIGIE_TEST_SIZE")) == Large
+}
+
+// Mark skips the test unless this run takes its size.
+func Mark(t testing.TB, size Size) {
+	t.Helper()
+	if !Runs(size) {
+		t.Skipf("%s test: make test SIZE=%[1]s runs it", size)
+	}
+}
