@@ -1,0 +1,122 @@
+package regiontest
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+	"vigie/cmd/internal/cli"
+	"vigie/cmd/internal/cli/admin"
+	"vigie/cmd/internal/cli/clitest"
+	"vigie/cmd/internal/cli/list"
+	"vigie/cmd/internal/cli/node"
+	"vigie/cmd/internal/cli/oversight"
+	"vigie/cmd/internal/cli/partner"
+	"vigie/cmd/internal/cli/search"
+)
+
+const (
+	// GuideShare is what two countries share if they pair as the guide does.
+	GuideShare = "identity,documents,templates,reports"
+	// PostName is the name of the edge post.
+	PostName = "kidira"
+)
+
+// Region is Senegal's home with one edge post, and Mali as its partner.
+type Region struct {
+	Home, Post, Partner *Site
+	// PostLink and PartnerLink connect those two sites with the home.
+	PostLink, PartnerLink Link
+
+	t testing.TB
+}
+
+// Site is a node, and its administrator's API key as an account.
+type Site struct {
+	*clitest.Node
+	Operator *Account
+}
+
+// Account acts at one node, by commands or through the API.
+type Account struct {
+	*clitest.User
+	API *client.Client
+}
+
+// Start runs the region until the test ends. Each country shares the groups in share, as for 'partner add --share'. Each setting is
+// KEY=VALUE, and holds for all nodes.
+func Start(t testing.TB, share string, settings ...string) *Region {
+	t.Helper()
+	r := &Region{t: t}
+	r.Home = r.newSite(clitest.StartCountry(t, "SEN", settings...))
+	r.Partner = r.newSite(clitest.StartCountry(t, "MLI", settings...))
+	addHome, addPartner := r.makeCard(r.Home), r.makeCard(r.Partner)
+	r.Home.Operator.OK(append(addPartner, "--share", share)...)
+	r.Partner.Operator.OK(append(addHome, "--share", share)...)
+
+	var invited client.EdgePostInvitation
+	r.Home.Operator.Decode(&invited, "cluster", "post", "add", PostName, "--address", r.PostLink.addRelay(t, r.Home.PartnerAddr))
+	r.Post = r.newSite(clitest.StartPost(t, invited.Invitation, settings...))
+	return r
+}
+
+func (r *Region) newSite(n *clitest.Node) *Site {
+	return &Site{Node: n, Operator: &Account{User: r.newUser(n.ContextFile), API: n.API}}
+}
+
+func (r *Region) newUser(contextFile string) *clitest.User {
+	user := clitest.NewUser(r.t, admin.ClusterCmd, admin.LoginCmd, admin.StatusCmd, newUserCommand, list.DocumentCmd, list.EntryCmd,
+		list.ImportCmd, oversight.TodayCmd, partner.PartnerCmd, search.HitCmd, search.MatchCmd)
+	user.Env["VIGIE_CONTEXT"] = contextFile
+	return user
+}
+
+func newUserCommand(env *cli.Env) *cobra.Command {
+	return admin.UserCmd(env, node.ResetPasswordCmd(env))
+}
+
+// makeCard sets a country up behind the partners' link, and returns the command with which the other country adds it.
+func (r *Region) makeCard(site *Site) []string {
+	card := filepath.Join(r.t.TempDir(), "country.card")
+	address := r.PartnerLink.addRelay(r.t, site.PartnerAddr)
+	var made struct{ Fingerprint string }
+	site.Operator.Decode(&made, "partner", "init", card, "--name", "DPAF", "--key", card+".key", "--address", address)
+	return []string{"partner", "add", card, "--fingerprint", made.Fingerprint}
+}
+
+// AddAccount creates a person's account and signs it in at a site. The home creates the staff of the post, so that needs the link.
+// flags go to 'user add'.
+func (r *Region) AddAccount(site *Site, login, role string, flags ...string) *Account {
+	r.t.Helper()
+	maker, args := site, append([]string{"user", "add", login, "--role", role}, flags...)
+	if site == r.Post {
+		maker = r.Home
+		args = append(args, "--post", PostName)
+	}
+	var created struct {
+		Password string `json:"one_time_password"`
+	}
+	maker.Operator.Decode(&created, args...)
+	clitest.Await(r.t, "the node has the account", func() bool {
+		return strings.Contains(site.Operator.OK("user", "list", "--json"), `"`+login+`"`)
+	})
+
+	contextFile := filepath.Join(r.t.TempDir(), "context.json")
+	user := r.newUser(contextFile)
+	user.Input = created.Password + "\nanother long sentence\n"
+	user.OK("login", login, "--server", site.URL, "--ca", site.CAFile)
+	user.Input = ""
+	link, err := cli.ReadContext(contextFile)
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	api, err := cli.NewClient(link, 2*time.Minute, 0)
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return &Account{User: user, API: api}
+}
