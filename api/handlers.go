@@ -98,7 +98,9 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
-		Releases: &hits.ReleaseSearcher{Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit},
+		Releases: &hits.ReleaseSearcher{
+			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants,
+		},
 	}
 	h.policyHandler = &policy.Handler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,

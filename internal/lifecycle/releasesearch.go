@@ -1,6 +1,7 @@
 package lifecycle
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/watchlist"
@@ -14,12 +15,13 @@ func AwaitsSearch(a *watchlist.Adjudication) bool {
 	return a.Stop.ID != "" && !a.Stop.Searched && StateOf(a) == Ended
 }
 
-// IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he is held on a ground that has
-// fallen away, or his post must call the owner.
+// IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he waits or is held on a ground
+// that has fallen away, or his post must call the owner.
 func IsSearchedAgain(a *watchlist.Adjudication, now int64) bool {
-	isHeldForNothing := IsHeld(a) && findGround(a) == Ended && !a.Stop.OtherArrest
+	isStopped := IsHeld(a) || (IsPresent(a, now) && len(a.Steps) > 0)
+	isStoppedForNothing := isStopped && findGround(a) == Ended && !a.Stop.OtherArrest
 	isRecent := now < a.ChangedAt+watchlist.WatchHit && IsWatched(a, now)
-	return a.Stop.ID != "" && isRecent && (isHeldForNothing || StateOf(a) == Unsettled)
+	return a.Stop.ID != "" && isRecent && (isStoppedForNothing || StateOf(a) == Unsettled)
 }
 
 // ListIdentities returns the identities as which the traveller stands confirmed. His papers may be false, so these are searched too.
@@ -56,4 +58,37 @@ func (s Stop) noteSearch(search watchlist.ReleaseSearch) {
 // IsConfirmedAs reports whether the traveller stands confirmed as the person of whom an entry is another warrant.
 func (s Stop) IsConfirmedAs(e *watchlist.Entry) bool {
 	return slices.ContainsFunc(s.ListIdentities(), func(confirmed *watchlist.Entry) bool { return confirmed.PersonID() == e.PersonID() })
+}
+
+// ListPursued returns the leads on the listed persons who the traveller is, or may still be. He is sought on all their warrants,
+// whatever names those bear. It leaves out a person for whom he was ruled out, or whose comparison is void, on any lead.
+func (s Stop) ListPursued() Stop {
+	isDoubted := map[watchlist.EntryID]bool{}
+	for _, l := range s {
+		a := l.Record
+		isVoid := a.VoidedAt != 0 && a.Status != watchlist.VerdictConfirmed
+		if isVoid || a.Status == watchlist.VerdictNotSamePerson {
+			isDoubted[l.FindPerson()] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(s), func(l *Lead) bool {
+		return l.Record.Compared == nil || isDismissed(l.Record) || isDoubted[l.FindPerson()]
+	})
+}
+
+// FindPerson returns the id that the warrants of a lead's listed person share.
+func (l *Lead) FindPerson() watchlist.EntryID {
+	if e := cmp.Or(l.Alert.Entry, l.Record.Compared); e != nil {
+		return e.PersonID()
+	}
+	return l.Record.EntryID()
+}
+
+// ExtendsTo reports whether a lead of ListPursued is a ground to compare its traveller with another entry too. A mistaken entry may
+// describe anybody, so it extends only to a warrant that says the same of him.
+func (l *Lead) ExtendsTo(e *watchlist.Entry) bool {
+	if l.Record.EndKind == watchlist.EndMistaken && Contradicts(e, l.Record.Compared) {
+		return false
+	}
+	return e.PersonID() == l.FindPerson() && e.ID.Origin() == l.Record.EntryID().Origin()
 }

@@ -31,11 +31,23 @@ func sharesTraveller(a *watchlist.Adjudication) bool {
 	return len(a.Steps) > 0 && !isDiscreet
 }
 
+// KeepAttachmentUntil returns when a record must drop its traveller's attachment. An ending may be a mistake, so a traveller who was
+// waiting keeps his papers until he has left, though never longer than if he still waited.
+func KeepAttachmentUntil(a *watchlist.Adjudication) int64 {
+	if StateOf(a) != Ended || !isUndecided(a) || a.HadCustody() {
+		return a.AttachmentUntil()
+	}
+	waiting := *a
+	waiting.Status = watchlist.VerdictPossible
+	leftAt := max(a.EndedAt, a.ChangedAt) + findReleaseTerm(a)
+	return max(a.AttachmentUntil(), min(leftAt, waiting.AttachmentUntil()))
+}
+
 // FindLastKeeper returns the record that keeps a shared attachment longest.
 func FindLastKeeper(sharing []*watchlist.Adjudication) *watchlist.Adjudication {
 	last := sharing[0]
 	for _, a := range sharing {
-		if a.AttachmentUntil() > last.AttachmentUntil() {
+		if KeepAttachmentUntil(a) > KeepAttachmentUntil(last) {
 			last = a
 		}
 	}

@@ -103,7 +103,8 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	traveller := a.Current()
-	out.KeepUntil, out.Traveller = wire.OptionalTime(lifecycle.FindLastKeeper(sharing).AttachmentUntil()), attachedTravellerOut(&traveller)
+	out.KeepUntil = wire.OptionalTime(lifecycle.KeepAttachmentUntil(lifecycle.FindLastKeeper(sharing)))
+	out.Traveller = attachedTravellerOut(&traveller)
 	if x := a.Correction; x != nil {
 		out.Original = attachedTravellerOut(&a.Traveller)
 		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)

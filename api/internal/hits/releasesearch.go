@@ -26,7 +26,7 @@ const releaseSearchTimeout = 30 * time.Second
 // postSearchTimeout is how long an edge post has to search before its home does without the papers, in milliseconds.
 const postSearchTimeout int64 = 15_000
 
-// ReleaseSearcher searches a held person's papers again before his release, and after each change of the list until he has left.
+// ReleaseSearcher searches a traveller again when his release is due, and after each change of the list until he has left.
 // What it finds goes through the audit log and the outbox, so it works alike with and without a link. It is safe for concurrent use.
 type ReleaseSearcher struct {
 	*request.Env
@@ -34,6 +34,8 @@ type ReleaseSearcher struct {
 	Referrals backend.Referrals
 	Matcher   backend.Matcher
 	Audit     *request.Recorder
+	// Warrants may be nil; then only names and documents are searched.
+	Warrants backend.WarrantIndex
 
 	running singleflight.Group
 	// searchedWith holds, by the id of a stop, the version of the list with which this node last searched it.
@@ -114,7 +116,10 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 		Reason: "the traveller of the stop " + a.Ticket() + " is searched again before a release",
 	}}
 	c.SetStamp(r.Consistency.Stamp())
-	found := candidateSet{}
+	found, err := r.findOtherWarrants(stop)
+	if err != nil {
+		return err
+	}
 	if _, err := r.findLeads(ctx, c, stop, stop.ListIdentities(), found); err != nil {
 		return err
 	}
@@ -167,6 +172,30 @@ func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
 
 type candidateSet = map[watchlist.EntryID]watchlist.Candidate
 
+// findOtherWarrants returns the warrants that the stop lacks for its listed persons. Each is as strong as the lead that it follows.
+func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, error) {
+	found := candidateSet{}
+	if r.Warrants == nil {
+		return found, nil
+	}
+	for _, l := range stop.SortByAge().ListPursued() {
+		search := &l.Record.Encounter
+		for _, id := range r.Warrants.ListWarrants(l.FindPerson()) {
+			e, err := r.Records.Access.Entries.Entry(id)
+			if errors.Is(err, watchlist.ErrNotFound) {
+				continue
+			}
+			if err != nil {
+				return nil, err
+			}
+			if e.Matchable(r.Now().UnixMilli()) && l.ExtendsTo(e) && stop.LacksLead(e) && len(found) < maxOtherLeads {
+				found[id] = watchlist.Candidate{Entry: e, Band: search.Band, CarriedBy: search.Kinds(), Unsettled: search.IsUnsettled()}
+			}
+		}
+	}
+	return found, nil
+}
+
 // findLeads searches each identity, and adds to found the candidates that the stop lacks. hasSearched is false if none could be searched.
 func (r *ReleaseSearcher) findLeads(
 	ctx context.Context, c *request.Call, stop lifecycle.Stop, identities []*watchlist.Entry, found candidateSet,
@@ -184,6 +213,11 @@ func (r *ReleaseSearcher) findLeads(
 			hasSearched = true
 			c.SetStamp(lead.Stamp)
 			c.Event.Query, c.Event.Models = lead.Query, lead.Models
+			for _, cleared := range lead.Suppressed {
+				if x, isFound := found[cleared]; isFound && !stop.IsConfirmedAs(x.Entry) {
+					delete(found, cleared)
+				}
+			}
 			for _, x := range lead.Candidates {
 				if (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry) && len(found) < maxOtherLeads {
 					found[x.Entry.ID] = x

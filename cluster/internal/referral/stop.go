@@ -47,7 +47,7 @@ func (s *Service) needsAttachment(record *watchlist.Adjudication) (bool, error) 
 	if lifecycle.AwaitsSearch(record) {
 		return true, nil
 	}
-	if s.Now().UnixMilli() >= record.AttachmentUntil() {
+	if s.Now().UnixMilli() >= lifecycle.KeepAttachmentUntil(record) {
 		return false, nil
 	}
 	if record.Compared != nil || (record.Status == watchlist.VerdictConfirmed && !record.Document) {

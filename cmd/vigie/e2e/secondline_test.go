@@ -114,6 +114,8 @@ func TestJourneyEndedEntry(t *testing.T) {
 		end(entry)
 		awaitWebhook(taken.Id)
 		d.checkReleased(lead, taken.Id, why)
+		d.second.has(d.second.ok("hit", "traveller", taken.Id, "--json"), plantedName)
+		d.second.ok("hit", "follow-up", taken.Id, "--measure", "released")
 		awaitAttachments(t, d.c, 0)
 	}
 
