@@ -1,0 +1,268 @@
+package regiontest
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/api/client"
+)
+
+// desk is where the travellers of a story stand. link leads to the owner of the warrants, and is nil at the home.
+type desk struct {
+	link                                   *Link
+	keeper, officer, supervisor, colleague *Account
+}
+
+// player takes the steps of one story through the API. It panics with a fault when Vigie breaks a rule.
+type player struct {
+	*desk
+	t     *testing.T
+	truth truth
+	// identities and entries are by warrant, and records by person.
+	identities       [3]identity
+	entries, records [3]string
+	// referrals holds the request by which each person was referred.
+	referrals [3]object
+	// isListed tells of every entry of the story whether it is active at its owner's.
+	isListed map[string]bool
+}
+
+type fault string
+
+type identity struct{ name, birth, caseNumber string }
+
+// drawIdentity makes up somebody who resembles nobody of another story.
+func drawIdentity(random *rand.Rand) identity {
+	drawWord := func() (word string) {
+		for range 5 {
+			word += string([]byte{"bdfgklmnprstvz"[random.IntN(14)], "aeiou"[random.IntN(5)]})
+		}
+		return word
+	}
+	born := time.Date(1950, 1, 1+random.IntN(18_000), 0, 0, 0, 0, time.UTC)
+	return identity{drawWord() + " " + strings.ToUpper(drawWord()), born.Format(time.DateOnly), fmt.Sprintf("case %d", random.IntN(1e8))}
+}
+
+type object = map[string]any
+
+// send makes a request that must succeed.
+func send[T any](p *player, who *Account, method, path string, body any) *T {
+	answer, err := try[T](p, who, method, path, body)
+	if err != nil {
+		panic(fault(fmt.Sprintf("%s %s: %v", method, path, err)))
+	}
+	return answer
+}
+
+func try[T any](p *player, who *Account, method, path string, body any) (*T, error) {
+	var encoded bytes.Buffer
+	if body != nil {
+		if err := json.NewEncoder(&encoded).Encode(body); err != nil {
+			return nil, err
+		}
+	}
+	req, err := http.NewRequestWithContext(p.t.Context(), method, who.API.Server+"v1/"+path, &encoded)
+	if err != nil {
+		return nil, err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	if method == http.MethodPatch {
+		req.Header.Set("Content-Type", "application/merge-patch+json")
+	}
+	if id, isOnEntry := strings.CutPrefix(path, "entries/"); isOnEntry && body != nil {
+		id, _, _ = strings.Cut(id, "/")
+		req.Header.Set("If-Match", fmt.Sprintf(`"%d"`, send[client.Entry](p, who, "GET", "entries/"+id, nil).Revision))
+	}
+	for _, edit := range who.API.RequestEditors {
+		if err := edit(req.Context(), req); err != nil {
+			return nil, err
+		}
+	}
+	return client.Answer[T](who.API.Client.Do(req))
+}
+
+// await waits until findFault finds none.
+func await(findFault func() string) {
+	for begin := time.Now(); ; time.Sleep(10*time.Millisecond + time.Since(begin)/4) {
+		found := findFault()
+		if found == "" {
+			return
+		}
+		if time.Since(begin) > *settleTimeout {
+			panic(fault(found))
+		}
+	}
+}
+
+// awaitList waits until the desk has the owner's list, unless the link is cut.
+func (p *player) awaitList() {
+	if p.truth.isCut {
+		return
+	}
+	for id, isListed := range p.isListed {
+		await(func() string {
+			entry, err := try[client.Entry](p, p.supervisor, "GET", "entries/"+id, nil)
+			if isActive := err == nil && entry.Status == "active"; isActive != isListed {
+				return fmt.Sprintf("the desk lacks a change of the list: %v", err)
+			}
+			return ""
+		})
+	}
+}
+
+func (p *player) readRecord(person int) *client.Adjudication {
+	return send[client.Adjudication](p, p.supervisor, "GET", "adjudications/"+p.records[person], nil)
+}
+
+// findFault compares what the desk says of a person with the truth.
+func (p *player) findFault(person int) string {
+	at, name := p.truth.stages[person], personNames[person]
+	if at == absent {
+		return ""
+	}
+	record := p.readRecord(person)
+	stop, want := record.Stop, p.truth.findRightOrder(person)
+	papers := send[client.Attachment](p, p.supervisor, "GET", "adjudications/"+record.Id+"/attachment", nil)
+	switch {
+	case string(stop.Instruction.Order) != want:
+		return fmt.Sprintf("the order for the %s is %s, not %s", name, stop.Instruction.Order, want)
+	case at == arrested && stop.Measure != "arrested":
+		return "the arrest of the " + name + " is gone"
+	case at.isAtPost() && papers.State != "present":
+		return fmt.Sprintf("the %s is at the post, and his papers are %s", name, papers.State)
+	case at == ruledOut && papers.State == "present":
+		return "the " + name + " was ruled out, and his papers are kept"
+	case record.EntryName != "" && record.EntryName != p.identities[foundBy[person]].name:
+		return "the record of the " + name + " bears another man's name"
+	}
+	return ""
+}
+
+func (p *player) switchLink(int) {
+	if p.truth.isCut {
+		p.link.Cut()
+	} else {
+		p.link.Mend()
+	}
+}
+
+func (p *player) listWarrant(warrant int) {
+	who, now := p.identities[warrant], time.Now()
+	entry := object{
+		"category": "smuggler", "action": "arrest", "legal_basis": "warrant", "offence": "smuggling", "releasable_to": []string{"MLI"},
+		"case_reference": p.identities[firstWarrant].caseNumber,
+		"names":          []object{{"kind": "primary", "full": who.name}},
+		"births":         []object{{"date": who.birth}},
+		"issued":         now.AddDate(0, 0, -1), "review_by": now.AddDate(0, 6, 0), "expires_at": now.AddDate(1, 0, 0),
+	}
+	if warrant == aliasWarrant {
+		entry["same_person_as"], entry["case_reference"] = p.entries[firstWarrant], who.caseNumber
+	}
+	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "POST", "entries", entry))
+}
+
+func (p *player) noteEntry(warrant int, written *client.EntryWritten) {
+	p.entries[warrant] = written.Id
+	p.isListed[written.Id] = true
+}
+
+// takeOffList ends or suspends a warrant, and lets the desk see that.
+func (p *player) takeOffList(warrant int, method, operation string, body object) {
+	send[object](p, p.keeper, method, "entries/"+p.entries[warrant]+operation, body)
+	p.isListed[p.entries[warrant]] = false
+	p.awaitList()
+}
+
+func (p *player) liftWarrant(warrant int) {
+	p.takeOffList(warrant, "POST", "/withdraw", object{"kind": "lifted", "reason": "by order of the court"})
+}
+
+func (p *player) relistWarrant(warrant int) {
+	path := "entries/" + p.entries[warrant] + "/relist"
+	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "POST", path, object{"reason": "it was the wrong row"}))
+}
+
+func (p *player) liftAndRelist(warrant int) {
+	p.liftWarrant(warrant)
+	p.relistWarrant(warrant)
+}
+
+func (p *player) suspendAndResume(warrant int) {
+	p.takeOffList(warrant, "PATCH", "", object{"status": "suspended"})
+	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "PATCH", "entries/"+p.entries[warrant], object{"status": "active"}))
+}
+
+func (p *player) mergeAndPart(warrant int) {
+	p.takeOffList(warrant, "POST", "/merge", object{"into": p.entries[firstWarrant], "reason": "taken for one man"})
+	p.relistWarrant(warrant)
+}
+
+func (p *player) referTraveller(person int) { p.referWith(person, object{}) }
+
+// referWith searches a person's papers and refers him, with the further fields of verdict.
+func (p *player) referWith(person int, verdict object) {
+	papers := p.identities[foundBy[person]]
+	probe := object{
+		"names": []object{{"full": papers.name}}, "birth": object{"date": papers.birth}, "purpose": "border_check", "reason": "crossing",
+	}
+	await(func() string {
+		lead := send[client.Lead](p, p.officer, "POST", "match", probe)
+		if len(lead.Candidates) == 0 {
+			return "the " + personNames[person] + " raises no lead"
+		}
+		verdict["receipt"], verdict["entry_id"] = lead.Receipt, lead.Candidates[0].EntryId
+		return ""
+	})
+	verdict["verdict"] = "possible"
+	taken := send[client.VerdictTaken](p, p.officer, "POST", "adjudications", verdict)
+	p.records[person], p.referrals[person] = taken.Id, verdict
+	if taken.AttachToken != "" {
+		attachment := object{"token": taken.AttachToken, "traveller": object{"names": []string{papers.name}, "birth": papers.birth}}
+		send[struct{}](p, p.officer, "PUT", "adjudications/"+taken.Id+"/attachment", attachment)
+	}
+}
+
+func (p *player) giveVerdict(who *Account, record, verdict string) {
+	send[object](p, who, "POST", "adjudications/"+record+"/verdicts", object{"verdict": verdict, "grounds": []string{"fingerprints"}})
+}
+
+func (p *player) confirmTraveller(person int) {
+	record := p.readRecord(person).Stop.RecordId
+	p.giveVerdict(p.supervisor, record, "confirmed")
+	p.giveVerdict(p.colleague, record, "confirmed")
+}
+
+func (p *player) ruleOutTraveller(person int) {
+	p.giveVerdict(p.supervisor, p.readRecord(person).Stop.RecordId, "not_same_person")
+}
+
+// joinAndRuleOut takes a person for the smuggler who is at the post already, and corrects that as the manual says.
+func (p *player) joinAndRuleOut(person int) {
+	p.referWith(person, object{"same_as": p.records[smuggler]})
+	p.giveVerdict(p.supervisor, p.records[person], "possible")
+	p.giveVerdict(p.supervisor, p.records[person], "not_same_person")
+}
+
+// disputeAndConfirm lets the officer contradict the supervisor, whom a colleague then bears out.
+func (p *player) disputeAndConfirm(person int) {
+	record := p.readRecord(person).Stop.RecordId
+	p.giveVerdict(p.supervisor, record, "confirmed")
+	referral := p.referrals[person]
+	referral["verdict"], referral["grounds"] = "not_same_person", []string{"interview"}
+	send[object](p, p.officer, "POST", "adjudications", referral)
+	p.giveVerdict(p.colleague, record, "confirmed")
+}
+
+func (p *player) recordMeasure(person int, measure string) {
+	send[object](p, p.supervisor, "POST", "adjudications/"+p.readRecord(person).Stop.RecordId+"/follow-ups", object{"measure": measure})
+}
+
+func (p *player) arrestTraveller(person int) { p.recordMeasure(person, "arrested") }
+
+func (p *player) releaseTraveller(person int) { p.recordMeasure(person, "released") }
