@@ -244,8 +244,14 @@ func tableLevels(table []byte) (levels [bucketLevels + 1][]byte, err error) {
 	levels[0] = table
 	for level := 1; level <= bucketLevels; level++ {
 		below := levels[level-1]
-		for i := 0; i < len(below); i += 2 * sha256.Size {
-			levels[level] = append(levels[level], rfc6962.DefaultHasher.HashChildren(below[i:i+sha256.Size], below[i+sha256.Size:i+2*sha256.Size])...)
+		levels[level] = make([]byte, 0, len(below)/2)
+		var lastPair, parent []byte
+		for pair := range slices.Chunk(below, 2*sha256.Size) {
+			// Most buckets of a short list are empty, so most pairs equal the one before.
+			if !bytes.Equal(pair, lastPair) {
+				lastPair, parent = pair, rfc6962.DefaultHasher.HashChildren(pair[:sha256.Size], pair[sha256.Size:])
+			}
+			levels[level] = append(levels[level], parent...)
 		}
 	}
 	return levels, nil
