@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"vigie/cmd/internal/cli"
-	"vigie/cmd/internal/cli/root"
 )
 
 // runner runs vigie in-process.
@@ -19,8 +18,7 @@ type runner struct {
 
 func (c *runner) run(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
-	env := &cli.Env{In: strings.NewReader(stdin), Out: &out, Err: &errs, Getenv: func(k string) string { return c.env[k] }, Version: version}
-	code = root.Run(ctx, env, args)
+	code = Run(ctx, args, strings.NewReader(stdin), &out, &errs, func(k string) string { return c.env[k] })
 	return code, out.String(), errs.String()
 }
 

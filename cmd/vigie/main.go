@@ -1,8 +1,11 @@
 package main
 
 import (
+	"context"
+	"io"
 	"os"
 
+	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/cli/root"
 )
 
@@ -10,5 +13,12 @@ import (
 var version = "v1.3.0"
 
 func main() {
-	os.Exit(root.Main(version))
+	os.Exit(Run(root.WatchSignals(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr, os.Getenv))
+}
+
+// Run runs vigie with args (without the program's name) and returns the exit
+// code. It reads and writes the given streams only, asks getenv for the
+// environment, and returns soon after ctx ends.
+func Run(ctx context.Context, args []string, stdin io.Reader, stdout, stderr io.Writer, getenv func(string) string) int {
+	return root.Run(ctx, &cli.Env{In: stdin, Out: stdout, Err: stderr, Getenv: getenv, Version: version}, args)
 }

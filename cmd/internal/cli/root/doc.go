@@ -1,2 +1,2 @@
-// Package root joins all commands into one tree. A program calls Main, and a test calls Run with streams of its own.
+// Package root joins all commands into one tree. A program calls Run with the streams of its process, and a test with its own.
 package root

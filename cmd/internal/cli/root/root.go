@@ -19,13 +19,11 @@ import (
 	"vigie/cmd/internal/cli/search"
 )
 
-// Main runs the command line of this process, and returns the exit code.
-func Main(version string) int {
-	// The first Ctrl-C or SIGTERM ends the context; from then on the default
-	// action is back, so that a second one ends the process at once.
+// WatchSignals returns a context that the first Ctrl-C or SIGTERM ends. A second one ends the process at once.
+func WatchSignals() context.Context {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(ctx, stop)
-	return Run(ctx, &cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Version: version}, os.Args[1:])
+	return ctx
 }
 
 // Run runs vigie with args (without the program's name) and returns the exit code. It uses the streams and variables of env,

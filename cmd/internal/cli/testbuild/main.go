@@ -21,7 +21,8 @@ func main() {
 		fmt.Fprintln(os.Stderr, "shift the clock:", err)
 		os.Exit(cli.ExitFailure)
 	}
-	os.Exit(root.Main(version))
+	env := &cli.Env{In: os.Stdin, Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Version: version}
+	os.Exit(root.Run(root.WatchSignals(), env, os.Args[1:]))
 }
 
 func shiftClockByName(name string) error {
