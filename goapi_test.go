@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"vigie/internal/testsize"
 )
 
 // allowedChange matches what apidiff calls incompatible although no program loses a name by it: a new
@@ -30,6 +32,7 @@ func onlyMoved(line string) bool {
 
 // TestReleasedGoAPI: a Go program that compiled against a release still compiles.
 func TestReleasedGoAPI(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	releases, err := filepath.Glob("testdata/releases/*/go-api.zip")
 	if err != nil || len(releases) == 0 {
 		t.Fatalf("no release in testdata/releases: %v", err)

@@ -65,7 +65,9 @@ var soleImporters = []struct {
 	{"github.com/yalue/onnxruntime_go", []string{"matcher/face/onnx"}, "the runtime's library is loaded in one place"},
 	{
 		"C",
-		[]string{"matcher/face/dlib", "matcher/face/jp2", "matcher/face/heif", "matcher/face/pdf", "matcher/face/rows", "cmd/internal/cli/testbuild"},
+		[]string{
+			"matcher/face/dlib", "matcher/face/jp2", "matcher/face/heif", "matcher/face/pdf", "matcher/face/rows", "cmd/internal/cli/testbuild",
+		},
 		"everything else builds without cgo",
 	},
 	{"github.com/labstack/echo", []string{"api"}, "the move to echo v5 stays a one-package change"},

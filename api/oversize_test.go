@@ -19,6 +19,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
+	"vigie/internal/testsize"
 )
 
 // unsized hides a body's length, so that it is sent without one.
@@ -117,6 +118,7 @@ func TestOversizeBodyFromCurl(t *testing.T) {
 // TestPhotoSizesInTheContract: what the text promises is what the caps let
 // through.
 func TestPhotoSizesInTheContract(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	doc := contractDoc(t)
 	for path, caps := range map[string][]string{

@@ -143,6 +143,7 @@ sim: ## SEEDS simulated clusters under faults (goes on where it was ended), or o
 sim-short: ## simulated clusters under faults: 24 cluster-hours
 	$(SIM) -run '^TestSimulation$$' ./cluster/sim
 
+sim-bugs soak fuzz-search: SIZE = large
 sim-bugs: ## the simulation must find each planted bug within 300 seeds
 	CGO_ENABLED=0 $(GO) test -tags 'nodlib plantedbugs' -count=1 -timeout 30m -v -run '^(TestPlantedBugs|TestNothingPlantedInANormalBuild)$$' ./cluster/sim
 

@@ -125,6 +125,7 @@ func (c *testCluster) replaced() {
 // TestAwayHalfway: a node that knows both authorities and has a certificate of the one that was
 // ended while it was away comes back by itself.
 func TestAwayHalfway(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	leader := c.leader()
@@ -152,6 +153,7 @@ func TestAwayHalfway(t *testing.T) {
 
 // TestAuthorityThatHasEnded: no member, whatever it tells, brings it back.
 func TestAuthorityThatHasEnded(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node
@@ -172,6 +174,7 @@ func TestAuthorityThatHasEnded(t *testing.T) {
 // TestCertificateOfANodeBehind: it stays the next authority's, since the others may have ended
 // the one in force by now.
 func TestCertificateOfANodeBehind(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader().node

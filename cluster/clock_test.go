@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"vigie/cluster/pki"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -80,6 +81,7 @@ func dayOf(at time.Time) watchlist.PartialDate {
 
 // TestVotersWitnessEachOther: two wrong clocks don't outvote one that has run on, but three that agree end the doubt.
 func TestVotersWitnessEachOther(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	var next atomic.Int64
 	skew := make([]atomic.Int64, 3)

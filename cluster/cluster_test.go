@@ -159,6 +159,7 @@ func TestConcurrentFailoverKeepsAWriteIdempotent(t *testing.T) {
 }
 
 func TestIsolatedNodeGoesOnReading(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.leader().mustPut(1)
@@ -188,6 +189,7 @@ func TestIsolatedNodeGoesOnReading(t *testing.T) {
 }
 
 func TestRestartKeepsEverything(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.nodes[0]
@@ -212,6 +214,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 }
 
 func TestAddressChange(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	n := c.followers()[0]
@@ -229,6 +232,7 @@ func TestAddressChange(t *testing.T) {
 }
 
 func TestFiveNodesLoseTwo(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 5, nil)
 	c.leader().mustPut(1)
@@ -242,6 +246,7 @@ func TestFiveNodesLoseTwo(t *testing.T) {
 }
 
 func TestLateJoinerGetsSnapshot(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs, cfg.SnapshotInterval = 20, 5, 20*time.Millisecond

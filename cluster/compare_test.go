@@ -7,6 +7,7 @@ import (
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -61,6 +62,7 @@ func must(t testing.TB, err error) {
 // writes and linearizable reads, flags its answers and does not go on leading; the
 // others go on.
 func TestDivergedNodeStops(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	c.write(1)

@@ -11,6 +11,7 @@ import (
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -18,6 +19,7 @@ import (
 // TestPostWithAClockAhead: an edge post whose clock was set months ahead, while it runs or while it
 // was off, stamps nothing by it: what its home's list seeks until then would be gone there for good.
 func TestPostWithAClockAhead(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	home := newCluster(t, 1, nil).leader()
 	place := postOf(t, home)

@@ -54,6 +54,7 @@ func TestNonvoter(t *testing.T) {
 }
 
 func TestRemovedMemberIsRefused(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, nil)
 	_, others := c.split()
@@ -448,6 +449,7 @@ func TestKeysOnAnotherMedium(t *testing.T) {
 // TestAllNodesMove: nodes that all get other addresses at once find each other where the
 // configuration says, and know the new addresses from then on.
 func TestAllNodesMove(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	moved := map[string]string{}
 	c := newCluster(t, 3, func(cfg *Config) { cfg.Moved = moved })

@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/seam"
+	"vigie/internal/testsize"
 )
 
 // compactedLog no longer shows what was compacted, which raft-wal does for as long
@@ -29,6 +30,7 @@ func (l compactedLog) GetLog(index uint64, out *raft.Log) error {
 // take entries behind it. raft v1.8.0 keeps the old end and refuses them; the
 // simulation found it.
 func TestSnapshotOverALongerLog(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 3, func(cfg *Config) {
 		cfg.SnapshotThreshold, cfg.TrailingLogs = 1<<20, 2

@@ -38,6 +38,7 @@ func (n *testNode) refuses(what string, want error) {
 // write under way that the leader could not commit. The leader carries on with it,
 // and with the members that are left.
 func TestRecover(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 4, nil)
 	edge := c.join(watchlist.NodeNonvoter)

@@ -44,6 +44,7 @@ func spoilRecords(t *testing.T, n *testNode) {
 
 // TestRegistryIsMadeAnew: a node whose registry is damaged has all of it in its snapshot and log.
 func TestRegistryIsMadeAnew(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, func(cfg *Config) { cfg.TrailingLogs = 5 })
 	n := c.nodes[0]

@@ -111,6 +111,7 @@ func TestLostLogHasNoVote(t *testing.T) {
 // TestRepairAfterRecovery: of two voters none is a majority. The sound one carries on alone, and
 // the other finds its way back.
 func TestRepairAfterRecovery(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 2, nil)
 	c.leader().putAll(0, 20)

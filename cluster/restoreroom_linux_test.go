@@ -8,11 +8,13 @@ import (
 
 	"vigie/cluster/disk"
 	"vigie/cluster/internal/datadir"
+	"vigie/internal/testsize"
 )
 
 // TestStartWithoutRoomToRestore: a node that got a whole state, and had no room to make a
 // registry of it, starts with the list that it has, and takes the state over once there is room.
 func TestStartWithoutRoomToRestore(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := onSmallDisk(t)
 	n := c.nodes[0]

@@ -7,11 +7,13 @@ import (
 
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/pki"
+	"vigie/internal/testsize"
 )
 
 // TestTLSKeyOnAFullDisk: a key whose file could not be written when it came into use is still
 // there after the next one has been begun and the node has crashed.
 func TestTLSKeyOnAFullDisk(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	c := newCluster(t, 1, nil)
 	n := c.leader()

@@ -7,10 +7,12 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
 func TestLawsOfAnAnswer(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	forEachList(t, func(d *desk, listed, strangers []holder) {
 		forecast := d.matcher.ForecastAlerts()
 		for _, h := range listed {

@@ -35,9 +35,9 @@ var/bench/nodlib-%:
 	@rm -rf $@.src
 
 # `make lint` vets the code. Many tests wait for nodes and leave the cores idle, so several run at a time even on two cores.
-SIZED = -vet=off $(if $(IS_SMALL),-short) -timeout $(if $(IS_LARGE),180m,40m)
+SIZED = -vet=off $(if $(IS_SMALL),-short) -timeout $(if $(IS_LARGE),180m,60m)
 PROGRAMS = VIGIE_BINARY=$(CURDIR)/bin/vigie VIGIE_TEST_BINARY=$(CURDIR)/bin/vigie-test
-E2E_PARALLEL ?= 6
+E2E_PARALLEL ?= 5
 E2E = $(PROGRAMS) $(GO_TEST) ./cmd/vigie/e2e -tags e2e -count=1 -parallel $(E2E_PARALLEL)
 STAGES = MAKE='$(MAKE)' tools/stages.sh
 
@@ -77,9 +77,9 @@ test-invariants:
 test-race: deps $(CONSOLE) models demo-faces ## the race detector on the main concurrent tests; on many more with SIZE=large
 ifeq ($(SIZE),large)
 	$(GO_TEST) $(SIZED) -race ./cluster/...
-	$(GO_TEST) $(SIZED) -race -short ./index/... ./api/...
+	VIGIE_TEST_SIZE=medium $(GO_TEST) $(SIZED) -race -short ./index/... ./api/...
 else
-	$(GO_TEST) $(SIZED) -race -short ./api/internal/admission ./cluster/internal/replica ./cluster/transport
+	$(GO_TEST) -vet=off -race -short ./api/internal/admission ./cluster/internal/replica ./cluster/transport
 	$(GO_TEST) -vet=off -race -run '^TestConcurrent' ./cluster ./index/text
 endif
 
@@ -149,7 +149,7 @@ screenshots: bin/vigie-test models demo-faces
 
 # Each package's tests without cgo and the face engine.
 test-nodlib:
-	CGO_ENABLED=0 $(GO_TEST) -short -p 4 -timeout 45m -tags nodlib ./...
+	CGO_ENABLED=0 VIGIE_TEST_SIZE=medium $(GO_TEST) -short -p 4 -timeout 45m -tags nodlib ./...
 
 # The assembly of the face search must be what its generator makes.
 test-asm:
@@ -179,6 +179,7 @@ fuzz:
 	    echo "== $$d $$t"; $(GO) test -run '^$$' -fuzz "^$$t$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x $$d; done; done
 
 # Runs the face index's portable kernels for arm64. The emulator ignores advice about pages, which one test looks for.
+test-arm64: SIZE = large
 test-arm64: APT += qemu-user
 test-arm64: deps
 	CGO_ENABLED=0 GOARCH=arm64 $(GO) test -tags nodlib -exec qemu-aarch64 -timeout 45m -skip PopulateBringsInThePages ./index/face/...

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/models"
 	"vigie/models/calibrate"
 )
@@ -38,6 +39,7 @@ func encodeMadeUp(persons int, noise, poorNoise float64) *encoded {
 }
 
 func TestVerdicts(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	calibration, err := models.DefaultCalibration()
 	if err != nil {
 		t.Fatal(err)
@@ -61,6 +63,7 @@ func TestVerdicts(t *testing.T) {
 
 // A fit that had seen the persons would pull each one's two photos together, although they have nothing in common.
 func TestAFitGainsNothingOnThePersonsCompared(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	e := encodeMadeUp(40, 1000, 1000)
 	e.Parts = []calibrate.Part{{Model: models.DlibModel, Dim: models.DlibDim, Weight: 1, Within: 10}}
 	results, err := newSearcher(e).searchUnseen(t.Context())

@@ -12,6 +12,7 @@ import (
 
 	"vigie/benchmarks/gen"
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 )
 
 func labelledNames(t testing.TB) *Data {
@@ -27,6 +28,7 @@ func labelledNames(t testing.TB) *Data {
 // TestBench measures the labelled names on a smaller list and holds every set
 // against what was measured, less a margin for chance.
 func TestBench(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	observed := 0
 	b, err := RunBench(context.Background(), BenchOptions{
 		Data: labelledNames(t), Seed: 5, ListSize: 15_000, Targets: 1000, PerOrthography: 120, Typos: 300, Strangers: 1500,

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -27,6 +28,7 @@ func labelled(t *testing.T) string {
 // TestFit makes a small calibration twice: equal bytes, little error on people that
 // it did not see, and no name in it.
 func TestFit(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	dir := labelled(t)
 	var files [2]bytes.Buffer
 	for i := range files {

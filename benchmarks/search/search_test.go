@@ -14,6 +14,7 @@ import (
 
 	"vigie/benchmarks"
 	"vigie/benchmarks/gen"
+	"vigie/internal/testsize"
 	"vigie/models"
 	"vigie/models/calibrate"
 	"vigie/watchlist"
@@ -205,6 +206,7 @@ func TestGoalsTakeTheWorseKindAndMissNothing(t *testing.T) {
 // TestStepsOnSmallGalleries runs steps as make bench-search does, without peers,
 // and asks for exact answers and a report that can be written.
 func TestStepsOnSmallGalleries(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	cal, err := models.DefaultCalibration()
 	if err != nil {
 		t.Fatal(err)

@@ -11,11 +11,13 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 )
 
 // TestForgottenTree: a tree whose first leaves are forgotten proves the same as the whole one,
 // from there on, whether it holds the later leaves or reads them.
 func TestForgottenTree(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	const all = 2100
 	hashes := make([][]byte, all)

@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/feedpull"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -152,6 +153,7 @@ func (x *loss) checkFindable(duplicate int, merge command.Result) {
 
 // TestEndingsAtAnOlderLevel: a receiver that is taken for a reader of version 4, and is none, takes every withdrawal.
 func TestEndingsAtAnOlderLevel(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	for _, byCourier := range []bool{false, true} {
 		t.Run(fmt.Sprint("courier=", byCourier), func(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -166,6 +167,7 @@ func TestPhotoIsNotNamedToAll(t *testing.T) {
 // TestPhotosWaitForAnUpgrade: what comes back while an upgrade goes on is taken after it, with
 // the photos.
 func TestPhotosWaitForAnUpgrade(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	var mali, sen *lone
 	photo := []byte("photo")
 	mali, sen, _ = lostPhoto(t, photo, sharing.All, &relay{upgrade: time.Hour, seen: func(r *http.Response) error {

@@ -16,6 +16,7 @@ import (
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedserve"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -25,6 +26,7 @@ import (
 // partners that hold them, also when another partner, which sees less of them, came first. A
 // photo that nobody has looked at abroad is named as missing.
 func TestPhotosComeBack(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	mali, sen, gambia := newCountry(t, "MLI"), newCountry(t, "SEN"), newCountry(t, "GMB")
 	for _, l := range []*lone{mali, sen, gambia} {
 		l.do(command.ReaderPut{Version: command.PhotosReader})

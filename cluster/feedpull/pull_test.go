@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 )
 
 // TestPull: a new feed, an entry more, a change and a withdrawal arrive; then a long
@@ -184,6 +185,7 @@ func TestPullEpochs(t *testing.T) {
 // TestPullHostile: what a partner's node makes up goes nowhere; the reason is stated,
 // the list stays, and the feed goes on when the node comes to its senses.
 func TestPullHostile(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	for name, c := range map[string]struct {
 		path   string
 		tamper func(b []byte) []byte

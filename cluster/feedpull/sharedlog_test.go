@@ -13,6 +13,7 @@ import (
 	"vigie/cluster/feedserve"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -266,6 +267,7 @@ func TestAMovedPostGivesBack(t *testing.T) {
 
 // TestAMovedPostRaisesADoubt: one backup is restored twice, and a post that moved in between is the first to answer.
 func TestAMovedPostRaisesADoubt(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	c := newCrossings(t, command.StopsReader, 1, 2)
 	moved, stayed := c.join(command.StopsReader), c.join(command.StopsReader)
 	c.awaitList([]int{1, 2}, moved, stayed)

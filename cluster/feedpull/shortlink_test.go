@@ -15,6 +15,7 @@ import (
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/feedpull"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 )
 
 // moments is a link that is there for a moment at a time: a connection brings so many bytes and
@@ -86,6 +87,7 @@ func TestPullInMoments(t *testing.T) {
 
 // TestPhotoInMoments: a post gets a photo from its home over such a link.
 func TestPhotoInMoments(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel() // it waits most of the time
 	home, h := served(t)
 	photo := make([]byte, 100<<10)

@@ -8,15 +8,16 @@ import (
 	"path/filepath"
 	"testing"
 
-	"vigie/cluster/fsm"
-	"vigie/cluster/registry"
-	"vigie/internal/racetest"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
-
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
 	"pgregory.net/rapid"
+
+	"vigie/cluster/fsm"
+	"vigie/cluster/registry"
+	"vigie/internal/racetest"
+	"vigie/internal/testsize"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // write adds n commands of every kind to the journal, chosen by seed.
@@ -195,6 +196,7 @@ func (m *model) put(p command.EntryPut) (command.Code, uint64) {
 // TestModel drives random entry commands, restarts and restores against the
 // model.
 func TestModel(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	key := newKey(t)
 	dirs := 0

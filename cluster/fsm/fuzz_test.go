@@ -165,6 +165,7 @@ func FuzzCommands(f *testing.F) {
 // TestEveryKindIsFuzzed fails for a kind of command without a generator, or with one whose commands are always refused. A short run
 // goes on past its seeds while a kind is missing, since any change to a generator draws other scripts.
 func TestEveryKindIsFuzzed(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	const shortSeeds, allSeeds = 24, 400
 	samples := readSamples(t)

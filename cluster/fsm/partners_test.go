@@ -15,16 +15,17 @@ import (
 	"testing"
 	"time"
 
-	"vigie/cluster/feed"
-	"vigie/cluster/registry"
-	"vigie/internal/racetest"
-	"vigie/watchlist"
-	"vigie/watchlist/command"
-	"vigie/watchlist/sharing"
-
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/raft"
 	"golang.org/x/mod/sumdb/note"
+
+	"vigie/cluster/feed"
+	"vigie/cluster/registry"
+	"vigie/internal/racetest"
+	"vigie/internal/testsize"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+	"vigie/watchlist/sharing"
 )
 
 func seeded(word string) []byte {
@@ -252,6 +253,7 @@ func (j *journal) share(n int, seed uint64) {
 // TestFeedsAgree: nodes that cut the log into other transactions, restart and restore
 // on the way have the same feeds, and these show what the policy says and no more.
 func TestFeedsAgree(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	key := newKey(t)
 	j := newJournal(t, key)

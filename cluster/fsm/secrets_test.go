@@ -6,11 +6,12 @@ import (
 	"os"
 	"testing"
 
+	"github.com/klauspost/compress/zstd"
+
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-
-	"github.com/klauspost/compress/zstd"
 )
 
 // open is the sealer that seals nothing.
@@ -55,6 +56,7 @@ func plant(n *node, j *journal) {
 // the registry, the log and a snapshot hold nothing of a person; without keys
 // all of it is there, so the search can find it.
 func TestL24NothingPlantedIsReadable(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	key := newKey(t)
 	sealed := newNode(t, t.TempDir(), key)
 	defer sealed.close()

@@ -6,13 +6,14 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"vigie/cluster/fsm"
 	"vigie/cluster/registry"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
-
-	"github.com/google/go-cmp/cmp"
 )
 
 // files is what a keeper keeps: a state at some index.
@@ -120,6 +121,7 @@ func TestKeeperStarts(t *testing.T) {
 // TestKeeperModel: whatever the history and however old the files, a keeper that
 // starts from them holds what the registry holds.
 func TestKeeperModel(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	for seed := range uint64(6) {
 		rng := rand.New(rand.NewPCG(seed, 2))

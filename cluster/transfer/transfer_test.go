@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -167,6 +168,7 @@ func TestSourceChanges(t *testing.T) {
 // TestLies: a source that sends other bytes than it named, or a state that does not add
 // up, is left for another; what was right is kept.
 func TestLies(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	for _, fast := range []bool{false, true} {
 		t.Run(fmt.Sprintf("fast=%v", fast), func(t *testing.T) { lies(t, fast) })
 	}
@@ -275,6 +277,7 @@ func newNodesRegistry(t *testing.T, fast bool) {
 // TestOpenManifest: on a fast link chunks come while the source still reads its state, also
 // when that link is cut, the source gone, or the state let go meanwhile.
 func TestOpenManifest(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	key := &gate{Key: newKey(t)}
 	key.left.Store(1 << 40)
 	h, other := holderWith(t, SourceOptions{Fast: true}, key), newHolder(t)

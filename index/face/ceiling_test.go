@@ -10,12 +10,14 @@ import (
 	"vigie/index/face/kernel"
 	"vigie/index/indextest"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
 // TestCeiling holds level 3 to scores, for all kernels: no row with a score of
 // the bound may have a float32 distance above the ceiling.
 func TestCeiling(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	rng := rand.New(rand.NewPCG(12, 12))
 	d2 := make([]float32, 1)
@@ -62,6 +64,7 @@ func TestCeiling(t *testing.T) {
 // followed by others that they can: the search must leave the codes and come back
 // to them, and find what the definition finds.
 func TestCodesGiveWay(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	const near, far, long = 8000, 16_000, 512
 	rng := rand.New(rand.NewPCG(13, 13))

@@ -12,6 +12,7 @@ import (
 
 	"vigie/benchmarks/gen"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -132,6 +133,7 @@ func checkAlike(t *testing.T, x *Index, l plainList, list []watchlist.Name) {
 // bit, over generated lists: built at once, then changed name by name through delta,
 // segments and rebuilds.
 func TestAgainstPlainScan(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(5, 2026))
 	x, l := newIndex(t), plainList{}

@@ -17,10 +17,13 @@ const (
 
 // Runs reports whether this run takes tests of a size. A test may choose its number of rounds by it.
 func Runs(size Size) bool {
-	if testing.Short() {
-		return false
+	switch Size(os.Getenv("VIGIE_TEST_SIZE")) {
+	case Large:
+		return true
+	case Medium:
+		return size == Medium
 	}
-	return size == Medium || Size(os.Getenv("VIGIE_TEST_SIZE")) == Large
+	return size == Medium && !testing.Short()
 }
 
 // Mark skips the test unless this run takes its size.

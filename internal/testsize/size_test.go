@@ -27,7 +27,8 @@ func TestMark(t *testing.T) {
 		isSkipped bool
 	}{
 		{true, "", Medium, true},
-		{true, "large", Large, true},
+		{true, "medium", Medium, false},
+		{true, "medium", Large, true},
 		{false, "", Medium, false},
 		{false, "", Large, true},
 		{false, "large", Medium, false},

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/matcher/ocr/ocrtest"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
@@ -85,6 +86,7 @@ func TestScanSpecimens(t *testing.T) {
 }
 
 func TestScanCameraPictures(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	poor := ocrtest.Tablet
 	poor.Width, poor.Height, poor.Glare = 1100, 825, 1.3
 	for stream, c := range []struct {
@@ -108,6 +110,7 @@ func TestScanCameraPictures(t *testing.T) {
 
 // The specimens are printed in other makers' OCR-B than the templates, which the drawn pages are not.
 func TestScanPhotographedSpecimens(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	pages := readSpecimenPages(t)
 	random := rand.New(rand.NewPCG(*pageSeed, 2))
 	var tally scanTally

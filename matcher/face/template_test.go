@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 	"vigie/matcher/face/dlib"
 	"vigie/watchlist"
 )
@@ -48,6 +49,7 @@ func spied(t *testing.T) (*Engine, *spy) {
 // size searched, its encoding is go-face's template of the very file. No step of
 // the pipeline adds or takes anything.
 func TestFirstEncodingIsGoFaces(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	e, s := spied(t)
 	ref, err := dlib.OpenReference(modelDir)
 	if err != nil {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/models"
 )
 
@@ -53,6 +54,7 @@ func population(seed uint64) Input {
 }
 
 func TestFit(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	in := population(1)
 	c, err := Fit(in, Options{})
 	if err != nil {
@@ -106,6 +108,7 @@ func TestFit(t *testing.T) {
 }
 
 func TestFitIsDeterministic(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	var files [2]bytes.Buffer
 	for i := range files {
 		c, err := Fit(population(2), Options{})

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"vigie/api/client"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -24,6 +25,7 @@ func heavy(t *testing.T, w, h, size int) []byte {
 // TestPhotosFitTheRequest: two photos of a telephone go with an entry that a post takes
 // while it is cut off; what fits is sent as it is.
 func TestPhotosFitTheRequest(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	small, large := heavy(t, 600, 800, 100_000), heavy(t, 3000, 2000, 3_500_000)
 	photos := [][]byte{large, small, large}
 	if err := FitPhotos(t.Context(), nil, photos, MaxJSONPhotoBytes); err != nil {

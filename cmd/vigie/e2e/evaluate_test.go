@@ -67,6 +67,7 @@ func evaluationFolder(t *testing.T, faces string) string {
 // figures that it can tell, null for the others, the model card, and a cache that
 // is gone after a run that succeeded.
 func TestE2EEvaluateFaces(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	dir, out, cache := evaluationFolder(t, faces), filepath.Join(t.TempDir(), "card"), filepath.Join(t.TempDir(), "cache")

@@ -136,6 +136,7 @@ func (w *workshop) borrowCalibration() {
 // TestE2EChangeOfEncoder takes a synthetic model with 512 outputs from its file to a search at a post. At each step the home, the post
 // and a partner find everybody, and say where that is by dlib alone.
 func TestE2EChangeOfEncoder(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	w := newWorkshop(t, onnxtest.Model(512, "nchw"))
 	w.follow("vigie models add", "")

@@ -17,6 +17,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -59,6 +60,7 @@ func checkPicture(t *testing.T, c *clustertest.Cluster, entry string) (path stri
 
 // TestE2EPictureTravels follows a picture to a partner, a cut-off post, an export and a backup, and then erases it.
 func TestE2EPictureTravels(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, _ := needFaces(t)
 	withFaces := clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models}

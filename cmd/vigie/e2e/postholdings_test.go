@@ -17,6 +17,7 @@ import (
 	"vigie/cluster/clustertest"
 	"vigie/cmd/internal/importer"
 	"vigie/cmd/internal/specimen"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -127,6 +128,7 @@ func (o *outpost) awaitPhotoCopies(want int) (files []string) {
 
 // TestE2EPostHoldsPhotos follows the small copies through an outage, a new key, damage, withdrawals, the setting and the post's removal.
 func TestE2EPostHoldsPhotos(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, missing := testModels()
 	portraits, none := demoFaces()

@@ -19,6 +19,7 @@ import (
 
 	"vigie/cluster/clustertest"
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 )
 
 // publishedTable says where a publisher's file has what. The test counts its persons by this, without Vigie's readers.
@@ -104,6 +105,7 @@ func importAnswering(t *testing.T, v *cli, args []string) (entries map[int]strin
 
 // TestE2EPublishedTables: with three flags and ten answers, 95 % of a list's living persons are there once, and found by passport.
 func TestE2EPublishedTables(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	data := testdir.Find()
 	for _, table := range []publishedTable{

@@ -16,11 +16,13 @@ import (
 
 	"vigie/api/client"
 	"vigie/cluster/clustertest"
+	"vigie/internal/testsize"
 )
 
 // TestE2EQuality spoils a portrait in every way that the gate knows and asks a
 // running node what it thinks of it.
 func TestE2EQuality(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	models, faces := needFaces(t)
 	portrait := readPicture(t, filepath.Join(faces, "profile-picture-1.jpg"))

@@ -43,9 +43,13 @@ func newCLI(t *testing.T, c *clustertest.Cluster) *cli {
 
 // run runs one command. When ctx ends, the command is interrupted as by Ctrl-C.
 func (c *cli) run(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
-	if !runsInProcess(c.t, args) {
-		return c.runProcess(ctx, stdin, args...)
+	if runsInProcess(c.t, args) {
+		return c.runInProcess(ctx, stdin, args...)
 	}
+	return c.runProcess(ctx, stdin, args...)
+}
+
+func (c *cli) runInProcess(ctx context.Context, stdin string, args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
 	env := &commandline.Env{In: strings.NewReader(stdin), Out: &out, Err: &errs, Getenv: func(name string) string { return c.env[name] }}
 	code = root.Run(ctx, env, args)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/internal/testsize"
 	"vigie/matcher/face/onnx/onnxtest"
 )
 
@@ -17,6 +18,7 @@ import (
 // own, which nothing is measured with before it is calibrated. What is missing is
 // named, and nothing crashes.
 func TestE2ESecondEncoder(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	dlibModels, faces := needFaces(t)
 	library := onnxtest.Library(t, repoRoot)

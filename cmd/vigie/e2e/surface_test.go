@@ -60,7 +60,11 @@ var (
 func (s surface) addCommand(v *cli, path ...string) {
 	name := strings.Join(append([]string{"command vigie"}, path...), " ")
 	s[name] = true
-	_, usage, _ := strings.Cut(v.ok(append(slices.Clip(path), "--help")...), "Usage:")
+	code, help, errs := v.runInProcess(v.t.Context(), "", append(slices.Clip(path), "--help")...)
+	if code != exitOK {
+		v.t.Fatalf("the help of %q: %s", path, errs)
+	}
+	_, usage, _ := strings.Cut(help, "Usage:")
 	for _, section := range helpSection.FindAllStringSubmatch(usage, -1) {
 		switch heading, lines := section[1], section[2]; {
 		case strings.HasSuffix(heading, "Flags"):

@@ -17,6 +17,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/sys/unix"
+
+	"vigie/internal/testsize"
 )
 
 const terminalWidth = 80
@@ -107,6 +109,7 @@ func (o *listOffice) addLongName() string {
 }
 
 func TestE2ETerminalFitsTheCommonCommands(t *testing.T) {
+	testsize.Mark(t, testsize.Large)
 	t.Parallel()
 	for _, locale := range []string{"en_GM.UTF-8", "fr_SN.UTF-8"} {
 		t.Run(locale, func(t *testing.T) { runCommonCommands(t, locale) })

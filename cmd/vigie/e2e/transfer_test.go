@@ -49,7 +49,8 @@ func TestE2ETransfer(t *testing.T) {
 	whole, quick := join()
 	l.Slow(512_000/8, cuts, whole/(cuts+1))
 	bytes, took := join()
-	t.Logf("%d bytes in %v without cuts, %d in %v with %d cuts: %d more per cut", whole, quick, bytes, took, l.CountBreaks(), (bytes-whole)/cuts)
+	t.Logf("%d bytes in %v without cuts, %d in %v with %d cuts: %d more per cut",
+		whole, quick, bytes, took, l.CountBreaks(), (bytes-whole)/cuts)
 	if l.CountBreaks() != cuts || whole < 1<<20 {
 		t.Errorf("%d cuts of %d, %d bytes in all: that shows nothing", l.CountBreaks(), cuts, whole)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"vigie/index/face/kernel"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 )
 
 // rotated is the rotated vector at a position, in units of 8-bit steps, in
@@ -83,6 +84,7 @@ func TestErrorsAreUpperBounds(t *testing.T) {
 // TestRotationBoundHolds tries vectors whose values all lie halfway between two multiples of
 // the grain, but for the largest.
 func TestRotationBoundHolds(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	r := rand.New(rand.NewPCG(13, 14))
 	worst := 0.0

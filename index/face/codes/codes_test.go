@@ -10,6 +10,7 @@ import (
 
 	"vigie/index/face/kernel"
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 )
 
 // TestReadersScanWhileRowsAreAppended runs scans of published marks beside the
@@ -102,6 +103,7 @@ func TestNothingAllocates(t *testing.T) {
 // survivors in each, so that both buffers are used again, and that the second plane
 // is read for single rows, for whole chunks, and by turns.
 func TestEveryChunkIsSeen(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	n := 12*chunkRows + 77
 	_, rows := fitted(t, 64, n, 0, 25)

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"vigie/internal/racetest"
+	"vigie/internal/testsize"
 )
 
 // eachSet runs f once for every Set of this CPU.
@@ -51,6 +52,7 @@ func TestScanMatchesModel(t *testing.T) {
 
 // TestLongScans takes several runs of a packing scan, with few and many survivors.
 func TestLongScans(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	racetest.SkipIfShort(t)
 	eachSet(t, func(t *testing.T, s *Set) {
 		r := rand.New(rand.NewPCG(11, 12))

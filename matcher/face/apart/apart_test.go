@@ -19,6 +19,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 )
 
@@ -189,6 +190,7 @@ func TestOnePhotoCostsNobodyElse(t *testing.T) {
 }
 
 func TestHungWorkerIsEnded(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	e, _ := open(t, func(o *Options) { o.Patience = 3 * time.Second })
 	var face *watchlist.FaceError
 	if _, _, err := e.Extract(t.Context(), photo("hang")); !errors.As(err, &face) || face.Code != watchlist.FaceCorrupt {
@@ -200,6 +202,7 @@ func TestHungWorkerIsEnded(t *testing.T) {
 }
 
 func TestQueueIsBounded(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	e, _ := open(t, func(o *Options) { o.Queue = 1 })
 	var face *watchlist.FaceError
 	refused, all := make(chan error, 6), sync.WaitGroup{}

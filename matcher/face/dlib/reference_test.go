@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"vigie/internal/testdir"
+	"vigie/internal/testsize"
 )
 
 // `make soak` compares more.
@@ -60,6 +61,7 @@ func judged(b []byte) (JPEG, bool) {
 // go-face is the engine of record: on the same file the same faces come out,
 // with the same boxes and landmarks, and templates that differ by rounding alone.
 func TestEqualToGoFace(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	r := open(t)
 	ref, err := OpenReference(modelDir)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
+	"vigie/internal/testsize"
 )
 
 // makeEntryFlags returns the command that lists a person until the end of the year after next.
@@ -19,6 +20,7 @@ func makeEntryFlags(name string, more ...string) []string {
 }
 
 func TestEntryByFlags(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	o := newListOffice(t)
 	var added client.EntryWritten

@@ -11,6 +11,7 @@ import (
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli/clitest"
+	"vigie/internal/testsize"
 	"vigie/watchlist/mrz"
 )
 
@@ -71,6 +72,7 @@ func screenRows(t *testing.T, officer *clitest.User, content string) client.Mani
 // TestFloorHoldsWhileTheListGrows: the listed name with the listed date is referred when it is typed, read from an MRZ
 // or on a manifest, under any nationality, until the floor alone exceeds the budget and the status says so.
 func TestFloorHoldsWhileTheListGrows(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	admin := newAdministrator(t, "match.target_fpir=0.001")
 	r := rand.New(rand.NewPCG(2026, 1))
@@ -114,6 +116,7 @@ func TestFloorHoldsWhileTheListGrows(t *testing.T) {
 
 // TestPublishedNamesAreFound: a rare name that is listed with a nationality, and a clan's name that is listed as a weak alias.
 func TestPublishedNamesAreFound(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	admin := newAdministrator(t)
 	listRows(t, admin, "Name;Nationality\nOsagie EHIGIATOR;NGA\nKibrom GHEBREHIWET;ERI\n")
