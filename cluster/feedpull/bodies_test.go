@@ -8,6 +8,7 @@ import (
 	"vigie/cluster/feed"
 	"vigie/cluster/feed/feedtest"
 	"vigie/cluster/registry"
+	"vigie/internal/testsize"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -135,6 +136,7 @@ func TestParentsAreDisclosedWithTheIdentity(t *testing.T) {
 // TestDetailsAfterALoss: details come back from a partner that had them, and their removal too. A
 // partner that never had them erases none.
 func TestDetailsAfterALoss(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
 	t.Parallel()
 	for reader, carried := range map[uint16]bool{command.DetailsReader - 1: false, command.DetailsReader: true} {
 		x := pairAt(t, reader, feedtest.Shown)

@@ -50,7 +50,7 @@ func (o *outpost) enrols(name string, action watchlist.Action) {
 	e := specimen.Entries(3, time.Now())[2]
 	e.Names, e.Action = []watchlist.Name{{Kind: watchlist.NamePrimary, Script: watchlist.ScriptLatin, Full: name}}, action
 	e.Documents = []watchlist.Document{{Type: "passport", Number: "A" + strings.Repeat("7", len(name)-8), Issuer: "SEN", Status: watchlist.DocumentValid}}
-	r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, importer.EntryInput(&e)), "Idempotency-Key", "edge-"+string(action))
+	r := call(o.t, o.home, 0, "POST", "/v1/entries", mustJSON(o.t, importer.EntryInput(&e)))
 	if r.status != http.StatusCreated {
 		o.t.Fatalf("enrol: %d %s", r.status, r.body)
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -57,6 +58,12 @@ func certifyCountry(t *testing.T, v *cli, key, request string) {
 	v.ok("country", "sign", request, "--with", key)
 	v.ok("country", "install", request)
 	v.has(v.ok("country", "show"), "in force")
+	// After a new epoch, the leader draws each feed's secrets a moment later.
+	until(t, patience, "a feed is not certified", func() bool {
+		var partners struct{ Items []client.Partner }
+		must(t, json.Unmarshal([]byte(v.ok("partner", "list", "--json")), &partners))
+		return !slices.ContainsFunc(partners.Items, func(p client.Partner) bool { return p.Sending.Feed != "" && !p.Sending.Certified })
+	})
 }
 
 // setPolicy puts a sharing policy in force, given as grants and caveats in YAML.

@@ -133,11 +133,13 @@ func TestE2EReferral(t *testing.T) {
 	}
 
 	d.referDocument(admin)
-	d.referWhileCutOff(hit)
+	waiting := d.referWhileCutOff(hit)
 	awaitAttachments(t, c, 2)
 	d.checkNoOtherCopy()
 	admin.ok("entry", "withdraw", entry, "--reason", "end of the test")
 	admin.ok("entry", "erase", entry, "--reason", "end of the test")
+	d.awaitTraveller(waiting)
+	d.second.ok("hit", "follow-up", waiting, "--measure", "released")
 	awaitAttachments(t, c, 1)
 	d.awaitTraveller(hit)
 }
@@ -174,14 +176,14 @@ func (d *desk) referDocument(admin *cli) {
 
 // referWhileCutOff: a referral at a post that is cut off, and then loses its power, keeps its traveller. While the post is
 // away, the second line is told why it sees nobody.
-func (d *desk) referWhileCutOff(earlier string) {
+func (d *desk) referWhileCutOff(earlier string) (kept string) {
 	t, c := d.t, d.c
 	must(t, c.Stop(1))
 	until(t, patience, "the post does not notice", func() bool {
 		st, err := c.Status(t.Context(), 0)
 		return err == nil && !st.Stamp.Connected
 	})
-	kept := d.referName()
+	kept = d.referName()
 	d.officer.has(d.officer.ok("hit", "shift"), "The link is down")
 	c.Kill9(0)
 	started := make(chan error, 1) // Neither node is ready before the other is.
@@ -194,6 +196,7 @@ func (d *desk) referWhileCutOff(earlier string) {
 	must(t, <-started)
 	d.awaitTraveller(kept)
 	d.awaitTraveller(earlier)
+	return kept
 }
 
 // checkNoOtherCopy searches the nodes' disks for the traveller in the clear. A backup must have room for the photo

@@ -223,6 +223,12 @@ func playCorrection(c *routeCase) {
 func playCorrectedAndExecuted(c *routeCase) {
 	corrected, completed := c.write(nil), c.list(nil)
 	doubtful, certain := c.arrest(corrected), c.arrest(completed)
+	readPlace := func() client.ChangePlace {
+		var record client.Adjudication
+		call(c.t, c.route.centre, 0, "GET", "/v1/adjudications/"+doubtful, nil).decode(c.t, &record)
+		return record.Place
+	}
+	placeOfArrest := readPlace()
 	c.apart(func() {
 		c.change(corrected, object{"births": []object{{"date": "1969"}}})
 		c.change(completed, object{"births": []object{{"date": "1984-03-12"}}})
@@ -231,6 +237,8 @@ func playCorrectedAndExecuted(c *routeCase) {
 	})
 	c.expectOrder(doubtful, "call_owner", "identity has changed")
 	c.expectOrder(certain, "hand_over")
+	// Until the centre has stored that the confirmations are void, it takes a post's opposite verdict for a dispute.
+	until(c.t, patience, "the centre has not stored the change", func() bool { return readPlace() != placeOfArrest })
 	c.decide(doubtful, "not_same_person")
 	c.expectOrder(doubtful, "release")
 }
