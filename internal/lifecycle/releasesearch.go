@@ -72,7 +72,7 @@ func (s Stop) ListPursued() Stop {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(s), func(l *Lead) bool {
-		return l.Record.Compared == nil || isDismissed(l.Record) || isDoubted[l.FindPerson()]
+		return l.Record.Compared == nil || isDismissed(l.Record) || isDoubted[l.FindPerson()] || s.Has(dismissesAfter(l.Record))
 	})
 }
 

@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"errors"
+	"slices"
 
 	"vigie/watchlist"
 )
@@ -32,9 +33,9 @@ func sharesTraveller(a *watchlist.Adjudication) bool {
 }
 
 // KeepAttachmentUntil returns when a record must drop its traveller's attachment. An ending may be a mistake, so a traveller who was
-// waiting keeps his papers until he has left, though never longer than if he still waited.
-func KeepAttachmentUntil(a *watchlist.Adjudication) int64 {
-	if StateOf(a) != Ended || !isUndecided(a) || a.HadCustody() {
+// waiting keeps his papers until he has left, though never longer than if he still waited. sharing is from ListSharingTraveller.
+func KeepAttachmentUntil(a *watchlist.Adjudication, sharing []*watchlist.Adjudication) int64 {
+	if StateOf(a) != Ended || !isUndecided(a) || a.HadCustody() || slices.ContainsFunc(sharing, dismissesAfter(a)) {
 		return a.AttachmentUntil()
 	}
 	waiting := *a
@@ -43,11 +44,18 @@ func KeepAttachmentUntil(a *watchlist.Adjudication) int64 {
 	return max(a.AttachmentUntil(), min(leftAt, waiting.AttachmentUntil()))
 }
 
+// dismissesAfter returns a test for the records of a later search, on which the traveller of an undecided record was dismissed.
+func dismissesAfter(a *watchlist.Adjudication) func(*watchlist.Adjudication) bool {
+	return func(later *watchlist.Adjudication) bool {
+		return isUndecided(a) && isDismissed(later) && later.Encounter.At > a.Encounter.At
+	}
+}
+
 // FindLastKeeper returns the record that keeps a shared attachment longest.
 func FindLastKeeper(sharing []*watchlist.Adjudication) *watchlist.Adjudication {
 	last := sharing[0]
 	for _, a := range sharing {
-		if KeepAttachmentUntil(a) > KeepAttachmentUntil(last) {
+		if KeepAttachmentUntil(a, sharing) > KeepAttachmentUntil(last, sharing) {
 			last = a
 		}
 	}

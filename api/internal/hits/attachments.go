@@ -103,7 +103,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	traveller := a.Current()
-	out.KeepUntil = wire.OptionalTime(lifecycle.KeepAttachmentUntil(lifecycle.FindLastKeeper(sharing)))
+	out.KeepUntil = wire.OptionalTime(lifecycle.KeepAttachmentUntil(lifecycle.FindLastKeeper(sharing), sharing))
 	out.Traveller = attachedTravellerOut(&traveller)
 	if x := a.Correction; x != nil {
 		out.Original = attachedTravellerOut(&a.Traveller)

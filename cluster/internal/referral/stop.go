@@ -34,7 +34,7 @@ func (st stop) isOverAtPost(now int64) bool {
 // keepsAttachment reports whether any record of a stop needs the attachment now.
 func (s *Service) keepsAttachment(st stop) (bool, error) {
 	for _, record := range st {
-		if needs, err := s.needsAttachment(record); needs || err != nil {
+		if needs, err := s.needsAttachment(record, st); needs || err != nil {
 			return needs, err
 		}
 	}
@@ -43,11 +43,11 @@ func (s *Service) keepsAttachment(st stop) (bool, error) {
 
 // needsAttachment reports whether a record may have an attachment now: its time is not over, and it is a hit on a person
 // or its entry or reported document has not been erased. A held person's papers also stay until they were searched again.
-func (s *Service) needsAttachment(record *watchlist.Adjudication) (bool, error) {
+func (s *Service) needsAttachment(record *watchlist.Adjudication, st stop) (bool, error) {
 	if lifecycle.AwaitsSearch(record) {
 		return true, nil
 	}
-	if s.Now().UnixMilli() >= lifecycle.KeepAttachmentUntil(record) {
+	if s.Now().UnixMilli() >= lifecycle.KeepAttachmentUntil(record, st) {
 		return false, nil
 	}
 	if record.Compared != nil || (record.Status == watchlist.VerdictConfirmed && !record.Document) {

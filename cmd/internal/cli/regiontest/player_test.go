@@ -129,8 +129,10 @@ func (p *player) findFault(person int) string {
 	record := p.readRecord(person)
 	stop, want := record.Stop, p.truth.findRightOrder(person)
 	papers := send[client.Attachment](p, p.supervisor, "GET", "adjudications/"+record.Id+"/attachment", nil)
+	// Somebody who is ruled out may also have a lead on a lifted warrant. Its order lets him go as well.
+	isLetGo := at == ruledOut && stop.Instruction.Order == "release"
 	switch {
-	case string(stop.Instruction.Order) != want:
+	case string(stop.Instruction.Order) != want && !isLetGo:
 		return fmt.Sprintf("the order for the %s is %s, not %s", name, stop.Instruction.Order, want)
 	case at == arrested && stop.Measure != "arrested":
 		return "the arrest of the " + name + " is gone"

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 	"time"
 
@@ -36,9 +37,24 @@ func TestStoriesKeepTheRules(t *testing.T) {
 				})
 				t.Run(fmt.Sprint(seed), func(t *testing.T) { d.checkStory(t, names, story, counts) })
 			}
+			t.Run("linked after the arrest", func(t *testing.T) {
+				story := []step{
+					makeStep("refer", smuggler), makeStep("confirm", smuggler), makeStep("arrest", smuggler),
+					makeStep("list and link", aliasWarrant), makeStep("lift", firstWarrant), makeStep("lift", aliasWarrant),
+				}
+				d.checkStory(t, names, story, counts)
+			})
+			t.Run("ruled out after a relisting", func(t *testing.T) {
+				story := []step{makeStep("refer", namesake), makeStep("lift and relist", firstWarrant), makeStep("rule out", namesake)}
+				d.checkStory(t, names, story, counts)
+			})
 			t.Log("accepted steps:", counts)
 		})
 	}
+}
+
+func makeStep(kind string, subject int) step {
+	return step{&stepKinds[slices.IndexFunc(stepKinds, func(k stepKind) bool { return k.name == kind })], subject}
 }
 
 func openDesk(t *testing.T, route string) *desk {
