@@ -132,6 +132,8 @@ type (
 	CertificateChecker = backend.CertificateChecker
 	CourierWriter      = backend.CourierWriter
 	CustodySupport     = backend.CustodySupport
+	ReversalSupport    = backend.ReversalSupport
+	RemovalReader      = backend.RemovalReader
 	DetectorNamer      = backend.DetectorNamer
 	EndConfirmer       = backend.EndConfirmer
 	EntryRows          = backend.EntryRows

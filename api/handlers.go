@@ -74,7 +74,8 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		return nil, nil, err
 	}
 	h.searchHandler = &search.Handler{
-		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos, Matcher: budget.LimitMatcher(d.Matcher),
+		Env: env, Access: filter, Receipts: receipts, Audit: audit, Photos: photos,
+		Matcher:  budget.LimitMatcher(access.ListedMatcher{Matcher: d.Matcher, Local: d.Local}),
 		Enroller: d.Enroller, Entries: d.Entries, Families: d.Families, Cases: d.Cases, Pages: d.Pages, Forecasts: d.Forecasts,
 		Referrals: d.Referrals,
 	}
@@ -120,6 +121,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
 		Offices: directory, Recovery: findRecovery(d), AccessWarnings: h.ListAccessWarnings,
+		Local: d.Local,
 	}
 
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}

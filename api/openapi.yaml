@@ -1486,6 +1486,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/KeepPictures'}
+        - {$ref: '#/components/parameters/RefuseConflicts'}
       requestBody:
         required: true
         content:
@@ -1690,6 +1691,7 @@ paths:
         - {$ref: '#/components/parameters/EntryId'}
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/RefuseConflicts'}
       requestBody:
         required: true
         content:
@@ -1726,6 +1728,7 @@ paths:
         - {$ref: '#/components/parameters/EntryId'}
         - {$ref: '#/components/parameters/IfMatch'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/RefuseConflicts'}
       requestBody:
         required: true
         content:
@@ -1967,7 +1970,10 @@ paths:
       description: |
         Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
         entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-        status is 409 for an entry that has not ended, was merged, or was listed again before.
+        status is 409 for an entry that has not ended, or was listed again before.
+
+        For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+        loses what this one brought.
       x-permission: entries.write
       x-audit: write
       x-max-body: 16384
@@ -2003,7 +2009,7 @@ paths:
       description: |
         The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
         date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-        ends as `merged`, which is final. The answer names the entry that stays.
+        ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 
         Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
         parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -2013,6 +2019,7 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
+        - {$ref: '#/components/parameters/RefuseConflicts'}
       requestBody:
         required: true
         content:
@@ -5472,6 +5479,9 @@ paths:
       description: |
         Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
         record, and the earlier verdicts stay in the record.
+
+        With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+        the verdicts and the custody that he had only from the other.
       x-permission: verdicts.decide
       x-audit: write
       x-max-body: 8192
@@ -7143,6 +7153,13 @@ components:
         Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
         model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
       schema: {type: boolean}
+    RefuseConflicts:
+      name: X-Refuse-Conflicts
+      in: header
+      description: |
+        Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+        Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+      schema: {type: boolean}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
@@ -8122,6 +8139,8 @@ components:
         grounds: *grounds
         note: *note
         revision: {type: integer, format: int64, minimum: 1, description: 'The revision that was compared; the present one by default.'}
+        split: {type: boolean, description: 'With `possible`: this search met another traveller than the rest of its stop.'}
+        same_as: {type: string, maxLength: 64, description: 'The ticket or a record of a stop of the same traveller, which this one joins.'}
     VerdictTaken:
       type: object
       additionalProperties: false
@@ -8201,6 +8220,7 @@ components:
         original: {$ref: '#/components/schemas/Traveller'}
         corrected_at: {type: string, format: date-time, description: 'When the second line corrected `traveller`. `original` is the officer''s.'}
         corrected_by: {type: string, description: 'The login or id of that account.'}
+        original_in_error: {type: boolean, description: 'What the officer sent is marked as an error, and left out.'}
     Measure: {type: string, description: 'What was done after a hit.', enum: [arrested, refused, handed_over, released]}
     FollowUpInput:
       type: object
@@ -8245,6 +8265,7 @@ components:
         issuer: {$ref: '#/components/schemas/Country'}
         status: {$ref: '#/components/schemas/ReportStatus'}
         withdrawn: {type: boolean, description: 'The report counts no more.'}
+        compared_number: {type: string, description: 'The number that was examined, if the report now has another.'}
     Referral:
       description: What the account that searched may know of an adjudication. Once an ending orders the release, even a hit reads `inconclusive`.
       type: object
@@ -8300,11 +8321,13 @@ components:
         role: {$ref: '#/components/schemas/Role'}
         post: {type: string}
         at: {type: string, format: date-time}
-        kept: {type: boolean, description: 'It was given at a post that was cut off; `at` is that post''s clock.'}
+        kept: {type: boolean, description: 'It was first recorded at an edge post, or at a node that was cut off; `at` is that clock.'}
         late: {type: boolean, description: 'Others had decided, or the entry had ended, when it arrived; it changed nothing.'}
         revision: {type: integer, format: int64, description: 'The revision of the entry that was compared.'}
         void: {type: boolean, description: 'It does not count, because the entry''s identity has changed or an opposite decision met it.'}
         given_on: {type: string, description: 'The record of the same stop and listed person on which the verdict was given, if not this one.'}
+        splits: {type: boolean, description: 'It has made a stop of its own of this search. `late` is set too.'}
+        dissents: {type: boolean, description: 'An officer denies another''s confirmation, and the second line decides. `late` is set too.'}
     Adjudication:
       description: |
         What people made of one candidate of one lead. It holds nothing of the traveller. Only the service that stopped the
@@ -8352,11 +8375,13 @@ components:
             `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
             `hand_over`: the alert was executed, and the handover is not recorded yet.
             `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
-            `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+            `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
+            dismissed against a confirmation or cleared after a revocation; another person gives
             the same verdict to agree, or `possible` to reopen it.
         instruction: {$ref: '#/components/schemas/Instruction'}
         stop: {$ref: '#/components/schemas/TravellerStop'}
         merged_from: {$ref: '#/components/schemas/EntryId'}
+        overruled: {type: boolean, description: 'A dismissal against a confirmation, or a clearance after a revocation, awaits review.'}
         compared_revision: {type: integer, format: int64, description: 'The revision that was last confirmed, or else referred.'}
         conflict: {$ref: '#/components/schemas/RecordConflict'}
         unsent: {type: boolean, description: 'Some of it is still in this node''s outbox, and unknown to the cluster.'}
@@ -8500,6 +8525,7 @@ components:
         can_clear: {type: boolean, description: 'The reader can give the traveller a clearance.'}
         takes_escape: {type: boolean, description: 'An escape may be recorded.'}
         takes_word: {type: boolean, description: 'The node is cut off, and takes any measure with `ordered_by`.'}
+        can_split: {type: boolean, description: 'The search was joined with an earlier one, and `split` takes that back.'}
     RelistInput:
       description: The dates default to those of the ended entry. `expires_at` is required if that one has passed.
       type: object
@@ -8522,6 +8548,13 @@ components:
       required: [traveller]
       properties:
         traveller: {$ref: '#/components/schemas/Traveller'}
+        in_error:
+          type: string
+          enum: [correction, original]
+          description: |
+            Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
+            photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+            Confirmations that may rest on the error become void.
     Arrest:
       description: The listed person was arrested, and no release is recorded.
       type: object
@@ -8784,6 +8817,7 @@ components:
         text: {type: string, minLength: 3, maxLength: 4000}
         reply: {$ref: '#/components/schemas/CaseReply'}
         due: {type: string, format: date-time}
+        in_error: {type: boolean, description: 'Takes back `notified`, `harmless` or `answered`, so that the deadline runs again.'}
     SubjectSearch:
       type: object
       additionalProperties: false
@@ -8801,6 +8835,7 @@ components:
         reply: {$ref: '#/components/schemas/CaseReply'}
         due: {type: string, format: date-time}
         entries: {type: array, description: 'What a search found.', items: {type: string}}
+        in_error: {type: boolean, description: 'It takes back the earlier steps of this act.'}
     Case:
       type: object
       additionalProperties: false
@@ -10184,13 +10219,13 @@ components:
         cosigned_size: {type: integer, format: int64, description: 'Up to which step the partner has signed beside this country that it has verified the feed; absent before it did.'}
         cosigned_at: {type: string, format: date-time, description: 'When that signature arrived.'}
         loss: {$ref: '#/components/schemas/FeedLoss'}
-        body_version: {type: integer, description: '6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
+        body_version: {type: integer, description: '7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.'}
     BodyVersionInput:
       type: object
       additionalProperties: false
       required: [version]
       properties:
-        version: {type: integer, minimum: 1, maximum: 6}
+        version: {type: integer, minimum: 1, maximum: 7}
     FeedLoss:
       description: |
         Absent unless the end of the log was lost: a backup was restored, or a cluster recovered. The
@@ -11490,7 +11525,7 @@ components:
         partner: {type: string, description: 'The service of a partner country, whose code is `name`. Absent for an edge post.'}
         phone: {type: string}
         asked_at: {type: string, format: date-time, description: 'The last contact.'}
-        lacks: {type: boolean, description: 'It has not confirmed a withdrawal, so its officers may still stop that person.'}
+        lacks: {type: boolean, description: 'It has not confirmed a withdrawal or a correction, so it may still stop that person.'}
         cut_off: {type: boolean, description: 'It is silent or refuses the list, so waiting does not help.'}
     PostProblem:
       type: object

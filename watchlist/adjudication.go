@@ -105,6 +105,12 @@ type VerdictStep struct {
 	GivenOn AdjudicationID `json:"given_on,omitempty" cbor:"13,keyasint,omitempty"`
 	// Corrected marks the verdict possible by which the second line has given the traveller another identity.
 	Corrected bool `json:"corrected,omitempty" cbor:"14,keyasint,omitempty"`
+	// Splits marks the verdict possible by which the second line says that this search met another traveller than the rest of its stop.
+	Splits bool `json:"splits,omitempty" cbor:"15,keyasint,omitempty"`
+	// Dissents marks an officer's dismissal against another person's confirmation. It is Late too, since it decides nothing.
+	Dissents bool `json:"dissents,omitempty" cbor:"16,keyasint,omitempty"`
+	// Sequence is set if the verdict went through an outbox.
+	Sequence Sequence `json:"-" cbor:"17,keyasint,omitzero"`
 }
 
 // Finding is what is added to the adjudication of a candidate: the encounter, which
@@ -130,6 +136,14 @@ func (f *Finding) NeedsStops() bool {
 	hasNewMeasure := f.Measure != nil && f.Measure.ByFirstLine
 	hasNewMark := f.Encounter.Restricted || f.Encounter.ForDesk
 	return hasNewStep || hasNewMeasure || hasNewMark || f.SameAs != "" || f.IsOtherLead || f.Search != nil
+}
+
+// NeedsReversals reports whether the finding has a field that nodes before feature level 13 refuse.
+func (f *Finding) NeedsReversals() bool {
+	if v := f.Step; v != nil && (v.Splits || v.Dissents || v.Sequence != Sequence{}) {
+		return true
+	}
+	return f.Measure != nil && (f.Measure.Overrules || f.Measure.Sequence != Sequence{})
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -198,6 +212,17 @@ type Adjudication struct {
 	Specimen bool `json:"specimen,omitempty" cbor:"43,keyasint,omitempty"`
 	// BorrowsPhotos tells that whoever compares is also shown the photos of the person's other warrants, as from feature level 12 on.
 	BorrowsPhotos bool `json:"-" cbor:"44,keyasint,omitempty"`
+	// Reversible tells that the rules of feature level 13 hold, by which people take their mistakes back.
+	Reversible bool `json:"-" cbor:"45,keyasint,omitempty"`
+	// ComparedDocument is to a reported document what Compared is to an entry.
+	ComparedDocument ComparedDocument `json:"-" cbor:"46,keyasint,omitzero"`
+	// OverruledBy is the account that has dismissed the traveller against a confirmation, or cleared him after a revocation. It is ""
+	// once another person has reviewed that.
+	OverruledBy string `json:"-" cbor:"47,keyasint,omitempty"`
+	// Revoked tells that somebody else has revoked a clearance that was given on this record.
+	Revoked bool `json:"-" cbor:"48,keyasint,omitempty"`
+	// Splits counts how often the record's stop was split.
+	Splits int `json:"-" cbor:"49,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

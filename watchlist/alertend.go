@@ -22,9 +22,12 @@ type AlertEnd struct {
 	Kind EndKind `json:"kind" cbor:"1,keyasint,omitempty"`
 	// Into is the entry in which a merged alert goes on.
 	Into EntryID `json:"into,omitempty" cbor:"2,keyasint,omitempty"`
-	// Corrected is the revision that last corrected the identity of an executed alert, or 0. Only feeds carry it: their recipients
-	// may never have seen that revision.
-	Corrected uint64 `json:"-" cbor:"3,keyasint,omitempty"`
+	// Corrected, CorrectedFrom and Spared are those of Entry.Corrected, or 0. Person is the entry's PersonID, if its link has ever changed.
+	// They are for those who no longer have the entry, and may never have seen its last revisions.
+	Corrected     uint64  `json:"-" cbor:"3,keyasint,omitempty"`
+	CorrectedFrom uint64  `json:"-" cbor:"4,keyasint,omitempty"`
+	Spared        uint64  `json:"-" cbor:"6,keyasint,omitempty"`
+	Person        EntryID `json:"-" cbor:"5,keyasint,omitempty"`
 }
 
 // Arrest notes that the person of an entry was arrested or handed over, and has not been released since.

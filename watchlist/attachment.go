@@ -41,6 +41,31 @@ type Correction struct {
 	By        string    `cbor:"1,keyasint"`
 	At        int64     `cbor:"2,keyasint"`
 	Traveller Traveller `cbor:"3,keyasint"`
+	// Undo holds what it takes to undo the last corrections, the oldest first. It is empty before feature level 13.
+	Undo []CorrectionUndo `cbor:"6,keyasint,omitempty"`
+	// ErrorsUntil is when a correction was last undone. Nothing is taken over from the versions before that time.
+	ErrorsUntil int64 `cbor:"4,keyasint,omitempty"`
+	// SetsAside names a search whose officer has attached somebody else. That traveller stays stored, and is shown to nobody.
+	SetsAside QueryID `cbor:"5,keyasint,omitempty"`
+}
+
+// CorrectionUndo describes one correction: its time, the kinds of photo that it added, and the data and SetsAside that it replaced.
+type CorrectionUndo struct {
+	At        int64         `cbor:"1,keyasint"`
+	Added     []PhotoSource `cbor:"2,keyasint,omitempty"`
+	Data      Traveller     `cbor:"3,keyasint"`
+	SetsAside QueryID       `cbor:"4,keyasint,omitempty"`
+}
+
+// MarksError reports whether the correction takes something back, which needs feature level 13.
+func (c *Correction) MarksError() bool { return c.ErrorsUntil != 0 || c.SetsAside != "" }
+
+// Validate is Traveller.Validate, except that a correction which marks an error needs no traveller.
+func (c *Correction) Validate() ValidationError {
+	if c.MarksError() && c.Traveller.IsZero() {
+		return nil
+	}
+	return c.Traveller.Validate()
 }
 
 // Current returns the traveller as corrected. For each source of photos, the second line's photo takes the place of the officer's.
@@ -134,14 +159,20 @@ func isPicture(b []byte) bool {
 }
 
 // AttachmentUntil returns when the record's attachment must be erased, in Unix milliseconds, or 0 if a decision has
-// already ended it. Opening a record again does not bring back what a decision erased. Opening a hit again starts
-// another KeepAttachment, and so does a change that voids it, unless a measure was taken.
+// already ended it. Opening a record again does not bring back what a decision erased, but the traveller can be
+// entered again. That starts another KeepAttachment, and so does a change that voids a hit, unless a measure was taken.
 func (a *Adjudication) AttachmentUntil() int64 {
 	ends := func(s VerdictStep) bool {
 		return !s.Late && !s.Void && (s.Verdict == VerdictNotSamePerson || s.Verdict == VerdictInconclusive)
 	}
+	steps := a.Steps
+	if a.Reversible {
+		steps = steps[a.Round:]
+	}
 	switch {
-	case slices.ContainsFunc(a.Steps, ends):
+	case a.OverruledBy != "": // The reviewer must see who was let go.
+		return a.DecidedAt + KeepAttachment
+	case slices.ContainsFunc(steps, ends):
 		return 0
 	case a.Status == VerdictInconclusive && !a.HadCustody():
 		if a.NeedsReview() { // The supervisor must see who was let go.

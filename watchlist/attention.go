@@ -11,7 +11,7 @@ const (
 	AttentionRelease Attention = "release"
 	// AttentionSkipped means that the officer went on without a verdict.
 	AttentionSkipped Attention = "skipped"
-	// AttentionDismissed means that officers alone closed a strong lead.
+	// AttentionDismissed means that officers alone closed a strong lead, or that one person has overruled another.
 	AttentionDismissed Attention = "dismissed"
 	// AttentionCallOwner means that somebody is held, and that only the owner of the alert can say what is to happen.
 	AttentionCallOwner Attention = "call_owner"

@@ -99,6 +99,8 @@ type CaseStep struct {
 	Reply   CaseReply `json:"reply,omitempty" cbor:"6,keyasint,omitempty"`
 	Due     int64     `json:"due,omitempty" cbor:"7,keyasint,omitempty"`
 	Entries []EntryID `json:"entries,omitempty" cbor:"8,keyasint,omitempty"`
+	// InError takes back the earlier steps of this Act, which must be one that meets the deadline.
+	InError bool `json:"in_error,omitempty" cbor:"9,keyasint,omitempty"`
 }
 
 // Case is something that must be dealt with by a deadline. Times are Unix milliseconds.
@@ -175,7 +177,10 @@ func (c *Case) Take(s CaseStep) bool {
 	if c.ClosedAt > 0 || s.Act == CaseClosed && c.MetAt == 0 {
 		return false
 	}
-	ends := s.Act == CaseClosed || c.MetAt == 0 && (s.Act == CaseNotified || s.Act == CaseHarmless || s.Act == CaseAnswered)
+	if s.InError {
+		return c.takeBack(s)
+	}
+	ends := s.Act == CaseClosed || c.MetAt == 0 && s.Act.meetsDeadline()
 	if len(c.Steps) >= MaxCaseSteps && !ends {
 		return false
 	}
@@ -193,6 +198,34 @@ func (c *Case) Take(s CaseStep) bool {
 		c.ClosedAt = s.At
 	}
 	c.Steps, c.ChangedAt = append(c.Steps, s), s.At
+	return true
+}
+
+func (a CaseAct) meetsDeadline() bool {
+	return a == CaseNotified || a == CaseHarmless || a == CaseAnswered
+}
+
+// takeBack adds a step that marks an error. The deadline runs again unless another act has met it.
+func (c *Case) takeBack(mark CaseStep) bool {
+	var standing []CaseStep
+	hasEffect := false
+	steps := append(slices.Clip(c.Steps), mark)
+	for _, s := range steps {
+		isSameAct := func(earlier CaseStep) bool { return earlier.Act == s.Act }
+		if s.InError {
+			hasEffect = slices.ContainsFunc(standing, isSameAct)
+			standing = slices.DeleteFunc(standing, isSameAct)
+		} else if s.Act.meetsDeadline() {
+			standing = append(standing, s)
+		}
+	}
+	if !hasEffect || len(c.Steps) > MaxCaseSteps+1 {
+		return false
+	}
+	c.Steps, c.ChangedAt, c.MetAt = steps, mark.At, 0
+	if len(standing) > 0 {
+		c.MetAt = standing[0].At
+	}
 	return true
 }
 
@@ -244,7 +277,8 @@ func (s *CaseStep) Validate(c *Case) ValidationError {
 		k.add("/act", "unknown_value", "not something to do about a case of this kind")
 	}
 	k.text("/text", s.Text, MaxText, true)
-	if (s.Act == CaseAnswered) != (s.Reply != "") || s.Reply != "" && s.Reply != ReplyRestricted && s.Reply != ReplyDisclosed {
+	answers := s.Act == CaseAnswered && !s.InError
+	if answers != (s.Reply != "") || s.Reply != "" && s.Reply != ReplyRestricted && s.Reply != ReplyDisclosed {
 		k.add("/reply", "required", "restricted or disclosed, with an answer")
 	}
 	if (s.Act == CaseExtended) != (s.Due != 0) || s.Due > c.KnownAt+MaxRequestTerm {

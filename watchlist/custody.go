@@ -71,7 +71,7 @@ func (a *Adjudication) HasEscaped() bool {
 
 // AwaitsReview reports whether a supervisor has still to look at a measure of the record that no order of Vigie supported.
 func (a *Adjudication) AwaitsReview(f FollowUp) bool {
-	isUnordered := f.OrderedBy != "" || (f.Escaped && f.ByFirstLine)
+	isUnordered := f.OrderedBy != "" || f.Overrules || (f.Escaped && f.ByFirstLine)
 	return isUnordered && !slices.ContainsFunc(a.Reviews, func(r ReviewedMeasure) bool { return r.Measure.Is(f) })
 }
 

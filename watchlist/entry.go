@@ -124,6 +124,8 @@ type Entry struct {
 	// References are the numbers by which a program of the owner keeps the entry. A merged entry may have several.
 	// No feed carries them.
 	References []string `json:"references,omitempty" cbor:"38,keyasint,omitempty"`
+	// Corrected is set by the owner's state machine, from feature level 13 on.
+	Corrected Corrected `json:"-" cbor:"39,keyasint,omitzero"`
 }
 
 // HasDetails reports whether the entry has parents, warnings or a contact. Older releases

@@ -29,6 +29,10 @@ type FollowUp struct {
 	// ByFirstLine tells that an officer recorded the measure, or an edge post's supervisor whom the home has not appointed.
 	ByFirstLine    bool `json:"-" cbor:"10,keyasint,omitempty"`
 	MeasureDetails `cbor:"11,keyasint,omitzero"`
+	// Sequence is set if the measure went through an outbox.
+	Sequence Sequence `json:"-" cbor:"12,keyasint,omitzero"`
+	// Overrules marks the release of somebody who stood confirmed on an alert in force for his arrest.
+	Overrules bool `json:"-" cbor:"13,keyasint,omitempty"`
 }
 
 // Valid reports whether m is one of the measures.

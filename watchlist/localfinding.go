@@ -17,6 +17,12 @@ type Basis struct {
 	Unauthorised bool `json:"-" cbor:"7,keyasint,omitempty"`
 }
 
+// Sequence orders the verdicts and measures that one node has kept on a stop, whatever its clock. It is zero before feature level 13.
+type Sequence struct {
+	Node   NodeID `cbor:"1,keyasint"`
+	Number int64  `cbor:"2,keyasint"`
+}
+
 // Conflict says what a post did not know when it decided without the cluster.
 type Conflict string
 

@@ -62,6 +62,8 @@ type ReportedDocument struct {
 	// CreatedAt and UpdatedAt are stamped by the leader.
 	CreatedAt int64 `json:"created_at" cbor:"17,keyasint"`
 	UpdatedAt int64 `json:"updated_at" cbor:"18,keyasint"`
+	// Corrected is the revision that last changed which document is meant, or 0. The owner's state machine sets it.
+	Corrected uint64 `json:"-" cbor:"19,keyasint,omitempty"`
 }
 
 // Counts reports whether the report may appear in a lead at a time.

@@ -381,6 +381,24 @@ func (e Category) Valid() bool {
 	}
 }
 
+// Defines values for CorrectionInputInError.
+const (
+	CorrectionInputInErrorCorrection CorrectionInputInError = "correction"
+	CorrectionInputInErrorOriginal   CorrectionInputInError = "original"
+)
+
+// Valid indicates whether the value is a known member of the CorrectionInputInError enum.
+func (e CorrectionInputInError) Valid() bool {
+	switch e {
+	case CorrectionInputInErrorCorrection:
+		return true
+	case CorrectionInputInErrorOriginal:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for DataKeysAuthorityStep.
 const (
 	DataKeysAuthorityStepAccepting  DataKeysAuthorityStep = "accepting"
@@ -2673,7 +2691,8 @@ type Adjudication struct {
 	// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 	// `hand_over`: the alert was executed, and the handover is not recorded yet.
 	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
-	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
+	// dismissed against a confirmation or cleared after a revocation; another person gives
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
 
@@ -2730,6 +2749,9 @@ type Adjudication struct {
 	Node     string    `json:"node"`
 	OpenedAt time.Time `json:"opened_at"`
 
+	// Overruled A dismissal against a confirmation, or a clearance after a revocation, awaits review.
+	Overruled bool `json:"overruled,omitempty,omitzero"`
+
 	// Place A place in the order of changes.
 	Place ChangePlace `json:"place"`
 	Post  string      `json:"post,omitempty,omitzero"`
@@ -2774,7 +2796,8 @@ type Adjudication struct {
 // `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 // `hand_over`: the alert was executed, and the handover is not recorded yet.
 // `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
-// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
+// dismissed against a confirmation or cleared after a revocation; another person gives
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
 
@@ -2922,6 +2945,9 @@ type Attachment struct {
 
 	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Original Traveller `json:"original,omitempty,omitzero"`
+
+	// OriginalInError What the officer sent is marked as an error, and left out.
+	OriginalInError bool `json:"original_in_error,omitempty,omitzero"`
 
 	// State `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
 	State AttachmentState `json:"state"`
@@ -3494,17 +3520,23 @@ type CaseStep struct {
 	Due time.Time `json:"due,omitempty,omitzero"`
 
 	// Entries What a search found.
-	Entries []string  `json:"entries,omitempty,omitzero"`
+	Entries []string `json:"entries,omitempty,omitzero"`
+
+	// InError It takes back the earlier steps of this act.
+	InError bool      `json:"in_error,omitempty,omitzero"`
 	Reply   CaseReply `json:"reply,omitempty,omitzero"`
 	Text    string    `json:"text"`
 }
 
 // CaseStepInput defines model for CaseStepInput.
 type CaseStepInput struct {
-	Act   CaseAct   `json:"act"`
-	Due   time.Time `json:"due,omitempty,omitzero"`
-	Reply CaseReply `json:"reply,omitempty,omitzero"`
-	Text  string    `json:"text"`
+	Act CaseAct   `json:"act"`
+	Due time.Time `json:"due,omitempty,omitzero"`
+
+	// InError Takes back `notified`, `harmless` or `answered`, so that the deadline runs again.
+	InError bool      `json:"in_error,omitempty,omitzero"`
+	Reply   CaseReply `json:"reply,omitempty,omitzero"`
+	Text    string    `json:"text"`
 }
 
 // CaseWritten defines model for CaseWritten.
@@ -3788,9 +3820,19 @@ type ClusterStatus struct {
 
 // CorrectionInput defines model for CorrectionInput.
 type CorrectionInput struct {
+	// InError Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
+	// photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+	// Confirmations that may rest on the error become void.
+	InError CorrectionInputInError `json:"in_error,omitempty,omitzero"`
+
 	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Traveller Traveller `json:"traveller"`
 }
+
+// CorrectionInputInError Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
+// photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+// Confirmations that may rest on the error become void.
+type CorrectionInputInError string
 
 // CountedNode defines model for CountedNode.
 type CountedNode struct {
@@ -4030,6 +4072,12 @@ type DecisionInput struct {
 
 	// Revision The revision that was compared; the present one by default.
 	Revision int64 `json:"revision,omitempty,omitzero"`
+
+	// SameAs The ticket or a record of a stop of the same traveller, which this one joins.
+	SameAs string `json:"same_as,omitempty,omitzero"`
+
+	// Split With `possible`: this search met another traveller than the rest of its stop.
+	Split bool `json:"split,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -5671,6 +5719,9 @@ type Instruction struct {
 	// CanPrint There is a handover page.
 	CanPrint bool `json:"can_print,omitempty,omitzero"`
 
+	// CanSplit The search was joined with an earlier one, and `split` takes that back.
+	CanSplit bool `json:"can_split,omitempty,omitzero"`
+
 	// Measures The measures that may be recorded.
 	Measures []Measure `json:"measures,omitempty,omitzero"`
 
@@ -7199,7 +7250,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -7596,7 +7647,7 @@ type PostToCall struct {
 	// CutOff It is silent or refuses the list, so waiting does not help.
 	CutOff bool `json:"cut_off"`
 
-	// Lacks It has not confirmed a withdrawal, so its officers may still stop that person.
+	// Lacks It has not confirmed a withdrawal or a correction, so it may still stop that person.
 	Lacks bool   `json:"lacks"`
 	Name  string `json:"name"`
 
@@ -7906,6 +7957,9 @@ type ReferralList struct {
 
 // ReferredDocument The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 type ReferredDocument struct {
+	// ComparedNumber The number that was examined, if the report now has another.
+	ComparedNumber string `json:"compared_number,omitempty,omitzero"`
+
 	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Issuer   Country `json:"issuer,omitempty,omitzero"`
 	Number   string  `json:"number,omitempty,omitzero"`
@@ -9377,11 +9431,14 @@ type VerdictStep struct {
 	// ByLogin POST/LOGIN for an account of an edge post. Absent for one that is not known here.
 	ByLogin string `json:"by_login,omitempty,omitzero"`
 
+	// Dissents An officer denies another's confirmation, and the second line decides. `late` is set too.
+	Dissents bool `json:"dissents,omitempty,omitzero"`
+
 	// GivenOn The record of the same stop and listed person on which the verdict was given, if not this one.
 	GivenOn string   `json:"given_on,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
-	// Kept It was given at a post that was cut off; `at` is that post's clock.
+	// Kept It was first recorded at an edge post, or at a node that was cut off; `at` is that clock.
 	Kept bool `json:"kept"`
 
 	// Late Others had decided, or the entry had ended, when it arrived; it changed nothing.
@@ -9392,6 +9449,9 @@ type VerdictStep struct {
 	// Revision The revision of the entry that was compared.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 	Role     Role  `json:"role"`
+
+	// Splits It has made a stop of its own of this search. `late` is set too.
+	Splits bool `json:"splits,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -9605,6 +9665,9 @@ type Offset = int
 
 // PartnerCountry ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 type PartnerCountry = Country
+
+// RefuseConflicts defines model for RefuseConflicts.
+type RefuseConflicts = bool
 
 // ReportId defines model for ReportId.
 type ReportId = EntryId
@@ -10063,6 +10126,10 @@ type CreateEntryParams struct {
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
 	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // SearchEntriesParams defines parameters for SearchEntries.
@@ -10096,6 +10163,10 @@ type UpdateEntryParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // ReplaceEntryParams defines parameters for ReplaceEntry.
@@ -10105,6 +10176,10 @@ type ReplaceEntryParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // DecideAlertOverrideParams defines parameters for DecideAlertOverride.
@@ -10194,6 +10269,10 @@ type ListEntryHoldersParamsConsistency string
 type MergeEntryParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // RelistEntryParams defines parameters for RelistEntry.
@@ -11401,6 +11480,9 @@ type ClientInterface interface {
 	// Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 	// record, and the earlier verdicts stay in the record.
 	//
+	// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+	// the verdicts and the custody that he had only from the other.
+	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
@@ -11410,6 +11492,9 @@ type ClientInterface interface {
 	//
 	// Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 	// record, and the earlier verdicts stay in the record.
+	//
+	// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+	// the verdicts and the custody that he had only from the other.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -12574,7 +12659,7 @@ type ClientInterface interface {
 	//
 	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 	// date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-	// ends as `merged`, which is final. The answer names the entry that stays.
+	// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 	//
 	// Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 	// parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -12588,7 +12673,7 @@ type ClientInterface interface {
 	//
 	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 	// date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-	// ends as `merged`, which is final. The answer names the entry that stays.
+	// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 	//
 	// Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 	// parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -12602,7 +12687,10 @@ type ClientInterface interface {
 	//
 	// Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 	// entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-	// status is 409 for an entry that has not ended, was merged, or was listed again before.
+	// status is 409 for an entry that has not ended, or was listed again before.
+	//
+	// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+	// loses what this one brought.
 	//
 	// Takes any type of body and a specified content type.
 	//
@@ -12613,7 +12701,10 @@ type ClientInterface interface {
 	//
 	// Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 	// entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-	// status is 409 for an entry that has not ended, was merged, or was listed again before.
+	// status is 409 for an entry that has not ended, or was listed again before.
+	//
+	// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+	// loses what this one brought.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -14929,6 +15020,9 @@ func (c *Raw) GetHandover(ctx context.Context, adjudication AdjudicationId, para
 // Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 // record, and the earlier verdicts stay in the record.
 //
+// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+// the verdicts and the custody that he had only from the other.
+//
 // Takes any type of body and a specified content type.
 //
 // Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
@@ -14948,6 +15042,9 @@ func (c *Raw) DecideAdjudicationWithBody(ctx context.Context, adjudication Adjud
 //
 // Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 // record, and the earlier verdicts stay in the record.
+//
+// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+// the verdicts and the custody that he had only from the other.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -17042,7 +17139,7 @@ func (c *Raw) EntryImpact(ctx context.Context, entry EntryId, body EntryImpactJS
 //
 // The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 // date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-// ends as `merged`, which is final. The answer names the entry that stays.
+// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 //
 // Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 // parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -17066,7 +17163,7 @@ func (c *Raw) MergeEntryWithBody(ctx context.Context, entry EntryId, params *Mer
 //
 // The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 // date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-// ends as `merged`, which is final. The answer names the entry that stays.
+// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 //
 // Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 // parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -17090,7 +17187,10 @@ func (c *Raw) MergeEntry(ctx context.Context, entry EntryId, params *MergeEntryP
 //
 // Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 // entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-// status is 409 for an entry that has not ended, was merged, or was listed again before.
+// status is 409 for an entry that has not ended, or was listed again before.
+//
+// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+// loses what this one brought.
 //
 // Takes any type of body and a specified content type.
 //
@@ -17111,7 +17211,10 @@ func (c *Raw) RelistEntryWithBody(ctx context.Context, entry EntryId, params *Re
 //
 // Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 // entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-// status is 409 for an entry that has not ended, was merged, or was listed again before.
+// status is 409 for an entry that has not ended, or was listed again before.
+//
+// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+// loses what this one brought.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -23648,6 +23751,15 @@ func NewCreateEntryRequestWithBody(server string, params *CreateEntryParams, con
 
 		req.Header.Set("X-Keep-Pictures", headerParam1)
 
+		var headerParam2 string
+
+		headerParam2, err = runtime.StyleParamWithOptions("simple", false, "X-Refuse-Conflicts", params.XRefuseConflicts, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Refuse-Conflicts", headerParam2)
+
 	}
 
 	return req, nil
@@ -23893,6 +24005,15 @@ func NewUpdateEntryRequestWithBody(server string, entry EntryId, params *UpdateE
 
 		req.Header.Set("Idempotency-Key", headerParam1)
 
+		var headerParam2 string
+
+		headerParam2, err = runtime.StyleParamWithOptions("simple", false, "X-Refuse-Conflicts", params.XRefuseConflicts, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Refuse-Conflicts", headerParam2)
+
 	}
 
 	return req, nil
@@ -23961,6 +24082,15 @@ func NewReplaceEntryRequestWithBody(server string, entry EntryId, params *Replac
 		}
 
 		req.Header.Set("Idempotency-Key", headerParam1)
+
+		var headerParam2 string
+
+		headerParam2, err = runtime.StyleParamWithOptions("simple", false, "X-Refuse-Conflicts", params.XRefuseConflicts, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Refuse-Conflicts", headerParam2)
 
 	}
 
@@ -24558,6 +24688,15 @@ func NewMergeEntryRequestWithBody(server string, entry EntryId, params *MergeEnt
 		}
 
 		req.Header.Set("Idempotency-Key", headerParam0)
+
+		var headerParam1 string
+
+		headerParam1, err = runtime.StyleParamWithOptions("simple", false, "X-Refuse-Conflicts", params.XRefuseConflicts, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "boolean", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("X-Refuse-Conflicts", headerParam1)
 
 	}
 
@@ -29887,6 +30026,9 @@ type ClientWithResponsesInterface interface {
 	// Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 	// record, and the earlier verdicts stay in the record.
 	//
+	// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+	// the verdicts and the custody that he had only from the other.
+	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
@@ -29896,6 +30038,9 @@ type ClientWithResponsesInterface interface {
 	//
 	// Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 	// record, and the earlier verdicts stay in the record.
+	//
+	// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+	// the verdicts and the custody that he had only from the other.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -31108,7 +31253,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 	// date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-	// ends as `merged`, which is final. The answer names the entry that stays.
+	// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 	//
 	// Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 	// parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -31122,7 +31267,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 	// date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-	// ends as `merged`, which is final. The answer names the entry that stays.
+	// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 	//
 	// Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 	// parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -31136,7 +31281,10 @@ type ClientWithResponsesInterface interface {
 	//
 	// Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 	// entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-	// status is 409 for an entry that has not ended, was merged, or was listed again before.
+	// status is 409 for an entry that has not ended, or was listed again before.
+	//
+	// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+	// loses what this one brought.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -31147,7 +31295,10 @@ type ClientWithResponsesInterface interface {
 	//
 	// Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 	// entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-	// status is 409 for an entry that has not ended, was merged, or was listed again before.
+	// status is 409 for an entry that has not ended, or was listed again before.
+	//
+	// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+	// loses what this one brought.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -40445,6 +40596,9 @@ func (c *ClientWithResponses) GetHandoverWithResponse(ctx context.Context, adjud
 // Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 // record, and the earlier verdicts stay in the record.
 //
+// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+// the verdicts and the custody that he had only from the other.
+//
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
 // Corresponds with POST /v1/adjudications/{adjudication}/verdicts (the `DecideAdjudication` operationId).
@@ -40460,6 +40614,9 @@ func (c *ClientWithResponses) DecideAdjudicationWithBodyWithResponse(ctx context
 //
 // Works like `giveVerdict`, on an existing record. The verdict `possible` reopens a decided
 // record, and the earlier verdicts stay in the record.
+//
+// With `split` it takes a wrong `same_as` back instead. The record's search gets a ticket of its own, and each traveller loses
+// the verdicts and the custody that he had only from the other.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -42230,7 +42387,7 @@ func (c *ClientWithResponses) EntryImpactWithResponse(ctx context.Context, entry
 //
 // The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 // date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-// ends as `merged`, which is final. The answer names the entry that stays.
+// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 //
 // Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 // parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -42250,7 +42407,7 @@ func (c *ClientWithResponses) MergeEntryWithBodyWithResponse(ctx context.Context
 //
 // The entry `into` gains this entry's names, births, documents, faces, objects, warnings, caveats and texts, and the later end
 // date. It takes this entry's source if it has none. Open referrals and hits move to that entry; clearances do not. This entry
-// ends as `merged`, which is final. The answer names the entry that stays.
+// ends as `merged`, which `relistEntry` takes back. The answer names the entry that stays.
 //
 // Both entries must have the same owner, `into` must be in force, and this entry must not have ended (else 409). Where sex,
 // parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
@@ -42270,7 +42427,10 @@ func (c *ClientWithResponses) MergeEntryWithResponse(ctx context.Context, entry 
 //
 // Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 // entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-// status is 409 for an entry that has not ended, was merged, or was listed again before.
+// status is 409 for an entry that has not ended, or was listed again before.
+//
+// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+// loses what this one brought.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -42287,7 +42447,10 @@ func (c *ClientWithResponses) RelistEntryWithBodyWithResponse(ctx context.Contex
 //
 // Makes a new, active entry with the identity, photos, case and list of an entry that was withdrawn or has expired. The ended
 // entry and its records stay as they are; clearances and `alert_override` are not copied. The answer names the new entry. The
-// status is 409 for an entry that has not ended, was merged, or was listed again before.
+// status is 409 for an entry that has not ended, or was listed again before.
+//
+// For a merged entry it takes the merge back instead. The entry returns under its own id with its records, and the other entry
+// loses what this one brought.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //

@@ -382,6 +382,24 @@ func (e Category) Valid() bool {
 	}
 }
 
+// Defines values for CorrectionInputInError.
+const (
+	CorrectionInputInErrorCorrection CorrectionInputInError = "correction"
+	CorrectionInputInErrorOriginal   CorrectionInputInError = "original"
+)
+
+// Valid indicates whether the value is a known member of the CorrectionInputInError enum.
+func (e CorrectionInputInError) Valid() bool {
+	switch e {
+	case CorrectionInputInErrorCorrection:
+		return true
+	case CorrectionInputInErrorOriginal:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for DataKeysAuthorityStep.
 const (
 	DataKeysAuthorityStepAccepting  DataKeysAuthorityStep = "accepting"
@@ -2674,7 +2692,8 @@ type Adjudication struct {
 	// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 	// `hand_over`: the alert was executed, and the handover is not recorded yet.
 	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
-	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
+	// dismissed against a confirmation or cleared after a revocation; another person gives
 	// the same verdict to agree, or `possible` to reopen it.
 	Attention AdjudicationAttention `json:"attention,omitempty,omitzero"`
 
@@ -2731,6 +2750,9 @@ type Adjudication struct {
 	Node     string    `json:"node"`
 	OpenedAt time.Time `json:"opened_at"`
 
+	// Overruled A dismissal against a confirmation, or a clearance after a revocation, awaits review.
+	Overruled bool `json:"overruled,omitempty,omitzero"`
+
 	// Place A place in the order of changes.
 	Place ChangePlace `json:"place"`
 	Post  string      `json:"post,omitempty,omitzero"`
@@ -2775,7 +2797,8 @@ type Adjudication struct {
 // `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 // `hand_over`: the alert was executed, and the handover is not recorded yet.
 // `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
-// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead; give
+// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
+// dismissed against a confirmation or cleared after a revocation; another person gives
 // the same verdict to agree, or `possible` to reopen it.
 type AdjudicationAttention string
 
@@ -2923,6 +2946,9 @@ type Attachment struct {
 
 	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Original Traveller `json:"original,omitempty,omitzero"`
+
+	// OriginalInError What the officer sent is marked as an error, and left out.
+	OriginalInError bool `json:"original_in_error,omitempty,omitzero"`
 
 	// State `absent`: none was sent, or it is still on its way. `unreachable`: a node that may hold it does not answer.
 	State AttachmentState `json:"state"`
@@ -3495,17 +3521,23 @@ type CaseStep struct {
 	Due time.Time `json:"due,omitempty,omitzero"`
 
 	// Entries What a search found.
-	Entries []string  `json:"entries,omitempty,omitzero"`
+	Entries []string `json:"entries,omitempty,omitzero"`
+
+	// InError It takes back the earlier steps of this act.
+	InError bool      `json:"in_error,omitempty,omitzero"`
 	Reply   CaseReply `json:"reply,omitempty,omitzero"`
 	Text    string    `json:"text"`
 }
 
 // CaseStepInput defines model for CaseStepInput.
 type CaseStepInput struct {
-	Act   CaseAct   `json:"act"`
-	Due   time.Time `json:"due,omitempty,omitzero"`
-	Reply CaseReply `json:"reply,omitempty,omitzero"`
-	Text  string    `json:"text"`
+	Act CaseAct   `json:"act"`
+	Due time.Time `json:"due,omitempty,omitzero"`
+
+	// InError Takes back `notified`, `harmless` or `answered`, so that the deadline runs again.
+	InError bool      `json:"in_error,omitempty,omitzero"`
+	Reply   CaseReply `json:"reply,omitempty,omitzero"`
+	Text    string    `json:"text"`
 }
 
 // CaseWritten defines model for CaseWritten.
@@ -3789,9 +3821,19 @@ type ClusterStatus struct {
 
 // CorrectionInput defines model for CorrectionInput.
 type CorrectionInput struct {
+	// InError Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
+	// photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+	// Confirmations that may rest on the error become void.
+	InError CorrectionInputInError `json:"in_error,omitempty,omitzero"`
+
 	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Traveller Traveller `json:"traveller"`
 }
+
+// CorrectionInputInError Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
+// photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+// Confirmations that may rest on the error become void.
+type CorrectionInputInError string
 
 // CountedNode defines model for CountedNode.
 type CountedNode struct {
@@ -4031,6 +4073,12 @@ type DecisionInput struct {
 
 	// Revision The revision that was compared; the present one by default.
 	Revision int64 `json:"revision,omitempty,omitzero"`
+
+	// SameAs The ticket or a record of a stop of the same traveller, which this one joins.
+	SameAs string `json:"same_as,omitempty,omitzero"`
+
+	// Split With `possible`: this search met another traveller than the rest of its stop.
+	Split bool `json:"split,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -5672,6 +5720,9 @@ type Instruction struct {
 	// CanPrint There is a handover page.
 	CanPrint bool `json:"can_print,omitempty,omitzero"`
 
+	// CanSplit The search was joined with an earlier one, and `split` takes that back.
+	CanSplit bool `json:"can_split,omitempty,omitzero"`
+
 	// Measures The measures that may be recorded.
 	Measures []Measure `json:"measures,omitempty,omitzero"`
 
@@ -7200,7 +7251,7 @@ type PartnerSending struct {
 	// AskedAt When the partner last asked this node; absent if it did not since the node started.
 	AskedAt time.Time `json:"asked_at,omitempty,omitzero"`
 
-	// BodyVersion 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
+	// BodyVersion 7 when it learns which revisions were corrected; 6 when its files carry photos and disclosures; 5 when the partner also gets links between warrants, and tickets; 4 when it gets kinds of ending, measures and clearances; 3 when it can get objects; 2 when it gets parents, warnings and contact; 1 when it gets entries without them.
 	BodyVersion int  `json:"body_version,omitempty,omitzero"`
 	Certified   bool `json:"certified"`
 
@@ -7597,7 +7648,7 @@ type PostToCall struct {
 	// CutOff It is silent or refuses the list, so waiting does not help.
 	CutOff bool `json:"cut_off"`
 
-	// Lacks It has not confirmed a withdrawal, so its officers may still stop that person.
+	// Lacks It has not confirmed a withdrawal or a correction, so it may still stop that person.
 	Lacks bool   `json:"lacks"`
 	Name  string `json:"name"`
 
@@ -7907,6 +7958,9 @@ type ReferralList struct {
 
 // ReferredDocument The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
 type ReferredDocument struct {
+	// ComparedNumber The number that was examined, if the report now has another.
+	ComparedNumber string `json:"compared_number,omitempty,omitzero"`
+
 	// Issuer ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Issuer   Country `json:"issuer,omitempty,omitzero"`
 	Number   string  `json:"number,omitempty,omitzero"`
@@ -9378,11 +9432,14 @@ type VerdictStep struct {
 	// ByLogin POST/LOGIN for an account of an edge post. Absent for one that is not known here.
 	ByLogin string `json:"by_login,omitempty,omitzero"`
 
+	// Dissents An officer denies another's confirmation, and the second line decides. `late` is set too.
+	Dissents bool `json:"dissents,omitempty,omitzero"`
+
 	// GivenOn The record of the same stop and listed person on which the verdict was given, if not this one.
 	GivenOn string   `json:"given_on,omitempty,omitzero"`
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
-	// Kept It was given at a post that was cut off; `at` is that post's clock.
+	// Kept It was first recorded at an edge post, or at a node that was cut off; `at` is that clock.
 	Kept bool `json:"kept"`
 
 	// Late Others had decided, or the entry had ended, when it arrived; it changed nothing.
@@ -9393,6 +9450,9 @@ type VerdictStep struct {
 	// Revision The revision of the entry that was compared.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 	Role     Role  `json:"role"`
+
+	// Splits It has made a stop of its own of this search. `late` is set too.
+	Splits bool `json:"splits,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -9606,6 +9666,9 @@ type Offset = int
 
 // PartnerCountry ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 type PartnerCountry = Country
+
+// RefuseConflicts defines model for RefuseConflicts.
+type RefuseConflicts = bool
 
 // ReportId defines model for ReportId.
 type ReportId = EntryId
@@ -10064,6 +10127,10 @@ type CreateEntryParams struct {
 	// XKeepPictures Keeps a readable photo without a usable face, such as a profile, instead of refusing it. It becomes a face of the
 	// model `picture_only`, which people can look at and which is never searched. Below feature level 10 it is still refused.
 	XKeepPictures KeepPictures `json:"X-Keep-Pictures,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // SearchEntriesParams defines parameters for SearchEntries.
@@ -10097,6 +10164,10 @@ type UpdateEntryParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // ReplaceEntryParams defines parameters for ReplaceEntry.
@@ -10106,6 +10177,10 @@ type ReplaceEntryParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // DecideAlertOverrideParams defines parameters for DecideAlertOverride.
@@ -10195,6 +10270,10 @@ type ListEntryHoldersParamsConsistency string
 type MergeEntryParams struct {
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+
+	// XRefuseConflicts Refuses to merge or link persons whose births, sexes or faces conflict, with 422 and the field code `identity_conflict`.
+	// Ask your user, and then send the request without it. The conflicts then come as warnings with that code.
+	XRefuseConflicts RefuseConflicts `json:"X-Refuse-Conflicts,omitempty,omitzero"`
 }
 
 // RelistEntryParams defines parameters for RelistEntry.
@@ -13134,6 +13213,21 @@ func (w *ServerInterfaceWrapper) CreateEntry(ctx echo.Context) error {
 
 		params.XKeepPictures = XKeepPictures
 	}
+	// ------------- Optional header parameter "X-Refuse-Conflicts" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Refuse-Conflicts")]; found {
+		var XRefuseConflicts RefuseConflicts
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Refuse-Conflicts, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Refuse-Conflicts", valueList[0], &XRefuseConflicts, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Refuse-Conflicts: %s", err))
+		}
+
+		params.XRefuseConflicts = XRefuseConflicts
+	}
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.CreateEntry(ctx, params)
@@ -13251,6 +13345,21 @@ func (w *ServerInterfaceWrapper) UpdateEntry(ctx echo.Context) error {
 
 		params.IdempotencyKey = IdempotencyKey
 	}
+	// ------------- Optional header parameter "X-Refuse-Conflicts" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Refuse-Conflicts")]; found {
+		var XRefuseConflicts RefuseConflicts
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Refuse-Conflicts, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Refuse-Conflicts", valueList[0], &XRefuseConflicts, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Refuse-Conflicts: %s", err))
+		}
+
+		params.XRefuseConflicts = XRefuseConflicts
+	}
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.UpdateEntry(ctx, entry, params)
@@ -13301,6 +13410,21 @@ func (w *ServerInterfaceWrapper) ReplaceEntry(ctx echo.Context) error {
 		}
 
 		params.IdempotencyKey = IdempotencyKey
+	}
+	// ------------- Optional header parameter "X-Refuse-Conflicts" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Refuse-Conflicts")]; found {
+		var XRefuseConflicts RefuseConflicts
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Refuse-Conflicts, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Refuse-Conflicts", valueList[0], &XRefuseConflicts, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Refuse-Conflicts: %s", err))
+		}
+
+		params.XRefuseConflicts = XRefuseConflicts
 	}
 
 	// Invoke the callback with all the unmarshaled arguments
@@ -13678,6 +13802,21 @@ func (w *ServerInterfaceWrapper) MergeEntry(ctx echo.Context) error {
 		}
 
 		params.IdempotencyKey = IdempotencyKey
+	}
+	// ------------- Optional header parameter "X-Refuse-Conflicts" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("X-Refuse-Conflicts")]; found {
+		var XRefuseConflicts RefuseConflicts
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for X-Refuse-Conflicts, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "X-Refuse-Conflicts", valueList[0], &XRefuseConflicts, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "boolean", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter X-Refuse-Conflicts: %s", err))
+		}
+
+		params.XRefuseConflicts = XRefuseConflicts
 	}
 
 	// Invoke the callback with all the unmarshaled arguments

@@ -37,6 +37,8 @@ type (
 
 		// From version 5 on.
 		Person watchlist.EntryID `cbor:"12,keyasint,omitempty"`
+		// From version 7 on.
+		Corrected watchlist.Corrected `cbor:"13,keyasint,omitzero"`
 	}
 	identityBody struct {
 		Names         []watchlist.Name    `cbor:"1,keyasint,omitempty"`
@@ -95,7 +97,7 @@ func EntryBodies(e *watchlist.Entry) (Bodies, error) {
 	b, err := encodeBodies([6]any{
 		coreBody{
 			e.Origin.Authority, e.Category, e.Action, e.Issued, e.ReviewBy, e.Caveats, e.Specimen, e.Warnings, e.Contact, alertsSince,
-			e.Objects, e.Person,
+			e.Objects, e.Person, e.Corrected,
 		},
 		identityBody{e.Names, e.Births, e.Sex, e.Nationalities, e.Parents},
 		faces,
@@ -133,7 +135,7 @@ func valuesSize(faces []faceBody) int {
 // ReportBodies gives the bodies of a reported document: its core and its documents.
 func ReportBodies(r *watchlist.ReportedDocument) (Bodies, error) {
 	return encodeBodies([6]any{
-		coreBody{Authority: r.Origin.Authority, Specimen: r.Specimen},
+		coreBody{Authority: r.Origin.Authority, Specimen: r.Specimen, Corrected: watchlist.Corrected{Revision: r.Corrected}},
 		nil, nil,
 		documentsBody{Report: &reportBody{r.Type, r.Number, r.NumberTo, r.Issuer, r.Status, r.Reported, r.Expiry, r.Reference}},
 		nil, nil,
@@ -176,12 +178,15 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 	if err := exact(b[0], &c); err != nil {
 		return nil, err
 	}
+	if c.Corrected.From > c.Corrected.Revision || c.Corrected.Revision > l.Revision {
+		return nil, errMalformed
+	}
 	id := watchlist.EntryID(l.Record)
 	e := &watchlist.Entry{
 		ID: id, Origin: watchlist.Origin{Country: id.Origin(), Authority: c.Authority}, Category: c.Category, Action: c.Action,
 		Status: watchlist.StatusActive, Revision: l.Revision, Issued: c.Issued, ReviewBy: c.ReviewBy, ExpiresAt: l.Expires,
 		Caveats: c.Caveats, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time, Warnings: c.Warnings, Contact: c.Contact,
-		Objects: c.Objects, Person: c.Person,
+		Objects: c.Objects, Person: c.Person, Corrected: c.Corrected,
 	}
 	if c.AlertsSince != 0 {
 		e.AlertOverride = &watchlist.AlertOverride{ApprovedAt: c.AlertsSince}
@@ -195,7 +200,7 @@ func Entry(l Leaf, b Bodies) (*watchlist.Entry, error) {
 // CopyOf is the copy that a partner that reads the newest bodies makes of an entry of which it
 // may see g.
 func CopyOf(e *watchlist.Entry, g sharing.Groups) (*watchlist.Entry, error) {
-	b, err := EntryBodies((ExtraDetails | ExtraObjects | ExtraPerson).within(g).limit(e))
+	b, err := EntryBodies((ExtraDetails | ExtraObjects | ExtraPerson | ExtraCorrected).within(g).limit(e))
 	if err != nil {
 		return nil, err
 	}
@@ -279,14 +284,15 @@ func Report(l Leaf, b Bodies) (*watchlist.ReportedDocument, error) {
 		return nil, errMalformed
 	}
 	hasExtras := len(c.Warnings) > 0 || c.Contact != "" || c.AlertsSince != 0 || len(c.Objects) > 0 || c.Person != ""
-	if d.Report == nil || len(d.Documents) > 0 || hasExtras {
+	isMiscounted := c.Corrected.From != 0 || c.Corrected.Spared != 0 || c.Corrected.Revision > l.Revision
+	if d.Report == nil || len(d.Documents) > 0 || hasExtras || isMiscounted {
 		return nil, errMalformed
 	}
 	id, p := watchlist.ReportID(l.Record), d.Report
 	r := &watchlist.ReportedDocument{
 		ID: id, Origin: watchlist.Origin{Country: id.Origin(), Authority: c.Authority}, Revision: l.Revision, Type: p.Type, Number: p.Number, NumberTo: p.NumberTo,
 		Issuer: p.Issuer, Status: p.Status, Reported: p.Reported, Expiry: p.Expiry, Reference: p.Reference,
-		KeepUntil: l.Expires, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time,
+		KeepUntil: l.Expires, Specimen: c.Specimen, CreatedAt: l.Time, UpdatedAt: l.Time, Corrected: c.Corrected.Revision,
 	}
 	if err := r.Validate(); err != nil {
 		return nil, errors.New("a record that its origin could not have written")

@@ -19,6 +19,8 @@ const (
 	BodiesV5 uint8 = 5
 	// BodiesV6 adds ExtraEscape, the last word on an executed alert in revocation sets, and disclosures and photos in a courier's file.
 	BodiesV6 uint8 = 6
+	// BodiesV7 adds ExtraCorrected, and the correction and the link of any ended entry in revocation sets.
+	BodiesV7 uint8 = 7
 )
 
 // Extras is a set of the fields that later versions of the bodies add. An entry without any has
@@ -41,6 +43,8 @@ const (
 	ExtraStop
 	// ExtraEscape is the escape in a hit report.
 	ExtraEscape
+	// ExtraCorrected says which revisions of an entry or a reported document were corrected.
+	ExtraCorrected
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -48,7 +52,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
-	case version >= BodiesV6:
+	case version >= BodiesV7:
+		return ExtrasFor(id, BodiesV6) | ExtraCorrected
+	case version == BodiesV6:
 		return ExtrasFor(id, BodiesV5) | ExtraEscape
 	case version == BodiesV5:
 		return ExtrasFor(id, BodiesV4) | ExtraPerson | ExtraStop
@@ -72,6 +78,9 @@ func ExtrasOf(e *watchlist.Entry) (x Extras) {
 	}
 	if e.Person != "" {
 		x |= ExtraPerson
+	}
+	if e.Corrected.IsKnown() {
+		x |= ExtraCorrected
 	}
 	if e.AlertsAnyway() {
 		x |= ExtraOverride
@@ -103,12 +112,33 @@ func (x Extras) limit(e *watchlist.Entry) *watchlist.Entry {
 	if !x.Has(ExtraOverride) {
 		out.AlertOverride = nil
 	}
+	if !x.Has(ExtraCorrected) {
+		out.Corrected = watchlist.Corrected{}
+	}
 	if !x.Has(ExtraPerson) {
 		out.Person = ""
 	}
 	if !x.Has(ExtraObjects) {
 		out.Objects = nil
 	}
+	return &out
+}
+
+// ExtrasOfReport returns the extras that a reported document has.
+func ExtrasOfReport(r *watchlist.ReportedDocument) Extras {
+	if r.Corrected != 0 {
+		return ExtraCorrected
+	}
+	return 0
+}
+
+// limitReport is limit for a reported document.
+func (x Extras) limitReport(r *watchlist.ReportedDocument) *watchlist.ReportedDocument {
+	if x.Has(ExtrasOfReport(r)) {
+		return r
+	}
+	out := *r
+	out.Corrected = 0
 	return &out
 }
 

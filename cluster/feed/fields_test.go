@@ -25,6 +25,7 @@ func fullEntry() *watchlist.Entry {
 	e.Person = person(2).ID
 	e.End.Kind = watchlist.EndLifted
 	e.References = []string{"W-1"}
+	e.Corrected = watchlist.Corrected{From: 1, Revision: 1}
 	return e
 }
 
@@ -36,7 +37,7 @@ func TestEveryEntryFieldHasItsPlace(t *testing.T) {
 	places := map[string]place{
 		"ReleasableTo": {home, sharing.Case}, "WithdrawnReason": {home, sharing.Case}, "Extensions": {home, sharing.Case},
 		"Distinct": {home, sharing.Case}, "AlertOverride": {home, sharing.Case}, "Creation": {home, home},
-		"Source": {home, sharing.Case}, "References": {home, home},
+		"Source": {home, sharing.Case}, "References": {home, home}, "Corrected": {sharing.Core, home},
 		"End": {home, sharing.Case}, // No body has it. It goes abroad in revocation sets.
 	}
 	for group, fields := range map[sharing.Groups][]string{

@@ -27,11 +27,14 @@ type Kept struct {
 	Extras Extras `cbor:"7,keyasint,omitempty"`
 	// End is what revocation sets say of the ending behind an entry's tombstone, or nil. It outlasts the entry's erasure.
 	End *watchlist.AlertEnd `cbor:"8,keyasint,omitempty"`
+	// Corrects tells that a recipient without this leaf may stop somebody on a wrong identity.
+	Corrects bool `cbor:"9,keyasint,omitempty"`
 }
 
 // Keep gives what is to be stored of a leaf that was just published.
 func (p Published) Keep() Kept {
 	k := Kept{Hash: p.Hash, Leaf: p.Item.Leaf, Seed: p.Item.Seed, Withheld: p.Item.Withheld, Salts: p.salts, Extras: p.extras, End: p.End}
+	k.Corrects = p.Corrects
 	if p.Leaf.Type == Key {
 		k.Wrapped = p.Item.Bodies[0]
 	}
@@ -57,7 +60,7 @@ func (k Kept) Item(e *watchlist.Entry, r *watchlist.ReportedDocument) (Item, err
 		case k.Leaf.Kind == KindEntry && e != nil && string(e.ID) == k.Leaf.Record && e.Revision == k.Leaf.Revision:
 			b, err = EntryBodies(k.Extras.limit(e))
 		case k.Leaf.Kind == KindReport && r != nil && string(r.ID) == k.Leaf.Record && r.Revision == k.Leaf.Revision:
-			b, err = ReportBodies(r)
+			b, err = ReportBodies(k.Extras.limitReport(r))
 		default:
 			err = errors.New("feed: the record is not the one that was published")
 		}
@@ -83,3 +86,6 @@ func withheldSalts(shown sharing.Groups, salts [6][]byte) []byte {
 func (k Kept) IsWithdrawal() bool {
 	return k.Leaf != nil && k.Leaf.Type == Tombstone && k.Leaf.Kind != KindHit
 }
+
+// IsUrgent reports whether the leaf withdraws a record or corrects its identity, so that whoever lacks it must be called.
+func (k Kept) IsUrgent() bool { return k.IsWithdrawal() || k.Corrects }

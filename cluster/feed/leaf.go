@@ -120,6 +120,8 @@ type Published struct {
 	Item Item
 	// End is as in Kept. It is no part of the leaf, so every release reads the same tombstone.
 	End *watchlist.AlertEnd
+	// Corrects is as in Kept.
+	Corrects bool
 	// salts are those of the withheld groups, see Kept.
 	salts []byte
 	// extras are those of the entry that the leaf commits to.
@@ -129,7 +131,7 @@ type Published struct {
 // PublishEntry makes the Put of an entry as a recipient of the newest bodies may see it. index and
 // time are those of the command that the leaf comes from.
 func PublishEntry(s *Salts, e *watchlist.Entry, v sharing.View, index uint64, time int64) (Published, error) {
-	e = ExtrasFor(s.feed, BodiesV5).within(v.Groups).limit(e)
+	e = ExtrasFor(s.feed, BodiesV7).within(v.Groups).limit(e)
 	v.Groups &= sharing.All
 	b, err := EntryBodies(e)
 	if err != nil {
@@ -148,7 +150,12 @@ func PublishReport(s *Salts, r *watchlist.ReportedDocument, v sharing.View, inde
 	if err != nil {
 		return Published{}, err
 	}
-	return publish(s, Leaf{Type: Put, Kind: KindReport, Record: string(r.ID), Revision: r.Revision, Index: index, Time: time, Expires: r.KeepUntil, Groups: v.Groups}, b)
+	p, err := publish(s, Leaf{
+		Type: Put, Kind: KindReport, Record: string(r.ID), Revision: r.Revision, Index: index, Time: time,
+		Expires: r.KeepUntil, Groups: v.Groups,
+	}, b)
+	p.extras = ExtrasOfReport(r)
+	return p, err
 }
 
 func publish(s *Salts, l Leaf, b Bodies) (Published, error) {

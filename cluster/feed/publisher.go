@@ -63,7 +63,8 @@ func (p *Publisher) Report(pol *sharing.Policy, r *watchlist.ReportedDocument, l
 	if !v.Shared() || ended {
 		return p.tombstone(KindReport, string(r.ID), r.Revision, last, index, time)
 	}
-	if last != nil && *last == (Last{Revision: r.Revision, Groups: v.Groups}) {
+	r = p.extras.limitReport(r)
+	if last != nil && *last == (Last{r.Revision, v.Groups, ExtrasOfReport(r)}) {
 		return Published{}, false, nil
 	}
 	pub, err = PublishReport(p.salts, r, v, index, time)

@@ -54,11 +54,12 @@ func (g Grounds) IsUsable() bool {
 	return g != Grounds{} && !slices.ContainsFunc(faults, isAboutGrounds)
 }
 
-// The first lines of a set without kinds of endings, of a set with them, and of a set with last words too.
+// The first lines of a set without kinds of endings, of a set with them, of a set with last words too, and of one with links.
 const (
 	plainSetLine = "vigie-feed-revocations/1\n"
 	endsSetLine  = "vigie-feed-revocations/2\n"
 	wordsSetLine = "vigie-feed-revocations/3\n"
+	linksSetLine = "vigie-feed-revocations/4\n"
 )
 
 // lastWord follows each endedRecord in a set of version 3.
@@ -66,6 +67,13 @@ type lastWord struct {
 	_                                  struct{} `cbor:",toarray"`
 	Corrected                          uint64
 	LegalBasis, Offence, CaseReference string
+}
+
+// lastLink follows each lastWord in a set of version 4.
+type lastLink struct {
+	_                     struct{} `cbor:",toarray"`
+	CorrectedFrom, Spared uint64
+	Person                watchlist.EntryID
 }
 
 // endedRecord is a Revocation as it travels in a set with kinds of endings.
@@ -82,11 +90,11 @@ func HasEnds(set []byte) bool { return readSetLine(set) != plainSetLine }
 
 // ReadSetVersion returns the version of the bodies that the reader of a signed revocation set needs. It verifies nothing.
 func ReadSetVersion(set []byte) uint8 {
-	return map[string]uint8{plainSetLine: BodiesV1, endsSetLine: BodiesV4, wordsSetLine: BodiesV6}[readSetLine(set)]
+	return map[string]uint8{plainSetLine: BodiesV1, endsSetLine: BodiesV4, wordsSetLine: BodiesV6, linksSetLine: BodiesV7}[readSetLine(set)]
 }
 
 func readSetLine(set []byte) string {
-	for _, line := range []string{endsSetLine, wordsSetLine} {
+	for _, line := range []string{endsSetLine, wordsSetLine, linksSetLine} {
 		if bytes.HasPrefix(set, []byte(line)) {
 			return line
 		}
@@ -96,6 +104,9 @@ func readSetLine(set []byte) string {
 
 // chooseLine returns the first line of the oldest version that holds all of the set.
 func (s RevocationSet) chooseLine() string {
+	if slices.ContainsFunc(s.Records, func(r Revocation) bool { return r.End.CorrectedFrom != 0 || r.End.Person != "" }) {
+		return linksSetLine
+	}
 	line := plainSetLine
 	for _, r := range s.Records {
 		if r.End.Corrected != 0 || r.Grounds != (Grounds{}) {
@@ -112,6 +123,8 @@ func (s RevocationSet) chooseLine() string {
 func (r Revocation) listValues(line string) []any {
 	ended := endedRecord{Record: r.Record, Seq: r.Seq, Kind: r.End.Kind, Into: r.End.Into}
 	switch g := r.Grounds; line {
+	case linksSetLine:
+		return append(r.listValues(wordsSetLine), lastLink{CorrectedFrom: r.End.CorrectedFrom, Spared: r.End.Spared, Person: r.End.Person})
 	case wordsSetLine:
 		return []any{ended, lastWord{Corrected: r.End.Corrected, LegalBasis: g.LegalBasis, Offence: g.Offence, CaseReference: g.CaseReference}}
 	case endsSetLine:
@@ -137,7 +150,7 @@ func readRevocation(plain []byte, line string) (r Revocation, rest []byte, err e
 	if x.Kind == watchlist.EndMerged && x.Into.Valid() && x.Into != id && x.Into.Origin() == id.Origin() {
 		r.End.Into = x.Into
 	}
-	if err != nil || line != wordsSetLine {
+	if err != nil || line == endsSetLine {
 		return r, rest, err
 	}
 	var w lastWord
@@ -145,6 +158,17 @@ func readRevocation(plain []byte, line string) (r Revocation, rest []byte, err e
 	if x.Kind == watchlist.EndExecuted {
 		r.End.Corrected = w.Corrected
 		r.Grounds = Grounds{LegalBasis: w.LegalBasis, Offence: w.Offence, CaseReference: w.CaseReference}
+	}
+	if err != nil || line == wordsSetLine {
+		return r, rest, err
+	}
+	var link lastLink
+	rest, err = unmarshalFirst(rest, &link)
+	if r.End.Kind != "" {
+		r.End.CorrectedFrom, r.End.Corrected, r.End.Spared = link.CorrectedFrom, w.Corrected, link.Spared
+	}
+	if r.End.Kind != "" && link.Person.Valid() && link.Person.Origin() == id.Origin() {
+		r.End.Person = link.Person
 	}
 	return r, rest, err
 }

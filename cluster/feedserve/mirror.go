@@ -146,13 +146,13 @@ func (m *mirror) add(k feed.Kept) error {
 	}
 	id := k.Leaf.Record
 	m.touched[feed.Bucket(id)] = at + 1
+	if k.IsUrgent() {
+		m.withdrawn = at + 1
+	}
 	if k.Live() {
 		m.live.Put(id, k.Hash)
 		delete(m.gone, unique.Make(id))
 		return nil
-	}
-	if k.IsWithdrawal() {
-		m.withdrawn = at + 1
 	}
 	m.live.Drop(id)
 	m.gone[unique.Make(id)] = at

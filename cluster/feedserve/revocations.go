@@ -53,7 +53,7 @@ func (n *moment) applyEnds(records []feed.Revocation, bodies uint8) ([]feed.Revo
 			return nil, err
 		}
 		if bodies >= feed.BodiesV6 {
-			r.End = end
+			r.End = limitEnd(end, bodies)
 			if r.Grounds, err = n.findGrounds(r); err != nil {
 				return nil, err
 			}
@@ -67,6 +67,17 @@ func (n *moment) applyEnds(records []feed.Revocation, bodies uint8) ([]feed.Revo
 		out = append(out, r)
 	}
 	return out, nil
+}
+
+// limitEnd returns what a reader of version 6 or later of the bodies knows of an ending.
+func limitEnd(end watchlist.AlertEnd, bodies uint8) watchlist.AlertEnd {
+	switch {
+	case bodies >= feed.BodiesV7:
+		return end
+	case end.Kind == watchlist.EndExecuted:
+		return watchlist.AlertEnd{Kind: end.Kind, Corrected: end.Corrected}
+	}
+	return watchlist.AlertEnd{Kind: end.Kind, Into: end.Into}
 }
 
 // findGrounds returns the grounds of an executed alert whose case is disclosed to the partner, or the zero value. They are read

@@ -153,9 +153,9 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 	}
 	until := level10.KeepComparedUntil(a)
 	if until <= s.now {
-		a.Compared = nil
+		a.DropExtracts()
 	}
-	if a.Compared == nil || until >= a.KeepUntil() {
+	if !a.HasExtract() || until >= a.KeepUntil() {
 		return nil
 	}
 	return s.queue(until, registry.DueAdjudication, []byte(a.ID))
@@ -286,9 +286,9 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 
 // expireCompared deletes a record's extract of its entry if that extract's time is over.
 func (s *step) expireCompared(a watchlist.Adjudication) error {
-	if a.Compared == nil || level10.KeepComparedUntil(&a) > s.now {
+	if !a.HasExtract() || level10.KeepComparedUntil(&a) > s.now {
 		return nil
 	}
-	a.Compared = nil
+	a.DropExtracts()
 	return s.tx.PutAdjudication(a)
 }

@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"math"
+	"slices"
 	"unicode/utf8"
 
 	"vigie/cluster/registry"
@@ -34,6 +36,11 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		if found, err = exists(err); !found || err != nil {
 			return command.Result{Code: command.NotFound}, err
 		}
+		if !watchlist.SameAccount(old.By, s.env.Actor) {
+			if err := s.noteRevocation(&a); err != nil {
+				return command.Result{}, err
+			}
+		}
 		return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.dropClearance(old)
 	}
 	c.Entry, c.By, c.At = entry, s.env.Actor, s.now
@@ -48,6 +55,9 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 			return refusal, err
 		}
 	}
+	if err := s.reviewAfterRevocation(&a); err != nil {
+		return command.Result{}, err
+	}
 	if err := s.queue(c.Until, registry.DueClearance, registry.ClearanceKey(entry, a.ID)); err != nil {
 		return command.Result{}, err
 	}
@@ -55,6 +65,34 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		return command.Result{}, err
 	}
 	return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.reportClearance(a.ID)
+}
+
+// noteRevocation notes that somebody has revoked the clearance that another person gave on a record.
+func (s *step) noteRevocation(a *watchlist.Adjudication) error {
+	if !s.hasReversals() {
+		return nil
+	}
+	a.Revoked = true
+	_, err := s.storeAdjudication(a)
+	return err
+}
+
+// reviewAfterRevocation asks for a review of a new clearance if one on the same entry was revoked within 30 days. Nothing is left of
+// that traveller, so it may have been another.
+func (s *step) reviewAfterRevocation(a *watchlist.Adjudication) error {
+	if !s.hasReversals() {
+		return nil
+	}
+	recent, err := s.tx.Adjudications(watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, Entry: a.EntryID(),
+		ChangedSince: s.now - watchlist.WatchHit, Limit: math.MaxInt32,
+	})
+	if err != nil || !slices.ContainsFunc(append(recent, *a), func(x watchlist.Adjudication) bool { return x.Revoked }) {
+		return err
+	}
+	a.OverruledBy = s.env.Actor
+	_, err = s.storeAdjudication(a)
+	return err
 }
 
 // findClearingRole returns the role in which the sender may clear a record's traveller, or "". An appointed account of an edge post

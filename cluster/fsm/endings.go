@@ -28,3 +28,6 @@ func (s *step) recheck(c command.Recheck) (command.Result, error) {
 	}
 	return command.Result{Code: command.OK}, nil
 }
+
+// hasReversals reports whether every member knows the rules by which people take their mistakes back.
+func (s *step) hasReversals() bool { return s.reader >= command.ReversalsReader }

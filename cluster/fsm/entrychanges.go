@@ -3,16 +3,23 @@ package fsm
 import (
 	"bytes"
 
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
 // keepChange keeps what an entry was before a change, with who made it and why; old is nil
 // for a new entry, which tells that itself. A write that changes nothing, as most of a repeated import do, leaves
-// nothing.
+// nothing. keepChange also stamps what the entry says of its own history.
 func (s *step) keepChange(op string, e, old *watchlist.Entry, reason string, batch watchlist.BatchID) error {
 	if s.reader < command.ChangesReader {
 		return nil // some member would not
+	}
+	e.Corrected = watchlist.Corrected{}
+	if old != nil && s.hasReversals() {
+		if err := lifecycle.StampCorrected(e, old, s.tx.EntryChanges); err != nil {
+			return err
+		}
 	}
 	if old == nil && s.reader >= command.CreationsReader {
 		e.Creation = &watchlist.Creation{Op: op, By: s.env.Actor, Reason: reason, Batch: batch}
@@ -39,7 +46,7 @@ func (s *step) keepChange(op string, e, old *watchlist.Entry, reason string, bat
 // what no change touches.
 func bare(e *watchlist.Entry) *watchlist.Entry {
 	out := *e
-	out.Creation = nil
+	out.Creation, out.Corrected = nil, watchlist.Corrected{}
 	out.Faces = make([]watchlist.Face, len(e.Faces))
 	for i, f := range e.Faces {
 		out.Faces[i] = watchlist.Face{ID: f.ID, AddedAt: f.AddedAt}

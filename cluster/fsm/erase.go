@@ -2,7 +2,6 @@ package fsm
 
 import (
 	"vigie/cluster/registry"
-	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -78,7 +77,11 @@ func (s *step) eraseEntry(id watchlist.EntryID, reason string) (command.Result, 
 		if err := s.keepDigests(e); err != nil {
 			return r, err
 		}
-		if err := s.tx.PutAlertEnd(id, lifecycle.AlertOf(e, s.now).End); err != nil {
+		end, err := s.completeEnd(e)
+		if err != nil {
+			return r, err
+		}
+		if err := s.tx.PutAlertEnd(id, end); err != nil {
 			return r, err
 		}
 	}

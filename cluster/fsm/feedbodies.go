@@ -22,6 +22,9 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if s.hasRoutes() {
 		newest, known = feed.BodiesV6, "1 to 6"
 	}
+	if s.hasReversals() {
+		newest, known = feed.BodiesV7, "1 to 7"
+	}
 	if c.Version < feed.BodiesV1 || c.Version > newest {
 		return invalid("/version", "unknown_value", "the version of the bodies is "+known)
 	}

@@ -39,10 +39,14 @@ func (s *step) describeEnd(f *outFeed, e *watchlist.Entry) (watchlist.AlertEnd, 
 	if f.ID.Post() == "" {
 		shown = sharing.DecideEnded(s.inForce(), f.Country, e).Groups
 	}
-	switch {
-	case shown == 0:
+	if shown == 0 {
 		return watchlist.AlertEnd{}, nil
-	case end.Kind == watchlist.EndExecuted && s.hasRoutes():
+	}
+	end, err := s.completeEnd(e)
+	switch {
+	case err != nil:
+		return end, err
+	case end.Kind == watchlist.EndExecuted && s.hasRoutes() && !e.Corrected.IsKnown():
 		corrected, err := s.findLastCorrection(e, shown)
 		end.Corrected = max(end.Corrected, corrected) // A partner's ending has it already.
 		return end, err
@@ -54,6 +58,16 @@ func (s *step) describeEnd(f *outFeed, e *watchlist.Entry) (watchlist.AlertEnd, 
 		end.Into = ""
 	}
 	return end, err
+}
+
+// completeEnd returns an entry's ending for those who will no longer have the entry.
+func (s *step) completeEnd(e *watchlist.Entry) (watchlist.AlertEnd, error) {
+	end := lifecycle.AlertOf(e, s.now).End
+	if !s.hasReversals() {
+		return end, nil
+	}
+	history, err := s.tx.EntryChanges(e.ID)
+	return lifecycle.CompleteEnd(end, e, history), err
 }
 
 // findLastCorrection returns the revision that last took back something that the shown groups said of an entry's person, or 0.

@@ -60,6 +60,9 @@ func (s *step) revokeClearance(report *watchlist.HitReport) error {
 	if err == nil && found {
 		err = s.dropClearance(c)
 	}
+	if err == nil && found && hasRecord {
+		err = s.noteRevocation(&a)
+	}
 	if err != nil || found && hasRecord {
 		return err
 	}

@@ -18,6 +18,9 @@ func (s *step) mergeEntries(c command.EntryMerge) (command.Result, error) {
 	if err != nil {
 		return refuseMissing(err)
 	}
+	if c.Undo != (command.MergeUndo{}) {
+		return s.unmergeEntry(duplicate, c)
+	}
 	into, err := s.tx.Entry(c.Into)
 	if err != nil {
 		return refuseMissing(err)

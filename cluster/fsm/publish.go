@@ -137,6 +137,18 @@ func (r record) end() int64 {
 	return r.report.KeepUntil
 }
 
+// correctsLeaf reports whether a recipient may still have another identity than the record's. last is its live leaf. That leaf is about
+// to be replaced, so a recent correction in it passes on.
+func (r record) correctsLeaf(last feed.Kept, now int64) bool {
+	switch {
+	case last.Corrects && now < last.Leaf.Time+watchlist.WatchHit:
+		return true
+	case r.entry != nil:
+		return r.entry.Corrected.Voids(last.Leaf.Revision)
+	}
+	return r.report != nil && r.report.Corrected > last.Leaf.Revision
+}
+
 // dueKey names the record in the expiry queue.
 func (r record) dueKey() []byte {
 	if r.entry != nil {
@@ -202,6 +214,7 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 	if err != nil || !ok {
 		return false, err
 	}
+	next.Corrects = last != nil && next.Leaf.Type == feed.Put && r.correctsLeaf(old, s.now)
 	if known {
 		if err := s.tx.PutFeedLeaf(&f.Feed, at, old.Elided()); err != nil {
 			return false, err

@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"vigie/cluster/registry"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -83,12 +84,25 @@ func (s *step) putReport(p *command.ReportItem, batch watchlist.BatchID) (comman
 	if old != nil {
 		r.Revision, r.CreatedAt = old.Revision+1, old.CreatedAt
 	}
+	s.stampCorrectedReport(r, old)
 	if batch != "" {
 		if err := s.noteReportUndo(batch, r, old); err != nil {
 			return command.Result{}, err
 		}
 	}
 	return command.Result{Code: command.OK, Report: r.ID, Revision: r.Revision}, s.writeReport(r)
+}
+
+// stampCorrectedReport sets Corrected in the version of a report that replaces old, which is nil for a new one.
+func (s *step) stampCorrectedReport(r, old *watchlist.ReportedDocument) {
+	switch {
+	case old == nil || !s.hasReversals():
+		r.Corrected = 0
+	case lifecycle.CorrectsDocument(r, old):
+		r.Corrected = r.Revision
+	default:
+		r.Corrected = old.Corrected
+	}
 }
 
 // refuseReport checks owner, precondition and lifecycle, in this order.
@@ -177,5 +191,6 @@ func (s *step) undoReport(u registry.ReportUndo, reason string) (command.Result,
 		r.Withdrawn, r.WithdrawnReason = true, reason
 	}
 	r.Revision, r.CreatedAt, r.UpdatedAt = now.Revision+1, now.CreatedAt, s.now
+	s.stampCorrectedReport(r, now)
 	return command.Result{Code: command.OK, Report: r.ID, Revision: r.Revision}, s.writeReport(r)
 }

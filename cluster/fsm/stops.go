@@ -20,6 +20,9 @@ func (s *step) readStop(a *watchlist.Adjudication, sameAs watchlist.Adjudication
 		return nil, err
 	}
 	stop.Unite()
+	if s.hasReversals() {
+		stop.MakeReversible()
+	}
 	return stop, nil
 }
 
@@ -105,6 +108,10 @@ func (s *step) recheckStop(a *watchlist.Adjudication) error {
 	if !lifecycle.IsWatched(a, s.now) || planted.Alive(planted.UnmarkedEnding) {
 		return nil
 	}
+	return s.refreshStop(a)
+}
+
+func (s *step) refreshStop(a *watchlist.Adjudication) error {
 	stop, err := s.readStop(a, "")
 	if err != nil {
 		return err

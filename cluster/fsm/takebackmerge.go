@@ -203,6 +203,9 @@ func (x *returning) fillEntry(b *command.ReturnedEntry, carried feed.Extras) (to
 	if got.Revision < ours {
 		e.Revision, e.UpdatedAt, e.ExpiresAt = old.Revision, old.UpdatedAt, old.ExpiresAt
 	}
+	if got.Revision > ours || (got.Revision == ours && got.Corrected.IsKnown()) {
+		e.Corrected = got.Corrected
+	}
 	e.CreatedAt = min(e.CreatedAt, got.CreatedAt)
 	e.InheritOverride(old)
 	if take(partDetails, carried.Has(feed.ExtraDetails)) {

@@ -21,6 +21,7 @@ func TestTermsChangeAlone(t *testing.T) {
 	s.as("u1", command.OK, put)
 	got := s.listed()
 	want.Revision, want.UpdatedAt = want.Revision+1, got.UpdatedAt
+	want.Corrected = watchlist.Corrected{From: 1, Revision: 1}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("(-want +got)\n%s", d)
 	}

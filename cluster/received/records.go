@@ -93,6 +93,7 @@ func (t *Taking) take(id string, r *registry.ReceivedRecord, c *feed.Change) err
 	case c.Unfit != "":
 		t.setAside(r, c.Unfit)
 	case c.Entry != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOf(c.Entry)),
+		c.Report != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOfReport(c.Report)),
 		c.Hit != nil && !feed.ExtrasFor(t.r.Feed, t.pins.Bodies).Has(feed.ExtrasOfHit(c.Hit)):
 		// A member of an older release finds an unknown field, and all members must agree.
 		t.setAside(r, feed.UnfitRecord)

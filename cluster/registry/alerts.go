@@ -59,6 +59,12 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 		if err != nil {
 			return alert, err
 		}
+		if a.Document {
+			if alert.Report, err = v.Report(watchlist.ReportID(id)); !errors.Is(err, watchlist.ErrNotFound) {
+				return alert, err
+			}
+			alert.Report = nil
+		}
 		alert.End, err = v.AlertEnd(id)
 		return alert, err
 	})

@@ -85,7 +85,7 @@ type Store struct {
 	entryWrites atomic.Uint64
 }
 
-// CountEntryWrites returns how many transactions have added or changed an entry since the store was opened.
+// CountEntryWrites returns how many transactions have added or changed an entry or a reported document since the store was opened.
 func (s *Store) CountEntryWrites() uint64 { return s.entryWrites.Load() }
 
 // Open opens the registry at path, or makes an empty one. It removes what an

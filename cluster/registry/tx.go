@@ -33,7 +33,7 @@ type Tx struct {
 	accounts int
 	// changesNotes tells that a bucket was written whose records edge posts copy.
 	changesNotes bool
-	// putsEntries tells that an entry was written.
+	// putsEntries tells that an entry or a reported document was written.
 	putsEntries bool
 	indexed     indexChange
 }
@@ -109,7 +109,7 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 		t.accounts++
 	}
 	t.changesNotes = t.changesNotes || b.note
-	t.putsEntries = t.putsEntries || b.name == bucketEntries.name
+	t.putsEntries = t.putsEntries || b.name == bucketEntries.name || b.name == bucketReports.name
 	fk, err := t.g.fileKey(b, key)
 	if err != nil {
 		return err

@@ -26,8 +26,8 @@ func MakeFull(t testing.TB) *watchlist.Entry {
 		Creation: &watchlist.Creation{}, AlertOverride: &watchlist.AlertOverride{ApprovedAt: at},
 		Parents:  watchlist.Parents{Father: "Specimen Père", Mother: "Specimen Mère"},
 		Warnings: []watchlist.SafetyWarning{watchlist.WarningArmed}, Contact: "DPAF", Person: "SEN-0192f0c1-2222-7abc-8def-0123456789ab",
-		References: []string{"W-1"},
-		Source:     watchlist.Source{Format: "un", ID: "XXi.001"}, Objects: []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}},
+		References: []string{"W-1"}, Corrected: watchlist.Corrected{From: 1, Revision: 2},
+		Source: watchlist.Source{Format: "un", ID: "XXi.001"}, Objects: []watchlist.Object{{Kind: watchlist.ObjectBoat, Value: "Specimen"}},
 	}
 	for f, value := range reflect.ValueOf(*e).Fields() {
 		if value.IsZero() {

@@ -15,6 +15,8 @@ func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
 	switch {
 	case state == Voided && a.Conflict == watchlist.ConflictDecided:
 		return disputedAdvice
+	case state == Voided && a.Document:
+		return voidedDocumentAdvice
 	case state == Voided:
 		return voidedAdvice
 	case state == Executed:
@@ -63,10 +65,19 @@ func adviseToCall(a *watchlist.Adjudication) watchlist.Advice {
 	return joinAdvice(advice, callOwnerAdvice)
 }
 
-// findNotice returns what the reader must know beside an order to release, or after a handover.
+// findNotice returns what the reader must know beside the order.
 func findNotice(order Order, a *watchlist.Adjudication, alert Alert) (notice watchlist.Advice) {
 	if order == OrderRelease && a.Stop.LacksPapers {
 		return searchByHandAdvice
+	}
+	if len(listDissenters(a)) > 0 {
+		return dissentAdvice
+	}
+	if a.OtherLead && IsJoined(a) && isDismissed(a) {
+		return joinedAdvice
+	}
+	if a.OverruledBy != "" {
+		return overruledAdvice
 	}
 	if StateOf(a) != HandedOver {
 		return notice

@@ -16,6 +16,8 @@ type Alert struct {
 	// Entry is nil for a reported document, and for an entry that the node lacks. Only the owner's cluster has its History.
 	Entry   *watchlist.Entry
 	History []watchlist.EntryChange
+	// Report is set for a reported document that the node has.
+	Report *watchlist.ReportedDocument
 	// Ended is "" while the alert is in force. End says how it ended, as far as the owner has told.
 	Ended watchlist.Ending
 	End   watchlist.AlertEnd
@@ -72,13 +74,36 @@ func FindAlert(a *watchlist.Adjudication, lookUp func(watchlist.EntryID) (Alert,
 	if err != nil {
 		return alert, err
 	}
-	into := cmp.Or(a.MergedInto, alert.End.Into)
+	if a.MergedInto != "" {
+		present, err := followMerges(alert, "", lookUp)
+		if err != nil || present.isUnmergedFor(a) {
+			return present, err
+		}
+	}
+	return followMerges(alert, a.MergedInto, lookUp)
+}
+
+// isUnmergedFor reports whether a record goes back to this alert, because a merge that it has followed was taken back.
+func (alert *Alert) isUnmergedFor(a *watchlist.Adjudication) bool {
+	if alert.ID == a.MergedInto || alert.End.Kind == watchlist.EndMerged {
+		return false
+	}
+	if alert.Entry == nil {
+		return a.Reversible && alert.End.Kind != ""
+	}
+	// An edge post may have its home's record before its list has the merge.
+	return alert.Entry.Corrected.IsKnown() && (a.Compared == nil || alert.Entry.Revision > a.Compared.Revision)
+}
+
+// followMerges follows an alert to the end of its merges. followed is the entry that its record has reached before, or "".
+func followMerges(alert Alert, followed watchlist.EntryID, lookUp func(watchlist.EntryID) (Alert, error)) (Alert, error) {
+	into := cmp.Or(followed, alert.End.Into)
 	for merges := 0; into != "" && merges < maxMerges; merges++ {
 		next, err := lookUp(into)
 		if err != nil {
 			return alert, err
 		}
-		if next.Entry == nil && next.End.Kind == "" && into != a.MergedInto {
+		if next.Entry == nil && next.End.Kind == "" && into != followed {
 			break
 		}
 		// A merge gives both entries one new revision. For a record on the duplicate, lower revisions are the duplicate's.
@@ -115,6 +140,15 @@ func (alert *Alert) FindRevision(revision uint64) *watchlist.Entry {
 	return nil
 }
 
+// findStandingVersion is FindRevision, except that the entry stands for each earlier revision that its owner has not corrected.
+func (alert *Alert) findStandingVersion(revision uint64) *watchlist.Entry {
+	e, version := alert.Entry, alert.FindRevision(revision)
+	if version == nil && e != nil && revision > 0 && revision < e.Revision && e.Corrected.IsKnown() && !e.Corrected.Voids(revision) {
+		return e
+	}
+	return version
+}
+
 // FindVersionAt returns the entry as it was at a time. Without a history it returns the entry as it is.
 func (alert *Alert) FindVersionAt(at int64) *watchlist.Entry {
 	for _, c := range alert.History {
@@ -132,7 +166,8 @@ func (alert *Alert) Contradicts(version *watchlist.Entry) bool {
 
 // correctsUnseen reports whether the ending of an entry says that its identity was corrected after a version.
 func (alert *Alert) correctsUnseen(version *watchlist.Entry) bool {
-	return version != nil && version.ID == alert.ID && version.Revision < alert.End.Corrected
+	corrected := watchlist.Corrected{From: alert.End.CorrectedFrom, Revision: alert.End.Corrected, Spared: alert.End.Spared}
+	return version != nil && version.ID == alert.ID && corrected.Voids(version.Revision)
 }
 
 // Extract returns what a record keeps of a version of the entry: the identity, and what a court needs to know of the alert.

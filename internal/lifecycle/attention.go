@@ -22,7 +22,7 @@ func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
 		}
 	case hasOpenConflict(a) && now < a.ChangedAt+releaseHitFor:
 		return watchlist.AttentionConflict
-	case state == Dismissed && a.DismissedAlone():
+	case state == Dismissed && a.DismissedAlone(), a.OverruledBy != "":
 		return watchlist.AttentionDismissed
 	}
 	if a.NeedsReview() && now < a.ChangedAt+watchlist.WatchHit {

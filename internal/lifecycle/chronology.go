@@ -28,7 +28,7 @@ func (s Stop) DateNext(now int64) int64 {
 // TakeInOrder is Take, except that a finding from an outbox counts before the measures that were taken after it.
 func (s Stop) TakeInOrder(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 	a := s[0].Record
-	isFact := f.Step != nil || (f.Measure != nil && !f.Measure.IsReview())
+	isFact := (f.Step != nil && !f.Step.Splits) || (f.Measure != nil && !f.Measure.IsReview())
 	if f.Basis == nil || !isFact {
 		return s.Take(f, now)
 	}
@@ -40,7 +40,7 @@ func (s Stop) TakeInOrder(f *watchlist.Finding, now int64) watchlist.VerdictRefu
 	}
 	known := a.Conflict
 	confirmsAhead := f.Step != nil && f.Basis.Confirmations > countConfirmed(a)
-	f = s.prepareRecord(f, now)
+	f = s.prepareRecord(s.backdateFinding(*f), now)
 	later := s.undoMeasuresAfter(f)
 	refusal := s.Take(f, now)
 	s.redoMeasures(later)
@@ -81,7 +81,7 @@ func hasOnlyImpliedReferral(a *watchlist.Adjudication) bool {
 // isOvertakenAtPost reports whether an edge post has changed its mind after a verdict. Only its confirmations add up.
 func isOvertakenAtPost(a *watchlist.Adjudication, v *watchlist.VerdictStep) bool {
 	return slices.ContainsFunc(a.Steps, func(next watchlist.VerdictStep) bool {
-		isLater := next.At > v.At && !next.Late && next.GivenOn == "" && areOfOneEdgePost(next.By, v.By)
+		isLater := dateVerdict(next).isAfter(dateVerdict(*v)) && !next.Late && next.GivenOn == "" && areOfOneEdgePost(next.By, v.By)
 		return isLater && (changesCourse(next) || changesCourse(*v))
 	})
 }
@@ -131,9 +131,9 @@ type undoneMeasure struct {
 func (s Stop) undoMeasuresAfter(f *watchlist.Finding) (later []undoneMeasure) {
 	isLater := func(m watchlist.FollowUp) bool {
 		if f.Measure == nil {
-			return m.At > f.Step.At && !IsCustody(m.Measure) // Custody keeps no verdict from counting.
+			return dateMeasure(m).isAfter(dateVerdict(*f.Step)) && !IsCustody(m.Measure) // Custody keeps no verdict from counting.
 		}
-		return m.At > f.Measure.At && !isSameMeasure(m, *f.Measure)
+		return dateMeasure(m).isAfter(dateMeasure(*f.Measure)) && !isSameMeasure(m, *f.Measure)
 	}
 	for _, l := range s.SortByAge() {
 		a := l.Record
@@ -149,7 +149,7 @@ func (s Stop) undoMeasuresAfter(f *watchlist.Finding) (later []undoneMeasure) {
 	if len(later) > 0 {
 		s.locateTraveller()
 	}
-	slices.SortStableFunc(later, func(a, b undoneMeasure) int { return cmp.Compare(a.At, b.At) })
+	slices.SortStableFunc(later, func(a, b undoneMeasure) int { return dateMeasure(a.FollowUp).compare(dateMeasure(b.FollowUp)) })
 	return later
 }
 
@@ -182,7 +182,7 @@ func (s Stop) locateTraveller() {
 	for _, l := range s.SortByAge() {
 		for i, m := range l.Record.FollowUps {
 			isWithAuthority := m.Measure == watchlist.MeasureArrested && last.Measure == watchlist.MeasureHandedOver
-			followsLast := m.At >= last.At || (i > 0 && l.Record.FollowUps[i-1] == last)
+			followsLast := !dateMeasure(last).isAfter(dateMeasure(m)) || (i > 0 && l.Record.FollowUps[i-1] == last)
 			if followsLast && !isWithAuthority {
 				last = m
 			}
@@ -202,8 +202,8 @@ func (s Stop) locateTraveller() {
 func (s Stop) isBackAfter(left watchlist.FollowUp) bool {
 	return s.Has(func(a *watchlist.Adjudication) bool {
 		return slices.ContainsFunc(a.Steps, func(v watchlist.VerdictStep) bool {
-			knewOfIt := areOfOneEdgePost(v.By, left.By) || (left.ID == "" && !v.Kept)
-			return v.Verdict == watchlist.VerdictPossible && !v.Late && v.At > left.At && knewOfIt
+			knewOfIt := areOfOneEdgePost(v.By, left.By) || (left.ID == "" && !v.Kept) || dateVerdict(v).isOnNodeOf(dateMeasure(left))
+			return v.Verdict == watchlist.VerdictPossible && !v.Late && dateVerdict(v).isAfter(dateMeasure(left)) && knewOfIt
 		})
 	})
 }
@@ -218,7 +218,7 @@ func (s Stop) settleLateMeasure(m *watchlist.FollowUp, later []undoneMeasure, no
 		return
 	}
 	last, a := later[len(later)-1], s[0].Record
-	isOfSameDesk := last.By == m.By || areOfOneEdgePost(last.By, m.By)
+	isOfSameDesk := last.By == m.By || areOfOneEdgePost(last.By, m.By) || dateMeasure(*m).isOnNodeOf(dateMeasure(last.FollowUp))
 	if IsCustody(last.Measure) != IsCustody(m.Measure) && !isOfSameDesk {
 		a.Conflict, a.ConflictAt = cmp.Or(a.Conflict, watchlist.ConflictDecided), now
 	}

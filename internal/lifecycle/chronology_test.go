@@ -70,6 +70,31 @@ func TestOrderOfArrivalChangesNothing(t *testing.T) {
 	}
 }
 
+func TestAPostsFactsCountInItsSequenceWhateverItsClock(t *testing.T) {
+	r := rand.New(rand.NewPCG(2, 2))
+	for _, acts := range []string{makeHit + "arrested released", makeHit + "arrested handed_over released", makeHit + "released arrested"} {
+		for clock, at := range map[string]int64{"slow": 5, "fast": 1 << 40} {
+			want, outbox := describeCustody(deliver(playAtPost(t, acts)...)), playAtPost(t, acts)
+			var kept watchlist.Adjudication
+			for _, f := range outbox {
+				next := Stop{{Record: &kept}}.NumberNext("kidira-1", at)
+				kept.Steps = append(kept.Steps, watchlist.VerdictStep{Sequence: next})
+				if f.Step != nil {
+					f.Step.At, f.Step.Sequence = at, next
+				} else {
+					f.Measure.At, f.Measure.Sequence = at, next
+				}
+			}
+			for range 200 {
+				r.Shuffle(len(outbox), func(i, j int) { outbox[i], outbox[j] = outbox[j], outbox[i] })
+				if got := describeCustody(deliver(outbox...)); got != want {
+					t.Fatalf("%s with a %s clock: %swant %s", acts, clock, got, want)
+				}
+			}
+		}
+	}
+}
+
 // A restored home first gets what was pending, and then everything.
 func TestChangeOfMindOutlivesARestore(t *testing.T) {
 	for _, acts := range []string{

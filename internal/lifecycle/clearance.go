@@ -17,7 +17,7 @@ func CanClear(a *watchlist.Adjudication, alert Alert) bool {
 		}
 		seen := alert.FindVersionAt(step.At)
 		if step.Revision != 0 {
-			seen = alert.FindRevision(step.Revision)
+			seen = alert.findStandingVersion(step.Revision)
 		}
 		return seen != nil && !alert.Contradicts(seen)
 	}

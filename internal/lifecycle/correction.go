@@ -42,6 +42,27 @@ func (s Stop) IsAnotherTraveller(corrected, was *watchlist.Traveller) bool {
 	})
 }
 
+// MayRestOnError reports whether somebody has confirmed while the attachment, which may be nil, had what a correction takes back.
+func (s Stop) MayRestOnError(attachment *watchlist.Attachment, c *watchlist.Correction) bool {
+	if attachment == nil || !c.MarksError() {
+		return false
+	}
+	if c.SetsAside != "" {
+		return !attachment.Traveller.IsZero()
+	}
+	earlier := attachment.Correction
+	if earlier == nil || earlier.Traveller.IsZero() {
+		return false
+	}
+	var since int64
+	if n := len(earlier.Undo); n > 0 {
+		since = earlier.Undo[n-1].At
+	}
+	return s.Has(func(a *watchlist.Adjudication) bool {
+		return slices.ContainsFunc(a.Confirmations(), func(v watchlist.VerdictStep) bool { return v.At >= since })
+	})
+}
+
 // identityChecks report, each for one fact, whether two identities can be one. A fact that either lacks fits.
 var identityChecks = []func(a, b *watchlist.Entry) bool{
 	func(a, b *watchlist.Entry) bool { return shareAny(a.Names, b.Names, keepsName) },

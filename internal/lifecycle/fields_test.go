@@ -24,7 +24,7 @@ func TestEveryEntryFieldHasItsPlaceInAMerge(t *testing.T) {
 	}
 	inFacts := strings.Fields("Facts LegalBasis Offence CaseReference")
 	own := strings.Fields(`ID Origin Status Revision Issued ReviewBy CreatedAt UpdatedAt WithdrawnReason End Extensions Creation
-		AlertOverride Person`)
+		AlertOverride Person Corrected`)
 	entrytest.CheckCarried(t, "Merge", merged, slices.Concat(inFacts, own))
 }
 
@@ -32,7 +32,7 @@ func TestEveryEntryFieldHasItsPlaceInTheIdentity(t *testing.T) {
 	// Taking one of these away voids no comparison.
 	unrelated := strings.Fields(`ID Origin Category Action Status Revision Facts Assessments LegalBasis Offence CaseReference Issued
 		ReviewBy ExpiresAt ReleasableTo Caveats Specimen CreatedAt UpdatedAt WithdrawnReason End Extensions Distinct Creation Warnings
-		Contact AlertOverride Source Objects Person References`)
+		Contact AlertOverride Source Objects Person References Corrected`)
 	for field, was := range entrytest.EachField(t) {
 		if counts := Contradicts(&watchlist.Entry{Revision: 9}, was); counts == slices.Contains(unrelated, field) {
 			t.Errorf("Contradicts compares Entry.%s: %v, want %v", field, counts, !counts)

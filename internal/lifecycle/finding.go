@@ -28,6 +28,9 @@ func (s Stop) Take(f *watchlist.Finding, now int64) watchlist.VerdictRefusal {
 		}
 		s.spreadMeasure(findLastFollowUp(first.Record), others)
 	case f.Step == nil:
+	case f.Step.Splits:
+		s.takeSplit(f, now)
+		return ""
 	case f.Step.Corrected:
 		s.takeCorrection(*f.Step, now)
 	case f.IsOtherLead:
@@ -74,6 +77,9 @@ func (s Stop) takeVerdict(f *watchlist.Finding, now int64) watchlist.VerdictRefu
 		}
 	}
 	taken := a.Steps[len(a.Steps)-1]
+	if taken.Late {
+		s.shareDissent(taken, now)
+	}
 	if taken.Late || a.Stop.ID == "" {
 		return ""
 	}

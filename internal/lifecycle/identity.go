@@ -16,6 +16,9 @@ func Contradicts(now, was *watchlist.Entry) bool {
 	if now.ID == was.ID && now.Revision == was.Revision {
 		return false // A partner may show more or less of one revision.
 	}
+	if isCorrectedByOwner(now, was) {
+		return true
+	}
 	sexStands := was.Sex == now.Sex || was.Sex == watchlist.SexUnknown || was.Sex == watchlist.SexUnspecified
 	stands := sexStands &&
 		keepsAll(now.Names, was.Names, keepsName) &&
@@ -47,8 +50,8 @@ func keepsDocument(now, was watchlist.Document) bool {
 	return issuerStands && docnum.Normalise(now.Number) == docnum.Normalise(was.Number)
 }
 
-// keepsFace goes by the photo where it can, because the faces of a copy are numbered by their place. A face without a photo was
-// compared by nobody.
+// keepsFace goes by the photo where it can, because the faces of a copy are numbered by their place. Of faces without photos
+// only the owner can tell; see StampCorrected.
 func keepsFace(now, was watchlist.Face) bool {
 	if (now.Photo == "") == (was.Photo == "") {
 		return now.Photo == was.Photo

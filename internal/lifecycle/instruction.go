@@ -59,6 +59,8 @@ type Instruction struct {
 	CanPrint, CanClear bool
 	// TakesEscape tells that an escape may be recorded, and TakesWord that any measure may, with the name of whoever ordered it.
 	TakesEscape, TakesWord bool
+	// CanSplit tells that the record's search can be made a stop of its own.
+	CanSplit bool
 }
 
 // Instruct returns the instruction for a refreshed record. A caller that has only a stored record passes the zero Alert.

@@ -22,6 +22,9 @@ func PrepareKeptVerdict(a watchlist.Adjudication, alert Alert, f *watchlist.Find
 	v.Kept, v.Revision = false, f.Encounter.Revision
 	refresh(&a, alert, v.At)
 	f.Basis = NewBasis(&a, alert)
+	if v.Splits && len(a.Steps) < watchlist.MaxVerdicts {
+		return ""
+	}
 	if refusal := takeVerdict(&a, alert, v, v.At); refusal != "" {
 		return refusal
 	}
@@ -79,11 +82,14 @@ func takeKeptVerdict(a *watchlist.Adjudication, alert Alert, f *watchlist.Findin
 		noteLate(a, v)
 		return
 	}
+	if a.Reversible && alert.Ended == "" && IsNoHit(v.Verdict) {
+		refresh(a, alert, now) // A correction that the post knew of may have voided the confirmations.
+	}
 	if basis.Decided && !v.Late && isOpposed(a, v, basis) {
 		dispute(a, v, now)
 		return
 	}
-	if a.Overtaken(v.At) {
+	if isOvertaken(a, v) {
 		noteLate(a, v)
 		return
 	}
@@ -157,7 +163,8 @@ func isOpposed(a *watchlist.Adjudication, v watchlist.VerdictStep, basis *watchl
 	if v.Verdict == watchlist.VerdictConfirmed {
 		return isDismissed(a)
 	}
-	return !isDismissed(a) && len(a.Confirmations()) > basis.Confirmations
+	// A post of release 1.3.0 lets an officer's dissent decide.
+	return isDissent(a, v) || !isDismissed(a) && len(a.Confirmations()) > basis.Confirmations
 }
 
 // dispute opens a record again on which two opposite decisions have met. Either may be the wrong one, so neither counts.
@@ -180,6 +187,7 @@ func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowU
 	refresh(a, alert, now)
 	m.At, m.AfterSteps = min(m.At, now), len(a.Steps)
 	if isSameMeasure(findLastFollowUp(a), m) {
+		m.Overrules = findLastFollowUp(a).Overrules
 		a.FollowUps[len(a.FollowUps)-1] = m
 		noteMeasure(a, m.Measure)
 		return
@@ -191,6 +199,7 @@ func takeKeptMeasure(a *watchlist.Adjudication, alert Alert, m watchlist.FollowU
 	if m.OwnerAgreed {
 		a.EndedAt = min(a.EndedAt, m.At)
 	}
+	m.Overrules = overrulesConfirmation(a, m)
 	a.FollowUps = append(a.FollowUps, m)
 	noteMeasure(a, m.Measure)
 }

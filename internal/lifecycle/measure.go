@@ -65,6 +65,7 @@ func addMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) bool {
 	if f.ID != "" {
 		f.AfterSteps = len(a.Steps)
 	}
+	f.Overrules = overrulesConfirmation(a, f)
 	a.FollowUps = append(slices.Clone(a.FollowUps), f)
 	return true
 }
@@ -180,6 +181,11 @@ func findLastFollowUp(a *watchlist.Adjudication) watchlist.FollowUp {
 func FindArrest(a *watchlist.Adjudication) (arrest watchlist.Arrest, ok bool) {
 	last := findLastFollowUp(a)
 	arrest = watchlist.Arrest{Entry: a.EntryID(), Record: a.ID, Post: a.Encounter.Post, Measure: last.Measure, At: last.At}
+	isLateHit := a.Reversible && a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0
+	if isLateHit && allowsArrest(a) && IsCustody(a.Stop.Measure) { // The prisoner was confirmed on this warrant after his arrest.
+		arrest.Measure, arrest.At = a.Stop.Measure, a.DecidedAt
+		return arrest, true
+	}
 	isOnMereWord := last.OrderedBy != "" && a.Status != watchlist.VerdictConfirmed
 	return arrest, !isDismissed(a) && !a.Document && isInCustody(a) && !isOnMereWord
 }

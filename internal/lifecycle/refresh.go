@@ -19,7 +19,8 @@ type Summary struct {
 	state           State
 	status          watchlist.Verdict
 	steps, measures int
-	reviews         int
+	reviews, splits int
+	isOverruled     bool
 	awaits          bool
 	awaitsSearch    bool
 	isVoided        bool
@@ -39,11 +40,13 @@ func Summarise(a *watchlist.Adjudication) Summary {
 		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), reviews: len(a.Reviews), awaits: a.Awaits,
 		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
 		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
+		splits: a.Splits, isOverruled: a.OverruledBy != "",
 	}
 }
 
 func followAlert(a *watchlist.Adjudication, alert Alert, now int64) {
-	if isFinal(a, now) {
+	isUnmerged := a.MergedInto != "" && alert.ID == a.Encounter.Entry && alert.isUnmergedFor(a)
+	if isFinal(a, now) && !isUnmerged {
 		return
 	}
 	if !alert.Unknown && !isBehindHome(a, alert) {
@@ -60,6 +63,15 @@ func followAlert(a *watchlist.Adjudication, alert Alert, now int64) {
 func followEntry(a *watchlist.Adjudication, alert Alert, now int64) {
 	if alert.ID != "" && alert.ID != a.EntryID() {
 		a.MergedInto = alert.ID
+		if alert.ID == a.Encounter.Entry && alert.End.Kind != watchlist.EndMerged {
+			a.MergedInto = ""
+		}
+	}
+	if a.Reversible {
+		followLink(a, alert)
+	}
+	if a.Reversible && alert.Report != nil {
+		followReport(a, alert.Report, now)
 	}
 	if alert.Entry == nil {
 		return
@@ -132,6 +144,7 @@ func voidConfirmations(a *watchlist.Adjudication, now int64) {
 	}
 	a.Status, a.DecidedAt, a.Awaits = watchlist.VerdictPossible, 0, false
 	a.VoidedAt = now
+	a.OverruledBy = ""
 }
 
 // noteEnding notes that the alert has ended, that its owner has corrected the kind, or that it is in force again.

@@ -16,12 +16,12 @@ func AwaitsSearch(a *watchlist.Adjudication) bool {
 }
 
 // IsSearchedAgain reports whether a record's traveller is searched again whenever the list changes: he waits or is held on a ground
-// that has fallen away, or his post must call the owner.
+// that has fallen away, his post must call the owner, or his entry has come to describe somebody else.
 func IsSearchedAgain(a *watchlist.Adjudication, now int64) bool {
 	isStopped := IsHeld(a) || (IsPresent(a, now) && len(a.Steps) > 0)
 	isStoppedForNothing := isStopped && findGround(a) == Ended && !a.Stop.OtherArrest
 	isRecent := now < a.ChangedAt+watchlist.WatchHit && IsWatched(a, now)
-	return a.Stop.ID != "" && isRecent && (isStoppedForNothing || StateOf(a) == Unsettled)
+	return a.Stop.ID != "" && isRecent && (isStoppedForNothing || StateOf(a) == Unsettled || StateOf(a) == Voided)
 }
 
 // ListIdentities returns the identities as which the traveller stands confirmed. His papers may be false, so these are searched too.
@@ -34,17 +34,33 @@ func (s Stop) ListIdentities() (identities []*watchlist.Entry) {
 	return identities
 }
 
-// LacksLead reports whether an entry that such a search has found must become a lead of the stop.
+// LacksLead reports whether an entry that such a search has found must become a lead of the stop. An arrest warrant always does.
+// Another alert does if it would stop the same listed person, or asks for what a lead of the stop asked for.
 func (s Stop) LacksLead(e *watchlist.Entry) bool {
 	isOnEntry := func(l *Lead) bool {
 		a := l.Record
 		if a.EntryID() == e.ID || l.Alert.ID == e.ID {
-			return isDismissed(a) || KeepsTraveller(a) || isBehindHome(a, l.Alert)
+			return isDismissed(a) || KeepsTraveller(a) || e.Action != watchlist.ActionArrest || isBehindHome(a, l.Alert)
 		}
 		// Listing the wanted man again must not keep the prisoner who turned out to be another.
 		return a.Status == watchlist.VerdictNotSamePerson && e.ID == DeriveRelistedID(a.EntryID())
 	}
-	return e.Action == watchlist.ActionArrest && !slices.ContainsFunc(s, isOnEntry)
+	asksSame := func(l *Lead) bool {
+		isOfPerson := e.Action.NeedsTwo() && l.FindPerson() == e.PersonID()
+		return !isDismissed(l.Record) && (isOfPerson || findAction(l.Record) == e.Action)
+	}
+	concernsStop := e.Action == watchlist.ActionArrest || (e.Action != watchlist.ActionDiscreetCheck && slices.ContainsFunc(s, asksSame))
+	return concernsStop && !slices.ContainsFunc(s, isOnEntry)
+}
+
+// LacksReport is LacksLead for a reported document, which concerns a stop that has lost another report.
+func (s Stop) LacksReport(f watchlist.DocumentFinding) bool {
+	isThatNumber := f.Kind == watchlist.ReportSame || f.Kind == watchlist.ReportInRange
+	hasLostOne := s.Has(func(a *watchlist.Adjudication) bool {
+		return findAction(a) == watchlist.ActionSeizeDocument && a.Ended != "" && !isDismissed(a)
+	})
+	hasLead := s.Has(func(a *watchlist.Adjudication) bool { return a.EntryID() == watchlist.EntryID(f.Report.ID) })
+	return isThatNumber && hasLostOne && !hasLead
 }
 
 func (s Stop) noteSearch(search watchlist.ReleaseSearch) {
@@ -67,12 +83,12 @@ func (s Stop) ListPursued() Stop {
 	for _, l := range s {
 		a := l.Record
 		isVoid := a.VoidedAt != 0 && a.Status != watchlist.VerdictConfirmed
-		if isVoid || a.Status == watchlist.VerdictNotSamePerson {
+		if isVoid || l.isOutdated() || a.Status == watchlist.VerdictNotSamePerson {
 			isDoubted[l.FindPerson()] = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(s), func(l *Lead) bool {
-		return l.Record.Compared == nil || isDismissed(l.Record) || isDoubted[l.FindPerson()] || s.Has(dismissesAfter(l.Record))
+		return l.Record.Compared == nil || isDismissed(l.Record) || isDoubted[l.FindPerson()]
 	})
 }
 

@@ -28,11 +28,25 @@ func (l *Lead) DescribesPersonOf(other *Lead) bool {
 	return e.ID.Origin() == otherEntry.ID.Origin() && e.PersonID() == otherEntry.PersonID()
 }
 
+// isOutdated reports whether a lead's entry has come to describe another identity than the one that was compared.
+func (l *Lead) isOutdated() bool {
+	a := l.Record
+	return l.Alert.Contradicts(a.Compared) || (a.Reversible && l.Alert.correctsUnseen(a.Compared))
+}
+
 // takeShared adds a verdict that was given on another lead. A refused one changes nothing.
 func (l *Lead) takeShared(v watchlist.VerdictStep, from *Lead, now int64) {
 	v.GivenOn, v.Revision = from.Record.ID, FindShownRevision(l.Record, l.Alert)
+	if a := l.Record; a.Reversible && v.At < a.Encounter.At && a.Compared != nil && !l.isOutdated() {
+		v.Revision = a.Compared.Revision // A verdict from before the lead was found has seen no later revision.
+	}
 	next := *l.Record
+	wasKept := v.Kept
+	if next.Reversible && next.Ended != "" {
+		v.Kept = false // After an ending, a verdict from an outbox would count for nothing.
+	}
 	if takeVerdict(&next, l.Alert, v, now) == "" {
+		next.Steps[len(next.Steps)-1].Kept = wasKept
 		*l.Record = next
 	}
 }
@@ -40,12 +54,12 @@ func (l *Lead) takeShared(v watchlist.VerdictStep, from *Lead, now int64) {
 // shareConfirmations gives each open lead the confirmations that stand on the same person.
 func (s Stop) shareConfirmations(now int64) {
 	for _, from := range s {
-		if isDismissed(from.Record) || from.Alert.Contradicts(from.Record.Compared) {
+		if isDismissed(from.Record) || from.isOutdated() {
 			continue
 		}
 		for _, v := range from.Record.Confirmations() {
 			for _, to := range s {
-				if v.GivenOn == "" && from.speaksFor(to) && lacksConfirmation(to.Record, v) {
+				if v.GivenOn == "" && from.speaksFor(to) && (lacksConfirmation(to.Record, v) || s.regainsConfirmation(to, v)) {
 					to.takeShared(v, from, now)
 				}
 			}
@@ -55,9 +69,29 @@ func (s Stop) shareConfirmations(now int64) {
 
 // lacksConfirmation reports whether a confirmation is of use to an open record. One from before the record was voided or reopened is not.
 func lacksConfirmation(a *watchlist.Adjudication, v watchlist.VerdictStep) bool {
-	isFresh := !a.Knows(v.ID) && v.At >= a.VoidedAt && !a.Overtaken(v.At)
+	isFresh := !a.Knows(v.ID) && v.At >= a.VoidedAt && !isOvertaken(a, v)
 	mayConfirm := v.Role.SecondLine() || !NeedsSecondLine(a)
 	return a.Status == watchlist.VerdictPossible && isFresh && mayConfirm
+}
+
+// regainsConfirmation reports whether an open lead has lost a confirmation only because its link was gone for a while.
+func (s Stop) regainsConfirmation(l *Lead, v watchlist.VerdictStep) bool {
+	a := l.Record
+	isCorrectedSince := s.Has(func(other *watchlist.Adjudication) bool {
+		return slices.ContainsFunc(other.Steps, func(x watchlist.VerdictStep) bool { return x.Corrected && x.At >= v.At })
+	})
+	if !a.Reversible || a.Status != watchlist.VerdictPossible || a.Disputes > 0 || l.isOutdated() || isCorrectedSince {
+		return false
+	}
+	for _, x := range slices.Backward(a.Steps[a.Round:]) {
+		if x.ID == v.ID {
+			return x.Void && !x.Late && x.Revision >= a.ComparedSince
+		}
+		if x.GivenOn == "" && changesCourse(x) {
+			break
+		}
+	}
+	return false
 }
 
 // voidShared asks for a new comparison on each lead that rests on a confirmation which no longer speaks for it.
@@ -67,8 +101,24 @@ func (s Stop) voidShared(now int64) {
 			if !isDismissed(l.Record) && findGround(l.Record) != Ended {
 				s.checkShared(l, now)
 			}
+			if isDismissed(l.Record) && l.Record.Reversible && s.IsAtPost(now) {
+				s.checkSharedDismissal(l, now)
+			}
 		}
 	}
+}
+
+// checkSharedDismissal opens a lead again whose dismissal was taken back where it was given, or came over a link that is gone.
+func (s Stop) checkSharedDismissal(l *Lead, now int64) {
+	dropVerdicts(l.Record, func(v watchlist.VerdictStep) bool {
+		from := s.find(v.GivenOn)
+		if from == nil || v.Late || !IsNoHit(v.Verdict) {
+			return false
+		}
+		isUnlinked := from.Alert.Entry != nil && l.Alert.Entry != nil && from.FindPerson() != l.FindPerson()
+		return isUnlinked || !isDismissed(from.Record)
+	})
+	refresh(l.Record, l.Alert, now)
 }
 
 func (s Stop) checkShared(l *Lead, now int64) {
@@ -84,7 +134,7 @@ func (s Stop) checkShared(l *Lead, now int64) {
 		isTakenBack := i < from.Record.Round || isDismissed(from.Record)
 		if isTakenBack {
 			voidConfirmations(l.Record, now)
-		} else if from.Record.Steps[i].Void || !from.speaksFor(l) || from.Alert.Contradicts(from.Record.Compared) {
+		} else if from.Record.Steps[i].Void || !from.speaksFor(l) || from.isOutdated() {
 			doubtIdentity(l.Record, now)
 		}
 	}
@@ -99,7 +149,7 @@ func (s Stop) restsOnLostPhoto(l *Lead, v watchlist.VerdictStep) bool {
 	return slices.ContainsFunc(s, func(lender *Lead) bool {
 		a := lender.Record
 		i := slices.IndexFunc(a.Steps, func(x watchlist.VerdictStep) bool { return x.ID == v.ID && x.GivenOn == l.Record.ID })
-		return i >= 0 && hasPhoto(a.Compared) && (a.Steps[i].Void || !lender.speaksFor(l) || lender.Alert.Contradicts(a.Compared))
+		return i >= 0 && hasPhoto(a.Compared) && (a.Steps[i].Void || !lender.speaksFor(l) || lender.isOutdated())
 	})
 }
 
@@ -108,7 +158,7 @@ func hasPhoto(e *watchlist.Entry) bool {
 }
 
 // shareDismissal rules the traveller out on the undecided leads on the same person, once the second line has on the first lead.
-// It reaches no earlier search, because the officer who joined the two may have taken two travellers for one.
+// It reaches no earlier search that an officer has joined, because he may have taken two travellers for one.
 func (s Stop) shareDismissal(v watchlist.VerdictStep, now int64) {
 	from := s[0]
 	if from.Record.Status != watchlist.VerdictNotSamePerson || !v.Role.SecondLine() {
@@ -116,7 +166,8 @@ func (s Stop) shareDismissal(v watchlist.VerdictStep, now int64) {
 	}
 	for _, to := range s {
 		a := to.Record
-		if !from.speaksFor(to) || a.Encounter.At < from.Record.Encounter.At {
+		isSurelySame := a.Reversible && IsFoundByNode(from.Record) && !s.Has(IsJoined)
+		if !from.speaksFor(to) || (a.Encounter.At < from.Record.Encounter.At && !isSurelySame) {
 			continue
 		}
 		if a.Status == watchlist.VerdictConfirmed && a.EntryID() == from.Record.EntryID() {

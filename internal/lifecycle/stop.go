@@ -23,6 +23,7 @@ func (l *Lead) IsNews() bool { return Summarise(l.Record) != Summarise(&l.asRead
 func (l *Lead) HasChanged() bool {
 	a, old := l.Record, &l.asRead
 	return l.IsNews() || a.Compared != old.Compared || a.Stop != old.Stop || a.OtherLead != old.OtherLead ||
+		a.ComparedDocument != old.ComparedDocument || a.Reversible != old.Reversible ||
 		a.EndUnclear != old.EndUnclear || a.NoticeAt != old.NoticeAt || a.VoidedAt != old.VoidedAt || !slices.Equal(a.Siblings, old.Siblings)
 }
 
@@ -128,6 +129,13 @@ func (s Stop) Unite() {
 		l.Record.Stop.ID, l.Record.Stop.Measure = cmp.Or(id, sorted[0].Record.Encounter.Query), measure
 	}
 	s.LinkSiblings()
+}
+
+// MakeReversible puts all records under the rules of feature level 13. Call it only if the cluster that stores them has reached it.
+func (s Stop) MakeReversible() {
+	for _, l := range s {
+		l.Record.Reversible = true
+	}
 }
 
 // LinkSiblings names the other records of the stop in each.

@@ -110,7 +110,7 @@ func ReportCallsOwner(r *watchlist.HitReport, alert Alert, arrests []watchlist.A
 	return alert.End.Kind != watchlist.EndExecuted || !isOnlyArrest || !cameFirst
 }
 
-// CorrectsEnding reports whether a withdrawal gives a withdrawn entry another kind or reason. A merge is final.
+// CorrectsEnding reports whether a withdrawal gives a withdrawn entry another kind or reason. A merge is neither.
 func CorrectsEnding(e, old *watchlist.Entry) bool {
 	isMerge := old.End.Kind == watchlist.EndMerged || e.End.Kind == watchlist.EndMerged
 	differs := e.End != old.End || e.WithdrawnReason != old.WithdrawnReason

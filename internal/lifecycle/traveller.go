@@ -2,7 +2,6 @@ package lifecycle
 
 import (
 	"errors"
-	"slices"
 
 	"vigie/watchlist"
 )
@@ -32,30 +31,31 @@ func sharesTraveller(a *watchlist.Adjudication) bool {
 	return len(a.Steps) > 0 && !isDiscreet
 }
 
+// undoReleaseFor is how long the papers of an undecided traveller outlast his release, which may be an error. It is in milliseconds.
+const undoReleaseFor int64 = 10 * 60 * 1000
+
 // KeepAttachmentUntil returns when a record must drop its traveller's attachment. An ending may be a mistake, so a traveller who was
-// waiting keeps his papers until he has left, though never longer than if he still waited. sharing is from ListSharingTraveller.
-func KeepAttachmentUntil(a *watchlist.Adjudication, sharing []*watchlist.Adjudication) int64 {
-	if StateOf(a) != Ended || !isUndecided(a) || a.HadCustody() || slices.ContainsFunc(sharing, dismissesAfter(a)) {
+// waiting keeps his papers until he has left, though never longer than if he still waited.
+func KeepAttachmentUntil(a *watchlist.Adjudication) int64 {
+	if !isUndecided(a) || a.HadCustody() {
 		return a.AttachmentUntil()
+	}
+	var leftAt int64
+	if StateOf(a) == Ended {
+		leftAt = max(a.EndedAt, a.ChangedAt) + findReleaseTerm(a)
+	} else if hasLeft(a) && len(a.FollowUps) > 0 {
+		leftAt = findLastFollowUp(a).At + undoReleaseFor
 	}
 	waiting := *a
 	waiting.Status = watchlist.VerdictPossible
-	leftAt := max(a.EndedAt, a.ChangedAt) + findReleaseTerm(a)
 	return max(a.AttachmentUntil(), min(leftAt, waiting.AttachmentUntil()))
-}
-
-// dismissesAfter returns a test for the records of a later search, on which the traveller of an undecided record was dismissed.
-func dismissesAfter(a *watchlist.Adjudication) func(*watchlist.Adjudication) bool {
-	return func(later *watchlist.Adjudication) bool {
-		return isUndecided(a) && isDismissed(later) && later.Encounter.At > a.Encounter.At
-	}
 }
 
 // FindLastKeeper returns the record that keeps a shared attachment longest.
 func FindLastKeeper(sharing []*watchlist.Adjudication) *watchlist.Adjudication {
 	last := sharing[0]
 	for _, a := range sharing {
-		if KeepAttachmentUntil(a, sharing) > KeepAttachmentUntil(last, sharing) {
+		if KeepAttachmentUntil(a) > KeepAttachmentUntil(last) {
 			last = a
 		}
 	}

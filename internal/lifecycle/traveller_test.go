@@ -15,7 +15,7 @@ func TestPapersOutlastAnEndingUntilTheTravellerHasLeft(t *testing.T) {
 	}{
 		"taken to have left after an hour": {watchlist.VerdictPossible, "", 2 * hour, 3 * hour},
 		"no longer than one who waits":     {watchlist.VerdictPossible, "", 72*hour - 1, 72 * hour},
-		"released":                         {watchlist.VerdictPossible, watchlist.MeasureReleased, 2 * hour, 0},
+		"released":                         {watchlist.VerdictPossible, watchlist.MeasureReleased, 2 * hour, 2*hour + hour/6},
 		"dismissed":                        {watchlist.VerdictInconclusive, "", 2 * hour, 0},
 	} {
 		a := &watchlist.Adjudication{
@@ -23,7 +23,10 @@ func TestPapersOutlastAnEndingUntilTheTravellerHasLeft(t *testing.T) {
 			Ended: watchlist.EndingWithdrawn, EndKind: watchlist.EndLifted, EndedAt: c.endedAt,
 			Stop: watchlist.StopFacts{ID: "stop", Measure: c.measure},
 		}
-		if got := KeepAttachmentUntil(a, nil); got != c.want {
+		if c.measure != "" {
+			a.FollowUps = []watchlist.FollowUp{{Measure: c.measure, At: c.endedAt}}
+		}
+		if got := KeepAttachmentUntil(a); got != c.want {
 			t.Errorf("%s: kept until %d, want %d", name, got, c.want)
 		}
 	}

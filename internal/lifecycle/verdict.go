@@ -20,9 +20,8 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 		noteLate(a, v)
 		return ""
 	}
-	if isDismissed(a) && a.DismissedAlone() && v.Verdict == a.Status && v.Role.SecondLine() {
-		a.Steps = append(a.Steps, v) // The second line agrees with the officer.
-		return ""
+	if awaitsAgreement(a) && v.Verdict == a.Status && v.Role.SecondLine() {
+		return takeAgreement(a, v)
 	}
 	dismisses := v.Verdict == watchlist.VerdictNotSamePerson || v.Verdict == watchlist.VerdictInconclusive
 	reopens := v.Verdict == watchlist.VerdictPossible && v.Role.SecondLine() && !v.Kept && !v.Late
@@ -42,7 +41,9 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 	if dismisses && IsCustody(FindMeasure(a)) && !v.Role.SecondLine() {
 		v.Late = true // Only the second line frees a prisoner.
 	}
+	weighDissent(a, &v)
 	if reopens && a.DecidedAt != 0 {
+		a.OverruledBy = ""
 		a.VoidedAt = 0
 	}
 	if (reopens || a.DecidedAt == 0) && !a.Action.NeedsTwo() && findAction(a).NeedsTwo() {
@@ -57,7 +58,14 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 			voidVerdict(a, &v, now)
 		}
 	}
+	if upholdsConfirmation(a, v) {
+		noteLate(a, v)
+		return ""
+	}
 	refusal := a.Take(v, now)
+	if refusal == "" {
+		noteOverruling(a, alert)
+	}
 	if refusal == "" && bringsBack(a) {
 		a.Stop.Measure = ""
 	}
@@ -86,6 +94,9 @@ func takeVerdictAfterEnd(a *watchlist.Adjudication, alert Alert, v watchlist.Ver
 // CheckComparison voids a verdict on an identity that the entry no longer describes. A valid confirmation of a later revision makes
 // that revision the one that was compared.
 func CheckComparison(a *watchlist.Adjudication, alert Alert, v *watchlist.VerdictStep, now int64) {
+	if a.Reversible && alert.Report != nil {
+		checkExamination(a, alert.Report, v, now)
+	}
 	if alert.Entry == nil {
 		return
 	}
@@ -118,17 +129,23 @@ func FindShownRevision(a *watchlist.Adjudication, alert Alert) uint64 {
 	if e := cmp.Or(alert.Entry, a.Compared); e != nil {
 		return e.Revision
 	}
+	if alert.Report != nil {
+		return alert.Report.Revision
+	}
 	return a.Encounter.Revision
 }
 
 // findSeenVersion returns a version of the entry that has all that a revision said of the identity, or nil if none is known.
 func findSeenVersion(a *watchlist.Adjudication, alert Alert, revision uint64) *watchlist.Entry {
+	if a.MergedInto == "" && alert.Entry.Corrected.Voids(revision) {
+		return nil
+	}
 	// After a merge, the history of the entry that stays knows nothing of the duplicate's revisions.
 	isInExtract := a.Compared != nil && a.ComparedSince <= revision && revision <= a.Compared.Revision
 	if isInExtract {
 		return a.Compared
 	}
-	version := alert.FindRevision(revision)
+	version := alert.findStandingVersion(revision)
 	if version != nil && a.MergedInto != "" && version.ID != a.Encounter.Entry && revision <= a.Encounter.Revision {
 		return nil
 	}
@@ -140,7 +157,7 @@ func listVerdicts(a *watchlist.Adjudication, alert Alert) (verdicts []watchlist.
 	if a.Status == watchlist.VerdictPossible {
 		return []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive}
 	}
-	if isDismissed(a) && a.DismissedAlone() {
+	if awaitsAgreement(a) {
 		verdicts = append(verdicts, a.Status)
 	}
 	if a.Ended != "" && a.Status != watchlist.VerdictNotSamePerson {

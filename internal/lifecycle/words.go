@@ -116,6 +116,26 @@ var (
 		Portuguese: "Os veredictos dados já não contam. O posto e o centro devem falar sem demora, e depois decidir de novo. Até lá, " +
 			"não tome novas medidas.",
 	}
+	dissentAdvice = watchlist.Advice{
+		French:     "Un agent conteste la confirmation. Gardez le voyageur au poste, sans autre mesure : la deuxième ligne tranche.",
+		English:    "An officer disputes the confirmation. Keep the traveller at the post, and take no measure: the second line decides.",
+		Portuguese: "Um agente contesta a confirmação. Mantenha o viajante no posto, sem outra medida: a segunda linha decide.",
+	}
+	overruledAdvice = watchlist.Advice{
+		French:     "Cette décision contredit un collègue. Elle vaut dès maintenant, et un autre superviseur doit la contrôler.",
+		English:    "This decision goes against a colleague's. It holds at once, and another supervisor must review it.",
+		Portuguese: "Esta decisão contraria a de um colega. Vale desde já, e outro supervisor tem de a rever.",
+	}
+	joinedAdvice = watchlist.Advice{
+		French:     "Cette recherche a été jointe à une autre. S'il s'agit de deux voyageurs, la deuxième ligne doit les séparer.",
+		English:    "This search was joined with an earlier one. If they are two travellers, the second line must split the stop.",
+		Portuguese: "Esta pesquisa foi junta a outra. Se forem dois viajantes, a segunda linha tem de os separar.",
+	}
+	voidedDocumentAdvice = watchlist.Advice{
+		French:     "Le signalement vise maintenant un autre document, et les avis donnés ne comptent plus. Relisez le numéro.",
+		English:    "The report now means another document, and earlier verdicts no longer count. Read the number again.",
+		Portuguese: "A indicação visa agora outro documento, e os veredictos dados já não contam. Leia o número de novo.",
+	}
 	cutOffAdvice = watchlist.Advice{
 		French: "Liaison coupée : avant toute mesure, le service signalant doit confirmer le signalement par téléphone ou par " +
 			"radio.",

@@ -91,6 +91,7 @@ func (w *world) readStop(s *site, a watchlist.Adjudication, sameAs watchlist.Adj
 		},
 	}, w.now, sameAs)
 	stop.Unite()
+	stop.MakeReversible()
 	return stop
 }
 

@@ -20,6 +20,7 @@ func TestEveryEntryFieldHasItsPlaceInTheLevels(t *testing.T) {
 		LifecycleReader: "End",
 		StopsReader:     "Person",
 		KeepersReader:   "References",
+		ReversalsReader: "Corrected",
 	}
 	for field, e := range entrytest.EachField(t) {
 		level := entryReader(e)

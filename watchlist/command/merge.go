@@ -14,4 +14,12 @@ type EntryMerge struct {
 	Duplicate watchlist.EntryID `cbor:"1,keyasint"`
 	Into      watchlist.EntryID `cbor:"2,keyasint"`
 	Reason    string            `cbor:"3,keyasint"`
+	// Undo takes that merge back instead. It needs ReversalsReader.
+	Undo MergeUndo `cbor:"4,keyasint,omitzero"`
+}
+
+// MergeUndo holds the dates with which a merged duplicate comes back, in Unix milliseconds.
+type MergeUndo struct {
+	ReviewBy  int64 `cbor:"1,keyasint"`
+	ExpiresAt int64 `cbor:"2,keyasint"`
 }

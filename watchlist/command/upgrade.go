@@ -16,7 +16,7 @@ type ReaderPut struct {
 
 // minReader is the oldest reader version that can apply a body.
 func minReader(b Body) uint16 {
-	return max(kinds[b.Kind()].reader, fieldsReader(b))
+	return max(kinds[b.Kind()].reader, fieldsReader(b), since(needsReversals(b), ReversalsReader))
 }
 
 // fieldsReader is the oldest reader version that knows every field that a body uses. It has a case
@@ -113,6 +113,25 @@ func fieldsReader(b Body) uint16 {
 	return least
 }
 
+// needsReversals reports whether a body has a field of ReversalsReader. entryReader sees to those of entries.
+func needsReversals(b Body) bool {
+	switch v := b.(type) {
+	case FeedBodies:
+		return v.Version > 6
+	case Adjudicate:
+		return slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsReversals() })
+	case EntryMerge:
+		return v.Undo != MergeUndo{}
+	case CaseAdd:
+		return v.Step.InError
+	case ReportPut:
+		return slices.ContainsFunc(v.Items, func(x ReportItem) bool { return x.Report.Corrected != 0 })
+	case TakeBack:
+		return slices.ContainsFunc(v.Reports, func(r watchlist.ReportedDocument) bool { return r.Corrected != 0 })
+	}
+	return false
+}
+
 func contactsReader(contacts *[]watchlist.PostContact) uint16 {
 	if contacts == nil {
 		return 1
@@ -198,6 +217,9 @@ const ExportsReader uint16 = 8
 
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
+	if e.Corrected.IsKnown() {
+		return ReversalsReader
+	}
 	if len(e.References) > 0 {
 		return KeepersReader
 	}
@@ -257,3 +279,7 @@ const KeepersReader uint16 = 12
 
 // PostSetupReader is the feature level from which a home records how its edge posts are set up.
 const PostSetupReader uint16 = 12
+
+// ReversalsReader is the feature level from which stops and merged entries can be split, the owner says which revision corrected an
+// identity, and one person's word against another's is reviewed.
+const ReversalsReader uint16 = 13

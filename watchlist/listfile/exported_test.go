@@ -163,7 +163,7 @@ func TestExportThenImportGivesAnEqualList(t *testing.T) {
 
 // A new field of Entry fails this test until drawEntry sets it, and then the round trip until the export carries it.
 func TestEveryEntryFieldHasItsPlaceInExports(t *testing.T) {
-	notCarried := strings.Fields("Origin CreatedAt UpdatedAt WithdrawnReason End Extensions Creation AlertOverride References")
+	notCarried := strings.Fields("Origin CreatedAt UpdatedAt WithdrawnReason End Extensions Creation AlertOverride References Corrected")
 	maker := entryMaker{rand.New(rand.NewPCG(1, 0))}
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[watchlist.Entry]()) {
 		used := slices.Contains(notCarried, field.Name)

@@ -136,7 +136,7 @@ status legal_basis offence case_reference issued review_by expires_at contact re
 // A new field of Entry fails this test until it is among field.Parts, or is named here.
 func TestEveryEntryFieldHasItsPlaceInEditions(t *testing.T) {
 	notPatched := strings.Fields(`ID Origin Revision Faces Specimen Distinct Source CreatedAt UpdatedAt WithdrawnReason End Extensions
-Creation AlertOverride Person References`)
+Creation AlertOverride Person References Corrected`)
 	maker, patched := entryMaker{rand.New(rand.NewPCG(1, 0))}, map[string]bool{}
 	for n := range 50 {
 		row := maker.drawEntry(n)

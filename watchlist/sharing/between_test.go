@@ -109,7 +109,11 @@ func TestPartHasNothingElse(t *testing.T) {
 		case reflect.Pointer:
 			f.Set(reflect.New(f.Type().Elem()))
 		case reflect.Struct:
-			f.Field(0).SetString("SEN")
+			if first := f.Field(0); first.CanUint() {
+				first.SetUint(1)
+			} else {
+				first.SetString("SEN")
+			}
 		default:
 			t.Fatalf("field of kind %v", f.Kind())
 		}

@@ -66,7 +66,7 @@ func (rs *Records) readAlert(id watchlist.EntryID) (lifecycle.Alert, error) {
 	if err != nil {
 		return lifecycle.Alert{}, err
 	}
-	return lifecycle.Alert{ID: id, Ended: r.Ending(now), MayHaveExpired: doubt.MayHaveEnded(r.KeepUntil)}, nil
+	return lifecycle.Alert{ID: id, Report: r, Ended: r.Ending(now), MayHaveExpired: doubt.MayHaveEnded(r.KeepUntil)}, nil
 }
 
 // judgeMissing returns the alert of an entry that this node lacks.

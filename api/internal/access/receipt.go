@@ -192,8 +192,12 @@ func (rc *Receipts) ListLeads(text string) (leads []watchlist.Encounter, err err
 
 // MakeEncounter returns what is recorded of a candidate of a search, which is given as any other encounter of it.
 func MakeEncounter(search watchlist.Encounter, c watchlist.Candidate) watchlist.Encounter {
+	return makeItemEncounter(search, makeCandidateItem(c))
+}
+
+func makeItemEncounter(search watchlist.Encounter, item receiptItem) watchlist.Encounter {
 	r := receipt{Query: search.Query, At: search.At, Node: search.Node, Post: search.Post, By: search.By}
-	e := r.makeEncounter(makeCandidateItem(c))
+	e := r.makeEncounter(item)
 	e.Restricted, e.ForDesk = search.Restricted, search.ForDesk
 	return e
 }
@@ -246,4 +250,9 @@ func (rc *Receipts) ShowedEntry(c *request.Call, receipt string, entry watchlist
 		return false
 	}
 	return !c.Caller.Machine && e.By == c.Caller.ID && rc.Now().UnixMilli()-e.At <= CompareWindow.Milliseconds()
+}
+
+// MakeDocumentEncounter is MakeEncounter for a reported document.
+func MakeDocumentEncounter(search watchlist.Encounter, f watchlist.DocumentFinding) watchlist.Encounter {
+	return makeItemEncounter(search, makeDocumentItem(f))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"vigie/api/auth"
 	"vigie/api/gen"
@@ -60,6 +61,9 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	switch {
 	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)
+		if was := a.ComparedDocument.Number; was != out.Document.Number && alert.Report != nil {
+			out.Document.ComparedNumber = was
+		}
 	case isDocument:
 		out.Document.ReportId = out.EntryId
 	case auth.Allowed(c.Caller.Principal, auth.EntriesRead):
@@ -83,6 +87,10 @@ func (rs *Records) instructSecondLine(
 	next.CanClear = next.CanClear && c.Caller.Role.SecondLine() && rs.explainNoClearing(c, v, alert.Entry) == gen.Advice{}
 	rs.NoteDelay(&next, alert.ID, rs.IsCutOff(a.Local.Unsent, a.ChangedAt))
 	rs.offerUnordered(&next, a)
+	next.CanSplit = lifecycle.IsJoined(a) && !rs.IsFirstLine(c) && rs.HasReversals()
+	if a.OverruledBy != "" && watchlist.SameAccount(a.OverruledBy, c.Caller.ID) {
+		next.Verdicts = slices.DeleteFunc(next.Verdicts, func(v watchlist.Verdict) bool { return v == a.Status })
+	}
 	if c.Caller.Role.SecondLine() && rs.RequireAppointed(c) != nil {
 		asOfficer := next.ListFirstLineMeasures()
 		next.NoteNotAppointed()

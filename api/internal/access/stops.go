@@ -25,6 +25,12 @@ func (rs *Records) HasCustody() bool {
 	return ok && local.HasCustody()
 }
 
+// HasReversals reports whether that cluster also has the rules by which mistakes are taken back.
+func (rs *Records) HasReversals() bool {
+	local, ok := rs.Local.(backend.ReversalSupport)
+	return ok && local.HasReversals()
+}
+
 // ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
 // mark the record, so it also works while the node is cut off and during an upgrade.
 func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {

@@ -25,6 +25,16 @@ type StopSupport interface {
 	HasStops() bool
 }
 
+// ReversalSupport knows whether that cluster has the rules by which mistakes are taken back. Deps.Local may implement it.
+type ReversalSupport interface {
+	HasReversals() bool
+}
+
+// RemovalReader knows whether this node is an edge post that its home has removed. Deps.Local may implement it.
+type RemovalReader interface {
+	IsRemoved() bool
+}
+
 // CustodySupport knows whether the cluster that stores the records takes the details of measures. Deps.Local may implement it.
 type CustodySupport interface {
 	HasCustody() bool

@@ -103,9 +103,10 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		return nil, err
 	}
 	traveller := a.Current()
-	out.KeepUntil = wire.OptionalTime(lifecycle.KeepAttachmentUntil(lifecycle.FindLastKeeper(sharing), sharing))
+	out.KeepUntil = wire.OptionalTime(lifecycle.KeepAttachmentUntil(lifecycle.FindLastKeeper(sharing)))
 	out.Traveller = attachedTravellerOut(&traveller)
 	if x := a.Correction; x != nil {
+		out.OriginalInError = x.SetsAside != ""
 		out.Original = attachedTravellerOut(&a.Traveller)
 		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)
 	}
@@ -153,11 +154,38 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err
 	}
-	if err := h.voidIfAnotherIdentity(ctx, record, &traveller); err != nil {
+	correction, err := h.makeCorrection(c, &record, traveller, req.Body.InError)
+	if err != nil {
+		return nil, err
+	}
+	if err := h.voidIfAnotherIdentity(ctx, record, &correction); err != nil {
 		return nil, explainAttachmentError(err)
 	}
-	err = h.Corrections.CorrectTraveller(ctx, &record, watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller})
+	err = h.Corrections.CorrectTraveller(ctx, &record, correction)
 	return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
+}
+
+func (h *Handler) makeCorrection(
+	c *request.Call, record *watchlist.Adjudication, traveller watchlist.Traveller, inError gen.CorrectionInputInError,
+) (watchlist.Correction, error) {
+	correction := watchlist.Correction{By: c.Caller.ID, At: h.Now().UnixMilli(), Traveller: traveller}
+	if h.Records.HasReversals() {
+		correction.Undo = []watchlist.CorrectionUndo{}
+	}
+	switch {
+	case inError == "":
+		return correction, nil
+	case !h.Records.HasReversals():
+		return correction, request.FailDetail("upgrade_unfinished", reversalsNeedUpgrade)
+	case !traveller.IsZero():
+		return correction, request.FailField("invalid", "/traveller", "not_allowed", "mark the error with an empty traveller, then correct")
+	case inError == gen.CorrectionInputInErrorOriginal:
+		correction.SetsAside = record.Encounter.Query
+	default:
+		correction.ErrorsUntil = correction.At
+	}
+	c.Event.Changes = []string{"in_error=" + string(inError)}
+	return correction, nil
 }
 
 func explainAttachmentError(err error) error {

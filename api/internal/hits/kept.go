@@ -55,7 +55,11 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	if h.Records.HasStops() {
 		stop.Unite()
 	}
+	if h.Records.HasReversals() {
+		stop.MakeReversible()
+	}
 	f.Step.At = stop.DateNext(f.Step.At)
+	f.Step.Sequence = h.numberNext(stop)
 	switch lifecycle.PrepareKeptVerdict(a, stop[0].Alert, f) {
 	case watchlist.VerdictSamePerson:
 		return out, nil, request.FailWithAdvice("same_person")
@@ -72,12 +76,20 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 			return out, nil, err
 		}
 		lead := &lifecycle.Lead{Record: &record, Alert: h.Records.FindAlert(&record)}
-		other.Step.At = f.Step.At
+		other.Step.At, other.Step.Sequence = f.Step.At, f.Step.Sequence
 		other.Step.Kept, other.Basis = true, lifecycle.NewBasis(&record, lead.Alert)
 		stop = stop.AddLead(lead, other, f.Step.At)
 	}
 	c.Event.Findings = findings
-	return out, stop, nil
+	return out, stop.DropSplit(), nil
+}
+
+// numberNext returns the sequence of the next verdict or measure that this node keeps on a stop, or zero during an upgrade.
+func (h *Handler) numberNext(stop lifecycle.Stop) watchlist.Sequence {
+	if !h.Records.HasReversals() {
+		return watchlist.Sequence{}
+	}
+	return stop.NumberNext(h.Consistency.Stamp().Node, h.Now().UnixMilli())
 }
 
 // keepMeasure is like keepVerdict, for a measure that a refreshed record allows.
@@ -87,7 +99,7 @@ func (h *Handler) keepMeasure(
 	stop := h.Records.GatherStop(&a)
 	m := watchlist.FollowUp{
 		Measure: add.Measure, OwnerAgreed: add.OwnerAgreed, By: c.Caller.ID, At: stop.DateNext(h.Now().UnixMilli()),
-		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c), MeasureDetails: add.Details,
+		AfterSteps: len(a.Steps), ByFirstLine: h.Records.IsFirstLine(c), MeasureDetails: add.Details, Sequence: h.numberNext(stop),
 	}
 	m.ID, err = h.DeriveID(c, i, "measure")
 	if err != nil {

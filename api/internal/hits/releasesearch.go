@@ -127,6 +127,9 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	if err != nil {
 		return err
 	}
+	// An alert may have come back during the search, and its old lead with it.
+	present := r.Records.ReadStop(new(a))
+	maps.DeleteFunc(found, func(_ watchlist.EntryID, x foundLead) bool { return x.Entry != nil && !present.LacksLead(x.Entry) })
 	r.referFound(c, stop[0].Record, found)
 	if stop.Has(lifecycle.AwaitsSearch) {
 		done := &watchlist.ReleaseSearch{At: r.Now().UnixMilli(), LacksPapers: !hasSearched}
@@ -170,7 +173,22 @@ func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
 	return r.Consistency.WaitIndex(ctx, index)
 }
 
-type candidateSet = map[watchlist.EntryID]watchlist.Candidate
+// foundLead is a candidate or, if its Entry is nil, a reported document.
+type foundLead struct {
+	watchlist.Candidate
+	document watchlist.DocumentFinding
+}
+
+type candidateSet = map[watchlist.EntryID]foundLead
+
+func (x foundLead) makeEncounter(search watchlist.Encounter) (watchlist.Encounter, watchlist.Action) {
+	if x.Entry == nil {
+		return access.MakeDocumentEncounter(search, x.document), watchlist.ActionSeizeDocument
+	}
+	e := access.MakeEncounter(search, x.Candidate)
+	e.Discreet = x.Entry.Minor(search.At) // The first line is shown no minor.
+	return e, x.Entry.Action
+}
 
 // findOtherWarrants returns the warrants that the stop lacks for its listed persons. Each is as strong as the lead that it follows.
 func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, error) {
@@ -189,7 +207,8 @@ func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, 
 				return nil, err
 			}
 			if e.Matchable(r.Now().UnixMilli()) && l.ExtendsTo(e) && stop.LacksLead(e) && len(found) < maxOtherLeads {
-				found[id] = watchlist.Candidate{Entry: e, Band: search.Band, CarriedBy: search.Kinds(), Unsettled: search.IsUnsettled()}
+				x := watchlist.Candidate{Entry: e, Band: search.Band, CarriedBy: search.Kinds(), Unsettled: search.IsUnsettled()}
+				found[id] = foundLead{Candidate: x}
 			}
 		}
 	}
@@ -220,7 +239,12 @@ func (r *ReleaseSearcher) findLeads(
 			}
 			for _, x := range lead.Candidates {
 				if (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry) && len(found) < maxOtherLeads {
-					found[x.Entry.ID] = x
+					found[x.Entry.ID] = foundLead{Candidate: x}
+				}
+			}
+			for _, d := range lead.Documents {
+				if stop.LacksReport(d) && len(found) < maxOtherLeads {
+					found[watchlist.EntryID(d.Report.ID)] = foundLead{document: d}
 				}
 			}
 		}
@@ -258,19 +282,19 @@ func (r *ReleaseSearcher) referFound(c *request.Call, a *watchlist.Adjudication,
 	if len(found) == 0 {
 		return
 	}
-	c.Event.Entries = slices.Sorted(maps.Keys(found))
+	ids := slices.Sorted(maps.Keys(found))
 	// A post and its home may both search. The id follows from what was found, so that both open the same records.
-	c.Event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), c.Event.Entries)).String())
+	c.Event.Query = watchlist.QueryID(uuid.NewSHA1(uuid.NameSpaceOID, fmt.Append(nil, a.Stop.ID, len(a.Siblings), ids)).String())
 	search := a.Encounter
 	search.Query, search.At, search.Node = c.Event.Query, r.Now().UnixMilli(), r.Consistency.Stamp().Node
-	for _, id := range c.Event.Entries {
-		e := access.MakeEncounter(search, found[id])
-		e.Discreet = found[id].Entry.Minor(search.At) // The first line is shown no minor.
+	for _, id := range ids {
+		e, action := found[id].makeEncounter(search)
+		c.RecordSubject(id, found[id].Entry == nil)
 		step := &watchlist.VerdictStep{
 			ID: string(search.Query), Verdict: watchlist.VerdictPossible, By: string(search.Node), Role: watchlist.RoleNode,
 			Post: search.Post, At: search.At, Kept: true,
 		}
-		basis := &watchlist.Basis{InForce: true, Action: watchlist.ActionArrest}
+		basis := &watchlist.Basis{InForce: true, Action: action}
 		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e, Step: step, Basis: basis, SameAs: a.ID, IsOtherLead: true})
 	}
 }

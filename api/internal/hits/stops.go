@@ -75,6 +75,26 @@ func (h *Handler) findSameTraveller(ctx context.Context, name string, e *watchli
 	return records[0].ID, nil
 }
 
+const reversalsNeedUpgrade = "This can be taken back once every node and this post's home run the new version. Until then, tell the " +
+	"second line at home."
+
+// checkSplit refuses a decision that asks for a split which cannot be made. Asking again for one that was made changes nothing.
+func (h *Handler) checkSplit(c *request.Call, a *watchlist.Adjudication, in *gen.DecisionInput) error {
+	wasSplit := slices.ContainsFunc(a.Steps, func(v watchlist.VerdictStep) bool { return v.Splits })
+	switch {
+	case !in.Split:
+		return nil
+	case in.Verdict != gen.VerdictPossible || in.SameAs != "":
+		return request.FailField("invalid", "/split", "not_allowed", "split with the verdict possible and without same_as, and then decide")
+	case !lifecycle.IsJoined(a) && !wasSplit:
+		return request.FailField("invalid", "/split", "not_allowed",
+			"nobody has joined this search with an earlier one: split a record of the later search")
+	case !h.Records.HasReversals():
+		return request.FailDetail("upgrade_unfinished", reversalsNeedUpgrade)
+	}
+	return h.Records.RequireWholeStop(c, a)
+}
+
 // makeStopQuery asks for the recent records of the stop that a ticket or a record id names.
 func (h *Handler) makeStopQuery(name string, now int64) watchlist.AdjudicationQuery {
 	q := watchlist.AdjudicationQuery{
@@ -96,7 +116,7 @@ func formatTicket(typed string) string {
 
 // voidIfAnotherIdentity takes back the confirmations of a stop whose traveller is about to be corrected to another identity. It goes
 // before the correction, so that no failure leaves an order on a person whom nobody has compared.
-func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Adjudication, corrected *watchlist.Traveller) error {
+func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Adjudication, corrected *watchlist.Correction) error {
 	stop := h.Records.ReadStop(&record)
 	isConfirmed := stop.Has(func(a *watchlist.Adjudication) bool { return len(a.Confirmations()) > 0 })
 	if !isConfirmed || !h.Records.HasStops() || len(corrected.Validate()) > 0 {
@@ -113,7 +133,7 @@ func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Ad
 	if attachment != nil {
 		was = attachment.Current()
 	}
-	if !stop.IsAnotherTraveller(new(corrected.CompletedBy(&was)), &was) {
+	if !stop.IsAnotherTraveller(new(corrected.Traveller.CompletedBy(&was)), &was) && !stop.MayRestOnError(attachment, corrected) {
 		return nil
 	}
 	_, err = h.recordVerdict(ctx, record.Encounter, verdictInput{verdict: gen.VerdictPossible, isCorrection: true}, request.Idempotency{})

@@ -25,6 +25,8 @@ type verdictInput struct {
 	leads  []watchlist.Encounter
 	// isCorrection tells that the verdict stands for a correction of the traveller's identity.
 	isCorrection bool
+	// splits tells that it makes a stop of its own of the search.
+	splits bool
 }
 
 // GiveVerdict records the verdict of a lead's reader on one of its candidates.
@@ -63,7 +65,14 @@ func (h *Handler) DecideAdjudication(
 	compared := a.Encounter
 	shown := lifecycle.FindShownRevision(&a, h.Records.FindAlert(&a))
 	compared.Revision = cmp.Or(uint64(in.Revision), shown)
-	out, err := h.recordVerdict(ctx, compared, verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note}, idem)
+	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note, splits: in.Split}
+	if err := h.checkSplit(request.CallOf(ctx), &a, in); err != nil {
+		return nil, err
+	}
+	if verdict.sameAs, err = h.findSameTraveller(ctx, in.SameAs, &a.Encounter); err != nil {
+		return nil, err
+	}
+	out, err := h.recordVerdict(ctx, compared, verdict, idem)
 	return gen.DecideAdjudication200JSONResponse(out), err
 }
 
@@ -79,7 +88,7 @@ func (h *Handler) recordVerdict(
 	id := watchlist.NewAdjudicationID(own.Country, e.Query, e.Entry)
 	c.Event.Query, c.Event.Subject = e.Query, "adjudication:"+string(id)
 	c.RecordSubject(e.Entry, h.Records.IsReport(e.Entry))
-	c.Event.Changes = []string{"verdict=" + string(in.verdict)}
+	c.Event.Changes = append(c.Event.Changes, "verdict="+string(in.verdict))
 	// To say that two searches met one traveller is a decision too: the verdicts on one then count for the other.
 	isOwnReferral := in.verdict == gen.VerdictPossible && e.By == c.Caller.ID && in.sameAs == ""
 	if c.Caller.Machine && !isOwnReferral {
@@ -89,7 +98,10 @@ func (h *Handler) recordVerdict(
 	}
 	step := watchlist.VerdictStep{
 		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
-		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(), Corrected: in.isCorrection,
+		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(), Corrected: in.isCorrection, Splits: in.splits,
+	}
+	if in.splits {
+		c.Event.Changes = append(c.Event.Changes, "split")
 	}
 	if c.Caller.Machine || h.Records.RequireAppointed(c) != nil {
 		step.Role = watchlist.RoleOfficer

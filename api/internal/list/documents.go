@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -183,11 +184,19 @@ func (h *Documents) ReplaceReport(ctx context.Context, req gen.ReplaceReportRequ
 	if err != nil {
 		return nil, err
 	}
+	before := *r
 	r.Withdrawn, r.WithdrawnReason = false, ""
 	if err := applyReport(r, req.Body); err != nil {
 		return nil, err
 	}
 	w, err := h.putReport(ctx, idem, command.ReportItem{Op: command.OpReplace, Report: *r, IfRevision: r.Revision})
+	if lifecycle.CorrectsDocument(r, &before) {
+		w.Warnings = cmp.Or(w.Warnings, new([]gen.Warning))
+		*w.Warnings = append(*w.Warnings, gen.Warning{
+			Pointer: "/number", Code: "document_corrected",
+			Detail: "the report now means another document: a post that has kept the former one must examine it again",
+		})
+	}
 	return gen.ReplaceReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, err
 }
 

@@ -121,6 +121,11 @@ func (h *Editor) MergeEntry(ctx context.Context, req gen.MergeEntryRequestObject
 		return nil, err
 	}
 	c.Event.Entries, c.Event.Reason = []watchlist.EntryID{duplicate.ID, into.ID}, req.Body.Reason
+	c.RefusesConflicts = req.Params.XRefuseConflicts
+	conflicts, err := h.checkConflicts(c, into, duplicate)
+	if err != nil {
+		return nil, err
+	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Entry, req.Body)
 	r, err := h.Propose(ctx, idem, command.EntryMerge{Duplicate: duplicate.ID, Into: into.ID, Reason: req.Body.Reason})
 	if request.HasCode(err, "bad_transition") {
@@ -133,7 +138,8 @@ func (h *Editor) MergeEntry(ctx context.Context, req gen.MergeEntryRequestObject
 	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
 	if merged, _ := lifecycle.Merge(into, duplicate); merged != nil {
 		merged.InheritOverride(into)
-		w.Warnings = slices.Concat(h.warnOfMisses(merged), warnOfEndedOverride(merged, into), warnOfEndedOverride(merged, duplicate))
+		w.Warnings = slices.Concat(conflicts, h.warnOfMisses(merged),
+			warnOfEndedOverride(merged, into), warnOfEndedOverride(merged, duplicate))
 	}
 	return gen.MergeEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
 }

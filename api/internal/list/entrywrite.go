@@ -47,7 +47,7 @@ type Editor struct {
 // CreateEntry enrols a person.
 func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObject) (gen.CreateEntryResponseObject, error) {
 	c := request.CallOf(ctx)
-	c.KeepsPictures = req.Params.XKeepPictures
+	c.KeepsPictures, c.RefusesConflicts = req.Params.XKeepPictures, req.Params.XRefuseConflicts
 	idem := request.Idempotency{Key: req.Params.IdempotencyKey, Request: req.Body}
 	origin, err := h.Access.Owner(c)
 	if err != nil {
@@ -60,6 +60,10 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 	c.Event.Reason = req.Body.Reason
 	e := &watchlist.Entry{ID: watchlist.NewEntryID(origin.Country, id), Origin: origin, Status: watchlist.StatusActive}
 	if err := h.fillEntry(ctx, e, req.Body, idem, h.Blobs.Put); err != nil {
+		return nil, err
+	}
+	conflicts, err := h.checkNewLink(c, e, e.ID)
+	if err != nil {
 		return nil, err
 	}
 	likely, err := h.Warrants.warnOfHolders(c, e, false)
@@ -75,7 +79,7 @@ func (h *Editor) CreateEntry(ctx context.Context, req gen.CreateEntryRequestObje
 	if w.Replayed {
 		likely = nil // the entry itself is among them
 	}
-	w.Warnings = slices.Concat(h.warnOfFaces(e), warnOfWords(e, nil), likely, h.warnOfMisses(e))
+	w.Warnings = slices.Concat(conflicts, h.warnOfFaces(e), warnOfWords(e, nil), likely, h.warnOfMisses(e))
 	return gen.CreateEntry201JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
 }
 
@@ -122,6 +126,7 @@ func (h *Editor) putEntry(ctx context.Context, idem request.Idempotency, p comma
 	c := request.CallOf(ctx)
 	c.Event.Entries = []watchlist.EntryID{p.Entry.ID}
 	p.Entry.Extensions, p.Entry.Creation, p.Entry.AlertOverride = nil, nil, nil // the state machine keeps them
+	p.Entry.Corrected = watchlist.Corrected{}
 	r, err := h.Propose(ctx, idem, p)
 	c.RecordDisclosed(r.Twin)
 	if err != nil {
@@ -169,6 +174,7 @@ func (h *Editor) ReplaceEntry(ctx context.Context, req gen.ReplaceEntryRequestOb
 	if err != nil {
 		return nil, err
 	}
+	request.CallOf(ctx).RefusesConflicts = req.Params.XRefuseConflicts
 	w, err := h.changeEntry(ctx, idem, command.OpReplace, e, req.Body)
 	return gen.ReplaceEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }
@@ -188,6 +194,10 @@ func (h *Editor) changeEntry(
 	if err := e.Validate(); err != nil {
 		return gen.EntryWritten{}, err
 	}
+	conflicts, err := h.checkNewLink(request.CallOf(ctx), e, before.PersonID())
+	if err != nil {
+		return gen.EntryWritten{}, err
+	}
 	e.InheritOverride(&before) // as the state machine will, for the audit event and the warning
 	event := &request.CallOf(ctx).Event
 	event.Reason = in.Reason
@@ -201,6 +211,7 @@ func (h *Editor) changeEntry(
 	p := command.EntryPut{Op: op, Entry: *e, IfRevision: revision, Assessment: pickAssessment(e, &before, in), Reason: in.Reason}
 	w, err := put(ctx, idem, p)
 	w.Warnings = slices.Concat(warnOfWords(e, &before), h.warnOfMisses(e), warnOfEndedOverride(e, &before), h.Stopped.warn(e, &before))
+	w.Warnings = append(conflicts, w.Warnings...)
 	return w, err
 }
 
@@ -226,6 +237,7 @@ func (h *Editor) UpdateEntry(ctx context.Context, req gen.UpdateEntryRequestObje
 	if err != nil {
 		return nil, err
 	}
+	request.CallOf(ctx).RefusesConflicts = req.Params.XRefuseConflicts
 	w, err := h.changeEntry(ctx, idem, command.OpPatch, e, in)
 	return gen.UpdateEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, err
 }

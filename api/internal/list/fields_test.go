@@ -15,7 +15,7 @@ import (
 // A new field of Entry fails this test until the console's and the CLI's lines bring it to a node, or it is named here.
 func TestEveryEntryFieldHasItsPlaceInTheAPI(t *testing.T) {
 	notEditable := strings.Fields(`ID Origin Revision Faces Source CreatedAt UpdatedAt WithdrawnReason End Extensions
-		Creation AlertOverride References`)
+		Creation AlertOverride References Corrected`)
 	full := entrytest.MakeFull(t)
 	inputs := map[string]any{"wire.EditableOut": wire.EditableOut(full), "entrytest.FullInput": json.RawMessage(entrytest.FullInput)}
 	for way, input := range inputs {

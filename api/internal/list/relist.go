@@ -10,7 +10,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// RelistEntry lists the person of an ended entry again, as a new entry.
+// RelistEntry lists the person of an ended entry again, as a new entry, or takes a merge back.
 func (h *Editor) RelistEntry(ctx context.Context, req gen.RelistEntryRequestObject) (gen.RelistEntryResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Reason = req.Body.Reason
@@ -18,9 +18,15 @@ func (h *Editor) RelistEntry(ctx context.Context, req gen.RelistEntryRequestObje
 	if err != nil {
 		return nil, err
 	}
+	if !ended.Ended(h.Now().UnixMilli()) && req.Params.IdempotencyKey != "" { // Only the state machine knows a repeated request.
+		return h.unmergeEntry(ctx, req, ended, command.MergeUndo{ReviewBy: ended.ReviewBy, ExpiresAt: ended.ExpiresAt})
+	}
 	e, err := copyEnded(ended, req.Body, h.Now().UnixMilli())
 	if err != nil {
 		return nil, err
+	}
+	if ended.End.Kind == watchlist.EndMerged {
+		return h.unmergeEntry(ctx, req, ended, command.MergeUndo{ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt})
 	}
 	likely := h.warnOfPerson(ctx, e)
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Entry, req.Body)
@@ -41,13 +47,35 @@ func (h *Editor) RelistEntry(ctx context.Context, req gen.RelistEntryRequestObje
 	return gen.RelistEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
 }
 
+const notEndedDetail = "The entry has not ended: change or activate it instead."
+
+func (h *Editor) unmergeEntry(
+	ctx context.Context, req gen.RelistEntryRequestObject, ended *watchlist.Entry, dates command.MergeUndo,
+) (gen.RelistEntryResponseObject, error) {
+	c, into := request.CallOf(ctx), ended.End.Into
+	idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Entry, req.Body)
+	r, err := h.Propose(ctx, idem, command.EntryMerge{Duplicate: ended.ID, Into: into, Reason: req.Body.Reason, Undo: dates})
+	if request.HasCode(err, "bad_transition") || (into == "" && request.HasCode(err, "upgrade_unfinished")) {
+		return nil, request.FailDetail("bad_transition", notEndedDetail)
+	}
+	if err != nil {
+		return nil, err
+	}
+	c.Headers["ETag"] = request.FormatETag(r.Revision)
+	w := gen.EntryWritten{Id: string(r.Entry), Revision: int64(r.Revision), Index: int64(r.Index), Replayed: r.Replayed}
+	if into != "" {
+		c.Event.Entries, c.Event.Changes = []watchlist.EntryID{ended.ID, into}, []string{"merge_undone"}
+		w.Warnings = append(h.warnOfPerson(ctx, ended), gen.Warning{
+			Pointer: "/id", Code: "merge_undone", Detail: "the merge is undone: check the other entry, which keeps what was changed since",
+		})
+	}
+	return gen.RelistEntry200JSONResponse{EntryWrittenJSONResponse: gen.EntryWrittenJSONResponse(w)}, nil
+}
+
 // copyEnded returns the new entry that takes the place of an ended one.
 func copyEnded(ended *watchlist.Entry, in *gen.RelistInput, now int64) (*watchlist.Entry, error) {
 	if !ended.Ended(now) {
-		return nil, request.FailDetail("bad_transition", "The entry has not ended: change or activate it instead.")
-	}
-	if ended.End.Kind == watchlist.EndMerged {
-		return nil, explainMerged(ended)
+		return nil, request.FailDetail("bad_transition", notEndedDetail)
 	}
 	e := ended.Clone()
 	e.ID, e.Person = lifecycle.DeriveRelistedID(ended.ID), ended.PersonID()
@@ -66,5 +94,6 @@ func copyEnded(ended *watchlist.Entry, in *gen.RelistInput, now int64) (*watchli
 }
 
 func explainMerged(e *watchlist.Entry) error {
-	return request.FailDetail("bad_transition", "The entry was merged, which is final: go on from entry "+string(e.End.Into)+".")
+	return request.FailDetail("bad_transition",
+		"The entry was merged: go on from entry "+string(e.End.Into)+", or take the merge back with 'vigie entry relist'.")
 }

@@ -11,12 +11,7 @@ type stoppedEntries func() (map[watchlist.EntryID]bool, error)
 
 // warn warns if a change takes back part of such a person's identity. before is nil for a new entry.
 func (find stoppedEntries) warn(e, before *watchlist.Entry) []gen.Warning {
-	if before == nil {
-		return nil
-	}
-	next := *e
-	next.Revision = before.Revision + 1
-	if !lifecycle.Contradicts(&next, before) {
+	if before == nil || !lifecycle.Corrects(e, before) {
 		return nil
 	}
 	detail := "somebody waits, is held or was handed over under the former identity: call the post, which must compare again or tell " +

@@ -133,6 +133,10 @@ func (w *Warrants) setLink(c *request.Call, e *watchlist.Entry, target watchlist
 
 // removeLink makes an entry a person of its own. The others stay linked under the first entry's id, so that entry needs a new one.
 func (w *Warrants) removeLink(e *watchlist.Entry) error {
+	if former, err := w.findFormerPerson(e); former != "" || err != nil {
+		e.Person = former
+		return err
+	}
 	e.Person = ""
 	if w.Index == nil || !slices.ContainsFunc(w.Index.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
 		return nil
@@ -140,6 +144,27 @@ func (w *Warrants) removeLink(e *watchlist.Entry) error {
 	id, err := w.NewID()
 	e.Person = watchlist.NewEntryID(e.ID.Origin(), id)
 	return err
+}
+
+// findFormerPerson returns the link that an entry had before its present one, if only ended entries share it, as after a relisting.
+// Travellers may still be held on those. Otherwise it returns "".
+func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, error) {
+	history, err := w.Entries.EntryChanges(e.ID)
+	var former watchlist.EntryID
+	for _, c := range history {
+		if c.Before != nil && c.Before.Person != e.Person {
+			former = c.Before.Person
+		}
+	}
+	if err != nil || former == "" || e.Person == "" || w.Index == nil {
+		return "", err
+	}
+	for _, id := range w.Index.ListWarrants(former) {
+		if other, err := findEntry(w.Entries, id); err != nil || (other != nil && !other.Ended(w.Now().UnixMilli())) {
+			return "", err
+		}
+	}
+	return former, nil
 }
 
 // restoreLink takes over the link of an exported line. The person's first entry may have ended, or may come later in the file.

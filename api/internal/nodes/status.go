@@ -41,6 +41,8 @@ type Handler struct {
 	AccessWarnings func(reader watchlist.Principal) ([]gen.Advice, error)
 
 	searched atomic.Bool // see hasSearched
+	// Local may be nil.
+	Local backend.LocalRecords
 }
 
 // GetCluster returns the state of the cluster as this node sees it.
@@ -260,6 +262,9 @@ func (h *Handler) GetReady(context.Context, gen.GetReadyRequestObject) (gen.GetR
 	stamp := h.Consistency.Stamp()
 	if h.Stopping.Load() || stamp.AppliedIndex == 0 {
 		return nil, request.Fail("not_ready")
+	}
+	if err := access.RequireList(h.Local); err != nil {
+		return nil, err
 	}
 	cal := h.Calibrations.Status()
 	current := cal.Used == cal.InForce

@@ -71,7 +71,10 @@ func (h *Handler) addStep(
 		return out, watchlist.ErrNotFound
 	}
 	i := request.NewIdempotency(key, id, in)
-	step := watchlist.CaseStep{Act: watchlist.CaseAct(in.Act), Text: in.Text, Reply: watchlist.CaseReply(in.Reply)}
+	step := watchlist.CaseStep{Act: watchlist.CaseAct(in.Act), Text: in.Text, Reply: watchlist.CaseReply(in.Reply), InError: in.InError}
+	if in.InError {
+		c.Event.Changes = append(c.Event.Changes, "in_error")
+	}
 	if !in.Due.IsZero() {
 		step.Due = in.Due.UnixMilli()
 	}
@@ -81,6 +84,10 @@ func (h *Handler) addStep(
 	r, err := h.Propose(ctx, i, command.CaseAdd{ID: watchlist.CaseID(id), Step: step})
 	if refused := (*request.Error)(nil); errors.As(err, &refused) && refused.Code == "same_person" {
 		refused.Detail = "The incident is about what your own account did: another administrator must call it harmless, or close it."
+	}
+	if request.HasCode(err, "bad_transition") {
+		return out, request.FailDetail("bad_transition", "The case does not take this step: read it again. A closed case takes none. "+
+			"Closing, and marking an error, need an act that has met the deadline. Only a running deadline is extended.")
 	}
 	return gen.CaseWritten{Id: id, Index: int64(r.Index), Replayed: r.Replayed}, err
 }
@@ -153,7 +160,8 @@ func caseOut(c *watchlist.Case, now int64) gen.Case {
 		Due: wire.TimeAt(c.Due), Late: c.Late(now), Open: c.ClosedAt == 0, Watch: c.Watch, EdgePost: c.EdgePost,
 		Steps: wire.Map(c.Steps, func(x watchlist.CaseStep) gen.CaseStep {
 			return gen.CaseStep{
-				Act: gen.CaseAct(x.Act), Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: gen.CaseReply(x.Reply),
+				Act: gen.CaseAct(x.Act), InError: x.InError,
+				Text: x.Text, By: x.By, At: wire.TimeAt(x.At), Reply: gen.CaseReply(x.Reply),
 				Due: wire.OptionalTime(x.Due), Entries: wire.CastAll[string](x.Entries),
 			}
 		}),

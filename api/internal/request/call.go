@@ -60,6 +60,8 @@ type Call struct {
 	outcome string
 	// KeepsPictures tells that the caller wants photos kept that cannot be encoded.
 	KeepsPictures bool
+	// RefusesConflicts tells that the caller wants to be asked before persons who differ are merged or linked.
+	RefusesConflicts bool
 }
 
 type callKey struct{}

@@ -209,6 +209,7 @@ var problemKinds = map[string]problemKind{
 		503, "Upgrade unfinished",
 		"Not every node runs the version that this needs yet. Ask the operator to update the others.", time.Minute,
 	},
+	"post_removed": {503, "Post removed", "Its home has removed this post, which has no list: call the centre.", time.Minute},
 	"node_diverged": {503, "Node diverged", "The node's state differs from the majority's. " +
 		"Ask another node, and call the operator.", 10 * time.Second},
 	"disk_stuck": {503, "The disk does not answer", "The node can't promise a write now; nothing was " +

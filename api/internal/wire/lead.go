@@ -201,6 +201,7 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
 		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
 		DecidedAt: OptionalTime(a.DecidedAt), Conflict: gen.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
+		Overruled: a.OverruledBy != "",
 	}
 	if a.MergedInto != "" {
 		out.MergedFrom = string(e.Entry)
@@ -217,7 +218,7 @@ func InstructionOut(next lifecycle.Instruction) *gen.Instruction {
 		State: gen.InstructionState(next.State), Order: gen.Order(next.Order), Action: gen.Action(next.Action),
 		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice), Notice: AdviceOut(next.Notice),
 		Measures: CastAll[gen.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[gen.Verdict](next.Verdicts),
-		CanPrint: next.CanPrint, CanClear: next.CanClear, TakesEscape: next.TakesEscape, TakesWord: next.TakesWord,
+		CanPrint: next.CanPrint, CanClear: next.CanClear, TakesEscape: next.TakesEscape, TakesWord: next.TakesWord, CanSplit: next.CanSplit,
 	}
 }
 
@@ -226,6 +227,7 @@ func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds),
 		Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
 		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void, GivenOn: string(v.GivenOn),
+		Splits: v.Splits, Dissents: v.Dissents,
 	}
 }
 

@@ -172,7 +172,7 @@ func (f *copiesFile) prune(now int64) {
 		a := &f.Records[i]
 		kept[a.ID] = true
 		if now >= lifecycle.KeepComparedUntil(a) {
-			a.Compared = nil
+			a.DropExtracts()
 		}
 	}
 	maps.DeleteFunc(f.Sent, func(id watchlist.AdjudicationID, _ string) bool { return !kept[id] })

@@ -117,6 +117,7 @@ func useLocalAccounts(a *watchlist.Adjudication, post string) {
 		}
 	}
 	shorten(&a.Encounter.By)
+	shorten(&a.OverruledBy)
 	for i := range a.Steps {
 		shorten(&a.Steps[i].By)
 	}

@@ -162,6 +162,9 @@ func (v *View) readStop(records recordSet, a *watchlist.Adjudication, now int64,
 	} else {
 		stop.LinkSiblings()
 	}
+	if v.HasReversals() {
+		stop.MakeReversible()
+	}
 	for _, l := range stop {
 		records[l.Record.ID] = l.Record
 	}

@@ -169,6 +169,12 @@ func (c *Config) findEntry(id watchlist.EntryID) *watchlist.Entry {
 // IsEdgePost reports whether this node's records belong to a home cluster.
 func (v *View) IsEdgePost() bool { return v.Home() != nil }
 
+// IsRemoved reports whether this node is an edge post that its home has removed.
+func (v *View) IsRemoved() bool {
+	h := v.Home()
+	return h != nil && h.Removed
+}
+
 // DecidesAlone reports whether this node may let verdicts and measures take effect before the cluster has them. It may not while the
 // cluster that must take them later runs an older release, or after its home has removed it.
 func (v *View) DecidesAlone() bool {
@@ -181,6 +187,9 @@ func (v *View) DecidesAlone() bool {
 
 // HasCustody is HasStops for command.CustodyReader.
 func (v *View) HasCustody() bool { return v.hasLevel(command.CustodyReader) }
+
+// HasReversals is HasStops for command.ReversalsReader.
+func (v *View) HasReversals() bool { return v.hasLevel(command.ReversalsReader) }
 
 // HasStops reports whether this node and the cluster that stores its records have both reached command.StopsReader.
 func (v *View) HasStops() bool { return v.hasLevel(command.StopsReader) }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"vigie/cluster/internal/rpc"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -46,16 +47,28 @@ func (l *location) combine(record *watchlist.Adjudication) *watchlist.Attachment
 	}
 	files := slices.SortedFunc(slices.Values(l.files), compareSent)
 	out := &watchlist.Attachment{Record: record.ID, By: record.Encounter.By, At: files[0].At}
+	for _, f := range slices.SortedStableFunc(slices.Values(files), compareCorrected) {
+		addPart(out, &watchlist.Attachment{Correction: f.Correction})
+	}
 	for _, f := range files {
-		if !f.Traveller.IsZero() && (out.Traveller.IsZero() || f.Record == record.ID) {
+		isSetAside := out.Correction != nil && out.Correction.SetsAside != "" && out.Correction.SetsAside == f.search
+		if !f.Traveller.IsZero() && !isSetAside && (out.Traveller.IsZero() || f.Record == record.ID) {
 			out.Traveller, out.At = f.Traveller, f.At
 		}
 	}
-	slices.SortStableFunc(files, compareCorrected)
-	for _, f := range files {
-		addPart(out, f.Attachment)
-	}
 	return out
+}
+
+// chooseFile returns the file that takes a correction of a record's traveller. It is one of the record's own search, so that the
+// correction goes with that search if the stop is split.
+func (l *location) chooseFile(record *watchlist.Adjudication) heldFile {
+	e := &record.Encounter
+	own := slices.DeleteFunc(slices.Clone(l.files), func(f heldFile) bool { return f.search != e.Query && !lifecycle.IsFoundByNode(record) })
+	if len(own) > 0 {
+		return slices.MaxFunc(own, compareCorrected)
+	}
+	// The officer's attachment may still arrive at the node that searched.
+	return heldFile{Attachment: &watchlist.Attachment{Record: record.ID, By: e.By}, search: e.Query, holder: e.Node}
 }
 
 func compareSent(a, b heldFile) int {
@@ -85,8 +98,10 @@ func addPart(a, part *watchlist.Attachment) (changed bool) {
 		return changed
 	}
 	next := *part.Correction
-	if a.Correction != nil {
-		next.Traveller = next.Traveller.CompletedBy(&a.Correction.Traveller)
+	if earlier := a.Correction; earlier != nil && earlier.At >= next.ErrorsUntil {
+		next.Traveller = next.Traveller.CompletedBy(&earlier.Traveller)
+		next.ErrorsUntil = max(next.ErrorsUntil, earlier.ErrorsUntil)
+		next.SetsAside = cmp.Or(next.SetsAside, earlier.SetsAside)
 	}
 	a.Correction = &next
 	return true

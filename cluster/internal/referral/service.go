@@ -96,7 +96,7 @@ func (s *Service) Attach(a *watchlist.Attachment) error {
 		return bad
 	}
 	if c := a.Correction; c != nil { // An edge post's own second line has corrected the traveller.
-		if bad := c.Traveller.Validate(); len(bad) > 0 {
+		if bad := c.Validate(); len(bad) > 0 {
 			return bad
 		}
 	}
@@ -145,7 +145,7 @@ func (s *Service) requireLevel(least uint16) error {
 // Correct adds the second line's correction to the attachment of a record's stop, on the node that holds it. Beside the errors of Attach,
 // it returns watchlist.ErrMemberAway if that node does not answer.
 func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c watchlist.Correction) error {
-	if bad := c.Traveller.Validate(); len(bad) > 0 {
+	if bad := c.Validate(); len(bad) > 0 {
 		return bad
 	}
 	if err := s.requireLevel(command.LifecycleReader); err != nil {
@@ -160,19 +160,21 @@ func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c
 	case found.state == watchlist.AttachmentUnreachable && record.Encounter.Node != s.Stamp().Node:
 		return watchlist.ErrMemberAway
 	}
-	a := &watchlist.Attachment{Record: record.ID, By: record.Encounter.By, At: c.At, Correction: &c}
-	holder := record.Encounter.Node // The officer's attachment may still arrive there.
-	if len(found.files) > 0 {
-		last := slices.MaxFunc(found.files, compareCorrected)
-		a.Record, a.By, holder = last.Record, last.By, last.holder
-		c.At = max(c.At, findCorrectedAt(last.Attachment)+1) // The later correction counts, whatever the nodes' clocks say.
+	for _, f := range found.prepareCorrection(record, &c) {
+		if err := s.sendCorrection(ctx, f.holder, &watchlist.Attachment{Record: f.Record, By: f.By, At: c.At, Correction: &c}); err != nil {
+			return err
+		}
 	}
+	return nil
+}
+
+func (s *Service) sendCorrection(ctx context.Context, holder watchlist.NodeID, a *watchlist.Attachment) error {
 	if !slices.ContainsFunc(s.Others(), func(m watchlist.Member) bool { return m.ID == holder }) {
 		return s.Store.put(a)
 	}
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	err = rpc.Post(ctx, s.Net.Client(), holder, pathCorrection, a, nil)
+	err := rpc.Post(ctx, s.Net.Client(), holder, pathCorrection, a, nil)
 	if _, isUnanswered := errors.AsType[*rpc.CallError](err); isUnanswered {
 		return errors.Join(watchlist.ErrMemberAway, err)
 	}

@@ -34,7 +34,7 @@ func (st stop) isOverAtPost(now int64) bool {
 // keepsAttachment reports whether any record of a stop needs the attachment now.
 func (s *Service) keepsAttachment(st stop) (bool, error) {
 	for _, record := range st {
-		if needs, err := s.needsAttachment(record, st); needs || err != nil {
+		if needs, err := s.needsAttachment(record); needs || err != nil {
 			return needs, err
 		}
 	}
@@ -43,15 +43,18 @@ func (s *Service) keepsAttachment(st stop) (bool, error) {
 
 // needsAttachment reports whether a record may have an attachment now: its time is not over, and it is a hit on a person
 // or its entry or reported document has not been erased. A held person's papers also stay until they were searched again.
-func (s *Service) needsAttachment(record *watchlist.Adjudication, st stop) (bool, error) {
+func (s *Service) needsAttachment(record *watchlist.Adjudication) (bool, error) {
 	if lifecycle.AwaitsSearch(record) {
 		return true, nil
 	}
-	if s.Now().UnixMilli() >= lifecycle.KeepAttachmentUntil(record, st) {
+	if s.Now().UnixMilli() >= lifecycle.KeepAttachmentUntil(record) {
 		return false, nil
 	}
-	if record.Compared != nil || (record.Status == watchlist.VerdictConfirmed && !record.Document) {
+	if record.HasExtract() || (record.Status == watchlist.VerdictConfirmed && !record.Document) {
 		return true, nil // An open referral closes by itself when its entry ends, unless the entry was merged.
+	}
+	if record.Local.Unsent && record.Action != "" {
+		return true, nil // Its alert may have left this list before the cluster could give the record an extract.
 	}
 	id := record.EntryID()
 	_, err := s.Registry.Entry(id)

@@ -114,6 +114,9 @@ func (w *Watcher) checkRecord(a watchlist.Adjudication, level uint16, now int64)
 		return level10.IsWatched(&a, now) && level10.Refresh(&a, alert, now), nil
 	}
 	stop.Unite()
+	if level >= command.ReversalsReader {
+		stop.MakeReversible()
+	}
 	stop.Refresh(now)
 	return slices.ContainsFunc(stop, (*lifecycle.Lead).HasChanged), nil
 }

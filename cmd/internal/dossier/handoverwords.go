@@ -60,6 +60,7 @@ var handoverWords = map[string][3]string{
 		"A indicação mudou, e nada prova que esta é a revisão que foi comparada.",
 	},
 	"corrected":    {"Corrigé ou complété par", "Corrected or completed by", "Corrigido ou completado por"},
+	"left_out":     {"Une pièce erronée est écartée.", "Something attached in error is left out.", "Um anexo errado foi retirado."},
 	"original":     {"Saisi au contrôle", "Entered at the check", "Registado no controlo"},
 	"executed":     {"exécuté", "executed", "executada"},
 	"owner_agreed": {"avec l'accord de l'émetteur", "as agreed with the issuer", "com o acordo do emissor"},

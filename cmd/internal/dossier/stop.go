@@ -37,6 +37,8 @@ type Stop struct {
 type Correction struct {
 	By string `json:"by"`
 	At int64  `json:"at"`
+	// MarksError tells that something was attached in error, and is left out.
+	MarksError bool `json:"marks_error,omitempty"`
 	// Original holds the officer's values of the fields that were corrected, and Photos the officer's photos that were replaced.
 	Original []watchlist.FieldComparison `json:"original,omitempty"`
 	Photos   []watchlist.TravellerPhoto  `json:"-"`
@@ -56,6 +58,7 @@ func NewStop(
 			s.Correction = describeCorrection(table, a)
 			correction := *a.Correction
 			_, correction.By = watchlist.SplitAccount(correction.By)
+			correction.Undo, correction.ErrorsUntil, correction.SetsAside = nil, 0, "" // A post of release 1.3.0 lacks these.
 			covered = append(covered, correction)
 		}
 		if s.TravellerDigest, err = computeDigest(covered...); err != nil {
@@ -80,6 +83,7 @@ func digestRecord(record *watchlist.Adjudication) (string, error) {
 		step := &counted[i]
 		step.Void = false
 		step.GivenOn, step.Corrected = "", false
+		step.Sequence = watchlist.Sequence{}
 		// An edge post prints its accounts without its own name. Verdicts of earlier releases name no revision, and keep their digest.
 		if step.Revision != 0 {
 			_, step.By = watchlist.SplitAccount(step.By)
@@ -90,7 +94,7 @@ func digestRecord(record *watchlist.Adjudication) (string, error) {
 }
 
 func describeCorrection(table *names.Table, a *watchlist.Attachment) *Correction {
-	c := &Correction{By: a.Correction.By, At: a.Correction.At}
+	c := &Correction{By: a.Correction.By, At: a.Correction.At, MarksError: a.Correction.MarksError()}
 	current := a.Current()
 	was, is := Compare(table, &a.Traveller, new(watchlist.Entry)), Compare(table, &current, new(watchlist.Entry))
 	findValues := func(fields []watchlist.FieldComparison, name string) []string {

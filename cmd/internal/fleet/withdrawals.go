@@ -45,7 +45,7 @@ func (s *withdrawalScanner) findFirst(v feedReader, f *registry.Feed, confirmed 
 		if err != nil {
 			return 0, err
 		}
-		if kept.IsWithdrawal() {
+		if kept.IsUrgent() {
 			return kept.Leaf.Time, nil
 		}
 		run.to++ // Forgotten leaves are not counted, which only makes the next search begin earlier.
@@ -61,7 +61,7 @@ func findWithdrawalOf(record string, v feedReader, f *registry.Feed, confirmed u
 		return 0, err
 	}
 	kept, err := v.FeedLeaf(f, seq)
-	if err != nil || !kept.IsWithdrawal() {
+	if err != nil || !kept.IsUrgent() {
 		return 0, err
 	}
 	return kept.Leaf.Time, nil

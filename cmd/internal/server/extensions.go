@@ -45,9 +45,11 @@ var (
 // The type of the local records is private to package cluster, so it is checked in a function that never runs.
 func _(node *cluster.Node) {
 	var (
-		_ api.ArrestLister   = node.LocalRecords()
-		_ api.LossLister     = node.LocalRecords()
-		_ api.StopSupport    = node.LocalRecords()
-		_ api.CustodySupport = node.LocalRecords()
+		_ api.ArrestLister    = node.LocalRecords()
+		_ api.LossLister      = node.LocalRecords()
+		_ api.StopSupport     = node.LocalRecords()
+		_ api.ReversalSupport = node.LocalRecords()
+		_ api.RemovalReader   = node.LocalRecords()
+		_ api.CustodySupport  = node.LocalRecords()
 	)
 }

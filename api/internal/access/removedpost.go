@@ -1,0 +1,38 @@
+package access
+
+import (
+	"context"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+)
+
+var removedAdvice = gen.Advice{
+	Fr: "Le centre a retiré ce poste, qui n'a plus la liste. Aucune recherche n'a été faite : appelez le centre.",
+	En: "The centre has removed this post, which no longer has the list. Nothing was searched: call the centre.",
+	Pt: "O centro retirou este posto, que já não tem a lista. Nada foi pesquisado: ligue ao centro.",
+}
+
+// RequireList refuses at an edge post that its home has removed. Its list is empty, so it would let everybody pass.
+func RequireList(local backend.LocalRecords) error {
+	if post, ok := local.(backend.RemovalReader); ok && post.IsRemoved() {
+		return &request.Error{Code: "post_removed", Advice: removedAdvice}
+	}
+	return nil
+}
+
+// ListedMatcher is a matcher that searches only while RequireList allows. Local may be nil.
+type ListedMatcher struct {
+	backend.Matcher
+	Local backend.LocalRecords
+}
+
+// Match implements Matcher.
+func (m ListedMatcher) Match(ctx context.Context, p watchlist.Probe) (*watchlist.Lead, error) {
+	if err := RequireList(m.Local); err != nil {
+		return nil, err
+	}
+	return m.Matcher.Match(ctx, p)
+}
