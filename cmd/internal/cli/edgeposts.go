@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 
 	"vigie/api/client"
@@ -36,7 +37,8 @@ func DescribePostProblems(p client.EdgePost) []string {
 func (l Language) DescribePostsToCall(posts []client.PostToCall) (lines []string) {
 	for _, p := range posts {
 		if p.Lacks {
-			lines = append(lines, l.Text("CALL %s: it has not confirmed a withdrawal, and may still stop that person.", l.describeReach(p)))
+			lines = append(lines, l.Text("CALL %s: it has not confirmed a withdrawal or a correction, and may still stop that person.",
+				l.describeReach(p)))
 		}
 	}
 	return lines
@@ -51,4 +53,17 @@ func (l Language) describeReach(p client.PostToCall) string {
 		return fmt.Sprintf("%s (%s)", p.Name, phone)
 	}
 	return l.Text("%s (%s, last contact %s)", p.Name, phone, FormatTime(p.AskedAt))
+}
+
+// TellWhoLacksRevocation names the edge posts that cannot hear of a revoked clearance. Only those who keep entries may list them.
+func TellWhoLacksRevocation(ctx context.Context, env *Env) {
+	posts, err := Answer[client.PostToCallList](env.Client().ListPostsToCall(ctx, &client.ListPostsToCallParams{}))
+	if err != nil {
+		return
+	}
+	for _, p := range posts.Items {
+		if l := env.Language(); p.CutOff && p.Partner == "" {
+			env.Note("%s", Printable(l.Text("CALL %s: it is cut off, and still lets the traveller pass.", l.describeReach(p))))
+		}
+	}
 }

@@ -2,7 +2,9 @@ package list
 
 import (
 	"bufio"
+	"errors"
 	"io"
+	"net/http"
 	"slices"
 	"strconv"
 	"strings"
@@ -74,6 +76,27 @@ func (d *dialogue) confirmEnding(stops []client.Stop, yes bool) bool {
 		return true
 	}
 	d.env.Tell("Somebody is held. Type yes to withdraw for good:")
+	return d.readYes()
+}
+
+// joinPersons sends a write that may merge or link entries. If their persons differ, it asks first. A script gets warnings instead.
+func (d *dialogue) joinPersons(send func(refusesConflicts bool) (*http.Response, error)) (*client.EntryWritten, error) {
+	written, err := cli.Answer[client.EntryWritten](send(d.isAttended))
+	refusal, isRefused := errors.AsType[*cli.ProblemError](err)
+	if !isRefused || len(refusal.Errors) == 0 || refusal.Errors[0].Code != "identity_conflict" {
+		return written, err
+	}
+	for _, conflict := range refusal.Errors {
+		d.env.Note("%s: %s", conflict.Pointer, d.env.Language().SentenceOr(conflict.Detail, conflict.Code))
+	}
+	d.env.Tell("Type yes if they are one person:")
+	if !d.readYes() {
+		return nil, errors.New(d.env.Language().Text("the entries stay apart"))
+	}
+	return cli.Answer[client.EntryWritten](send(false))
+}
+
+func (d *dialogue) readYes() bool {
 	answer, _ := d.readLine()
 	return slices.Contains([]string{"yes", "oui", "sim"}, strings.ToLower(answer))
 }

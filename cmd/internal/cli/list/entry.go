@@ -121,8 +121,10 @@ whom to call, are shown to the officer with a lead. "objects" are boats, vehicle
 				return err
 			}
 			c := env.Client()
-			w, err := cli.Answer[client.EntryWritten](c.CreateEntry(cmd.Context(),
-				&client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true}, in))
+			w, err := newDialogue(env).joinPersons(func(refuses bool) (*http.Response, error) {
+				params := &client.CreateEntryParams{IdempotencyKey: cli.IdempotencyKey(), XKeepPictures: true, XRefuseConflicts: refuses}
+				return c.CreateEntry(cmd.Context(), params, in)
+			})
 			if err != nil {
 				return err
 			}

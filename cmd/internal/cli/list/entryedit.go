@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -58,12 +60,23 @@ func patchEntry(ctx context.Context, env *cli.Env, c *client.Client, e *client.E
 	if err != nil {
 		return err
 	}
-	params := &client.UpdateEntryParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}
-	reply := cli.Receive[client.EntryWritten](c.UpdateEntryWithBody(ctx, e.Id, params, "application/merge-patch+json", bytes.NewReader(b)))
-	if reply.Err == nil && e.Status == client.EntryStatusActive && bytes.Contains(b, []byte(`"status"`)) {
+	isActive := e.Status == client.EntryStatusActive
+	if isActive && bytes.Contains(b, []byte(`"suspended"`)) {
+		stops, _ := lookForStops(ctx, env, e.Id)
+		tellStops(env, stops)
+	}
+	written, err := newDialogue(env).joinPersons(func(refuses bool) (*http.Response, error) {
+		params := &client.UpdateEntryParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey(), XRefuseConflicts: refuses}
+		return c.UpdateEntryWithBody(ctx, e.Id, params, "application/merge-patch+json", bytes.NewReader(b))
+	})
+	if err != nil {
+		return err
+	}
+	isPatched := func(field string) bool { return bytes.Contains(b, []byte(`"`+field+`"`)) }
+	if isActive && slices.ContainsFunc([]string{"status", "names", "births", "sex", "nationalities", "parents", "documents"}, isPatched) {
 		defer cli.TellWhomToCall(ctx, env)
 	}
-	return reply.Print(env, writeWritten)
+	return env.Print(written, func(w *cli.Printer) { writeWritten(w, written) })
 }
 
 // buildPatch returns the merge patch that the flags, or the user's editor, ask for.

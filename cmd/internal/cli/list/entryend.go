@@ -3,6 +3,7 @@ package list
 import (
 	"context"
 	"errors"
+	"net/http"
 
 	"github.com/spf13/cobra"
 
@@ -91,8 +92,11 @@ func entryRelistCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "relist ID", Short: "Put a person back on the list after the entry has ended", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `Makes a new, active entry with the same identity, photos, case and dates. If the end date
-has passed, give --until. Posts that hold somebody on the ended entry still follow the way
-in which that entry ended. Correct its ending with 'vigie entry withdraw'.`,
+has passed, give --until. Whoever is still at a post because of the ended entry gets a lead on
+the new one.
+
+For a merged entry, the command takes the merge back. The entry returns under its own id
+with its hits, and the other entry loses what this one brought.`,
 		Example: "  vigie entry relist SEN-0192… --reason 'the prisoner was another man'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			typed := env.Typed()
@@ -105,6 +109,8 @@ in which that entry ended. Correct its ending with 'vigie entry withdraw'.`,
 			if typed.Err != nil {
 				return typed.Err
 			}
+			stops, _ := lookForStops(cmd.Context(), env, args[0])
+			tellStops(env, stops)
 			params := &client.RelistEntryParams{IdempotencyKey: cli.IdempotencyKey()}
 			return cli.Receive[client.EntryWritten](env.Client().RelistEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
 		},
@@ -120,15 +126,21 @@ func entryMergeCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "merge DUPLICATE", Short: "Merge a duplicate into the entry that stays", Args: cli.ExactArgs(1, "the id of an entry"),
 		Long: `Names, papers, photos, source and open referrals pass to the entry that stays, and nobody is
-released. A merge cannot be undone. If the two entries differ in sex, parents, category,
-action or countries, correct them first. For two cases of one person, use
-'vigie entry link'.`,
+released. 'vigie entry relist DUPLICATE' takes the merge back. If the two entries differ in sex,
+parents, category, action or countries, correct them first. If births or faces differ, the
+command asks on a terminal. For two cases of one person, use 'vigie entry link'.`,
 		Example: "  vigie entry merge SEN-0193… --into SEN-0192… --reason 'same person, entered twice'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			stops, _ := lookForStops(cmd.Context(), env, args[0])
 			tellStops(env, stops)
-			params := &client.MergeEntryParams{IdempotencyKey: cli.IdempotencyKey()}
-			return cli.Receive[client.EntryWritten](env.Client().MergeEntry(cmd.Context(), args[0], params, in)).Print(env, writeWritten)
+			written, err := newDialogue(env).joinPersons(func(refuses bool) (*http.Response, error) {
+				params := &client.MergeEntryParams{IdempotencyKey: cli.IdempotencyKey(), XRefuseConflicts: refuses}
+				return env.Client().MergeEntry(cmd.Context(), args[0], params, in)
+			})
+			if err != nil {
+				return err
+			}
+			return env.Print(written, func(w *cli.Printer) { writeWritten(w, written) })
 		},
 	}
 	cmd.Flags().StringVar(&in.Into, "into", "", "the id of the entry that stays (required)")

@@ -55,6 +55,9 @@ func faceRemoveCmd(env *cli.Env) *cobra.Command {
 			}
 			params := &client.RemoveFaceParams{IfMatch: formatETag(e.Revision), IdempotencyKey: cli.IdempotencyKey()}
 			reply := cli.Receive[client.EntryWritten](c.RemoveFace(cmd.Context(), e.Id, args[1], params))
+			if reply.Err == nil {
+				defer cli.TellWhomToCall(cmd.Context(), env)
+			}
 			return reply.Print(env, writeWritten)
 		},
 	}

@@ -133,6 +133,9 @@ func showCase(env *cli.Env, id string, list cli.Reply[client.CaseList]) error {
 		}
 		for _, s := range c.Steps {
 			act := string(s.Act)
+			if s.InError {
+				act += " taken back"
+			}
 			if s.Reply != "" {
 				act += ", " + string(s.Reply)
 			}
@@ -145,6 +148,7 @@ func showCase(env *cli.Env, id string, list cli.Reply[client.CaseList]) error {
 }
 
 func incidentAddCmd(env *cli.Env) *cobra.Command {
+	inError := false
 	cmd := &cobra.Command{
 		Use: "add ID ACT TEXT", Short: "Record what was done about an incident",
 		Args: cli.ExactArgs(3, "the id, what was done ("+strings.Join(incidentActs, ", ")+"), and more about it"),
@@ -160,9 +164,11 @@ nobody is at risk). After either act, you can close the incident.`,
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reply := cli.Receive[client.CaseWritten](env.Client().AddIncidentStep(cmd.Context(), args[0],
-				&client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()}, client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2]}))
+				&client.AddIncidentStepParams{IdempotencyKey: cli.IdempotencyKey()},
+				client.CaseStepInput{Act: client.CaseAct(args[1]), Text: args[2], InError: inError}))
 			return reply.Emit(env, func(w io.Writer, out *client.CaseWritten) { cli.Row(w, out.Id, "recorded") })
 		},
 	}
+	cmd.Flags().BoolVar(&inError, "in-error", false, "take notified or harmless back, so that the deadline runs again")
 	return env.ReadArg(cmd, 1, "ACT", cli.AsUsageReader(cli.Choose(incidentActs...).Read))
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -21,7 +22,7 @@ func TodayCmd(env *cli.Env) *cobra.Command {
 		Long: `Prints exact counts per post, over all nodes, for the current hour and the 23 before it.
 They are for supervisors and administrators of the service that runs the cluster; do not
 publish them. Where a node could not be counted, ">=12" means at least 12 and "?" means
-unknown.`,
+unknown. Anybody else who keeps entries gets his tasks without the counts.`,
 		Example: "  vigie today\n  vigie today --by-hour",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			write := func(w io.Writer, day *client.Today) {
@@ -37,7 +38,11 @@ unknown.`,
 					cli.WriteOfficeWarnings(w, &st.ServiceFlags)
 				}
 			}
-			return cli.Receive[client.Today](env.Client().GetToday(cmd.Context())).Emit(env, write)
+			reply := cli.Receive[client.Today](env.Client().GetToday(cmd.Context()))
+			if cli.HasStatus(reply.Err, http.StatusForbidden) {
+				return printTasksOnly(cmd.Context(), env, reply.Err)
+			}
+			return reply.Emit(env, write)
 		},
 	}
 	cmd.Flags().BoolVar(&byHour, "by-hour", false, "add a line for each hour")
@@ -47,13 +52,7 @@ unknown.`,
 // writeTasks lists what waits for the owner of entries, and counts the clearances, as far as the caller may see them.
 func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 	if stops, err := cli.Answer[client.StopList](c.ListStops(ctx, &client.ListStopsParams{})); err == nil {
-		cli.Lines(w, cli.English.DescribeOwnerTasks(stops, time.Now())...)
-		for _, s := range stops.Items {
-			if s.Task {
-				cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",
-					s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
-			}
-		}
+		writeOwnerTasks(w, stops)
 	}
 	cleared, err := cli.Answer[client.ClearanceList](c.ListClearances(ctx, &client.ListClearancesParams{Limit: 10}))
 	if err == nil && len(cleared.Items) > 0 {
@@ -110,4 +109,29 @@ func formatCount(n *int64, complete bool) string {
 		return fmt.Sprint(">=", *n)
 	}
 	return fmt.Sprint(*n)
+}
+
+func writeOwnerTasks(w io.Writer, stops *client.StopList) {
+	cli.Lines(w, cli.English.DescribeOwnerTasks(stops, time.Now())...)
+	for _, s := range stops.Items {
+		if s.Task {
+			cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",
+				s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
+		}
+	}
+}
+
+// printTasksOnly prints the tasks of an owner who may not read the counts. For anybody else it returns their refusal.
+func printTasksOnly(ctx context.Context, env *cli.Env, refusal error) error {
+	reply := cli.Receive[client.StopList](env.Client().ListStops(ctx, &client.ListStopsParams{}))
+	if reply.Err != nil {
+		return refusal
+	}
+	return reply.Emit(env, func(w io.Writer, stops *client.StopList) {
+		cli.Rowf(w, "Stops on your entries: %d. List them: vigie entry stops", len(stops.Items))
+		writeOwnerTasks(w, stops)
+		if posts, err := cli.Answer[client.PostToCallList](env.Client().ListPostsToCall(ctx, &client.ListPostsToCallParams{})); err == nil {
+			cli.Lines(w, cli.English.DescribePostsToCall(posts.Items)...)
+		}
+	})
 }

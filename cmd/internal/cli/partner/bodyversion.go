@@ -11,8 +11,8 @@ import (
 
 func partnerBodyVersionCmd(env *cli.Env) *cobra.Command {
 	return &cobra.Command{
-		Use: "body-version COUNTRY 1|2|3|4|5|6", Short: "Set which fields a partner without a link can read",
-		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 6"),
+		Use: "body-version COUNTRY 1|2|3|4|5|6|7", Short: "Set which fields a partner without a link can read",
+		Args: cli.ExactArgs(2, "a country code, such as MLI, and a number from 1 to 7"),
 		Long: `A partner gets entries without parents, warnings and contact (body version 1) until Vigie
 knows that the partner can read these fields. A partner with a link reports its body version
 automatically once all its nodes are upgraded. From Vigie 1.3.0, so do its card and its
@@ -27,6 +27,7 @@ changelog.
   4  from Vigie 1.1.0: how an alert ended; measures and clearances in hit reports
   5  from Vigie 1.2.0: links between warrants; tickets and waiting times in hit reports
   6  from Vigie 1.3.0: photos and disclosures in files; the last word on an executed alert
+  7  after Vigie 1.3.0: which revisions were corrected; the last link of an ended entry
 
 Never set a higher body version than the partner can read: an older Vigie sets aside every
 entry that has a field it does not know, and does not find that person. After a change, the
@@ -34,10 +35,10 @@ next file brings the affected entries again.`,
 		Example: "  vigie partner body-version MLI 2",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			version, err := strconv.Atoi(args[1])
-			if err != nil || version < 1 || version > 6 {
+			if err != nil || version < 1 || version > 7 {
 				return cli.Usagef("the version is 1 (without parents, warnings and contact), 2 (with them), 3 (with objects too), " +
-					"4 (with endings, measures and clearances too), 5 (with linked warrants and tickets too) " +
-					"or 6 (with photos and disclosures in files too)")
+					"4 (with endings, measures and clearances too), 5 (with linked warrants and tickets too), " +
+					"6 (with photos and disclosures in files too) or 7 (with corrections too)")
 			}
 			params, in := &client.SetPartnerBodyVersionParams{IdempotencyKey: cli.IdempotencyKey()}, client.BodyVersionInput{Version: version}
 			err = cli.Check(env.Client().SetPartnerBodyVersion(cmd.Context(), args[0], params, in))

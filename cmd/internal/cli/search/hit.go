@@ -198,6 +198,8 @@ func writeVerdict(w *cli.Printer, v *client.VerdictTaken) {
 func hitDecideCmd(env *cli.Env) *cobra.Command {
 	f := &verdictFlags{}
 	var revision int64
+	var sameAs string
+	splits := false
 	cmd := &cobra.Command{
 		Use:   "decide RECORD",
 		Short: "Give the second line's verdict on a record", Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
@@ -205,20 +207,28 @@ func hitDecideCmd(env *cli.Env) *cobra.Command {
 the earlier verdicts stay in the record.
 
 A decision erases the traveller's data unless it confirms the hit. To decide not_same_person
-and clear the traveller by the referral's document number, use 'vigie hit clear --decide'.`,
+and clear the traveller by the referral's document number, use 'vigie hit clear --decide'.
+
+If two travellers were taken for one, give --split on a record of the later search, and then
+decide on each. --same-as joins two stops of one traveller.`,
 		Example: "  vigie hit decide SEN-0192f0c1-… --verdict confirmed --ground fingerprints",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if f.verdict == "" && (splits || sameAs != "") {
+				f.verdict = "possible"
+			}
 			in, err := f.input()
 			if err != nil {
 				return err
 			}
-			in.Revision = revision
+			in.Revision, in.Split, in.SameAs = revision, splits, sameAs
 			params := &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}
 			reply := cli.Receive[client.VerdictTaken](env.Client().DecideAdjudication(cmd.Context(), args[0], params, in))
 			return reply.Print(env, writeVerdict)
 		},
 	}
 	f.add(cmd)
+	cmd.Flags().BoolVar(&splits, "split", false, "this search met another traveller: give it a stop of its own")
+	cmd.Flags().StringVar(&sameAs, "same-as", "", "the ticket or a record of this traveller's other stop")
 	cmd.Flags().Int64Var(&revision, "revision", 0, "the revision of the entry that you compared (default: the present one)")
 	return cmd
 }

@@ -78,6 +78,9 @@ and only by an administrator of the entry's owner.`,
 func (f *clearFlags) withdrawClearance(ctx context.Context, record string) error {
 	reply := cli.Receive[client.ClearanceWritten](f.env.Client().WithdrawClearance(ctx, record,
 		&client.WithdrawClearanceParams{IdempotencyKey: cli.IdempotencyKey()}, client.ClearanceWithdrawal{Reason: f.in.Reason}))
+	if reply.Err == nil {
+		defer cli.TellWhoLacksRevocation(ctx, f.env)
+	}
 	return reply.Print(f.env, func(w *cli.Printer, _ *client.ClearanceWritten) { w.Rowf("The traveller is not remembered any more.") })
 }
 

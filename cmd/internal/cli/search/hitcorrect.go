@@ -13,7 +13,7 @@ import (
 // correctionFlags holds the flags of 'vigie hit correct'.
 type correctionFlags struct {
 	travellerFlags
-	sex, nationality string
+	sex, nationality, inError string
 }
 
 func hitCorrectCmd(env *cli.Env) *cobra.Command {
@@ -22,11 +22,20 @@ func hitCorrectCmd(env *cli.Env) *cobra.Command {
 		Use: "correct RECORD", Short: "Correct a referred traveller's data, or add your photo",
 		Args: cli.ExactArgs(1, "the id of a record; 'vigie hit list' shows them"),
 		Long: `Only the second line can use this command. Each flag replaces one field, and the others
-stay. What the officer sent is kept, and the handover page shows both.`,
+stay. What the officer sent is kept, and the handover page shows both. --number '' removes the
+document.
+
+If something is about another traveller, use --in-error. 'correction' erases the last correction
+with its photos for good. Repeat it for the one before. 'original' keeps what the
+officer sent off every screen and paper. Confirmations that may rest on it become void.`,
 		Example: "  vigie hit correct SEN-0192f0c1-… --name 'Landing SAMBOU' --father Ansou --photo second-line.jpg",
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if *f == (correctionFlags{}) {
+			dropsNumber := cmd.Flags().Changed("number") && f.number == ""
+			if *f == (correctionFlags{}) && !dropsNumber {
 				return cli.Usagef("say what to correct, such as --name, --birth, --number or --photo")
+			}
+			if f.inError != "" && *f != (correctionFlags{inError: f.inError}) {
+				return cli.Usagef("give --in-error alone, and then enter what is right")
 			}
 			c, ctx := env.Client(), cmd.Context()
 			now, err := cli.Answer[client.Attachment](c.GetAttachment(ctx, args[0]))
@@ -37,11 +46,21 @@ stay. What the officer sent is kept, and the handover page shows both.`,
 			if err != nil {
 				return err
 			}
-			err = cli.Check(c.CorrectTraveller(ctx, args[0], client.CorrectionInput{Traveller: f.correct(now.Traveller, given)}))
-			return env.Confirm(err, "%s", env.Language().Text("The traveller is corrected, and the original is kept."))
+			in := client.CorrectionInput{InError: client.CorrectionInputInError(f.inError)}
+			done := env.Language().Text("The error is marked. Check the order with 'vigie hit show'.")
+			if f.inError == "" {
+				in.Traveller = f.correct(now.Traveller, given)
+				done = env.Language().Text("The traveller is corrected, and the original is kept.")
+			}
+			if dropsNumber && len(in.Traveller.Documents) > 0 {
+				in.Traveller.Documents = in.Traveller.Documents[1:]
+			}
+			return env.Confirm(cli.Check(c.CorrectTraveller(ctx, args[0], in)), "%s", done)
 		},
 	}
 	f.add(cmd)
+	cmd.Flags().StringVar(&f.inError, "in-error", "", "what was about another traveller: correction or original")
+	cli.ChoiceFlag(cmd, "in-error", cli.Choose("correction", "original"))
 	cmd.Flags().StringVar(&f.sex, "sex", "", "M, F or X")
 	cmd.Flags().StringVar(&f.nationality, "nationality", "", "a country's code or name, or a word such as Senegalese")
 	cli.ReadFlags(cmd, func(t *cli.Typed, flag, text string) string { return string(t.Sex(flag, text)) }, "sex")

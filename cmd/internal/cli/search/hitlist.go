@@ -100,7 +100,11 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	case client.AdjudicationAttentionSkipped:
 		out += l.Text(", SKIPPED")
 	case client.AdjudicationAttentionDismissed:
-		out += l.Text(", DISMISSED by an officer alone")
+		if a.Overruled {
+			out += l.Text(", TO REVIEW by another supervisor")
+		} else {
+			out += l.Text(", DISMISSED by an officer alone")
+		}
 	}
 	return out + describeOrder(l, a.Instruction, a.EntryNow) + markView(l, a.View)
 }
@@ -193,12 +197,16 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		w.Field("next", w.Advice(next.Advice))
 		w.OptionalField("WARNING", w.Advice(next.Notice))
 		w.OptionalField("may follow", cli.Words(w.Language, next.Measures))
+		if next.CanSplit {
+			w.Field("another traveller?", "vigie hit decide "+a.Id+" --split")
+		}
 	} else if a.EntryNow != nil {
 		w.OptionalField("next", w.Advice(a.EntryNow.Advice))
 	}
 	writeView(w, a.View, a.EntryNow)
 	writeEntryNow(w, a.EntryNow, a.Status)
 	w.Field("about", describeSubject(w.Language, a.EntryName, &a.Document))
+	w.OptionalField("number examined", a.Document.ComparedNumber)
 	w.Fieldf("entry", "%s, revision %d, action %s", a.EntryId, a.Revision, cli.Dash(w.Word(a.Action)))
 	w.Fieldf("came up", "%s at %s, searched by %s", cli.FormatTime(a.SearchedAt), cli.Dash(a.Post),
 		describeAccount(a.SearchedBy, a.SearchedByLogin))
@@ -207,13 +215,17 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 	for _, s := range a.Steps {
 		how := ""
 		if s.Kept {
-			how += w.Text(", kept at a post that was cut off")
+			how += w.Text(", first recorded at the post")
 		}
 		if s.GivenOn != "" {
 			how += w.Text(", given on record %s", s.GivenOn)
 		}
 		if s.Void {
 			how += w.Text(", void")
+		} else if s.Splits {
+			how += w.Text(", another traveller: the stop was split")
+		} else if s.Dissents {
+			how += w.Text(", against a confirmation: the second line decides")
 		} else if s.Late {
 			how += w.Text(", too late to count")
 		}
