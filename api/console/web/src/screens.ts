@@ -29,9 +29,13 @@ export type Screen = {
   watch?: () => Promise<void>
 }
 
+const today: Screen = {
+  at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('./office/today/Today.svelte'),
+}
+
 /** Every screen, in the order that it has in its section. One starts at the first that one may use, an auditor at the log. */
 export const screens: Screen[] = [
-  { at: 'today', in: 'today', title: 'nav.today' as Key, may: 'verdicts.decide', load: () => import('./office/today/Today.svelte') },
+  today,
   {
     at: 'second', in: 'border', title: 'nav.second', may: 'verdicts.read', load: () => import('./second/Screen.svelte'),
     waiting: () => session.waiting,
@@ -47,6 +51,7 @@ export const screens: Screen[] = [
   { at: 'manifest', in: 'border', title: 'nav.manifest', may: 'verdicts.give', load: () => import('./manifest/Screen.svelte') },
   { at: 'objects', in: 'border', title: 'nav.objects', may: 'verdicts.give', load: () => import('./objects/Screen.svelte') },
   { at: 'entries', in: 'lists', title: 'nav.entries', may: 'entries.read', load: () => import('./office/entries/Screen.svelte') },
+  { ...today, may: 'entries.write', role: 'keeper' },
   { at: 'documents', in: 'lists', title: 'nav.documents', may: 'documents.read', load: () => import('./office/documents/Screen.svelte') },
   { at: 'partners', in: 'lists', title: 'nav.partners', may: 'cluster.manage', load: () => import('./office/partners/Partners.svelte') },
   { at: 'accounts', in: 'system', title: 'nav.accounts', may: 'accounts.manage', load: () => import('./office/accounts/Accounts.svelte') },

@@ -21,6 +21,7 @@
   import ReportedDocument from './ReportedDocument.svelte'
   import Review from './Review.svelte'
   import { scrollToTraveller } from './scroll'
+  import Split from './Split.svelte'
   import Traveller from './Traveller.svelte'
   import { findAction } from './triage'
   import Warrants from './Warrants.svelte'
@@ -69,6 +70,7 @@
       <Who record={a} note={describeStay(a)} fetches={false} />
     </h2>
     <Notices {one} record={a} />
+    {#if decides}<Split {one} record={a} />{/if}
     {#if a.document}<ReportedDocument report={a.document} />{/if}
     {#if !isOpen}{@render followUps(a)}{/if}
     {#if a.attention === 'skipped'}<p>{t(a.unsettled ? 'attention.question.help' : 'attention.skipped.help')}</p>
@@ -97,13 +99,14 @@
       <ol class="steps">
         {#each a.steps as s, i (i)}
           <li>
-            <strong class:void={s.void}>{nameVerdict(s.verdict, !!a.document)}</strong>
+            <strong class:void={s.void}>{s.splits ? t('split.step') : nameVerdict(s.verdict, !!a.document)}</strong>
             {#if s.grounds?.length}<span>{s.grounds.map((g) => t(`ground.${g}`)).join(' · ')}</span>{/if}
             <span class="hint">{who(s)}, {t('queue.at', { post: s.post || t('status.nopost'), time: moment(s.at) })}</span>
             {#if s.note}<span class="note">« <bdi>{s.note}</bdi> »</span>{/if}
             {#if s.kept}<span class="mark">{t('record.kept')}</span>{/if}
-            {#if s.void}<span class="mark">{t('record.void')}</span>
-            {:else if s.late}<span class="mark">{t('record.late')}</span>{/if}
+            {#if s.void}<span class="mark">{t(s.given_on ? 'record.void.linked' : 'record.void')}</span>
+            {:else if s.dissents}<span class="mark">{t('record.dissents')}</span>
+            {:else if s.late && !s.splits}<span class="mark">{t('record.late')}</span>{/if}
           </li>
         {/each}
       </ol>

@@ -12,6 +12,7 @@
   {#if report.number}
     <p><strong>{report.number}{report.number_to ? `–${report.number_to}` : ''}</strong>, {country(report.issuer ?? '')}</p>
   {/if}
+  {#if report.compared_number}<p class="problem">{t('referred.compared', { number: report.compared_number })}</p>{/if}
   {#if report.withdrawn}<p class="problem"><span aria-hidden="true">▲</span> {t('referred.withdrawn')}</p>{/if}
   <p>{t('referred.examine')}</p>
 </section>

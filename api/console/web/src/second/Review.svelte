@@ -8,7 +8,7 @@
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
-  // The few verdicts that are left once an entry has ended, or once officers alone have dismissed a strong lead.
+  // The few verdicts that are left once an entry has ended, or while a dismissal awaits its review.
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const form = $derived(one.verdict)
   const verdicts = $derived(record.instruction?.verdicts ?? [])
@@ -31,8 +31,11 @@
 
 <div class="review">
   {#if record.attention === 'dismissed'}
-    <p>{t('attention.dismissed.help', { grounds: listed(given.map((g) => t(`ground.${g}`).toLowerCase())) })}</p>
-    <button type="button" aria-disabled={form.sending} onclick={() => give(record.status, given)}>{t('attention.agree')}</button>
+    {@const grounds = listed(given.map((g) => t(`ground.${g}`).toLowerCase()))}
+    <p>{t(record.overruled ? 'attention.overruled.help' : 'attention.dismissed.help', { grounds })}</p>
+    {#if verdicts.includes(record.status)}
+      <button type="button" aria-disabled={form.sending} onclick={() => give(record.status, given)}>{t('attention.agree')}</button>
+    {/if}
     {#if verdicts.includes('possible')}{@render reopen()}{/if}
   {:else}
     {#if verdicts.includes('possible')}

@@ -18,6 +18,7 @@
   import { findPresented } from './presented.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'
+  import WrongAttachment from './WrongAttachment.svelte'
 
   // The traveller beside the entry with the verdict, which is the children, then the evidence and what would settle the doubt.
   let { one, record, children }: { one: Opened; record: Schemas['Adjudication']; children: Snippet } = $props()
@@ -92,6 +93,7 @@
 {/if}
 {#if view.found}<Original attachment={view.found} />{/if}
 {#if canCorrect}<Correction {one} traveller={view.found?.traveller} />{/if}
+{#if view.found?.state === 'present'}<WrongAttachment {one} attachment={view.found} />{/if}
 <p>
   {#if readFacts(record)?.changed}{t('changed.evidence')} ·{/if}
   <strong>{t(`card.band.${record.band}`)}</strong

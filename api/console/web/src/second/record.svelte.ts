@@ -146,9 +146,9 @@ export class Opened {
     }
   }
 
-  /** Empties the form when the node asks for a new comparison, so that nothing of the last one is sent again. */
+  /** Empties the form when the node asks for a new comparison or an officer dissents, so that no verdict is sent again. */
   private dropVoidVerdict(next: Schemas['Adjudication']) {
-    const countVoid = (a: Schemas['Adjudication'] | null) => a?.steps.filter((step) => step.void).length
+    const countVoid = (a: Schemas['Adjudication'] | null) => a?.steps.filter((step) => step.void || step.dissents).length
     const isAskedAgain = next.instruction?.order === 'compare_again' && this.record?.instruction?.order !== 'compare_again'
     if (!isAskedAgain && countVoid(next) === countVoid(this.record)) return
     this.verdict.taken = null

@@ -24,13 +24,17 @@
   let act = $state('note')
   if (once.step.of !== untrack(() => c.id)) once.step = { of: untrack(() => c.id), text: '' }
   let reply = $state('restricted')
+  let isMarked = $state(false)
+  const canTakeBack = $derived(['notified', 'harmless', 'answered'].includes(act) && c.steps.some((s) => s.act === act))
+  const inError = $derived(canTakeBack && isMarked)
   let due = $state('')
   let lead = $state.raw<Schemas['Lead'] | null>(null)
 
   async function add() {
     const body = {
-      act: act as Schemas['CaseAct'], text: once.step.text.trim(),
-      ...(act === 'answered' && { reply: reply as Schemas['CaseReply'] }), ...(act === 'extended' && { due: `${due}T00:00:00Z` }),
+      act: act as Schemas['CaseAct'], text: once.step.text.trim(), in_error: inError || undefined,
+      ...(act === 'answered' && !inError && { reply: reply as Schemas['CaseReply'] }),
+      ...(act === 'extended' && { due: `${due}T00:00:00Z` }),
     }
     const got = await sending.run([c.id, body], (key, signal) => {
       const about = { params: { path: { case: c.id }, header: { 'Idempotency-Key': key } }, body, signal }
@@ -38,6 +42,7 @@
     })
     if (!got) return
     once.step.text = ''
+    isMarked = false
     void changed()
   }
   async function search() {
@@ -61,7 +66,8 @@
   <h3>{t('cases.steps')}</h3>
   <ol>
     {#each c.steps as s, i (i)}
-      <li><strong>{t(`act.${s.act}`)}</strong>{#if s.reply}{' '}({t(`reply.${s.reply}`)}){/if} <bdi>{s.text}</bdi> <span class="note">{who(s.by)}, {moment(s.at)}{s.entries?.length ? `, ${t('audit.entries', { n: s.entries.length })}` : ''}</span></li>
+      <li><strong>{t(`act.${s.act}`)}</strong>{#if s.reply}{' '}({t(`reply.${s.reply}`)}){/if} <bdi>{s.text}</bdi> <span class="note">{who(s.by)}, {moment(s.at)}{s.entries?.length ? `, ${t('audit.entries', { n: s.entries.length })}` : ''}</span>
+        {#if s.in_error}<span class="mark">{t('cases.in_error')}</span>{/if}</li>
     {/each}
   </ol>
   {#if write && c.open}
@@ -75,6 +81,7 @@
     {/if}
     <Form {sending} go={t('cases.add')} submit={add} cancel={() => dialog.close()} label={t('cases.add')}>
       <Input label={t('cases.act')} at="/act" bind:value={act} options={acts.map((a) => [a, t(`act.${a}`)])} />
+      {#if canTakeBack}<label class="check"><input type="checkbox" bind:checked={isMarked} /> {t('cases.in_error')}</label>{/if}
       {#if act === 'answered'}<Input label={t('cases.reply')} at="/reply" bind:value={reply} options={[['restricted', t('reply.restricted')], ['disclosed', t('reply.disclosed')]]} hint={t('cases.reply.hint')} />{/if}
       {#if act === 'extended'}<Input label={t('cases.due')} at="/due" type="date" bind:value={due} />{/if}
       <Input label={t('cases.text')} at="/text" rows={3} bind:value={once.step.text} maxlength={4000} />

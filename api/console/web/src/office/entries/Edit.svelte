@@ -42,6 +42,7 @@
   import { to } from '../../route.svelte'
   import { t } from '../words'
   import Case from './Case.svelte'
+  import { askAboutConflicts, refuseConflicts } from './link'
   import Person from './Person.svelte'
   import Portraits from './Portraits.svelte'
   import { canKeep, enrolled } from './portraits'
@@ -80,10 +81,14 @@
     const input = draft.input
     const photos = draft.portraits.map((p) => [p.photo.url, p.face])
     const here = apart
-    const creating = (key: string) => ({ header: { 'Idempotency-Key': key, 'X-Keep-Pictures': true } })
+    const asking = refuseConflicts(draft.sending, draft.samePersonAs)
+    const creating = (key: string) => ({ header: { ...asking, 'Idempotency-Key': key, 'X-Keep-Pictures': true } })
     const got = await draft.sending.run([input, draft.revision, photos, here], async (key, signal) =>
       id
-        ? answer(api.PUT('/v1/entries/{entry}', { params: { path: { entry: id }, header: { 'If-Match': `"${draft.revision}"`, 'Idempotency-Key': key } }, body: input, signal }))
+        ? answer(api.PUT('/v1/entries/{entry}', {
+          params: { path: { entry: id }, header: { ...asking, 'If-Match': `"${draft.revision}"`, 'Idempotency-Key': key } },
+          body: input, signal,
+        }))
         : here
         ? (await answer(api.POST('/v1/provisional', {
           params: creating(key), body: { ...input, faces: await enrolled(draft.portraits) }, signal,
@@ -100,6 +105,7 @@
       location.hash = to('entries', here ? 'provisional' : got.id)
       return
     }
+    askAboutConflicts(draft.sending, draft.samePersonAs)
     const refused = draft.sending.problem
     if (base && refused instanceof Refused && refused.problem.code === 'revision_conflict') await meet(draft, base)
   }

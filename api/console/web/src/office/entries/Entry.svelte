@@ -106,9 +106,9 @@
       </div>
       {#if mine(e) && (over(e) || e.status === 'expired')}
         <div class="does">
-          {#if !e.merged_into}
-            <button type="button" onclick={() => (asking = 'relisted')}>{lifecycle('relist.go')}</button>
-            {#if over(e)}<button type="button" onclick={() => (asking = 'withdrawn')}>{lifecycle('correct.go')}</button>{/if}
+          <button type="button" onclick={() => (asking = 'relisted')}>{lifecycle(e.merged_into ? 'unmerge.go' : 'relist.go')}</button>
+          {#if over(e) && !e.merged_into}
+            <button type="button" onclick={() => (asking = 'withdrawn')}>{lifecycle('correct.go')}</button>
           {/if}
           {#if session.may('entries.decide')}<button type="button" onclick={() => (asking = 'erased')}>{t('entry.erase')}</button>{/if}
         </div>

@@ -2,7 +2,7 @@
   import { onMount, untrack } from 'svelte'
   import { answer, api, Refused, type Schemas } from '../../api'
   import { date, listed, word } from '../../words.svelte'
-  import { writeLink } from '../entries/link'
+  import { askAboutConflicts, refuseConflicts, writeLink } from '../entries/link'
   import { differences } from '../entries/told'
   import { fields } from '../faults'
   import Ask from '../parts/Ask.svelte'
@@ -67,8 +67,9 @@
     }
     const body = { into: target.value.id, reason }
     const written = await sending.run(body, (key, signal) => answer(api.POST('/v1/entries/{entry}/merge', {
-      params: { path: { entry: entry.id }, header: { 'Idempotency-Key': key } }, body, signal,
+      params: { path: { entry: entry.id }, header: { 'Idempotency-Key': key, ...refuseConflicts(sending, body.into) } }, body, signal,
     })))
+    askAboutConflicts(sending, body.into)
     sending.problem = explainRefusal(sending.problem)
     if (written) done(written)
     return !!written
@@ -79,7 +80,9 @@
       sending.problem = office('link.lacking')
       return false
     }
-    const written = await writeLink(sending, entry, target.value.id, reason)
+    const other = target.value.id
+    const written = await writeLink(sending, entry, other, reason)
+    askAboutConflicts(sending, other)
     if (written) done(written)
     return !!written
   }

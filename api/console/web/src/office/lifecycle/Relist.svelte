@@ -9,9 +9,10 @@
   import { proposeDates } from './due'
   import { t } from './words'
 
-  // Lists the person of an ended entry again. done gets the new entry.
+  // Lists the person of an ended entry again, or takes a merge back. done gets the entry that is listed.
   type Props = { entry: Schemas['Entry']; done: (written: Schemas['EntryWritten']) => void; close: () => void }
   let { entry, done, close }: Props = $props()
+  const act = $derived(entry.merged_into ? 'unmerge' : 'relist')
   const sending = new Sending()
   const keepDates = () => ({ review: entry.review_by.slice(0, 10), end: entry.expires_at.slice(0, 10) })
   const dates = $state(untrack(() => (entry.status === 'expired' ? proposeDates(entry) : keepDates())))
@@ -26,9 +27,9 @@
   }
 </script>
 
-<Ask title={t('relist.title')} go={t('relist.go')} {sending} submit={relist} {close} reason={office('reason')} hint={office('reason.hint')}>
+<Ask title={t(`${act}.title`)} go={t(`${act}.go`)} {sending} submit={relist} {close} reason={office('reason')} hint={office('reason.hint')}>
   <p><strong><bdi>{entry.names[0]?.full}</bdi></strong></p>
-  <p>{t('relist.help')}</p>
+  <p>{t(`${act}.help`)}</p>
   <Input label={t('due.review')} at="/review_by" type="date" bind:value={dates.review} />
   <Input label={t('due.end')} at="/expires_at" type="date" bind:value={dates.end} />
 </Ask>

@@ -24,11 +24,12 @@
   const mayCount = session.may('statistics.exact')
   const day = makeSource<Schemas['Today']>((signal) => api.GET('/v1/today', { signal }), closed.signal)
   const cluster = makeSource<Schemas['ClusterStatus']>((signal) => api.GET('/v1/cluster', { signal }), closed.signal)
+  const decides = session.may('verdicts.decide')
   const isOwner = session.may('entries.write')
   const stops = makeSource<Schemas['StopList']>((signal) => api.GET('/v1/stops', { signal }), closed.signal)
   let clearancesShown = 10
   const clearances = makeClearanceSource(() => clearancesShown, closed.signal)
-  const sources: Source<unknown>[] = [cluster, ...(mayCount ? [day] : []), ...(isOwner ? [stops, clearances] : [])]
+  const sources: Source<unknown>[] = [cluster, mayCount && day, isOwner && stops, isOwner && decides && clearances].filter((s) => !!s)
   const oldest = $derived(Math.min(...sources.map((source) => source.value?.at ?? Infinity)))
   const live = $derived(queue.live && session.me?.stamp.connected && cluster.value?.data.stamp.connected !== false)
   const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
@@ -86,17 +87,19 @@
       <Items items={unsupervised} />
     </section>
   {/if}
-  <div class="panels">
-    <section class="panel" aria-labelledby="today-waiting">
-      <h2 id="today-waiting">{t('today.waiting')}</h2>
-      {#if !live}<p class="problem">▲ {t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</p>{/if}
-      {#if queue.records}<Present />{/if}
-    </section>
-    <section class="panel" aria-labelledby="today-attention">
-      <h2 id="today-attention">{t('today.attention')}</h2>
-      {#if queue.records}<Items items={listAttention(queue.cards)} />{/if}
-    </section>
-  </div>
+  {#if decides}
+    <div class="panels">
+      <section class="panel" aria-labelledby="today-waiting">
+        <h2 id="today-waiting">{t('today.waiting')}</h2>
+        {#if !live}<p class="problem">▲ {t(queue.live && session.reachable ? 'today.waiting.local' : 'today.waiting.stale')}</p>{/if}
+        {#if queue.records}<Present />{/if}
+      </section>
+      <section class="panel" aria-labelledby="today-attention">
+        <h2 id="today-attention">{t('today.attention')}</h2>
+        {#if queue.records}<Items items={listAttention(queue.cards)} />{/if}
+      </section>
+    </div>
+  {/if}
   {#if troubled.length}
     <section class="panel" aria-labelledby="today-trouble">
       <h2 id="today-trouble">{t('today.edges.trouble')}</h2>
@@ -109,11 +112,13 @@
         <h2 id="today-arrests">{t('today.arrests')}</h2>
         <Loaded source={stops}>{#snippet children(list)}<Items items={listArrests(list)} />{/snippet}</Loaded>
       </section>
-      <section class="panel" aria-labelledby="today-cleared">
-        <h2 id="today-cleared">{t('today.cleared')}</h2>
-        <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
-        {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('today.cleared.older')}</button>{/if}
-      </section>
+      {#if decides}
+        <section class="panel" aria-labelledby="today-cleared">
+          <h2 id="today-cleared">{t('today.cleared')}</h2>
+          <Loaded source={clearances}>{#snippet children(list)}<Items items={listClearances(list)} />{/snippet}</Loaded>
+          {#if clearances.value?.data.more}<button type="button" onclick={showOlderClearances}>{t('today.cleared.older')}</button>{/if}
+        </section>
+      {/if}
     </div>
   {/if}
   <section aria-label={t('today.figures')}>

@@ -26,6 +26,7 @@ function describeAttention(record: Adjudication): Item[] {
   const order = findOverride(record)
   const link = { href: to('second', record.id), note: `${describeStay(record)}. ${nameSubject(record)}` }
   if (attention === 'skipped' && record.unsettled) return [{ ...link, level: 'warn', text: second('attention.question') }]
+  if (attention === 'dismissed' && record.overruled) return [{ ...link, level: 'warn', text: t('today.attention.overruled') }]
   if (attention === 'dismissed' || attention === 'skipped') return [{ ...link, level: 'warn', text: t(`today.attention.${attention}`) }]
   const text = [order && instruction && advice(instruction.title), conflict && second(`conflict.${conflict}`)].filter(Boolean).join(' · ')
   return text ? [{ ...link, level: 'bad', order, text: record.stop ? `№ ${record.stop.ticket} · ${text}` : text }] : []

@@ -659,6 +659,7 @@ const en: Words = {
   'courier.fields.5': '5: also linked warrants and tickets',
   'partner.kinds': 'Does not learn how an entry ends: phone it if it holds somebody.',
   'courier.fields.6': '6: also photos and disclosures',
+  'courier.fields.7': '7: also which revisions were corrected',
 }
 
 export default en

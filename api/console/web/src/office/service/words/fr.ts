@@ -647,6 +647,7 @@ const fr = {
   'courier.fields.5': '5 : aussi mandats liés et tickets',
   'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
   'courier.fields.6': '6 : aussi photos et compléments communiqués',
+  'courier.fields.7': '7 : aussi les révisions corrigées',
 }
 
 export default fr

@@ -651,6 +651,7 @@ const pt: Words = {
   'courier.fields.5': '5: também mandados ligados e senhas',
   'partner.kinds': 'Não sabe como um registo termina: telefone-lhe se retiver alguém.',
   'courier.fields.6': '6: também fotografias e dados comunicados',
+  'courier.fields.7': '7: também as revisões corrigidas',
 }
 
 export default pt

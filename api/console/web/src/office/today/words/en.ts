@@ -17,6 +17,7 @@ export default {
   'today.more': '{n} more in the queue',
   'today.attention': 'Needs attention',
   'today.attention.none': 'Nothing to look at.',
+  'today.attention.overruled': 'Decision against a colleague’s, to review',
   'today.attention.dismissed': 'Strong lead dismissed without a supervisor',
   'today.attention.skipped': 'Lead left without a verdict',
   'today.figures': 'Last 24 hours',

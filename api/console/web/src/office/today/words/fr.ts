@@ -17,6 +17,7 @@ export default {
   'today.more': '{n, plural, one {# autre} other {# autres}} dans la file',
   'today.attention': 'À examiner',
   'today.attention.none': 'Rien à examiner.',
+  'today.attention.overruled': 'Décision contre un collègue, à contrôler',
   'today.attention.dismissed': 'Piste forte écartée sans superviseur',
   'today.attention.skipped': 'Piste laissée sans verdict',
   'today.figures': 'Dernières 24 heures',

@@ -17,6 +17,7 @@ export default {
   'today.more': 'Mais {n} na fila',
   'today.attention': 'A examinar',
   'today.attention.none': 'Nada a examinar.',
+  'today.attention.overruled': 'Decisão contra a de um colega, por rever',
   'today.attention.dismissed': 'Pista forte afastada sem supervisor',
   'today.attention.skipped': 'Pista deixada sem veredicto',
   'today.figures': 'Últimas 24 horas',

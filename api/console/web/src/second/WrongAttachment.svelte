@@ -1,0 +1,27 @@
+<!-- Marks a photo or data as those of another traveller. -->
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import type { Opened } from './record.svelte'
+  import { t } from './words'
+
+  let { one, attachment }: { one: Opened; attachment: Schemas['Attachment'] } = $props()
+  let isOpen = $state(false)
+
+  async function markError(part: Schemas['CorrectionInput']['in_error']) {
+    if (!(await one.correction.save(one.id, {}, part))) return
+    isOpen = false
+    await one.read()
+  }
+</script>
+
+{#if attachment.original_in_error}<p class="mark">{t('wrong.marked')}</p>{/if}
+<details bind:open={isOpen}>
+  <summary>{t('wrong.title')}</summary>
+  <p>{t('wrong.help')}</p>
+  {#if attachment.corrected_at}<button type="button" onclick={() => markError('correction')}>{t('wrong.correction')}</button>{/if}
+  {#if !attachment.original_in_error}<button type="button" onclick={() => markError('original')}>{t('wrong.original')}</button>{/if}
+</details>
+
+<style>
+  button { margin-bottom: .5rem; }
+</style>
