@@ -87,8 +87,6 @@ type stepKind struct {
 	apply func(w *truth, subject int) bool
 	// play takes the step through the API.
 	play func(p *player, subject int)
-	// isUnmended marks a mistake that Vigie cannot take back. Only -unmended draws it.
-	isUnmended bool
 }
 
 // moveIf brings a person from one stage to another.
@@ -102,16 +100,46 @@ func (w *truth) moveIf(isAllowed bool, person int, from, to stage) bool {
 
 func isInForce(w *truth, warrant int) bool { return w.inForce[warrant] }
 
+func isLinked(w *truth, _ int) bool { return !w.isCut }
+
+func isAtPost(w *truth, person int) bool { return w.stages[person].isAtPost() }
+
+func canJoinCousins(w *truth, warrant int) bool {
+	return warrant == cousinsWarrant && w.inForce[warrant] && w.inForce[firstWarrant]
+}
+
+func lift(w *truth, warrant int) bool {
+	wasInForce := w.inForce[warrant]
+	w.inForce[warrant] = false
+	return wasInForce
+}
+
+func refer(w *truth, person int) bool {
+	return w.moveIf(w.atDesk[foundBy[person]], person, absent, waiting)
+}
+
+func confirm(w *truth, person int) bool {
+	return w.moveIf(person != namesake && w.isSought(person), person, waiting, confirmed)
+}
+
+func ruleOut(w *truth, person int) bool {
+	return w.moveIf(person == namesake && w.isSought(person), person, waiting, ruledOut)
+}
+
+// findNeighbour returns somebody else who is at the post, or -1.
+func (w *truth) findNeighbour(person int) int {
+	for other, at := range w.stages {
+		if other != person && at.isAtPost() {
+			return other
+		}
+	}
+	return -1
+}
+
 var stepKinds = []stepKind{
-	{name: "refer", subjects: personNames, play: (*player).referTraveller, apply: func(w *truth, person int) bool {
-		return w.moveIf(w.atDesk[foundBy[person]], person, absent, waiting)
-	}},
-	{name: "confirm", subjects: personNames, play: (*player).confirmTraveller, apply: func(w *truth, person int) bool {
-		return w.moveIf(person != namesake && w.isSought(person), person, waiting, confirmed)
-	}},
-	{name: "rule out", subjects: personNames, play: (*player).ruleOutTraveller, apply: func(w *truth, person int) bool {
-		return w.moveIf(person == namesake && w.isSought(person), person, waiting, ruledOut)
-	}},
+	{name: "refer", subjects: personNames, play: (*player).referTraveller, apply: refer},
+	{name: "confirm", subjects: personNames, play: (*player).confirmTraveller, apply: confirm},
+	{name: "rule out", subjects: personNames, play: (*player).ruleOutTraveller, apply: ruleOut},
 	{name: "arrest", subjects: personNames, play: (*player).arrestTraveller, apply: func(w *truth, person int) bool {
 		return w.moveIf(w.isSought(person), person, confirmed, arrested)
 	}},
@@ -125,36 +153,62 @@ var stepKinds = []stepKind{
 		w.hasAlias, w.inForce[warrant] = true, true
 		return true
 	}},
-	{name: "lift", subjects: warrantNames, play: (*player).liftWarrant, apply: func(w *truth, warrant int) bool {
-		wasInForce := w.inForce[warrant]
-		w.inForce[warrant] = false
-		return wasInForce
+	{name: "lift", subjects: warrantNames, play: (*player).liftWarrant, apply: lift},
+	{name: "lift by courier", subjects: warrantNames, play: (*player).liftByCourier, apply: func(w *truth, warrant int) bool {
+		return !w.isCut && lift(w, warrant)
 	}},
 	{name: "switch", subjects: []string{"link"}, play: (*player).switchLink, apply: func(w *truth, _ int) bool {
 		w.isCut = !w.isCut
 		return true
 	}},
+	{name: "change contact of", subjects: warrantNames, play: (*player).changeContact, apply: isInForce},
+	{name: "disclose", subjects: warrantNames, play: (*player).discloseCase, apply: isInForce},
+
 	{name: "lift and relist", subjects: warrantNames, play: (*player).liftAndRelist, apply: isInForce},
+	{name: "lift, relist and erase", subjects: warrantNames, play: (*player).relistAndErase, apply: isInForce},
 	{name: "suspend and resume", subjects: warrantNames, play: (*player).suspendAndResume, apply: isInForce},
-	{
-		name: "join and rule out", subjects: personNames, play: (*player).joinAndRuleOut, isUnmended: true,
-		apply: func(w *truth, person int) bool {
-			return w.moveIf(person == namesake && w.stages[smuggler].isAtPost() && w.atDesk[firstWarrant], person, absent, ruledOut)
-		},
-	},
-	{
-		name: "dispute and confirm", subjects: personNames, play: (*player).disputeAndConfirm, isUnmended: true,
-		apply: func(w *truth, person int) bool {
-			return w.moveIf(person != namesake && w.isSought(person), person, waiting, confirmed)
-		},
-	},
-	{
-		name: "merge and part", subjects: warrantNames, play: (*player).mergeAndPart, isUnmended: true,
-		apply: func(w *truth, warrant int) bool {
-			return warrant == cousinsWarrant && w.inForce[warrant] && w.inForce[firstWarrant]
-		},
-	},
+	{name: "misimport and undo", subjects: warrantNames, play: (*player).misimportAndUndo, apply: isInForce},
+	{name: "drop from an edition and undo", subjects: warrantNames, play: (*player).dropAndUndo, apply: isInForce},
+	{name: "unshare and share", subjects: warrantNames, play: (*player).unshareAndShare, apply: isInForce},
+	{name: "mistype and restore", subjects: []string{"policy"}, play: (*player).mistypePolicy, apply: isLinked},
+	{name: "remove and pair", subjects: []string{"partner"}, play: (*player).removeAndPair, apply: isLinked},
+	{name: "list by phone and discard", subjects: warrantNames, play: (*player).listByPhone, apply: func(w *truth, warrant int) bool {
+		return !w.isCut && w.inForce[warrant]
+	}},
+	{name: "merge and part", subjects: warrantNames, play: (*player).mergeAndPart, apply: canJoinCousins},
+	{name: "link and unlink", subjects: warrantNames, play: (*player).linkAndUnlink, apply: canJoinCousins},
+	{name: "unlink and link", subjects: warrantNames, play: (*player).unlinkAndLink, apply: func(w *truth, warrant int) bool {
+		return warrant == aliasWarrant && w.inForce[warrant] && w.inForce[firstWarrant]
+	}},
+	{name: "merge, refer and part", subjects: personNames, play: (*player).referWhileMerged, apply: func(w *truth, person int) bool {
+		return w.moveIf(!w.isCut && canJoinCousins(w, foundBy[person]), person, absent, waiting)
+	}},
+	{name: "confirm by a wrong photo", subjects: personNames, play: (*player).confirmByWrongPhoto, apply: func(w *truth, person int) bool {
+		return !w.isCut && ruleOut(w, person)
+	}},
+	{name: "skip and refer", subjects: personNames, play: (*player).skipAndRefer, apply: refer},
+	{name: "join and split", subjects: personNames, play: (*player).joinAndSplit, apply: func(w *truth, person int) bool {
+		return w.moveIf(w.findNeighbour(person) >= 0 && w.atDesk[foundBy[person]], person, absent, waiting)
+	}},
+	{name: "join and rule out", subjects: personNames, play: (*player).joinAndRuleOut, apply: func(w *truth, person int) bool {
+		return w.moveIf(person == namesake && w.findNeighbour(person) >= 0 && w.atDesk[firstWarrant], person, absent, ruledOut)
+	}},
+	{name: "dispute and confirm", subjects: personNames, play: (*player).disputeAndConfirm, apply: confirm},
+	{name: "confirm and overrule", subjects: personNames, play: (*player).confirmAndOverrule, apply: ruleOut},
+	{name: "clear, revoke and clear", subjects: personNames, play: (*player).clearTwice, apply: func(w *truth, person int) bool {
+		return !w.isCut && ruleOut(w, person)
+	}},
+	{name: "dismiss and reopen", subjects: personNames, play: (*player).dismissAndReopen, apply: func(w *truth, person int) bool {
+		return w.stages[person] == waiting && w.isSought(person)
+	}},
+	{name: "release in error", subjects: personNames, play: (*player).releaseInError, apply: isAtPost},
+	{name: "attach a stranger to", subjects: personNames, play: (*player).attachStranger, apply: isAtPost},
+	{name: "misreport and correct", subjects: []string{"passport"}, play: (*player).misreportPassport, apply: isLinked},
+	{name: "remove and report again", subjects: []string{"passport"}, play: (*player).reportPassportAgain, apply: isLinked},
 }
+
+// progressKinds counts the first kinds, which bring a traveller on. They are drawn more often.
+const progressKinds = 5
 
 type step struct {
 	kind    *stepKind
@@ -181,6 +235,9 @@ func drawStory(random *rand.Rand, length int, isDrawn func(*stepKind) bool) (sto
 	w := newTruth()
 	for range 8 * length {
 		kind := &stepKinds[random.IntN(len(stepKinds))]
+		if random.IntN(3) == 0 {
+			kind = &stepKinds[random.IntN(progressKinds)]
+		}
 		next := step{kind, random.IntN(len(kind.subjects))}
 		// Nothing happens to a warrant before somebody is stopped.
 		isIdle := len(story) == 0 && kind.name != "refer"

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,13 +18,20 @@ import (
 type desk struct {
 	link                                   *Link
 	keeper, officer, supervisor, colleague *Account
+	region                                 *Region
+	isAbroad                               bool
+	operations                             *operationCounter
 }
 
 // player takes the steps of one story through the API. It panics with a fault when Vigie breaks a rule.
 type player struct {
 	*desk
-	t     *testing.T
-	truth truth
+	t      *testing.T
+	truth  truth
+	random *rand.Rand
+	began  time.Time
+	// isSkipping makes the officer skip a lead before he refers it.
+	isSkipping bool
 	// identities and entries are by warrant, and records by person.
 	identities       [3]identity
 	entries, records [3]string
@@ -60,6 +68,18 @@ func send[T any](p *player, who *Account, method, path string, body any) *T {
 	return answer
 }
 
+// sendOnceReady posts a request until it succeeds, because a node has first to notice the state of a link or to walk its list.
+func sendOnceReady[T any](p *player, who *Account, path string, body any) (answer *T) {
+	await(func() string {
+		var err error
+		if answer, err = try[T](p, who, "POST", path, body); err != nil {
+			return err.Error()
+		}
+		return ""
+	})
+	return answer
+}
+
 func try[T any](p *player, who *Account, method, path string, body any) (*T, error) {
 	var encoded bytes.Buffer
 	if body != nil {
@@ -75,10 +95,12 @@ func try[T any](p *player, who *Account, method, path string, body any) (*T, err
 	if method == http.MethodPatch {
 		req.Header.Set("Content-Type", "application/merge-patch+json")
 	}
-	if id, isOnEntry := strings.CutPrefix(path, "entries/"); isOnEntry && body != nil {
-		id, _, _ = strings.Cut(id, "/")
-		req.Header.Set("If-Match", fmt.Sprintf(`"%d"`, send[client.Entry](p, who, "GET", "entries/"+id, nil).Revision))
+	if parts := strings.Split(path, "/"); method != "GET" && len(parts) > 1 && strings.HasPrefix(parts[1], "SEN-") {
+		if parts[0] == "entries" || parts[0] == "documents" {
+			req.Header.Set("If-Match", fmt.Sprintf(`"%v"`, (*send[object](p, who, "GET", parts[0]+"/"+parts[1], nil))["revision"]))
+		}
 	}
+	p.operations.note(req)
 	for _, edit := range who.API.RequestEditors {
 		if err := edit(req.Context(), req); err != nil {
 			return nil, err
@@ -111,9 +133,51 @@ func (p *player) awaitList() {
 			if isActive := err == nil && entry.Status == "active"; isActive != isListed {
 				return fmt.Sprintf("the desk lacks a change of the list: %v", err)
 			}
+			if isListed && entry.Revision != p.readEntry(id).Revision {
+				return "the desk lacks a revision"
+			}
 			return ""
 		})
 	}
+}
+
+func (p *player) readEntry(id string) *client.Entry {
+	return send[client.Entry](p, p.keeper, "GET", "entries/"+id, nil)
+}
+
+func (p *player) readPapers(record string) *client.Attachment {
+	return send[client.Attachment](p, p.supervisor, "GET", "adjudications/"+record+"/attachment", nil)
+}
+
+// readLeading returns the record that gives a person's order.
+func (p *player) readLeading(person int) *client.Adjudication {
+	return send[client.Adjudication](p, p.supervisor, "GET", "adjudications/"+p.readRecord(person).Stop.RecordId, nil)
+}
+
+// awaitOrder waits until the stop of a record has an order.
+func (p *player) awaitOrder(record string, want client.Order) {
+	await(func() string {
+		if got := send[client.Adjudication](p, p.supervisor, "GET", "adjudications/"+record, nil).Stop.Instruction.Order; got != want {
+			return fmt.Sprintf("the order is %s, not %s", got, want)
+		}
+		return ""
+	})
+}
+
+// findTaskFault checks that the keeper has a task for an arrest exactly if the man whom a warrant in force means is a prisoner.
+func (p *player) findTaskFault(person int) string {
+	hasTask, isWanted := false, false
+	for warrant, meant := range meantBy {
+		if meant == person && p.truth.inForce[warrant] {
+			stops := send[client.StopList](p, p.keeper, "GET", "stops?entry_id="+p.entries[warrant], nil)
+			hasTask = hasTask || slices.ContainsFunc(stops.Items, func(s client.Stop) bool { return s.Task })
+			isWanted = true
+		}
+	}
+	if isWanted && !p.truth.isCut && hasTask != (p.truth.stages[person] == arrested) {
+		return fmt.Sprintf("that the keeper has a task for the arrest of the %s is %t", personNames[person], hasTask)
+	}
+	return ""
 }
 
 func (p *player) readRecord(person int) *client.Adjudication {
@@ -128,7 +192,7 @@ func (p *player) findFault(person int) string {
 	}
 	record := p.readRecord(person)
 	stop, want := record.Stop, p.truth.findRightOrder(person)
-	papers := send[client.Attachment](p, p.supervisor, "GET", "adjudications/"+record.Id+"/attachment", nil)
+	papers := p.readPapers(record.Id)
 	// Somebody who is ruled out may also have a lead on a lifted warrant. Its order lets him go as well.
 	isLetGo := at == ruledOut && stop.Instruction.Order == "release"
 	switch {
@@ -138,6 +202,10 @@ func (p *player) findFault(person int) string {
 		return "the arrest of the " + name + " is gone"
 	case at.isAtPost() && papers.State != "present":
 		return fmt.Sprintf("the %s is at the post, and his papers are %s", name, papers.State)
+	case at != arrested && stop.Measure == "arrested":
+		return "the " + name + " has another man's arrest"
+	case at.isAtPost() && (papers.Traveller.BirthPlace != name || len(papers.Traveller.Photos) > 0):
+		return "the " + name + " has another man's papers"
 	case at == ruledOut && papers.State == "present":
 		return "the " + name + " was ruled out, and his papers are kept"
 	case record.EntryName != "" && record.EntryName != p.identities[foundBy[person]].name:
@@ -155,7 +223,15 @@ func (p *player) switchLink(int) {
 }
 
 func (p *player) listWarrant(warrant int) {
-	who, now := p.identities[warrant], time.Now()
+	entry := p.describeWarrant(warrant)
+	if warrant == aliasWarrant {
+		entry["same_person_as"] = p.entries[firstWarrant]
+	}
+	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "POST", "entries", entry))
+}
+
+func (p *player) describeWarrant(warrant int) object {
+	who, now := p.identities[warrant], p.began
 	entry := object{
 		"category": "smuggler", "action": "arrest", "legal_basis": "warrant", "offence": "smuggling", "releasable_to": []string{"MLI"},
 		"case_reference": p.identities[firstWarrant].caseNumber,
@@ -164,9 +240,20 @@ func (p *player) listWarrant(warrant int) {
 		"issued":         now.AddDate(0, 0, -1), "review_by": now.AddDate(0, 6, 0), "expires_at": now.AddDate(1, 0, 0),
 	}
 	if warrant == aliasWarrant {
-		entry["same_person_as"], entry["case_reference"] = p.entries[firstWarrant], who.caseNumber
+		entry["case_reference"] = who.caseNumber
 	}
-	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "POST", "entries", entry))
+	return entry
+}
+
+func (p *player) changeContact(warrant int) {
+	entry := p.describeWarrant(warrant)
+	entry["contact"] = fmt.Sprint("+221 33 ", p.random.IntN(1e7))
+	send[object](p, p.keeper, "PUT", "entries/"+p.entries[warrant], entry)
+}
+
+func (p *player) discloseCase(warrant int) {
+	disclosure := object{"groups": []string{"case"}, "reason": "asked for by the prosecutor"}
+	sendOnceReady[object](p, p.keeper, "partners/MLI/entries/"+p.entries[warrant]+"/disclosure", disclosure)
 }
 
 func (p *player) noteEntry(warrant int, written *client.EntryWritten) {
@@ -190,21 +277,6 @@ func (p *player) relistWarrant(warrant int) {
 	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "POST", path, object{"reason": "it was the wrong row"}))
 }
 
-func (p *player) liftAndRelist(warrant int) {
-	p.liftWarrant(warrant)
-	p.relistWarrant(warrant)
-}
-
-func (p *player) suspendAndResume(warrant int) {
-	p.takeOffList(warrant, "PATCH", "", object{"status": "suspended"})
-	p.noteEntry(warrant, send[client.EntryWritten](p, p.keeper, "PATCH", "entries/"+p.entries[warrant], object{"status": "active"}))
-}
-
-func (p *player) mergeAndPart(warrant int) {
-	p.takeOffList(warrant, "POST", "/merge", object{"into": p.entries[firstWarrant], "reason": "taken for one man"})
-	p.relistWarrant(warrant)
-}
-
 func (p *player) referTraveller(person int) { p.referWith(person, object{}) }
 
 // referWith searches a person's papers and refers him, with the further fields of verdict.
@@ -221,13 +293,33 @@ func (p *player) referWith(person int, verdict object) {
 		verdict["receipt"], verdict["entry_id"] = lead.Receipt, lead.Candidates[0].EntryId
 		return ""
 	})
+	if p.isSkipping {
+		send[struct{}](p, p.officer, "POST", "skipped-leads", object{"receipt": verdict["receipt"], "entry_ids": []any{verdict["entry_id"]}})
+	}
 	verdict["verdict"] = "possible"
 	taken := send[client.VerdictTaken](p, p.officer, "POST", "adjudications", verdict)
 	p.records[person], p.referrals[person] = taken.Id, verdict
 	if taken.AttachToken != "" {
-		attachment := object{"token": taken.AttachToken, "traveller": object{"names": []string{papers.name}, "birth": papers.birth}}
+		attachment := object{"token": taken.AttachToken, "traveller": p.describePapers(person)}
 		send[struct{}](p, p.officer, "PUT", "adjudications/"+taken.Id+"/attachment", attachment)
 	}
+}
+
+// describePapers returns a person's papers. The place of birth tells the namesakes apart.
+func (p *player) describePapers(person int) object {
+	papers := p.identities[foundBy[person]]
+	return object{"names": []string{papers.name}, "birth": papers.birth, "birth_place": personNames[person]}
+}
+
+// answerLead gives the officer's verdict on the revision that his search showed. It reports false if another lead counts by now.
+func (p *player) answerLead(person int, verdict string) bool {
+	referral := p.referrals[person]
+	if p.readLeading(person).EntryId != referral["entry_id"] {
+		return false
+	}
+	answer := object{"receipt": referral["receipt"], "entry_id": referral["entry_id"], "verdict": verdict, "grounds": []string{"interview"}}
+	send[object](p, p.officer, "POST", "adjudications", answer)
+	return true
 }
 
 func (p *player) giveVerdict(who *Account, record, verdict string) {
@@ -236,29 +328,14 @@ func (p *player) giveVerdict(who *Account, record, verdict string) {
 
 func (p *player) confirmTraveller(person int) {
 	record := p.readRecord(person).Stop.RecordId
+	if !p.answerLead(person, "confirmed") {
+		p.giveVerdict(p.colleague, record, "confirmed")
+	}
 	p.giveVerdict(p.supervisor, record, "confirmed")
-	p.giveVerdict(p.colleague, record, "confirmed")
 }
 
 func (p *player) ruleOutTraveller(person int) {
 	p.giveVerdict(p.supervisor, p.readRecord(person).Stop.RecordId, "not_same_person")
-}
-
-// joinAndRuleOut takes a person for the smuggler who is at the post already, and corrects that as the manual says.
-func (p *player) joinAndRuleOut(person int) {
-	p.referWith(person, object{"same_as": p.records[smuggler]})
-	p.giveVerdict(p.supervisor, p.records[person], "possible")
-	p.giveVerdict(p.supervisor, p.records[person], "not_same_person")
-}
-
-// disputeAndConfirm lets the officer contradict the supervisor, whom a colleague then bears out.
-func (p *player) disputeAndConfirm(person int) {
-	record := p.readRecord(person).Stop.RecordId
-	p.giveVerdict(p.supervisor, record, "confirmed")
-	referral := p.referrals[person]
-	referral["verdict"], referral["grounds"] = "not_same_person", []string{"interview"}
-	send[object](p, p.officer, "POST", "adjudications", referral)
-	p.giveVerdict(p.colleague, record, "confirmed")
 }
 
 func (p *player) recordMeasure(person int, measure string) {
@@ -268,3 +345,20 @@ func (p *player) recordMeasure(person int, measure string) {
 func (p *player) arrestTraveller(person int) { p.recordMeasure(person, "arrested") }
 
 func (p *player) releaseTraveller(person int) { p.recordMeasure(person, "released") }
+
+// awaitWatcher gives a mistake the time to be stored in the records. No check depends on whether it was.
+func (p *player) awaitWatcher() { time.Sleep(600 * time.Millisecond) }
+
+// clearUp sends everybody away and lifts the warrants, so that a long run does not fill the post.
+func (p *player) clearUp() {
+	for person, at := range p.truth.stages {
+		if at.isAtPost() {
+			p.releaseTraveller(person)
+		}
+	}
+	for warrant, id := range p.entries {
+		if p.truth.inForce[warrant] {
+			send[object](p, p.keeper, "POST", "entries/"+id+"/withdraw", object{"kind": "lifted", "reason": "the story is over"})
+		}
+	}
+}

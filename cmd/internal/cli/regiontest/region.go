@@ -33,6 +33,8 @@ type Region struct {
 	PostLink, PartnerLink Link
 
 	t testing.TB
+	// addHome and addPartner are the commands by which the other country adds that one.
+	addHome, addPartner []string
 }
 
 // Site is a node, and its administrator's API key as an account.
@@ -54,9 +56,9 @@ func Start(t testing.TB, share string, settings ...string) *Region {
 	r := &Region{t: t}
 	r.Home = r.newSite(clitest.StartCountry(t, "SEN", settings...))
 	r.Partner = r.newSite(clitest.StartCountry(t, "MLI", settings...))
-	addHome, addPartner := r.makeCard(r.Home), r.makeCard(r.Partner)
-	r.Home.Operator.OK(append(addPartner, "--share", share)...)
-	r.Partner.Operator.OK(append(addHome, "--share", share)...)
+	r.addHome, r.addPartner = append(r.makeCard(r.Home), "--share", share), append(r.makeCard(r.Partner), "--share", share)
+	r.Home.Operator.OK(r.addPartner...)
+	r.Partner.Operator.OK(r.addHome...)
 
 	var invited client.EdgePostInvitation
 	r.Home.Operator.Decode(&invited, "cluster", "post", "add", PostName, "--address", r.PostLink.addRelay(t, r.Home.PartnerAddr))
