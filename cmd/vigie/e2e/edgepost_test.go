@@ -186,7 +186,7 @@ func TestE2EEdgePost(t *testing.T) {
 
 	o.homeV.ok("cluster", "post", "remove", "kidira")
 	o.untilSays(o.postV, "REMOVED THIS POST", "status")
-	if o.finds(wanted) {
+	if call(t, o.post, 0, "GET", "/v1/entries/"+o.entries[wanted], nil).status != http.StatusNotFound {
 		t.Error("a post that was removed still has the list")
 	}
 	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "removed")

@@ -23,7 +23,7 @@ var (
 	// untypedFields are the fields of watchlist.Entry that nobody types: the node sets them, or they come from photos.
 	untypedFields = []string{
 		"ID", "Origin", "Revision", "Faces", "CreatedAt", "UpdatedAt", "WithdrawnReason", "Extensions", "Creation", "AlertOverride",
-		"Source", "References", "End",
+		"Source", "References", "End", "Corrected",
 		"Person", // The node derives it from same_person_as.
 	}
 	// homeFields are the typed fields that no partner is told.

@@ -35,10 +35,10 @@ func newDesk(t *testing.T, c *clustertest.Cluster, officer, second *cli) *desk {
 
 // refer passes the first candidate or document of a lead on, and returns the record and what the officer was told of the
 // attachment.
-func (d *desk) refer(lead string) (taken client.VerdictTaken, note string) {
+func (d *desk) refer(lead string, flags ...string) (taken client.VerdictTaken, note string) {
 	d.t.Helper()
-	code, out, note := d.officer.run(d.t.Context(), lead,
-		"hit", "report", "--lead", "-", "--verdict", "possible", "--photo", d.photo, "--name", plantedName, "--json")
+	args := []string{"hit", "report", "--lead", "-", "--verdict", "possible", "--photo", d.photo, "--name", plantedName, "--json"}
+	code, out, note := d.officer.run(d.t.Context(), lead, append(args, flags...)...)
 	if code != exitOK || json.Unmarshal([]byte(out), &taken) != nil {
 		d.t.Fatalf("refer: exit %d %s%s", code, out, note)
 	}
@@ -140,6 +140,10 @@ func TestE2EReferral(t *testing.T) {
 	admin.ok("entry", "erase", entry, "--reason", "end of the test")
 	d.awaitTraveller(waiting)
 	d.second.ok("hit", "follow-up", waiting, "--measure", "released")
+	d.awaitTraveller(waiting)
+	for i := range c.Len() {
+		restartShifted(t, c, i, 11*time.Minute)
+	}
 	awaitAttachments(t, c, 1)
 	d.awaitTraveller(hit)
 }

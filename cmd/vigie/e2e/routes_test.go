@@ -46,6 +46,8 @@ type routeWorld struct {
 	owner   *clustertest.Cluster
 	keeper  *cli
 	persons atomic.Uint64
+	// postBinary is the program of the posts, or "" for this tree's.
+	postBinary string
 }
 
 func (c *cli) in(t *testing.T) *cli { return &cli{t: t, env: c.env} }
@@ -112,7 +114,7 @@ func (w *routeWorld) addPost(name, post string, home *route) *route {
 	var in client.EdgePostInvitation
 	invitation := home.admin.ok("cluster", "post", "add", post, "--address", address, "--phone", routePhone, "--json")
 	must(w.t, json.Unmarshal([]byte(invitation), &in))
-	at := startNodes(w.t, clustertest.Options{Nodes: 1, Country: home.country, Feed: in.Invitation})
+	at := startNodes(w.t, clustertest.Options{Nodes: 1, Country: home.country, Feed: in.Invitation, Binary: w.postBinary})
 	r := w.staff(&route{name: name, at: at, centre: home.at, recipient: post, country: home.country, admin: home.admin})
 	until(w.t, patience, "the home lacks the account", func() bool {
 		code, _, _ := home.admin.run(w.t.Context(), "", "cluster", "post", "account", post, "second.line", "--decides")
@@ -128,12 +130,16 @@ func (w *routeWorld) addPost(name, post string, home *route) *route {
 
 const routePhone = "+221 33 000 00 00"
 
+func openOwner(t *testing.T) (*routeWorld, *route) {
+	w := &routeWorld{t: t, owner: startNodes(t, describeCountry("SEN"))}
+	voter := w.staff(&route{name: "voter", at: w.owner, centre: w.owner, setLink: func(*testing.T, bool) {}})
+	w.keeper = voter.admin
+	return w, voter
+}
+
 // openRoutes starts all routes. Those of one group share a link.
 func openRoutes(t *testing.T) (w *routeWorld, groups [][]*route) {
-	w = &routeWorld{t: t, owner: startNodes(t, describeCountry("SEN"))}
-	noLink := func(*testing.T, bool) {}
-	voter := w.staff(&route{name: "voter", at: w.owner, centre: w.owner, setLink: noLink})
-	w.keeper = voter.admin
+	w, voter := openOwner(t)
 	linked, cutOff := w.addPost("linked post", "rosso", voter), w.addPost("cut-off post", "diama", voter)
 	cutOff.isApart = true
 	cutOff.setLink(t, false)
@@ -148,7 +154,7 @@ func openRoutes(t *testing.T) (w *routeWorld, groups [][]*route) {
 	itsPost := w.addPost("partner's post", "diboli", partner)
 	itsPost.recipient, itsPost.setLink = "MLI", partner.setLink
 
-	courier := w.staff(&route{name: "courier", at: gambia, centre: gambia, recipient: "GMB", country: "GMB", setLink: noLink})
+	courier := w.staff(&route{name: "courier", at: gambia, centre: gambia, recipient: "GMB", country: "GMB", setLink: voter.setLink})
 	w.keeper.ok(append(initCountry(courier.admin, "--courier"), "--courier", "--share", guideShare, "--phone", routePhone)...)
 	courier.admin.ok(append(addOwner, "--courier")...)
 	courier.carry = func(t *testing.T) {

@@ -116,7 +116,11 @@ func TestJourneyEndedEntry(t *testing.T) {
 		d.checkReleased(lead, taken.Id, why)
 		d.second.has(d.second.ok("hit", "traveller", taken.Id, "--json"), plantedName)
 		d.second.ok("hit", "follow-up", taken.Id, "--measure", "released")
-		awaitAttachments(t, d.c, 0)
+		var papers client.Attachment
+		must(t, json.Unmarshal([]byte(d.second.ok("hit", "traveller", taken.Id, "--json")), &papers))
+		if left := time.Until(papers.KeepUntil); left <= 0 || left > 10*time.Minute {
+			t.Errorf("the papers stay for %s after the release", left)
+		}
 	}
 
 	entry := d.enrols(referredName, watchlist.ActionArrest)
