@@ -51,7 +51,8 @@ func restoreValue[T comparable](value *T, with, without T) {
 }
 
 func removeParagraphs(text, with, without string) string {
-	left := removeBrought(strings.Split(text, "\n"), strings.Split(with, "\n"), strings.Split(without, "\n"), isEqual)
+	isSame := func(a, b string) bool { return frozen.TrimSpace(a) == frozen.TrimSpace(b) }
+	left := removeBrought(strings.Split(text, "\n"), strings.Split(with, "\n"), strings.Split(without, "\n"), isSame)
 	return frozen.TrimSpace(strings.Join(left, "\n"))
 }
 
