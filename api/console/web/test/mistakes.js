@@ -62,7 +62,9 @@ test('the keeper finds the arrest in Today', async () => {
 test('a stop is split, and joined again', async () => {
   const namesake = await refer('Matam', prisoner.id)
   const readStop = async () => (await ask(office, `adjudications/${namesake.id}`)).stop
-  await visit(office, `second/${namesake.id}`)
+  await office.getByText('Deux voyageurs pris pour un seul').click()
+  await office.getByRole('link', { name: 'Voir la recherche' }).click()
+  await see(office, 'Matam')
   await office.getByText('Deux voyageurs pris pour un seul').click()
   await accessible(office)
   await shot(office, 'mistakes-split')

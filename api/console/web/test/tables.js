@@ -256,10 +256,10 @@ test('a list keeper starts at the entries, and meets no refusal', async () => {
   await keeper.page.locator('.data tbody a').first().click()
   await keeper.page.getByRole('link', { name: 'Modifier', exact: true }).click()
   const screens = await keeper.page.getByRole('navigation').getByRole('link').all()
-  assert.equal(screens.length, 3)
+  assert.equal(screens.length, 4)
   for (const screen of screens) {
     await screen.click()
-    await keeper.page.locator('main table').first().waitFor()
+    await keeper.page.locator('main table, main .tasks').first().waitFor()
   }
   assert.deepEqual(keeper.wrong, [])
 })

@@ -3,12 +3,18 @@
   import { answer, api, type Schemas } from '../api'
   import { Sending } from '../office/send.svelte'
   import Problem from '../parts/Problem.svelte'
+  import { to } from '../route.svelte'
+  import { moment } from '../words.svelte'
+  import { queue } from './queue.svelte'
   import type { Opened } from './record.svelte'
   import { t } from './words'
 
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const sending = new Sending()
   let ticket = $state('')
+  // The queue opens a stop at its leading record, which may be of the first search.
+  const joined = $derived((queue.records ?? []).filter((a) => a.stop?.id === record.stop?.id && a.instruction?.can_split))
+  const laterSearches = $derived(joined.filter((a, i) => joined.findIndex((first) => first.query_id === a.query_id) === i))
 
   async function send(change: Partial<Schemas['DecisionInput']>) {
     const body = { ...change, verdict: 'possible' } as const
@@ -31,6 +37,13 @@
     <summary>{t('split.title')}</summary>
     <p>{t('split.help')}</p>
     <button type="button" aria-disabled={sending.busy} onclick={() => send({ split: true })}>{t('split.go')}</button>
+  </details>
+{:else if laterSearches.length}
+  <details>
+    <summary>{t('split.title')}</summary>
+    {#each laterSearches as later (later.id)}
+      <p><a class="button" href={to('second', later.id)}>{t('split.open', { time: moment(later.searched_at) })}</a></p>
+    {/each}
   </details>
 {:else if record.stop?.at_post && record.steps.some((step) => step.splits)}
   <details>

@@ -124,7 +124,7 @@
   <section aria-label={t('today.figures')}>
     {#if mayCount}
       <Loaded source={day}>{#snippet children(counts)}<Activity day={counts} bind:post />{/snippet}</Loaded>
-    {:else}
+    {:else if decides}
       <p class="panel">{t('today.figures.hosted')}</p>
     {/if}
   </section>

@@ -166,6 +166,7 @@ const en: Words = {
   'clear.barred': 'No effect: the entry lists one of these documents.',
   'split.title': 'Two travellers taken for one?',
   'split.help': 'This search gets a ticket of its own. Each loses the verdicts and the arrest that were only about the other.',
+  'split.open': 'Open the search of {time}',
   'split.go': 'Split the stop',
   'split.step': 'Another traveller: the stop was split',
   'join.title': 'One traveller after all?',

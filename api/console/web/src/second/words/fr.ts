@@ -163,6 +163,7 @@ const fr = {
   'clear.barred': 'Sans effet : la fiche cite l’un de ces documents.',
   'split.title': 'Deux voyageurs pris pour un seul ?',
   'split.help': 'Cette recherche reçoit son propre ticket. Chacun perd les avis et l’arrestation qui ne visaient que l’autre.',
+  'split.open': 'Voir la recherche du {time}',
   'split.go': 'Séparer les deux voyageurs',
   'split.step': 'Autre voyageur : contrôle séparé',
   'join.title': 'Un seul voyageur, finalement ?',

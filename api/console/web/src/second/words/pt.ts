@@ -166,6 +166,7 @@ const pt: Words = {
   'clear.barred': 'Sem efeito: o registo inclui um destes documentos.',
   'split.title': 'Dois viajantes tomados por um só?',
   'split.help': 'Esta pesquisa recebe a sua própria senha. Cada um perde os veredictos e a detenção que só visavam o outro.',
+  'split.open': 'Ver a pesquisa de {time}',
   'split.go': 'Separar os dois viajantes',
   'split.step': 'Outro viajante: controlo separado',
   'join.title': 'Afinal, um só viajante?',
