@@ -112,7 +112,7 @@ func TestE2EWaysBackOnTheCommandLine(t *testing.T) {
 
 	c.admin.ok("cluster", "post", "remove", "rosso", "--yes")
 	c.deliver("the removal", func() bool {
-		return call(t, c.route.at, 0, "GET", "/readyz", nil).status == http.StatusServiceUnavailable
+		return call(t, c.route.at, 0, "GET", "/health/ready", nil).status == http.StatusServiceUnavailable
 	})
 	code, out, errs := c.officer.run(t.Context(), "", describeSearch(p)...)
 	if c.officer.has(out+errs, "post_removed"); code == exitOK {
