@@ -59,3 +59,25 @@ func TestUnmergeRemovesOnlyWhatTheDuplicateBrought(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestARestoredLinkBringsAConfirmationThatArrivedMeanwhile(t *testing.T) {
+	w := newWorld(true)
+	setLink := func(person watchlist.EntryID) Stop {
+		w.now += 10
+		w.home.editEntry(1).Person = person
+		return w.refreshStop(&w.home, 0)
+	}
+	w.refer(&w.home, 0, 0, "", false)
+	w.refer(&w.home, 0, 1, "", true)
+	w.now++
+	w.giveVerdict(0, 0, 0, watchlist.VerdictConfirmed)
+	w.now++
+	delayed := watchlist.Finding{Encounter: w.home.findRecord(0, 0).Encounter, Step: w.makeStep(1, watchlist.VerdictConfirmed)}
+	setLink("")
+	w.take(&w.home, delayed)
+	for _, l := range setLink(entryIDs[0]) {
+		if StateOf(l.Record) != Hit {
+			t.Errorf("the lead on %s is %s", l.Record.EntryID(), StateOf(l.Record))
+		}
+	}
+}

@@ -63,7 +63,7 @@ func followAlert(a *watchlist.Adjudication, alert Alert, now int64) {
 func followEntry(a *watchlist.Adjudication, alert Alert, now int64) {
 	if alert.ID != "" && alert.ID != a.EntryID() {
 		a.MergedInto = alert.ID
-		if alert.ID == a.Encounter.Entry && alert.End.Kind != watchlist.EndMerged {
+		if a.Reversible && alert.ID == a.Encounter.Entry {
 			a.MergedInto = ""
 		}
 	}

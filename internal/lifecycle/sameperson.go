@@ -59,7 +59,14 @@ func (s Stop) shareConfirmations(now int64) {
 		}
 		for _, v := range from.Record.Confirmations() {
 			for _, to := range s {
-				if v.GivenOn == "" && from.speaksFor(to) && (lacksConfirmation(to.Record, v) || s.regainsConfirmation(to, v)) {
+				if v.GivenOn != "" || !from.speaksFor(to) {
+					continue
+				}
+				isRegained := s.regainsConfirmation(to, v)
+				if isRegained {
+					to.Record.VoidedAt = 0 // Confirmations that arrived while the link was gone count too.
+				}
+				if isRegained || lacksConfirmation(to.Record, v) {
 					to.takeShared(v, from, now)
 				}
 			}

@@ -129,7 +129,7 @@ func FindShownRevision(a *watchlist.Adjudication, alert Alert) uint64 {
 	if e := cmp.Or(alert.Entry, a.Compared); e != nil {
 		return e.Revision
 	}
-	if alert.Report != nil {
+	if a.Reversible && alert.Report != nil {
 		return alert.Report.Revision
 	}
 	return a.Encounter.Revision
