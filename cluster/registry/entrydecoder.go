@@ -105,6 +105,8 @@ func (d *entryDecoder) readUsualField(e *watchlist.Entry, key uint64) bool {
 		d.readStruct(&e.Creation.Op, &e.Creation.By, &e.Creation.Reason, (*string)(&e.Creation.Batch))
 	case 30:
 		d.readStruct(&e.Parents.Father, &e.Parents.Mother)
+	case 39:
+		d.readStruct(&e.Corrected.From, &e.Corrected.Revision, &e.Corrected.Spared)
 	default:
 		return false
 	}
@@ -152,6 +154,8 @@ func (d *entryDecoder) readValue(field any) {
 		*field = int(d.readAtMost(cborUnsigned, math.MaxInt))
 	case *int64:
 		*field = int64(d.readAtMost(cborUnsigned, math.MaxInt64))
+	case *uint64:
+		*field = d.readHead(cborUnsigned)
 	case *bool:
 		// A field that is false is not stored.
 		*field = string(d.take(1)) == string([]byte{cborSimple | cborTrue})
