@@ -146,17 +146,21 @@ func (w *Warrants) removeLink(e *watchlist.Entry) error {
 	return err
 }
 
-// findFormerPerson returns the link that an entry had before its present one, if only ended entries share it, as after a relisting.
-// Travellers may still be held on those. Otherwise it returns "".
+// findFormerPerson returns the link with which an entry was made, if the present one has replaced it and only ended entries share it,
+// as after a relisting. Travellers may still be held on those. Otherwise it returns "".
 func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, error) {
 	history, err := w.Entries.EntryChanges(e.ID)
-	var former watchlist.EntryID
+	var links []watchlist.EntryID
 	for _, c := range history {
-		if c.Before != nil && c.Before.Person != e.Person {
-			former = c.Before.Person
+		if c.Before != nil {
+			links = append(links, c.Before.Person)
 		}
 	}
-	if err != nil || former == "" || e.Person == "" || w.Index == nil {
+	links = slices.Compact(append(links, e.Person))
+	former := links[0]
+	// Any link but the first may be one that somebody has removed as wrong.
+	isPrevious := len(links) > 1 && links[len(links)-2] == former
+	if err != nil || !isPrevious || former == "" || e.Person == "" || w.Index == nil {
 		return "", err
 	}
 	for _, id := range w.Index.ListWarrants(former) {

@@ -158,3 +158,21 @@ func (d *desk) playStory(t *testing.T, names *rand.Rand, story []step) (passed i
 	p.clearUp()
 	return passed, ""
 }
+
+func TestUnlinkingTwiceDoesNotRestoreTheWrongLink(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
+	names := rand.New(rand.NewPCG(0, 0))
+	p := &player{desk: openDesk(t, "voter"), t: t, began: time.Now(), isListed: map[string]bool{}}
+	for _, warrant := range []int{firstWarrant, cousinsWarrant} {
+		p.identities[warrant] = drawIdentity(names)
+		p.listWarrant(warrant)
+	}
+	p.liftAndRelist(cousinsWarrant)
+	p.linkAndUnlink(cousinsWarrant)
+	p.liftWarrant(firstWarrant)
+	p.patchWarrant(cousinsWarrant, object{"same_person_as": "none"})
+	p.relistWarrant(firstWarrant)
+	if len(p.readEntry(p.entries[cousinsWarrant]).OtherWarrants) > 0 {
+		t.Error("the cousin is linked with the smuggler again")
+	}
+}
