@@ -70,7 +70,7 @@ func findNotice(order Order, a *watchlist.Adjudication, alert Alert) (notice wat
 	if order == OrderRelease && a.Stop.LacksPapers {
 		return searchByHandAdvice
 	}
-	if len(listDissenters(a)) > 0 {
+	if a.Awaits && hasDissent(a) {
 		return dissentAdvice
 	}
 	if a.OtherLead && IsJoined(a) && isDismissed(a) {

@@ -53,12 +53,16 @@ func isCorrectedByOwner(now, was *watchlist.Entry) bool {
 	return hasUnseenFace && max(was.Revision+1, now.Corrected.From) < now.Corrected.Revision
 }
 
-// CompleteEnd adds to an entry's ending what those who lose the entry may have missed: a correction, and a change of its link.
+// CompleteEnd adds to an entry's ending what those who lose the entry may have missed: a correction, and a change of its person
+// by a link or by a merge that was undone.
 func CompleteEnd(end watchlist.AlertEnd, e *watchlist.Entry, history []watchlist.EntryChange) watchlist.AlertEnd {
 	if c := e.Corrected; c.Revision > c.From {
 		end.CorrectedFrom, end.Corrected, end.Spared = c.From, c.Revision, c.Spared
 	}
-	if slices.ContainsFunc(history, func(c watchlist.EntryChange) bool { return c.Before != nil && c.Before.Person != e.Person }) {
+	wasOtherPerson := func(c watchlist.EntryChange) bool {
+		return c.Before != nil && (c.Before.Person != e.Person || c.Before.End.Kind == watchlist.EndMerged)
+	}
+	if slices.ContainsFunc(history, wasOtherPerson) {
 		end.Person = e.PersonID()
 	}
 	return end

@@ -24,7 +24,8 @@ func isDissent(a *watchlist.Adjudication, v watchlist.VerdictStep) bool {
 
 // listDissenters returns the accounts whose dissent stands. It ends when its author or the second line confirms afterwards.
 func listDissenters(a *watchlist.Adjudication) (accounts []string) {
-	if !a.Awaits {
+	hasEndedUndecided := a.Ended != "" && isUndecided(a)
+	if !a.Awaits && !hasEndedUndecided {
 		return nil
 	}
 	for _, v := range a.Steps[a.Round:] {
@@ -36,6 +37,9 @@ func listDissenters(a *watchlist.Adjudication) (accounts []string) {
 	}
 	return accounts
 }
+
+// hasDissent reports whether a dissent stands. The record's confirmations then count on no further lead.
+func hasDissent(a *watchlist.Adjudication) bool { return len(listDissenters(a)) > 0 }
 
 // weighDissent keeps an officer's verdict from deciding a record on which people disagree.
 func weighDissent(a *watchlist.Adjudication, v *watchlist.VerdictStep) {
@@ -53,7 +57,7 @@ func weighDissent(a *watchlist.Adjudication, v *watchlist.VerdictStep) {
 // upholdsConfirmation reports whether somebody of the second line repeats his confirmation after a dissent. It still counts once.
 func upholdsConfirmation(a *watchlist.Adjudication, v watchlist.VerdictStep) bool {
 	hasConfirmed := slices.ContainsFunc(a.Confirmations(), func(x watchlist.VerdictStep) bool { return watchlist.SameAccount(x.By, v.By) })
-	return v.Verdict == watchlist.VerdictConfirmed && v.Role.SecondLine() && hasConfirmed && len(listDissenters(a)) > 0
+	return v.Verdict == watchlist.VerdictConfirmed && v.Role.SecondLine() && hasConfirmed && a.Awaits && hasDissent(a)
 }
 
 // shareDissent notes a dissent on the first lead, or the answer to one, on the other open leads on the same person.

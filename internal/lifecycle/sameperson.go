@@ -37,6 +37,9 @@ func (l *Lead) isOutdated() bool {
 // takeShared adds a verdict that was given on another lead. A refused one changes nothing.
 func (l *Lead) takeShared(v watchlist.VerdictStep, from *Lead, now int64) {
 	v.GivenOn, v.Revision = from.Record.ID, FindShownRevision(l.Record, l.Alert)
+	if l.Record.Reversible && l.Alert.Entry != nil {
+		KeepCompared(l.Record, l.Alert) // A record that is not stored yet has no extract.
+	}
 	if a := l.Record; a.Reversible && v.At < a.Encounter.At && a.Compared != nil && !l.isOutdated() {
 		v.Revision = a.Compared.Revision // A verdict from before the lead was found has seen no later revision.
 	}
@@ -54,7 +57,7 @@ func (l *Lead) takeShared(v watchlist.VerdictStep, from *Lead, now int64) {
 // shareConfirmations gives each open lead the confirmations that stand on the same person.
 func (s Stop) shareConfirmations(now int64) {
 	for _, from := range s {
-		if isDismissed(from.Record) || from.isOutdated() {
+		if isDismissed(from.Record) || from.isOutdated() || hasDissent(from.Record) {
 			continue
 		}
 		for _, v := range from.Record.Confirmations() {

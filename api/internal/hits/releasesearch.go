@@ -238,7 +238,7 @@ func (r *ReleaseSearcher) findLeads(
 				}
 			}
 			for _, x := range lead.Candidates {
-				if (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry) && len(found) < maxOtherLeads {
+				if isNewLead(stop, x, lead.Candidates) && len(found) < maxOtherLeads {
 					found[x.Entry.ID] = foundLead{Candidate: x}
 				}
 			}
@@ -250,6 +250,19 @@ func (r *ReleaseSearcher) findLeads(
 		}
 	}
 	return hasSearched, nil
+}
+
+// isNewLead reports whether one of a search's candidates must join a stop. A link counts here only from another new lead. Whether a
+// lead of the stop extends to a linked warrant is for findOtherWarrants to say, since that link may be the very thing in doubt.
+func isNewLead(stop lifecycle.Stop, x watchlist.Candidate, all []watchlist.Candidate) bool {
+	isNewSource := func(other watchlist.Candidate) bool {
+		isKnown := stop.Has(func(a *watchlist.Adjudication) bool { return a.EntryID() == other.Entry.ID })
+		return !isKnown && !other.ByLink && other.Entry.PersonID() == x.Entry.PersonID()
+	}
+	if x.ByLink && !slices.ContainsFunc(all, isNewSource) {
+		return false
+	}
+	return (x.AboveThreshold || stop.IsConfirmedAs(x.Entry)) && stop.LacksLead(x.Entry)
 }
 
 // makeProbes returns a probe for each document of an identity, and for each of its names with each of its births.

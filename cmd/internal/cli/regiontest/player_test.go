@@ -197,7 +197,7 @@ func (p *player) findFault(person int) string {
 	isLetGo := at == ruledOut && stop.Instruction.Order == "release"
 	switch {
 	case string(stop.Instruction.Order) != want && !isLetGo:
-		return fmt.Sprintf("the order for the %s is %s, not %s", name, stop.Instruction.Order, want)
+		return fmt.Sprintf("the order for the %s is %s, not %s%s", name, stop.Instruction.Order, want, p.describeLeads(record))
 	case at == arrested && stop.Measure != "arrested":
 		return "the arrest of the " + name + " is gone"
 	case at.isAtPost() && papers.State != "present":
@@ -212,6 +212,16 @@ func (p *player) findFault(person int) string {
 		return "the record of the " + name + " bears another man's name"
 	}
 	return ""
+}
+
+// describeLeads tells how each lead of a stop came to stand as it does, since a race may not come again.
+func (p *player) describeLeads(record *client.Adjudication) (text string) {
+	for _, l := range record.Stop.Leads {
+		a := *send[object](p, p.supervisor, "GET", "adjudications/"+l.Id, nil)
+		text += fmt.Sprintf("\n%s on warrant %d, revision %v, is %v:", l.Id, slices.Index(p.entries[:], l.EntryId), a["revision"], a["status"])
+		text += fmt.Sprint(a["steps"])
+	}
+	return text
 }
 
 func (p *player) switchLink(int) {

@@ -31,7 +31,8 @@ var writtenStories = []string{
 	confirm the smuggler; merge and part the cousin's warrant; refer the namesake; confirm by a wrong photo the namesake`,
 	`merge, refer and part the cousin; switch the link; join and split the namesake; dismiss and reopen the cousin;
 	confirm the cousin; attach a stranger to the cousin; confirm and overrule the namesake; switch the link`,
-	`refer the cousin; confirm the cousin; lift, relist and erase the cousin's warrant; link and unlink the cousin's warrant`,
+	`refer the cousin; confirm the cousin; lift, relist and erase the cousin's warrant; link and unlink the cousin's warrant;
+	lift and relist the cousin's warrant; merge and part the cousin's warrant; lift the cousin's warrant`,
 	`refer the namesake; disclose the first warrant; suspend and resume the first warrant; misimport and undo the first warrant;
 	drop from an edition and undo the first warrant; unshare and share the first warrant; mistype and restore the policy;
 	clear, revoke and clear the namesake`,
