@@ -153,7 +153,8 @@ $(WEB)/node_modules/.installed: $(WEB)/package.json $(WEB)/package-lock.json
 	cd $(WEB) && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error
 	@touch $@
 
-$(CONSOLE): $(WEB)/node_modules/.installed $(WEB)/index.html $(WEB)/docs.html $(WEB)/vite.config.ts api/openapi.yaml $(shell find $(WEB)/src $(WEB)/public -type f ! -name schema.d.ts)
+$(CONSOLE): $(WEB)/node_modules/.installed $(WEB)/index.html $(WEB)/docs.html $(WEB)/vite.config.ts api/openapi.yaml \
+	$(shell find docs/guide $(WEB)/src $(WEB)/public -type f ! -name schema.d.ts)
 	cd $(WEB) && npm run --silent build
 
 OS_RELEASE = /etc/os-release

@@ -55,7 +55,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	records := newRecords(d, env)
 	filter, adjudications := records.Access, records.Adjudications
-	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops}
+	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops, KeepsResults: records.HasReversals}
 	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
 	authenticator := &auth.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
@@ -80,6 +80,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Referrals: d.Referrals,
 	}
 	h.Reader = newListReader(d, filter, receipts)
+	h.Reader.FindLogin = records.FindLogin
 	tasks, _ := d.Notes.(backend.OwnerTasks)
 	h.Overview = &hits.Overview{
 		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks,

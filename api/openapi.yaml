@@ -7592,6 +7592,7 @@ components:
         provider: {type: boolean, description: 'The account comes from the identity provider and has no password here.'}
         session_age_ms: {type: integer, format: int64, description: 'For such an account, how long ago this session began; at least 1.'}
         node_name: {type: string, description: 'The name of the node that answers.'}
+        console: {type: string, description: 'The path of the console''s script, which changes whenever the console does.'}
         country: {allOf: [{$ref: '#/components/schemas/Country'}], description: 'Whose list this is; UTO, Utopia, is a demonstration''s.'}
         usual_purpose: {allOf: [{$ref: '#/components/schemas/Purpose'}], description: 'What searches at this node are for, unless a person says otherwise.'}
         usual_reason: {type: string, description: 'The same for their reason; absent where the operator has set none.'}
@@ -8217,6 +8218,10 @@ components:
         keep_until: {type: string, format: date-time, description: 'It is erased then at the latest, as the record stands now.'}
         comparison: {type: array, description: 'The traveller beside the entry as it is now or, for a hit, as it was compared.', items: {$ref: '#/components/schemas/FieldComparison'}}
         traveller: {$ref: '#/components/schemas/Traveller'}
+        evidence:
+          type: array
+          description: The `evidence` of the stop's view, brought up to date with these papers.
+          items: {$ref: '#/components/schemas/PersonEvidence'}
         original: {$ref: '#/components/schemas/Traveller'}
         corrected_at: {type: string, format: date-time, description: 'When the second line corrected `traveller`. `original` is the officer''s.'}
         corrected_by: {type: string, description: 'The login or id of that account.'}
@@ -8442,10 +8447,36 @@ components:
       additionalProperties: false
       properties:
         warnings: {type: array, description: 'Show each, whatever its kind.', items: {$ref: '#/components/schemas/StopWarning'}}
+        evidence:
+          type: array
+          description: What the searches found for and against each listed person, the record's own first.
+          items: {$ref: '#/components/schemas/PersonEvidence'}
         warrants: {type: array, description: 'The alerts of the stop, if there are several.', items: {$ref: '#/components/schemas/StopWarrant'}}
         photos: {type: array, description: 'Of the listed person, from all his warrants.', items: {$ref: '#/components/schemas/ListedPhoto'}}
         custody: {type: array, description: 'The measures of the stop, oldest first.', items: {$ref: '#/components/schemas/CustodyStep'}}
         held_by: {type: string, description: 'The authority that has the person now.'}
+    PersonEvidence:
+      description: How the traveller compares with one listed person, over all that person's warrants.
+      type: object
+      additionalProperties: false
+      required: [entry_ids, lines]
+      properties:
+        entry_ids: {type: array, items: {type: string}}
+        name: {type: string, description: 'The listed person''s, in a stop with several.'}
+        lines: {type: array, description: 'Never fold away those `against`.', items: {$ref: '#/components/schemas/EvidenceLine'}}
+        question:
+          description: Present if the face or birth differs. Ask it of whoever confirms, and send the answer, if any, as the `note`.
+          allOf: [{$ref: '#/components/schemas/Advice'}]
+
+    EvidenceLine:
+      type: object
+      additionalProperties: false
+      required: [side, text]
+      properties:
+        side: {type: string, description: '`against` the lead, `for` it, `undecided` or `not_compared`.'}
+        kinds: {type: array, description: 'Absent from a remark on all the evidence.', items: {$ref: '#/components/schemas/EvidenceKind'}}
+        text: {$ref: '#/components/schemas/Advice'}
+
     StopWarning:
       type: object
       additionalProperties: false
@@ -9170,8 +9201,12 @@ components:
       properties:
         searches: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Probes answered.'}
         leads: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Searches that showed a candidate.'}
-        referrals: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Candidates that the account that searched passed on or confirmed; not those that it dismissed or skipped.'}
-        hits: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Candidates that stand confirmed.'}
+        referrals:
+          type: integer
+          format: int64
+          x-go-type-skip-optional-pointer: false
+          description: Travellers whom the account that searched passed on or confirmed; not those whom it dismissed or skipped.
+        hits: {type: integer, format: int64, x-go-type-skip-optional-pointer: false, description: 'Travellers who stand confirmed.'}
     MissingActivity:
       type: object
       additionalProperties: false
@@ -9207,13 +9242,13 @@ components:
         running: {type: boolean, description: 'The period is not over. Do not publish it: two looks tell what happened between them.'}
         searches: {type: integer, format: int64}
         leads: {type: integer, format: int64, description: 'Searches whose answer showed a candidate. Discreet leads are counted nowhere.'}
-        possible: {type: integer, format: int64, description: 'Candidates on which somebody reported, and nobody has decided yet.'}
+        possible: {type: integer, format: int64, description: 'Travellers with an undecided lead and no hit. Each counts once.'}
         confirmed: {type: integer, format: int64}
         not_same_person: {type: integer, format: int64}
         inconclusive: {type: integer, format: int64}
         half_within_s: {type: integer, description: 'Within so many seconds of the search half of them were decided on.'}
         nine_tenths_within_s: {type: integer}
-        specimens: {type: integer, format: int64, description: 'Candidates of exercises. The other counts of candidates leave them out.'}
+        specimens: {type: integer, format: int64, description: 'Travellers of exercises. The other counts of travellers leave them out.'}
         travellers: {$ref: '#/components/schemas/TravellerCounts'}
         travellers_unknown: {type: boolean, description: 'The period began over a year ago, so some of its records are deleted.'}
     CountedNode:
@@ -9512,6 +9547,7 @@ components:
         would_settle: {type: array, description: 'What is not known and would tell whether the candidate is the traveller, the most telling first.', items: {$ref: '#/components/schemas/Settle'}}
         cleared: {$ref: '#/components/schemas/Cleared'}
         links: {$ref: '#/components/schemas/Links'}
+        person: {$ref: '#/components/schemas/PersonEvidence'}
         limited: {$ref: '#/components/schemas/Limited'}
         parents: {$ref: '#/components/schemas/Parents'}
         warnings: {type: array, maxItems: 3, description: 'What the officer must know before approaching the person.', items: {$ref: '#/components/schemas/SafetyWarning'}}
@@ -10658,6 +10694,7 @@ components:
         operation: {type: string, enum: [create, replace, patch, withdraw, face_add, face_remove, undo, merge, alert_propose, alert_approve, alert_withdraw], description: '`undo` took an import back; `alert_…` are the steps of an `alert_override`.'}
         at: {type: string, format: date-time}
         by: {type: string, description: 'The id of the account or API key.'}
+        by_login: {type: string}
         reason: {type: string}
         batch: {type: string, description: 'The import that the change belongs to.'}
         fields: {type: array, description: 'Empty for a new entry.', items: {$ref: '#/components/schemas/FieldChange'}}

@@ -14,7 +14,7 @@ import (
 // Params has the enrolled photo (face), how many were compared as one (references)
 // and how many photos of the traveller (frames), where they are several, and the
 // threshold that a reference of low quality is held to (low_quality_threshold). With
-// a second encoder it also names the encoder and the calibration that scored it.
+// a second encoder it also names the encoder and the calibration that scored it. quality is "poor" if either photo is.
 func (q *query) faceEvidence(match faceHit) (ev watchlist.Evidence, reached bool) {
 	op := q.points[match.space]
 	llr := q.llr(match)
@@ -24,6 +24,9 @@ func (q *query) faceEvidence(match faceHit) (ev watchlist.Evidence, reached bool
 	ev = watchlist.Evidence{
 		Kind: watchlist.EvidenceFace, Score: match.Score, LLR: llr,
 		Params: map[string]string{"face": match.Face},
+	}
+	if q.isPoorComparison(match) {
+		ev.Params["quality"] = "poor"
 	}
 	if q.m.c.Second != nil {
 		ev.Params["encoder"], ev.Params["calibration"] = q.spaces[match.space].gallery.Model(), op.Calibration

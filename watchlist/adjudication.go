@@ -76,6 +76,8 @@ type Encounter struct {
 	Restricted bool `json:"restricted,omitempty" cbor:"11,keyasint,omitempty"`
 	// ForDesk marks every other candidate that the second line has found. A search from before feature level 11 has neither mark.
 	ForDesk bool `json:"for_desk,omitempty" cbor:"12,keyasint,omitempty"`
+	// Results says how each kind of evidence came out. It is zero before feature level 13, and if the traveller was not compared.
+	Results ComparisonResults `json:"-" cbor:"13,keyasint,omitzero"`
 }
 
 // VerdictStep is one verdict of one person.
@@ -140,6 +142,9 @@ func (f *Finding) NeedsStops() bool {
 
 // NeedsReversals reports whether the finding has a field that nodes before feature level 13 refuse.
 func (f *Finding) NeedsReversals() bool {
+	if !f.Encounter.Results.IsZero() {
+		return true
+	}
 	if v := f.Step; v != nil && (v.Splits || v.Dissents || v.Sequence != Sequence{}) {
 		return true
 	}

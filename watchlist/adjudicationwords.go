@@ -12,9 +12,9 @@ func NextStep(status Verdict, awaits, single bool) Advice {
 		}
 	case status == VerdictPossible:
 		return Advice{
-			"Transmis à la deuxième ligne : accompagnez-y le voyageur, sans le traiter en suspect.",
-			"Passed on to the second line: take the traveller there, and do not treat them as a suspect.",
-			"Transmitido à segunda linha: acompanhe o viajante, sem o tratar como suspeito.",
+			"Transmis à la deuxième ligne : accompagnez-y le voyageur. Ce n'est encore qu'une piste.",
+			"Passed on to the second line: take the traveller there. It is still only a lead.",
+			"Transmitido à segunda linha: acompanhe o viajante. Ainda é apenas uma pista.",
 		}
 	case status == VerdictConfirmed && single:
 		return Advice{

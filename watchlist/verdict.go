@@ -132,6 +132,9 @@ func (f *Finding) Validate() ValidationError {
 		oneOf(k, "/carried_by", x,
 			EvidenceFace, EvidenceName, EvidenceBirth, EvidenceSex, EvidenceNationality, EvidenceDocument, EvidenceObject)
 	}
+	if slices.Max(e.Results[:]) > ResultSame {
+		k.add("/results", "unknown_value", "not one of the allowed values")
+	}
 	k.text("/node", string(e.Node), MaxShort, true)
 	k.text("/post", e.Post, MaxShort, false)
 	k.text("/by", e.By, MaxShort, true)

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"net/http"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -86,6 +87,13 @@ func Built() bool {
 	}
 	return false
 }
+
+var findScript = sync.OnceValue(func() string {
+	return string(regexp.MustCompile(`/assets/index-[\w-]+\.js`).Find(loadFiles()["/"].body))
+})
+
+// Script returns the address of the console's first script, or "". It changes whenever any part of the console does.
+func Script() string { return findScript() }
 
 // Handler serves the pages under a Content-Security-Policy of their own. Files
 // whose names change with their content may be kept for a year; the page that

@@ -2668,13 +2668,13 @@ type Action string
 
 // ActivityCounts A count that is absent is unknown. 0 always means that there was none.
 type ActivityCounts struct {
-	// Hits Candidates that stand confirmed.
+	// Hits Travellers who stand confirmed.
 	Hits *int64 `json:"hits,omitempty"`
 
 	// Leads Searches that showed a candidate.
 	Leads *int64 `json:"leads,omitempty"`
 
-	// Referrals Candidates that the account that searched passed on or confirmed; not those that it dismissed or skipped.
+	// Referrals Travellers whom the account that searched passed on or confirmed; not those whom it dismissed or skipped.
 	Referrals *int64 `json:"referrals,omitempty"`
 
 	// Searches Probes answered.
@@ -2940,6 +2940,9 @@ type Attachment struct {
 
 	// CorrectedBy The login or id of that account.
 	CorrectedBy string `json:"corrected_by,omitempty,omitzero"`
+
+	// Evidence The `evidence` of the stop's view, brought up to date with these papers.
+	Evidence []PersonEvidence `json:"evidence,omitempty,omitzero"`
 
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
@@ -3440,6 +3443,9 @@ type Candidate struct {
 
 	// Parents The parents' names as identity papers of the region carry them; a given name alone will do.
 	Parents Parents `json:"parents,omitempty,omitzero"`
+
+	// Person How the traveller compares with one listed person, over all that person's warrants.
+	Person PersonEvidence `json:"person,omitempty,omitzero"`
 
 	// Prior The log10 odds before any evidence: the configured base rate, spread over the list. Not for the first line.
 	Prior float64 `json:"prior,omitempty,omitzero"`
@@ -4431,7 +4437,8 @@ type EntryChange struct {
 	Batch string `json:"batch,omitempty,omitzero"`
 
 	// By The id of the account or API key.
-	By string `json:"by"`
+	By      string `json:"by"`
+	ByLogin string `json:"by_login,omitempty,omitzero"`
 
 	// Fields Empty for a new entry.
 	Fields []FieldChange `json:"fields"`
@@ -4838,6 +4845,18 @@ type EvidenceSide string
 
 // EvidenceKind defines model for EvidenceKind.
 type EvidenceKind string
+
+// EvidenceLine defines model for EvidenceLine.
+type EvidenceLine struct {
+	// Kinds Absent from a remark on all the evidence.
+	Kinds []EvidenceKind `json:"kinds,omitempty,omitzero"`
+
+	// Side `against` the lead, `for` it, `undecided` or `not_compared`.
+	Side string `json:"side"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+}
 
 // Expiry A certificate or key that ends within 31 days, or has ended. In that time every answer to the holder of
 // an API key has the header `X-Vigie-Key-Expires`. Afterwards the 401 has `advice` that names the end.
@@ -6494,6 +6513,9 @@ type Me struct {
 	// Authority The service that the account belongs to.
 	Authority string `json:"authority,omitempty,omitzero"`
 
+	// Console The path of the console's script, which changes whenever the console does.
+	Console string `json:"console,omitempty,omitzero"`
+
 	// Country Whose list this is; UTO, Utopia, is a demonstration's.
 	Country Country `json:"country,omitempty,omitzero"`
 	Id      string  `json:"id"`
@@ -7419,6 +7441,20 @@ type PastImport struct {
 // PastImportList defines model for PastImportList.
 type PastImportList struct {
 	Items []PastImport `json:"items"`
+}
+
+// PersonEvidence How the traveller compares with one listed person, over all that person's warrants.
+type PersonEvidence struct {
+	EntryIds []string `json:"entry_ids"`
+
+	// Lines Never fold away those `against`.
+	Lines []EvidenceLine `json:"lines"`
+
+	// Name The listed person's, in a stop with several.
+	Name string `json:"name,omitempty,omitzero"`
+
+	// Question Present if the face or birth differs. Ask it of whoever confirms, and send the answer, if any, as the `note`.
+	Question Advice `json:"question,omitempty,omitzero"`
 }
 
 // PhotoFile defines model for PhotoFile.
@@ -8927,6 +8963,9 @@ type StopList struct {
 type StopView struct {
 	// Custody The measures of the stop, oldest first.
 	Custody []CustodyStep `json:"custody,omitempty,omitzero"`
+
+	// Evidence What the searches found for and against each listed person, the record's own first.
+	Evidence []PersonEvidence `json:"evidence,omitempty,omitzero"`
 
 	// HeldBy The authority that has the person now.
 	HeldBy string `json:"held_by,omitempty,omitzero"`

@@ -10,7 +10,7 @@ import (
 )
 
 // advise returns the words of a state's order, with its cause in front.
-func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
+func advise(state State, a *watchlist.Adjudication, alert Alert) watchlist.Advice {
 	cause := findCause(a)
 	switch {
 	case state == Voided && a.Conflict == watchlist.ConflictDecided:
@@ -25,6 +25,8 @@ func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
 		return adviseToCall(a)
 	case state == Ended:
 		return joinAdvice(cause, watchlist.ReleaseAdvice(""))
+	case isUnverifiedDocument(a):
+		return joinAdvice(cause, unverifiedAdvice)
 	case state == HandedOver, state == Dismissed && isHandedOver(a):
 		return joinAdvice(cause, handedOverAdvice)
 	case state == Superseded, state == Dismissed && a.OtherLead && !a.Document:
@@ -33,10 +35,32 @@ func advise(state State, a *watchlist.Adjudication) watchlist.Advice {
 		return joinAdvice(cause, escapedAdvice)
 	case state == Closed:
 		return joinAdvice(cause, closedAdvice)
+	case state == Unreferred, state == Referred && findAction(a) == watchlist.ActionDiscreetCheck:
+		return adviseOnUnstopped(a, alert)
 	case a.Document:
 		return watchlist.DocumentNextStep(a.Status, a.Awaits)
 	}
 	return watchlist.NextStep(a.Status, a.Awaits, a.Single())
+}
+
+// adviseOnUnstopped words a lead for which no officer has stopped anybody.
+func adviseOnUnstopped(a *watchlist.Adjudication, alert Alert) watchlist.Advice {
+	switch {
+	case findAction(a) == watchlist.ActionDiscreetCheck:
+		return discreetAdvice
+	case a.Encounter.Discreet && alert.Entry != nil && alert.Entry.Minor(a.Encounter.At):
+		return fetchChildAdvice
+	case a.Encounter.Discreet:
+		return withheldAdvice
+	case a.Encounter.IsUnsettled():
+		return skippedQuestionAdvice
+	}
+	return skippedAdvice
+}
+
+// isUnverifiedDocument reports whether a traveller was handed over with a reported document on which nobody has decided.
+func isUnverifiedDocument(a *watchlist.Adjudication) bool {
+	return a.Document && isUndecided(a) && StateOf(a) == HandedOver
 }
 
 // findCause says why a record no longer supports its action. It is zero while the record does.

@@ -79,3 +79,10 @@ func followLink(a *watchlist.Adjudication, alert Alert) {
 		a.Compared.LinkTo(person)
 	}
 }
+
+// IsCorrectedSinceSearch reports whether the listed identity or the traveller's is known to be another than the lead's search compared.
+func (l *Lead) IsCorrectedSinceSearch() bool {
+	a, e := l.Record, l.Alert.Entry
+	isVoided := e != nil && a.MergedInto == "" && e.Corrected.Voids(a.Encounter.Revision)
+	return isVoided || l.isOutdated() || slices.ContainsFunc(a.Steps, func(v watchlist.VerdictStep) bool { return v.Corrected })
+}

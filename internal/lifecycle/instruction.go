@@ -77,7 +77,7 @@ func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
 
 // instructFor returns the part of an instruction that the first line gets too.
 func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instruction {
-	next := Instruction{State: state, Order: orders[state], Advice: advise(state, a), Ended: a.Ended, EndKind: a.EndKind}
+	next := Instruction{State: state, Order: orders[state], Advice: advise(state, a, alert), Ended: a.Ended, EndKind: a.EndKind}
 	doubt, isInDoubt := adviseOnDoubt(alert)
 	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible && state != HandedOver
 	switch {
@@ -97,6 +97,9 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Action = findAction(a)
 	}
 	next.Title = titles[next.Order]
+	if isUnverifiedDocument(a) {
+		next.Title = unverifiedTitle
+	}
 	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert))
 	return next
 }

@@ -95,6 +95,8 @@ func takesRelease(a *watchlist.Adjudication) bool {
 func listOrderedMeasures(a *watchlist.Adjudication, alert Alert) (measures []watchlist.Measure) {
 	ground, action := findGround(a), findAction(a)
 	switch {
+	case ground == Hit && takesCare(a) && !a.OtherLead && !alert.Contradicts(a.Compared):
+		return []watchlist.Measure{watchlist.MeasureHandedOver}
 	case a.Status != watchlist.VerdictConfirmed, a.Single(), ground == Ended, ground == Closed && a.Ended != "":
 		return nil
 	case isHandedOver(a) && isInCustody(a):
@@ -114,6 +116,21 @@ func listOrderedMeasures(a *watchlist.Adjudication, alert Alert) (measures []wat
 		measures = append(measures, watchlist.MeasureHandedOver)
 	}
 	return measures
+}
+
+// takesCare reports whether a record is about a child who was sought for a check or to be located. The child may go to social services.
+func takesCare(a *watchlist.Adjudication) bool {
+	isExcluded := func(x watchlist.Action) bool {
+		return slices.Contains([]watchlist.Action{"", watchlist.ActionArrest, watchlist.ActionRefuse, watchlist.ActionDiscreetCheck}, x)
+	}
+	isChild := a.Compared != nil && a.Compared.Minor(a.Encounter.At)
+	return a.Reversible && isChild && !isExcluded(a.Action) && !isExcluded(findAction(a))
+}
+
+// IsInCare reports whether a record's handover gave a child into care, which is no arrest.
+func IsInCare(a *watchlist.Adjudication) bool {
+	isArrest := func(f watchlist.FollowUp) bool { return f.Measure == watchlist.MeasureArrested }
+	return takesCare(a) && a.HadCustody() && !slices.ContainsFunc(a.FollowUps, isArrest)
 }
 
 // needsOwner reports whether each measure but the release needs the owner's word.

@@ -221,7 +221,7 @@ func ChooseOrder(leads Stop, instruct func(*Lead) Instruction) (from *Lead, orde
 		if l.Alert.Unknown { // A provisional entry of another node may have ended there, so an entry of the list goes first.
 			place = min(place, slices.Index(urgency, OrderCallOwner))
 		}
-		rank := []int{rankGround(l.Record, next.State), place, len(l.Record.FollowUps)}
+		rank := []int{rankGround(l.Record, next.State), place, len(l.Record.FollowUps), rankEvidence(l)}
 		if slices.Compare(rank, highest) > 0 {
 			from, order, highest = l, next, rank
 		}
@@ -248,4 +248,13 @@ func rankGround(a *watchlist.Adjudication, state State) int {
 		return 1
 	}
 	return 2
+}
+
+// rankEvidence prefers the stronger lead, and then the one whose entry has a face to compare.
+func rankEvidence(l *Lead) int {
+	rank := 2 * slices.Index([]watchlist.Band{watchlist.BandWeak, watchlist.BandPossible, watchlist.BandStrong}, l.Record.Encounter.Band)
+	if e := cmp.Or(l.Alert.Entry, l.Record.Compared); e != nil && len(e.Faces) > 0 {
+		rank++
+	}
+	return rank
 }

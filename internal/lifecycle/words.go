@@ -108,6 +108,41 @@ var conflictWords = map[watchlist.Conflict]watchlist.Advice{
 }
 
 var (
+	discreetAdvice = watchlist.Advice{
+		French:     "Contrôle discret : le voyageur ne doit rien remarquer. Ne l'abordez pas et ne le retenez pas.",
+		English:    "Discreet check: the traveller must notice nothing. Do not approach or hold them.",
+		Portuguese: "Controlo discreto: o viajante não deve notar nada. Não o aborde nem o retenha.",
+	}
+	fetchChildAdvice = watchlist.Advice{
+		French:     "L'agent n'a pas vu de piste. Allez chercher l'enfant au poste, sans le traiter en suspect.",
+		English:    "The officer saw no lead. Fetch the child from the post, and do not treat them as a suspect.",
+		Portuguese: "O agente não viu nenhuma pista. Vá buscar a criança ao posto, sem a tratar como suspeita.",
+	}
+	withheldAdvice = watchlist.Advice{
+		French:     "L'agent n'a pas vu cette piste, et n'a retenu personne pour elle. Lisez la fiche avant d'agir.",
+		English:    "The officer did not see this lead, and has stopped nobody for it. Read the entry before you act.",
+		Portuguese: "O agente não viu esta pista, e não reteve ninguém por ela. Leia o registo antes de agir.",
+	}
+	skippedAdvice = watchlist.Advice{
+		French:     "L'agent a continué sans se prononcer. Rien du voyageur n'est gardé : demandez à l'agent ce qu'il a vu.",
+		English:    "The officer went on without a verdict. Nothing of the traveller is kept: ask the officer what they saw.",
+		Portuguese: "O agente continuou sem veredicto. Nada do viajante é guardado: pergunte ao agente o que viu.",
+	}
+	skippedQuestionAdvice = watchlist.Advice{
+		French:     "L'agent a continué sans la réponse qui distinguerait le voyageur de cet homonyme : voyez l'agent.",
+		English:    "The officer went on without the answer that would tell the traveller from this namesake: ask the officer.",
+		Portuguese: "O agente continuou sem a resposta que distinguiria o viajante deste homónimo: fale com o agente.",
+	}
+	unverifiedTitle = watchlist.Advice{
+		French:     "Non vérifié",
+		English:    "Not verified",
+		Portuguese: "Não verificado",
+	}
+	unverifiedAdvice = watchlist.Advice{
+		French:     "Nul n'a établi que c'est le document signalé. Vérifiez-le avec l'autorité qui a la personne.",
+		English:    "Nobody has established that this is the reported document. Check it with the authority that has the person.",
+		Portuguese: "Ninguém apurou que é o documento assinalado. Verifique-o com a autoridade que tem a pessoa.",
+	}
 	disputedAdvice = watchlist.Advice{
 		French: "Les avis donnés ne comptent plus. Que le poste et le centre s'appellent sans attendre, puis décidez de nouveau. " +
 			"D'ici là, ne prenez aucune nouvelle mesure.",

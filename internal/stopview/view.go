@@ -18,6 +18,10 @@ type Lead struct {
 	Arrests []watchlist.Arrest
 	// IsSamePerson tells that the entry describes the listed person of the first lead.
 	IsSamePerson bool
+	// Person is the same for all leads on one listed person.
+	Person watchlist.EntryID
+	// IsCorrected tells that the listed identity or the traveller's was corrected after the search.
+	IsCorrected bool
 	// IsMinor tells that the listed person was a minor at the search. A reader who may not see the birth is told that too.
 	IsMinor bool
 }
@@ -32,6 +36,9 @@ type View struct {
 	Custody Custody
 	// Records are all that the view rests on, the record itself first.
 	Records []*watchlist.Adjudication
+
+	// compared are the leads that Weigh goes by.
+	compared []Lead
 }
 
 // Photo is a listed photo.
@@ -40,9 +47,10 @@ type Photo struct {
 	Face  watchlist.Face
 }
 
-// Assemble returns the view from the first of a stop's leads.
-func Assemble(leads []Lead) View {
+// Assemble returns the view from the first of a stop's leads. Of the leads in evidenceOnly it shows nothing but how they compare.
+func Assemble(leads []Lead, evidenceOnly ...Lead) View {
 	v := View{Warrants: listWarrants(leads), Warnings: listWarnings(leads), Custody: mergeMeasures(leads)}
+	v.compared = slices.Concat(leads, evidenceOnly)
 	v.Photos = listPhotos(v.Warrants)
 	for i := range leads {
 		v.Records = append(v.Records, &leads[i].Record)

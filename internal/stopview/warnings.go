@@ -48,7 +48,7 @@ func listWarnings(leads []Lead) (warnings []Warning) {
 }
 
 func say(french, english, portuguese string) []watchlist.Advice {
-	return []watchlist.Advice{{French: french, English: english, Portuguese: portuguese}}
+	return []watchlist.Advice{makeText(french, english, portuguese)}
 }
 
 // mayBeListed reports whether what a lead's entry says may be true of the traveller.
@@ -108,7 +108,8 @@ func warnOfStolenDocument(l *Lead, _ []Lead) []watchlist.Advice {
 	if len(numbers) < len(l.Entry.Documents) {
 		which = " (" + strings.Join(numbers, ", ") + ")"
 	}
-	return say("Document perdu ou volé"+which, "Lost or stolen document"+which, "Documento perdido ou roubado"+which)
+	return say("Document perdu ou volé selon la fiche"+which, "Lost or stolen document, says the entry"+which,
+		"Documento perdido ou roubado, segundo o registo"+which)
 }
 
 // shortenNumber returns enough of a document's number to tell it from the entry's others.
@@ -117,19 +118,25 @@ func shortenNumber(number string) string {
 	return string(characters[max(0, len(characters)-4):])
 }
 
-var reportWords = map[watchlist.ReportStatus][]watchlist.Advice{
-	"lost":          say("Document perdu", "Lost document", "Documento perdido"),
-	"stolen":        say("Document volé", "Stolen document", "Documento roubado"),
-	"stolen_blank":  say("Document volé vierge", "Stolen blank document", "Documento roubado em branco"),
-	"revoked":       say("Document invalidé", "Revoked document", "Documento anulado"),
-	"forged_series": say("Document d'une série de faux", "Document of a forged series", "Documento de uma série falsa"),
+var reportWords = map[watchlist.ReportStatus]watchlist.Advice{
+	"lost":          makeText("perdu", "lost", "perdido"),
+	"stolen":        makeText("volé", "stolen", "roubado"),
+	"stolen_blank":  makeText("volé vierge", "stolen blank", "roubado em branco"),
+	"revoked":       makeText("invalidé", "revoked", "anulado"),
+	"forged_series": makeText("d'une série de faux", "of a forged series", "de uma série falsa"),
 }
 
+// warnOfReportedDocument calls a document stolen only once somebody has confirmed that it is the reported one.
 func warnOfReportedDocument(l *Lead, _ []Lead) []watchlist.Advice {
 	if l.Report == nil || lifecycle.StateOf(&l.Record) == lifecycle.Dismissed {
 		return nil
 	}
-	return reportWords[l.Report.Status]
+	pattern := makeText("Document non vérifié (numéro signalé : %s)", "Document not verified (number reported: %s)",
+		"Documento não verificado (número assinalado: %s)")
+	if l.Record.Status == watchlist.VerdictConfirmed {
+		pattern = makeText("Document %s", "Document %s", "Documento %s")
+	}
+	return []watchlist.Advice{fillText(pattern, reportWords[l.Report.Status])}
 }
 
 func warnOfCaveats(l *Lead, _ []Lead) (texts []watchlist.Advice) {

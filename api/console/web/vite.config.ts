@@ -1,4 +1,5 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte'
+import { Marked } from 'marked'
 import { defineConfig, type Plugin } from 'vite'
 
 /** Moves the stylesheet to its mark in the body. In the head it would keep the page blank until it has arrived. */
@@ -13,13 +14,23 @@ const paintEarly: Plugin = {
   },
 }
 
+/** Makes a module of a guide's HTML, without its title. Links become text, since the console has no other page of the manual. */
+const renderGuides: Plugin = {
+  name: 'render-guides',
+  transform(text, id) {
+    if (!id.endsWith('.md')) return
+    const markdown = new Marked({ renderer: { link({ tokens }) { return this.parser.parseInline(tokens) }, image: () => '' } })
+    return `export default ${JSON.stringify(markdown.parse(text.replace(/^# .*/, '')))}`
+  },
+}
+
 /** The modules that start a page. */
 const ungrouped = /\.(html|css)$|\/src\/(docs\/|(main|opened|polyfill)\.ts|App\.svelte|parts\/Current\.svelte)/
 
 // The output is embedded by package console. Everything is a file of its own, since
 // the page's policy allows nothing inline.
 export default defineConfig({
-  plugins: [svelte(), paintEarly],
+  plugins: [svelte(), paintEarly, renderGuides],
   build: {
     outDir: '../pages/app',
     emptyOutDir: true,

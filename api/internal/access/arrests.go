@@ -29,8 +29,16 @@ func (fl *Filter) markArrests(candidates []gen.Candidate) {
 	}
 }
 
-// listArrests returns the arrests on an entry of which a reader is warned.
+// listArrests returns the arrests on an entry of which a reader is warned. A child who was given into care was not arrested.
 func (fl *Filter) listArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
+	arrests, err := fl.readArrests(entry)
+	return slices.DeleteFunc(slices.Clone(arrests), func(x watchlist.Arrest) bool {
+		e, err := fl.Entries.Entry(entry)
+		return err == nil && e.Minor(x.At) && e.Action != watchlist.ActionArrest
+	}), err
+}
+
+func (fl *Filter) readArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
 	if local, ok := fl.Local.(backend.ArrestLister); ok {
 		return local.Arrests(entry)
 	}

@@ -4,15 +4,14 @@ import (
 	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
-	"encoding/base64"
 	"slices"
 	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
-	"vigie/watchlist/command"
 )
 
 // Receipts issues and checks the receipts of leads.
@@ -22,6 +21,8 @@ type Receipts struct {
 	Keys func() ([][]byte, error)
 	// HasStops is Records.HasStops. It may be nil.
 	HasStops func() bool
+	// KeepsResults reports whether records take the results of comparisons. It may be nil.
+	KeepsResults func() bool
 }
 
 // receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
@@ -43,6 +44,8 @@ type receiptItem struct {
 	Revision  uint64
 	Band      watchlist.Band
 	CarriedBy []watchlist.EvidenceKind
+	// results travels beside the array; see receiptWithResults.
+	results watchlist.ComparisonResults
 }
 
 // One of these marks follows the kinds of an item that the second line has found. A receipt is an array, and takes no further field.
@@ -58,7 +61,7 @@ func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
 		c.CarriedBy = c.CarriedBy[:len(c.CarriedBy)-1]
 	}
 	return watchlist.Encounter{
-		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy,
+		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy, Results: c.results,
 		At: r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: isRestricted, ForDesk: isForDesk,
 	}
 }
@@ -81,7 +84,7 @@ func makeCandidateItem(c watchlist.Candidate) receiptItem {
 	if c.Unsettled {
 		kinds = watchlist.MarkUnsettled(kinds)
 	}
-	return receiptItem{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds}
+	return receiptItem{Entry: c.Entry.ID, Revision: c.Entry.Revision, Band: c.Band, CarriedBy: kinds, results: stopview.Summarise(c.Evidence)}
 }
 
 // newReceipt returns the receipt of a lead, still without items.
@@ -150,18 +153,6 @@ func makeDocumentItem(f watchlist.DocumentFinding) receiptItem {
 	}
 }
 
-func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
-	b, err := command.Marshal(r)
-	if err != nil {
-		return "", err
-	}
-	marks, err := rc.Sign(b)
-	if err != nil {
-		return "", err
-	}
-	return base64.RawURLEncoding.EncodeToString(append(marks[0], b...)), nil
-}
-
 // Open checks a receipt and returns what it says of one entry. The error points at the faulty field.
 func (rc *Receipts) Open(text string, entry watchlist.EntryID) (watchlist.Encounter, error) {
 	r, err := rc.readReceipt(text)
@@ -202,21 +193,6 @@ func makeItemEncounter(search watchlist.Encounter, item receiptItem) watchlist.E
 	return e
 }
 
-func (rc *Receipts) readReceipt(text string) (r receipt, _ error) {
-	var marks [][]byte
-	b, err := base64.RawURLEncoding.DecodeString(text)
-	if err == nil && len(b) >= sha256.Size {
-		if marks, err = rc.Sign(b[sha256.Size:]); err != nil {
-			return receipt{}, err
-		}
-	}
-	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) ||
-		command.Unmarshal(b[sha256.Size:], &r) != nil {
-		return receipt{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
-	}
-	return r, nil
-}
-
 // Sign returns the MACs of b under all keys that count. The first is under the newest key.
 func (rc *Receipts) Sign(b []byte) (out [][]byte, err error) {
 	keys, err := rc.Keys()
@@ -233,6 +209,9 @@ func (rc *Receipts) Sign(b []byte) (out [][]byte, err error) {
 func (rc *Receipts) Withhold(c *request.Call, l *watchlist.Lead) {
 	r := rc.newReceipt(c, l)
 	for _, x := range l.Withheld {
+		if !rc.keepsResults() {
+			x.Evidence = nil
+		}
 		e := r.makeEncounter(makeCandidateItem(x))
 		e.Discreet = true
 		c.Event.Findings = append(c.Event.Findings, watchlist.Finding{Encounter: e})

@@ -17,6 +17,11 @@ import (
 
 // ViewOnScreen returns the view of a refreshed stop with its entries as they are now.
 func (rs *Records) ViewOnScreen(c *request.Call, v Visibility, stop lifecycle.Stop) *gen.StopView {
+	return wire.StopViewOut(rs.AssembleView(c, v, stop), rs.FindLogin)
+}
+
+// AssembleView is ViewOnScreen before its conversion.
+func (rs *Records) AssembleView(c *request.Call, v Visibility, stop lifecycle.Stop) stopview.View {
 	var leads []stopview.Lead
 	for _, l := range rs.listVisibleLeads(c, v, stop) {
 		lead, err := rs.makeLead(l, stop[0], findEntryOnScreen(c, l))
@@ -35,7 +40,7 @@ func (rs *Records) ViewOnScreen(c *request.Call, v Visibility, stop lifecycle.St
 		}
 		leads = append(leads, lead)
 	}
-	return wire.StopViewOut(stopview.Assemble(leads), rs.FindLogin)
+	return stopview.Assemble(leads)
 }
 
 // findEntryOnScreen returns a lead's entry, or nil if the reader has no business with it.
@@ -62,11 +67,15 @@ func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func
 	if err != nil {
 		return stopview.View{}, err
 	}
-	var leads []stopview.Lead
+	var leads, evidenceOnly []stopview.Lead
 	for i, l := range stop {
 		a := l.Record
 		mayBeNamed := a.Document || lifecycle.IsWarrantOfStop(a)
-		if i > 0 && (!mayBeNamed || !admits(l) || rs.Access.HidesRecord(v, a)) {
+		isNamed := i == 0 || (mayBeNamed && admits(l))
+		// That the traveller was dismissed on the person's other warrant, for another face perhaps, is no reason to leave that face out.
+		isEvidence := lifecycle.StateOf(a) == lifecycle.Dismissed && !rs.hidesLead(c, v, l) && l.DescribesPersonOf(stop[0])
+		isHidden := i > 0 && rs.Access.HidesRecord(v, a)
+		if isHidden || (!isNamed && !isEvidence) {
 			continue
 		}
 		lead, err := rs.makeLead(l, stop[0], lifecycle.DescribeCompared(a, l.Alert))
@@ -79,16 +88,21 @@ func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func
 		if i > 0 && !slices.Contains(c.Event.Entries, a.EntryID()) {
 			c.RecordSubject(a.EntryID(), a.Document)
 		}
+		if !isNamed {
+			evidenceOnly = append(evidenceOnly, lead)
+			continue
+		}
 		lifecycle.NoteLastWord(&lead.Record, l.Alert, rs.Now().UnixMilli())
 		leads = append(leads, lead)
 	}
-	return stopview.Assemble(leads), nil
+	return stopview.Assemble(leads, evidenceOnly...), nil
 }
 
 // makeLead gathers what a view needs of a lead. e is the version of its entry to show, or nil. After an error the lead lacks a part.
 func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopview.Lead, error) {
 	a := l.Record
-	lead := stopview.Lead{Record: *a, IsSamePerson: l.DescribesPersonOf(first)}
+	lead := stopview.Lead{Record: *a, IsSamePerson: l.DescribesPersonOf(first), Person: l.FindPerson()}
+	lead.IsCorrected = l.IsCorrectedSinceSearch()
 	if a.Document {
 		if report, err := rs.Reports.Report(watchlist.ReportID(a.EntryID())); err == nil && report.Counts(rs.Now().UnixMilli()) {
 			lead.Report = report

@@ -11,6 +11,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -233,11 +234,15 @@ func (fl *Filter) RequireVisible(c *request.Call, e *watchlist.Entry, g sharing.
 
 // LimitLead converts a lead without what the caller's service may not see.
 func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead, explain bool) gen.Lead {
+	persons := stopview.WeighCandidates(lead.Candidates)
 	limited := v.LimitCandidates(c, lead.Candidates)
 	fl.limitCues(v, lead.Cues)
 	v.limitReports(lead.Documents)
 	out := wire.LeadOut(lead, explain, fl.Now())
 	ApplyLimits(out.Candidates, limited)
+	for i, person := range persons {
+		out.Candidates[i].Person = wire.PersonEvidenceOut(person)
+	}
 	for _, f := range lead.Objects {
 		g, shown := v.GroupsOf(f.Entry)|sharing.Core, f.Searched
 		if g.Has(sharing.Objects) {

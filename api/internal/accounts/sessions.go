@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"vigie/api/auth"
+	"vigie/api/console"
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
@@ -186,7 +187,7 @@ func (h *Handler) GetMe(ctx context.Context, _ gen.GetMeRequestObject) (gen.GetM
 		MustChange: who.MustChange, MustEnrol: owes, NodeName: status.Node.Name, OtherNodes: others,
 		Permissions: perms, Stamp: wire.StampOut(h.Consistency.Stamp()), KeyExpiry: wire.KeyExpiryOut(who.KeyExpiresAt, h.Now()),
 		UsualPurpose: gen.Purpose(h.Purpose), UsualReason: h.Reason, Provider: provider, SessionAgeMs: age.Milliseconds(),
-		Losses: wire.DeskLossesOut(status.Losses, who.Role),
+		Losses: wire.DeskLossesOut(status.Losses, who.Role), Console: console.Script(),
 	}, nil
 }
 

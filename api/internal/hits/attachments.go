@@ -13,6 +13,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
 )
 
@@ -110,19 +111,34 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		out.Original = attachedTravellerOut(&a.Traveller)
 		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)
 	}
-	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
-	if !c.Caller.Role.SecondLine() {
-		out.Comparison = limitToFirstLine(out.Comparison, &record, c.Caller.ID)
+	if out.Evidence, err = h.weighPapers(c, record, a); err != nil {
+		return nil, err
 	}
+	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
+	out.Comparison = slices.DeleteFunc(out.Comparison, func(f gen.FieldComparison) bool { return hidesField(c, &record, string(f.Field)) })
 	return out, err
 }
 
-// limitToFirstLine keeps of a comparison what an officer's lead shows of the entry, and that only while he is asked to confirm.
-func limitToFirstLine(rows []gen.FieldComparison, a *watchlist.Adjudication, account string) []gen.FieldComparison {
-	if a.IsConcealed() || !lifecycle.AwaitsAccount(a, account) {
-		return nil
+// weighPapers returns the evidence of a stop with its attached papers.
+func (h *Handler) weighPapers(c *request.Call, record watchlist.Adjudication, a *watchlist.Attachment) ([]gen.PersonEvidence, error) {
+	v, err := h.Access.VisibilityOf(c)
+	if err != nil || h.Handovers == nil {
+		return nil, err
 	}
-	return slices.DeleteFunc(rows, func(row gen.FieldComparison) bool { return row.Field != "name" && row.Field != "birth" })
+	view := h.Records.AssembleView(c, v, h.Records.ReadStop(&record))
+	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
+		return slices.DeleteFunc(h.Handovers.Compare(t, e), func(f watchlist.FieldComparison) bool { return hidesField(c, &record, f.Field) })
+	}
+	return wire.MapOrNil(view.Weigh(stopview.Papers{Attachment: a, Compare: compare}), wire.PersonEvidenceOut), nil
+}
+
+// hidesField keeps from an officer all of a comparison but what his lead shows of the entry, and that too unless he is asked to confirm.
+func hidesField(c *request.Call, a *watchlist.Adjudication, field string) bool {
+	if c.Caller.Role.SecondLine() {
+		return false
+	}
+	isInLead := field == "name" || field == "birth"
+	return !isInLead || a.IsConcealed() || !lifecycle.AwaitsAccount(a, c.Caller.ID)
 }
 
 // CorrectTraveller stores the second line's version of a referred traveller. The audit event gets nothing of the traveller.

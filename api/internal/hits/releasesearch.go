@@ -123,9 +123,13 @@ func (r *ReleaseSearcher) searchStop(ctx context.Context, id watchlist.Adjudicat
 	if _, err := r.findLeads(ctx, c, stop, stop.ListIdentities(), found); err != nil {
 		return err
 	}
+	dropEvidence(found) // So far, listed identities were compared and not the traveller.
 	hasSearched, err := r.findLeads(ctx, c, stop, papers, found)
 	if err != nil {
 		return err
+	}
+	if !r.Records.HasReversals() {
+		dropEvidence(found)
 	}
 	// An alert may have come back during the search, and its old lead with it.
 	present := r.Records.ReadStop(new(a))
@@ -180,6 +184,13 @@ type foundLead struct {
 }
 
 type candidateSet = map[watchlist.EntryID]foundLead
+
+func dropEvidence(found candidateSet) {
+	for id, x := range found {
+		x.Evidence = nil
+		found[id] = x
+	}
+}
 
 func (x foundLead) makeEncounter(search watchlist.Encounter) (watchlist.Encounter, watchlist.Action) {
 	if x.Entry == nil {

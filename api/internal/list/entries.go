@@ -31,6 +31,8 @@ type Reader struct {
 	Disclosures backend.Disclosures
 	Cluster     backend.ClusterInfo
 	Changes     *ChangeFeed
+	// FindLogin returns the login of an account, or "".
+	FindLogin func(string) string
 }
 
 // ListEntries lists entries page by page.

@@ -60,6 +60,9 @@ func (h *Handler) VerifyAudit(context.Context, gen.VerifyAuditRequestObject) (ge
 	out := gen.VerifyAudit200JSONResponse{
 		Intact: p.Damage == "", Events: int64(p.Events), Head: p.Head, Remembered: int64(p.Remembered), Damage: p.Damage,
 	}
+	if len(h.Cluster.Status().Members) < 2 {
+		out.Remembered = 0 // A lone node has only its own word.
+	}
 	out.LastAt = wire.OptionalTime(p.LastTime)
 	err = h.verifyFormerLogs(&out)
 	return out, err

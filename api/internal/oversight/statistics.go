@@ -99,7 +99,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 	for _, t := range searches {
 		add(t)
 	}
-	stops := stopOutcomes{}
+	stops, verdicts := stopOutcomes{}, stopTallies{}
 	seen := map[watchlist.AdjudicationID]bool{} // one that changes meanwhile comes again
 	for q := (watchlist.AdjudicationQuery{Limit: CountPage}); ; {
 		list, err := h.Adjudications.Adjudications(q)
@@ -110,9 +110,7 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 			if a := &list[i]; !seen[a.ID] {
 				seen[a.ID] = true
 				stops.add(a)
-				if t, ok := tallyRecord(*a); ok {
-					add(t)
-				}
+				verdicts.add(a)
 			}
 		}
 		if len(list) < CountPage {
@@ -120,6 +118,9 @@ func (h *Handler) sumTallies(searches []watchlist.Tally, since string, digits in
 		}
 		last := &list[len(list)-1]
 		q.From = watchlist.AdjudicationPlace{Index: last.Index, Place: last.Place}
+	}
+	for _, t := range verdicts {
+		add(t.Tally)
 	}
 	for _, s := range stops {
 		add(watchlist.Tally{Month: watchlist.MonthOf(s.at), Post: s.post}, s)

@@ -123,22 +123,23 @@ func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[w
 	records, err := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{
 		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: day.since.UnixMilli(), Limit: math.MaxInt32,
 	})
+	travellers := stopTallies{}
 	for i := range records {
-		a := &records[i]
-		t, counted := tallyRecord(*a)
-		if !counted || h.Access.HidesRecord(v, a) {
-			continue
+		if a := &records[i]; !h.Access.HidesRecord(v, a) {
+			travellers.add(a)
 		}
+	}
+	for _, t := range travellers {
 		if t.Specimens > 0 {
 			day.specimens++
 			continue
 		}
 		counts := activity{hits: t.Confirmed}
-		if isReferral(a) {
+		if t.isReferred {
 			counts.referrals = 1
 		}
-		post := day.addCounts(t.Post, a.Encounter.At, counts)
-		if _, isMember := members[a.Encounter.Node]; post != nil && post.missing == nil && !isMember {
+		post := day.addCounts(t.Post, t.at, counts)
+		if _, isMember := members[t.node]; post != nil && post.missing == nil && !isMember {
 			post.missing = edges // The officers of an edge post may work under another post's name.
 		}
 	}

@@ -1,9 +1,11 @@
 package oversight
 
 import (
+	"slices"
 	"time"
 
 	"vigie/api/gen"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -28,8 +30,8 @@ func (all stopOutcomes) add(a *watchlist.Adjudication) {
 		s.at, s.post = a.Encounter.At, a.Encounter.Post
 	}
 	s.mayBeListed = s.mayBeListed || a.Status != watchlist.VerdictNotSamePerson
-	s.isHit = s.isHit || a.Status == watchlist.VerdictConfirmed
-	s.wasArrested = s.wasArrested || a.HadCustody()
+	s.isHit = s.isHit || (a.Status == watchlist.VerdictConfirmed && !a.Document)
+	s.wasArrested = s.wasArrested || (a.HadCustody() && !lifecycle.IsInCare(a))
 	all[a.StopID()] = s
 }
 
@@ -44,6 +46,37 @@ func (s stopOutcome) countIn(n *gen.TravellerCounts) {
 	if s.wasArrested {
 		n.Arrests++
 	}
+}
+
+// stopTally is the tally of the record that says most of a traveller, with the search of that record.
+type stopTally struct {
+	watchlist.Tally
+	at         int64
+	node       watchlist.NodeID
+	weight     int
+	isReferred bool
+}
+
+// stopTallies counts each traveller once, however many leads he has.
+type stopTallies map[watchlist.QueryID]stopTally
+
+func (all stopTallies) add(a *watchlist.Adjudication) {
+	t, isCounted := tallyRecord(*a)
+	if !isCounted {
+		return
+	}
+	weight := 0 // An exercise yields to any real lead.
+	if t.Specimens == 0 {
+		weight = 1 + slices.Index([]watchlist.Verdict{
+			watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive, watchlist.VerdictPossible, watchlist.VerdictConfirmed,
+		}, a.Status)
+	}
+	s, isKnown := all[a.StopID()]
+	if !isKnown || weight > s.weight {
+		s = stopTally{Tally: t, at: a.Encounter.At, node: a.Encounter.Node, weight: weight, isReferred: s.isReferred}
+	}
+	s.isReferred = s.isReferred || isReferral(a)
+	all[a.StopID()] = s
 }
 
 // travellersOut returns the counts of a period. They are unknown if some of its records may have been deleted.

@@ -117,6 +117,10 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameG
 	if p.FirstLine || p.Hidden != nil {
 		h.Receipts.Withhold(c, lead)
 	}
+	receipt, err := h.Receipts.Issue(c, lead)
+	if err != nil {
+		return nil, err
+	}
 	out := h.Access.LimitLead(c, v, lead, p.Explain)
 	if p.FirstLine {
 		access.RemoveFigures(&out)
@@ -125,9 +129,7 @@ func (h *Handler) searchProbe(ctx context.Context, p *watchlist.Probe, gap nameG
 			access.ConcealCandidates(&out)
 		}
 	}
-	if out.Receipt, err = h.Receipts.Issue(c, lead); err != nil {
-		return nil, err
-	}
+	out.Receipt = receipt
 	if out.QuestionReceipt, err = h.Receipts.IssueQuestion(c, lead); err != nil {
 		return nil, err
 	}

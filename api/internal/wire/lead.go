@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/gen"
 	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
 )
 
@@ -199,7 +200,7 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 		Discreet: e.Discreet, QueryId: string(e.Query), Band: gen.CandidateBand(e.Band), CarriedBy: Map(e.Kinds(), kindOut),
 		SearchedAt: TimeAt(e.At), SearchedBy: e.By, Node: string(e.Node), Unsettled: e.IsUnsettled(),
 		Post: e.Post, OpenedAt: TimeAt(a.OpenedAt), ChangedAt: TimeAt(a.ChangedAt),
-		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(a.Steps, stepOut), Place: PlaceOut(a.Index, a.Place),
+		KeepUntil: TimeAt(a.KeepUntil()), Steps: Map(stopview.ListVerdicts(&a), stepOut), Place: PlaceOut(a.Index, a.Place),
 		DecidedAt: OptionalTime(a.DecidedAt), Conflict: gen.RecordConflict(a.Conflict), Unsent: a.Local.Unsent,
 		Overruled: a.OverruledBy != "",
 	}

@@ -10,7 +10,7 @@ import (
 
 // StopViewOut converts the view of a stop. findLogin names an account, or returns "".
 func StopViewOut(v stopview.View, findLogin func(string) string) *gen.StopView {
-	out := &gen.StopView{HeldBy: v.Custody.FindRecipient()}
+	out := &gen.StopView{HeldBy: v.Custody.FindRecipient(), Evidence: MapOrNil(v.Weigh(stopview.Papers{}), PersonEvidenceOut)}
 	for _, w := range v.Warnings {
 		out.Warnings = append(out.Warnings, gen.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)})
 	}
@@ -43,5 +43,15 @@ func FollowUpOut(f watchlist.FollowUp, findLogin func(string) string) gen.Follow
 	return gen.FollowUp{
 		Measure: gen.Measure(f.Measure), By: f.By, ByLogin: findLogin(f.By), At: TimeAt(f.At), OwnerAgreed: f.OwnerAgreed, Kept: f.ID != "",
 		Recipient: f.Recipient, Escaped: f.Escaped, OrderedBy: f.OrderedBy,
+	}
+}
+
+// PersonEvidenceOut converts the evidence on one listed person.
+func PersonEvidenceOut(e stopview.Evidence) gen.PersonEvidence {
+	lineOut := func(l stopview.Line) gen.EvidenceLine {
+		return gen.EvidenceLine{Side: string(l.Side), Kinds: MapOrNil(l.Kinds, kindOut), Text: AdviceOut(l.Text)}
+	}
+	return gen.PersonEvidence{
+		EntryIds: CastAll[string](e.Entries), Name: e.Name, Lines: Map(e.Lines, lineOut), Question: AdviceOut(e.Question()),
 	}
 }

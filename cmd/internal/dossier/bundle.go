@@ -66,6 +66,8 @@ type Hit struct {
 	Absent string           `json:"entry_absent,omitempty"`
 	// Compared is the hit's extract of an own entry, if Entry is absent or is not the revision that was confirmed.
 	Compared *watchlist.Entry `json:"entry_compared,omitempty"`
+	// Alert is the entry as the handover page has it: the identity that was compared, with the present grounds. It may be nil.
+	Alert *watchlist.Entry `json:"alert,omitempty"`
 	// MissingPhotos lists the entry's photos that no reachable node had.
 	MissingPhotos []watchlist.BlobID `json:"photos_missing,omitempty"`
 	// Calibration describes the calibration of the search, or is nil if no face was compared.

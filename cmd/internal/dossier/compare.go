@@ -2,8 +2,8 @@ package dossier
 
 import (
 	"slices"
-	"strings"
 
+	"vigie/internal/stopview"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
@@ -22,28 +22,29 @@ func Compare(table *names.Table, t *watchlist.Traveller, e *watchlist.Entry) (ou
 	}
 	shownNames := mapAll(t.Names, func(n string) watchlist.Name { return watchlist.Name{Kind: watchlist.NamePrimary, Full: n} })
 	add("name", t.Names, mapAll(e.Names, func(n watchlist.Name) string { return n.Full }),
-		judge(score.NewNamesBy(table, shownNames).Compare(e.Names, false)))
+		stopview.Judge(score.NewNamesBy(table, shownNames).Compare(e.Names, false)))
 
 	births := watchlist.AgreementUnknown
 	if born, err := watchlist.ParsePartialDate(t.Birth); err == nil {
-		births = judge(score.CompareBirth(watchlist.Birth{From: born}, e.Births))
+		births = stopview.Judge(score.CompareBirth(watchlist.Birth{From: born}, e.Births))
 	}
 	add("birth", []string{t.Birth}, mapAll(e.Births, formatBirth), births)
 	add("birth_place", []string{t.BirthPlace}, mapAll(e.Births, func(b watchlist.Birth) string { return b.Place }),
-		judge(score.CompareBirthPlace(table, t.BirthPlace, e.Births)))
-	add("sex", []string{string(t.Sex)}, []string{string(e.Sex)}, judge(score.CompareSex(t.Sex, e.Sex)))
+		stopview.Judge(score.CompareBirthPlace(table, t.BirthPlace, e.Births)))
+	add("sex", []string{string(t.Sex)}, []string{string(e.Sex)}, stopview.Judge(score.CompareSex(t.Sex, e.Sex)))
 	add("nationality", []string{string(t.Nationality)}, mapAll(e.Nationalities, func(c watchlist.Country) string { return string(c) }),
-		judge(score.CompareNationality(t.Nationality, e.Nationalities)))
+		stopview.Judge(score.CompareNationality(t.Nationality, e.Nationalities)))
 	add("father", []string{t.Parents.Father}, []string{e.Parents.Father},
-		judge(score.CompareParents(table, watchlist.Parents{Father: t.Parents.Father}, e.Parents, e.Names)))
+		stopview.Judge(score.CompareParents(table, watchlist.Parents{Father: t.Parents.Father}, e.Parents, e.Names)))
 	add("mother", []string{t.Parents.Mother}, []string{e.Parents.Mother},
-		judge(score.CompareParents(table, watchlist.Parents{Mother: t.Parents.Mother}, e.Parents, e.Names)))
+		stopview.Judge(score.CompareParents(table, watchlist.Parents{Mother: t.Parents.Mother}, e.Parents, e.Names)))
 
 	// An attachment does not say of which type a document is, so another number contradicts nothing.
 	shown := mapAll(t.Documents, func(d watchlist.TravellerDocument) watchlist.Document {
 		return watchlist.Document{Type: "other", Number: d.Number, Issuer: d.Issuer}
 	})
-	add("document", mapAll(shown, formatDocument), mapAll(e.Documents, formatDocument), judge(score.CompareDocument(shown, e.Documents)))
+	add("document", mapAll(shown, formatDocument), mapAll(e.Documents, formatDocument),
+		stopview.Judge(score.CompareDocument(shown, e.Documents)))
 	return out
 }
 
@@ -56,19 +57,6 @@ func isStated(t *watchlist.Traveller, field string) bool {
 		return !slices.Contains(t.FromDocument, watchlist.EvidenceBirthPlace)
 	}
 	return false
-}
-
-// judge reduces a comparator's result to an agreement.
-func judge(ev watchlist.Evidence, compared bool) watchlist.Agreement {
-	switch {
-	case !compared:
-		return watchlist.AgreementUnknown
-	case ev.Code == score.CodeNameExact || ev.Code == score.CodeBirthDefault || strings.HasSuffix(ev.Code, "_same"):
-		return watchlist.AgreementSame
-	case strings.HasSuffix(ev.Code, "_different") || ev.Kind == watchlist.EvidenceBirth && ev.LLR < 0:
-		return watchlist.AgreementDifferent
-	}
-	return watchlist.AgreementSimilar
 }
 
 // formatBirth returns a date or a range of dates, year first.

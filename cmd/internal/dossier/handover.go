@@ -149,6 +149,27 @@ func (h *Handover) Confirmations() []watchlist.VerdictStep {
 	return lastLines(slices.DeleteFunc(slices.Clone(h.Record.Steps), isOther))
 }
 
+// Explain says against which evidence a confirmation was given, and why. It returns "" if neither face nor birth differs.
+func (h *Handover) Explain(v watchlist.VerdictStep) string {
+	for _, e := range h.Evidence {
+		if objection := h.Say(e.Objection); objection != "" && slices.Contains(e.Entries, h.Record.EntryID()) {
+			return objection + h.Word(":") + " " + cmp.Or(shorten(watchlist.MaxNote, v.Note), h.Word("no_reason"))
+		}
+	}
+	return ""
+}
+
+// IsInCare reports whether the page goes with a child who was not arrested.
+func (h *Handover) IsInCare() bool { return lifecycle.IsInCare(&h.Record) }
+
+// Title returns the page's title.
+func (h *Handover) Title() string {
+	if h.IsInCare() {
+		return h.Word("title_care")
+	}
+	return h.Word("title")
+}
+
 // Measures returns the arrest, from which the time in custody runs, and the last measures.
 func (h *Handover) Measures() stopview.Custody {
 	last := lastLines(h.Custody)

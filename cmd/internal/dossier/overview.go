@@ -7,7 +7,8 @@ import (
 
 // Overview is the view of a stop as both papers have it.
 type Overview struct {
-	Warnings []stopview.Warning `json:"warnings,omitempty"`
+	Warnings []stopview.Warning  `json:"warnings,omitempty"`
+	Evidence []stopview.Evidence `json:"evidence,omitempty"`
 	// Warrants are the stop's alerts beside that of the paper.
 	Warrants []Warrant        `json:"other_warrants,omitempty"`
 	Custody  stopview.Custody `json:"custody,omitempty"`

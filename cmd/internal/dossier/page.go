@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/internal/lifecycle"
+	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/plaintext"
 )
@@ -65,14 +66,29 @@ func (v hitView) People() (summary watchlist.AuditSummary) {
 
 // Sheet words the stop as the French handover page does.
 func (v hitView) Sheet() *Handover {
-	return &Handover{Language: "fr", Record: v.Record, Entry: cmp.Or(v.Compared, v.Entry), Overview: v.Overview}
+	return &Handover{Language: "fr", Record: v.Record, Entry: cmp.Or(v.Alert, v.Compared, v.Entry), Overview: v.Overview}
 }
 
 // AllWarrants returns the file's own alert, and then the others.
 func (v hitView) AllWarrants() []Warrant {
-	own := Warrant{Record: v.Record, Entry: cmp.Or(v.Compared, v.Entry)}
+	own := Warrant{Record: v.Record, Entry: cmp.Or(v.Alert, v.Compared, v.Entry)}
 	return append([]Warrant{own}, v.Warrants...)
 }
+
+// FormerGrounds returns the entry as it was compared if its case or legal basis has changed since, and otherwise nil.
+func (v hitView) FormerGrounds() *watchlist.Entry {
+	was, now := cmp.Or(v.Compared, v.Entry), v.Alert
+	if was == nil || now == nil || was.LegalBasis == "" || now.LegalBasis == "" {
+		return nil
+	}
+	if was.LegalBasis == now.LegalBasis && was.CaseReference == now.CaseReference {
+		return nil
+	}
+	return was
+}
+
+// Verdicts returns the verdicts as the console lists them.
+func (v hitView) Verdicts() []watchlist.VerdictStep { return stopview.ListVerdicts(&v.Record) }
 
 // Whereabouts says in French where the traveller is.
 func (v hitView) Whereabouts() string {

@@ -12,6 +12,7 @@ import (
 	"vigie/cluster"
 	"vigie/cmd/internal/dossier"
 	"vigie/cmd/internal/galleries"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/names"
@@ -53,6 +54,10 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	if c := h.Record.Compared; c != nil && (h.Entry == nil || h.Entry.Revision != c.Revision) {
 		h.Compared = c
 	}
+	if e := q.View.Warrants[0].Entry; e != nil {
+		h.Alert = lifecycle.Extract(e)
+		h.Alert.Person = ""
+	}
 	if h.Stop, err = a.describeStop(ctx, &h.Record, cmp.Or(h.Compared, h.Entry)); err != nil {
 		return nil, err
 	}
@@ -83,12 +88,19 @@ func (a evidenceAdapter) Dossier(ctx context.Context, q api.Disclosure) ([]byte,
 	return dossier.Pack(h, files, setup.CACert, a.node)
 }
 
+// fetchTraveller returns the attachment of a hit or an arrest. That of any other record is on no paper.
+func (a evidenceAdapter) fetchTraveller(
+	ctx context.Context, record *watchlist.Adjudication,
+) (*watchlist.Attachment, watchlist.AttachmentState, error) {
+	if record.Status != watchlist.VerdictConfirmed && !record.HadCustody() {
+		return nil, dossier.TravellerWithheld, nil
+	}
+	return a.node.Attachment(ctx, record)
+}
+
 // describeStop fetches the traveller of a hit, and sets them beside the entry.
 func (a evidenceAdapter) describeStop(ctx context.Context, record *watchlist.Adjudication, e *watchlist.Entry) (dossier.Stop, error) {
-	if record.Status != watchlist.VerdictConfirmed && !record.HadCustody() {
-		return dossier.NewStop(a.spellings(), record, nil, dossier.TravellerWithheld, e)
-	}
-	attachment, state, err := a.node.Attachment(ctx, record)
+	attachment, state, err := a.fetchTraveller(ctx, record)
 	if err != nil {
 		return dossier.Stop{}, err
 	}

@@ -7,12 +7,21 @@ import (
 	"vigie/cmd/internal/smallphoto"
 	"vigie/internal/lifecycle"
 	"vigie/internal/stopview"
+	"vigie/watchlist"
 )
 
 // completeView adds to the view of a stop what both papers need: each warrant's digests, and the listed photo. With faces, which may
 // be nil, a portrait is cut to its head.
 func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, faces smallphoto.FaceFinder) (dossier.Overview, error) {
 	o := dossier.Overview{Warnings: view.Warnings, Custody: view.Custody}
+	attachment, _, err := a.fetchTraveller(ctx, view.Records[0])
+	if err != nil {
+		return o, err
+	}
+	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
+		return dossier.Compare(a.spellings(), t, e)
+	}
+	o.Evidence = view.Weigh(stopview.Papers{Attachment: attachment, Compare: compare})
 	for _, w := range view.Warrants[1:] {
 		stop, err := a.describeStop(ctx, &w.Record, w.Entry)
 		if err != nil {

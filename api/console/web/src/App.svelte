@@ -16,6 +16,7 @@
   import { recovered } from './skipped'
   import { traveller } from './traveller.svelte'
   import { listUnsent } from './unsent'
+  import { isOutdated, reloadConsole } from './upgrade.svelte'
   import { age, t } from './words.svelte'
 
   const where = $derived(session.phase === 'in' && route.screen ? `${t(route.screen.title)} · ` : '')
@@ -36,6 +37,11 @@
   $effect(() => {
     void session.phase // A sign-out that did not go through has stopped the referrals.
     if (officer) untrack(() => referrals.start())
+  })
+
+  // What finishes a check is loaded ahead, because an upgraded node no longer has this version's files.
+  $effect(() => {
+    if (session.may('verdicts.give')) void Promise.allSettled([import('./attachment'), import('./details/Details.svelte')])
   })
 </script>
 
@@ -68,6 +74,11 @@
   <a class="skip" href="#content" onclick={skip}>{t('app.skip')}</a>
   {@render notice(false)}
   <StatusBar />
+  {#if isOutdated()}
+    <aside class="problem" aria-label={t('upgrade.go')}>
+      <p role="status">{t('upgrade.notice')} <button class="quiet" onclick={reloadConsole}>{t('upgrade.go')}</button></p>
+    </aside>
+  {/if}
   <Navigation />
   {#if doubt && doubt.machine > doubt.trusted && session.may('cluster.manage')}
     {#await import('./office/today/ConfirmDate.svelte').catch(() => null) then part}{#if part}<part.default />{/if}{/await}

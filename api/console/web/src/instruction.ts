@@ -12,7 +12,6 @@ export const nameMeasure = (measure: Schemas['Measure'], escaped?: boolean) => t
 export function wordInstruction(record: Standing, stage = readStage(record)): { heading: string; text: string } {
   const { instruction, status, measure = record.stop?.measure } = record
   const text = instruction ? advice(instruction.advice) : ''
-  const caution = record.stop?.at_post ? t('decision.sibling') : ''
   if (instruction && findOverride(record)) {
     return { heading: advice(instruction.title), text }
   }
@@ -21,7 +20,7 @@ export function wordInstruction(record: Standing, stage = readStage(record)): { 
   if (stage === 'closed' && measure) return { heading: nameMeasure(measure, last?.follow_up.escaped), text }
   const heading = nameVerdict(status, !!record.document)
   if (status === 'possible') return { heading, text: record.awaits ? text : '' }
-  if (status !== 'confirmed') return { heading, text: caution || t(`decision.do.${status}`) }
+  if (status !== 'confirmed') return { heading, text }
   if (measure && instruction?.order === 'act') return { heading: `${heading} · ${t(`measure.${measure}`)}`, text: '' }
   return { heading, text: instruction?.action ? t(`action.${instruction.action}`) : text }
 }
@@ -33,7 +32,7 @@ export function wordOutlook() {
 }
 
 /** Names the listed person or the reported document of a record, and says which it is. */
-export function nameSubject({ document, entry_name: name, unsettled }: Partial<Standing>) {
-  if (document) return `${t(`referred.${document.status ?? 'unknown'}`)} ${document.number ?? ''}`
+export function nameSubject({ document, entry_name: name, status, unsettled }: Partial<Standing>) {
+  if (document) return `${t(`referred.${(status === 'confirmed' && document.status) || 'unknown'}`)} ${document.number ?? ''}`
   return name ? t('stop.listed', { name }) : t(unsettled ? 'lead.title.unsettled' : 'notice.unnamed')
 }

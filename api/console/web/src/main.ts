@@ -10,6 +10,7 @@ import { to } from './route.svelte'
 import { session } from './session.svelte'
 import { theme } from './theme'
 import { traveller } from './traveller.svelte'
+import { watchVersion } from './upgrade.svelte'
 import { preferred, speak } from './words.svelte'
 
 theme()
@@ -26,6 +27,7 @@ listenForReaders({
   },
 })
 const known = session.start()
+void known.then(watchVersion)
 // Whoever was here before does not get to see the sign-in; others go on typing in it meanwhile.
 if (!session.before) await known
 const target = document.getElementById('app')!

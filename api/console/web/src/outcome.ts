@@ -27,3 +27,17 @@ export function readOutcome(lead: Schemas['Lead'], isFaceUnchecked = false): Out
   if (lead.outcome !== 'refer' || listPassing(lead).length) return lead.outcome
   return listUnsettled(lead).length && !listReports(lead).length ? 'unsettled' : 'document'
 }
+
+type Warrants = [Schemas['Candidate'], ...Schemas['Candidate'][]]
+
+/** Gives the warrants of each listed person, the one with the gravest action first. */
+export function groupByPerson(candidates: Schemas['Candidate'][]): Warrants[] {
+  const findPerson = (c: Schemas['Candidate']) => c.person?.entry_ids[0] ?? c.entry_id
+  const weigh = (c: Schemas['Candidate']) => 2 * Number(c.action === c.links?.action) + Math.sign(c.faces.length)
+  const listWarrants = (person: string) => candidates.filter((c) => findPerson(c) === person).sort((a, b) => weigh(b) - weigh(a))
+  return [...new Set(candidates.map(findPerson))].map(listWarrants) as Warrants[]
+}
+
+/** Gives the language by which a name in another script is shown. */
+export const findLanguage = (name?: Schemas['Name']): string | undefined =>
+  ({ Arab: 'ar', Nkoo: 'nqo', Latn: undefined })[name?.script ?? 'Latn']

@@ -1,5 +1,5 @@
 import { api, come, type Schemas } from './api'
-import { isConcealed, listPassing, listReports, listUnsettled } from './outcome'
+import { groupByPerson, isConcealed, listPassing, listReports, listUnsettled } from './outcome'
 import type { Photo } from './photo'
 import { referrals } from './referrals.svelte'
 import { session } from './session.svelte'
@@ -101,7 +101,7 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
       if (!form.treated && !isDismissal(verdict) && !isDiscreet) keepUnsent(referral)
     }
     form.revision = candidate?.revision
-    form.hasPhoto = Boolean(candidate?.faces.length)
+    form.question = candidate?.person?.question
     if (referable.includes(id)) hold()
     form.onjoin = () => (form.joined ? closeForm(form) : due.has(form) && hold())
     return [id, form] as const
@@ -116,10 +116,16 @@ export function createVerdicts(lead: Schemas['Lead'], searched: Searched): Recor
     form.attachment = (await sendAttachment(id, token, lead, searched, stop?.id)) ? 'sent' : 'failed'
     session.attaching--
   }
-  const people = lead.candidates.map((c) => create(c.entry_id))
-  const visible = people.filter((_, i) => !isConcealed(lead.candidates[i]!)).map(([, form]) => form)
-  for (const form of visible) form.others = visible.filter((other) => other !== form)
-  const forms = Object.fromEntries([...people, ...listReports(lead).map(create)])
+  const forms = Object.fromEntries([...lead.candidates.map((c) => c.entry_id), ...listReports(lead)].map(create))
+  const persons = groupByPerson(lead.candidates.filter((c) => !isConcealed(c)))
+  for (const person of persons) {
+    const own = person.map((c) => forms[c.entry_id]!)
+    for (const form of own) {
+      form.linked = own.filter((other) => other !== form)
+      form.others = persons.filter((other) => other !== person).map(([first]) => forms[first.entry_id]!)
+      form.hasPhoto = person.some((c) => c.faces.length)
+    }
+  }
   for (const form of Object.values(forms)) form.siblings = Object.values(forms)
   return forms
 }

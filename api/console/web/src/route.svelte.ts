@@ -1,4 +1,4 @@
-import { type Screen, screens } from './screens'
+import { menuScreens, type Screen, screens } from './screens'
 import { session } from './session.svelte'
 
 /** The part of the address that the console reads: #/screen/id. */
@@ -20,7 +20,7 @@ export const route = {
   get screen(): Screen | undefined {
     const all = allowed()
     const first = session.me?.role === 'auditor' ? all.find((s) => s.at === 'log') : undefined
-    return all.find((s) => s.at === place[0]) ?? first ?? all[0]
+    return [...all, ...menuScreens].find((s) => s.at === place[0]) ?? first ?? all[0]
   },
   get id(): string {
     return this.screen?.at === place[0] ? (place[1] ?? '') : ''

@@ -60,3 +60,9 @@ export const screens: Screen[] = [
   { at: 'cases', in: 'oversight', title: 'nav.cases', may: 'incidents.read', load: () => import('./office/cases/Screen.svelte') },
   { at: 'log', in: 'oversight', title: 'nav.log', may: 'audit.read', load: () => import('./office/audit/Screen.svelte') },
 ]
+
+/** The screens that every account opens from the menu. */
+export const menuScreens: Screen[] = [
+  { at: 'guide', in: 'system', title: 'menu.guide', may: '', load: () => import('./menu/Guide.svelte') },
+  { at: 'password', in: 'system', title: 'menu.password', may: '', load: () => import('./menu/Password.svelte') },
+]

@@ -41,3 +41,7 @@ export function findLeading<T extends Standing>(record: T, records: T[] = []): T
 /** Keeps one record for each traveller, the one that gives his order. */
 export const listLeading = <T extends Standing>(records: T[] = []) =>
   [...new Map(records.map((record) => [findStopId(record), findLeading(record, records)])).values()]
+
+/** Returns what whoever confirms a record is asked. */
+export const findQuestion = (record: Standing, evidence?: Schemas['PersonEvidence'][]): Schemas['Advice'] | undefined =>
+  evidence?.find((person) => person.entry_ids.includes(record.entry_id))?.question

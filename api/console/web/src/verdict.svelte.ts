@@ -25,6 +25,8 @@ export class VerdictForm {
   note = $state('')
   /** Whether the entry has a photo. Without one, no face can have been compared. */
   hasPhoto = $state(false)
+  /** What whoever confirms is asked, if the face or the birth differs. The answer is the note. */
+  question = $state.raw<Schemas['Advice']>()
   /** No ground was given where one is needed. */
   lacking = $state(false)
   sending = $state(false)
@@ -45,6 +47,10 @@ export class VerdictForm {
   revision: number | undefined
   /** The record of an earlier search of this traveller, which the form follows in place of making another. */
   joined = $state.raw<Schemas['OpenReferral'] | null>(null)
+  /** The forms of the same person's other warrants. They share this form's card and its verdict. */
+  linked: VerdictForm[] = []
+  /** The form's record, if the node has opened it for a verdict on a linked form. */
+  private sharedId = $state<string>()
   /** The other forms of the lead. If one has joined an earlier stop, this form's verdict goes to that stop too. */
   siblings: VerdictForm[] = []
   /** Called when the form has joined a record, or left it. */
@@ -66,7 +72,7 @@ export class VerdictForm {
   get record(): Standing | undefined {
     const { last, subject } = this
     if (!subject) return undefined
-    const listed = referrals.items?.find((r) => r.id === (last ?? this.joined)?.id)
+    const listed = referrals.items?.find((r) => r.id === ((last ?? this.joined)?.id ?? this.sharedId))
     if (!last || (listed && (readEnding(listed) || (referrals.items !== this.outdated && !readEnding(last))))) return listed
     return { ...subject, ...last, awaits: Boolean(last.awaits) }
   }
@@ -98,7 +104,7 @@ export class VerdictForm {
     if (this.answer) return this.answer.status
     // In a cluster of an older release, a node calls every verdict that it keeps possible. A dismissal is still acted on at once.
     if (this.last?.kept && this.last.instruction?.state === 'dismissed' && this.said) return this.said
-    return this.last?.status ?? (this.joined ? 'possible' : undefined)
+    return this.last?.status ?? (this.joined || this.sharedId ? 'possible' : undefined)
   }
 
   /** Follows the record of an earlier search, or none. */
@@ -110,6 +116,7 @@ export class VerdictForm {
 
   /** Passing a candidate on needs no ground; any other verdict rests on something. */
   choose(verdict: Verdict) {
+    if (this.question && this.verdict === 'confirmed' && verdict !== 'confirmed') this.note = ''
     this.verdict = verdict
     this.lacking = false
     this.problem = null
@@ -127,6 +134,22 @@ export class VerdictForm {
     if (!record || !status) return
     if (!this.answer) acknowledge({ ...record, status })
     referrals.start()
+  }
+
+  /** Lets a verdict on a linked form count here. The node shares any verdict but a dismissal by itself. */
+  private follow({ verdict, grounds = [] }: Schemas['DecisionInput'], taken: Schemas['VerdictTaken']) {
+    const lead = taken.stop?.leads.filter((one) => one.entry_id === this.subject?.entry_id).at(-1)
+    if (this.sending) return
+    if (isDismissal(verdict) && (lead?.status ?? 'possible') === 'possible') {
+      if (isDismissal(this.said)) return
+      this.choose(verdict)
+      this.grounds = grounds
+      void this.give()
+    } else if (lead) {
+      this.sharedId = lead.id
+      this.said = verdict
+      this.ontaken?.({ ...taken, attach_token: undefined })
+    }
   }
 
   async give() {
@@ -152,6 +175,7 @@ export class VerdictForm {
       this.grounds = []
       this.them = false
       this.ontaken?.(this.taken)
+      for (const other of this.linked) other.follow(said, this.taken)
     } catch (e) {
       this.problem = e
     }

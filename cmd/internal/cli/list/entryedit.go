@@ -23,7 +23,7 @@ import (
 )
 
 func entryEditCmd(env *cli.Env) *cobra.Command {
-	var file string
+	var file, reason string
 	var set []string
 	cmd := &cobra.Command{
 		Use: "edit ID", Short: "Change an entry: --set, --file, or in your editor",
@@ -46,10 +46,20 @@ the warnings by --set 'warnings=["armed","escape_risk"]'.`,
 			if err != nil {
 				return err
 			}
-			return patchEntry(cmd.Context(), env, c, e, json.RawMessage(patch))
+			var fields map[string]json.RawMessage
+			if err := json.Unmarshal(patch, &fields); err != nil {
+				return err
+			}
+			if reason != "" && fields != nil {
+				if fields["reason"], err = json.Marshal(reason); err != nil {
+					return err
+				}
+			}
+			return patchEntry(cmd.Context(), env, c, e, fields)
 		},
 	}
 	cmd.Flags().StringArrayVar(&set, "set", nil, "FIELD=VALUE; the value is JSON, or a plain text; may be repeated")
+	cmd.Flags().StringVar(&reason, "reason", "", "why the entry changes, for its history")
 	cmd.Flags().StringVar(&file, "file", "", "JSON merge patch, or - for standard input")
 	return cmd
 }

@@ -35,7 +35,7 @@ read the entry, use 'vigie audit list'.`,
 			return env.Print(list, func(w *cli.Printer) {
 				w.Head("REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
 				for _, x := range list.Items {
-					head := []any{x.Revision, cli.FormatTime(x.At), cmp.Or(who[x.By], fmt.Sprintf("%.13s", x.By))}
+					head := []any{x.Revision, cli.FormatTime(x.At), cmp.Or(x.ByLogin, who[x.By], fmt.Sprintf("%.13s", x.By))}
 					if len(x.Fields) == 0 {
 						cli.Row(w, append(head, w.Word(x.Operation), "-", "-", cli.Dash(x.Reason))...)
 					}

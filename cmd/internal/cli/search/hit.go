@@ -3,6 +3,7 @@ package search
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -40,7 +41,7 @@ type verdictFlags struct {
 func (f *verdictFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
 	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "the ground for the verdict: "+strings.Join(grounds, ", ")+"; may be repeated")
-	cmd.Flags().StringVar(&f.note, "note", "", "an optional note; never write who the traveller is")
+	cmd.Flags().StringVar(&f.note, "note", "", "a note, such as why you confirm against the evidence; never write who the traveller is")
 	cli.ChoiceFlag(cmd, "verdict", cli.Choose(verdicts...))
 	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
 }
@@ -90,6 +91,9 @@ A referral includes the traveller's data from the lead's MRZ, and from flags suc
 					return err
 				}
 			}
+			if i := slices.IndexFunc(lead.Candidates, func(x client.Candidate) bool { return x.EntryId == entry }); i >= 0 {
+				askReason(env, &in, entry, lead.Candidates[i].Person)
+			}
 			c := env.Client()
 			out, err := cli.Answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
 				client.VerdictInput{
@@ -137,7 +141,7 @@ func hitSkipCmd(env *cli.Env) *cobra.Command {
 }
 
 // listRanked returns the ids of a lead's candidates, followed by those of its reported documents.
-func listRanked(lead *client.Lead) (ids []string) {
+func listRanked(lead *savedLead) (ids []string) {
 	for _, c := range lead.Candidates {
 		ids = append(ids, c.EntryId)
 	}
@@ -150,7 +154,7 @@ func listRanked(lead *client.Lead) (ids []string) {
 }
 
 // pickRanked returns the id that has a rank in listRanked, counted from 1.
-func pickRanked(lead *client.Lead, rank int) (string, error) {
+func pickRanked(lead *savedLead, rank int) (string, error) {
 	ids := listRanked(lead)
 	if rank < 1 || rank > len(ids) {
 		people := len(lead.Candidates)
@@ -159,8 +163,14 @@ func pickRanked(lead *client.Lead, rank int) (string, error) {
 	return ids[rank-1], nil
 }
 
+// savedLead is a lead from a file. That of a manifest's traveller has his row too.
+type savedLead struct {
+	client.Lead
+	Person client.ManifestPerson `json:"person"`
+}
+
 // readLead reads a lead that 'vigie match --json' printed.
-func readLead(env *cli.Env, file string) (*client.Lead, error) {
+func readLead(env *cli.Env, file string) (*savedLead, error) {
 	if file == "" {
 		return nil, cli.Usagef("give the lead: --lead FILE, printed by 'vigie match … --json'")
 	}
@@ -168,7 +178,7 @@ func readLead(env *cli.Env, file string) (*client.Lead, error) {
 	if err != nil {
 		return nil, err
 	}
-	var lead client.Lead
+	var lead savedLead
 	if json.Unmarshal(b, &lead) != nil || lead.QueryId == "" {
 		return nil, fmt.Errorf("%s is not a lead as 'vigie match … --json' prints it", file)
 	}
@@ -221,6 +231,12 @@ decide on each. --same-as joins two stops of one traveller.`,
 				return err
 			}
 			in.Revision, in.Split, in.SameAs = revision, splits, sameAs
+			if mayAskReason(env, &in) {
+				a, err := cli.Answer[client.Adjudication](env.Client().GetAdjudication(cmd.Context(), args[0], &client.GetAdjudicationParams{}))
+				if err == nil && a.View != nil { // The verdict itself reports what is wrong with the record.
+					askReason(env, &in, a.EntryId, a.View.Evidence...)
+				}
+			}
 			params := &client.DecideAdjudicationParams{IdempotencyKey: cli.IdempotencyKey()}
 			reply := cli.Receive[client.VerdictTaken](env.Client().DecideAdjudication(cmd.Context(), args[0], params, in))
 			return reply.Print(env, writeVerdict)

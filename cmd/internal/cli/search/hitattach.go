@@ -37,14 +37,21 @@ func (f *travellerFlags) add(cmd *cobra.Command) {
 	cli.ReadFlags(cmd, cli.ReadPastDate, "birth")
 }
 
-// readTraveller joins the flags and the lead's MRZ, and reads the photos.
-func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, zone *client.MrzResult) (client.Traveller, error) {
-	t := client.Traveller{Birth: cmp.Or(f.birth, zone.Birth.Date), Sex: zone.Sex, Nationality: zone.Nationality}
-	t.BirthPlace, t.Parents = f.birthPlace, client.Parents{Father: f.father, Mother: f.mother}
+// readTraveller joins the flags and the lead's MRZ or row, and reads the photos.
+func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, lead *savedLead) (client.Traveller, error) {
+	zone, row := &lead.Mrz, &lead.Person
+	t := client.Traveller{
+		Birth: cmp.Or(f.birth, zone.Birth.Date, row.Birth.Date), BirthPlace: cmp.Or(f.birthPlace, row.Birth.Place),
+		Sex: cmp.Or(zone.Sex, row.Sex), Nationality: cmp.Or(zone.Nationality, row.Nationality),
+		Parents: client.Parents{Father: f.father, Mother: f.mother},
+	}
+	for _, d := range row.Documents {
+		t.Documents = append(t.Documents, client.TravellerDocument{Number: d.Number, Issuer: d.Issuer})
+	}
 	if f.fromDocument != "" {
 		t.FromDocument = toStatedFields(strings.Split(f.fromDocument, ","))
 	}
-	for _, name := range []string{zone.Surname + " " + zone.Given, f.name} {
+	for _, name := range []string{zone.Surname + " " + zone.Given, row.Name, f.name} {
 		if name = strings.TrimSpace(name); name != "" {
 			t.Names = append(t.Names, name)
 		}
@@ -72,7 +79,7 @@ func (f *travellerFlags) readTraveller(ctx context.Context, c *client.Client, zo
 
 // attach sends the traveller after a referral, and says what became of that. A failure is a note and no error, because
 // the referral stands.
-func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *client.Lead, taken *client.VerdictTaken) {
+func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *savedLead, taken *client.VerdictTaken) {
 	given := *f != travellerFlags{}
 	if taken.AttachToken == "" {
 		if given {
@@ -80,7 +87,7 @@ func (f *travellerFlags) attach(ctx context.Context, env *cli.Env, lead *client.
 		}
 		return
 	}
-	t, err := f.readTraveller(ctx, env.Client(), &lead.Mrz)
+	t, err := f.readTraveller(ctx, env.Client(), lead)
 	if err == nil && !given && len(t.Names)+len(t.Documents) == 0 {
 		return
 	}
@@ -160,6 +167,7 @@ func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
 	}
 	t := &a.Traveller
 	writeReferred(w, t)
+	writeEvidence(w, a.Evidence)
 	cli.FieldEach(w, w.Word("photo"), files)
 	if len(files) < len(t.Photos) {
 		w.Fieldf("photos", "%d; --photos DIR writes them", len(t.Photos))

@@ -152,6 +152,9 @@ func hitAnswerCmd(env *cli.Env) *cobra.Command {
 				return errors.New("this node knows of no such record that waits for your verdict: 'vigie hit shift' says how yours stand")
 			}
 			r := &list.Items[i]
+			if r.View != nil {
+				askReason(env, &in, r.EntryId, r.View.Evidence...)
+			}
 			reply := cli.Receive[client.VerdictTaken](c.GiveVerdict(ctx, &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
 				client.VerdictInput{Receipt: r.Receipt, EntryId: r.EntryId, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note}))
 			return reply.Print(env, writeVerdict)

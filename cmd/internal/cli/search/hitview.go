@@ -21,6 +21,7 @@ func writeView(w *cli.Printer, view *client.StopView, now *client.EntryNow) {
 	for _, warning := range view.Warnings {
 		w.Field("WARNING", w.Advice(warning.Text))
 	}
+	writeEvidence(w, view.Evidence)
 	for _, x := range view.Warrants {
 		facts := slices.DeleteFunc([]string{x.EntryId, x.CaseReference, x.Offence, x.LegalBasis}, func(fact string) bool { return fact == "" })
 		w.Field("warrant", strings.Join(facts, " · "))

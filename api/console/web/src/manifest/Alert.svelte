@@ -1,14 +1,12 @@
 <script lang="ts">
-  import { readEnding } from '../facts'
-  import Candidate from '../parts/Candidate.svelte'
+  import Cards from '../parts/Cards.svelte'
   import Dangers from '../parts/Dangers.svelte'
   import Decision from '../parts/Decision.svelte'
+  import Findings from '../parts/Findings.svelte'
   import Outcome from '../parts/Outcome.svelte'
-  import Verdict from '../parts/Verdict.svelte'
   import { chooseAnswer } from '../referral'
   import { addRootClass } from '../rootclass'
   import { to } from '../route.svelte'
-  import { advice, colon } from '../words.svelte'
   import Remarks from './Remarks.svelte'
   import Requests from './Requests.svelte'
   import { screening } from './screening.svelte'
@@ -56,24 +54,8 @@
   {/if}
   <Dangers candidates={traveller.candidates} {forms} />
   <Remarks {traveller} />
-  {#each traveller.documents ?? [] as found, i (i)}
-    {@const isFirst = traveller.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}
-    {@const verdict = isFirst && forms[found.report_id]}
-    <div class="finding">
-      <strong>{t('finding.title')}{colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}</strong>
-      {#if !readEnding(forms[found.report_id]?.record)}<p>{advice(found.notice)}</p>{/if}
-      {#if verdict}<Verdict form={verdict} onDocument />{/if}
-    </div>
-  {/each}
-  {#if traveller.candidates.length}
-    <ol class="cards">
-      {#each traveller.candidates as candidate (candidate.entry_id)}
-        <li><Candidate {candidate} verdict={forms[candidate.entry_id]} receipt={traveller.receipt} folded /></li>
-      {/each}
-    </ol>
-    {#if traveller.truncated}<p>{t('lead.more')}</p>{/if}
-    <p>{t('lead.notice')}</p>
-  {/if}
+  <Cards candidates={traveller.candidates} {forms} truncated={traveller.truncated} receipt={traveller.receipt} />
+  <Findings documents={traveller.documents} {forms} />
   <div class="go" bind:offsetHeight={barHeight}>
     <div class="row steps-on">
       <a class="button" href={to('manifest')}>{t('manifest.back')}</a>

@@ -1,5 +1,7 @@
 <script lang="ts">
+  import { groupByPerson } from '../outcome'
   import Action from '../parts/Action.svelte'
+  import Evidence from '../parts/Evidence.svelte'
   import Instruction from '../parts/Instruction.svelte'
   import Warnings from '../parts/Warnings.svelte'
   import { to } from '../route.svelte'
@@ -44,11 +46,16 @@
     ].filter(Boolean).join(' · ')}
   </p>
   {#if traveller.outcome === 'refer'}
-    {#each traveller.candidates as candidate (candidate.entry_id)}
+    {#each groupByPerson(traveller.candidates) as person (person[0].entry_id)}
+      {@const [candidate] = person}
+      {@const warrants = person.map((one) => ({ candidate: one, record: forms[one.entry_id]?.record }))}
       <p>{t('manifest.lead')}{colon()}<bdi>{candidate.names[0]?.full ?? word('category', candidate.category)}</bdi></p>
-      {@render decision(candidate.entry_id)}
-      <Action {candidate} record={forms[candidate.entry_id]?.record} />
-      <Warnings {candidate} record={forms[candidate.entry_id]?.record} />
+      <Evidence persons={[candidate.person]} part="doubts" />
+      {#each warrants as warrant (warrant.candidate.entry_id)}
+        {@render decision(warrant.candidate.entry_id)}
+        <Action {...warrant} />
+      {/each}
+      <Warnings {warrants} />
     {/each}
   {/if}
   {#each traveller.documents ?? [] as found, i (i)}

@@ -21,7 +21,7 @@
   <strong><span aria-hidden="true">▲</span> {t('objects.found')}</strong>
   <h2>{t(`object.${found.object.kind}`)} <bdi>{found.object.value}</bdi></h2>
   {#if found.specimen}<p><span class="mark">{t('card.specimen')}</span></p>{/if}
-  <Warnings candidate={found} />
+  <Warnings warrants={[{ candidate: found }]} />
   <p class="problem">{advice(found.notice)}</p>
   <dl class="read">
     <div><dt>{t('objects.person')}</dt><dd><bdi>{person.filter(Boolean).join(' · ')}</bdi></dd></div>

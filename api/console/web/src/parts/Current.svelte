@@ -1,6 +1,8 @@
 <script lang="ts">
   import { tick } from 'svelte'
   import { begin, route } from '../route.svelte'
+  import { session } from '../session.svelte'
+  import { isOutdated } from '../upgrade.svelte'
   import { t } from '../words.svelte'
 
   let tries = $state(0)
@@ -8,15 +10,11 @@
   const screen = $derived(route.screen)
   const loading = $derived.by(() => {
     void tries
-    return screen?.load()
+    return screen?.load().catch((e: unknown) => {
+      void session.look() // The node may have a new version.
+      throw e
+    })
   })
-  /** A node that has got another release lacks the files of this page: then it is opened anew. */
-  async function again() {
-    const page = await fetch('/', { cache: 'no-store' }).then((r) => (r.ok ? r.text() : ''), () => '')
-    if (page && !page.includes(new URL(import.meta.url).pathname)) location.reload()
-    else tries++
-  }
-
   // Whoever goes to another screen, or back to its beginning, reads on at its heading.
   let before = { screen: route.screen, id: route.id }
   $effect(() => {
@@ -36,8 +34,8 @@
   {:catch}
     <main id="content" class="narrow">
       <h1>{t(route.screen.title)}</h1>
-      <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('nav.failed')}</p>
-      <button onclick={again}>{t('problem.again')}</button>
+      <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t(isOutdated() ? 'upgrade.needed' : 'nav.failed')}</p>
+      {#if !isOutdated()}<button onclick={() => tries++}>{t('problem.again')}</button>{/if}
     </main>
   {/await}
   {/key}

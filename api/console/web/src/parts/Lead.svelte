@@ -1,24 +1,23 @@
 <script lang="ts">
   import type { Schemas } from '../api'
-  import { readEnding } from '../facts'
   import { findPhotoCue, isConcealed, readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
   import { chooseAnswer } from '../referral'
   import { addRootClass } from '../rootclass'
   import { session } from '../session.svelte'
   import { traveller } from '../traveller.svelte'
-  import { advice, colon, listed, t, word } from '../words.svelte'
+  import { advice, listed, t, word } from '../words.svelte'
   import Alternatives from './Alternatives.svelte'
   import Basis from './Basis.svelte'
-  import Candidate from './Candidate.svelte'
+  import Cards from './Cards.svelte'
   import CannotAnswer from './CannotAnswer.svelte'
   import Dangers from './Dangers.svelte'
   import Decision from './Decision.svelte'
+  import Findings from './Findings.svelte'
   import Namesakes from './Namesakes.svelte'
   import NextStep from './NextStep.svelte'
   import Outcome from './Outcome.svelte'
   import Searched from './Searched.svelte'
-  import Verdict from './Verdict.svelte'
 
   let { lead }: { lead: Schemas['Lead'] } = $props()
   const kinds = ['face', 'name', 'birth', 'document'] as const
@@ -30,6 +29,7 @@
   const cues = $derived([...lead.cues.flatMap(wordCue), ...oddities.map((a) => advice(a.advice))])
   const visible = $derived(lead.candidates.filter((c) => !isConcealed(c)))
   const namesakes = $derived(lead.candidates.filter(isConcealed).flatMap((c) => traveller.verdicts[c.entry_id] ?? []))
+  const forms = $derived(session.may('verdicts.give') ? traveller.verdicts : {})
   let barHeight = $state(0)
 
   function wordCue({ code, reason, document_only }: Schemas['Cue']): string[] {
@@ -58,18 +58,7 @@
   {#if (lead.outcome === 'need_more' || lead.outcome === 'not_checked') && !answer}<Alternatives {lead} />{/if}
   {#if traveller.needsRetake}<CannotAnswer {lead} question="photo" />{/if}
 
-  {#each lead.documents ?? [] as found, i (i)}
-    {@const isFirst = lead.documents?.find((d) => d.report_id === found.report_id && d.kind !== 'near') === found}
-    {@const verdict = isFirst && session.may('verdicts.give') && traveller.verdicts[found.report_id]}
-    <div class="finding">
-      <strong>
-        {readOutcome(lead) === 'document' ? '' : t('finding.title') + colon()}{found.number}{found.number_to ? `–${found.number_to}` : ''}
-        {#if found.specimen}({t('card.specimen')}){/if}
-      </strong>
-      {#if !readEnding(traveller.verdicts[found.report_id]?.record)}<p>{advice(found.notice)}</p>{/if}
-      {#if verdict}<Verdict form={verdict} onDocument />{/if}
-    </div>
-  {/each}
+  {#if !visible.length}<Findings documents={lead.documents} {forms} titled={readOutcome(lead) !== 'document'} />{/if}
   {#if cues.length}
     <div class="problem">
       <strong><span aria-hidden="true">▲</span> {t('cue.title')}</strong>
@@ -77,16 +66,8 @@
     </div>
   {/if}
 
-  {#if visible.length}
-    <ol class="cards">
-      {#each visible as candidate (candidate.entry_id)}
-        {@const verdict = session.may('verdicts.give') ? traveller.verdicts[candidate.entry_id] : undefined}
-        <li><Candidate {candidate} {verdict} probe={traveller.photo?.url} folded /></li>
-      {/each}
-    </ol>
-    {#if lead.truncated}<p>{t('lead.more')}</p>{/if}
-    <p>{t('lead.notice')}</p>
-  {/if}
+  <Cards candidates={visible} {forms} truncated={lead.truncated} probe={traveller.photo?.url} />
+  {#if visible.length}<Findings documents={lead.documents} {forms} />{/if}
   <Namesakes forms={namesakes} />
   {#if lead.outcome !== 'need_more'}
     <p class="compared">

@@ -13,7 +13,7 @@
   {#if form.treated || form.sending || form.problem}
     <div class="card namesake">
       {#if form.record?.entry_name}<h2><bdi>{form.record.entry_name}</bdi></h2>{/if}
-      <Warnings record={form.record} />
+      <Warnings warrants={[{ record: form.record }]} />
       <Verdict {form} concealed />
     </div>
   {/if}

@@ -23,8 +23,12 @@
   $effect(() => {
     void [session.waiting, width] // its number widens the row, turning the tablet shortens it
     const link = current && nav?.querySelector<HTMLElement>('[aria-current]')
-    // The row alone is moved: whoever reads further down stays there.
-    if (nav && link) nav.scrollLeft = link.offsetLeft - (nav.clientWidth - link.offsetWidth) / 2
+    // The row begins with a whole tab. It alone is moved: whoever reads further down stays there.
+    if (!nav) return
+    const tabs = [...nav.querySelectorAll('a')]
+    const room = nav.clientWidth
+    const end = link ? link.offsetLeft + link.offsetWidth : 0
+    nav.scrollLeft = tabs.find((tab) => end - tab.offsetLeft <= room)?.offsetLeft ?? 0
   })
 
   // What could not be loaded is loaded when its screen is opened.

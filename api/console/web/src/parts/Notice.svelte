@@ -7,6 +7,7 @@
   import { moment, t } from '../words.svelte'
   import Acknowledge from './Acknowledge.svelte'
   import EntryNow from './EntryNow.svelte'
+  import Evidence from './Evidence.svelte'
   import Instruction from './Instruction.svelte'
   import OtherLeads from './OtherLeads.svelte'
   import StopWarnings from './StopWarnings.svelte'
@@ -55,6 +56,7 @@
           <Who {record} note="{from} · {moment(record.searched_at).slice(-5)}" />
           <div class="order-box" data-order={findOverride(record)}><Instruction {record} ticket={false} /></div>
           <StopWarnings {record} brief={record.status !== 'confirmed'} />
+          {#if record.stop?.at_post}<Evidence persons={record.view?.evidence} part="doubts" />{/if}
           <OtherLeads {record} />
           <EntryNow {record} />
         </div>

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import type { Schemas } from '../api'
-  import { findPhotoCue, listPassing, readOutcome } from '../outcome'
+  import { findPhotoCue, groupByPerson, listPassing, readOutcome } from '../outcome'
   import { chooseRequest } from '../question'
   import { session } from '../session.svelte'
   import { advice, t, word } from '../words.svelte'
@@ -21,7 +21,8 @@
   }
   const heading = $derived.by(() => {
     if (outcome === 'need_more') return t('lead.title.more')
-    return outcome === 'none' || outcome === 'refer' ? t('lead.title', { n: listPassing(lead).length }) : t(`lead.title.${outcome}`)
+    const n = groupByPerson(listPassing(lead)).length
+    return outcome === 'none' || outcome === 'refer' ? t('lead.title', { n }) : t(`lead.title.${outcome}`)
   })
   const instruction = $derived.by(() => {
     if (lead.outcome === 'refer' && session.may('verdicts.decide')) return t('lead.do.yourself')

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Schemas } from '../api'
+  import { to } from '../route.svelte'
   import { session } from '../session.svelte'
   import { chooseSound, wantsSound } from '../sound'
   import { theme, type Theme } from '../theme'
@@ -81,6 +82,8 @@
     <label class="check">
       <input type="checkbox" checked={wantsSound()} onchange={(e) => chooseSound(e.currentTarget.checked)} /> {t('menu.sound')}
     </label>
+    <a class="button" href={to('guide')} onclick={() => (open = false)}>{t('menu.guide')}</a>
+    {#if !me.provider}<a class="button" href={to('password')} onclick={() => (open = false)}>{t('menu.password')}</a>{/if}
     {#await import('../passkey/Item.svelte') then mine}<mine.default />{:catch}<!-- the link is down -->{/await}
     <button onclick={() => session.lock('chosen')}>{t('menu.lock')}</button>
     <button onclick={() => session.leave()}>{t('menu.leave')}</button>

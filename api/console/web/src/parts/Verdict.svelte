@@ -22,6 +22,8 @@
   const settled = $derived(answer && !['confirm', 'compare_again'].includes(answer.instruction?.order ?? ''))
   // The buttons come back by themselves when the second line has confirmed and needs a second person.
   const offering = $derived(!concealed && (answer ? !settled && !form.isOutdated : !(form.taken || form.joined)))
+  const question = $derived(form.verdict === 'confirmed' && form.question)
+  const saveLabel = $derived(question && !form.note.trim() ? 'verdict.unexplained' : 'verdict.give')
   let section: HTMLElement
   let result = $state<HTMLElement>()
   let why = $state<HTMLFieldSetElement>()
@@ -33,12 +35,6 @@
     await tick()
     why?.form?.scrollIntoView({ block: 'nearest' })
     why?.querySelector('input')?.focus({ preventScroll: true })
-  }
-  /** Leaves out that the traveller is not to be treated as a suspect, if one of his leads warns of arms or violence. */
-  function wordTaken(taken: NonNullable<VerdictForm['taken']>) {
-    const text = advice(taken.instruction?.advice ?? taken.advice)
-    const isDangerous = taken.stop?.leads.some((lead) => lead.warnings?.some((warning) => warning !== 'escape_risk'))
-    return isDangerous ? text.replace(/, [^,]* suspe(ct|ito)\./, '.') : text
   }
   function again() {
     form.taken = null
@@ -92,7 +88,7 @@
       {#if !second && taken.stop?.at_post}<p class="action">№ {taken.stop.ticket}</p>{/if}
       {#if !second && taken.kept && !session.me?.stamp.connected}<p class="mark">{t('verdict.kept')}</p>{/if}
       <!-- The second line's record has the order at its top. -->
-      {#if !second}<p class="action">{wordTaken(taken)}</p>{/if}
+      {#if !second}<p class="action">{advice(taken.instruction?.advice ?? taken.advice)}</p>{/if}
       {#if !second && taken.attach_token}
         <p class="hint" role="status">
           {#if form.attachment}{t(`attachment.${form.attachment}`)}{/if}
@@ -143,8 +139,13 @@
           {/if}
           {#if form.lacking && !form.grounds.length}<p class="wrong" id="{id}-lacking" role="alert">{t('verdict.lacking')}</p>{/if}
         {/if}
-        <button class="main" aria-disabled={form.sending}>{t(form.sending ? 'verdict.sending' : 'verdict.give')}</button>
-        {#if second}
+        {#if question}
+          <label for="{id}-why">{advice(question)}</label>
+          <textarea id="{id}-why" rows="2" maxlength="300" bind:value={form.note} aria-describedby="{id}-more"></textarea>
+          <p class="hint" id="{id}-more">{t('verdict.note.hint')}</p>
+        {/if}
+        <button class="main" aria-disabled={form.sending}>{t(form.sending ? 'verdict.sending' : saveLabel)}</button>
+        {#if second && !question}
           <details>
             <summary id="{id}-note">{t('verdict.note')}</summary>
             <textarea rows="2" maxlength="300" bind:value={form.note} aria-labelledby="{id}-note" aria-describedby="{id}-more"></textarea>

@@ -5,26 +5,36 @@
   import { advice, t } from '../words.svelte'
 
   type Warned = Pick<Schemas['Candidate'], 'warnings' | 'caveats' | 'contact' | 'arrest'> & { evidence?: Schemas['Evidence'][] }
-  // What the officer must know before approaching a candidate, and whom to call. The label says which candidate it is.
-  // The entry as the record's node has it now counts before the lead.
+  type Warrant = { candidate?: Warned; record?: Standing }
+
+  // What the officer must know before approaching a person, from all his warrants, and whom to call. The label says which person it is.
   // part shows the dangers or the rest alone, on a screen that has them in two places.
-  type Props = { candidate?: Warned; record?: Standing; label?: string; part?: 'dangers' | 'rest' }
-  let { candidate, record, label = '', part }: Props = $props()
-  const now = $derived(readFacts(record))
-  const entry = $derived(now?.owner ? now : candidate)
+  let { warrants, label = '', part }: { warrants: Warrant[]; label?: string; part?: 'dangers' | 'rest' } = $props()
+
+  // The entry as the record's node has it now counts before the lead.
+  const readEntry = ({ candidate, record }: Warrant) => (readFacts(record)?.owner ? readFacts(record) : candidate)
+
+  function listDangers(warrant: Warrant): string[] {
+    const { warnings = [], caveats = [] } = readEntry(warrant) ?? {}
+    const isStolen = warrant.candidate?.evidence?.some((e) => e.side === 'for' && ['lost', 'stolen'].includes(e.params?.status ?? ''))
+    return [...warnings.map((danger) => t(`card.warning.${danger}`)), isStolen ? t('card.stolen') : '', ...caveats]
+  }
+
+  /** Gathers each text once, unless the screen shows another part. */
+  function gather(of: typeof part, read: (warrant: Warrant) => string | string[] | false | undefined): string {
+    return part && part !== of ? '' : [...new Set(warrants.flatMap(read))].filter(Boolean).join(' · ')
+  }
+
+  const dangers = $derived(gather('dangers', listDangers))
   // The order to call the owner names the contact itself.
-  const contact = $derived(part !== 'dangers' && record?.instruction?.order !== 'call_owner' && entry?.contact)
-  const isStolen = $derived(candidate?.evidence?.some((e) => e.side === 'for' && ['lost', 'stolen'].includes(e.params?.status ?? '')))
-  const dangers = $derived((entry?.warnings ?? []).map((w) => t(`card.warning.${w}`)))
-  const warnings = $derived(part === 'rest' ? [] : [...dangers, ...(isStolen ? [t('card.stolen')] : []), ...(entry?.caveats ?? [])])
+  const contact = $derived(gather('rest', (one) => one.record?.instruction?.order !== 'call_owner' && readEntry(one)?.contact))
+  const arrest = $derived(gather('rest', (one) => one.candidate?.arrest && !readEnding(one.record) && advice(one.candidate.arrest.notice)))
 </script>
 
-{#if warnings.length || contact}
+{#if dangers || contact}
   <div class="warnings">
-    {#if warnings.length}<p class="danger">{label}<span aria-hidden="true">▲</span> {warnings.join(' · ')}</p>{/if}
-    {#if contact}<p>{warnings.length ? '' : label}{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
+    {#if dangers}<p class="danger">{label}<span aria-hidden="true">▲</span> {dangers}</p>{/if}
+    {#if contact}<p>{dangers ? '' : label}{t('card.contact', { contact: '' })}<bdi>{contact}</bdi></p>{/if}
   </div>
 {/if}
-{#if part !== 'dangers' && candidate?.arrest && !readEnding(record)}
-  <p class="problem entry-note">{label}<span aria-hidden="true">▲</span> {advice(candidate.arrest.notice)}</p>
-{/if}
+{#if arrest}<p class="problem entry-note">{label}<span aria-hidden="true">▲</span> {arrest}</p>{/if}

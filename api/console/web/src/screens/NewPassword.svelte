@@ -5,6 +5,9 @@
   import { t } from '../passkey/words'
   import { session } from '../session.svelte'
 
+  // isChosen: the person has asked for the change, and no one-time password demands it.
+  let { isChosen = false }: { isChosen?: boolean } = $props()
+  let isChanged = $state(false)
   // Just typed at the sign-in: not asked for again.
   const known = session.once
   let old = $state(known)
@@ -31,10 +34,12 @@
     wrong = { old: '', next: [...next].length < 12 ? t('change.short') : '', again: next !== again ? t('change.differs') : '' }
     if (wrong.next || wrong.again) return
     busy = true
-    cut = false
+    cut = isChanged = false
     failure = null
     try {
       await session.change(old, next)
+      old = next = again = ''
+      isChanged = session.phase === 'in' || session.renewed
     } catch (e) {
       place(e)
     }
@@ -42,13 +47,15 @@
   }
 </script>
 
-<main class="narrow">
+<main id="content" class="narrow">
   <h1>{t('change.title')}</h1>
-  <p>{t('change.why')}</p>
+  <p>{t(isChosen ? 'change.cost' : 'change.why')}</p>
+  {#if isChosen && isChanged}<p class="fine" role="status">{t('change.done')}</p>{/if}
   <form onsubmit={go} novalidate>
     <input type="text" class="unseen" value={session.me?.name} autocomplete="username" tabindex="-1" readonly aria-hidden="true" />
     {#if !known || wrong.old}
-      <Password id="old" label={t('change.old')} bind:value={old} complete="current-password" wrong={wrong.old} focus />
+      <Password id="old" label={t(isChosen ? 'change.present' : 'change.old')} bind:value={old}
+        complete="current-password" wrong={wrong.old} focus />
     {/if}
     <Password id="new" label={t('change.new')} bind:value={next} complete="new-password" hint={t('change.hint')} wrong={wrong.next} focus={!!known} />
     <Password id="again" label={t('change.again')} bind:value={again} complete="new-password" wrong={wrong.again} />
@@ -56,5 +63,5 @@
     {#if cut}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('change.cut')}</p>{/if}
     <button class="main" disabled={busy}>{t('change.go')}</button>
   </form>
-  <button class="quiet" onclick={() => session.leave()}>{t('lock.other')}</button>
+  {#if !isChosen}<button class="quiet" onclick={() => session.leave()}>{t('lock.other')}</button>{/if}
 </main>

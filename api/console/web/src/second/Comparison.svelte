@@ -42,7 +42,7 @@
   td { font-weight: 600; }
   tbody th, .stated { font-size: .9em; font-weight: 400; color: var(--soft); }
   .agreement { display: block; }
-  [data-agreement='same'] .agreement { color: var(--good); font-weight: 700; }
+  [data-agreement='same'] .agreement { color: var(--ink); font-weight: 700; }
   [data-agreement='similar'] .agreement { color: var(--warn); font-weight: 700; }
   [data-agreement='different'] .agreement { color: var(--bad); font-weight: 700; }
   [data-agreement='different'] { background: var(--bad-back); }

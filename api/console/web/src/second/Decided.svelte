@@ -34,7 +34,7 @@
   }
 </script>
 
-<main id="content" class="wide office">
+<main id="content" class="wide office decided">
   <h1>{t('decided.title')}</h1>
   <DataTable {place} {columns} {load} label={t('decided.title')} searchLabel={t('decided.words')} none={t('decided.none')}
     usualSort="-searched_at">
@@ -57,3 +57,14 @@
     {/snippet}
   </DataTable>
 </main>
+
+<style>
+  /* On a phone the cells of a stop wrap, so that its name and outcome are in view. */
+  @media (max-width: 40rem) {
+    main.decided :global {
+      .scroll table { width: 100%; }
+      tr { display: flex; flex-wrap: wrap; align-items: center; border-bottom: 1px solid var(--rule); }
+      .scroll :is(th, td) { padding-block: .1rem; border: 0; }
+    }
+  }
+</style>

@@ -24,6 +24,7 @@
   const isAgainstHim = $derived(chosen && chosen !== 'released' && !isEscape)
   const asksOwner = $derived(isAgainstHim && !isOnWord && (offer?.needs_owner || !session.me?.stamp.connected))
   const canPrint = $derived(chosen ? chosen === 'handed_over' : offer?.can_print && !isStale)
+  const isUnrecorded = $derived(!chosen && form.printedFor && form.printedFor !== record.view?.held_by && ordered.includes('handed_over'))
   let recipient = $state<HTMLElement>()
 
   // The browser's own print command must not find a page that the record has outdated.
@@ -37,14 +38,23 @@
 
   async function choose(measure: Choice) {
     form.measure = measure === chosen ? '' : measure
+    if (measure === 'handed_over') form.recipient ||= record.view?.held_by ?? ''
     await tick()
     if (chosen === 'handed_over') recipient?.focus()
   }
 
+  function recordPrinted() {
+    form.measure = 'handed_over'
+    form.recipient = form.printedFor ?? ''
+    if (!asksOwner) void form.save(record)
+  }
+
   // A document reader ends with Enter, which must record no measure.
-  function print(e: SubmitEvent) {
+  async function print(e: SubmitEvent) {
     e.preventDefault()
-    if (!chosen && canPrint && !form.doubted) void form.print(record.id)
+    if (chosen || !canPrint || form.doubted) return
+    await form.print(record.id)
+    if (!form.problem) form.printedFor = form.recipient.trim()
   }
 </script>
 
@@ -78,6 +88,10 @@
         </select>
         {#if !chosen}<button aria-disabled={form.busy}>{t(form.busy ? 'app.starting' : 'handover.print')}</button>{/if}
       </div>
+    {/if}
+    {#if isUnrecorded}
+      <p class="problem" role="status">{t('handover.unrecorded')}</p>
+      <button type="button" class="main" onclick={recordPrinted}>{t('handover.record')}</button>
     {/if}
     {#if offer?.takes_escape && (!chosen || isEscape)}
       <button type="button" class="quiet" aria-pressed={!!isEscape} onclick={() => choose('escaped')}>{t('measure.escaped')}</button>

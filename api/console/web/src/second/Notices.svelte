@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Schemas } from '../api'
   import { readEnding, readFacts } from '../facts'
+  import Evidence from '../parts/Evidence.svelte'
   import Instruction from '../parts/Instruction.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
   import StopWarnings from '../parts/StopWarnings.svelte'
@@ -35,6 +36,7 @@
 {/snippet}
 
 <StopWarnings {record} />
+<Evidence persons={one.evidence} />
 {#if stop && isLedByOther}
   <div class="order-box" data-order="other_lead" role="alert">
     <p><strong>{nameOrder(stop)}</strong></p>
@@ -55,7 +57,9 @@
 {#if record.stolen_machine}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>
 {/if}
-{#if record.discreet}<p class="problem"><span aria-hidden="true">▲</span> {t(record.minor ? 'record.minor' : 'record.discreet')}</p>{/if}
+{#if record.discreet && record.instruction?.order === 'decide' && !needsAdvice}
+  <p class="problem"><span aria-hidden="true">▲</span> {advice(record.instruction.advice)}</p>
+{/if}
 {#each describeListAge(record) as text (text)}
   <p class="problem"><span aria-hidden="true">▲</span> {text}. {asksOwner ? t('stale.check') : ''}</p>
 {/each}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte'
+  import type { Schemas } from '../api'
   import { to } from '../route.svelte'
   import { session } from '../session.svelte'
   import { findStopId, type Standing } from '../standing'
@@ -11,7 +12,7 @@
   import Record from './Record.svelte'
   import Row from './Row.svelte'
   import './second.css'
-  import { type Group, groups } from './triage'
+  import { findGroup, type Group, groups } from './triage'
   import { t } from './words'
 
   let { id }: { id: string } = $props()
@@ -32,7 +33,8 @@
     const timer = setInterval(() => document.hidden || queue.refresh(), refreshEvery)
     return () => clearInterval(timer)
   })
-  const present = $derived(queue.cards.filter((a) => a.stop?.at_post && postFilter.admits(a)).length)
+  const isPresent = (a: Schemas['Adjudication']) => a.stop?.at_post || (a.minor && findGroup(a) === 'waiting')
+  const present = $derived(queue.cards.filter((a) => isPresent(a) && postFilter.admits(a)).length)
   const opened = $derived(queue.records?.find((a) => a.id === id))
   const isOpen = (a: Standing) => !!opened && findStopId(a) === findStopId(opened)
   const otherReleases = $derived(queue.list('release').filter((a) => !isOpen(a)).length)

@@ -10,7 +10,7 @@
   import { session } from '../session.svelte'
   import { findOverride } from '../standing'
   import { nameVerdict } from '../verdict.svelte'
-  import { colon, moment } from '../words.svelte'
+  import { advice, colon, moment } from '../words.svelte'
   import CaseFacts from './CaseFacts.svelte'
   import Clearance from './Clearance.svelte'
   import Entry from './Entry.svelte'
@@ -73,7 +73,7 @@
     {#if decides}<Split {one} record={a} />{/if}
     {#if a.document}<ReportedDocument report={a.document} />{/if}
     {#if !isOpen}{@render followUps(a)}{/if}
-    {#if a.attention === 'skipped'}<p>{t(a.unsettled ? 'attention.question.help' : 'attention.skipped.help')}</p>
+    {#if a.attention === 'skipped'}<p>{a.instruction && advice(a.instruction.advice)}</p>
     {:else if a.unsettled && isOpen}<p><strong>{t('lead.title.unsettled')}.</strong> {t('record.unsettled')}</p>{/if}
     {#if decides && isReviewed}<Review {one} record={a} />{/if}
 

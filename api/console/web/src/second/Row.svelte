@@ -2,6 +2,7 @@
   import type { Schemas } from '../api'
   import { readEnding, readFacts } from '../facts'
   import { nameSubject } from '../instruction'
+  import Evidence from '../parts/Evidence.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
   import StopWarnings from '../parts/StopWarnings.svelte'
   import Who from '../parts/Who.svelte'
@@ -51,7 +52,7 @@
 
 <a class="entry" data-group={group} data-order={order} href={to('second', a.id)} aria-current={open ? 'true' : undefined}>
   <Who record={a} note={describeStay(a)} />
-  {#if group !== 'decided'}<StopWarnings record={a} brief />{/if}
+  {#if group !== 'decided'}<StopWarnings record={a} brief /><Evidence persons={a.view?.evidence} />{/if}
   <strong class="task">{task}</strong>
   <span class="gist">
     <span class="subject">{nameSubject(a)}</span>

@@ -2,13 +2,13 @@
   import { onDestroy, type Snippet, untrack } from 'svelte'
   import type { Schemas } from '../api'
   import { encodePhoto } from '../attachment'
-  import { readFacts } from '../facts'
   import Camera from '../parts/Camera.svelte'
+  import Evidence from '../parts/Evidence.svelte'
   import Photos from '../parts/Photos.svelte'
   import Problem from '../parts/Problem.svelte'
   import type { Photo } from '../photo'
   import { session } from '../session.svelte'
-  import { findStopId } from '../standing'
+  import { findQuestion, findStopId } from '../standing'
   import { colon, listed } from '../words.svelte'
   import { AttachmentView } from './attachment.svelte'
   import { listChecks, listRows } from './comparison'
@@ -38,7 +38,8 @@
   }
 
   const read = () => void view.read(record)
-  const version = $derived(hasAttachment && session.reachable && `${record.place} ${one.entry?.revision} ${one.correction.saves}`)
+  const changes = $derived([record.place, record.view?.evidence, one.entry?.revision, one.correction.saves])
+  const version = $derived(hasAttachment && session.reachable && JSON.stringify(changes))
   $effect(() => {
     if (version) untrack(read)
   })
@@ -48,6 +49,12 @@
       findPresented(findStopId(record)).remember(traveller)
       one.clearance.propose(traveller?.documents?.map((d) => d.number) ?? [])
     })
+  })
+  $effect(() => {
+    one.attachedEvidence = view.found?.evidence
+  })
+  $effect(() => {
+    one.verdict.question = findQuestion(record, one.evidence)
   })
   onDestroy(() => view.close())
 </script>
@@ -95,9 +102,9 @@
 {#if canCorrect}<Correction {one} traveller={view.found?.traveller} />{/if}
 {#if view.found?.state === 'present'}<WrongAttachment {one} attachment={view.found} />{/if}
 <p>
-  {#if readFacts(record)?.changed}{t('changed.evidence')} ·{/if}
   <strong>{t(`card.band.${record.band}`)}</strong
   >{#if record.carried_by.length}{colon()}{listed(record.carried_by.map((k) => t(`kind.${k}`)))}{/if}
+  <Evidence persons={one.evidence} part="rest" />
 </p>
 {#if waits && one.entry && (!record.discreet || record.minor) && one.entry.action !== 'discreet_check'}
   <h3>{t('card.settle')}</h3>

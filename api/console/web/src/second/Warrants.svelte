@@ -8,7 +8,7 @@
 </script>
 
 {#if warrants.length > 1}
-  <h3>{t('record.warrants', { n: warrants.length })}</h3>
+  <h3>{t('card.warrants', { n: warrants.length })}</h3>
   <ol>
     {#each warrants as { record_id, case_reference, offence, legal_basis } (record_id)}
       <li><bdi>{[case_reference, offence, legal_basis].filter(Boolean).join(' · ') || t('record.unshared')}</bdi></li>

@@ -11,6 +11,8 @@ type Source = { read(): Promise<void>; recheck?(): Promise<boolean>; problem?: u
 
 export type Choice = Schemas['Measure'] | 'escaped'
 
+const minRecipient = 3
+
 function explainPrinting(e: unknown) {
   if (e instanceof Refused) return e.problem.code === 'not_confirmed' ? t('handover.not_confirmed') : e
   return e instanceof Unreachable ? e : t('handover.failed')
@@ -27,6 +29,8 @@ export class FollowUpForm {
   reason = $state('')
   ownerAgreed = $state(false)
   recipient = $state('')
+  /** The recipient of a page that was printed without recording its handover. */
+  printedFor = $state<string>()
   language = $state(lang())
   busy = $state(false)
   problem = $state.raw<unknown>(null)
@@ -36,7 +40,7 @@ export class FollowUpForm {
 
   /** Whether saving the measure also prints the page. */
   get savesAndPrints() {
-    return this.measure === 'handed_over' && this.recipient.trim() !== ''
+    return this.measure === 'handed_over' && this.printedFor !== this.recipient.trim()
   }
 
   async save({ id, instruction }: Standing) {
@@ -46,6 +50,8 @@ export class FollowUpForm {
     const isRelease = measure === 'released' || escaped
     const ordered_by = this.isOnWord && instruction?.takes_word && !escaped ? this.orderedBy.trim() : undefined
     this.problem = instruction?.needs_owner && !isRelease && !this.ownerAgreed && !ordered_by ? t('follow.call') : null
+    const recipient = measure === 'handed_over' ? this.recipient.trim() : undefined
+    if (recipient !== undefined && recipient.length < minRecipient) this.problem ??= t('handover.recipient.short')
     if (ordered_by === '') this.problem = t('custody.whose.missing')
     if (this.problem) return
     this.busy = true
@@ -56,10 +62,11 @@ export class FollowUpForm {
       }
       await recordMeasure(id, {
         measure: measure === 'escaped' ? 'released' : measure, escaped, ordered_by,
-        validity_checked: (!isRelease && this.ownerAgreed) || undefined, recipient: savesAndPrints ? this.recipient.trim() : undefined,
+        validity_checked: (!isRelease && this.ownerAgreed) || undefined, recipient,
       })
       await this.source.read()
       this.measure = ''
+      this.printedFor = undefined
       this.ownerAgreed = this.isOnWord = false
       await tick()
     } catch (e) {
@@ -91,7 +98,7 @@ export class FollowUpForm {
   async print(id: string) {
     if (this.busy) return
     const query = { recipient: this.recipient.trim(), language: this.language }
-    this.problem = query.recipient.length < 3 ? t('handover.recipient.short') : null
+    this.problem = query.recipient.length < minRecipient ? t('handover.recipient.short') : null
     if (this.problem) return
     this.dropPage()
     const { signal } = (this.printing = new AbortController())

@@ -4,6 +4,7 @@ import { readEnding, readFacts } from '../facts'
 import type { Photo } from '../photo'
 import { session } from '../session.svelte'
 import { surely } from '../surely'
+import { unsavedWork } from '../upgrade.svelte'
 import { VerdictForm } from '../verdict.svelte'
 import { CorrectionForm } from './correction.svelte'
 import { FollowUpForm } from './followup.svelte'
@@ -88,6 +89,8 @@ export class Opened {
   problem = $state.raw<unknown>(null)
   /** The traveller at the desk, whose photo is sent only when somebody adds it to the record. */
   photo = $state.raw<Photo | null>(null)
+  /** The evidence with the attached papers, once those are read. */
+  attachedEvidence = $state.raw<Schemas['PersonEvidence'][]>()
   followUp: FollowUpForm = new FollowUpForm(this)
   clearance = new ClearanceForm()
   correction = new CorrectionForm()
@@ -102,6 +105,10 @@ export class Opened {
   private get version() {
     const { revision, unknown } = readFacts(this.record) ?? {}
     return JSON.stringify([this.record?.entry_id, this.entry?.revision, revision, unknown, this.record?.document])
+  }
+
+  get evidence() {
+    return this.attachedEvidence ?? this.record?.view?.evidence
   }
 
   /** Whether the entry has changed while this record was open. */
@@ -196,6 +203,7 @@ export class Opened {
 }
 
 let last: Opened | null = null
+unsavedWork.push(() => Boolean(last?.photo || last?.verdict.verdict || last?.followUp.measure))
 
 /** The record with that id; what was typed about the last one is kept until another is opened. */
 export function opened(id: string): Opened {

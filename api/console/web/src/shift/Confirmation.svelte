@@ -4,6 +4,7 @@
   import { readEnding, readFacts } from '../facts'
   import { nameSubject, wordInstruction } from '../instruction'
   import Decision from '../parts/Decision.svelte'
+  import Evidence from '../parts/Evidence.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
   import Photos from '../parts/Photos.svelte'
   import Problem from '../parts/Problem.svelte'
@@ -21,7 +22,7 @@
   import { scrollToTraveller } from '../second/scroll'
   import '../second/second.css'
   import { session } from '../session.svelte'
-  import { findLeading, findStopId, readStage } from '../standing'
+  import { findLeading, findQuestion, findStopId, readStage } from '../standing'
   import { wordBirths } from '../words.svelte'
   import { describeStay } from './stay'
   import { t } from './words'
@@ -57,6 +58,10 @@
     const traveller = view.found?.traveller
     untrack(() => findPresented(findStopId(referral)).remember(traveller))
   })
+  const evidence = $derived((isAsked && view.found?.evidence) || record.view?.evidence)
+  $effect(() => {
+    form.question = findQuestion(referral, evidence)
+  })
   onDestroy(() => view.close())
 
   function begin(page: HTMLElement) {
@@ -67,6 +72,7 @@
 <article class="record" {@attach begin}>
   <Who {record} note={describeStay(referral)} fetches={!isAsked} />
   <StopWarnings {record} />
+  <Evidence persons={evidence} />
   {#if answer}<Decision {answer} />{:else}<h1>{wordInstruction(record).heading}</h1>{/if}
   <h2 class="name">{nameSubject(isOpen ? opened : record)}</h2>
   <OtherLeads {record} />

@@ -20,7 +20,7 @@
     {#if sending.busy}<p>{t('verify.busy')}</p>
     {:else if found?.intact}
       <p class="fine"><span aria-hidden="true">✓</span> {t('verify.intact', { n: number(found.events) })}</p>
-      {#if found.remembered}<p>{t('verify.remembered', { n: number(found.remembered) })}</p>{/if}
+      <p>{found.remembered ? t('verify.remembered', { n: number(found.remembered) }) : t('verify.alone')}</p>
       {#if found.last_at && found.head}<p class="hint">{t('verify.head', { at: moment(found.last_at) })} <span class="id">{found.head}</span></p>{/if}
     {:else if found}<p class="problem">▲ {t('verify.damaged', { n: number(found.events), what: found.damage ?? '' })}</p>{/if}
   </div>

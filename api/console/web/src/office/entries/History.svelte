@@ -45,7 +45,7 @@
         {#each page.items as c (c.revision)}
           {@const different = told(c)}
           <li>
-            <p><strong>{t(`change.${c.operation}`)}</strong> · {moment(c.at)} · <bdi>{who(c.by)}</bdi></p>
+            <p><strong>{t(`change.${c.operation}`)}</strong> · {moment(c.at)} · <bdi>{c.by_login ?? who(c.by)}</bdi></p>
             {#if c.reason}<p>{t('history.reason')} <bdi>{c.reason}</bdi></p>{/if}
             {#if different.length}<Differences of={different} />
             {:else if c.fields.length}<p class="note">{listed(c.fields.map((f) => word('column', f.field)))}</p>{/if}

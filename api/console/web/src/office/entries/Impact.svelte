@@ -70,6 +70,7 @@
     {#if current.indistinct}<NameAlerts impact={current} />{:else}<Condition entry={current} />{/if}
     {#if current.faces.length}
       <p class:problem={common(current)}>{t('impact.alerts', { often: often(current.alerts_per_day), n: number(current.travellers_per_day) })}{#if common(current)}{' '}{t('impact.common')}{/if}</p>
+      {#if !common(current) && current.alerts_per_day >= 1}<p class="hint">{t('impact.shared')}</p>{/if}
     {/if}
     {#if current.population.state === 'replayed' && current.population.all}
       <p>{t('impact.population', { shown: current.population.all.shown, persons: number(current.population.all.persons) })}</p>

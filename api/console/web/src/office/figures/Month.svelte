@@ -4,7 +4,7 @@
   import type { Schemas } from '../../api'
   import { printPage } from '../../second/print'
   import { session } from '../../session.svelte'
-  import { date, lang, moment } from '../../words.svelte'
+  import { country, date, lang, moment } from '../../words.svelte'
   import { save } from '../audit/save'
   import Input from '../parts/Input.svelte'
   import Table from '../parts/Table.svelte'
@@ -22,6 +22,7 @@
   const title = $derived(`${t('monthly.title')} · ${date(month)}${rows[0]?.running ? ` (${t('figures.running')})` : ''}`)
   const kinds = ['referred', 'cleared', 'hits', 'arrests'] as const
   const heads = $derived([t('account.post'), t('figures.searches'), ...kinds.map((kind) => t(`monthly.${kind}`))])
+  const letterhead = $derived([session.me?.country && country(session.me.country), session.me?.authority].filter(Boolean).join(' · '))
   const readAt = session.nodeNow
   const notes = $derived([t('monthly.help'), ...caveats, t('monthly.made', { at: moment(readAt) })])
   const namePost = (r: Row): string => (r.all_posts ? t('figures.posts') : (r.post ?? '–'))
@@ -38,7 +39,7 @@
   }
 
   function saveMonth(): void {
-    const lines = [heads, ...rows.map((r) => [namePost(r), ...listCounts(r)]), [], ...[title, ...notes].map((note) => [note])]
+    const lines = [heads, ...rows.map((r) => [namePost(r), ...listCounts(r)]), [], ...[title, letterhead, ...notes].map((note) => [note])]
     save(writeCSV(lines, lang() === 'en' ? ',' : ';'), `vigie-${month}.csv`)
   }
 </script>
@@ -52,6 +53,7 @@
       <button type="button" onclick={saveMonth}>{t('monthly.save')}</button>
     </div>
     <div bind:this={sheet}>
+      <p><bdi>{letterhead}</bdi></p>
       <h2>{title}</h2>
       <Table label={t('monthly.title')} {heads} {rows} key={(r) => `${r.all_posts} ${r.post}`} none="">
         {#snippet row(r)}

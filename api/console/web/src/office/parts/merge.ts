@@ -4,6 +4,11 @@ export type Choices = Record<string, 'mine' | 'theirs'>
 const isSame = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
 const isGroup = (value: unknown) => typeof value === 'object' && value !== null && !Array.isArray(value)
 
+/** Each box of a set is a field of its own: what either person has ticked or unticked holds. */
+function mergeTicks([base = [], mine = [], theirs = []]: (string[] | undefined)[]): string[] {
+  return [...new Set([...mine, ...theirs])].filter((tick) => !base.includes(tick) || (mine.includes(tick) && theirs.includes(tick)))
+}
+
 /**
  * Merges two edits of one base, field by field. A list counts as one field. `clashes` names the fields that both changed
  * differently and that have no choice yet; `value` is complete only when there is none.
@@ -14,6 +19,7 @@ export function mergeEdits<T extends object>(base: T, mine: T, theirs: T, choice
     const [base, mine, theirs] = versions
     if (isSame(mine, base)) return theirs
     if (isSame(theirs, base) || isSame(theirs, mine)) return mine
+    if (path === 'warnings') return mergeTicks(versions as (string[] | undefined)[])
     if (versions.some(isGroup)) {
       const groups = versions.map((version) => (version ?? {}) as Record<string, unknown>)
       const keys = Object.keys(Object.assign({}, ...groups))

@@ -713,6 +713,9 @@ const en: Words = {
   'rule.photos_linked':
     'Photos given as web addresses are not fetched ({n}). The persons are listed without them: add the files if you have them.',
   'rule.still_listed': 'This entry has ended, and another goes on in its place. Change that one.',
+  'impact.shared':
+    'The photo is not at fault: all entries share one total of false leads, and each one’s part falls as the list grows. An ' +
+    'administrator sets that total under Figures.',
 }
 
 export default en

@@ -722,6 +722,9 @@ const fr = {
     'Les photos données par une adresse web ne sont pas téléchargées ({n}). Les personnes sont inscrites sans elles : joignez les ' +
     'fichiers si vous les avez.',
   'rule.still_listed': 'Cette fiche a pris fin, et une autre la remplace. Modifiez celle-là.',
+  'impact.shared':
+    'Cette photo n’est pas en cause : les fiches se partagent un même total de fausses pistes, et la part de chacune baisse quand la ' +
+    'liste grandit. Un administrateur règle ce total sous Chiffres.',
 }
 
 export default fr

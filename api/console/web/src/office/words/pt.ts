@@ -717,6 +717,9 @@ const pt: Words = {
     'As fotos dadas por um endereço web não são descarregadas ({n}). As pessoas são inscritas sem elas: junte os ficheiros, se os ' +
     'tiver.',
   'rule.still_listed': 'Esta ficha terminou e outra continua no seu lugar. Altere essa.',
+  'impact.shared':
+    'A foto não é a causa: as fichas partilham um mesmo total de pistas falsas, e a parte de cada uma desce quando a lista cresce. Um ' +
+    'administrador define esse total em Números.',
 }
 
 export default pt

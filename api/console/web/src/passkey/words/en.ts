@@ -8,7 +8,7 @@ export default {
   'change.differs': 'The two are not the same.',
   'change.go': 'Save and go on',
   'change.short': 'Too short: at least 12 characters.',
-  'change.wrong': 'The password you were given is wrong.',
+  'change.wrong': 'This password is wrong.',
   'change.unchanged': 'Choose a password other than the old one.',
   'change.weak': 'Too easy to guess: choose another.',
   'change.cut': 'This post is cut off from the network: the password can’t be changed. Try again in a moment.',
@@ -40,4 +40,7 @@ export default {
   'provider.unmapped': 'This service knows you, but gives you no role here. See the administrator.',
   'provider.taken': 'Another account has your login, or nearly the same. See the administrator.',
   'provider.refused': 'The sign-in did not succeed. Try again.',
+  'change.cost': 'Your sessions on other devices will end.',
+  'change.done': 'Your password is changed.',
+  'change.present': 'Current password',
 }

@@ -8,7 +8,7 @@ export default {
   'change.differs': 'Les deux saisies diffèrent.',
   'change.go': 'Enregistrer et continuer',
   'change.short': 'Trop court : au moins 12 caractères.',
-  'change.wrong': 'Le mot de passe reçu est faux.',
+  'change.wrong': 'Ce mot de passe est incorrect.',
   'change.unchanged': 'Choisissez un mot de passe différent de l’ancien.',
   'change.weak': 'Trop facile à deviner : choisissez-en un autre.',
   'change.cut': 'Ce poste est coupé du réseau : le mot de passe ne peut pas être changé. Réessayez dans un instant.',
@@ -40,4 +40,7 @@ export default {
   'provider.unmapped': 'Ce service vous connaît, mais ne vous donne aucun rôle ici. Voyez l’administrateur.',
   'provider.taken': 'Un autre compte a déjà votre identifiant, ou presque le même. Voyez l’administrateur.',
   'provider.refused': 'La connexion n’a pas abouti. Réessayez.',
+  'change.cost': 'Vos sessions sur d’autres appareils seront fermées.',
+  'change.done': 'Votre mot de passe est changé.',
+  'change.present': 'Mot de passe actuel',
 }

@@ -8,7 +8,7 @@ export default {
   'change.differs': 'As duas não são iguais.',
   'change.go': 'Guardar e continuar',
   'change.short': 'Curta demais: pelo menos 12 caracteres.',
-  'change.wrong': 'A palavra-passe recebida está errada.',
+  'change.wrong': 'Esta palavra-passe está errada.',
   'change.unchanged': 'Escolha uma palavra-passe diferente da antiga.',
   'change.weak': 'Fácil demais de adivinhar: escolha outra.',
   'change.cut': 'Este posto está cortado da rede: a palavra-passe não pode ser alterada. Tente de novo daqui a pouco.',
@@ -40,4 +40,7 @@ export default {
   'provider.unmapped': 'Este serviço conhece-o, mas não lhe dá nenhuma função aqui. Fale com o administrador.',
   'provider.taken': 'Outra conta já tem o seu identificador, ou quase o mesmo. Fale com o administrador.',
   'provider.refused': 'A sessão não foi iniciada. Tente de novo.',
+  'change.cost': 'As suas sessões noutros aparelhos serão terminadas.',
+  'change.done': 'A sua palavra-passe foi alterada.',
+  'change.present': 'Palavra-passe atual',
 }

@@ -30,10 +30,7 @@ const en: Words = {
   'queue.sound': 'Sound',
   'queue.sound.blocked': 'The browser blocks the sound. Touch the page to turn it on.',
   'attention.skipped': 'Left without a verdict',
-  'attention.skipped.help': 'The officer went on without a verdict. Nothing of the traveller is kept: ask the officer what they saw.',
   'attention.question': 'Question skipped',
-  'attention.question.help':
-    'The officer went on without the answer that would tell the traveller from this namesake. Nothing of the traveller is kept.',
   'record.unsettled': 'No answer has settled it. The evidence is below the threshold: most often this is somebody else.',
   'attention.dismissed': 'Dismissed by the first line alone',
   'attention.dismissed.help': 'The first line alone dismissed this strong lead. Its grounds: {grounds}.',
@@ -81,7 +78,6 @@ const en: Words = {
   'record.back': 'All travellers',
   'record.stolen': 'May come from the thief of {name}: check before acting',
   'record.restored': 'From before a restore: may be decided already',
-  'record.discreet': 'Discreet check: the first line saw nothing of this lead. The traveller is, or was, at that post and must notice nothing.',
   'record.entry': 'The entry',
   'record.inactive': 'This entry is no longer active.',
   'record.changed': 'The entry has changed since this search.',
@@ -196,11 +192,8 @@ const en: Words = {
   'refusal.not_confirmed': 'The identity is not confirmed: decide first.',
   'refusal.entry_ended': 'The alert has ended: follow the order at the top of the record.',
   'refusal.attachment_away': 'The post that keeps these data does not answer. Try again when the link is back.',
-  'changed.evidence': 'Before the entry changed',
   'queue.minor': 'Minor: fetch the child',
   'record.minor.short': 'Minor',
-  'record.minor': 'The officer saw no lead. Fetch the child from the post now, and do not treat them as a suspect.',
-  'record.warrants': '{n} warrants',
   'custody.word': 'On the word of {name}',
   'custody.in_error': 'Recorded in error ({name}):',
   'custody.reviewed': 'Reviewed by {name}',
@@ -216,6 +209,8 @@ const en: Words = {
   'card.caveats': 'Caution',
   'record.role.keeper': 'List keeper',
   'queue.older': 'Find an older ticket or case',
+  'handover.unrecorded': 'The sheet is printed, but this handover is not recorded.',
+  'handover.record': 'Record this handover',
 }
 
 export default en

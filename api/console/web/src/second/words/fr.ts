@@ -28,10 +28,7 @@ const fr = {
   'queue.sound': 'Son',
   'queue.sound.blocked': 'Le navigateur bloque le son. Touchez la page pour l’activer.',
   'attention.skipped': 'Laissée sans verdict',
-  'attention.skipped.help': 'L’agent a continué sans se prononcer. Rien du voyageur n’est gardé : demandez à l’agent ce qu’il a vu.',
   'attention.question': 'Question laissée sans réponse',
-  'attention.question.help':
-    'L’agent a continué sans la réponse qui distinguerait le voyageur de cet homonyme. Rien du voyageur n’est gardé : voyez l’agent.',
   'record.unsettled': 'Aucune réponse n’a permis de trancher. Les indices sont sous le seuil : c’est le plus souvent une autre personne.',
   'attention.dismissed': 'Écartée par la première ligne seule',
   'attention.dismissed.help': 'La première ligne a écarté seule cette piste forte. Ses raisons : {grounds}.',
@@ -79,7 +76,6 @@ const fr = {
   'record.back': 'Tous les voyageurs',
   'record.stolen': 'Peut venir du voleur de {name} : vérifiez avant d’agir',
   'record.restored': 'D’avant une restauration : peut-être déjà décidé',
-  'record.discreet': 'Contrôle discret : l’agent de première ligne n’a rien vu de cette piste. Le voyageur est, ou était, à ce poste et ne doit rien remarquer.',
   'record.entry': 'La fiche',
   'record.inactive': 'Cette fiche n’est plus active.',
   'record.changed': 'La fiche a changé depuis cette recherche.',
@@ -193,11 +189,8 @@ const fr = {
   'refusal.not_confirmed': 'L’identité n’est pas confirmée : décidez d’abord.',
   'refusal.entry_ended': 'Le signalement a pris fin : suivez la consigne en haut du dossier.',
   'refusal.attachment_away': 'Le poste qui garde ces données ne répond pas. Réessayez au retour du lien.',
-  'changed.evidence': 'Avant le changement de la fiche',
   'queue.minor': 'Mineur : allez chercher l’enfant',
   'record.minor.short': 'Mineur',
-  'record.minor': 'L’agent n’a pas vu de piste. Allez chercher l’enfant au poste, sans le traiter en suspect.',
-  'record.warrants': '{n} mandats',
   'custody.word': 'Sur l’ordre de {name}',
   'custody.in_error': 'Noté par erreur ({name}) :',
   'custody.reviewed': 'Contrôlé par {name}',
@@ -213,6 +206,8 @@ const fr = {
   'card.caveats': 'Attention',
   'record.role.keeper': 'Gestionnaire de liste',
   'queue.older': 'Retrouver un ancien ticket ou dossier',
+  'handover.unrecorded': 'La feuille est imprimée, mais cette remise n’est pas notée.',
+  'handover.record': 'Noter cette remise',
 }
 
 export default fr

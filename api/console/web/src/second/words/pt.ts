@@ -30,10 +30,7 @@ const pt: Words = {
   'queue.sound': 'Som',
   'queue.sound.blocked': 'O navegador bloqueia o som. Toque na página para o ativar.',
   'attention.skipped': 'Deixada sem veredicto',
-  'attention.skipped.help': 'O agente continuou sem se pronunciar. Nada do viajante é guardado: pergunte ao agente o que viu.',
   'attention.question': 'Pergunta deixada sem resposta',
-  'attention.question.help':
-    'O agente continuou sem a resposta que distinguiria o viajante deste homónimo. Nada do viajante é guardado: fale com o agente.',
   'record.unsettled': 'Nenhuma resposta permitiu decidir. Os indícios estão abaixo do limiar: quase sempre é outra pessoa.',
   'attention.dismissed': 'Afastada só pela primeira linha',
   'attention.dismissed.help': 'A primeira linha afastou sozinha esta pista forte. As suas razões: {grounds}.',
@@ -81,7 +78,6 @@ const pt: Words = {
   'record.back': 'Todos os viajantes',
   'record.stolen': 'Pode vir do ladrão de {name}: verifique antes de agir',
   'record.restored': 'Anterior a um restauro: pode já estar decidido',
-  'record.discreet': 'Controlo discreto: a primeira linha nada viu desta pista. O viajante está, ou esteve, nesse posto e não deve notar nada.',
   'record.entry': 'A ficha',
   'record.inactive': 'Este registo já não está ativo.',
   'record.changed': 'A ficha mudou desde esta procura.',
@@ -196,11 +192,8 @@ const pt: Words = {
   'refusal.not_confirmed': 'A identidade não está confirmada: decida primeiro.',
   'refusal.entry_ended': 'A indicação terminou: siga a instrução no topo do caso.',
   'refusal.attachment_away': 'O posto que guarda estes dados não responde. Tente quando a ligação voltar.',
-  'changed.evidence': 'Antes da alteração do registo',
   'queue.minor': 'Menor: vá buscar a criança',
   'record.minor.short': 'Menor',
-  'record.minor': 'O agente não viu nenhuma pista. Vá buscar a criança ao posto, sem a tratar como suspeita.',
-  'record.warrants': '{n} mandados',
   'custody.word': 'Por ordem de {name}',
   'custody.in_error': 'Registado por engano ({name}):',
   'custody.reviewed': 'Revisto por {name}',
@@ -216,6 +209,8 @@ const pt: Words = {
   'card.caveats': 'Atenção',
   'record.role.keeper': 'Gestor de lista',
   'queue.older': 'Procurar uma senha ou um processo antigo',
+  'handover.unrecorded': 'A folha foi impressa, mas esta entrega não está registada.',
+  'handover.record': 'Registar esta entrega',
 }
 
 export default pt

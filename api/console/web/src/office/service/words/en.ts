@@ -225,7 +225,7 @@ const en: Words = {
   'verify.title': 'Log integrity',
   'verify.busy': 'Verifying the whole log…',
   'verify.intact': '{n} events verified. None was changed, removed, duplicated or moved.',
-  'verify.remembered': '{n} of them are also confirmed by the other nodes.',
+  'verify.remembered': 'Events that the other nodes have countersigned: {n}.',
   'verify.head': 'Keep a copy of this hash elsewhere: it protects all earlier events. Last event on {at}:',
   'verify.damaged': 'The log is damaged after event {n}. Leave the folder untouched as evidence, and call IT support. Details: {what}',
   'verify.again': 'Verify again',
@@ -660,6 +660,7 @@ const en: Words = {
   'partner.kinds': 'Does not learn how an entry ends: phone it if it holds somebody.',
   'courier.fields.6': '6: also photos and disclosures',
   'courier.fields.7': '7: also which revisions were corrected',
+  'verify.alone': 'No other node has countersigned this log.',
 }
 
 export default en

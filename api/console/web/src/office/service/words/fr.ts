@@ -222,7 +222,7 @@ const fr = {
   'verify.title': 'Intégrité du journal',
   'verify.busy': 'Relecture de tout le journal…',
   'verify.intact': '{n} événements, aucun changé, retiré, répété ni déplacé.',
-  'verify.remembered': 'Les autres serveurs en ont retenu {n}, tels qu’ils sont ici.',
+  'verify.remembered': 'Événements contresignés par les autres serveurs : {n}.',
   'verify.head': 'Notez cette empreinte ailleurs : elle répond de tout ce qui précède. Dernier événement le {at} :',
   'verify.damaged': 'Le journal est abîmé après l’événement {n}. Gardez le dossier tel quel, c’est une preuve, et appelez le service informatique. Détail : {what}',
   'verify.again': 'Vérifier de nouveau',
@@ -648,6 +648,7 @@ const fr = {
   'partner.kinds': 'N’apprend pas comment une fiche finit : téléphonez-lui s’il retient quelqu’un.',
   'courier.fields.6': '6 : aussi photos et compléments communiqués',
   'courier.fields.7': '7 : aussi les révisions corrigées',
+  'verify.alone': 'Aucun autre serveur n’a contresigné ce journal.',
 }
 
 export default fr

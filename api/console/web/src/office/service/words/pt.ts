@@ -225,7 +225,7 @@ const pt: Words = {
   'verify.title': 'Integridade do registo',
   'verify.busy': 'A verificar todo o registo…',
   'verify.intact': '{n} eventos verificados. Nenhum foi alterado, removido, duplicado ou deslocado.',
-  'verify.remembered': '{n} deles são também confirmados pelos outros nós.',
+  'verify.remembered': 'Eventos contra-assinados pelos outros nós: {n}.',
   'verify.head': 'Guarde uma cópia deste hash noutro local: protege todos os eventos anteriores. Último evento em {at}:',
   'verify.damaged':
     'O registo está danificado após o evento {n}. Guarde a pasta como está, é uma prova, e chame o serviço informático. Detalhe: {what}',
@@ -652,6 +652,7 @@ const pt: Words = {
   'partner.kinds': 'Não sabe como um registo termina: telefone-lhe se retiver alguém.',
   'courier.fields.6': '6: também fotografias e dados comunicados',
   'courier.fields.7': '7: também as revisões corrigidas',
+  'verify.alone': 'Nenhum outro nó contra-assinou este registo.',
 }
 
 export default pt

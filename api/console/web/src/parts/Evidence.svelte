@@ -1,0 +1,32 @@
+<!-- What speaks for and against a lead, in the node's words. -->
+<script lang="ts">
+  import type { Schemas } from '../api'
+  import { advice, colon } from '../words.svelte'
+
+  // doubts is what disagrees or decides nothing. gist adds a face that agrees, and rest is all else.
+  type Props = { persons?: (Schemas['PersonEvidence'] | undefined)[]; part?: 'doubts' | 'gist' | 'rest' }
+  let { persons = [], part = 'gist' }: Props = $props()
+  const signs: Record<string, string> = { against: '≠', for: '≈' }
+
+  function isShown({ side, kinds }: Schemas['EvidenceLine']): boolean {
+    const isDoubt = side !== 'for' && side !== 'not_compared'
+    const isGist = isDoubt || (side === 'for' && kinds?.[0] === 'face')
+    return { doubts: isDoubt, gist: isGist, rest: !isGist }[part]
+  }
+</script>
+
+{#each persons as person, i (i)}
+  {#each person?.lines.filter(isShown) ?? [] as { side, text }, j (j)}
+    <span class="evidence-line" data-side={side}>
+      <span aria-hidden="true">{signs[side] ?? '?'}</span>
+      {#if person?.name}<bdi>{person.name}</bdi>{colon()}{/if}{advice(text)}
+    </span>
+  {/each}
+{/each}
+
+<style>
+  .evidence-line { display: block; font-size: .85rem; line-height: 1.25; overflow-wrap: anywhere; }
+  /* Red is the colour of danger and arrest, so what speaks for the traveller has its own. */
+  [data-side='against'] { margin: .15rem 0; padding: .1rem .4rem; border-radius: .3rem; background: #ffd84d; color: #000; }
+  [data-side='against'], [data-side='undecided'] { font-weight: 700; }
+</style>

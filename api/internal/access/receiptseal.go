@@ -1,0 +1,123 @@
+package access
+
+import (
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/base64"
+	"slices"
+
+	"vigie/api/internal/request"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Each kind of encrypted receipt has its own keys, so that neither passes for the other.
+const (
+	questionKeyLabel = "vigie/question-key/1"
+	receiptKeyLabel  = "vigie/receipt-key/1"
+)
+
+// receiptWithResults is a receipt from feature level 13 on. It is encrypted, because an officer must not learn how an unsettled
+// namesake compares. Before that level a receipt is only signed, so that every member can read it.
+type receiptWithResults struct {
+	Receipt receipt                       `cbor:"1,keyasint"`
+	Results []watchlist.ComparisonResults `cbor:"2,keyasint"`
+}
+
+func (rc *Receipts) keepsResults() bool { return rc.KeepsResults != nil && rc.KeepsResults() }
+
+func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
+	if rc.keepsResults() {
+		whole := receiptWithResults{Receipt: *r}
+		for _, item := range r.Shown {
+			whole.Results = append(whole.Results, item.results)
+		}
+		return rc.encrypt(receiptKeyLabel, whole)
+	}
+	b, err := command.Marshal(r)
+	if err != nil {
+		return "", err
+	}
+	marks, err := rc.Sign(b)
+	if err != nil {
+		return "", err
+	}
+	return base64.RawURLEncoding.EncodeToString(append(marks[0], b...)), nil
+}
+
+func (rc *Receipts) readReceipt(text string) (receipt, error) {
+	var whole receiptWithResults
+	isGenuine, err := rc.decrypt(receiptKeyLabel, text, &whole)
+	if err != nil {
+		return receipt{}, err
+	}
+	if !isGenuine {
+		return rc.readSignedReceipt(text)
+	}
+	for i, results := range whole.Results {
+		whole.Receipt.Shown[i].results = results
+	}
+	return whole.Receipt, nil
+}
+
+func (rc *Receipts) readSignedReceipt(text string) (r receipt, _ error) {
+	var marks [][]byte
+	b, err := base64.RawURLEncoding.DecodeString(text)
+	if err == nil && len(b) >= sha256.Size {
+		if marks, err = rc.Sign(b[sha256.Size:]); err != nil {
+			return receipt{}, err
+		}
+	}
+	if !slices.ContainsFunc(marks, func(m []byte) bool { return hmac.Equal(b[:sha256.Size], m) }) ||
+		command.Unmarshal(b[sha256.Size:], &r) != nil {
+		return receipt{}, request.FailField("invalid", "/receipt", "not_genuine", "not the receipt of a lead of this cluster")
+	}
+	return r, nil
+}
+
+func (rc *Receipts) encrypt(label string, value any) (string, error) {
+	plain, err := command.Marshal(value)
+	if err != nil {
+		return "", err
+	}
+	ciphers, err := rc.makeCiphers(label)
+	if err != nil {
+		return "", err
+	}
+	return base64.RawURLEncoding.EncodeToString(ciphers[0].Seal(nil, nil, plain, nil)), nil
+}
+
+func (rc *Receipts) decrypt(label, text string, value any) (isGenuine bool, _ error) {
+	ciphers, err := rc.makeCiphers(label)
+	if err != nil {
+		return false, err
+	}
+	sealed, decodeErr := base64.RawURLEncoding.DecodeString(text)
+	opens := func(aead cipher.AEAD) bool {
+		plain, err := aead.Open(nil, nil, sealed, nil)
+		return err == nil && command.Unmarshal(plain, value) == nil
+	}
+	return decodeErr == nil && slices.ContainsFunc(ciphers, opens), nil
+}
+
+// makeCiphers derives a cipher from each key for receipts, the newest first.
+func (rc *Receipts) makeCiphers(label string) (ciphers []cipher.AEAD, err error) {
+	keys, err := rc.Sign([]byte(label))
+	if err != nil {
+		return nil, err
+	}
+	for _, key := range keys {
+		block, err := aes.NewCipher(key)
+		if err != nil {
+			return nil, err
+		}
+		aead, err := cipher.NewGCMWithRandomNonce(block)
+		if err != nil {
+			return nil, err
+		}
+		ciphers = append(ciphers, aead)
+	}
+	return ciphers, nil
+}
