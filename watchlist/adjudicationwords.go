@@ -20,13 +20,14 @@ func NextStep(status Verdict, awaits, single bool) Advice {
 		return Advice{
 			"Confirmé par une personne. Faites ce que la fiche demande, sans retenir, refouler ni fouiller : pour cela, rouvrez le dossier, et une deuxième personne confirme.",
 			"Confirmed by one person. Do what the entry asks for, but do not hold, refuse or search anybody: for that, open the record again and have a second person confirm.",
-			"Confirmado por uma pessoa. Faça o que o registo pede, sem reter, recusar nem revistar: para isso, reabra o caso e uma segunda pessoa confirma.",
+			"Confirmado por uma pessoa. Faça o que a ficha pede, sem reter, recusar nem revistar: " +
+				"para isso, reabra o caso e uma segunda pessoa confirma.",
 		}
 	case status == VerdictConfirmed:
 		return Advice{
 			"Confirmé. Faites ce que la fiche demande, et rien de plus.",
 			"Confirmed. Do what the entry asks for, and no more.",
-			"Confirmado. Faça o que o registo pede, e nada mais.",
+			"Confirmado. Faça o que a ficha pede, e nada mais.",
 		}
 	case status == VerdictNotSamePerson:
 		return Advice{

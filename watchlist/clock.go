@@ -72,8 +72,8 @@ func (d ClockDoubt) Remedy() Advice {
 // MayHaveExpiredAdvice takes the place of the action of an entry or report for which ClockDoubt.MayHaveEnded holds.
 func MayHaveExpiredAdvice() Advice {
 	return Advice{
-		"Le signalement a peut-être expiré : vérifiez avant d'agir. Demandez au service qui l'a émis s'il vaut encore.",
+		"La fiche a peut-être expiré : vérifiez avant d'agir. Demandez au service qui l'a émis s'il vaut encore.",
 		"The alert may have expired: check before acting. Ask the service that owns it whether it still holds.",
-		"A indicação pode ter expirado: verifique antes de agir. Pergunte ao serviço que a emitiu se ainda é válida.",
+		"A ficha pode ter expirado: verifique antes de agir. Pergunte ao serviço que a emitiu se ainda é válida.",
 	}
 }

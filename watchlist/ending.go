@@ -72,11 +72,11 @@ func (a *Adjudication) TakeAfterEnd(s VerdictStep, now int64) VerdictRefusal {
 }
 
 var endingWords = map[Ending]Advice{
-	EndingWithdrawn: {"Le signalement a été retiré.", "The alert was withdrawn.", "A indicação foi retirada."},
-	EndingSuspended: {"Le signalement a été suspendu.", "The alert was suspended.", "A indicação foi suspensa."},
-	EndingExpired:   {"Le signalement a expiré.", "The alert has expired.", "A indicação expirou."},
-	EndingErased:    {"Le signalement a été effacé.", "The alert was erased.", "A indicação foi apagada."},
-	EndingRemoved:   {"Le signalement n'est plus sur la liste.", "The alert is no longer on the list.", "A indicação já não está na lista."},
+	EndingWithdrawn: {"La fiche a été retirée.", "The alert was withdrawn.", "A ficha foi retirada."},
+	EndingSuspended: {"La fiche a été suspendue.", "The alert was suspended.", "A ficha foi suspensa."},
+	EndingExpired:   {"La fiche a expiré.", "The alert has expired.", "A ficha expirou."},
+	EndingErased:    {"La fiche a été effacée.", "The alert was erased.", "A ficha foi apagada."},
+	EndingRemoved:   {"La fiche n'est plus sur la liste.", "The alert is no longer on the list.", "A ficha já não está na lista."},
 }
 
 // Notice says in one sentence that an alert has ended, and nothing about what to do.

@@ -134,7 +134,7 @@ func AdviseOnArrest(arrest watchlist.Arrest, isInForce bool) watchlist.Advice {
 	day := time.UnixMilli(arrest.At).UTC().Format("02/01/2006")
 	when := fmt.Sprintf("%s (%s)", day, frozen.TrimSpace(arrest.Post+" "+string(arrest.Record.Origin())))
 	fact := watchlist.Advice{
-		French:     "Personne déjà arrêtée le " + when + ".",
+		French:     "Personne déjà interpellée le " + when + ".",
 		English:    "This person was already arrested on " + when + ".",
 		Portuguese: "Pessoa já detida em " + when + ".",
 	}

@@ -21,7 +21,7 @@ var titles = map[Order]watchlist.Advice{
 	OrderAct: {
 		French:     "Faites ce que la fiche demande",
 		English:    "Do what the entry asks for",
-		Portuguese: "Faça o que o registo pede",
+		Portuguese: "Faça o que a ficha pede",
 	},
 	OrderCheckValidity: {
 		French:     "Vérifiez avant d'agir",
@@ -57,38 +57,38 @@ var titles = map[Order]watchlist.Advice{
 
 var kindWords = map[watchlist.EndKind]watchlist.Advice{
 	watchlist.EndExecuted: {
-		French:     "Le signalement a été clos comme exécuté.",
+		French:     "La fiche a été close après une interpellation.",
 		English:    "The alert was closed as executed.",
-		Portuguese: "A indicação foi encerrada como executada.",
+		Portuguese: "A ficha foi encerrada como executada.",
 	},
 	watchlist.EndLifted: {
-		French:     "Le signalement a été levé.",
+		French:     "La fiche a été levée.",
 		English:    "The alert was lifted.",
-		Portuguese: "A indicação foi levantada.",
+		Portuguese: "A ficha foi levantada.",
 	},
 	watchlist.EndMistaken: {
-		French:     "Le signalement était une erreur.",
+		French:     "La fiche était une erreur.",
 		English:    "The alert was a mistake.",
-		Portuguese: "A indicação foi um erro.",
+		Portuguese: "A ficha foi um erro.",
 	},
 	watchlist.EndMerged: {
-		French:     "Le signalement se poursuit dans une fiche que cette liste n'a pas.",
+		French:     "La fiche a été fusionnée dans une autre, que cette liste n'a pas.",
 		English:    "The alert goes on in an entry that this list lacks.",
-		Portuguese: "A indicação continua num registo que esta lista não tem.",
+		Portuguese: "A ficha continua noutra que esta lista não tem.",
 	},
 	watchlist.EndExpired: watchlist.EndingExpired.Notice(),
 }
 
 var conflictWords = map[watchlist.Conflict]watchlist.Advice{
 	watchlist.ConflictEnded: {
-		French:     "Le signalement a pris fin avant que la décision du poste ne parvienne au centre.",
+		French:     "La fiche a pris fin avant que la décision du poste ne parvienne au centre.",
 		English:    "The alert ended before the post's decision reached the centre.",
-		Portuguese: "A indicação terminou antes de a decisão do posto chegar ao centro.",
+		Portuguese: "A ficha terminou antes de a decisão do posto chegar ao centro.",
 	},
 	watchlist.ConflictChanged: {
-		French:     "Le signalement a changé avant que la décision du poste ne parvienne au centre.",
+		French:     "La fiche a changé avant que la décision du poste ne parvienne au centre.",
 		English:    "The alert changed before the post's decision reached the centre.",
-		Portuguese: "A indicação mudou antes de a decisão do posto chegar ao centro.",
+		Portuguese: "A ficha mudou antes de a decisão do posto chegar ao centro.",
 	},
 	watchlist.ConflictDecided: {
 		French:     "Le poste et le centre ont décidé en sens contraire. Les deux décisions restent au dossier.",
@@ -96,9 +96,9 @@ var conflictWords = map[watchlist.Conflict]watchlist.Advice{
 		Portuguese: "O posto e o centro decidiram em sentidos opostos. Ambas as decisões ficam registadas.",
 	},
 	watchlist.ConflictMissing: {
-		French:     "Des avis sur lesquels le poste a agi manquent au dossier. Si la personne est encore là, comparez de nouveau.",
+		French:     "Des verdicts sur lesquels le poste a agi manquent au dossier. Si la personne est encore là, comparez de nouveau.",
 		English:    "Verdicts on which the post has acted are missing from the record. If the person is still there, compare again.",
-		Portuguese: "Faltam no registo pareceres com base nos quais o posto agiu. Se a pessoa ainda estiver lá, compare de novo.",
+		Portuguese: "Faltam no caso veredictos com base nos quais o posto agiu. Se a pessoa ainda estiver lá, compare de novo.",
 	},
 	watchlist.ConflictAccount: {
 		French:     "Un compte du poste a agi alors que le centre lui avait retiré ce droit.",
@@ -121,7 +121,7 @@ var (
 	withheldAdvice = watchlist.Advice{
 		French:     "L'agent n'a pas vu cette piste, et n'a retenu personne pour elle. Lisez la fiche avant d'agir.",
 		English:    "The officer did not see this lead, and has stopped nobody for it. Read the entry before you act.",
-		Portuguese: "O agente não viu esta pista, e não reteve ninguém por ela. Leia o registo antes de agir.",
+		Portuguese: "O agente não viu esta pista, e não reteve ninguém por ela. Leia a ficha antes de agir.",
 	}
 	skippedAdvice = watchlist.Advice{
 		French:     "L'agent a continué sans se prononcer. Rien du voyageur n'est gardé : demandez à l'agent ce qu'il a vu.",
@@ -144,7 +144,7 @@ var (
 		Portuguese: "Ninguém apurou que é o documento assinalado. Verifique-o com a autoridade que tem a pessoa.",
 	}
 	disputedAdvice = watchlist.Advice{
-		French: "Les avis donnés ne comptent plus. Que le poste et le centre s'appellent sans attendre, puis décidez de nouveau. " +
+		French: "Les verdicts donnés ne comptent plus. Que le poste et le centre s'appellent sans attendre, puis décidez de nouveau. " +
 			"D'ici là, ne prenez aucune nouvelle mesure.",
 		English: "Earlier verdicts no longer count. The post and the centre must call each other at once, and then decide again. " +
 			"Until then, take no new measure.",
@@ -167,15 +167,15 @@ var (
 		Portuguese: "Esta pesquisa foi junta a outra. Se forem dois viajantes, a segunda linha tem de os separar.",
 	}
 	voidedDocumentAdvice = watchlist.Advice{
-		French:     "Le signalement vise maintenant un autre document, et les avis donnés ne comptent plus. Relisez le numéro.",
+		French:     "Le signalement vise maintenant un autre document, et les verdicts donnés ne comptent plus. Relisez le numéro.",
 		English:    "The report now means another document, and earlier verdicts no longer count. Read the number again.",
 		Portuguese: "A indicação visa agora outro documento, e os veredictos dados já não contam. Leia o número de novo.",
 	}
 	cutOffAdvice = watchlist.Advice{
-		French: "Liaison coupée : avant toute mesure, le service signalant doit confirmer le signalement par téléphone ou par " +
+		French: "Liaison coupée : avant toute mesure, le service signalant doit confirmer la fiche par téléphone ou par " +
 			"radio.",
 		English:    "The link is down: before any measure, the owner must confirm the alert by phone or radio.",
-		Portuguese: "Ligação cortada: antes de qualquer medida, o serviço emissor tem de confirmar a indicação por telefone ou rádio.",
+		Portuguese: "Ligação cortada: antes de qualquer medida, o serviço emissor tem de confirmar a ficha por telefone ou rádio.",
 	}
 	notAppointedAdvice = watchlist.Advice{
 		French: "Le centre ne vous a pas désigné pour décider à ce poste. Demandez-le à un administrateur du centre. " +
@@ -186,7 +186,7 @@ var (
 			"Isso exige a ligação: peça a designação de cada substituto antes de um corte.",
 	}
 	voidedAdvice = watchlist.Advice{
-		French: "L'identité a changé depuis la comparaison, et les avis donnés ne comptent plus. Gardez le voyageur au poste, ne " +
+		French: "L'identité a changé depuis la comparaison, et les verdicts donnés ne comptent plus. Gardez le voyageur au poste, ne " +
 			"prenez aucune nouvelle mesure et comparez de nouveau sans attendre.",
 		English: "The identity has changed since it was compared, and earlier verdicts no longer count. Keep the traveller at the " +
 			"post, take no new measure, and compare again at once.",
@@ -196,7 +196,7 @@ var (
 	outdatedAdvice = watchlist.Advice{
 		French:     "La fiche décrit maintenant une autre identité. Rouvrez le dossier avant toute mesure.",
 		English:    "The entry now describes another identity. Reopen the record before any measure.",
-		Portuguese: "O registo descreve agora outra identidade. Reabra o caso antes de qualquer medida.",
+		Portuguese: "A ficha descreve agora outra identidade. Reabra o caso antes de qualquer medida.",
 	}
 	handOverAdvice = watchlist.Advice{
 		French:     "La personne reste retenue jusqu'à sa remise à l'autorité compétente.",
@@ -204,7 +204,7 @@ var (
 		Portuguese: "A pessoa continua retida até à entrega à autoridade competente.",
 	}
 	otherArrestAdvice = watchlist.Advice{
-		French:     "Il peut s'agir de ce voyageur ou d'une autre arrestation.",
+		French:     "Il peut s'agir de ce voyageur ou d'une autre interpellation.",
 		English:    "That may mean this traveller, or another arrest.",
 		Portuguese: "Pode tratar-se deste viajante ou de outra detenção.",
 	}
@@ -214,12 +214,12 @@ var (
 		Portuguese: "A identidade mudou desde a comparação: peça que a leiam.",
 	}
 	lateListAdvice = watchlist.Advice{
-		French:     "La liste de ce pays n'est pas à jour : avant toute mesure, faites confirmer le signalement par téléphone ou par radio.",
+		French:     "La liste de ce pays n'est pas à jour : avant toute mesure, faites confirmer la fiche par téléphone ou par radio.",
 		English:    "This country's list is not up to date: before any measure, the owner must confirm the alert by phone or radio.",
-		Portuguese: "A lista deste país não está em dia: antes de qualquer medida, confirme a indicação por telefone ou rádio.",
+		Portuguese: "A lista deste país não está em dia: antes de qualquer medida, confirme a ficha por telefone ou rádio.",
 	}
 	mayGoOnAdvice = watchlist.Advice{
-		French:     "Il a pu être prolongé ou remplacé.",
+		French:     "Elle a pu être prolongée ou remplacée.",
 		English:    "It may have been extended or replaced.",
 		Portuguese: "Pode ter sido prolongada ou substituída.",
 	}
@@ -239,9 +239,9 @@ var (
 		Portuguese: "O Vigie não tem os documentos da pessoa: pesquise de novo antes de ela partir.",
 	}
 	wantedAgainAdvice = watchlist.Advice{
-		French:     "Le signalement vaut de nouveau. Si le voyageur est encore là, rouvrez le dossier.",
+		French:     "La fiche vaut de nouveau. Si le voyageur est encore là, rouvrez le dossier.",
 		English:    "The alert is in force again. If the traveller is still there, reopen the record.",
-		Portuguese: "A indicação volta a valer. Se o viajante ainda aí estiver, reabra o caso.",
+		Portuguese: "A ficha volta a valer. Se o viajante ainda aí estiver, reabra o caso.",
 	}
 	correctedSinceAdvice = watchlist.Advice{
 		French:     "L'identité a été corrigée après la remise.",
@@ -264,9 +264,9 @@ var (
 		Portuguese: "Esta pista está por decidir: decida-a com a autoridade que tem a pessoa.",
 	}
 	actionChangedAdvice = watchlist.Advice{
-		French:     "La fiche ne demande plus d'arrestation.",
+		French:     "La fiche ne demande plus d'interpellation.",
 		English:    "The entry no longer asks for an arrest.",
-		Portuguese: "O registo já não pede uma detenção.",
+		Portuguese: "A ficha já não pede uma detenção.",
 	}
 	callOwnerAdvice = watchlist.Advice{
 		French: "Appelez tout de suite le service signalant : lui seul peut dire si la personne doit rester retenue. D'ici là, ne" +
@@ -292,9 +292,9 @@ var (
 		Portuguese: "A pessoa foi entregue a uma autoridade.",
 	}
 	stillHoldsAdvice = watchlist.Advice{
-		French:     "Le signalement vaut encore : appelez le service signalant avant d'agir.",
+		French:     "La fiche vaut encore : appelez le service signalant avant d'agir.",
 		English:    "The alert still holds: call its owner before you act.",
-		Portuguese: "A indicação ainda vale: ligue ao serviço emissor antes de agir.",
+		Portuguese: "A ficha ainda vale: ligue ao serviço emissor antes de agir.",
 	}
 	escapedAdvice = watchlist.Advice{
 		French:     "La personne s'est évadée : prévenez le service signalant.",
@@ -310,6 +310,6 @@ var (
 		French: "Cette machine n'a pas la fiche et ne peut dire si elle vaut encore. Vérifiez auprès du poste avant toute mesure.",
 		English: "This node does not have the entry and cannot tell whether it still holds. Check with the post before any " +
 			"measure.",
-		Portuguese: "Esta máquina não tem o registo e não sabe se ainda vale. Verifique junto do posto antes de qualquer medida.",
+		Portuguese: "Esta máquina não tem a ficha e não sabe se ainda vale. Verifique junto do posto antes de qualquer medida.",
 	}
 )

@@ -42,13 +42,13 @@ var resultWords = []struct {
 }{
 	{
 		result: watchlist.ResultDifferent, side: Against,
-		face:   makeText("Visage différent de la fiche", "Face differs from the entry", "Rosto diferente do registo"),
+		face:   makeText("Visage différent de la fiche", "Face differs from the entry", "Rosto diferente da ficha"),
 		fields: makeText("Diffère : %s", "Differs: %s", "Difere: %s"),
 	},
 	{
 		result: resultMixed, side: Against,
 		fields: makeText("Concorde ou diffère, selon la fiche ou la recherche : %s", "Agrees or differs, by entry or search: %s",
-			"Concorda ou difere, conforme o registo ou a pesquisa: %s"),
+			"Concorda ou difere, conforme a ficha ou a pesquisa: %s"),
 	},
 	{
 		result: watchlist.ResultStatedOtherwise, side: Against,
@@ -66,7 +66,7 @@ var resultWords = []struct {
 	},
 	{
 		result: watchlist.ResultSame, side: For,
-		face:   makeText("Visage très proche de la fiche", "Face very close to the entry", "Rosto muito próximo do registo"),
+		face:   makeText("Visage très proche de la fiche", "Face very close to the entry", "Rosto muito próximo da ficha"),
 		fields: makeText("Concorde : %s", "Agrees: %s", "Concorda: %s"),
 	},
 	{

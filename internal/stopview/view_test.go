@@ -28,7 +28,7 @@ func TestContractNamesEveryKind(t *testing.T) {
 	}
 	for enum, isKnown := range map[string]func(string) bool{
 		"SafetyWarning": func(value string) bool { return slices.Contains(kinds, value) },
-		"ReportStatus":  func(value string) bool { return reportWords[watchlist.ReportStatus(value)] != nil },
+		"ReportStatus":  func(value string) bool { return reportWords[watchlist.ReportStatus(value)].French != "" },
 	} {
 		values := regexp.MustCompile(`(?s)\n    ` + enum + `:.*?enum: \[(.*?)\]`).FindSubmatch(contract)[1]
 		for value := range strings.SplitSeq(string(values), ", ") {
@@ -63,7 +63,7 @@ func TestWarningsSayNothingFalse(t *testing.T) {
 		"a document that he did not show": {func(l *Lead) { l.Entry.Documents = stolen }, ""},
 		"one of two documents": {func(l *Lead) {
 			l.Entry.Documents, l.Record.Encounter.CarriedBy = stolen, []watchlist.EvidenceKind{watchlist.EvidenceDocument}
-		}, "Lost or stolen document (…4567)"},
+		}, "Lost or stolen document, says the entry (…4567)"},
 	} {
 		leads := []Lead{makeLead("SEN-1"), makeLead("SEN-2")}
 		c.change(&leads[1])

@@ -109,7 +109,7 @@ func warnOfStolenDocument(l *Lead, _ []Lead) []watchlist.Advice {
 		which = " (" + strings.Join(numbers, ", ") + ")"
 	}
 	return say("Document perdu ou volé selon la fiche"+which, "Lost or stolen document, says the entry"+which,
-		"Documento perdido ou roubado, segundo o registo"+which)
+		"Documento perdido ou roubado, segundo a ficha"+which)
 }
 
 // shortenNumber returns enough of a document's number to tell it from the entry's others.

@@ -174,7 +174,7 @@ func describeGaps(l *cluster.NodeEvidence, node string) (out []gap) {
 			l.Missing && !l.Removed && !l.Damaged && l.Post == "", "unreachable",
 			"n'a pu être consulté à temps (machine ou liaison coupée, ou journal très long) ; demandez un nouvel exemplaire plus tard",
 		},
-		{l.Damaged, "damaged", "est endommagé en partie, ou n'est plus celui dont les autres machines ont gardé l'empreinte : " +
+		{l.Damaged, "damaged", "est endommagé en partie, ou n'est plus celui dont les autres machines ont gardé le code de contrôle : " +
 			"demandez pourquoi"},
 		{l.Anew, "begun_anew", "a été recommencé depuis la recherche, et ce qu'il contenait avant manque : demandez pourquoi"},
 		{l.Dropped, "dropped", "a été effacé en partie, à la fin de sa durée de conservation"},

@@ -272,7 +272,7 @@ func TestE2EHandover(t *testing.T) {
 	}
 	file, page := export(hit)
 	admin.has(admin.ok("audit", "verify", file, "--ca", d.c.Admin.CAFile), digests...)
-	admin.has(page, plantedName, "12/03/1984", "data:image/jpeg", "fiche de remise établie", digests[0])
+	admin.has(page, plantedName, "12/03/1984", "data:image/jpeg", "feuille de remise établie", digests[0])
 	d.decide(hit, "possible")
 	if _, page := export(hit); !strings.Contains(page, plantedName) {
 		t.Error("the evidence of a handover is lost when the record is reopened")

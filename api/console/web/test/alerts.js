@@ -42,7 +42,7 @@ test('the office counts the entries by when they alert, lists those to complete,
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop })
   await page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
   const conditions = {
-    [wanted]: 'Toujours', 'Amadou DIOP': 'Après une question', 'Moussa FALL': '▲\u00a0Comme homonyme',
+    [wanted]: 'Sur ses papiers', 'Amadou DIOP': 'Après une question', 'Moussa FALL': '▲\u00a0Comme homonyme',
     'Fatou NDIAYE': '▲\u00a0Comme homonyme',
   }
   for (const [name, condition] of Object.entries(conditions)) {

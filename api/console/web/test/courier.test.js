@@ -41,7 +41,7 @@ test('a courier takes one download and one upload', { skip: missing && `missing 
   }
   await signIn(page, home)
   await openScreen('Partenaires')
-  await page.getByText('Sans lien : envoyer et lire des fichiers').click()
+  await page.getByText('Sans liaison : envoyer et lire des fichiers').click()
   assert.equal(await send(), 1)
   await page.getByText(/Fiches\s: 1,/).waitFor()
 

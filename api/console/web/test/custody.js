@@ -5,9 +5,9 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, test } from 'node:test'
 import { promisify } from 'node:util'
-import { strFromU8, unzipSync } from 'fflate'
 import { accessible, shot } from './browser.js'
 import { binary, portraits, root } from './cluster.js'
+import { ask, paper, printCourtFile, printHandover } from './printed.js'
 import { phone } from './sizes.js'
 import { makeZone, scan } from './wedge.js'
 import { seated, world } from './world.js'
@@ -19,15 +19,14 @@ const seats = [
   await seated('fatou', { role: 'administrator' }),
 ]
 const [desk, office, admin] = seats.map((seat) => seat.page)
-const paper = await world.browser.newPage()
 afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), []))
 await office.evaluate(() => (window.print = () => {}))
 
 /** What a reader must find of each kind of warning. */
 const warnings = {
   specimen: 'SPÉCIMEN', armed: 'Peut être armé', violent: 'Peut être violent', escape_risk: 'Risque de fuite', minor: 'est mineure',
-  stolen_document: 'Document perdu ou volé', reported_document: 'Document invalidé', caveat: 'Usage policier seulement',
-  already_arrested: 'Personne déjà arrêtée', awaits_review: 'reste à contrôler',
+  stolen_document: 'Document perdu ou volé', reported_document: 'Document non vérifié', caveat: 'Usage policier seulement',
+  already_arrested: 'Personne déjà interpellée', awaits_review: 'reste à contrôler',
 }
 const ofDesk = Object.keys(warnings).filter((kind) => kind !== 'minor' && kind !== 'awaits_review')
 
@@ -46,13 +45,6 @@ await cluster.vigie('document', 'add', 'B20481937', '--issuer', 'UTO', '--status
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
 const visit = (page, at) => page.evaluate((at) => (location.hash = `#/${at}`), at)
 
-async function ask(page, path, data) {
-  const method = data ? 'POST' : 'GET'
-  const answer = await page.request.fetch(`${world.url}/v1/${path}`, { method, data, headers: { Origin: world.url } })
-  assert.ok(answer.ok(), answer.ok() ? '' : await answer.text())
-  return answer
-}
-
 const confirm = (page, id) => ask(page, `adjudications/${id}/verdicts`, { verdict: 'confirmed', grounds: ['interview'] })
 
 async function search(number, photo) {
@@ -70,24 +62,6 @@ async function refer() {
   return [bare, pictured].map((entry) => stop.leads.find((lead) => lead.entry_id === entry.id).id)
 }
 
-/** Prints a paper on A4, and returns its text and its number of sheets. */
-async function print(html, name) {
-  await paper.setContent(html)
-  const path = process.env.VIGIE_SHOTS && join(process.env.VIGIE_SHOTS, `${name}.pdf`)
-  const pdf = (await paper.pdf({ preferCSSPageSize: true, path })).toString('latin1')
-  return { text: await paper.locator('body').innerText(), sheets: pdf.match(/\/MediaBox/g).length }
-}
-
-async function printHandover(id) {
-  return print(await (await ask(office, `adjudications/${id}/handover?recipient=Parquet`)).text(), `handover-${id}`)
-}
-
-async function printCourtFile(id) {
-  const file = await ask(admin, `adjudications/${id}/dossier`, { recipient: 'Parquet de Saint-Louis', reason: 'Réquisition 1/2027' })
-  const { text } = await print(strFromU8(unzipSync(await file.body())['dossier.html']), `court-${id}`)
-  return { text, firstPage: text.split('1. La personne contrôlée')[0] }
-}
-
 async function findOnScreen(element, kinds) {
   for (const kind of kinds) await element.getByText(warnings[kind]).first().waitFor()
 }
@@ -98,8 +72,8 @@ async function findEverywhere(id, kinds) {
   await findOnScreen(office.locator('.record'), kinds)
   const texts = {
     'command line': (await promisify(execFile)(binary, ['hit', 'show', id, '--lang', 'fr'], { env: cluster.env })).stdout,
-    'handover': (await printHandover(id)).text,
-    'court file': (await printCourtFile(id)).firstPage,
+    'handover': (await printHandover(office, id)).text,
+    'court file': (await printCourtFile(admin, id)).firstPage,
   }
   for (const [surface, text] of Object.entries(texts)) {
     assert.deepEqual(kinds.filter((kind) => !text.includes(warnings[kind])), [], `${surface}:\n${text}`)
@@ -144,7 +118,7 @@ test('both who confirm see every warning and the photo of the other warrant', as
   await visit(office, 'second')
   await findOnScreen(office.locator('a.entry[data-group=waiting]'), ofDesk)
   await visit(office, `second/${records[0]}`)
-  await office.getByRole('heading', { name: '2 mandats' }).waitFor()
+  await office.getByRole('heading', { name: '2 fiches' }).waitFor()
   await confirmByFace(office)
   await visit(desk, `shift/${records[0]}`)
   await findOnScreen(desk.locator('.record'), ofDesk)
@@ -165,13 +139,13 @@ test('the papers of both warrants tell one custody, with its error', async () =>
   await handOver('Gendarmerie de Rosso')
   await shot(office, 'custody-measures', { fullPage: true })
 
-  const sheet = await printHandover(records[0])
+  const sheet = await printHandover(office, records[0])
   assert.deepEqual([sheet.sheets, await paper.locator('img').count()], [1, 2])
   assert.match(sheet.text, /Kolda 7 · Faux documents · Mandat d’amener/)
   const listDigests = (text) => [...new Set(text.match(/([0-9a-f]{4} ){9}[0-9a-f]{4}/g))].sort()
   assert.equal(listDigests(sheet.text).length, 4)
   for (const id of records) {
-    const { text, firstPage } = await printCourtFile(id)
+    const { text, firstPage } = await printCourtFile(admin, id)
     assert.equal(await paper.locator('.faces img').count(), 2)
     const facts = ['Samba WEXOLAR', 'Dakar 12', 'Kolda 7', 'binta', 'moussa', 'Gendarmerie de Rosso', 'Signature']
     assert.deepEqual(facts.filter((fact) => !firstPage.includes(fact)), [])
@@ -190,9 +164,9 @@ test('an escape calls for a review, and for a new entry', async () => {
   await office.getByText('Contrôlé par binta').waitFor()
   await visit(admin, 'today')
   await admin.getByText(/la personne s’est évadée.*SPÉCIMEN/).waitFor()
-  await admin.getByText(/Spécimens, comptés à part.: 4/).waitFor()
+  await admin.getByText(/Spécimens, comptés à part.: 2/).waitFor()
   const { rows } = await cluster.vigie('statistics', '--exact')
-  assert.deepEqual([rows.at(-1).confirmed, rows.at(-1).specimens], [0, 4])
+  assert.deepEqual([rows.at(-1).confirmed, rows.at(-1).specimens], [0, 2])
 })
 
 test('a minor is called a minor', async () => {

@@ -121,7 +121,7 @@ async function finishCaseAlone({ at, name, desk, office }, person) {
   assert.equal(await desk.evaluate(() => scrollY), 0, 'the order and its notice are in view')
   await inspect(desk, `${name}-5-hit`)
 
-  await press(office, 'Arrestation')
+  await press(office, 'Interpellation')
   await press(office, 'Noter cette suite')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await inspect(office, `${name}-6-record`, { fullPage: true })
@@ -234,11 +234,11 @@ test('a decision that met a changed alert reaches the queue, Today and the offic
   link.mend()
   await findNotice(desk, 'a changé avant que la décision').waitFor()
   await inspect(desk, 'conflict-band')
-  await office.locator('a.entry[data-group=conflict]', { hasText: 'le signalement avait changé' }).waitFor()
+  await office.locator('a.entry[data-group=conflict]', { hasText: 'la fiche avait changé' }).waitFor()
   await office.locator('.record').getByText('a changé avant que la décision').waitFor()
   await shot(office, 'cutoff-conflict-queue')
   await openScreen(office, 'today')
-  await office.getByRole('link', { name: 'le signalement avait changé' }).waitFor()
+  await office.getByRole('link', { name: 'la fiche avait changé' }).waitFor()
 })
 
 test('a post whose audit log was damaged tells its supervisor what may be lost', async () => {

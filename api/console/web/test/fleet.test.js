@@ -51,7 +51,7 @@ test('the silent post among 45 is found, and a withdrawal names it', { skip: mis
   const warning = page.getByRole('group', { name: 'salemata', exact: true })
   assert.match(await warning.innerText(), /000 00 45.*Appelez/s)
   assert.ok((await warning.boundingBox()).y < sizes.desktop.height / 2, 'it is seen without scrolling')
-  const rows = page.getByRole('region', { name: 'Postes sur un lien faible' }).locator('tbody tr')
+  const rows = page.getByRole('region', { name: 'Postes à liaison lente' }).locator('tbody tr')
   await rows.nth(44).waitFor()
   assert.match(await rows.first().innerText(), /salemata.*À traiter.*3\sh/s)
   assert.match(await rows.nth(1).innerText(), /non communiqué/)

@@ -98,7 +98,7 @@ test('travellers to check at the desk and those not screened are counted, marked
   await screen(page, ['Nom;Prénom;Date de naissance;Siège', ...rows].join('\n'))
   await page.getByRole('button', { name: 'Imprimer' }).waitFor()
   assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), [
-    '1 voyageur à orienter en deuxième ligne', '1 voyageur non recherché', '1 voyageur à contrôler au guichet',
+    '1 voyageur à orienter en deuxième ligne', '1 voyageur non vérifié', '1 voyageur à contrôler au guichet',
   ])
   await page.getByText('Sans piste (1)').click()
   await page.locator('details li', { hasText: /XOTAG[^]*Déjà écarté le 02\/03\/2026/ }).waitFor()
@@ -120,11 +120,11 @@ test('a traveller whose birth stood in an unread column is not screened, and the
   await open(page, 'Manifeste')
   await screen(page, 'Nom;Prénom;Xyz\nNDIAYE;Ibrahima;23/04/1979\nXOBUS;Awa;17/05/1984')
   await page.getByRole('button', { name: 'Imprimer' }).waitFor()
-  assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), ['2 voyageurs non recherchés'])
+  assert.deepEqual(await page.locator('p.outcome').allInnerTexts(), ['2 voyageurs non vérifiés'])
   const request = /À demander.: Date de naissance[^]*la colonne «.Xyz.»/
   assert.match(await page.locator('ul.not_screened li').first().innerText(), request)
   await page.getByRole('link', { name: 'Ibrahima NDIAYE' }).click()
-  await page.getByRole('heading', { name: 'Non recherché', exact: true }).waitFor()
+  await page.getByRole('heading', { name: 'Non vérifié', exact: true }).waitFor()
   assert.match(await page.locator('.lead').innerText(), request)
   assert.match(await page.locator('.card').innerText(), /Ibrahima NDIAYE/)
   await accessible(page, 'a traveller who was not screened')

@@ -660,7 +660,7 @@ test('a partner is added by its card, and sees what the policy says and no more'
     await press(page, 'Ajouter un partenaire')
     const dialog = page.getByRole('dialog')
     await dialog.getByLabel('Sa carte').fill(await readFile(card, 'utf8'))
-    await dialog.getByLabel(/^L’empreinte/).fill(fingerprint)
+    await dialog.getByLabel(/^Code de contrôle/).fill(fingerprint)
     await accessible(page, 'new partner')
     await dialog.getByRole('button', { name: 'Ajouter un partenaire' }).click()
     await page.getByText('Aucun partage ne lui est accordé.').waitFor()

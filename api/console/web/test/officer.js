@@ -391,7 +391,7 @@ test('a locked screen opens by its own password alone, also at a post that is cu
   await accessible(page, 'locked')
   assert.equal(await page.getByText('Diallo').count(), 0)
   await unlock('un autre mot de passe')
-  await page.getByText('mot de passe faux').waitFor()
+  await page.getByText('mot de passe incorrect').waitFor()
   await unlock(password)
   await searching(page)
   await page.getByRole('heading', { name: fr.more }).waitFor()
@@ -427,7 +427,7 @@ test('at a post that is cut off the next officer signs in where the last one lef
   // A node that ends no session now.
   await page.route('**/v1/sessions/current', (route) => route.fulfill({ status: 503, contentType: 'application/problem+json', headers: { 'Cache-Control': 'no-store' }, body: JSON.stringify({ status: 503, code: 'no_leader' }) }), { times: 1 })
   await leave()
-  await page.getByText('la session sera fermée au retour du lien').waitFor()
+  await page.getByText('la session sera fermée au retour de la liaison').waitFor()
   await accessible(page, 'left at a post that is cut off')
   await page.getByRole('button', { name: 'Se connecter avec un autre compte' }).click()
   await enter(page, 'moussa')

@@ -141,7 +141,7 @@ test('a change stops a verdict until it is read, and a withdrawal after the hit 
   await button('J’ai relu la fiche').click()
   await button('Enregistrer le verdict').click()
   await button('Entrée refusée').click()
-  assert.equal(await button('Arrestation').count(), 0)
+  assert.equal(await button('Interpellation').count(), 0)
 
   await liftEntry(lead.entry_id)
   await row('release', 'Plovdenk').waitFor()

@@ -78,7 +78,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
   await inspect(desk, '6-confirmed')
   await press(desk, 'J’ai lu')
 
-  await press(office, 'Arrestation')
+  await press(office, 'Interpellation')
   assert.equal(await office.getByText('Une autre personne doit confirmer').count(), 0)
   await inspect(office, '7-follow-up', { fullPage: true })
   await press(office, 'Noter cette suite')
@@ -87,7 +87,7 @@ test('a scan is referred with its traveller, confirmed by two, and followed up',
 
   await office.getByRole('link', { name: 'Fiches' }).click()
   await office.getByRole('link', { name: wanted }).click()
-  await office.locator('.hits li', { hasText: /Rosso[^]*Même personne · Arrestation[^]*premiere\.ligne/ }).waitFor()
+  await office.locator('.hits li', { hasText: /Rosso[^]*Même personne · Interpellation[^]*premiere\.ligne/ }).waitFor()
   await inspect(office, '8-entry', { fullPage: true })
   await office.getByRole('link', { name: 'Deuxième ligne' }).click()
 })
@@ -113,7 +113,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
 
   // The number to clear outlives the erased attachment and the lock, but not the visit to the record.
   const numbers = office.getByLabel('Numéros de ses documents')
-  await press(office, 'Reconnaître ses documents')
+  await press(office, 'Mettre hors de cause')
   assert.equal(await numbers.inputValue(), 'R55120983')
   await inspect(office, '9-clearance', { fullPage: true })
   await press(office, 'Menu')
@@ -142,7 +142,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   await openRow('Quirinella Wxowatch', 'Contrôle discret')
   await decide(office, 'Même personne', 'Entretien')
   await office.locator('.record [data-order=act]', { hasText: 'Contrôle discret' }).waitFor()
-  await openRow('Document volé S61937204')
+  await openRow('Document signalé S61937204')
   await office.locator('.traveller').getByText('VAMZOLI PERPETUA').waitFor()
   await inspect(office, '11-document-record', { fullPage: true })
   await decide(office, 'Autre document', 'Document examiné')
@@ -152,7 +152,7 @@ test('a stolen passport is referred, and its decision waits in the officer’s s
   assert.equal(await tab.locator('.count').innerText(), '1')
   await tab.click()
   await desk.locator('li', { hasText: /VAMZOLI[^]*Autre document[^]*S61937204[^]*J’ai lu/ }).waitFor()
-  await desk.locator('li', { hasText: 'Même personne · Arrestation' }).waitFor()
+  await desk.locator('li', { hasText: 'Même personne · Interpellation' }).waitFor()
   await desk.locator('dd').first().getByText('4').waitFor()
   assert.deepEqual(await desk.locator('dd').allInnerTexts(), ['4', '3', '1'])
   assert.equal(await desk.locator('main li').count(), 3)

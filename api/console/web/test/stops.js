@@ -174,7 +174,7 @@ async function finishThreeStops(isCutOff) {
   await shot(desk, `stops-${link}-8-dismissed`)
   await press(desk, 'J’ai lu')
   assert.equal((await readInnocent()).status(), 403)
-  await office.getByRole('heading', { name: 'Personne en deuxième ligne' }).waitFor()
+  await office.getByRole('heading', { name: 'Aucun voyageur en deuxième ligne' }).waitFor()
   assert.deepEqual(await listPresent(), [])
   for (const { page } of seats) {
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /DRAZKOVEL|WEXOLAR/i)

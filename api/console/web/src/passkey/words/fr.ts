@@ -19,7 +19,7 @@ export default {
   'passkey.due.why': 'Ce compte demande un mot de passe et une clé d’accès. Ajoutez-la sur cet appareil ou sur une clé de sécurité.',
   'passkey.none': 'Aucune clé d’accès pour ce compte.',
   'passkey.added': 'Ajoutée le {day}',
-  'passkey.used': 'Servie le {day}',
+  'passkey.used': 'Utilisée le {day}',
   'passkey.synced': 'copiée sur vos autres appareils par leur fabricant',
   'passkey.remove': 'Retirer',
   'passkey.remove.of': 'Retirer {name}',

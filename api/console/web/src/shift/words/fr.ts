@@ -2,7 +2,7 @@ const fr = {
   'shift.period': '12 dernières heures',
   'shift.searches': 'Recherches à ce poste',
   'shift.alerts': 'Avec une piste',
-  'shift.confirmed': 'Confirmées',
+  'shift.confirmed': 'Confirmés',
   'shift.skipped': 'Pistes et questions laissées',
   'shift.list.waiting': 'En deuxième ligne',
   'shift.list.decided': 'Décidées',

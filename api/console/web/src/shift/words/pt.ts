@@ -4,7 +4,7 @@ const pt: Words = {
   'shift.period': 'últimas 12 horas',
   'shift.searches': 'Pesquisas neste posto',
   'shift.alerts': 'Com uma pista',
-  'shift.confirmed': 'Confirmadas',
+  'shift.confirmed': 'Confirmados',
   'shift.skipped': 'Pistas e perguntas deixadas',
   'shift.list.waiting': 'Na segunda linha',
   'shift.list.decided': 'Decididas',

@@ -1,7 +1,7 @@
 export default {
   'alerts.title': 'When the entries raise leads',
-  'alerts.column': 'Leads',
-  'alerts.always': 'Always',
+  'alerts.column': 'Raises a lead',
+  'alerts.always': 'On papers alone',
   'alerts.after_question': 'After a question',
   'alerts.with_document': 'Only with a listed document',
   'alerts.never': 'Never',

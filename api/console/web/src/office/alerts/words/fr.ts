@@ -1,7 +1,7 @@
 export default {
   'alerts.title': 'Quand les fiches donnent une piste',
-  'alerts.column': 'Piste',
-  'alerts.always': 'Toujours',
+  'alerts.column': 'Donne une piste',
+  'alerts.always': 'Sur ses papiers',
   'alerts.after_question': 'Après une question',
   'alerts.with_document': 'Seulement avec un document inscrit',
   'alerts.never': 'Jamais',
@@ -22,7 +22,7 @@ export default {
     'En mentant sur ses parents ou son lieu de naissance, la personne passerait. Une photo ou une date de naissance complète aiderait.',
   'alerts.remedy': 'Ajoutez une date de naissance, une photo ou les noms des parents.',
   'alerts.filter.indistinct': 'À compléter : sans piste si le passeport change',
-  'alerts.filter.displaced': 'À compléter : affaiblies par d’autres listes',
+  'alerts.filter.displaced': 'À compléter : moins bien trouvées à cause d’autres listes',
   'alerts.lists': 'Fiches actives',
   'alerts.own': 'Fiches du pays',
   'alerts.public_lists': 'Listes publiques',
@@ -31,15 +31,15 @@ export default {
   'alerts.count.indistinct':
     '{n, plural, one {# fiche du pays laisse} other {# fiches du pays laissent}} passer la personne avec un nouveau passeport.',
   'alerts.count.displaced':
-    '{n, plural, one {# fiche du pays est affaiblie} other {# fiches du pays sont affaiblies}} par les fiches des partenaires et les ' +
-    'listes publiques.',
-  'alerts.none.displaced': 'Aucune fiche du pays n’est affaiblie par les fiches des partenaires ou les listes publiques.',
+    '{n, plural, one {# fiche du pays est moins bien trouvée} other {# fiches du pays sont moins bien trouvées}} à cause des fiches des' +
+    ' partenaires et des listes publiques.',
+  'alerts.none.displaced': 'Aucune fiche du pays n’est moins bien trouvée à cause des fiches des partenaires ou des listes publiques.',
   'alerts.partners.later':
     'Les fiches d’un nouveau partenaire arrivent plus tard et partagent le budget de fausses pistes avec les vôtres : revenez voir ici.',
   'alerts.show.indistinct': 'Voir les fiches à compléter',
-  'alerts.show.displaced': 'Voir les fiches affaiblies',
+  'alerts.show.displaced': 'Voir les fiches moins bien trouvées',
   'alerts.change': 'Quand les fiches donnent une piste, avant et après',
-  'alerts.change.displaced': 'Fiches du pays affaiblies : {before} avant, {after} après.',
+  'alerts.change.displaced': 'Fiches du pays moins bien trouvées : {before} avant, {after} après.',
   'alerts.change.worse':
     'Au moins {n, plural, one {# fiche déjà inscrite donne} other {# fiches déjà inscrites donnent}} moins facilement une ' +
     'piste, car la liste est plus longue.',

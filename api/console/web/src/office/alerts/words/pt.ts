@@ -1,7 +1,7 @@
 export default {
   'alerts.title': 'Quando as fichas dão pista',
-  'alerts.column': 'Pista',
-  'alerts.always': 'Sempre',
+  'alerts.column': 'Dá pista',
+  'alerts.always': 'Pelos documentos',
   'alerts.after_question': 'Após uma pergunta',
   'alerts.with_document': 'Só com um documento da ficha',
   'alerts.never': 'Nunca',

@@ -156,7 +156,7 @@ const pt: Words = {
   'operation.recoverCluster': 'Nós restabelecidos após uma perda',
   'operation.restoreBackup': 'Cópia de segurança reposta',
   'operation.relistEntry': 'Pessoa inscrita de novo',
-  'operation.mergeEntry': 'Fusão de registos',
+  'operation.mergeEntry': 'Fusão de fichas',
   'operation.correctTraveller': 'Correção dos dados de um viajante',
   'operation.listStops': 'Leitura da lista de pessoas retidas',
   'operation.listClearances': 'Leitura da lista de ilibações',

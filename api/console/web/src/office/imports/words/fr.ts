@@ -1,7 +1,7 @@
 export default {
-  'leaving.executed': 'Exécuté : une arrestation notée mène à la remise. Dans le doute, le poste vous appelle.',
-  'leaving.lifted': 'Levé : toute personne retenue est relâchée, sauf si un autre signalement la retient.',
-  'leaving.mistaken': 'Erreur : toute personne retenue est relâchée, sauf si un autre signalement la retient.',
+  'leaving.executed': 'Exécuté : une interpellation notée mène à la remise. Dans le doute, le poste vous appelle.',
+  'leaving.lifted': 'Levé : toute personne retenue est relâchée, sauf si une autre fiche la retient.',
+  'leaving.mistaken': 'Erreur : toute personne retenue est relâchée, sauf si une autre fiche la retient.',
   'leaving.expired': 'Expiré : le poste qui retient quelqu’un vous appelle.',
   'leaving.unstated': 'Fin non précisée : le poste qui retient quelqu’un vous appelle.',
   'leaving.merged': 'fiche fusionnée : retirez-la vous-même si aucune autre ligne ou liste ne la demande',
@@ -13,7 +13,8 @@ export default {
   'leaving.many': '{n} des {size} personnes de la liste n’y sont plus. Le fichier est-il complet, et le bon ?',
   'leaving.confirm': 'Pour confirmer, tapez le nombre de retraits',
   'leaving.undo': 'Annuler l’import les réinscrit, mais un ordre de libération reste valable.',
-  'leaving.refused': 'Non retirées : {n}. Revérifiez le fichier. Un signalement exécuté attend la mise à jour de tous les serveurs.',
+  'leaving.refused':
+    'Non retirées : {n}. Revérifiez le fichier. La clôture après interpellation attend la mise à jour de tous les serveurs.',
   'leaving.final': 'Un serveur n’est pas à jour : le retrait est définitif et sans nature. Appelez les postes qui retiennent quelqu’un.',
   'relisted.yes': 'Fiches réinscrites : {n}.',
   'relisted.no': 'Non réinscrites, car effacées ou saisies à nouveau : {n}.',

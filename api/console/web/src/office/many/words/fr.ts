@@ -8,7 +8,7 @@ export default {
   'many.add': 'Pays à ajouter',
   'many.remove': 'Pays à retirer',
   'many.countries': 'Les pays qui peuvent recevoir ces fiches, par exemple : Gambie, MLI.',
-  'many.review': 'Nouvelle date de réexamen',
+  'many.review': 'Nouvelle date de revue',
   'many.assessment': 'Pourquoi ces personnes restent recherchées',
   'many.assessment.hint': 'Exigé pour une date plus tardive. Ce texte reste dans chaque fiche.',
   'many.unread': '« {text} » n’est pas reconnu comme un seul pays. Écrivez son code, par exemple GMB.',

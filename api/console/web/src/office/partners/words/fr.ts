@@ -67,7 +67,8 @@ export default {
   'replace.older':
     'Sur une version ancienne, un poste ne reçoit plus rien avant sa mise à jour, ni un partenaire avant d’avoir la nouvelle carte.',
   'obstacle.wrong_key': 'Ce qui répond à son adresse n’a pas la clé de sa carte. Demandez-lui une nouvelle carte, avec la bonne adresse.',
-  'obstacle.not_paired': 'Il n’a pas ajouté la carte de ce pays, ou l’a retirée. Envoyez-la-lui, et lisez l’empreinte au téléphone.',
+  'obstacle.not_paired':
+    'Il n’a pas ajouté la carte de ce pays, ou l’a retirée. Envoyez-la-lui, et lisez le code de contrôle au téléphone.',
   'obstacle.partner_not_certified': 'Il n’a pas de certificat valable. Demandez-lui d’en faire signer un.',
   'obstacle.waiting': 'Il répond, mais sa liste n’est pas encore arrivée. Revenez dans une minute.',
   'obstacle.unusable': 'Aucune de ses fiches n’est utilisable ici. « vigie partner show » en dit la cause.',
@@ -77,7 +78,7 @@ export default {
     '{disclosures}, photos : {photos}.',
   'export.left_out': 'Photos ou compléments omis, faute de place ou à cause de la version du partenaire : {left_out}.',
   'export.old':
-    'Mises en garde, fins et arrestations peuvent manquer. Lisez d’abord le fichier du partenaire, ou indiquez ce que lit sa version.',
+    'Mises en garde, fins et interpellations peuvent manquer. Lisez d’abord le fichier du partenaire, ou indiquez ce que lit sa version.',
   'import.damaged': 'Ce fichier est abîmé, ou n’est pas celui d’un partenaire. Copiez-le de nouveau.',
   'former.lacks': '{name} : retiré, mais a peut-être encore votre liste. Appelez-le et, sans liaison, envoyez un dernier fichier.',
   'former.forget': 'Ne plus attendre',
@@ -86,6 +87,6 @@ export default {
   'add.anew': 'Il a refait l’appairage : effacer sa liste ici et prendre la nouvelle',
   'country_key.lost': 'La clé du pays est perdue',
   'country_key.lost.help':
-    'Faites ensuite signer un certificat par la nouvelle clé, envoyez la nouvelle carte aux partenaires et lisez-leur son empreinte ' +
+    'Faites ensuite signer un certificat par la nouvelle clé, envoyez la nouvelle carte aux partenaires et lisez-leur son code ' +
     'par téléphone.',
 }

@@ -21,7 +21,7 @@ export default {
   'stored.check.resume': 'Retomar a verificação',
   'stored.check.count': 'Fotos verificadas até agora: {n, number}.',
   'stored.check.done': 'Verificação concluída. Fotos verificadas: {n, number}. A rever: {found, number}.',
-  'stored.entry': 'Registo',
+  'stored.entry': 'Ficha',
   'stored.finding': 'Constatação',
   'stored.problem.upside_down': 'Ao contrário.',
   'stored.problem.upside_down_group': 'Ao contrário, com vários rostos: retire-a e registe-a de novo.',
@@ -30,6 +30,6 @@ export default {
   'stored.problem.other_face': 'Nenhum rosto da foto dá o modelo: registe-a de novo.',
   'stored.repaired': 'Endireitada.',
   'stored.repair': '{n, plural, one {Endireitar a foto} other {Endireitar as # fotos}}',
-  'stored.repair.help': 'Cada foto é rodada e o seu modelo refeito. O histórico do registo guarda-o.',
+  'stored.repair.help': 'Cada foto é rodada e o seu modelo refeito. O histórico da ficha guarda-o.',
   'stored.alone': 'Modelos que só o primeiro codificador compara aqui: {n, number}. Essas pessoas escapam mais vezes.',
 }
