@@ -65,7 +65,7 @@ func (p *player) listLookalike(kind watchlist.EvidenceKind) (bare string, probe 
 
 func (p *player) printHandover(record string) string {
 	file := filepath.Join(p.t.TempDir(), "handover.html")
-	p.supervisor.OK("hit", "handover", record, "--recipient", "Parquet", "--to", file, "--language", "fr")
+	p.supervisor.OK("hit", "handover", record, "--recipient", "Parquet", "--to", file, "--lang", "fr")
 	page, err := os.ReadFile(file)
 	if err != nil {
 		p.t.Fatal(err)

@@ -42,7 +42,7 @@ officer sent off every screen and paper. Confirmations that may rest on it becom
 			if err != nil {
 				return err
 			}
-			given, err := f.readTraveller(ctx, c, &client.MrzResult{})
+			given, err := f.readTraveller(ctx, c, &savedLead{})
 			if err != nil {
 				return err
 			}
