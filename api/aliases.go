@@ -24,6 +24,7 @@ type (
 	Thefts             = backend.Thefts
 	Warrant            = backend.Warrant
 	AlertNotes         = backend.AlertNotes
+	PartnerDecisions   = backend.PartnerDecisions
 	EditionNotes       = backend.EditionNotes
 	Corrections        = backend.Corrections
 	LocalRecords       = backend.LocalRecords

@@ -75,6 +75,8 @@ type Deps struct {
 	Thefts Thefts
 	// Notes may be nil; then no arrests or clearances are listed, and an entry that is gone has no kind of ending.
 	Notes AlertNotes
+	// Decisions may be nil; then no refusals are listed, and nobody is overdue.
+	Decisions PartnerDecisions
 	// Corrections may be nil; then no traveller can be corrected.
 	Corrections Corrections
 	// Local may be nil; then a node that is cut off keeps verdicts for the cluster, and has no second line of its own.
@@ -96,5 +98,5 @@ func (d *Deps) check() error {
 
 var optionalDeps = []string{
 	"Holders", "Distinctness", "Forecasts", "AlertCounts", "Listing", "Pages", "Handovers", "Activity", "Warrants",
-	"Calendar", "Thefts", "Notes", "Corrections", "Local", "Editions",
+	"Calendar", "Thefts", "Notes", "Corrections", "Local", "Editions", "Decisions",
 }

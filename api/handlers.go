@@ -40,6 +40,7 @@ type handlers struct {
 	*hits.Overview
 	*policyHandler
 	*partnersHandler
+	*partners.Decider
 	*oversightHandler
 	*nodesHandler
 }
@@ -112,10 +113,12 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Partners: d.Partners, PartnerKeys: d.PartnerKeys, Feeds: d.Feeds, Disclosures: d.Disclosures,
 		Offices: directory, Losses: d.Losses, EdgePosts: d.EdgePosts, Entries: d.Entries, Adjudications: d.Adjudications, Cluster: d.Cluster,
 	}
+	h.Decider = &partners.Decider{Env: env, Records: records, Decisions: d.Decisions}
 	h.oversightHandler = &oversight.Handler{
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
+		PartnerTasks: h.ListDecisionTasks,
 	}
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
@@ -156,7 +159,8 @@ func newRecords(d *Deps, env *request.Env) *access.Records {
 	}
 	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
 	return &access.Records{
-		Env: env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Disclosures: d.Disclosures,
+		Decisions: d.Decisions,
+		Env:       env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Disclosures: d.Disclosures,
 		Accounts: d.Accounts, Thefts: d.Thefts, Recovery: findRecovery(d),
 	}
 }

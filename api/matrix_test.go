@@ -92,6 +92,7 @@ var matrix = map[string][]watchlist.Role{
 	"listWebhooks": {admin}, "setWebhook": {admin}, "removeWebhook": {admin}, "testWebhook": {admin},
 	"rotateWebhookSecret": {admin}, "clearWebhook": {admin},
 	"exportDossier": {admin}, "searchAudit": {admin, watchlist.RoleAuditor}, "exportAudit": {admin, watchlist.RoleAuditor},
+	"listPartnerDecisions": {admin, watchlist.RoleAuditor}, "decideOnPartnerItem": {admin},
 	"listIncidents": {admin, watchlist.RoleAuditor}, "openIncident": {admin}, "addIncidentStep": {admin},
 	"listSubjectRequests": {admin}, "openSubjectRequest": {admin}, "addSubjectRequestStep": {admin}, "searchForSubject": {admin},
 

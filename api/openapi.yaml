@@ -4505,6 +4505,77 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/partner-decisions:
+    get:
+      operationId: listPartnerDecisions
+      tags: [partners]
+      summary: List refusals, and what waits for a decision
+      description: What needs a person comes first. An auditor gets the decisions and the unsent hit reports, without names.
+      x-permission: incidents.read
+      x-audit: read
+      parameters:
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Offset'}
+      responses:
+        '200':
+          description: One page.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PartnerItemList'}
+              example: {items: [{id: MLI-0192f0c1-1111-7abc-8def-0123456789ab, partner: MLI, state: action}], truncated: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+    post:
+      operationId: decideOnPartnerItem
+      tags: [partners]
+      summary: Refuse or accept a partner's item, or approve a hit report
+      description: |
+        `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+        `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+        `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+      x-permission: cluster.manage
+      x-audit: policy
+      x-max-body: 4096
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PartnerDecisionInput'}
+            example: {id: MLI-0192f0c1-1111-7abc-8def-0123456789ab, decision: refuse, reference: decision 14/2027}
+      responses:
+        '200':
+          description: Written on a quorum.
+          headers:
+            X-Trace-Id: {$ref: '#/components/headers/TraceId'}
+            Idempotency-Replayed: {$ref: '#/components/headers/Replayed'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Written'}
+              example: {index: 43, replayed: false}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '408': {$ref: '#/components/responses/Timeout'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/cluster/confirmations:
     post:
       operationId: confirmRestore
@@ -8214,6 +8285,7 @@ components:
       additionalProperties: false
       required: [state]
       properties:
+        warnings: {type: array, description: 'Those of the view, with these papers.', items: {$ref: '#/components/schemas/StopWarning'}}
         state: {$ref: '#/components/schemas/AttachmentState'}
         keep_until: {type: string, format: date-time, description: 'It is erased then at the latest, as the record stands now.'}
         comparison: {type: array, description: 'The traveller beside the entry as it is now or, for a hit, as it was compared.', items: {$ref: '#/components/schemas/FieldComparison'}}
@@ -8342,6 +8414,8 @@ components:
       additionalProperties: false
       required: [id, entry_id, revision, status, awaits, discreet, query_id, band, carried_by, searched_at, searched_by, node, opened_at, changed_at, keep_until, steps, place]
       properties:
+        overdue: {type: boolean, description: 'The traveller is at the post for longer than `custody` of the policy says.'}
+        block: {type: string, description: 'Why this country does not act on a partner''s alert, such as `refused` or `paused`.'}
         id: {$ref: '#/components/schemas/EntryId'}
         entry_id: {$ref: '#/components/schemas/EntryId'}
         revision: {type: integer, format: int64, description: 'The entry''s, as the lead showed it.'}
@@ -8485,8 +8559,8 @@ components:
         kind:
           type: string
           description: |
-            `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`
-            or `awaits_review`. Kinds may be added.
+            `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
+            `awaits_review`, `own_national` or `overdue`. Kinds may be added.
         text: {$ref: '#/components/schemas/Advice'}
     StopWarrant:
       type: object
@@ -9175,6 +9249,8 @@ components:
       additionalProperties: false
       required: [since, counted_at, all, posts, missing]
       properties:
+        overdue: {type: array, description: 'The tickets of travellers who are at a post for too long.', items: {type: string}}
+        partner_tasks: {type: array, items: {$ref: '#/components/schemas/PartnerTask'}}
         edge_posts: {$ref: '#/components/schemas/PostSummary'}
         posts_to_call: {type: array, description: 'For those who may change the list: as `listPostsToCall`.', items: {$ref: '#/components/schemas/PostToCall'}}
         tasks: {$ref: '#/components/schemas/StopList'}
@@ -9713,6 +9789,7 @@ components:
       additionalProperties: false
       required: [node, applied_index, state_hash, age_ms, connected, entries]
       properties:
+        paused: {type: array, description: 'The partners whose lists this country has paused.', items: {type: string}}
         node: {type: string}
         applied_index:
           type: integer
@@ -10051,6 +10128,7 @@ components:
       additionalProperties: false
       required: [index, replayed]
       properties:
+        not_taken_back: {type: boolean, description: 'The partner keeps what it has of this country''s list: call it.'}
         index: {type: integer, format: int64}
         replayed: {type: boolean}
         held: {$ref: '#/components/schemas/PartnerHeld'}
@@ -10156,11 +10234,107 @@ components:
         categories: {type: array, minItems: 1, maxItems: 4, description: 'Absent: all.', items: {$ref: '#/components/schemas/Category'}}
         groups: {type: array, maxItems: 7, description: 'Absent: nothing, but in a lead the core.', items: {$ref: '#/components/schemas/FieldGroup'}}
         reports: {type: boolean, description: 'Reported documents too.'}
+    PartnerTerms:
+      type: object
+      additionalProperties: false
+      required: [partner]
+      properties:
+        partner: {$ref: '#/components/schemas/Country'}
+        ask_first:
+          type: array
+          maxItems: 7
+          description: An item that asks for one of these actions raises no lead until it is accepted.
+          items: {$ref: '#/components/schemas/Action'}
+        bureau:
+          type: string
+          maxLength: 200
+          description: This country's duty number. Posts see it in place of the owner's contact, and hit reports wait for approval.
+        paused: {type: boolean, description: 'No item of this partner raises a lead.'}
+
+    CustodyLimits:
+      type: object
+      x-go-type-skip-optional-pointer: false
+      additionalProperties: false
+      properties:
+        wait_minutes: {type: integer, minimum: 0, maximum: 43200, description: 'From the referral, while unconfirmed; 0 for no limit.'}
+        hold_minutes: {type: integer, minimum: 0, maximum: 43200, description: 'From the referral, for somebody who is held.'}
+
+    PartnerDecisionKind:
+      type: string
+      enum: [refuse, review, accept, send, withhold]
+
+    PartnerDecisionInput:
+      type: object
+      additionalProperties: false
+      required: [id, decision]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        decision: {$ref: '#/components/schemas/PartnerDecisionKind'}
+        reference: {type: string, maxLength: 60, description: 'The number of the written decision, to refuse or accept. Never its ground.'}
+        version: {type: integer, format: int64, minimum: 1, description: 'With `send`: the version of the report that was read.'}
+
+    PartnerDecisionStep:
+      type: object
+      additionalProperties: false
+      required: [decision, by, at]
+      properties:
+        decision: {$ref: '#/components/schemas/PartnerDecisionKind'}
+        reference: {type: string}
+        by: {type: string}
+        at: {type: string, format: date-time}
+
+    PartnerItem:
+      type: object
+      additionalProperties: false
+      required: [id, partner, state]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        partner: {$ref: '#/components/schemas/Country'}
+        state:
+          type: string
+          enum: [unsent, unreviewed, same_person, action, refused, withheld, accepted]
+          description: |
+            `unsent` and `withheld` are hit reports. `unreviewed` is a refusal that awaits a second person. `same_person` may be
+            about a refused person, and `action` is outside the terms: both wait for a decision.
+        steps: {type: array, items: {$ref: '#/components/schemas/PartnerDecisionStep'}}
+        report: {$ref: '#/components/schemas/HitReport'}
+        version: {type: integer, format: int64}
+        names: {type: array, description: 'This and what follows are for those who may read entries.', items: {type: string}}
+        births: {type: array, items: {$ref: '#/components/schemas/Birth'}}
+        documents: {type: array, items: {type: string}}
+        action: {$ref: '#/components/schemas/Action'}
+        offence: {type: string}
+        contact: {type: string, description: 'The owner''s own.'}
+
+    PartnerItemList:
+      type: object
+      additionalProperties: false
+      required: [items, truncated]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/PartnerItem'}}
+        truncated: {type: boolean}
+
+    PartnerTask:
+      type: object
+      additionalProperties: false
+      required: [kind, count, text]
+      properties:
+        kind: {type: string, description: '`unsent`, `unreviewed`, `pending` or `growth`.'}
+        count: {type: integer}
+        text: {$ref: '#/components/schemas/Advice'}
+
     SharingPolicy:
       type: object
       additionalProperties: false
       required: [revision, grants, caveats]
       properties:
+        terms:
+          type: array
+          maxItems: 256
+          description: How this country acts on each partner's list. Left out, they stay as they are, as does `custody`.
+          x-go-type-skip-optional-pointer: false
+          items: {$ref: '#/components/schemas/PartnerTerms'}
+        custody: {$ref: '#/components/schemas/CustodyLimits'}
         revision: {type: integer, format: int64, minimum: 0}
         decided_by: {type: string, maxLength: 200, description: 'Whose decision it was; ignored when a policy is set, as is `decided_at`.'}
         decided_at: {type: string, format: date-time}

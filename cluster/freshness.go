@@ -182,6 +182,7 @@ func (n *Node) Stamp() watchlist.ListStamp {
 		Node: n.id.Node, AppliedIndex: index, StateHash: hash,
 		AgeMillis: age.Milliseconds(), Connected: connected, Diverged: n.diverged(), Entries: n.rep.Registry.Count(),
 		Clock:    n.ClockDoubt(),
+		Paused:   n.upstream.Replica.FSM.ListPaused(),
 		Partners: n.upstream.PartnerAges(), Provisional: len(n.provisional.Matchable(n.Now().UnixMilli())),
 	}
 	n.upstream.AdjustStamp(&out)

@@ -21,6 +21,7 @@ type scrape struct {
 	contact                       float64       // seconds since the leader was heard
 	certificate                   time.Duration // until the certificate ends
 	voters, provisional, diverged int
+	unsentReports                 int
 	refused, failed               uint64 // of partners' feeds
 }
 
@@ -76,6 +77,7 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	s.provisional, s.diverged = len(n.provisional.All()), len(n.states.now().others)
 	s.certificate = time.UnixMilli(s.CertificateEnds).Sub(n.cfg.Now())
 	s.refused, s.failed = n.upstream.Puller().Counts()
+	s.unsentReports = c.countUnsentReports()
 	if s.State == "leader" {
 		s.contact = 0
 	} else if last := n.rep.Raft.LastContact(); !last.IsZero() {
@@ -85,6 +87,20 @@ func (c *collector) Collect(ch chan<- prometheus.Metric) {
 	for _, h := range n.tel.histograms() {
 		h.Collect(ch)
 	}
+}
+
+// countUnsentReports counts the hit reports that wait for approval, or returns -1.
+func (c *collector) countUnsentReports() (n int) {
+	reports, err := c.n.rep.Registry.UnsentReports()
+	if err != nil {
+		return -1
+	}
+	for _, r := range reports {
+		if !r.IsWithheld {
+			n++
+		}
+	}
+	return n
 }
 
 // sample sends every metric but the histograms, each with its name and what it says.
@@ -189,6 +205,7 @@ func (s *scrape) samplePartners(out sampler) {
 		out.gauge("partner_split_view", truth(p.SplitView != ""),
 			"1 if the partner shows different histories to its partners, or takes back what it has shown, else 0.", origin...)
 	}
+	out.gauge("hit_reports_unsent", float64(s.unsentReports), "Hit reports that wait for approval; -1 if they cannot be read.")
 	out.gauge("partners_late", late, "Partner countries that promised a newer list by now.")
 	out.gauge("partners_quarantined", quarantined,
 		"Partner countries of which nothing newer is taken, for a reason that the status tells.")

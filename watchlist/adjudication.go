@@ -228,6 +228,8 @@ type Adjudication struct {
 	Revoked bool `json:"-" cbor:"48,keyasint,omitempty"`
 	// Splits counts how often the record's stop was split.
 	Splits int `json:"-" cbor:"49,keyasint,omitempty"`
+	// Block is that of the alert's ending.
+	Block Block `json:"block,omitempty" cbor:"50,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`
@@ -263,6 +265,8 @@ type AdjudicationQuery struct {
 	ChangedSince int64
 	// AttentionAt lists only the records that call for attention at that time, in Unix milliseconds; 0 lists all.
 	AttentionAt int64
+	// Limits adds to those the records that are overdue. Admits ignores it.
+	Limits CustodyLimits
 	// Post lists only the records of that post; "" lists all.
 	Post string
 	// Ticket lists only the records of that stop; "" lists all.

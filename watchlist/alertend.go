@@ -28,6 +28,8 @@ type AlertEnd struct {
 	CorrectedFrom uint64  `json:"-" cbor:"4,keyasint,omitempty"`
 	Spared        uint64  `json:"-" cbor:"6,keyasint,omitempty"`
 	Person        EntryID `json:"-" cbor:"5,keyasint,omitempty"`
+	// Block is set if this country, and not the owner, has taken the alert off its list. No entry or feed carries it.
+	Block Block `json:"-" cbor:"-"`
 }
 
 // Arrest notes that the person of an entry was arrested or handed over, and has not been released since.

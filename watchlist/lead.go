@@ -143,6 +143,8 @@ type ListStamp struct {
 	Entries int `json:"entries"`
 	// Partners says how old the copies of partners' lists are, by country.
 	Partners []PartnerAge `json:"partners,omitempty"`
+	// Paused names the partners whose lists were not searched, because this country has paused them.
+	Paused []Country `json:"paused,omitempty"`
 	// Provisional is how many entries match on this node alone: it took them while it
 	// had no quorum (ProvisionalEntry).
 	Provisional int `json:"provisional,omitempty"`

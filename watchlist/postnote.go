@@ -13,6 +13,7 @@ type PostNote struct {
 	// Family is a change that is in force, under the home's numbers.
 	Family *FamilyChange `cbor:"3,keyasint,omitempty"`
 	Decoy  EntryID       `cbor:"4,keyasint,omitempty"`
+	Terms  *PostTerms    `cbor:"5,keyasint,omitempty"`
 }
 
 // Key names the note among all others, or is "" for a kind that this release does not know. Families sort by their numbers.
@@ -24,6 +25,8 @@ func (n PostNote) Key() string {
 		return fmt.Sprintf("arrest/%s/%s", n.Arrest.Entry, n.Arrest.Record)
 	case n.Family != nil:
 		return fmt.Sprintf("family/%020d", n.Family.Number)
+	case n.Terms != nil:
+		return "terms"
 	case n.Decoy != "":
 		return "decoy/" + string(n.Decoy)
 	}

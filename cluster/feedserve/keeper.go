@@ -66,7 +66,11 @@ func (k *Keeper) work(ctx context.Context) error {
 		return err
 	}
 	now, _ := readClock(k.Clock)
-	due := false
+	states, err := k.Registry.PartnerStates()
+	if err != nil {
+		return err
+	}
+	due := slices.ContainsFunc(states, func(p watchlist.PartnerState) bool { return p.BucketsLeft > 0 })
 	for _, f := range feeds {
 		if !f.Ended && (f.Keys.Epoch != f.Epoch || now.Sub(time.UnixMilli(f.KeyedAt)) > keyLife) {
 			if err := k.Rekey(ctx, Actor, f); err != nil {

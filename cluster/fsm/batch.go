@@ -103,6 +103,9 @@ type step struct {
 	// queued counts the lines that the log entry added to the expiry queue, placed the
 	// adjudications that the command changed: it is in no group.
 	queued, placed uint32
+	// refused caches the digests of the refusals of one partner, refusedOf.
+	refused   map[uint64]bool
+	refusedOf watchlist.Country
 }
 
 // apply runs one command, or those of a group one after the other. An error means that

@@ -142,29 +142,36 @@ func (s *step) checkClearance(a *watchlist.Adjudication, c *watchlist.Clearance,
 
 // putEntry stores an entry or a copy. If it contradicts the version before, its clearances end: they were about another identity.
 func (s *step) putEntry(e *watchlist.Entry) error {
+	if err := s.dropStaleClearances(e); err != nil {
+		return err
+	}
+	return s.tx.PutEntry(e)
+}
+
+func (s *step) dropStaleClearances(e *watchlist.Entry) error {
 	if !s.hasLifecycle() {
-		return s.tx.PutEntry(e)
+		return nil
 	}
 	clearances, err := s.tx.Clearances(e.ID)
 	if err != nil {
 		return err
 	}
 	if len(clearances) == 0 {
-		return s.tx.PutEntry(e)
+		return nil
 	}
-	old, found, err := optional(s.tx.Entry(e.ID))
+	old, err := s.tx.SentCopy(e.ID)
 	if err != nil {
 		return err
 	}
 	// A partner's entry that comes back may have changed in any way.
-	if !found || lifecycle.Contradicts(e, old) {
+	if old.Entry == nil || lifecycle.Contradicts(e, old.Entry) {
 		for _, c := range clearances {
 			if err := s.dropClearance(c); err != nil {
 				return err
 			}
 		}
 	}
-	return s.tx.PutEntry(e)
+	return nil
 }
 
 func (s *step) dropClearance(c watchlist.Clearance) error {

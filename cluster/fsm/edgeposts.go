@@ -19,7 +19,7 @@ func atHome(b command.Body) bool {
 	case command.EntryPut, command.EntryBatch, command.BatchUndo, command.ReportPut, command.ReportUndo, command.Erase, command.RulesPropose, command.RulesReview,
 		command.BorderPut, command.BorderCertify, command.BorderEpoch, command.SharingPut, command.PartnerPut, command.EdgePostPut,
 		command.Clear, command.Acknowledge, command.Disclose, command.AlertOverridePut, command.FollowUpAdd, command.Reencode,
-		command.TheftReport, command.BorderReplace, command.EntryMerge, command.SourcePut, command.EditionUndo:
+		command.TheftReport, command.BorderReplace, command.EntryMerge, command.SourcePut, command.EditionUndo, command.PartnerDecide:
 		return true
 	case command.CaseOpen:
 		return b.Case.Export != nil // the administrators at home would not learn of it
@@ -194,7 +194,7 @@ func (s *step) homePut(c *command.HomePut) (command.Result, error) {
 		old.Stolen = old.Stolen || h.Stolen
 		if h.Removed && !old.Removed {
 			old.Removed = true
-			if _, err := s.dropReceived(own); err != nil {
+			if _, err := s.dropReceived(own, false); err != nil {
 				return command.Result{}, err
 			}
 		}

@@ -83,6 +83,7 @@ func (s *step) findLastCorrection(e *watchlist.Entry, shown sharing.Groups) (rev
 
 // publishGone tells the edge posts that the copy of a partner's entry is gone, and how it ended.
 func (s *step) publishGone(id watchlist.EntryID, end watchlist.AlertEnd) error {
+	end.Block = ""
 	return s.publish(record{entry: &watchlist.Entry{ID: id, Status: watchlist.StatusWithdrawn, End: end}})
 }
 
@@ -103,6 +104,9 @@ func (s *step) noteLateEnds(ends []feed.Revocation) error {
 		id := watchlist.EntryID(r.Record)
 		old, found, err := optional(s.tx.CopyEnd(id))
 		if err != nil {
+			return err
+		}
+		if r.End, err = s.screenEnd(id, r.End); err != nil {
 			return err
 		}
 		if !found || old == r.End {

@@ -27,6 +27,10 @@ func (s *step) feedTick(c *command.FeedTick) (command.Result, error) {
 			return command.Result{}, err
 		}
 	}
+	isScreening, err := s.continueScreening()
+	if err != nil {
+		return command.Result{}, err
+	}
 	looked, leaves, trimmed, forgetting := maxLooked, maxLeaves, maxTrimmed, false
 	kept := s.feeds[:0:0]
 	for _, f := range s.feeds {
@@ -62,7 +66,7 @@ func (s *step) feedTick(c *command.FeedTick) (command.Result, error) {
 		}
 	}
 	s.feeds = kept
-	return command.Result{Code: command.OK, More: forgetting || s.unfinished()}, s.logHeads()
+	return command.Result{Code: command.OK, More: isScreening || forgetting || s.unfinished()}, s.logHeads()
 }
 
 // unfinished reports whether a FeedTick would find work.

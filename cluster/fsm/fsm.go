@@ -110,6 +110,7 @@ type FSM struct {
 	// cluster that this one is an edge post of, nil for none.
 	lists atomic.Pointer[[]registry.Received]
 	home  atomic.Pointer[watchlist.Home]
+	terms atomic.Pointer[watchlist.PostTerms]
 	// between are the rules between the services of the country, nil for none.
 	between atomic.Pointer[sharing.Policy]
 

@@ -33,7 +33,10 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 		isWrongPerson := a.EndKind == watchlist.EndExecuted && lifecycle.IsRuledOut(a)
 		isNews = isNews || lifecycle.CallsOwner(a) || a.HadCustody() || isWrongPerson
 	}
-	if err != nil || (!found && !isNews) {
+	if err != nil {
+		return err
+	}
+	if unsent, err := s.tx.UnsentReport(a.ID); err != nil || (!found && !isNews && unsent.Version == 0) {
 		return err
 	}
 	last := a.Steps[len(a.Steps)-1]
@@ -47,16 +50,16 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	isSameOutcome := old.HasSameOutcome(&h) && old.Entry == h.Entry
 	switch {
 	case !found || old.Verdict != h.Verdict:
-		return s.putHit(h)
+		return s.submitHit(h)
 	case isSameOutcome && old.Stop == h.Stop:
-		return nil
+		return s.tx.DropUnsentReport(a.ID)
 	case s.readsBodies(to, feed.BodiesV5), !isSameOutcome && s.readsBodies(to, feed.BodiesV4):
-		return s.putHit(h)
+		return s.submitHit(h)
 	}
 	// An older owner would be asked to acknowledge the same words again. It gets the outcome after its upgrade.
 	old.Measure, old.ClearedAt, old.ClearedUntil, old.Stop = h.Measure, h.ClearedAt, h.ClearedUntil, h.Stop
 	old.KeepUntil = max(old.KeepUntil, h.ClearedUntil)
-	return s.putHit(old)
+	return s.submitHit(old)
 }
 
 // putHit stores a report that is written here and publishes it to its recipient.

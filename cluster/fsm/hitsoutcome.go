@@ -70,7 +70,7 @@ func (s *step) revokeClearance(report *watchlist.HitReport) error {
 	next := *report
 	next.Revision++
 	next.ClearedAt, next.ClearedUntil = 0, 0
-	return s.putHit(next)
+	return s.submitHit(next)
 }
 
 // replaceArrest keeps the arrest that a partner's report tells of, in place of that of the report before. Either may be zero.

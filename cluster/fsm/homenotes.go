@@ -32,6 +32,8 @@ func (s *step) dropHomeNote(n watchlist.PostNote) error {
 		return s.tx.DropClearance(*n.Clearance)
 	case n.Arrest != nil:
 		return s.tx.DropArrest(n.Arrest.Entry, n.Arrest.Record)
+	case n.Terms != nil:
+		return s.putPostTerms(watchlist.PostTerms{})
 	case n.Family != nil:
 		return s.withdrawHomeFamily(n.Family.Number)
 	}
@@ -53,6 +55,8 @@ func (s *step) putHomeNote(n watchlist.PostNote) error {
 		return s.tx.PutArrest(*n.Arrest)
 	case n.Family != nil:
 		return s.repeatHomeFamily(*n.Family)
+	case n.Terms != nil:
+		return s.putPostTerms(*n.Terms)
 	case n.Decoy != "":
 		return s.tx.PutCanary(watchlist.Canary{Entry: n.Decoy, By: watchlist.ByHome, At: s.now})
 	}

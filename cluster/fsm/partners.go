@@ -188,7 +188,12 @@ func (s *step) sharingPut(c *command.SharingPut) (command.Result, error) {
 	if err := p.Validate(); err != nil {
 		return invalid("/policy", "malformed", err.Error())
 	}
+	old := s.inForce()
 	s.policy = &p
+	isLeft, err := s.followTerms(old)
+	if err != nil {
+		return command.Result{}, err
+	}
 	for _, f := range s.feeds {
 		if f.publisher == nil || f.ID.Post() != "" {
 			continue
@@ -199,7 +204,8 @@ func (s *step) sharingPut(c *command.SharingPut) (command.Result, error) {
 		}
 		f.walkAgain()
 	}
-	return command.Result{Code: command.OK, Revision: p.Version}, s.tx.PutSharing(registry.SharingDecision{Policy: p, By: s.env.Actor, At: s.now, Index: s.index})
+	done := command.Result{Code: command.OK, Revision: p.Version, More: isLeft}
+	return done, s.tx.PutSharing(registry.SharingDecision{Policy: p, By: s.env.Actor, At: s.now, Index: s.index})
 }
 
 // partnerPut pairs with a country and begins the feed to it, or replaces its card.
@@ -229,12 +235,19 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 	if err != nil {
 		return command.Result{}, err
 	}
+	isRetired, err := s.hasRetiredKey(c.Card)
+	if err != nil {
+		return command.Result{}, err
+	}
 	p := watchlist.Partner{Card: c.Card, Follow: c.Follow, AddedBy: s.env.Actor, AddedAt: s.now, UpdatedAt: s.now, QuotaMB: c.QuotaMB}
 	switch {
 	case c.Create && found:
 		return refused(command.Exists)
 	case !c.Create && !found:
 		return refused(command.NotFound)
+	case isRetired:
+		return invalid("/card", "not_allowed", "the partner has replaced the country key on this card, which is never trusted again: "+
+			"ask for a card with its present key, or with a new one")
 	case slices.Contains(old.Keys.Retired, c.Card.SPKI):
 		return invalid("/card", "not_allowed", "the partner has replaced the keys on this card, which may be stolen: "+
 			"ask for its present card; if this is the one, remove the partner and pair anew")
@@ -244,6 +257,9 @@ func (s *step) partnerPut(c *command.PartnerPut) (command.Result, error) {
 	}
 	r, err := s.partnerKeys(c, old)
 	if err != nil || r.Code != command.OK {
+		return r, err
+	}
+	if err := s.noteCountryKeys(c.Card.Country, c.Card.CountryKeys); err != nil {
 		return r, err
 	}
 	p.Phone = cmp.Or(c.Phone, old.Phone)

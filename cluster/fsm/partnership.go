@@ -34,7 +34,7 @@ func (s *step) followCard(c *command.PartnerPut, old watchlist.PartnerCard) erro
 		}
 	}
 	if c.Anew {
-		_, err := s.dropReceived(c.Card.Country)
+		_, err := s.dropReceived(c.Card.Country, s.hasReversals())
 		return err
 	}
 	if slices.Equal(c.Card.CountryKeys, old.CountryKeys) && c.Card.Threshold == old.Threshold {
@@ -72,6 +72,9 @@ func (s *step) partnerDrop(c command.PartnerDrop) (command.Result, error) {
 	if err != nil || (!isPartner && !isForgotten) {
 		return refuseMissing(err)
 	}
+	if err := s.noteCountryKeys(c.Country, nil); err != nil {
+		return command.Result{}, err
+	}
 	if c.TakesBack && f != nil && s.policy != nil {
 		f.Former, f.changed = &p, true
 		// A new version of the policy has the feed look at all records again. It also keeps a restored cluster from concluding
@@ -85,7 +88,7 @@ func (s *step) partnerDrop(c command.PartnerDrop) (command.Result, error) {
 	if err := s.dropDisclosures(func(d registry.Disclosure) bool { return d.To == c.Country }); err != nil {
 		return command.Result{}, err
 	}
-	held, err := s.dropReceived(c.Country)
+	held, err := s.dropReceived(c.Country, false)
 	if err == nil && isPartner {
 		err = s.tx.DropPartner(c.Country)
 	}

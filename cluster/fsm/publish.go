@@ -296,6 +296,11 @@ func (s *step) appendPlain(f *outFeed, l feed.Leaf) error {
 // it by themselves; this makes their state and ours agree. A record whose end was moved
 // has another line in the queue.
 func (s *step) endRecord(key string) error {
+	if id, isHit := strings.CutPrefix(key, registry.WalkHits+"/"); isHit {
+		if err := s.expireUnsent(watchlist.AdjudicationID(id)); err != nil {
+			return err
+		}
+	}
 	r, found, err := s.recordOf(key)
 	if err != nil || !found || s.now < r.end() {
 		return err

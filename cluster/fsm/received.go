@@ -26,6 +26,11 @@ func (f *FSM) readReceived() error {
 		return fmt.Errorf("the lists of partners: %w", err)
 	}
 	f.lists.Store(&list)
+	terms, err := f.reg.PostTerms()
+	if err != nil {
+		return fmt.Errorf("the terms for partners: %w", err)
+	}
+	f.terms.Store(&terms)
 	h, found, err := optional(f.reg.Home())
 	if err != nil {
 		return fmt.Errorf("the home of this post: %w", err)
@@ -41,6 +46,14 @@ func (f *FSM) readReceived() error {
 // Home is the cluster that this one is an edge post of, nil for none. It reads memory and
 // is safe for concurrent use; the caller changes nothing in it.
 func (f *FSM) Home() *watchlist.Home { return f.home.Load() }
+
+// ListPaused returns the partners whose lists are paused. Like Received, it reads memory.
+func (f *FSM) ListPaused() []watchlist.Country {
+	if terms := f.terms.Load(); terms != nil {
+		return terms.Paused
+	}
+	return nil
+}
 
 // Received lists what is kept of the partners' feeds, by country. It reads memory and
 // is safe for concurrent use; the caller changes nothing in it.
@@ -58,7 +71,9 @@ func (s *step) receivedParts(c *command.ReceivedParts) (command.Result, error) {
 		return refuseMissing(err)
 	}
 	t, err := received.Begin(s.tx, pins, c.Feed, feed.Clock{Now: s.now, Trusted: c.ClockTrusted})
+	var before registry.Received
 	if err == nil {
+		before = t.State
 		err = t.Take(c.Parts)
 	}
 	if reason := feed.ReasonOf(err); reason != "" {
@@ -76,7 +91,14 @@ func (s *step) receivedParts(c *command.ReceivedParts) (command.Result, error) {
 	if err := s.addGrounds(t.Grounds); err != nil {
 		return command.Result{}, err
 	}
-	return command.Result{Code: command.OK, More: t.More}, t.Write(s.tx)
+	done := command.Result{Code: command.OK, More: t.More}
+	if err := t.Write(s.tx); err != nil || !s.screensCopies() {
+		return done, err
+	}
+	if _, err := s.continueScreening(); err != nil {
+		return done, err
+	}
+	return done, s.noteGrowth(c.Origin, before.Entries+before.Reports, t.State.Entries+t.State.Reports, before.VerifiedAt != 0)
 }
 
 // writeCopies stores and deletes the copies of a partner's records, and tells the
@@ -91,37 +113,12 @@ func (s *step) writeCopies(copies []received.Copy) error {
 		}
 	}
 	for _, c := range copies {
-		var (
-			err  error
-			ends int64
-			r    record
-		)
-		switch {
-		case c.Entry != nil:
-			s.tx.At(s.index)
-			s.changes = append(s.changes, watchlist.Change{ID: c.Entry.ID, Entry: c.Entry, Index: s.index})
-			ends, err = c.Entry.ExpiresAt, s.putEntry(c.Entry)
-			r = record{entry: c.Entry}
-		case c.Report != nil:
-			s.reports = append(s.reports, watchlist.ReportChange{Report: c.Report, Index: s.index})
-			ends, err = c.Report.KeepUntil, s.tx.PutReport(c.Report)
-			r = record{report: c.Report}
-		case c.Hit != nil:
-			ends, err = c.Hit.KeepUntil, s.takeHit(c.Hit)
-		default:
-			err = errors.Join(s.noteGone(c), s.dropCopy(c))
-		}
-		if err == nil {
-			err = s.noteCopyEnd(c)
-		}
+		ends, err := s.writeCopy(c)
 		if err == nil && ends > 0 {
 			err = s.tx.Enqueue(endLine(c.ID, ends))
 		}
 		if err == nil && c.Proof != nil {
 			err = s.tx.PutReceivedLeaf(*c.Proof)
-		}
-		if err == nil && (r.entry != nil || r.report != nil) {
-			err = s.publish(r)
 		}
 		if err != nil {
 			return err
@@ -129,6 +126,43 @@ func (s *step) writeCopies(copies []received.Copy) error {
 	}
 	s.received = true
 	return nil
+}
+
+// writeCopy stores or deletes one copy, and returns when a stored one ends.
+func (s *step) writeCopy(c received.Copy) (ends int64, err error) {
+	switch {
+	case c.Entry != nil:
+		ends = c.Entry.ExpiresAt
+	case c.Report != nil:
+		ends = c.Report.KeepUntil
+	case c.Hit != nil:
+		return c.Hit.KeepUntil, s.takeHit(c.Hit)
+	default:
+		if c.End, err = s.screenEnd(watchlist.EntryID(c.ID), c.End); err != nil {
+			return 0, err
+		}
+		return 0, errors.Join(s.noteGone(c), s.dropCopy(c), s.noteCopyEnd(c))
+	}
+	if s.screensCopies() {
+		return ends, s.screenCopy(watchlist.ScreenedCopy{ID: watchlist.EntryID(c.ID), Entry: c.Entry, Report: c.Report}, true)
+	}
+	return ends, errors.Join(s.putCopy(c.Entry, c.Report), s.noteCopyEnd(c))
+}
+
+// putCopy puts an entry or, if that is nil, a reported document into the list.
+func (s *step) putCopy(e *watchlist.Entry, report *watchlist.ReportedDocument) (err error) {
+	if e != nil {
+		s.tx.At(s.index)
+		s.changes = append(s.changes, watchlist.Change{ID: e.ID, Entry: e, Index: s.index})
+		err = s.putEntry(e)
+	} else {
+		s.reports = append(s.reports, watchlist.ReportChange{Report: report, Index: s.index})
+		err = s.tx.PutReport(report)
+	}
+	if err != nil {
+		return err
+	}
+	return s.publish(record{entry: e, report: report})
 }
 
 // endLine is the line of the expiry queue for a copy. There is one for each, however
@@ -155,6 +189,31 @@ func (s *step) dropCopy(c received.Copy) error {
 	if c.Kind == feed.KindHit {
 		return s.dropReceivedHit(watchlist.AdjudicationID(c.ID))
 	}
+	id := watchlist.EntryID(c.ID)
+	if c.Kind == feed.KindEntry {
+		if err := s.dropDisclosed(id); err != nil {
+			return err
+		}
+	}
+	return errors.Join(s.tx.PutScreenedCopy(watchlist.ScreenedCopy{ID: id}), s.unlistCopy(c))
+}
+
+// purgeCopy deletes a copy of a list that goes as a whole. After a new pairing an entry ends as if it were merged into one that has
+// not come, since that releases nobody at a post of any release.
+func (s *step) purgeCopy(kept *registry.Received, c received.Copy) error {
+	end, err := s.tx.AlertEnd(watchlist.EntryID(c.ID))
+	if err == nil && kept.IsAwaited && end.Block == "" {
+		c.End = watchlist.AlertEnd{Kind: watchlist.EndMerged, Block: watchlist.BlockAwaited}
+		err = s.noteCopyEnd(c)
+	}
+	if err != nil {
+		return err
+	}
+	return s.dropCopy(c)
+}
+
+// unlistCopy takes an entry or a reported document out of the list, here and at the edge posts.
+func (s *step) unlistCopy(c received.Copy) error {
 	if c.Kind == feed.KindReport {
 		id := watchlist.ReportID(c.ID)
 		gone := &watchlist.ReportedDocument{ID: id, Withdrawn: true}
@@ -164,7 +223,7 @@ func (s *step) dropCopy(c received.Copy) error {
 	id := watchlist.EntryID(c.ID)
 	s.tx.At(s.index)
 	s.changes = append(s.changes, watchlist.Change{ID: id, Index: s.index})
-	return errors.Join(s.tx.DropEntry(id), s.dropDisclosed(id), s.publishGone(id, c.End))
+	return errors.Join(s.tx.DropEntry(id), s.publishGone(id, c.End))
 }
 
 // expireReceived deletes the copy of a partner's record whose end has come.
@@ -256,7 +315,7 @@ func (s *step) receivedPurge(c *command.ReceivedPurge) (command.Result, error) {
 
 // dropReceived begins to delete what came from a partner that is being removed. It
 // says what was held, nil for nothing.
-func (s *step) dropReceived(origin watchlist.Country) (*command.ReceivedHeld, error) {
+func (s *step) dropReceived(origin watchlist.Country, isAwaited bool) (*command.ReceivedHeld, error) {
 	kept, found, err := optional(s.tx.Received(origin))
 	if err != nil || !found {
 		return nil, err
@@ -270,6 +329,7 @@ func (s *step) dropReceived(origin watchlist.Country) (*command.ReceivedHeld, er
 			return nil, err
 		}
 	}
+	kept.IsAwaited = isAwaited
 	return s.purge(kept)
 }
 
@@ -285,7 +345,7 @@ func (s *step) purge(kept registry.Received) (*command.ReceivedHeld, error) {
 	s.received = true
 	held := *kept.Removed
 	for _, d := range kept.Duplicates {
-		if err := s.dropCopy(received.Copy{ID: d.ID, Kind: feed.KindEntry}); err != nil {
+		if err := s.purgeCopy(&kept, received.Copy{ID: d.ID, Kind: feed.KindEntry}); err != nil {
 			return nil, err
 		}
 		if err := s.tx.Dequeue(endLine(d.ID, d.Expires)); err != nil {
@@ -304,7 +364,7 @@ func (s *step) purge(kept registry.Received) (*command.ReceivedHeld, error) {
 		}
 		for _, r := range list {
 			if r.Bytes > 0 {
-				if err := s.dropCopy(received.Copy{ID: r.ID, Kind: feed.Kind(r.Kind)}); err != nil {
+				if err := s.purgeCopy(&kept, received.Copy{ID: r.ID, Kind: feed.Kind(r.Kind)}); err != nil {
 					return nil, err
 				}
 				if err := s.tx.Dequeue(endLine(r.ID, r.Expires)); err != nil {

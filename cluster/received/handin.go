@@ -1,7 +1,6 @@
 package received
 
 import (
-	"errors"
 	"fmt"
 
 	"vigie/cluster/feed"
@@ -46,20 +45,12 @@ func proved(v *registry.View, r *registry.ReceivedRecord) (feed.Item, error) {
 	if err != nil || !ok {
 		return feed.Elide(r.Hash), err
 	}
-	var (
-		e *watchlist.Entry
-		d *watchlist.ReportedDocument
-	)
-	switch kind {
-	case feed.KindEntry:
-		e, err = v.Entry(watchlist.EntryID(r.ID))
-	case feed.KindReport:
-		d, err = v.Report(watchlist.ReportID(r.ID))
+	if kind == feed.KindHit {
+		return it.Restore(nil, nil)
 	}
-	if errors.Is(err, watchlist.ErrNotFound) {
-		return feed.Elide(r.Hash), nil
-	} else if err != nil {
-		return it, err
+	sent, err := v.SentCopy(watchlist.EntryID(r.ID))
+	if err != nil || (sent.Entry == nil && sent.Report == nil) {
+		return feed.Elide(r.Hash), err
 	}
-	return it.Restore(e, d)
+	return it.Restore(sent.Entry, sent.Report)
 }

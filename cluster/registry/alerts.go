@@ -15,7 +15,8 @@ type endNote struct {
 	Entry watchlist.EntryID  `cbor:"1,keyasint"`
 	End   watchlist.AlertEnd `cbor:"2,keyasint"`
 	// Owner is the service of an own entry that was erased at feature level 11 or later.
-	Owner string `cbor:"3,keyasint,omitempty"`
+	Owner string          `cbor:"3,keyasint,omitempty"`
+	Block watchlist.Block `cbor:"4,keyasint,omitempty"`
 }
 
 // AlertEnd returns how an erased entry or a deleted copy ended, or the zero value if nobody said.
@@ -26,6 +27,7 @@ func (s *Store) AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
 // AlertEnd returns how an erased entry or a deleted copy ended, or the zero value if nobody said.
 func (v *View) AlertEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
 	note, err := getOr(v, bucketEndNotes, []byte(id), endNote{})
+	note.End.Block = note.Block
 	return note.End, err
 }
 

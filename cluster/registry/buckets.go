@@ -121,6 +121,12 @@ var (
 	bucketMergedParts = bucket{name: "merged_parts", since: 20}
 	// How the editions of each named list are read.
 	bucketListSources = bucket{name: "list_sources", hidden: true, since: 20, hiddenSince: 22}
+	// What this country makes of its partners' lists, and what it keeps from them.
+	bucketPartnerDecisions = bucket{name: "partner_decisions", since: 23}
+	bucketScreenedCopies   = bucket{name: "screened_copies", since: 23}
+	bucketUnsentReports    = bucket{name: "unsent_reports", since: 23}
+	bucketPartnerStates    = bucket{name: "partner_states", since: 23}
+	bucketPostTerms        = bucket{name: "post_terms", note: true, since: 23}
 	// The posts that each node serves.
 	bucketNodePosts = bucket{name: "node_posts", since: 20}
 )
@@ -139,7 +145,7 @@ func buckets() []bucket {
 		bucketSearchRules, bucketWebhooks,
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
 		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
-		bucketRuledOut,
+		bucketRuledOut, bucketPartnerDecisions, bucketScreenedCopies, bucketUnsentReports, bucketPartnerStates, bucketPostTerms,
 	}
 }
 

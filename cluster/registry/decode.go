@@ -70,6 +70,12 @@ var decoders = map[string]decoder{
 	bucketCluster.name:       decodeCluster,
 	bucketEdge.name:          decodeEdge,
 	bucketHeads.name:         decodeHeads,
+
+	bucketPartnerDecisions.name: keyedBy(func(x watchlist.PartnerDecision) []byte { return []byte(x.Item) }),
+	bucketScreenedCopies.name:   keyedBy(func(x watchlist.ScreenedCopy) []byte { return []byte(x.ID) }),
+	bucketUnsentReports.name:    keyedBy(func(x watchlist.UnsentReport) []byte { return []byte(x.Report.ID) }),
+	bucketPartnerStates.name:    keyedBy(func(x watchlist.PartnerState) []byte { return []byte(x.Country) }),
+	bucketPostTerms.name:        keyedBy(func(watchlist.PostTerms) []byte { return postTermsKey }),
 }
 
 // decode is the decoder of every bucket. Where a value does not tell its key, it checks the form of both.

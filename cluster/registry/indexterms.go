@@ -132,6 +132,8 @@ func listConditions(q *watchlist.AdjudicationQuery) (conditions [][]term) {
 	add(q.Status != "", term{byStatus, string(q.Status)})
 	add(q.Ticket != "", term{byTicket, q.Ticket})
 	add(q.Unfinished, term{kind: unfinished})
-	add(q.AttentionAt != 0, term{kind: needsAttention})
+	hasLimits := q.Limits != watchlist.CustodyLimits{}
+	add(q.AttentionAt != 0 && !hasLimits, term{kind: needsAttention})
+	add(q.AttentionAt != 0 && hasLimits, term{kind: needsAttention}, term{kind: unfinished})
 	return conditions
 }

@@ -81,7 +81,8 @@ func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	clearances, clearancesErr := v.Clearances("")
 	arrests, arrestsErr := allAs[watchlist.Arrest](v, bucketArrests)
 	decoys, decoysErr := allAs[watchlist.Canary](v, bucketCanaries)
-	if err := errors.Join(familiesErr, clearancesErr, arrestsErr, decoysErr); err != nil {
+	terms, termsErr := allAs[watchlist.PostTerms](v, bucketPostTerms)
+	if err := errors.Join(familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr); err != nil {
 		return nil, err
 	}
 	notes := listFamilyNotes(families, isPost)
@@ -91,6 +92,9 @@ func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	}
 	for _, a := range arrests {
 		notes = append(notes, watchlist.PostNote{Arrest: &a})
+	}
+	for _, t := range terms {
+		notes = append(notes, watchlist.PostNote{Terms: &t})
 	}
 	for _, d := range decoys {
 		if !isPost || d.By == watchlist.ByHome {

@@ -53,6 +53,8 @@ type Received struct {
 	Disclosed uint64 `cbor:"30,keyasint,omitempty"`
 	// Duplicates are the merged entries whose copies stay until the entry that replaces them has come. No counter includes them.
 	Duplicates []ReceivedDuplicate `cbor:"50,keyasint,omitempty"`
+	// IsAwaited tells that the list is deleted because the partner has paired anew, so that its entries may come back.
+	IsAwaited bool `cbor:"51,keyasint,omitempty"`
 }
 
 // ReceivedDuplicate is a copy that its owner has merged into another entry. Expires is the copy's end date.
@@ -286,11 +288,12 @@ func receivedKeyValid(key []byte) bool {
 
 // PutCopyEnd is PutAlertEnd for a deleted copy. It keeps a note without a kind too, since the owner may give the kind later.
 func (t *Tx) PutCopyEnd(id watchlist.EntryID, end watchlist.AlertEnd) error {
-	return t.putAs(bucketEndNotes, []byte(id), endNote{Entry: id, End: end})
+	return t.putAs(bucketEndNotes, []byte(id), endNote{Entry: id, End: end, Block: end.Block})
 }
 
 // CopyEnd returns how a deleted copy ended, or watchlist.ErrNotFound if the copy is still here or never was.
 func (v *View) CopyEnd(id watchlist.EntryID) (watchlist.AlertEnd, error) {
 	note, err := getAs[endNote](v, bucketEndNotes, []byte(id))
+	note.End.Block = note.Block
 	return note.End, err
 }

@@ -114,6 +114,12 @@ groups:
         annotations:
           summary: A partner country holds a history that this one never signed. Somebody else has an online key; 'vigie country --help' says how to revoke it.
           resume: Un pays partenaire détient un historique que celui-ci n'a jamais signé. Quelqu'un d'autre a une clé en ligne ; « vigie country --help » dit comment la révoquer.
+      - alert: VigieHitReportWaits
+        expr: vigie_cluster_hit_reports_unsent != 0
+        labels: {severity: critical}
+        annotations:
+          summary: A hit report to a partner waits for approval; see 'vigie partner decisions'.
+          resume: Un avis à un partenaire attend votre accord ; voir « vigie partner decisions ».
       - alert: VigieSplitView
         expr: vigie_cluster_partners_split_view > 0
         labels: {severity: critical}

@@ -68,7 +68,7 @@ func findCause(a *watchlist.Adjudication) watchlist.Advice {
 	if isDismissed(a) {
 		return unconfirmedAdvice
 	}
-	return cmp.Or(kindWords[a.EndKind], a.Ended.Notice())
+	return cmp.Or(blockWords[a.Block], kindWords[a.EndKind], a.Ended.Notice())
 }
 
 // adviseToCall says why the post must call the owner, and what it does meanwhile.
@@ -83,10 +83,16 @@ func adviseToCall(a *watchlist.Adjudication) watchlist.Advice {
 	if a.Local.EndInDoubt {
 		advice = joinAdvice(advice, mayGoOnAdvice)
 	}
-	if a.Status == watchlist.VerdictPossible {
-		return joinAdvice(advice, callOwnerAdvice, compareOnAdvice)
+	call := callOwnerAdvice
+	if a.Block != "" {
+		call = callHomeAdvice
+	} else if IsForeign(a) {
+		call = callAbroadAdvice
 	}
-	return joinAdvice(advice, callOwnerAdvice)
+	if a.Status == watchlist.VerdictPossible {
+		return joinAdvice(advice, call, compareOnAdvice)
+	}
+	return joinAdvice(advice, call)
 }
 
 // findNotice returns what the reader must know beside the order.

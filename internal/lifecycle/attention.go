@@ -73,5 +73,5 @@ func Admits(q watchlist.AdjudicationQuery, a *watchlist.Adjudication) bool {
 	}
 	attentionAt := q.AttentionAt
 	q.AttentionAt = 0
-	return q.Admits(a) && (attentionAt == 0 || FindAttention(a, attentionAt) != "")
+	return q.Admits(a) && (attentionAt == 0 || FindAttention(a, attentionAt) != "" || IsOverdue(a, q.Limits, attentionAt))
 }

@@ -101,6 +101,12 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Title = unverifiedTitle
 	}
 	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert))
+	if next.Order == OrderCallOwner && a.Block != "" {
+		next.Title = callHomeTitle
+	}
+	if IsForeign(a) && IsHeld(a) && IsAtPost(a) && keepsForArrest(a) {
+		next.Notice = joinAdvice(next.Notice, prosecutorAdvice)
+	}
 	return next
 }
 

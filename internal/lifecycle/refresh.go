@@ -27,6 +27,7 @@ type Summary struct {
 	hasNotice       bool
 	ended           watchlist.Ending
 	kind            watchlist.EndKind
+	block           watchlist.Block
 	action          watchlist.Action
 	entry           watchlist.EntryID
 	stop            watchlist.QueryID
@@ -40,7 +41,7 @@ func Summarise(a *watchlist.Adjudication) Summary {
 		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), reviews: len(a.Reviews), awaits: a.Awaits,
 		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
 		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
-		splits: a.Splits, isOverruled: a.OverruledBy != "",
+		splits: a.Splits, isOverruled: a.OverruledBy != "", block: a.Block,
 	}
 }
 
@@ -154,6 +155,7 @@ func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 		return
 	}
 	resumeDoubt(a, alert)
+	noteBlock(a, alert)
 	// Any other ending that the cluster has stored is not in doubt.
 	a.Local.EndInDoubt = alert.IsEndInDoubt && (a.Ended == "" || a.Local.EndInDoubt)
 	isNewKind := alert.End.Kind != "" && alert.End.Kind != a.EndKind
@@ -193,6 +195,7 @@ func updateUndecided(a *watchlist.Adjudication, now int64) {
 
 func forgetEnding(a *watchlist.Adjudication) {
 	a.Ended, a.EndKind, a.EndedAt = "", "", 0
+	a.Block = ""
 	a.Local.EndInDoubt = false
 }
 

@@ -24,6 +24,10 @@ type Lead struct {
 	IsCorrected bool
 	// IsMinor tells that the listed person was a minor at the search. A reader who may not see the birth is told that too.
 	IsMinor bool
+	// IsOverdue tells that the record has kept its traveller for longer than the country's limit.
+	IsOverdue bool
+
+	shownNationality watchlist.Country
 }
 
 // View is a stop as seen from one of its records. The traveller's own data is not in it, because each look at that is audited.

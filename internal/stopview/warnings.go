@@ -32,6 +32,8 @@ var rules = []rule{
 	{"caveat", warnOfCaveats},
 	{"already_arrested", warnOfArrest},
 	{"awaits_review", warnOfUnreviewed},
+	{"own_national", warnOfNational},
+	{"overdue", warnOfDelay},
 }
 
 func listWarnings(leads []Lead) (warnings []Warning) {
@@ -176,4 +178,33 @@ func warnOfUnreviewed(l *Lead, _ []Lead) []watchlist.Advice {
 	}
 	return say("Une suite reste à contrôler par un superviseur", "A measure awaits a supervisor's review",
 		"Uma medida aguarda a revisão de um supervisor")
+}
+
+// warnOfNational points out that a partner wants one of this country's own, by its entry or by the traveller's papers.
+func warnOfNational(l *Lead, _ []Lead) []watchlist.Advice {
+	own := l.Record.ID.Origin()
+	if !l.mayBeListed() || !lifecycle.IsForeign(&l.Record) || (l.shownNationality != own && !slices.Contains(l.Entry.Nationalities, own)) {
+		return nil
+	}
+	return say("Ressortissant de notre pays, sur une fiche étrangère", "A national of our country, on a foreign alert",
+		"Nacional do nosso país, numa ficha estrangeira")
+}
+
+func warnOfDelay(l *Lead, _ []Lead) []watchlist.Advice {
+	if !l.IsOverdue {
+		return nil
+	}
+	return say("Au poste au-delà du délai fixé", "At the post for longer than the set time", "No posto para além do prazo fixado")
+}
+
+// ListWarningsWith returns the view's warnings, with those that follow from an attachment, which may be nil.
+func (v View) ListWarningsWith(a *watchlist.Attachment) []Warning {
+	if a == nil {
+		return v.Warnings
+	}
+	leads := slices.Clone(v.compared[:len(v.Records)])
+	for i := range leads {
+		leads[i].shownNationality = a.Current().Nationality
+	}
+	return listWarnings(leads)
 }

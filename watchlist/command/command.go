@@ -117,6 +117,7 @@ const (
 	KindTwoFactorsPut      Kind = 168
 	KindStaffReport        Kind = 180
 	KindHomeStaff          Kind = 181
+	KindPartnerDecide      Kind = 190
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -106,6 +106,7 @@ var kinds = map[Kind]kindInfo{
 	KindHomeStaff:           {decodeAs[HomeStaff], StopsReader},
 	KindPostAccountsReport:  {decodeAs[PostAccountsReport], LifecycleReader},
 	KindHomeNotes:           {decodeAs[HomeNotes], LifecycleReader},
+	KindPartnerDecide:       {decodeAs[PartnerDecide], ReversalsReader},
 }
 
 // The Kind methods implement Body. They stand in the order of the table.

@@ -122,6 +122,10 @@ func needsReversals(b Body) bool {
 		return slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsReversals() })
 	case EntryMerge:
 		return v.Undo != MergeUndo{}
+	case SharingPut:
+		return len(v.Policy.Terms) > 0 || v.Policy.Limits != watchlist.CustodyLimits{}
+	case HomeNotes:
+		return slices.ContainsFunc(slices.Concat(v.Drop, v.Put), func(n watchlist.PostNote) bool { return n.Terms != nil })
 	case CaseAdd:
 		return v.Step.InError
 	case ReportPut:

@@ -88,6 +88,9 @@ type Policy struct {
 	Owner   watchlist.Country `cbor:"3,keyasint"`
 	Grants  []Grant           `cbor:"4,keyasint,omitempty"`
 	Caveats []CaveatRule      `cbor:"5,keyasint,omitempty"`
+	// Terms and Limits say how this country acts on what it receives.
+	Terms  []Terms                 `cbor:"6,keyasint,omitempty"`
+	Limits watchlist.CustodyLimits `cbor:"7,keyasint,omitzero"`
 }
 
 // fold is how caveats are compared, and names of services as they are written.
@@ -125,7 +128,7 @@ func (p *Policy) Validate() error {
 		}
 		seen[name] = true
 	}
-	return nil
+	return p.checkTerms()
 }
 
 func (k Kind) valid() bool { return k == Partner || k == Authority || k == Post }

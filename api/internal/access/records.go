@@ -29,6 +29,20 @@ type Records struct {
 	Local  backend.LocalRecords
 	// Recovery may be nil.
 	Recovery backend.Recovery
+	// Decisions may be nil.
+	Decisions backend.PartnerDecisions
+}
+
+// ReadLimits returns the country's limits on waiting and custody. A failure must not cost the reader his order.
+func (rs *Records) ReadLimits() watchlist.CustodyLimits {
+	if rs.Decisions == nil {
+		return watchlist.CustodyLimits{}
+	}
+	terms, err := rs.Decisions.PostTerms()
+	if err != nil {
+		rs.Logger.Warn("the limits on waiting and custody could not be read", "error", err)
+	}
+	return terms.Limits
 }
 
 // AboutDocumentDetail explains the refusal of an action that needs a record on an entry.
@@ -54,6 +68,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out.Instruction = wire.InstructionOut(next)
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
 	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
+	out.Overdue, out.Block = lifecycle.IsOverdue(&a, rs.ReadLimits(), rs.Now().UnixMilli()), string(a.Block)
 	out.PredatesRestore = rs.predatesRestore(&a)
 	if rs.Thefts != nil {
 		out.StolenMachine = rs.Thefts.FindStolenSender(&a)

@@ -102,6 +102,7 @@ func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func
 func (rs *Records) makeLead(l, first *lifecycle.Lead, e *watchlist.Entry) (stopview.Lead, error) {
 	a := l.Record
 	lead := stopview.Lead{Record: *a, IsSamePerson: l.DescribesPersonOf(first), Person: l.FindPerson()}
+	lead.IsOverdue = lifecycle.IsOverdue(a, rs.ReadLimits(), rs.Now().UnixMilli())
 	lead.IsCorrected = l.IsCorrectedSinceSearch()
 	if a.Document {
 		if report, err := rs.Reports.Report(watchlist.ReportID(a.EntryID())); err == nil && report.Counts(rs.Now().UnixMilli()) {

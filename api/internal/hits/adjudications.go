@@ -82,7 +82,7 @@ func (h *Handler) ListAdjudications(
 		return gen.ListAdjudications200JSONResponse(page), err
 	}
 	if p.Attention {
-		q.AttentionAt = h.Now().UnixMilli()
+		q.AttentionAt, q.Limits = h.Now().UnixMilli(), h.Records.ReadLimits()
 	}
 	if p.Attention || p.AtPost || p.Ticket != "" {
 		q.ChangedSince = h.Now().UnixMilli() - watchlist.WatchHit

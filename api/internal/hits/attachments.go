@@ -111,7 +111,7 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 		out.Original = attachedTravellerOut(&a.Traveller)
 		out.CorrectedAt, out.CorrectedBy = wire.TimeAt(x.At), cmp.Or(h.Records.FindLogin(x.By), x.By)
 	}
-	if out.Evidence, err = h.weighPapers(c, record, a); err != nil {
+	if err := h.weighPapers(c, record, a, &out); err != nil {
 		return nil, err
 	}
 	out.Comparison, err = h.compareTraveller(c, &traveller, &record)
@@ -119,17 +119,21 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	return out, err
 }
 
-// weighPapers returns the evidence of a stop with its attached papers.
-func (h *Handler) weighPapers(c *request.Call, record watchlist.Adjudication, a *watchlist.Attachment) ([]gen.PersonEvidence, error) {
+// weighPapers adds to out the evidence and the warnings of a stop with its attached papers.
+func (h *Handler) weighPapers(
+	c *request.Call, record watchlist.Adjudication, a *watchlist.Attachment, out *gen.GetAttachment200JSONResponse,
+) error {
 	v, err := h.Access.VisibilityOf(c)
 	if err != nil || h.Handovers == nil {
-		return nil, err
+		return err
 	}
 	view := h.Records.AssembleView(c, v, h.Records.ReadStop(&record))
 	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
 		return slices.DeleteFunc(h.Handovers.Compare(t, e), func(f watchlist.FieldComparison) bool { return hidesField(c, &record, f.Field) })
 	}
-	return wire.MapOrNil(view.Weigh(stopview.Papers{Attachment: a, Compare: compare}), wire.PersonEvidenceOut), nil
+	out.Evidence = wire.MapOrNil(view.Weigh(stopview.Papers{Attachment: a, Compare: compare}), wire.PersonEvidenceOut)
+	out.Warnings = wire.MapOrNil(view.ListWarningsWith(a), wire.StopWarningOut)
+	return nil
 }
 
 // hidesField keeps from an officer all of a comparison but what his lead shows of the entry, and that too unless he is asked to confirm.

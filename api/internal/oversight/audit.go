@@ -43,6 +43,8 @@ type Handler struct {
 	Cluster       backend.ClusterInfo
 	// Tasks returns the stops that wait for the caller's service.
 	Tasks func(*request.Call) (gen.StopList, error)
+	// PartnerTasks lists what waits for a decision on partners.
+	PartnerTasks func() ([]gen.PartnerTask, error)
 
 	verifying sync.Mutex // held while the whole audit log is read
 }

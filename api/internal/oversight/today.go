@@ -14,6 +14,7 @@ import (
 	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
@@ -65,6 +66,12 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	}
 	if auth.Allowed(request.CallOf(ctx).Caller.Principal, auth.ClusterManage) {
 		out.EdgePosts = offices.PostSummaryOut(posts)
+		if out.PartnerTasks, err = h.PartnerTasks(); err != nil {
+			return nil, err
+		}
+	}
+	if out.Overdue, err = h.listOverdue(v, now.UnixMilli()); err != nil {
+		return nil, err
 	}
 	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesWrite) && status.Home == nil {
 		if out.PostsToCall, err = offices.ListToCall(h.EdgePosts, posts, ""); err != nil {
@@ -144,6 +151,24 @@ func (h *Handler) addVerdicts(v access.Visibility, day *dayCounts, members map[w
 		}
 	}
 	return err
+}
+
+// listOverdue returns the tickets of the travellers who are at a post for longer than the country's limit.
+func (h *Handler) listOverdue(v access.Visibility, now int64) (tickets []string, _ error) {
+	limits := h.Records.ReadLimits()
+	if limits == (watchlist.CustodyLimits{}) {
+		return nil, nil
+	}
+	records, err := h.Records.Adjudications.Adjudications(watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: now - watchlist.WatchHit, Limit: math.MaxInt32,
+		Unfinished: true,
+	})
+	for i := range records {
+		if a := &records[i]; lifecycle.IsOverdue(a, limits, now) && !h.Access.HidesRecord(v, a) && !slices.Contains(tickets, a.Ticket()) {
+			tickets = append(tickets, a.Ticket())
+		}
+	}
+	return tickets, err
 }
 
 // isReferral reports whether the account that searched passed the candidate on, rather than dismissing or skipping it.

@@ -30,7 +30,8 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 		return nil, err
 	}
 	all = slices.DeleteFunc(all, func(hit watchlist.HitReport) bool {
-		if req.Params.EntryId != "" && req.Params.EntryId != string(hit.Entry) {
+		isRecalled := hit.Verdict == ""
+		if isRecalled || (req.Params.EntryId != "" && req.Params.EntryId != string(hit.Entry)) {
 			return true
 		}
 		if !v.SeesAll() {

@@ -237,7 +237,9 @@ func (h *Handler) RemovePartner(ctx context.Context, req gen.RemovePartnerReques
 	if !drop.TakesBack {
 		request.CallOf(ctx).Event.Changes = []string{"list_not_taken_back"}
 	}
-	return gen.RemovePartner200JSONResponse{Index: int64(r.Index), Replayed: r.Replayed, Held: heldOut(r.Held)}, err
+	return gen.RemovePartner200JSONResponse{
+		Index: int64(r.Index), Replayed: r.Replayed, Held: heldOut(r.Held), NotTakenBack: !drop.TakesBack,
+	}, err
 }
 
 // RotatePartner draws new secrets for the feed to a partner.

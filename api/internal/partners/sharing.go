@@ -26,7 +26,7 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 		return nil, err
 	}
 	out := gen.GetSharingPolicy200JSONResponse{
-		Revision: int64(p.Version), DecidedBy: p.By,
+		Revision: int64(p.Version), DecidedBy: p.By, Terms: termsOut(p.Terms), Custody: limitsOut(p.Limits),
 		Grants: []gen.SharingGrant{},
 		Caveats: wire.Map(p.Caveats, func(c sharing.CaveatRule) gen.SharingCaveat {
 			return gen.SharingCaveat{
@@ -53,6 +53,9 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 	in := req.Body
 	request.CallOf(ctx).Event.Subject = "sharing-policy"
 	var p sharing.Policy
+	if err := h.takeTerms(ctx, &p, in); err != nil {
+		return nil, err
+	}
 	for _, g := range in.Grants {
 		p.Grants = append(p.Grants, sharing.Grant{
 			To:         sharing.Recipient{Kind: sharing.Partner, Country: watchlist.Country(g.Partner)},
@@ -77,7 +80,7 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 	if err != nil {
 		return nil, err
 	}
-	out := gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(r))
+	out := gen.SetSharingPolicy200JSONResponse(wire.WrittenOut(finishScreening(ctx, h.Env, r)))
 	if known, err := h.Offices.Read(); err == nil { // The policy is in force even if its names can't be checked.
 		out.OfficeWarnings = offices.OmitEmpty(known.WarnOfRules())
 	}

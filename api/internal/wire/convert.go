@@ -124,7 +124,8 @@ func FaceOut(f watchlist.Face, reviewBy int64) gen.Face {
 // StampOut converts the stamp that says which state of the list an answer saw.
 func StampOut(s watchlist.ListStamp) gen.Stamp {
 	return gen.Stamp{
-		Node: string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
+		Paused: CastAll[string](s.Paused),
+		Node:   string(s.Node), AppliedIndex: int64(s.AppliedIndex), StateHash: s.StateHash,
 		AgeMs: s.AgeMillis, Connected: s.Connected, Diverged: s.Diverged, Entries: s.Entries,
 		Partners: MapOrNil(s.Partners, partnerAgeOut), Provisional: s.Provisional, ClockDoubt: ClockDoubtOut(s.Clock),
 	}

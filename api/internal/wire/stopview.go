@@ -11,9 +11,7 @@ import (
 // StopViewOut converts the view of a stop. findLogin names an account, or returns "".
 func StopViewOut(v stopview.View, findLogin func(string) string) *gen.StopView {
 	out := &gen.StopView{HeldBy: v.Custody.FindRecipient(), Evidence: MapOrNil(v.Weigh(stopview.Papers{}), PersonEvidenceOut)}
-	for _, w := range v.Warnings {
-		out.Warnings = append(out.Warnings, gen.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)})
-	}
+	out.Warnings = MapOrNil(v.Warnings, StopWarningOut)
 	for _, p := range v.Photos {
 		out.Photos = append(out.Photos, gen.ListedPhoto{EntryId: string(p.Entry), FaceId: p.Face.ID})
 	}
@@ -54,4 +52,9 @@ func PersonEvidenceOut(e stopview.Evidence) gen.PersonEvidence {
 	return gen.PersonEvidence{
 		EntryIds: CastAll[string](e.Entries), Name: e.Name, Lines: Map(e.Lines, lineOut), Question: AdviceOut(e.Question()),
 	}
+}
+
+// StopWarningOut converts a warning.
+func StopWarningOut(w stopview.Warning) gen.StopWarning {
+	return gen.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)}
 }

@@ -42,7 +42,13 @@ func (s *Service) Piece(ctx context.Context, peer watchlist.NodeID, id watchlist
 	if peer == HomeSource {
 		return s.missing.fetch(id, time.Now(), func() ([]byte, int, error) { return s.homePiece(ctx, id, "", offset) })
 	}
+	if e, ok := strings.CutPrefix(string(peer), prefetchSource); ok {
+		return s.ownerPiece(ctx, watchlist.EntryID(e), id, offset)
+	}
 	if e, ok := parsePartnerSource(peer); ok {
+		if err := s.checkMayAsk(e); err != nil {
+			return nil, 0, err
+		}
 		return s.ownerPiece(ctx, e, id, offset)
 	}
 	return s.memberPiece(ctx, peer, id, offset, "")

@@ -74,6 +74,7 @@ func (s *Service) Run(ctx context.Context) {
 	tasks.Go(func() { s.repeatAtPost(ctx, "copy notes", (&noteCopier{s: s}).update) })
 	tasks.Go(func() { s.repeatAtPost(ctx, "send audit events", s.puller.SendTrail) })
 	tasks.Go(func() { s.keepPhotoCopies(ctx) })
+	tasks.Go(func() { s.prefetchPhotos(ctx) })
 	s.puller.Run(ctx, s.Leads)
 }
 

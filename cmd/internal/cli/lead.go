@@ -330,6 +330,9 @@ func (l Language) describeListState(s client.Stamp) string {
 	if s.ClockDoubt != nil {
 		state += l.Text(", CLOCK IN DOUBT")
 	}
+	if len(s.Paused) > 0 {
+		state += l.Text(", WITHOUT the paused list of %s", strings.Join(s.Paused, ", "))
+	}
 	if s.Provisional > 0 {
 		state += l.Text(", with %d provisional entries of this node", s.Provisional)
 	}

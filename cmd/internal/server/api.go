@@ -119,6 +119,7 @@ func (s *server) apiDeps() api.Deps {
 		Passkeys:      reg,
 		Adjudications: reg,
 		Editions:      reg,
+		Decisions:     reg,
 		Notes:         reg,
 		Cases:         ordered,
 		SearchRules:   reg,

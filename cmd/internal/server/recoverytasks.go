@@ -16,7 +16,8 @@ var recoveryInstructions = map[string]string{
 	"accounts": "These accounts can sign in, with their earlier passwords. Disable again those that were shut out since: SUBJECT.",
 	"keys":     "These API keys are not revoked. Revoke again those that were revoked since: SUBJECT.",
 	"partners": "These countries are partners. Remove again those that were removed since: SUBJECT.",
-	"confirm": "Repeat later erasures and reports of stolen nodes, and read 'vigie country returned'. " +
+	"confirm": "Repeat later refusals and terms for partners: without them, a refused person is stopped and reported again. " +
+		"Repeat later erasures and reports of stolen nodes, and read 'vigie country returned'. " +
 		"Then run 'vigie cluster confirm --reason TEXT', and make a backup.",
 	"post_unconfirmed": "Post SUBJECT gets withdrawals but NO NEW ENTRIES. If it is still in your hands: " +
 		"'vigie cluster confirm --post SUBJECT --reason TEXT'. If not: 'vigie cluster stolen SUBJECT'.",

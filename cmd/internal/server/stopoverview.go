@@ -13,7 +13,7 @@ import (
 // completeView adds to the view of a stop what both papers need: each warrant's digests, and the listed photo. With faces, which may
 // be nil, a portrait is cut to its head.
 func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, faces smallphoto.FaceFinder) (dossier.Overview, error) {
-	o := dossier.Overview{Warnings: view.Warnings, Custody: view.Custody}
+	o := dossier.Overview{Custody: view.Custody}
 	attachment, _, err := a.fetchTraveller(ctx, view.Records[0])
 	if err != nil {
 		return o, err
@@ -21,6 +21,7 @@ func (a evidenceAdapter) completeView(ctx context.Context, view stopview.View, f
 	compare := func(t *watchlist.Traveller, e *watchlist.Entry) []watchlist.FieldComparison {
 		return dossier.Compare(a.spellings(), t, e)
 	}
+	o.Warnings = view.ListWarningsWith(attachment)
 	o.Evidence = view.Weigh(stopview.Papers{Attachment: attachment, Compare: compare})
 	for _, w := range view.Warrants[1:] {
 		stop, err := a.describeStop(ctx, &w.Record, w.Entry)

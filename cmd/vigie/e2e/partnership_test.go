@@ -90,11 +90,14 @@ func TestE2ELostCountryKey(t *testing.T) {
 
 	mali.follow("Lost country key", 2)
 	awaitEntry(t, p.desk.c, "the later entry", later, func(*client.Entry) bool { return true })
+	p.mali.fails(exitFailure, "never trusted again", append(p.addSenegal, "--replace")...)
 	if after := p.desk.readRecord(p.hit); !after.ChangedAt.Equal(before.ChangedAt) || after.Instruction.Order != client.OrderAct {
 		t.Errorf("the new key has changed the prisoner's record: %+v", after)
 	}
 	p.owner.withdraw(p.entry, "executed")
 	p.desk.awaitOrderOnBothLines(p.hit, "hand_over", referredName)
+	p.mali.has(p.mali.tell("partner", "remove", "SEN", "--yes", "--forget"), "Nothing was taken back")
+	p.mali.fails(exitFailure, "never trusted again", p.addSenegal...)
 }
 
 // TestE2ERoutesWithTheFifthRelease: its partner and its post take endings that have last words, and we take its own.

@@ -40,6 +40,9 @@ var routeCases = []struct {
 	{"escape", playEscape},
 	{"error and second handover", playHandovers},
 	{"on somebody's word", playWord},
+	{"refusal and lifting it", onlyAbroad(playRefusal)},
+	{"pause", onlyAbroad(playPause)},
+	{"approval", onlyAbroad(playApproval)},
 }
 
 func playWarnings(c *routeCase) {

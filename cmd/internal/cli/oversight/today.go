@@ -30,6 +30,12 @@ unknown. Anybody else who keeps entries gets his tasks without the counts.`,
 				if day.Specimens > 0 {
 					cli.Rowf(w, "Candidates of exercises, counted apart: %d.", day.Specimens)
 				}
+				for _, ticket := range day.Overdue {
+					cli.Rowf(w, "OVERDUE: ticket %s is at a post for longer than the set time.", ticket)
+				}
+				for _, task := range day.PartnerTasks {
+					cli.Rowf(w, "%s. See 'vigie partner decisions'.", task.Text.En)
+				}
 				cli.Lines(w, cli.English.DescribePostsToCall(day.PostsToCall)...)
 				cli.Lines(w, cli.DescribePosts(day.EdgePosts)...)
 				writeTasks(cmd.Context(), w, env.Client())

@@ -33,7 +33,8 @@ of each entry's releasable_to. 'vigie country' sets a country up with offline ke
 		partnerPolicyCmd(env), partnerPreviewCmd(env), partnerDiscloseCmd(env), partnerImportCmd(env),
 		readCountryArg(env, partnerShowCmd(env)), readCountryArg(env, partnerRotateCmd(env)), readCountryArg(env, partnerRemoveCmd(env)),
 		readCountryArg(env, partnerDisclosuresCmd(env)), readCountryArg(env, partnerExportCmd(env)),
-		readCountryArg(env, partnerBodyVersionCmd(env)))
+		readCountryArg(env, partnerBodyVersionCmd(env)), readCountryArg(env, partnerTermsCmd(env)),
+		partnerDecideCmd(env), partnerDecisionsCmd(env))
 }
 
 // readCountryArg lets the first argument of cmd be a country as people type it.
@@ -69,6 +70,7 @@ by telephone.`,
 func partnerAddCmd(env *cli.Env) *cobra.Command {
 	in, courier := client.PartnerInput{}, false
 	var share []string
+	var terms termsFlags
 	cmd := &cobra.Command{
 		Use: "add CARD --fingerprint F", Short: "Pair with a country, using its card",
 		Args: cli.ExactArgs(1, "the file with the partner's card"),
@@ -92,9 +94,18 @@ whose releasable_to names the partner are sent.`,
 			}
 			in.Card, in.Follow = string(b), !courier
 			c := env.Client()
+			// The terms go first, so that no entry is in force without them. The node says what is wrong with a card.
+			if card, err := feed.ParseCard(in.Card); err == nil && terms.isGiven() {
+				if err := terms.apply(cmd.Context(), c, string(card.Country)); err != nil {
+					return err
+				}
+			}
 			if _, err := cli.Answer[client.Written](c.AddPartner(cmd.Context(),
 				&client.AddPartnerParams{IdempotencyKey: cli.IdempotencyKey()}, in)); err != nil {
 				return err
+			}
+			if in.Anew {
+				env.Note("Its entries raise no lead until its new list is here. Posts keep whoever waits or is held on one, and call you.")
 			}
 			if len(share) == 0 {
 				return sayPaired(cmd.Context(), env, "it gets only what the policy grants it ('vigie partner policy show')")
@@ -111,6 +122,7 @@ whose releasable_to names the partner are sent.`,
 			return sayPaired(cmd.Context(), env, fmt.Sprintf("%s gets %s of what is releasable to it", card.Country, strings.Join(share, ", ")))
 		},
 	}
+	terms.add(cmd)
 	f := cmd.Flags()
 	f.StringVar(&in.Fingerprint, "fingerprint", "", "the card's fingerprint, as the partner's staff read it to you (required)")
 	f.StringSliceVar(&share, "share", nil, "what the partner gets, separated by commas: "+strings.Join(shareWords, ", "))

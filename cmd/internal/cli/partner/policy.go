@@ -36,6 +36,9 @@ func partnerPolicyCmd(env *cli.Env) *cobra.Command {
     - service: Douanes                     # left out: every other service
       of: CENTIF                           # whose entries; left out: all others'
       groups: [core, documents]            # left out: nothing
+  terms:                                   # left out: unchanged; see 'vigie partner terms'
+    - {partner: MLI, ask_first: [arrest], bureau: '+221 33 800 00 00', paused: false}
+  custody: {wait_minutes: 120, hold_minutes: 1440}   # then a traveller calls for attention
 
 An entry goes only to countries that its releasable_to names, and to none if it has a
 caveat that the policy does not list.

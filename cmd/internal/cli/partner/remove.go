@@ -38,6 +38,9 @@ named until it has confirmed that. --forget ends the wait, and answers the partn
 			if err != nil {
 				return err
 			}
+			if out.NotTakenBack {
+				env.Note("Nothing was taken back from %s. Unless it says that your list is gone, call it and have the list deleted.", country)
+			}
 			defer tellWhatIsLeft(ctx, env, country)
 			return env.Emit(out, func(w io.Writer) {
 				cli.Row(w, country+" is no partner any more")

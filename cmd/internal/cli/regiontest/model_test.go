@@ -79,6 +79,19 @@ func (w *truth) findRightOrder(person int) string {
 	return "act"
 }
 
+// findBlockedOrder returns the order of somebody at the post while his country acts on none of his warrants. It has refused one, or
+// none for -1. Only a refusal releases a prisoner.
+func (w *truth) findBlockedOrder(person, refused int) string {
+	rest := *w
+	if refused >= 0 {
+		rest.atDesk[refused] = false
+	}
+	if w.stages[person] != waiting && rest.isSought(person) {
+		return "call_owner"
+	}
+	return "release"
+}
+
 // stepKind is something that a user does to a warrant or a traveller. A mistake comes with its correction, so it changes no truth.
 type stepKind struct {
 	name     string
@@ -172,6 +185,13 @@ var stepKinds = []stepKind{
 	{name: "unshare and share", subjects: warrantNames, play: (*player).unshareAndShare, apply: isInForce},
 	{name: "mistype and restore", subjects: []string{"policy"}, play: (*player).mistypePolicy, apply: isLinked},
 	{name: "remove and pair", subjects: []string{"partner"}, play: (*player).removeAndPair, apply: isLinked},
+	{name: "refuse and accept", subjects: warrantNames, play: (*player).refuseAndAccept, apply: func(w *truth, warrant int) bool {
+		return !w.isCut && w.inForce[warrant]
+	}},
+	{name: "pause and resume", subjects: []string{"partner"}, play: (*player).pauseAndResume, apply: isLinked},
+	{name: "arrest with approval", subjects: personNames, play: (*player).arrestWithApproval, apply: func(w *truth, person int) bool {
+		return w.moveIf(w.isSought(person), person, confirmed, arrested)
+	}},
 	{name: "list by phone and discard", subjects: warrantNames, play: (*player).listByPhone, apply: func(w *truth, warrant int) bool {
 		return !w.isCut && w.inForce[warrant]
 	}},

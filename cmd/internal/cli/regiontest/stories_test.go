@@ -39,6 +39,8 @@ var writtenStories = []string{
 	`list and link the alias warrant; refer the smuggler; confirm the smuggler; unlink and link the alias warrant; lift the first warrant`,
 	`refer the smuggler; confirm the smuggler; arrest the smuggler; refer the cousin; list by phone and discard the first warrant;
 	lift by courier the cousin's warrant; remove and pair the partner`,
+	`refer the smuggler; confirm the smuggler; arrest with approval the smuggler; refer the cousin; refuse and accept the first warrant;
+	pause and resume the partner; list and link the alias warrant; refuse and accept the first warrant`,
 	`misreport and correct the passport; remove and report again the passport`,
 }
 

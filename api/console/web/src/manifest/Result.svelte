@@ -2,7 +2,7 @@
   import type { Schemas } from '../api'
   import { begin } from '../route.svelte'
   import { session } from '../session.svelte'
-  import { advice, age, colon, moment, word } from '../words.svelte'
+  import { advice, age, colon, country, moment, word } from '../words.svelte'
   import Row from './Row.svelte'
   import { screening } from './screening.svelte'
   import { findGroup, type Group, groups } from './travellers'
@@ -49,6 +49,9 @@
 <div role="status">{#each summary as { colour, text } (text)}<p class="outcome {colour}">{text}</p>{/each}</div>
 {#if screening.missing && !screening.running}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('manifest.missing', { n: screening.missing })}</p>
+{/if}
+{#if result.stamp.paused?.length}
+  <p class="problem">▲ {t('status.paused', { countries: result.stamp.paused.map(country).join(', ') })}</p>
 {/if}
 {#if !result.stamp.connected}
   <p class="problem"><span aria-hidden="true">▲</span> {t('manifest.cut', { age: age(result.stamp.age_ms) })}</p>

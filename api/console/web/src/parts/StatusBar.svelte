@@ -18,6 +18,7 @@
   const specimen = $derived(me.country === 'UTO' || traveller.lead?.candidates.some((c) => c.specimen))
   const isWell = $derived(session.reachable && stamp.connected && stale < 60_000)
   const latePartners = $derived(stamp.partners?.filter((p) => p.late || p.quarantine) ?? [])
+  const paused = $derived((traveller.lead?.stamp ?? stamp).paused)
   let height = $state(0)
   $effect(() => document.documentElement.style.setProperty('--header-height', `${height}px`))
 
@@ -56,6 +57,7 @@
   </p>
   <!-- An outage makes every list late, and is said once. -->
   {#if latePartners.length && session.reachable && stamp.connected}<p class="state warn">▲ {wordAges(latePartners)}</p>{/if}
+  {#if paused?.length}<p class="state warn">▲ {t('status.paused', { countries: paused.map(country).join(', ') })}</p>{/if}
   {#if stamp.diverged}<p class="mark bad">✕ {t('status.diverged')}</p>{/if}
   {#if stamp.clock_doubt}
     {@const doubt = stamp.clock_doubt}

@@ -1,16 +1,17 @@
 <script lang="ts">
+  import type { Schemas } from '../api'
   import { readFacts } from '../facts'
   import type { Standing } from '../standing'
   import { advice, t } from '../words.svelte'
 
   // The warnings of all of a traveller's leads, and whom to call.
-  let { record, brief = false }: { record: Standing; brief?: boolean } = $props()
+  let { record, brief = false, ofPapers = [] }: { record: Standing; brief?: boolean; ofPapers?: Schemas['StopWarning'][] } = $props()
   const now = $derived(readFacts(record))
   // A specimen is no danger, and is marked beside the traveller's name. An earlier arrest has a line of its own, as at the desk.
   const given = $derived(record.view?.warnings?.filter(({ kind }) => kind !== 'specimen' && kind !== 'already_arrested') ?? [])
   const arrests = $derived(record.view?.warnings?.filter(({ kind }) => kind === 'already_arrested') ?? [])
   // An edge post whose home runs release 1.0.0 has no record, and so no view.
-  const warnings = $derived(record.view ? given.map(({ text }) => advice(text))
+  const warnings = $derived(record.view ? [...new Set([...given, ...ofPapers].map(({ text }) => advice(text)))]
     : [...(now?.warnings ?? []).map((danger) => t(`card.warning.${danger}`)), ...(now?.caveats ?? [])])
   // The order to call the owner names the contact itself.
   const contact = $derived(!brief && record.instruction?.order !== 'call_owner' && now?.contact)

@@ -17,7 +17,7 @@
   let { one, record }: { one: Opened; record: Schemas['Adjudication'] } = $props()
   const now = $derived(readFacts(record))
   const order = $derived(findOverride(record))
-  const ending = $derived(readEnding(record))
+  const ending = $derived(record.block ? 'blocked' : readEnding(record))
   const { stop } = $derived(record)
   const isLedByOther = $derived(stop?.at_post && stop.record_id !== record.id)
   const isDecided = $derived(record.status !== 'possible')
@@ -35,7 +35,7 @@
   <p>{t('changed.untold')}</p>
 {/snippet}
 
-<StopWarnings {record} />
+<StopWarnings {record} ofPapers={one.attachedWarnings} />
 <Evidence persons={one.evidence} />
 {#if stop && isLedByOther}
   <div class="order-box" data-order="other_lead" role="alert">

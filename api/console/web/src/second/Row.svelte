@@ -23,7 +23,7 @@
   const now = $derived(readFacts(a))
   // A card says release only while the node calls for attention to it.
   const order = $derived(findOverride(a) === 'release' && !a.attention ? undefined : findOverride(a))
-  const ending = $derived(readEnding(a))
+  const ending = $derived(a.block ? 'blocked' : readEnding(a))
   const group = $derived(findGroup(a))
   const waits = $derived(group === 'waiting')
   const task = $derived.by(() => {

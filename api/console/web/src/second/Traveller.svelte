@@ -52,6 +52,7 @@
   })
   $effect(() => {
     one.attachedEvidence = view.found?.evidence
+    one.attachedWarnings = view.found?.warnings?.filter(({ kind }) => kind === 'own_national')
   })
   $effect(() => {
     one.verdict.question = findQuestion(record, one.evidence)

@@ -91,6 +91,8 @@ export class Opened {
   photo = $state.raw<Photo | null>(null)
   /** The evidence with the attached papers, once those are read. */
   attachedEvidence = $state.raw<Schemas['PersonEvidence'][]>()
+  /** The warnings that follow from the traveller's papers. */
+  attachedWarnings = $state.raw<Schemas['StopWarning'][]>()
   followUp: FollowUpForm = new FollowUpForm(this)
   clearance = new ClearanceForm()
   correction = new CorrectionForm()

@@ -42,7 +42,7 @@ export function findAction(a: Adjudication) {
 const priorities = ['urgent', 'high', 'normal'] as const
 
 function findPriority(a: Adjudication): (typeof priorities)[number] {
-  if (isDangerous(a) || a.instruction?.order === 'compare_again') return 'urgent'
+  if (isDangerous(a) || a.overdue || a.instruction?.order === 'compare_again') return 'urgent'
   return a.awaits || (findAction(a) === 'arrest' && !a.unsettled) ? 'high' : 'normal'
 }
 

@@ -442,6 +442,7 @@ const en: Words = {
   'card.warrants': '{n} entries',
   'finding.unverified': 'Reported document, not verified ↓',
   'verdict.unexplained': 'Save the verdict without a reason',
+  'status.paused': 'List paused, and not searched: {countries}',
 }
 
 export default en

@@ -443,6 +443,7 @@ const fr = {
   'card.warrants': '{n} fiches',
   'finding.unverified': 'Document signalé, non vérifié ↓',
   'verdict.unexplained': 'Enregistrer le verdict sans explication',
+  'status.paused': 'Liste en pause, non consultée : {countries}',
 }
 
 export default fr

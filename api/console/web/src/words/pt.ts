@@ -442,6 +442,7 @@ const pt: Words = {
   'card.warrants': '{n} fichas',
   'finding.unverified': 'Documento assinalado, não verificado ↓',
   'verdict.unexplained': 'Guardar o veredicto sem explicação',
+  'status.paused': 'Lista em pausa, não consultada: {countries}',
 }
 
 export default pt

@@ -2,6 +2,7 @@
   import { onMount } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
+  import Decisions from '../decisions/Decisions.svelte'
   import '../office.css'
   import { knowPeople } from '../people.svelte'
   import { Reading } from '../read.svelte'
@@ -39,6 +40,7 @@
     <Cases of={requests} label={t('requests.title')} none={t('requests.none')} write />
   {/if}
   {#if session.may('canaries.manage')}<Canaries />{/if}
+  {#if !session.may('cluster.manage')}<Decisions />{/if}
 </main>
 {#if adding === 'incident'}<Incident done={() => incidents.look()} close={() => (adding = null)} />
 {:else if adding}<Request done={() => requests.look()} close={() => (adding = null)} />{/if}

@@ -10,6 +10,7 @@
   import { to } from '../../route.svelte'
   import { session } from '../../session.svelte'
   import { country, date, word } from '../../words.svelte'
+  import Decide from '../decisions/Decide.svelte'
   import '../office.css'
   import { isOwn } from '../lifecycle/owner'
   import Input from '../parts/Input.svelte'
@@ -88,7 +89,9 @@
     <td><bdi>{r.reference}</bdi></td>
     <td>{day(r.keep_until)}</td>
     <td class="act">
-      {#if mayWrite && !r.withdrawn}
+      {#if cluster.value && !r.id.startsWith(cluster.value.origin.country)}
+        {#if session.may('cluster.manage')}<Decide id={r.id} name={nameNumbers(r)} decision="refuse" done={() => table.refresh()} />{/if}
+      {:else if mayWrite && !r.withdrawn}
         <button type="button" class="quiet" aria-label={t('report.change.of', { number: r.number })}
           onclick={() => edit(r)}>{t('entry.edit')}</button>
       {/if}

@@ -4,6 +4,7 @@
   import { country, moment } from '../../words.svelte'
   import Condition from '../alerts/Condition.svelte'
   import { awaitsActivation } from '../alerts/counts'
+  import Decide from '../decisions/Decide.svelte'
   import Warning from '../lifecycle/Warning.svelte'
   import Clearances from '../lifecycle/Clearances.svelte'
   import End from '../lifecycle/End.svelte'
@@ -114,6 +115,9 @@
         </div>
       {/if}
       {#if mine(e) && !over(e) && !awaitsActivation(e)}{@render actions(e)}{/if}
+      {#if foreign(e) && session.may('cluster.manage')}
+        <Decide {id} name={e.names[0]?.full ?? id} decision="refuse" done={() => (location.hash = to('partners'))} />
+      {/if}
     </header>
     {#if awaitsActivation(e)}<p class="problem"><strong>{t('entry.inactive')}</strong></p>{/if}
     {#if foreign(e)}<p class="problem">{t('entry.foreign', { owner: `${country(e.origin.country)}, ${e.origin.authority}` })}</p>{/if}

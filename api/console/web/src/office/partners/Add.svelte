@@ -1,5 +1,8 @@
 <script lang="ts">
   import { answer, api } from '../../api'
+  import { findTerms, isRestricting, saveTerms } from '../decisions/terms'
+  import TermsFields from '../decisions/TermsFields.svelte'
+  import { t as decisions } from '../decisions/words'
   import { once } from '../once.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
@@ -14,8 +17,18 @@
   let replace = $state(false)
   let anew = $state(false)
   let phone = $state('')
+  let terms = $state(findTerms(''))
+
+  /** The terms go first, so that no entry is in force without them. The node refuses a card that names no country. */
+  async function setTerms(): Promise<boolean> {
+    const partner = /^country (\w{3})/m.exec(once.card)?.[1]
+    if (!partner || replace || !isRestricting(terms)) return true
+    const policy = await sending.run(partner, (_, signal) => answer(api.GET('/v1/sharing-policy', { signal })))
+    return !!policy && saveTerms(sending, policy, { ...terms, partner })
+  }
 
   async function add() {
+    if (!(await setTerms())) return false
     const body = { card: once.card, fingerprint: fingerprint.trim(), follow, replace, anew: replace && anew, phone: phone.trim() }
     const got = await sending.run(body, (key, signal) => answer(api.POST('/v1/partners', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
     if (got) {
@@ -33,4 +46,5 @@
   <label class="check"><input type="checkbox" bind:checked={follow} /> {t('partner.follow')}</label>
   <label class="check"><input type="checkbox" bind:checked={replace} /> {t('partner.replace')}</label>
   {#if replace}<label class="check"><input type="checkbox" bind:checked={anew} /> {own('add.anew')}</label>{/if}
+  {#if !replace}<details><summary>{decisions('terms.title')}</summary><TermsFields bind:terms /></details>{/if}
 </Ask>

@@ -8,7 +8,8 @@
   import { t } from '../words'
 
   /** What can be done with one partner. */
-  let { partner: p, changed }: { partner: Schemas['Partner']; changed: () => Promise<void> } = $props()
+  type Props = { partner: Schemas['Partner']; changed: () => Promise<void>; keptList: (country: string) => void }
+  let { partner: p, changed, keptList }: Props = $props()
   let step = $state<'rotate' | 'remove' | null>(null)
   const sending = new Sending()
 
@@ -17,6 +18,7 @@
       const params = { path: { country: p.country }, header: { 'Idempotency-Key': key } }
       return step === 'rotate' ? answer(api.POST('/v1/partners/{country}/rotate', { params, signal })) : answer(api.DELETE('/v1/partners/{country}', { params, signal }))
     })
+    if (got && 'not_taken_back' in got && got.not_taken_back) keptList(p.country)
     if (got) void changed()
     return !!got
   }

@@ -3,8 +3,10 @@
   import { answer, api, type Schemas } from '../../api'
   import { age, country, moment, t as common } from '../../words.svelte'
   import Displaced from '../alerts/Displaced.svelte'
+  import Decisions from '../decisions/Decisions.svelte'
   import { kindsVersion } from '../lifecycle/stops'
   import '../office.css'
+  import PostsToCall from '../parts/PostsToCall.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import { knowPeople } from '../people.svelte'
@@ -18,6 +20,7 @@
   import Obstacles from './Obstacles.svelte'
   import Policy from './Policy.svelte'
   import Returned from './Returned.svelte'
+  import { t as own } from './words'
 
   const partners = new Reading<Schemas['PartnerPage']>((consistency) => answer(api.GET('/v1/partners', { params: { query: { consistency } } })))
   const cluster = new Reading<Schemas['ClusterStatus']>(() => answer(api.GET('/v1/cluster')))
@@ -26,6 +29,14 @@
     if (partners.value?.items.length) void cluster.look()
   })
   let adding = $state(false)
+  let policy = $state<Policy>()
+  let decisions = $state<Decisions>()
+  /** The removed partner from which nothing could be taken back. */
+  let keepsList = $state('')
+
+  async function refresh(): Promise<void> {
+    await Promise.all([partners.look(), decisions?.refresh()])
+  }
   onMount(() => {
     void knowPeople()
     void partners.look()
@@ -45,6 +56,8 @@
     <h1>{t('partners.title')}</h1>
     <button type="button" class="main" onclick={() => (adding = true)}>{t('partner.add')}</button>
   </header>
+  <PostsToCall />
+  {#if keepsList}<p class="problem" role="alert">▲ {own('former.kept', { name: country(keepsList) })}</p>{/if}
   <Shown of={partners}>
     {#snippet children(l)}
       <Table label={t('partners.title')} heads={[t('partner.country'), t('partner.sees'), t('partner.asked'), t('partner.gives'), t('node.age'), t('actions')]} rows={l.items} key={(p) => p.country} none={t('partners.none')}>
@@ -58,17 +71,18 @@
           <td>{p.sending?.asked_at ? moment(p.sending.asked_at) : '–'}</td>
           <td>{p.receiving ? number(p.receiving.entries) : t('partner.nothing')}</td>
           <td>{p.receiving ? age(p.receiving.age_ms) : '–'}</td>
-          <td class="act"><Manage partner={p} changed={() => partners.look()} /></td>
+          <td class="act"><Manage partner={p} changed={refresh} keptList={(code) => (keepsList = code)} /></td>
         {/snippet}
       </Table>
       {#each l.former ?? [] as code (code)}<Former country={code} changed={() => partners.look()} />{/each}
       {#if l.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
       <Obstacles partners={l.items} />
       <Returned partners={l.items} changed={() => partners.look()} />
-      <Policy partners={l.items.map((p) => p.country)} changed={() => partners.look()} />
-      {#if l.items.length}<Courier partners={l.items} done={() => partners.look()} />{/if}
+      <Decisions bind:this={decisions} />
+      <Policy bind:this={policy} partners={l.items.map((p) => p.country)} changed={refresh} />
+      {#if l.items.length}<Courier partners={l.items} done={refresh} />{/if}
     {/snippet}
   </Shown>
   <Country changed={() => partners.look()} />
 </main>
-{#if adding}<Add done={() => partners.look()} close={() => (adding = false)} />{/if}
+{#if adding}<Add done={() => policy?.refresh() ?? refresh()} close={() => (adding = false)} />{/if}

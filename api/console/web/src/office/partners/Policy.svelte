@@ -3,6 +3,8 @@
   import { answer, api, type Schemas } from '../../api'
   import { country, listed, moment, t as common } from '../../words.svelte'
   import OfficeWarnings from '../accounts/OfficeWarnings.svelte'
+  import Limits from '../decisions/Limits.svelte'
+  import TermsTable from '../decisions/TermsTable.svelte'
   import Shown from '../parts/Shown.svelte'
   import Table from '../parts/Table.svelte'
   import { who } from '../people.svelte'
@@ -27,7 +29,7 @@
   onMount(() => policy.look())
   onMount(() => offices.look())
   /** A change of the policy also changes why nothing flows. */
-  async function refresh() {
+  export async function refresh() {
     await Promise.all([policy.look(), offices.look(), changed()])
   }
 
@@ -82,6 +84,8 @@
       {/snippet}
     </Table>
     <p><button type="button" onclick={() => (rule = -1)}>{t('policy.service.add')}</button></p>
+    <TermsTable policy={p} {partners} done={refresh} />
+    <Limits policy={p} done={refresh} />
     {#if p.decided_at}<p class="hint">{t('policy.decided', { revision: p.revision, at: moment(p.decided_at), by: who(p.decided_by ?? '') })}</p>{/if}
     {#if granting}<Grant policy={p} {...granting} done={refresh} close={() => (granting = null)} />
     {:else if caveat !== null}<Caveat policy={p} {caveat} done={refresh} close={() => (caveat = null)} />

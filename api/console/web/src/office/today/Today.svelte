@@ -13,7 +13,7 @@
   import Loaded from './Loaded.svelte'
   import Posts from './Posts.svelte'
   import Present from './Present.svelte'
-  import { listAttention } from './records'
+  import { listAttention, listDecisions } from './records'
   import { makeClearanceSource, makeSource, type Source } from './source'
   import { listArrests, listClearances } from './tasks'
   import './today.css'
@@ -35,6 +35,7 @@
   const calendar = $derived(cluster.value ? checkCalendar(cluster.value.data) : [])
   const unsupervised = $derived(checkSupervisors(cluster.value?.data.home))
   const troubled = $derived(listPostTrouble(cluster.value?.data.edge_posts?.troubled))
+  const decisions = $derived(listDecisions(day.value?.data))
   let post = $state<string | null>(null)
 
   function readSources() {
@@ -75,6 +76,12 @@
     <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
   </header>
   {#key day.value?.data.posts_to_call?.filter((post) => post.lacks).length ?? 0}<PostsToCall />{/key}
+  {#if decisions.length}
+    <section class="panel" aria-labelledby="today-decisions">
+      <h2 id="today-decisions">{t('today.decisions')}</h2>
+      <Items items={decisions} />
+    </section>
+  {/if}
   {#if calendar.length}
     <section class="panel" aria-labelledby="today-calendar">
       <h2 id="today-calendar">{t('today.calendar')}</h2>

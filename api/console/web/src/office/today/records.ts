@@ -38,3 +38,11 @@ export function listAttention(records: Adjudication[]): Item[] {
   const items = groups.flatMap((group) => tasks.filter((r) => findGroup(r) === group).flatMap(describeAttention))
   return shortenList(items, t('today.attention.none'))
 }
+
+/** Lists who is at a post for too long, and what waits for a decision on a partner. */
+export function listDecisions(day?: Schemas['Today']): Item[] {
+  const overdue = (day?.overdue ?? []).map((ticket): Item => ({ level: 'bad', text: t('today.overdue', { ticket }), href: to('second') }))
+  const tasks = (day?.partner_tasks ?? []).map(({ kind, text }): Item =>
+    ({ level: kind === 'unsent' ? 'bad' : 'warn', text: advice(text), href: to('partners') }))
+  return [...overdue, ...tasks]
+}

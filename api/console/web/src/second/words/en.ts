@@ -211,6 +211,7 @@ const en: Words = {
   'queue.older': 'Find an older ticket or case',
   'handover.unrecorded': 'The sheet is printed, but this handover is not recorded.',
   'handover.record': 'Record this handover',
+  'ending.blocked': 'Foreign alert, not in force in our country',
 }
 
 export default en

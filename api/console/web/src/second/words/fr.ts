@@ -208,6 +208,7 @@ const fr = {
   'queue.older': 'Retrouver un ancien ticket ou dossier',
   'handover.unrecorded': 'La feuille est imprimée, mais cette remise n’est pas notée.',
   'handover.record': 'Noter cette remise',
+  'ending.blocked': 'Fiche étrangère sans effet dans notre pays',
 }
 
 export default fr

@@ -211,6 +211,7 @@ const pt: Words = {
   'queue.older': 'Procurar uma senha ou um processo antigo',
   'handover.unrecorded': 'A folha foi impressa, mas esta entrega não está registada.',
   'handover.record': 'Registar esta entrega',
+  'ending.blocked': 'Ficha estrangeira sem efeito no nosso país',
 }
 
 export default pt

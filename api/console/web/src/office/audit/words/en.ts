@@ -194,6 +194,8 @@ const en: Words = {
   'gap.dropped': 'has erased the events whose retention ended.',
   'gap.cut': 'has too many events: narrow the search.',
   'gap.behind': 'has not sent its latest events: read its own log there.',
+  'operation.listPartnerDecisions': 'Refusals read',
+  'operation.decideOnPartnerItem': 'Decision on a partner’s request',
 }
 
 export default en

@@ -195,6 +195,8 @@ const fr = {
   'gap.dropped': 'a effacé les événements arrivés en fin de conservation.',
   'gap.cut': 'a trop d’événements : précisez la recherche.',
   'gap.behind': 'n’a pas transmis ses derniers événements : consultez son journal sur place.',
+  'operation.listPartnerDecisions': 'Lecture des refus',
+  'operation.decideOnPartnerItem': 'Décision sur une demande étrangère',
 }
 
 export default fr

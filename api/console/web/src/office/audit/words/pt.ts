@@ -195,6 +195,8 @@ const pt: Words = {
   'gap.dropped': 'apagou os eventos cujo prazo de conservação terminou.',
   'gap.cut': 'tem demasiados eventos: restrinja a pesquisa.',
   'gap.behind': 'não enviou os últimos eventos: consulte lá o seu registo.',
+  'operation.listPartnerDecisions': 'Leitura das recusas',
+  'operation.decideOnPartnerItem': 'Decisão sobre um pedido estrangeiro',
 }
 
 export default pt

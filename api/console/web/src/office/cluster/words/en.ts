@@ -74,7 +74,9 @@ export default {
   'recovery.accounts': 'These accounts work, with their earlier passwords. Disable again those that were shut out: {subject}.',
   'recovery.keys': 'Revoke again those of these API keys that had been revoked: {subject}.',
   'recovery.partners': 'Remove again those of these partners that had been removed: {subject}.',
-  'recovery.confirm': 'Repeat lost erasures and reports of thefts. Then confirm the accounts, keys and partners, and make a backup.',
+  'recovery.confirm':
+    'Repeat lost refusals and terms: without them, a refused person is stopped and reported again. Repeat lost erasures and reports of ' +
+    'thefts. Then confirm the accounts, keys and partners, and make a backup.',
   'recovery.post_unconfirmed':
     'Post {subject} gets withdrawals but no new entries. Confirm it if it is still in your hands, or report its theft.',
   'recovery.post_silent': 'Post {subject} has not answered. If your address is new, run “vigie cluster post home” there.',

@@ -76,7 +76,8 @@ export default {
   'recovery.keys': 'Parmi ces clés d’API, révoquez celles qui l’avaient été : {subject}.',
   'recovery.partners': 'Parmi ces partenaires, retirez ceux qui l’avaient été : {subject}.',
   'recovery.confirm':
-    'Refaites les effacements et déclarations de vol perdus. Confirmez ensuite comptes, clés et partenaires, puis sauvegardez.',
+    'Refaites les refus et conditions perdus : sans eux, la personne d’une fiche refusée est de nouveau retenue et signalée. Refaites ' +
+    'les effacements et déclarations de vol perdus. Confirmez ensuite comptes, clés et partenaires, puis sauvegardez.',
   'recovery.post_unconfirmed':
     'Le poste {subject} reçoit les retraits, mais aucune nouvelle fiche. Confirmez-le s’il est entre vos mains, ou déclarez son vol.',
   'recovery.post_silent': 'Le poste {subject} n’a pas répondu. Si votre adresse a changé, lancez-y « vigie cluster post home ».',

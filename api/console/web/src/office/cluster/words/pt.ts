@@ -74,7 +74,9 @@ export default {
   'recovery.accounts': 'Estas contas estão ativas, com as palavras-passe antigas. Desative as que tinham sido excluídas: {subject}.',
   'recovery.keys': 'Destas chaves de API, revogue as que tinham sido revogadas: {subject}.',
   'recovery.partners': 'Destes parceiros, retire os que tinham sido retirados: {subject}.',
-  'recovery.confirm': 'Repita os apagamentos e as participações de roubo perdidos. Confirme contas, chaves e parceiros e faça uma cópia.',
+  'recovery.confirm':
+    'Repita as recusas e condições perdidas: sem elas, a pessoa de uma ficha recusada volta a ser retida e comunicada. Repita os ' +
+    'apagamentos e as participações de roubo perdidos. Confirme contas, chaves e parceiros e faça uma cópia.',
   'recovery.post_unconfirmed':
     'O posto {subject} recebe as retiradas, mas nenhuma ficha nova. Confirme-o se está nas suas mãos, ou participe o roubo.',
   'recovery.post_silent': 'O posto {subject} não respondeu. Se o seu endereço mudou, execute lá «vigie cluster post home».',

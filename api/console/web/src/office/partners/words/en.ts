@@ -76,4 +76,5 @@ export default {
   'country_key.lost': 'The country key is lost',
   'country_key.lost.help':
     'Then have the new key sign a certificate, send every partner the new card, and read its fingerprint out by telephone.',
+  'former.kept': '{name}: your list could not be taken back. Call it, and have the list deleted.',
 }

@@ -89,4 +89,5 @@ export default {
   'country_key.lost.help':
     'Faites ensuite signer un certificat par la nouvelle clé, envoyez la nouvelle carte aux partenaires et lisez-leur son code ' +
     'par téléphone.',
+  'former.kept': '{name} : votre liste n’a pas pu être reprise. Appelez ce pays pour qu’il l’efface.',
 }

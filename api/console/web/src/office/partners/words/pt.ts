@@ -77,4 +77,5 @@ export default {
   'country_key.lost': 'A chave do país perdeu-se',
   'country_key.lost.help':
     'Depois, assine um certificado com a nova chave, envie o novo cartão aos parceiros e leia-lhes a impressão digital por telefone.',
+  'former.kept': '{name}: não foi possível retirar a sua lista. Ligue-lhe para que a apague.',
 }

@@ -96,4 +96,6 @@ export default {
   'today.arrests.escaped': 'Closed as executed, but the person has escaped.',
   'today.specimens': 'Specimens, counted apart: {n}',
   'today.entries.review': '{n, plural, one {# entry} other {# entries}} to review within {days} days',
+  'today.decisions': 'To decide',
+  'today.overdue': '№ {ticket}: at a post for longer than the set time',
 }

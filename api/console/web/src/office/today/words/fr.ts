@@ -98,4 +98,6 @@ export default {
   'today.arrests.escaped': 'Fiche close après interpellation, mais la personne s’est évadée.',
   'today.specimens': 'Spécimens, comptés à part : {n}',
   'today.entries.review': '{n, plural, one {# fiche} other {# fiches}} à revoir sous {days} jours',
+  'today.decisions': 'À décider',
+  'today.overdue': '№ {ticket} : au poste au-delà du délai fixé',
 }

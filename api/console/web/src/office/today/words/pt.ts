@@ -96,4 +96,6 @@ export default {
   'today.arrests.escaped': 'Encerrado como executado, mas a pessoa evadiu-se.',
   'today.specimens': 'Espécimes, contados à parte: {n}',
   'today.entries.review': '{n, plural, one {# ficha} other {# fichas}} a rever dentro de {days} dias',
+  'today.decisions': 'A decidir',
+  'today.overdue': '№ {ticket}: no posto para além do prazo fixado',
 }

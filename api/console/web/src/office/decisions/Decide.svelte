@@ -1,0 +1,47 @@
+<script lang="ts">
+  import { answer, api, type Schemas } from '../../api'
+  import StopList from '../lifecycle/StopList.svelte'
+  import { readStopsBeforeRemoval } from '../lifecycle/stops'
+  import Ask from '../parts/Ask.svelte'
+  import Input from '../parts/Input.svelte'
+  import PostsToCall from '../parts/PostsToCall.svelte'
+  import { Sending } from '../send.svelte'
+  import { t } from './words'
+
+  // The button of one decision on a partner's item or a hit report, and the question that says what it costs.
+  type Props = { id: string; name: string; decision: Schemas['PartnerDecisionKind']; version?: number; done: () => unknown }
+  let { id, name, decision, version, done }: Props = $props()
+  const sending = new Sending()
+  const label = $derived(t(`decide.${decision}`))
+  let isAsking = $state(false)
+  let reference = $state('')
+
+  async function readStops(): Promise<Schemas['StopList']> {
+    const stops = await readStopsBeforeRemoval({ partner: id.slice(0, 3) })
+    return { ...stops, items: stops.items.filter((stop) => stop.entry_id === id) }
+  }
+
+  async function decide(): Promise<boolean> {
+    const body = { id, decision, version, reference: reference.trim() || undefined }
+    const written = await sending.run(body, (key, signal) =>
+      answer(api.POST('/v1/partner-decisions', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
+    // A report that has changed meanwhile must be read again.
+    if (written || version) done()
+    return !!written
+  }
+</script>
+
+<button type="button" class="quiet" aria-label="{label} · {name}" onclick={() => (isAsking = true)}>{label}</button>
+{#if isAsking}
+  <Ask title={name} go={label} {sending} submit={decide} close={() => (isAsking = false)}>
+    <p>{t(`decide.${decision}.help`)}</p>
+    {#if decision === 'refuse'}
+      <div role="status"><StopList stops={readStops()} /></div>
+      <PostsToCall ahead />
+    {/if}
+    {#if decision === 'refuse' || decision === 'accept'}
+      <Input label={t('decisions.reference')} at="/reference" bind:value={reference} maxlength={60} hint={t('decisions.reference.hint')}
+        required />
+    {/if}
+  </Ask>
+{/if}

@@ -1,0 +1,76 @@
+<script lang="ts">
+  import { onMount } from 'svelte'
+  import { answer, api, type Schemas } from '../../api'
+  import { nameMeasure } from '../../instruction'
+  import { session } from '../../session.svelte'
+  import { country, moment, wordBirths } from '../../words.svelte'
+  import Shown from '../parts/Shown.svelte'
+  import Table from '../parts/Table.svelte'
+  import { Reading } from '../read.svelte'
+  import { t as office } from '../words'
+  import Decide from './Decide.svelte'
+  import { t } from './words'
+
+  // Lists the refusals, and the items and hit reports that wait for a decision.
+  type Item = Schemas['PartnerItem']
+  const limit = 20
+  const choices: Record<Item['state'], Schemas['PartnerDecisionKind'][]> = {
+    unsent: ['send', 'withhold'],
+    withheld: ['send', 'withhold'],
+    unreviewed: ['review', 'accept'],
+    refused: ['accept'],
+    same_person: ['accept', 'refuse'],
+    action: ['accept', 'refuse'],
+    accepted: ['refuse'],
+  }
+  const mayDecide = session.may('cluster.manage')
+  let offset = $state(0)
+  const page = new Reading(() => answer(api.GET('/v1/partner-decisions', { params: { query: { limit, offset } } })))
+  const heads = $derived([t('decisions.item'), t('decisions.state'), ...(mayDecide ? [office('actions')] : [])])
+  const join = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ')
+
+  export const refresh = (): Promise<void> => page.look()
+  onMount(refresh)
+
+  function turnPage(by: number): void {
+    offset += by * limit
+    void refresh()
+  }
+</script>
+
+<h2>{t('decisions.title')}</h2>
+{#if mayDecide}<p class="hint">{t('decisions.help')}</p>{/if}
+<Shown of={page}>
+  {#snippet children({ items, truncated })}
+    <Table label={t('decisions.title')} {heads} rows={items} key={(item) => `${item.id}/${item.version}`} none={t('decisions.none')}>
+      {#snippet row(item)}
+        {@const name = (item.names ?? item.documents)?.join(', ') ?? item.id}
+        {@const { report, action } = item}
+        <th scope="row">
+          <bdi>{name}</bdi>
+          <span class="note">{join(wordBirths(item.births), item.names && item.documents?.join(', '))}</span>
+          <span class="note">{join(country(item.partner), action && t(`action.${action}`), item.offence, item.contact)}</span>
+        </th>
+        <td>
+          {t(`decisions.${item.state}`)}
+          {#if report}
+            {@const measure = report.measure && nameMeasure(report.measure, report.escaped)}
+            <span class="note">{join(t(`verdict.${report.verdict}`), measure, report.post, moment(report.at))}</span>
+          {/if}
+          {#each item.steps ?? [] as step, i (i)}
+            <span class="note">{join(moment(step.at), step.by, t(`decide.${step.decision}`), step.reference)}</span>
+          {/each}
+        </td>
+        {#if mayDecide}
+          <td class="act">
+            {#each choices[item.state] as decision (decision)}
+              <Decide id={item.id} {name} {decision} version={item.version} done={refresh} />
+            {/each}
+          </td>
+        {/if}
+      {/snippet}
+    </Table>
+    {#if offset}<button type="button" onclick={() => turnPage(-1)}>{t('decisions.previous')}</button>{/if}
+    {#if truncated}<button type="button" onclick={() => turnPage(1)}>{t('decisions.next')}</button>{/if}
+  {/snippet}
+</Shown>

@@ -1,0 +1,159 @@
+package fsm
+
+import (
+	"cmp"
+
+	"vigie/internal/takenoff"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// decideOnPartner records an administrator's decision. Repeating the one that stands changes nothing.
+func (s *step) decideOnPartner(c command.PartnerDecide) (command.Result, error) {
+	switch {
+	case c.Decision == watchlist.DecisionSend, c.Decision == watchlist.DecisionWithhold:
+		return s.decideOnReport(c)
+	case !c.Item.Valid() || c.Item.Origin() == s.setup.origin.Country:
+		return invalid("/decision", "not_allowed", "only a partner's entry or reported document is refused or accepted: withdraw your own")
+	case len(c.Reference) > 4*watchlist.MaxShort || (c.Reference == "" && c.Decision != watchlist.DecisionReview):
+		return invalid("/reference", "required", "give the number of the written decision, without its ground")
+	}
+	d, err := s.tx.PartnerDecision(c.Item)
+	if err != nil {
+		return command.Result{}, err
+	}
+	step := watchlist.DecisionStep{Kind: c.Decision, Reference: c.Reference, By: s.env.Actor, At: s.now}
+	var r command.Result
+	switch c.Decision {
+	case watchlist.DecisionRefuse:
+		r, err = s.refuseItem(d, step, c.Record)
+	case watchlist.DecisionAccept:
+		r, err = s.acceptItem(d, step)
+	case watchlist.DecisionReview:
+		return s.reviewRefusal(d, step)
+	default:
+		return invalid("/decision", "unknown_value", "not one of the allowed values")
+	}
+	if err == nil && r.Code == command.OK {
+		r.More, err = s.continueScreening()
+	}
+	return r, err
+}
+
+func (s *step) refuseItem(
+	d watchlist.PartnerDecision, step watchlist.DecisionStep, record watchlist.AdjudicationID,
+) (command.Result, error) {
+	done := command.Result{Code: command.OK, Entry: d.Item}
+	sent, err := s.tx.SentCopy(d.Item)
+	if err != nil || d.IsRefusal() {
+		return done, err
+	}
+	person, isGone := describeItem(&sent), sent.Entry == nil && sent.Report == nil
+	if isGone {
+		a, err := s.tx.Adjudication(record)
+		if err != nil || a.EntryID() != d.Item {
+			return refuseMissing(err)
+		}
+		person = cmp.Or(a.Compared, person)
+	}
+	d.Steps, d.Digests, d.Action = append(d.Steps, step), nil, ""
+	if err := s.extendRefusal(d, person); err != nil {
+		return done, err
+	}
+	if isGone {
+		err = s.blockCopy(watchlist.ScreenedCopy{ID: d.Item, Block: watchlist.BlockRefused})
+	} else {
+		err = s.screenCopy(sent, false)
+	}
+	if err != nil {
+		return done, err
+	}
+	return done, s.recallReports(d.Item)
+}
+
+// extendRefusal stores a refusal that also recognises an entry's person, if it did not yet.
+func (s *step) extendRefusal(d watchlist.PartnerDecision, e *watchlist.Entry) error {
+	key, err := s.loadDigestKey()
+	digests := takenoff.DigestRefused(key, e, d.Digests)
+	if err != nil || len(digests) == len(d.Digests) {
+		return err
+	}
+	d.Digests = digests
+	return s.putRefusal(d)
+}
+
+// putRefusal stores a refusal that is new, wider or lifted, which may concern any other item of its partner.
+func (s *step) putRefusal(d watchlist.PartnerDecision) error {
+	s.refusedOf = ""
+	if err := s.tx.PutPartnerDecision(d); err != nil {
+		return err
+	}
+	return s.scheduleScreening(d.Item.Origin())
+}
+
+// acceptItem holds for the action that the item asks for now, and against the refusals that it resembles now.
+func (s *step) acceptItem(d watchlist.PartnerDecision, step watchlist.DecisionStep) (command.Result, error) {
+	done, lifts := command.Result{Code: command.OK, Entry: d.Item}, d.IsRefusal()
+	sent, err := s.tx.SentCopy(d.Item)
+	isGone := sent.Entry == nil && sent.Report == nil
+	switch {
+	case err != nil, isGone && !lifts:
+		return refuseMissing(err)
+	case sent.Block == watchlist.BlockPaused:
+		return invalid("/decision", "not_allowed", "the partner's whole list is paused: end the pause in the policy")
+	case !lifts && sent.Block == "":
+		return done, nil
+	}
+	item := describeItem(&sent)
+	d.Steps, d.Action = append(d.Steps, step), item.Action
+	if lifts {
+		if err := s.putRefusal(d); err != nil {
+			return done, err
+		}
+	}
+	if d.Digests, err = s.matchRefusals(item); err != nil {
+		return done, err
+	}
+	if err := s.tx.PutPartnerDecision(d); err != nil {
+		return done, err
+	}
+	if isGone {
+		return done, s.tx.PutCopyEnd(d.Item, watchlist.AlertEnd{})
+	}
+	return done, s.screenCopy(sent, false)
+}
+
+// reviewRefusal takes a person other than whoever refused, by his account or by a key that he answers for.
+func (s *step) reviewRefusal(d watchlist.PartnerDecision, step watchlist.DecisionStep) (command.Result, error) {
+	done, last := command.Result{Code: command.OK, Entry: d.Item}, d.Last()
+	_, isPerson, err := optional(s.tx.User(watchlist.UserID(step.By)))
+	if err != nil {
+		return done, err
+	}
+	author, err := s.findKeyMaker(last.By)
+	switch {
+	case err != nil, last.Kind == watchlist.DecisionReview:
+		return done, err
+	case !d.IsRefusal():
+		return invalid("/decision", "not_allowed", "this item is not refused: accept or refuse it")
+	case !isPerson:
+		return refused(command.PeopleOnly)
+	case author == step.By:
+		return refused(command.SamePerson)
+	}
+	d.Steps = append(d.Steps, step)
+	return done, s.tx.PutPartnerDecision(d)
+}
+
+// findKeyMaker follows an API key, and the keys that made it, back to an account. It returns any other principal as it is.
+func (s *step) findKeyMaker(principal string) (string, error) {
+	for seen := map[string]bool{"": true}; !seen[principal]; {
+		seen[principal] = true
+		key, isKey, err := optional(s.tx.APIKey(watchlist.KeyID(principal)))
+		if err != nil || !isKey {
+			return principal, err
+		}
+		principal = key.By
+	}
+	return principal, nil
+}
