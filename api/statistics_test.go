@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -41,6 +42,7 @@ func TestL29StatisticsNameNobody(t *testing.T) {
 			ID: watchlist.AdjudicationID(strings.Repeat("x", i)), Status: watchlist.VerdictNotSamePerson, Index: uint64(i + 1),
 			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Rosso", By: "planted-officer", Entry: "SEN-planted"}, DecidedAt: testNow.UnixMilli() + 90_000,
 		})
+		r.w.judged.list[i].Encounter.Query = watchlist.QueryID(strconv.Itoa(i))
 	}
 	rec := r.want(200, ask{method: "GET", path: "/v1/statistics?since=2026-10", role: watchlist.RoleAuditor})
 	if strings.Contains(rec.Body.String(), "planted") {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
+	"strconv"
 	"testing"
 	"time"
 
@@ -47,6 +48,7 @@ func TestTodayCountsOnlyWhatWasReferred(t *testing.T) {
 			Steps:     []watchlist.VerdictStep{{By: "officer", Verdict: watchlist.VerdictPossible}},
 			Encounter: watchlist.Encounter{At: testNow.UnixMilli(), Post: "Diama", By: "officer", Node: r.w.Stamp().Node},
 		}
+		a.Encounter.Query = watchlist.QueryID(strconv.Itoa(i))
 		change(&a)
 		r.w.judged.list = append(r.w.judged.list, a)
 	}

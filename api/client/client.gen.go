@@ -1548,6 +1548,66 @@ func (e Order) Valid() bool {
 	}
 }
 
+// Defines values for PartnerDecisionKind.
+const (
+	PartnerDecisionKindAccept   PartnerDecisionKind = "accept"
+	PartnerDecisionKindRefuse   PartnerDecisionKind = "refuse"
+	PartnerDecisionKindReview   PartnerDecisionKind = "review"
+	PartnerDecisionKindSend     PartnerDecisionKind = "send"
+	PartnerDecisionKindWithhold PartnerDecisionKind = "withhold"
+)
+
+// Valid indicates whether the value is a known member of the PartnerDecisionKind enum.
+func (e PartnerDecisionKind) Valid() bool {
+	switch e {
+	case PartnerDecisionKindAccept:
+		return true
+	case PartnerDecisionKindRefuse:
+		return true
+	case PartnerDecisionKindReview:
+		return true
+	case PartnerDecisionKindSend:
+		return true
+	case PartnerDecisionKindWithhold:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for PartnerItemState.
+const (
+	PartnerItemStateAccepted   PartnerItemState = "accepted"
+	PartnerItemStateAction     PartnerItemState = "action"
+	PartnerItemStateRefused    PartnerItemState = "refused"
+	PartnerItemStateSamePerson PartnerItemState = "same_person"
+	PartnerItemStateUnreviewed PartnerItemState = "unreviewed"
+	PartnerItemStateUnsent     PartnerItemState = "unsent"
+	PartnerItemStateWithheld   PartnerItemState = "withheld"
+)
+
+// Valid indicates whether the value is a known member of the PartnerItemState enum.
+func (e PartnerItemState) Valid() bool {
+	switch e {
+	case PartnerItemStateAccepted:
+		return true
+	case PartnerItemStateAction:
+		return true
+	case PartnerItemStateRefused:
+		return true
+	case PartnerItemStateSamePerson:
+		return true
+	case PartnerItemStateUnreviewed:
+		return true
+	case PartnerItemStateUnsent:
+		return true
+	case PartnerItemStateWithheld:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for PhotoInputSource.
 const (
 	PhotoInputSourceDocument PhotoInputSource = "document"
@@ -2700,6 +2760,9 @@ type Adjudication struct {
 	Awaits bool          `json:"awaits"`
 	Band   CandidateBand `json:"band"`
 
+	// Block Why this country does not act on a partner's alert, such as `refused` or `paused`.
+	Block string `json:"block,omitempty,omitzero"`
+
 	// CannotClear One short instruction for whoever takes the photo or reads the document.
 	CannotClear Advice         `json:"cannot_clear,omitempty,omitzero"`
 	CarriedBy   []EvidenceKind `json:"carried_by"`
@@ -2748,6 +2811,9 @@ type Adjudication struct {
 	Minor    bool      `json:"minor,omitempty,omitzero"`
 	Node     string    `json:"node"`
 	OpenedAt time.Time `json:"opened_at"`
+
+	// Overdue The traveller is at the post for longer than `custody` of the policy says.
+	Overdue bool `json:"overdue,omitempty,omitzero"`
 
 	// Overruled A dismissal against a confirmation, or a clearance after a revocation, awaits review.
 	Overruled bool `json:"overruled,omitempty,omitzero"`
@@ -2957,6 +3023,9 @@ type Attachment struct {
 
 	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Traveller Traveller `json:"traveller,omitempty,omitzero"`
+
+	// Warnings Those of the view, with these papers.
+	Warnings []StopWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // AttachmentInput defines model for AttachmentInput.
@@ -3971,6 +4040,15 @@ type Cue struct {
 
 	// Score The comparison score that it rests on. Not for the first line.
 	Score float64 `json:"score,omitempty,omitzero"`
+}
+
+// CustodyLimits defines model for CustodyLimits.
+type CustodyLimits struct {
+	// HoldMinutes From the referral, for somebody who is held.
+	HoldMinutes int `json:"hold_minutes,omitempty,omitzero"`
+
+	// WaitMinutes From the referral, while unconfirmed; 0 for no limit.
+	WaitMinutes int `json:"wait_minutes,omitempty,omitzero"`
 }
 
 // CustodyStep defines model for CustodyStep.
@@ -7078,6 +7156,29 @@ type PartnerAge struct {
 	Unusable int64 `json:"unusable,omitempty,omitzero"`
 }
 
+// PartnerDecisionInput defines model for PartnerDecisionInput.
+type PartnerDecisionInput struct {
+	Decision PartnerDecisionKind `json:"decision"`
+	Id       EntryId             `json:"id"`
+
+	// Reference The number of the written decision, to refuse or accept. Never its ground.
+	Reference string `json:"reference,omitempty,omitzero"`
+
+	// Version With `send`: the version of the report that was read.
+	Version int64 `json:"version,omitempty,omitzero"`
+}
+
+// PartnerDecisionKind defines model for PartnerDecisionKind.
+type PartnerDecisionKind string
+
+// PartnerDecisionStep defines model for PartnerDecisionStep.
+type PartnerDecisionStep struct {
+	At        time.Time           `json:"at"`
+	By        string              `json:"by"`
+	Decision  PartnerDecisionKind `json:"decision"`
+	Reference string              `json:"reference,omitempty,omitzero"`
+}
+
 // PartnerDisclosure defines model for PartnerDisclosure.
 type PartnerDisclosure struct {
 	DecidedAt time.Time    `json:"decided_at"`
@@ -7148,6 +7249,41 @@ type PartnerInput struct {
 
 	// Replace Other country keys on the card are trusted from then on. The received list stays.
 	Replace bool `json:"replace,omitempty,omitzero"`
+}
+
+// PartnerItem defines model for PartnerItem.
+type PartnerItem struct {
+	Action Action  `json:"action,omitempty,omitzero"`
+	Births []Birth `json:"births,omitempty,omitzero"`
+
+	// Contact The owner's own.
+	Contact   string   `json:"contact,omitempty,omitzero"`
+	Documents []string `json:"documents,omitempty,omitzero"`
+	Id        EntryId  `json:"id"`
+
+	// Names This and what follows are for those who may read entries.
+	Names   []string `json:"names,omitempty,omitzero"`
+	Offence string   `json:"offence,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country   `json:"partner"`
+	Report  HitReport `json:"report,omitempty,omitzero"`
+
+	// State `unsent` and `withheld` are hit reports. `unreviewed` is a refusal that awaits a second person. `same_person` may be
+	// about a refused person, and `action` is outside the terms: both wait for a decision.
+	State   PartnerItemState      `json:"state"`
+	Steps   []PartnerDecisionStep `json:"steps,omitempty,omitzero"`
+	Version int64                 `json:"version,omitempty,omitzero"`
+}
+
+// PartnerItemState `unsent` and `withheld` are hit reports. `unreviewed` is a refusal that awaits a second person. `same_person` may be
+// about a refused person, and `action` is outside the terms: both wait for a decision.
+type PartnerItemState string
+
+// PartnerItemList defines model for PartnerItemList.
+type PartnerItemList struct {
+	Items     []PartnerItem `json:"items"`
+	Truncated bool          `json:"truncated"`
 }
 
 // PartnerList What this cluster holds of a partner country's list.
@@ -7256,9 +7392,12 @@ type PartnerPreview struct {
 type PartnerRemoved struct {
 	// Held What was stored of a partner's list when it was removed. The partner can check it against
 	// its own feed at that size.
-	Held     PartnerHeld `json:"held,omitempty,omitzero"`
-	Index    int64       `json:"index"`
-	Replayed bool        `json:"replayed"`
+	Held  PartnerHeld `json:"held,omitempty,omitzero"`
+	Index int64       `json:"index"`
+
+	// NotTakenBack The partner keeps what it has of this country's list: call it.
+	NotTakenBack bool `json:"not_taken_back,omitempty,omitzero"`
+	Replayed     bool `json:"replayed"`
 }
 
 // PartnerSending The feed to a partner.
@@ -7311,6 +7450,32 @@ type PartnerSending struct {
 
 	// VerifiedSize How many steps it then had verified.
 	VerifiedSize int64 `json:"verified_size,omitempty,omitzero"`
+}
+
+// PartnerTask defines model for PartnerTask.
+type PartnerTask struct {
+	Count int `json:"count"`
+
+	// Kind `unsent`, `unreviewed`, `pending` or `growth`.
+	Kind string `json:"kind"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+}
+
+// PartnerTerms defines model for PartnerTerms.
+type PartnerTerms struct {
+	// AskFirst An item that asks for one of these actions raises no lead until it is accepted.
+	AskFirst []Action `json:"ask_first,omitempty,omitzero"`
+
+	// Bureau This country's duty number. Posts see it in place of the owner's contact, and hit reports wait for approval.
+	Bureau string `json:"bureau,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country `json:"partner"`
+
+	// Paused No item of this partner raises a lead.
+	Paused bool `json:"paused,omitempty,omitzero"`
 }
 
 // Passkey defines model for Passkey.
@@ -8652,6 +8817,7 @@ type SharingGrant struct {
 // SharingPolicy defines model for SharingPolicy.
 type SharingPolicy struct {
 	Caveats   []SharingCaveat `json:"caveats"`
+	Custody   *CustodyLimits  `json:"custody,omitempty"`
 	DecidedAt time.Time       `json:"decided_at,omitempty,omitzero"`
 
 	// DecidedBy Whose decision it was; ignored when a policy is set, as is `decided_at`.
@@ -8661,6 +8827,9 @@ type SharingPolicy struct {
 
 	// Services Rules between the services of this country; absent: all of them see everything.
 	Services []ServiceRule `json:"services,omitempty,omitzero"`
+
+	// Terms How this country acts on each partner's list. Left out, they stay as they are, as does `custody`.
+	Terms *[]PartnerTerms `json:"terms,omitempty"`
 }
 
 // Shift defines model for Shift.
@@ -8821,6 +8990,9 @@ type Stamp struct {
 	// Partners How old this node's copies of partner countries' lists are; absent without any.
 	Partners []PartnerAge `json:"partners,omitempty,omitzero"`
 
+	// Paused The partners whose lists this country has paused.
+	Paused []string `json:"paused,omitempty,omitzero"`
+
 	// Provisional How many entries match on this node alone, taken while it had no quorum; absent without any.
 	Provisional int `json:"provisional,omitempty,omitzero"`
 
@@ -8860,7 +9032,7 @@ type StatisticsRow struct {
 	// Period Of the searches: a month such as 2026-11, or a year.
 	Period string `json:"period"`
 
-	// Possible Candidates on which somebody reported, and nobody has decided yet.
+	// Possible Travellers with an undecided lead and no hit. Each counts once.
 	Possible int64 `json:"possible"`
 
 	// Post Absent for nodes without one, and in sums.
@@ -8870,7 +9042,7 @@ type StatisticsRow struct {
 	Running  bool  `json:"running"`
 	Searches int64 `json:"searches"`
 
-	// Specimens Candidates of exercises. The other counts of candidates leave them out.
+	// Specimens Travellers of exercises. The other counts of travellers leave them out.
 	Specimens int64 `json:"specimens,omitempty,omitzero"`
 
 	// Travellers Counts stops, so that a traveller with two leads counts once. Exercises and discreet leads are left out. It is absent
@@ -8981,8 +9153,8 @@ type StopView struct {
 
 // StopWarning defines model for StopWarning.
 type StopWarning struct {
-	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`
-	// or `awaits_review`. Kinds may be added.
+	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
+	// `awaits_review`, `own_national` or `overdue`. Kinds may be added.
 	Kind string `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.
@@ -9145,6 +9317,10 @@ type Today struct {
 	// EdgePosts For administrators of a home with edge posts.
 	EdgePosts PostSummary       `json:"edge_posts,omitempty,omitzero"`
 	Missing   []MissingActivity `json:"missing"`
+
+	// Overdue The tickets of travellers who are at a post for too long.
+	Overdue      []string      `json:"overdue,omitempty,omitzero"`
+	PartnerTasks []PartnerTask `json:"partner_tasks,omitempty,omitzero"`
 
 	// Posts The posts where anything was counted, and the edge posts.
 	Posts []PostActivity `json:"posts"`
@@ -10548,6 +10724,24 @@ type ReviewFamilyChangeParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ListPartnerDecisionsParams defines parameters for ListPartnerDecisions.
+type ListPartnerDecisionsParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// Limit The most items to return.
+	Limit Limit `form:"limit,omitempty" json:"limit,omitempty,omitzero"`
+
+	// Offset How many items of a sorted list to leave out before the page.
+	Offset Offset `form:"offset,omitempty" json:"offset,omitempty,omitzero"`
+}
+
+// DecideOnPartnerItemParams defines parameters for DecideOnPartnerItem.
+type DecideOnPartnerItemParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListPartnersParams defines parameters for ListPartners.
 type ListPartnersParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -11042,6 +11236,9 @@ type ProposeFamilyChangeJSONRequestBody = FamilyChangeInput
 
 // ReviewFamilyChangeJSONRequestBody defines body for ReviewFamilyChange for application/json ContentType.
 type ReviewFamilyChangeJSONRequestBody = FamilyReviewInput
+
+// DecideOnPartnerItemJSONRequestBody defines body for DecideOnPartnerItem for application/json ContentType.
+type DecideOnPartnerItemJSONRequestBody = PartnerDecisionInput
 
 // AddPartnerJSONRequestBody defines body for AddPartner for application/json ContentType.
 type AddPartnerJSONRequestBody = PartnerInput
@@ -13659,6 +13856,35 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/offices (the `ListOffices` operationId).
 	ListOffices(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// ListPartnerDecisions List refusals, and what waits for a decision
+	//
+	// What needs a person comes first. An auditor gets the decisions and the unsent hit reports, without names.
+	//
+	// Corresponds with GET /v1/partner-decisions (the `ListPartnerDecisions` operationId).
+	ListPartnerDecisions(ctx context.Context, params *ListPartnerDecisionsParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// DecideOnPartnerItemWithBody Refuse or accept a partner's item, or approve a hit report
+	//
+	// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+	// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+	// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+	DecideOnPartnerItemWithBody(ctx context.Context, params *DecideOnPartnerItemParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// DecideOnPartnerItem Refuse or accept a partner's item, or approve a hit report
+	//
+	// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+	// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+	// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+	DecideOnPartnerItem(ctx context.Context, params *DecideOnPartnerItemParams, body DecideOnPartnerItemJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListPartners List the partner countries
 	//
@@ -18880,6 +19106,65 @@ func (c *Raw) ReviewFamilyChange(ctx context.Context, change FamilyChangeNumber,
 // Corresponds with GET /v1/offices (the `ListOffices` operationId).
 func (c *Raw) ListOffices(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewListOfficesRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// ListPartnerDecisions List refusals, and what waits for a decision
+//
+// What needs a person comes first. An auditor gets the decisions and the unsent hit reports, without names.
+//
+// Corresponds with GET /v1/partner-decisions (the `ListPartnerDecisions` operationId).
+func (c *Raw) ListPartnerDecisions(ctx context.Context, params *ListPartnerDecisionsParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewListPartnerDecisionsRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// DecideOnPartnerItemWithBody Refuse or accept a partner's item, or approve a hit report
+//
+// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+func (c *Raw) DecideOnPartnerItemWithBody(ctx context.Context, params *DecideOnPartnerItemParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewDecideOnPartnerItemRequestWithBody(c.Server, params, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// DecideOnPartnerItem Refuse or accept a partner's item, or approve a hit report
+//
+// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+func (c *Raw) DecideOnPartnerItem(ctx context.Context, params *DecideOnPartnerItemParams, body DecideOnPartnerItemJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewDecideOnPartnerItemRequest(c.Server, params, body)
 	if err != nil {
 		return nil, err
 	}
@@ -27037,6 +27322,125 @@ func NewListOfficesRequest(server string) (*http.Request, error) {
 	return req, nil
 }
 
+// NewListPartnerDecisionsRequest constructs an http.Request for the ListPartnerDecisions method
+func NewListPartnerDecisionsRequest(server string, params *ListPartnerDecisionsParams) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/partner-decisions")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	if params != nil {
+		// queryValues collects non-styled parameters (passthrough, JSON)
+		// that are safe to round-trip through url.Values.Encode().
+		queryValues := queryURL.Query()
+		// rawQueryFragments collects pre-encoded query fragments from
+		// styled parameters, preserving literal commas as delimiters
+		// per the OpenAPI spec (e.g. "color=blue,black,brown").
+		var rawQueryFragments []string
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "min_index", params.MinIndex, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: "int64"}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "limit", params.Limit, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if queryFrag, err := runtime.StyleParamWithOptions("form", true, "offset", params.Offset, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationQuery, Type: "integer", Format: ""}); err != nil {
+			return nil, err
+		} else {
+			for _, qp := range strings.Split(queryFrag, "&") {
+				rawQueryFragments = append(rawQueryFragments, qp)
+			}
+		}
+
+		if encoded := queryValues.Encode(); encoded != "" {
+			rawQueryFragments = append(rawQueryFragments, encoded)
+		}
+		queryURL.RawQuery = strings.Join(rawQueryFragments, "&")
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
+// NewDecideOnPartnerItemRequest calls the generic DecideOnPartnerItem builder with application/json body
+func NewDecideOnPartnerItemRequest(server string, params *DecideOnPartnerItemParams, body DecideOnPartnerItemJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewDecideOnPartnerItemRequestWithBody(server, params, "application/json", bodyReader)
+}
+
+// NewDecideOnPartnerItemRequestWithBody constructs an http.Request for the DecideOnPartnerItem method, with any body, and a specified content type
+func NewDecideOnPartnerItemRequestWithBody(server string, params *DecideOnPartnerItemParams, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/partner-decisions")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
+
+	if params != nil {
+
+		var headerParam0 string
+
+		headerParam0, err = runtime.StyleParamWithOptions("simple", false, "Idempotency-Key", params.IdempotencyKey, runtime.StyleParamOptions{ParamLocation: runtime.ParamLocationHeader, Type: "string", Format: ""})
+		if err != nil {
+			return nil, err
+		}
+
+		req.Header.Set("Idempotency-Key", headerParam0)
+
+	}
+
+	return req, nil
+}
+
 // NewListPartnersRequest constructs an http.Request for the ListPartners method
 func NewListPartnersRequest(server string, params *ListPartnersParams) (*http.Request, error) {
 	var err error
@@ -32291,6 +32695,37 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with GET /v1/offices (the `ListOffices` operationId).
 	ListOfficesWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*ListOfficesResponse, error)
+
+	// ListPartnerDecisionsWithResponse List refusals, and what waits for a decision
+	//
+	// What needs a person comes first. An auditor gets the decisions and the unsent hit reports, without names.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/partner-decisions (the `ListPartnerDecisions` operationId).
+	ListPartnerDecisionsWithResponse(ctx context.Context, params *ListPartnerDecisionsParams, reqEditors ...RequestEditorFn) (*ListPartnerDecisionsResponse, error)
+
+	// DecideOnPartnerItemWithBodyWithResponse Refuse or accept a partner's item, or approve a hit report
+	//
+	// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+	// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+	// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+	DecideOnPartnerItemWithBodyWithResponse(ctx context.Context, params *DecideOnPartnerItemParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*DecideOnPartnerItemResponse, error)
+
+	// DecideOnPartnerItemWithResponse Refuse or accept a partner's item, or approve a hit report
+	//
+	// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+	// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+	// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+	DecideOnPartnerItemWithResponse(ctx context.Context, params *DecideOnPartnerItemParams, body DecideOnPartnerItemJSONRequestBody, reqEditors ...RequestEditorFn) (*DecideOnPartnerItemResponse, error)
 
 	// ListPartnersWithResponse List the partner countries
 	//
@@ -38040,6 +38475,88 @@ func (r ListOfficesResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ListOfficesResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type ListPartnerDecisionsResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *PartnerItemList
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r ListPartnerDecisionsResponse) GetJSON200() *PartnerItemList {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r ListPartnerDecisionsResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r ListPartnerDecisionsResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r ListPartnerDecisionsResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r ListPartnerDecisionsResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type DecideOnPartnerItemResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Written
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r DecideOnPartnerItemResponse) GetJSON200() *Written {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r DecideOnPartnerItemResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r DecideOnPartnerItemResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r DecideOnPartnerItemResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r DecideOnPartnerItemResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -43876,6 +44393,55 @@ func (c *ClientWithResponses) ListOfficesWithResponse(ctx context.Context, reqEd
 	return ParseListOfficesResponse(rsp)
 }
 
+// ListPartnerDecisionsWithResponse List refusals, and what waits for a decision
+//
+// What needs a person comes first. An auditor gets the decisions and the unsent hit reports, without names.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/partner-decisions (the `ListPartnerDecisions` operationId).
+func (c *ClientWithResponses) ListPartnerDecisionsWithResponse(ctx context.Context, params *ListPartnerDecisionsParams, reqEditors ...RequestEditorFn) (*ListPartnerDecisionsResponse, error) {
+	rsp, err := c.ListPartnerDecisions(ctx, params, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseListPartnerDecisionsResponse(rsp)
+}
+
+// DecideOnPartnerItemWithBodyWithResponse Refuse or accept a partner's item, or approve a hit report
+//
+// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+func (c *ClientWithResponses) DecideOnPartnerItemWithBodyWithResponse(ctx context.Context, params *DecideOnPartnerItemParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*DecideOnPartnerItemResponse, error) {
+	rsp, err := c.DecideOnPartnerItemWithBody(ctx, params, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseDecideOnPartnerItemResponse(rsp)
+}
+
+// DecideOnPartnerItemWithResponse Refuse or accept a partner's item, or approve a hit report
+//
+// `refuse` takes an entry or a reported document out of force in this country, and releases whoever is held on it alone.
+// `review` is a second person's word that the refusal stands. `accept` lifts a refusal, or admits an item that waits.
+// `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/partner-decisions (the `DecideOnPartnerItem` operationId).
+func (c *ClientWithResponses) DecideOnPartnerItemWithResponse(ctx context.Context, params *DecideOnPartnerItemParams, body DecideOnPartnerItemJSONRequestBody, reqEditors ...RequestEditorFn) (*DecideOnPartnerItemResponse, error) {
+	rsp, err := c.DecideOnPartnerItem(ctx, params, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseDecideOnPartnerItemResponse(rsp)
+}
+
 // ListPartnersWithResponse List the partner countries
 //
 // Returns what is sent to each partner, and how much the partner has received.
@@ -48185,6 +48751,58 @@ func ParseListOfficesResponse(rsp *http.Response) (*ListOfficesResponse, error) 
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest Offices
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseListPartnerDecisionsResponse parses an HTTP response from a ListPartnerDecisionsWithResponse call
+func ParseListPartnerDecisionsResponse(rsp *http.Response) (*ListPartnerDecisionsResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &ListPartnerDecisionsResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest PartnerItemList
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParseDecideOnPartnerItemResponse parses an HTTP response from a DecideOnPartnerItemWithResponse call
+func ParseDecideOnPartnerItemResponse(rsp *http.Response) (*DecideOnPartnerItemResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &DecideOnPartnerItemResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Written
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

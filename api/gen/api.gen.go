@@ -1549,6 +1549,66 @@ func (e Order) Valid() bool {
 	}
 }
 
+// Defines values for PartnerDecisionKind.
+const (
+	PartnerDecisionKindAccept   PartnerDecisionKind = "accept"
+	PartnerDecisionKindRefuse   PartnerDecisionKind = "refuse"
+	PartnerDecisionKindReview   PartnerDecisionKind = "review"
+	PartnerDecisionKindSend     PartnerDecisionKind = "send"
+	PartnerDecisionKindWithhold PartnerDecisionKind = "withhold"
+)
+
+// Valid indicates whether the value is a known member of the PartnerDecisionKind enum.
+func (e PartnerDecisionKind) Valid() bool {
+	switch e {
+	case PartnerDecisionKindAccept:
+		return true
+	case PartnerDecisionKindRefuse:
+		return true
+	case PartnerDecisionKindReview:
+		return true
+	case PartnerDecisionKindSend:
+		return true
+	case PartnerDecisionKindWithhold:
+		return true
+	default:
+		return false
+	}
+}
+
+// Defines values for PartnerItemState.
+const (
+	PartnerItemStateAccepted   PartnerItemState = "accepted"
+	PartnerItemStateAction     PartnerItemState = "action"
+	PartnerItemStateRefused    PartnerItemState = "refused"
+	PartnerItemStateSamePerson PartnerItemState = "same_person"
+	PartnerItemStateUnreviewed PartnerItemState = "unreviewed"
+	PartnerItemStateUnsent     PartnerItemState = "unsent"
+	PartnerItemStateWithheld   PartnerItemState = "withheld"
+)
+
+// Valid indicates whether the value is a known member of the PartnerItemState enum.
+func (e PartnerItemState) Valid() bool {
+	switch e {
+	case PartnerItemStateAccepted:
+		return true
+	case PartnerItemStateAction:
+		return true
+	case PartnerItemStateRefused:
+		return true
+	case PartnerItemStateSamePerson:
+		return true
+	case PartnerItemStateUnreviewed:
+		return true
+	case PartnerItemStateUnsent:
+		return true
+	case PartnerItemStateWithheld:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for PhotoInputSource.
 const (
 	PhotoInputSourceDocument PhotoInputSource = "document"
@@ -2701,6 +2761,9 @@ type Adjudication struct {
 	Awaits bool          `json:"awaits"`
 	Band   CandidateBand `json:"band"`
 
+	// Block Why this country does not act on a partner's alert, such as `refused` or `paused`.
+	Block string `json:"block,omitempty,omitzero"`
+
 	// CannotClear One short instruction for whoever takes the photo or reads the document.
 	CannotClear Advice         `json:"cannot_clear,omitempty,omitzero"`
 	CarriedBy   []EvidenceKind `json:"carried_by"`
@@ -2749,6 +2812,9 @@ type Adjudication struct {
 	Minor    bool      `json:"minor,omitempty,omitzero"`
 	Node     string    `json:"node"`
 	OpenedAt time.Time `json:"opened_at"`
+
+	// Overdue The traveller is at the post for longer than `custody` of the policy says.
+	Overdue bool `json:"overdue,omitempty,omitzero"`
 
 	// Overruled A dismissal against a confirmation, or a clearance after a revocation, awaits review.
 	Overruled bool `json:"overruled,omitempty,omitzero"`
@@ -2958,6 +3024,9 @@ type Attachment struct {
 
 	// Traveller What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Traveller Traveller `json:"traveller,omitempty,omitzero"`
+
+	// Warnings Those of the view, with these papers.
+	Warnings []StopWarning `json:"warnings,omitempty,omitzero"`
 }
 
 // AttachmentInput defines model for AttachmentInput.
@@ -3972,6 +4041,15 @@ type Cue struct {
 
 	// Score The comparison score that it rests on. Not for the first line.
 	Score float64 `json:"score,omitempty,omitzero"`
+}
+
+// CustodyLimits defines model for CustodyLimits.
+type CustodyLimits struct {
+	// HoldMinutes From the referral, for somebody who is held.
+	HoldMinutes int `json:"hold_minutes,omitempty,omitzero"`
+
+	// WaitMinutes From the referral, while unconfirmed; 0 for no limit.
+	WaitMinutes int `json:"wait_minutes,omitempty,omitzero"`
 }
 
 // CustodyStep defines model for CustodyStep.
@@ -7079,6 +7157,29 @@ type PartnerAge struct {
 	Unusable int64 `json:"unusable,omitempty,omitzero"`
 }
 
+// PartnerDecisionInput defines model for PartnerDecisionInput.
+type PartnerDecisionInput struct {
+	Decision PartnerDecisionKind `json:"decision"`
+	Id       EntryId             `json:"id"`
+
+	// Reference The number of the written decision, to refuse or accept. Never its ground.
+	Reference string `json:"reference,omitempty,omitzero"`
+
+	// Version With `send`: the version of the report that was read.
+	Version int64 `json:"version,omitempty,omitzero"`
+}
+
+// PartnerDecisionKind defines model for PartnerDecisionKind.
+type PartnerDecisionKind string
+
+// PartnerDecisionStep defines model for PartnerDecisionStep.
+type PartnerDecisionStep struct {
+	At        time.Time           `json:"at"`
+	By        string              `json:"by"`
+	Decision  PartnerDecisionKind `json:"decision"`
+	Reference string              `json:"reference,omitempty,omitzero"`
+}
+
 // PartnerDisclosure defines model for PartnerDisclosure.
 type PartnerDisclosure struct {
 	DecidedAt time.Time    `json:"decided_at"`
@@ -7149,6 +7250,41 @@ type PartnerInput struct {
 
 	// Replace Other country keys on the card are trusted from then on. The received list stays.
 	Replace bool `json:"replace,omitempty,omitzero"`
+}
+
+// PartnerItem defines model for PartnerItem.
+type PartnerItem struct {
+	Action Action  `json:"action,omitempty,omitzero"`
+	Births []Birth `json:"births,omitempty,omitzero"`
+
+	// Contact The owner's own.
+	Contact   string   `json:"contact,omitempty,omitzero"`
+	Documents []string `json:"documents,omitempty,omitzero"`
+	Id        EntryId  `json:"id"`
+
+	// Names This and what follows are for those who may read entries.
+	Names   []string `json:"names,omitempty,omitzero"`
+	Offence string   `json:"offence,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country   `json:"partner"`
+	Report  HitReport `json:"report,omitempty,omitzero"`
+
+	// State `unsent` and `withheld` are hit reports. `unreviewed` is a refusal that awaits a second person. `same_person` may be
+	// about a refused person, and `action` is outside the terms: both wait for a decision.
+	State   PartnerItemState      `json:"state"`
+	Steps   []PartnerDecisionStep `json:"steps,omitempty,omitzero"`
+	Version int64                 `json:"version,omitempty,omitzero"`
+}
+
+// PartnerItemState `unsent` and `withheld` are hit reports. `unreviewed` is a refusal that awaits a second person. `same_person` may be
+// about a refused person, and `action` is outside the terms: both wait for a decision.
+type PartnerItemState string
+
+// PartnerItemList defines model for PartnerItemList.
+type PartnerItemList struct {
+	Items     []PartnerItem `json:"items"`
+	Truncated bool          `json:"truncated"`
 }
 
 // PartnerList What this cluster holds of a partner country's list.
@@ -7257,9 +7393,12 @@ type PartnerPreview struct {
 type PartnerRemoved struct {
 	// Held What was stored of a partner's list when it was removed. The partner can check it against
 	// its own feed at that size.
-	Held     PartnerHeld `json:"held,omitempty,omitzero"`
-	Index    int64       `json:"index"`
-	Replayed bool        `json:"replayed"`
+	Held  PartnerHeld `json:"held,omitempty,omitzero"`
+	Index int64       `json:"index"`
+
+	// NotTakenBack The partner keeps what it has of this country's list: call it.
+	NotTakenBack bool `json:"not_taken_back,omitempty,omitzero"`
+	Replayed     bool `json:"replayed"`
 }
 
 // PartnerSending The feed to a partner.
@@ -7312,6 +7451,32 @@ type PartnerSending struct {
 
 	// VerifiedSize How many steps it then had verified.
 	VerifiedSize int64 `json:"verified_size,omitempty,omitzero"`
+}
+
+// PartnerTask defines model for PartnerTask.
+type PartnerTask struct {
+	Count int `json:"count"`
+
+	// Kind `unsent`, `unreviewed`, `pending` or `growth`.
+	Kind string `json:"kind"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+}
+
+// PartnerTerms defines model for PartnerTerms.
+type PartnerTerms struct {
+	// AskFirst An item that asks for one of these actions raises no lead until it is accepted.
+	AskFirst []Action `json:"ask_first,omitempty,omitzero"`
+
+	// Bureau This country's duty number. Posts see it in place of the owner's contact, and hit reports wait for approval.
+	Bureau string `json:"bureau,omitempty,omitzero"`
+
+	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Partner Country `json:"partner"`
+
+	// Paused No item of this partner raises a lead.
+	Paused bool `json:"paused,omitempty,omitzero"`
 }
 
 // Passkey defines model for Passkey.
@@ -8653,6 +8818,7 @@ type SharingGrant struct {
 // SharingPolicy defines model for SharingPolicy.
 type SharingPolicy struct {
 	Caveats   []SharingCaveat `json:"caveats"`
+	Custody   *CustodyLimits  `json:"custody,omitempty"`
 	DecidedAt time.Time       `json:"decided_at,omitempty,omitzero"`
 
 	// DecidedBy Whose decision it was; ignored when a policy is set, as is `decided_at`.
@@ -8662,6 +8828,9 @@ type SharingPolicy struct {
 
 	// Services Rules between the services of this country; absent: all of them see everything.
 	Services []ServiceRule `json:"services,omitempty,omitzero"`
+
+	// Terms How this country acts on each partner's list. Left out, they stay as they are, as does `custody`.
+	Terms *[]PartnerTerms `json:"terms,omitempty"`
 }
 
 // Shift defines model for Shift.
@@ -8822,6 +8991,9 @@ type Stamp struct {
 	// Partners How old this node's copies of partner countries' lists are; absent without any.
 	Partners []PartnerAge `json:"partners,omitempty,omitzero"`
 
+	// Paused The partners whose lists this country has paused.
+	Paused []string `json:"paused,omitempty,omitzero"`
+
 	// Provisional How many entries match on this node alone, taken while it had no quorum; absent without any.
 	Provisional int `json:"provisional,omitempty,omitzero"`
 
@@ -8861,7 +9033,7 @@ type StatisticsRow struct {
 	// Period Of the searches: a month such as 2026-11, or a year.
 	Period string `json:"period"`
 
-	// Possible Candidates on which somebody reported, and nobody has decided yet.
+	// Possible Travellers with an undecided lead and no hit. Each counts once.
 	Possible int64 `json:"possible"`
 
 	// Post Absent for nodes without one, and in sums.
@@ -8871,7 +9043,7 @@ type StatisticsRow struct {
 	Running  bool  `json:"running"`
 	Searches int64 `json:"searches"`
 
-	// Specimens Candidates of exercises. The other counts of candidates leave them out.
+	// Specimens Travellers of exercises. The other counts of travellers leave them out.
 	Specimens int64 `json:"specimens,omitempty,omitzero"`
 
 	// Travellers Counts stops, so that a traveller with two leads counts once. Exercises and discreet leads are left out. It is absent
@@ -8982,8 +9154,8 @@ type StopView struct {
 
 // StopWarning defines model for StopWarning.
 type StopWarning struct {
-	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`
-	// or `awaits_review`. Kinds may be added.
+	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
+	// `awaits_review`, `own_national` or `overdue`. Kinds may be added.
 	Kind string `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.
@@ -9146,6 +9318,10 @@ type Today struct {
 	// EdgePosts For administrators of a home with edge posts.
 	EdgePosts PostSummary       `json:"edge_posts,omitempty,omitzero"`
 	Missing   []MissingActivity `json:"missing"`
+
+	// Overdue The tickets of travellers who are at a post for too long.
+	Overdue      []string      `json:"overdue,omitempty,omitzero"`
+	PartnerTasks []PartnerTask `json:"partner_tasks,omitempty,omitzero"`
 
 	// Posts The posts where anything was counted, and the edge posts.
 	Posts []PostActivity `json:"posts"`
@@ -10549,6 +10725,24 @@ type ReviewFamilyChangeParams struct {
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
 }
 
+// ListPartnerDecisionsParams defines parameters for ListPartnerDecisions.
+type ListPartnerDecisionsParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
+
+	// Limit The most items to return.
+	Limit Limit `form:"limit,omitempty" json:"limit,omitempty,omitzero"`
+
+	// Offset How many items of a sorted list to leave out before the page.
+	Offset Offset `form:"offset,omitempty" json:"offset,omitempty,omitzero"`
+}
+
+// DecideOnPartnerItemParams defines parameters for DecideOnPartnerItem.
+type DecideOnPartnerItemParams struct {
+	// IdempotencyKey A random text that names this request; send the same one on a retry.
+	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
 // ListPartnersParams defines parameters for ListPartners.
 type ListPartnersParams struct {
 	// Consistency `leader` (default) for a linearizable answer, `local` for this node's own copy.
@@ -11044,6 +11238,9 @@ type ProposeFamilyChangeJSONRequestBody = FamilyChangeInput
 // ReviewFamilyChangeJSONRequestBody defines body for ReviewFamilyChange for application/json ContentType.
 type ReviewFamilyChangeJSONRequestBody = FamilyReviewInput
 
+// DecideOnPartnerItemJSONRequestBody defines body for DecideOnPartnerItem for application/json ContentType.
+type DecideOnPartnerItemJSONRequestBody = PartnerDecisionInput
+
 // AddPartnerJSONRequestBody defines body for AddPartner for application/json ContentType.
 type AddPartnerJSONRequestBody = PartnerInput
 
@@ -11478,6 +11675,12 @@ type ServerInterface interface {
 	// ListOffices List the known posts and services
 	// (GET /v1/offices)
 	ListOffices(ctx echo.Context) error
+	// ListPartnerDecisions List refusals, and what waits for a decision
+	// (GET /v1/partner-decisions)
+	ListPartnerDecisions(ctx echo.Context, params ListPartnerDecisionsParams) error
+	// DecideOnPartnerItem Refuse or accept a partner's item, or approve a hit report
+	// (POST /v1/partner-decisions)
+	DecideOnPartnerItem(ctx echo.Context, params DecideOnPartnerItemParams) error
 	// ListPartners List the partner countries
 	// (GET /v1/partners)
 	ListPartners(ctx echo.Context, params ListPartnersParams) error
@@ -14853,6 +15056,67 @@ func (w *ServerInterfaceWrapper) ListOffices(ctx echo.Context) error {
 	return err
 }
 
+// ListPartnerDecisions converts echo context to params.
+func (w *ServerInterfaceWrapper) ListPartnerDecisions(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params ListPartnerDecisionsParams
+	// ------------- Optional query parameter "min_index" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// ------------- Optional query parameter "limit" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "limit", ctx.QueryParams(), &params.Limit, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter limit: %s", err))
+	}
+
+	// ------------- Optional query parameter "offset" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "offset", ctx.QueryParams(), &params.Offset, runtime.BindQueryParameterOptions{Type: "integer", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter offset: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.ListPartnerDecisions(ctx, params)
+	return err
+}
+
+// DecideOnPartnerItem converts echo context to params.
+func (w *ServerInterfaceWrapper) DecideOnPartnerItem(ctx echo.Context) error {
+	var err error
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params DecideOnPartnerItemParams
+
+	headers := ctx.Request().Header
+	// ------------- Optional header parameter "Idempotency-Key" -------------
+	if valueList, found := headers[http.CanonicalHeaderKey("Idempotency-Key")]; found {
+		var IdempotencyKey IdempotencyKey
+		n := len(valueList)
+		if n != 1 {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Expected one value for Idempotency-Key, got %d", n))
+		}
+
+		err = runtime.BindStyledParameterWithOptions("simple", "Idempotency-Key", valueList[0], &IdempotencyKey, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationHeader, Explode: false, Required: false, Type: "string", Format: ""})
+		if err != nil {
+			return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter Idempotency-Key: %s", err))
+		}
+
+		params.IdempotencyKey = IdempotencyKey
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.DecideOnPartnerItem(ctx, params)
+	return err
+}
+
 // ListPartners converts echo context to params.
 func (w *ServerInterfaceWrapper) ListPartners(ctx echo.Context) error {
 	var err error
@@ -16256,6 +16520,8 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/name-families/changes/:change", wrapper.GetFamilyChange, options.OperationMiddlewares["getFamilyChange"]...)
 	router.POST(options.BaseURL+"/v1/name-families/changes/:change/review", wrapper.ReviewFamilyChange, options.OperationMiddlewares["reviewFamilyChange"]...)
 	router.GET(options.BaseURL+"/v1/offices", wrapper.ListOffices, options.OperationMiddlewares["listOffices"]...)
+	router.GET(options.BaseURL+"/v1/partner-decisions", wrapper.ListPartnerDecisions, options.OperationMiddlewares["listPartnerDecisions"]...)
+	router.POST(options.BaseURL+"/v1/partner-decisions", wrapper.DecideOnPartnerItem, options.OperationMiddlewares["decideOnPartnerItem"]...)
 	router.GET(options.BaseURL+"/v1/partners", wrapper.ListPartners, options.OperationMiddlewares["listPartners"]...)
 	router.POST(options.BaseURL+"/v1/partners", wrapper.AddPartner, options.OperationMiddlewares["addPartner"]...)
 	router.DELETE(options.BaseURL+"/v1/partners/:country", wrapper.RemovePartner, options.OperationMiddlewares["removePartner"]...)
@@ -19078,6 +19344,51 @@ func (response ListOffices200JSONResponse) VisitListOfficesResponse(w http.Respo
 	return err
 }
 
+type ListPartnerDecisionsRequestObject struct {
+	Params ListPartnerDecisionsParams
+}
+
+type ListPartnerDecisionsResponseObject interface {
+	VisitListPartnerDecisionsResponse(w http.ResponseWriter) error
+}
+
+type ListPartnerDecisions200JSONResponse PartnerItemList
+
+func (response ListPartnerDecisions200JSONResponse) VisitListPartnerDecisionsResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type DecideOnPartnerItemRequestObject struct {
+	Params DecideOnPartnerItemParams
+	Body   *DecideOnPartnerItemJSONRequestBody
+}
+
+type DecideOnPartnerItemResponseObject interface {
+	VisitDecideOnPartnerItemResponse(w http.ResponseWriter) error
+}
+
+type DecideOnPartnerItem200JSONResponse Written
+
+func (response DecideOnPartnerItem200JSONResponse) VisitDecideOnPartnerItemResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListPartnersRequestObject struct {
 	Params ListPartnersParams
 }
@@ -20583,6 +20894,12 @@ type StrictServerInterface interface {
 	// ListOffices List the known posts and services
 	// (GET /v1/offices)
 	ListOffices(ctx context.Context, request ListOfficesRequestObject) (ListOfficesResponseObject, error)
+	// ListPartnerDecisions List refusals, and what waits for a decision
+	// (GET /v1/partner-decisions)
+	ListPartnerDecisions(ctx context.Context, request ListPartnerDecisionsRequestObject) (ListPartnerDecisionsResponseObject, error)
+	// DecideOnPartnerItem Refuse or accept a partner's item, or approve a hit report
+	// (POST /v1/partner-decisions)
+	DecideOnPartnerItem(ctx context.Context, request DecideOnPartnerItemRequestObject) (DecideOnPartnerItemResponseObject, error)
 	// ListPartners List the partner countries
 	// (GET /v1/partners)
 	ListPartners(ctx context.Context, request ListPartnersRequestObject) (ListPartnersResponseObject, error)
@@ -25367,6 +25684,79 @@ func (sh *strictHandler) ListOffices(ctx echo.Context) error {
 		return err
 	} else if validResponse, ok := response.(ListOfficesResponseObject); ok {
 		return validResponse.VisitListOfficesResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// ListPartnerDecisions operation middleware
+func (sh *strictHandler) ListPartnerDecisions(ctx echo.Context, params ListPartnerDecisionsParams) error {
+	var request ListPartnerDecisionsRequestObject
+
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.ListPartnerDecisions(ctx.Request().Context(), request.(ListPartnerDecisionsRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "ListPartnerDecisions")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(ListPartnerDecisionsResponseObject); ok {
+		return validResponse.VisitListPartnerDecisionsResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// DecideOnPartnerItem operation middleware
+func (sh *strictHandler) DecideOnPartnerItem(ctx echo.Context, params DecideOnPartnerItemParams) error {
+	var request DecideOnPartnerItemRequestObject
+
+	request.Params = params
+
+	var body DecideOnPartnerItemJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.DecideOnPartnerItem(ctx.Request().Context(), request.(DecideOnPartnerItemRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "DecideOnPartnerItem")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(DecideOnPartnerItemResponseObject); ok {
+		return validResponse.VisitDecideOnPartnerItemResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

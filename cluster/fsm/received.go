@@ -202,9 +202,9 @@ func (s *step) dropCopy(c received.Copy) error {
 // not come, since that releases nobody at a post of any release.
 func (s *step) purgeCopy(kept *registry.Received, c received.Copy) error {
 	end, err := s.tx.AlertEnd(watchlist.EntryID(c.ID))
-	if err == nil && kept.IsAwaited && end.Block == "" {
+	if err == nil && kept.IsAwaited && end.Block == "" && c.Kind != feed.KindHit {
 		c.End = watchlist.AlertEnd{Kind: watchlist.EndMerged, Block: watchlist.BlockAwaited}
-		err = s.noteCopyEnd(c)
+		err = s.tx.PutCopyEnd(watchlist.EntryID(c.ID), c.End)
 	}
 	if err != nil {
 		return err

@@ -14,6 +14,9 @@ func noteBlock(a *watchlist.Adjudication, alert Alert) {
 	if !a.Reversible || a.Local.IsCopy {
 		return
 	}
+	if a.Block != "" && a.Block != alert.End.Block {
+		a.EndKind = "" // A refusal that was lifted meanwhile must release nobody.
+	}
 	a.Block = alert.End.Block
 	if a.Block != "" && a.Compared != nil && a.Compared.Contact != "" {
 		a.Compared = new(*a.Compared)

@@ -111,8 +111,10 @@ func findEndedState(a *watchlist.Adjudication) State {
 // isEndOpen reports whether the end of a record's alert leaves open if an unconfirmed traveller is wanted. The comparison then goes on.
 func isEndOpen(a *watchlist.Adjudication) bool {
 	switch {
-	case freesEverybody(a.EndKind), a.Document:
+	case freesEverybody(a.EndKind):
 		return false
+	case a.Document:
+		return a.Block == watchlist.BlockAwaited
 	case isInCustody(a), a.EndKind == watchlist.EndMerged: // A merged alert goes on, in an entry that this list lacks.
 		return true
 	case a.EndKind == watchlist.EndExecuted:

@@ -8,8 +8,8 @@ import (
 )
 
 func TestARefusalKnowsItsPersonFromANamesake(t *testing.T) {
-	key, born := []byte("key"), watchlist.Date{Year: 1984, Month: 6, Day: 9}
-	describe := func(id watchlist.EntryID, name string, birth watchlist.Date, number string) *watchlist.Entry {
+	key, born := []byte("key"), watchlist.PartialDate{Year: 1984, Month: 6, Day: 9}
+	describe := func(id watchlist.EntryID, name string, birth watchlist.PartialDate, number string) *watchlist.Entry {
 		return &watchlist.Entry{
 			ID: id, Names: []watchlist.Name{{Full: name}}, Births: []watchlist.Birth{{From: birth}},
 			Documents: []watchlist.Document{{Number: number}},
@@ -23,10 +23,10 @@ func TestARefusalKnowsItsPersonFromANamesake(t *testing.T) {
 	}{
 		"words in another order": {describe(other, "Wéxolar Samba", born, ""), true},
 		"a further name":         {describe(other, "Samba Oumar WEXOLAR", born, ""), true},
-		"only the year":          {describe(other, "Samba WEXOLAR", watchlist.Date{Year: 1984}, ""), true},
-		"no birth":               {describe(other, "Samba WEXOLAR", watchlist.Date{}, ""), true},
-		"his passport":           {describe(other, "Ortensio VZOTHER", watchlist.Date{}, "A01234567"), true},
-		"a namesake of his year": {describe(other, "Samba WEXOLAR", watchlist.Date{Year: 1984, Month: 3, Day: 2}, ""), false},
+		"only the year":          {describe(other, "Samba WEXOLAR", watchlist.PartialDate{Year: 1984}, ""), true},
+		"no birth":               {describe(other, "Samba WEXOLAR", watchlist.PartialDate{}, ""), true},
+		"his passport":           {describe(other, "Ortensio VZOTHER", watchlist.PartialDate{}, "A01234567"), true},
+		"a namesake of his year": {describe(other, "Samba WEXOLAR", watchlist.PartialDate{Year: 1984, Month: 3, Day: 2}, ""), false},
 		"his twin":               {describe(other, "Demba WEXOLAR", born, ""), false},
 		"another owner":          {describe(watchlist.EntryID("GMB"+other[3:]), "Samba WEXOLAR", born, "A01234567"), false},
 	} {

@@ -93,6 +93,7 @@ func samples() map[string]command.Envelope {
 	bodies["retired_key_use"] = command.RetiredKeyUse{Partner: "MLI", Address: "192.0.2.1"}
 	bodies["home_rekey"] = command.HomeRekey{IfSPKI: "a", SPKI: "b", Key: "c"}
 	maps.Copy(bodies, postSamples())
+	bodies["partner_decide"] = command.PartnerDecide{Item: "MLI-1", Decision: "refuse", Reference: "14/2027", Version: 7, Record: "SEN-1"}
 	bodies["edge_post_phone"] = command.EdgePostPhone{Name: "kidira", Phone: "+221 33 000 00 00"}
 	bodies["feed_tick_contacts"] = command.FeedTick{Contacts: &[]watchlist.PostContact{{
 		Feed: "SEN/post/kidira/0123456789abcdef", At: 9, Epoch: 1, Size: 4, Held: 3, CurrentAt: 8, StateMark: 7, ClockAhead: -2,

@@ -20,7 +20,6 @@ func postSamples() map[string]command.Body {
 			Feed: feed, Post: "kidira", Accounts: []watchlist.PostAccount{{ID: "u1", Decides: true, Disabled: true}},
 		}},
 		"case_open_post": command.CaseOpen{Case: watchlist.Case{Kind: watchlist.CaseIncident, Title: "a reset", EdgePost: "kidira"}},
-		"partner_decide": command.PartnerDecide{Item: entry, Decision: "refuse", Reference: "14/2027", Version: 7, Record: "SEN-1"},
 		"home_notes": command.HomeNotes{Drop: []watchlist.PostNote{{Decoy: entry}}, Put: []watchlist.PostNote{
 			{Clearance: &watchlist.Clearance{Adjudication: record, Entry: entry, Salt: []byte{1}, Marks: [][]byte{{2}}, ByOwner: true}},
 			{Arrest: &watchlist.Arrest{Entry: entry, Record: record, Post: "Rosso", Measure: watchlist.MeasureArrested, At: 5}},

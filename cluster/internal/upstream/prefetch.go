@@ -77,17 +77,17 @@ func (s *Service) listMissingPhotos(partner watchlist.Country) (map[watchlist.Bl
 		if err != nil || r.Entry.ID.Origin() != partner {
 			return missing, err
 		}
-		parts, err := v.Disclosed(r.Entry.ID)
-		if err != nil {
+		disclosed, err := v.Disclosed(r.Entry.ID)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 			return missing, err
 		}
-		faces := r.Entry.Faces
-		for _, p := range parts {
-			faces = append(faces, p.Entry.Faces...)
+		photos := disclosed.ListPhotos()
+		for _, f := range r.Entry.Faces {
+			photos = append(photos, f.Photo)
 		}
-		for _, f := range faces {
-			if f.Photo != "" && !s.Blobs.Has(f.Photo) {
-				missing[f.Photo] = r.Entry.ID
+		for _, photo := range photos {
+			if photo != "" && !s.Blobs.Has(photo) {
+				missing[photo] = r.Entry.ID
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func TestE2EPartnerLearnsNothingOfAStop(t *testing.T) {
 			p := wanted{enrolPortrait(t, w.owner, referredName, filepath.Join(portraits, "profile-picture-1.jpg")), referredName}
 			c.change(p, object{"releasable_to": []string{"MLI"}, "action": "arrest"})
 			c.deliver("the entry and its photo", func() bool {
-				return c.readCopy(p).Id != "" && (way == "courier" || strings.Contains(strings.Join(c.readOwnersAudit(), " "), "Photo"))
+				return c.readCopy(p).Id != "" && (way == "courier" || strings.Contains(strings.Join(c.readOwnersAudit(), " "), "photo"))
 			})
 			var hit string
 			unapproved := c.checkNoTrace(func() {
@@ -108,7 +108,7 @@ func (c *routeCase) readOwnersAudit() (operations []string) {
 		must(c.t, json.Unmarshal(c.keeper.get("/v1/audit?limit=500"+query), &page))
 		for _, e := range page.Items {
 			if e.PrincipalName != "list.keeper" {
-				operations = append(operations, e.Operation)
+				operations = append(operations, fmt.Sprint(e.Operation, e.Changes, e.Subject))
 			}
 		}
 		if len(page.Items) < 500 {

@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"encoding/json"
 	"os"
 	"strings"
 	"testing"
@@ -145,34 +144,37 @@ func TestE2ERefusalIsReviewedAndLasts(t *testing.T) {
 	c.admin.has(audited, p.id, "refuse by list.keeper", "review by second.keeper")
 	c.admin.lacks(audited, p.name)
 
-	var report struct{ ID string }
-	must(t, json.Unmarshal([]byte(c.keeper.ok("document", "add", "S12345678", "--issuer", "SEN", "--status", "stolen",
-		"--reported", "2026-03-01", "--reference", "PV 12", "--releasable-to", "MLI", "--json")), &report))
-	search := []string{"match", "document", "S12345678", "--issuer", "SEN", "--purpose", "border_check", "--reason", "crossing", "--json"}
 	c.ask("/v1/entries/"+p.id+"/merge", object{"into": into.id, "reason": "one and the same person"})
-	c.deliverWords(c.officer, []string{report.ID}, search...)
+	report, search := c.reportDocument()
 	bearer := c.makeHit(c.officer.ok(search...))
-	c.decideOn("refuse", report.ID)
+	c.decideOn("refuse", report)
 	c.expectOrder(bearer, "release")
 
-	waiting := c.stop(other)
+	_, searchOther := c.reportDocument()
+	otherBearer, _ := c.refer(c.officer.ok(searchOther...))
+	waiting := []string{c.stop(other), otherBearer.Id}
 	c.admin.ok(append(addOwner, "--anew")...)
-	c.second.until([]string{`"order": "call_owner"`, `"block": "awaited"`}, "hit", "show", waiting, "--json")
-	c.expectOrder(waiting, "decide")
-	c.officer.lacks(c.officer.ok(search...)+c.match(c.officer, p.name), report.ID, p.id, into.id)
+	for _, record := range waiting {
+		c.second.until([]string{`"order": "call_owner"`, `"block": "awaited"`}, "hit", "show", record, "--json")
+	}
+	for _, record := range waiting {
+		c.expectOrder(record, "decide")
+	}
+	c.officer.lacks(c.officer.ok(search...)+c.match(c.officer, p.name), report, p.id, into.id)
 
 	c.admin.lacks(c.admin.ok("today"), "grew")
 	for range 110 {
 		c.write(nil)
 	}
 	c.deliverWords(c.admin, []string{"SEN: its list grew"}, "today")
-	c.admin.has(restoreAfterFsck(t, mali.at).ok("partner", "decisions"), p.id, into.id, report.ID)
+	c.admin.has(restoreAfterFsck(t, mali.at).ok("partner", "decisions"), p.id, into.id, report)
 }
 
 func TestE2ERefusalLeavesAnotherOwnersAlert(t *testing.T) {
 	t.Parallel()
 	p := arrestAbroad(t, startNodes(t, describeMali()))
-	own := (&listOwner{t: t, c: p.desk.c, partner: "SEN"}).enrol(plantedName)
+	p.desk.second.ok("hit", "correct", p.hit, "--name", referredName)
+	own := (&listOwner{t: t, c: p.desk.c, partner: "SEN"}).enrol(referredName)
 	p.mali.ok("partner", "decide", "refuse", p.entry, "--reference", "14/2027")
 	p.desk.second.until([]string{own, `"block": "refused"`}, "hit", "show", p.hit, "--json")
 	if order := readOrder(t, p.desk.c, p.hit); order != "decide" {

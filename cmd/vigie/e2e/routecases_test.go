@@ -294,17 +294,23 @@ func playClearance(c *routeCase) {
 	}
 }
 
-func playLostDocument(c *routeCase) {
+// reportDocument reports a lost passport, and returns the search that finds it at the desk.
+func (c *routeCase) reportDocument() (id string, search []string) {
 	number := fmt.Sprintf("S%08d", c.world.persons.Add(1)*7654321%1e8)
 	var report struct{ ID string }
 	must(c.t, json.Unmarshal([]byte(c.keeper.ok("document", "add", number, "--issuer", "SEN", "--status", "lost", "--reported", "2026-03-01",
 		"--reference", "PV 12", "--releasable-to", cmp.Or(c.route.country, "MRT"), "--json")), &report))
-	search := []string{"match", "document", number, "--issuer", "SEN", "--purpose", "border_check", "--reason", "crossing", "--json"}
+	search = []string{"match", "document", number, "--issuer", "SEN", "--purpose", "border_check", "--reason", "crossing", "--json"}
 	c.deliverWords(c.officer, []string{report.ID, "lost"}, search...)
+	return report.ID, search
+}
+
+func playLostDocument(c *routeCase) {
+	report, search := c.reportDocument()
 	hit := c.makeHit(c.officer.ok(search...))
 	c.expectOrder(hit, "act", "seize_document")
-	c.keeper.ok("document", "remove", report.ID, "--reason", "found by its holder")
-	c.deliver("the withdrawal", func() bool { return !strings.Contains(c.officer.ok(search...), report.ID) })
+	c.keeper.ok("document", "remove", report, "--reason", "found by its holder")
+	c.deliver("the withdrawal", func() bool { return !strings.Contains(c.officer.ok(search...), report) })
 	c.expectOrder(hit, "release")
 }
 

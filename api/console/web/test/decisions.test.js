@@ -1,4 +1,5 @@
 // An administrator sets a partner's terms, accepts its entry, approves a hit report, refuses the entry and pauses the list.
+// size: medium
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'

@@ -4,11 +4,11 @@ import { afterEach, test } from 'node:test'
 import { accessible, shot } from './browser.js'
 import { portraits } from './cluster.js'
 import { ask, printCourtFile, printHandover } from './printed.js'
-import { phone } from './sizes.js'
 import { makeZone, scan } from './wedge.js'
-import { seated, world } from './world.js'
+import { liftEntry, seated, world } from './world.js'
 
 const { cluster } = world
+const phone = { width: 360, height: 740 }
 const seats = [
   await seated('guichet', { viewport: phone }),
   await seated('chef.poste', { role: 'supervisor', viewport: phone }),
@@ -18,9 +18,11 @@ const [desk, office, admin] = seats.map((seat) => seat.page)
 afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), []))
 await office.evaluate(() => (window.print = () => {}))
 
+// Both men need good portraits, which the usual entries have.
+for (const { id } of (await (await ask(admin, 'entries')).json()).items) await liftEntry(id)
 const person = { action: 'arrest', names: [{ kind: 'primary', full: 'Samba WEXOLAR' }], births: [{ date: '1972-06-09' }] }
 const bare = await cluster.entry({ ...person, case_reference: 'Dakar 12', warnings: ['armed'] })
-const pictured = await cluster.entry({ ...person, case_reference: 'Kolda 7', same_person_as: bare.id }, portraits[3])
+const pictured = await cluster.entry({ ...person, case_reference: 'Kolda 7', same_person_as: bare.id }, portraits[2])
 await cluster.vigie('document', 'add', 'B20481937', '--issuer', 'UTO', '--status', 'stolen', '--reported', '2026-03-01',
   '--reference', 'PV 3', '--specimen')
 
@@ -72,9 +74,9 @@ async function goOn() {
 let wanted, namesake
 
 test('one verdict at the desk rules a namesake out on both warrants', async () => {
-  await search('K51120374', portraits[4])
-  await checkInView(desk.getByText(otherFace))
+  await search('K51120374', portraits[0])
   await look(desk, 'desk-namesake')
+  await checkInView(desk.getByText(otherFace))
   await chooseVerdict(desk, 'Autre personne')
   const second = desk.waitForResponse((r) => r.url().endsWith('/adjudications') && r.request().postDataJSON().entry_id === bare.id)
   await give('Enregistrer le verdict')
@@ -83,7 +85,7 @@ test('one verdict at the desk rules a namesake out on both warrants', async () =
 })
 
 test('the face and the order come before a reported document', async () => {
-  await search('B20481937', portraits[3])
+  await search('B20481937', portraits[2])
   await shot(desk, 'evidence-desk-wanted')
   await checkInView(desk.locator('.card .pair figure').last())
   await checkInView(desk.getByText('Interpeller').first())
@@ -95,7 +97,7 @@ test('the face and the order come before a reported document', async () => {
 })
 
 test('an officer who confirms another face is asked why, and need not answer', async () => {
-  await search('K51120374', portraits[4])
+  await search('K51120374', portraits[0])
   await chooseVerdict(desk, 'Même personne')
   await desk.getByLabel('Pourquoi confirmer malgré un visage différent').waitFor()
   await look(desk, 'desk-question')

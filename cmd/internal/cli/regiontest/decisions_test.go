@@ -1,6 +1,7 @@
 package regiontest
 
 import (
+	"fmt"
 	"slices"
 
 	"vigie/api/client"
@@ -19,11 +20,16 @@ func (p *player) checkBlockedOrders(refused int) {
 		if !at.isAtPost() {
 			continue
 		}
-		want := p.truth.findRightOrder(person)
+		want := []string{p.truth.findRightOrder(person)}
 		if p.isAbroad && (refused < 0 || meantBy[refused] == meantBy[foundBy[person]]) {
-			want = p.truth.findBlockedOrder(person, refused)
+			want = p.truth.listBlockedOrders(person, refused)
 		}
-		p.awaitOrder(p.records[person], client.Order(want))
+		await(func() string {
+			if got := p.readRecord(person).Stop.Instruction.Order; !slices.Contains(want, string(got)) {
+				return fmt.Sprintf("the order for the %s is %s, not %s", personNames[person], got, want)
+			}
+			return ""
+		})
 	}
 }
 

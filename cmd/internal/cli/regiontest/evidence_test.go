@@ -26,7 +26,9 @@ var againstWords = map[watchlist.EvidenceKind]string{
 }
 
 func newPlayer(t *testing.T, route string) *player {
-	return &player{desk: openDesk(t, route), t: t, began: time.Now(), random: rand.New(rand.NewPCG(1, 1)), isListed: map[string]bool{}}
+	p := &player{desk: openDesk(t, route), t: t, began: time.Now(), random: rand.New(rand.NewPCG(1, 1)), isListed: map[string]bool{}}
+	p.supervisor.Env["LANG"] = "fr_FR.UTF-8"
+	return p
 }
 
 // listLookalike lists a man on two warrants, of which the first has only his name and birth. It returns that one, and the probe of a
@@ -65,7 +67,7 @@ func (p *player) listLookalike(kind watchlist.EvidenceKind) (bare string, probe 
 
 func (p *player) printHandover(record string) string {
 	file := filepath.Join(p.t.TempDir(), "handover.html")
-	p.supervisor.OK("hit", "handover", record, "--recipient", "Parquet", "--to", file, "--lang", "fr")
+	p.supervisor.OK("hit", "handover", record, "--recipient", "Parquet", "--to", file)
 	page, err := os.ReadFile(file)
 	if err != nil {
 		p.t.Fatal(err)
@@ -101,7 +103,7 @@ func (p *player) confirmLookalike(entry string, probe object) (record string, sh
 	var lead *client.Lead
 	await(func() string {
 		if lead = send[client.Lead](p, p.colleague, "POST", "match", probe); len(lead.Candidates) != 2 {
-			return "the traveller has no lead on both warrants"
+			return fmt.Sprintf("the traveller has %d leads, and the outcome is %s", len(lead.Candidates), lead.Outcome)
 		}
 		return ""
 	})
@@ -112,7 +114,7 @@ func (p *player) confirmLookalike(entry string, probe object) (record string, sh
 	p.awaitOrder(taken.Id, "act")
 	return taken.Id, map[string]any{
 		"first candidate": lead.Candidates[0].Person, "second candidate": lead.Candidates[1].Person, "verdict": taken.View.Evidence,
-		"queue": queue.Items[0].View.Evidence, "command line": p.supervisor.OK("hit", "show", taken.Id, "--lang", "fr"),
+		"queue": queue.Items[0].View.Evidence, "command line": p.supervisor.OK("hit", "show", taken.Id),
 		"handover": p.printHandover(taken.Id),
 	}
 }
@@ -197,9 +199,9 @@ func TestBothPapersGiveThePresentLegalBasis(t *testing.T) {
 	arrest := send[client.Adjudication](p, p.supervisor, "GET", "adjudications/"+record, nil).FollowUps[0].At.UTC()
 	page := p.printFirstPage(p.keeper, record)
 	for text, wants := range map[string][]string{
-		p.printHandover(record): {"Mandat 12/2027"},
-		page:                    {"Mandat 12/2027", "Lors de la comparaison", arrest.Format("15:04:05") + " UTC</b>, notée"},
-		p.supervisor.OK("entry", "history", entry): {"the written warrant has come", "list.keeper"},
+		p.printHandover(record):                {"Mandat 12/2027"},
+		page:                                   {"Mandat 12/2027", "Lors de la comparaison", arrest.Format("15:04:05") + " UTC</b>, notée"},
+		p.keeper.OK("entry", "history", entry): {"the written warrant has come", "list.keeper"},
 	} {
 		for _, want := range wants {
 			if !strings.Contains(text, want) {

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"vigie/api/client"
+	"vigie/benchmarks/gen"
+	"vigie/models"
 )
 
 // This file has the mistakes of the list's keeper. Each reaches the desk before he corrects it.
@@ -129,10 +131,15 @@ func (p *player) confirmByWrongPhoto(person int) {
 }
 
 func (p *player) drawFace() object {
-	values := make([]float64, 128)
-	for i := range values {
-		values[i] = p.random.NormFloat64() / 10
+	calibration, err := models.DefaultCalibration()
+	if err != nil {
+		p.t.Fatal(err)
 	}
+	templates, err := gen.NewTemplates(calibration, p.random.Uint64())
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	values := templates.Draw()
 	return object{"template": object{"model": "dlib-resnet-v1/hog5-150-0.25/jt1-ref4-probe2", "values": values}}
 }
 

@@ -79,17 +79,20 @@ func (w *truth) findRightOrder(person int) string {
 	return "act"
 }
 
-// findBlockedOrder returns the order of somebody at the post while his country acts on none of his warrants. It has refused one, or
-// none for -1. Only a refusal releases a prisoner.
-func (w *truth) findBlockedOrder(person, refused int) string {
+// listBlockedOrders returns the orders that somebody at the post may have while his country acts on none of his warrants. It has
+// refused one, or none for -1. Only a refusal releases a prisoner. His other warrant waits for a decision, so he may be held on that.
+func (w *truth) listBlockedOrders(person, refused int) []string {
 	rest := *w
 	if refused >= 0 {
 		rest.atDesk[refused] = false
 	}
-	if w.stages[person] != waiting && rest.isSought(person) {
-		return "call_owner"
+	switch {
+	case w.stages[person] == waiting || !rest.isSought(person):
+		return []string{"release"}
+	case refused < 0:
+		return []string{"call_owner"}
 	}
-	return "release"
+	return []string{"release", "call_owner"}
 }
 
 // stepKind is something that a user does to a warrant or a traveller. A mistake comes with its correction, so it changes no truth.

@@ -120,6 +120,7 @@ func (d *desk) checkStory(t *testing.T, names *rand.Rand, story []step, counts m
 	if found == "" {
 		return
 	}
+	t.Logf("step %d of %q: %s", passed+1, story, found)
 	story = shrinkStory(story[:min(passed+1, len(story))], func(shorter []step) bool {
 		_, again := d.playStory(t, names, shorter)
 		found = cmp.Or(again, found)

@@ -23,10 +23,3 @@
     </span>
   {/each}
 {/each}
-
-<style>
-  .evidence-line { display: block; font-size: .85rem; line-height: 1.25; overflow-wrap: anywhere; }
-  /* Red is the colour of danger and arrest, so what speaks for the traveller has its own. */
-  [data-side='against'] { margin: .15rem 0; padding: .1rem .4rem; border-radius: .3rem; background: #ffd84d; color: #000; }
-  [data-side='against'], [data-side='undecided'] { font-weight: 700; }
-</style>

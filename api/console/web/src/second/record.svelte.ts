@@ -78,7 +78,10 @@ class CheckedVerdict extends VerdictForm {
       this.problem = this.one.problem
       if (!holds) return
     }
+    const { resets } = this.one
     await super.give()
+    // The news that this verdict is void may have overtaken its answer.
+    if (this.one.resets !== resets) this.taken = null
   }
 }
 
@@ -100,6 +103,8 @@ export class Opened {
   /** The version of the entry that the person has looked at. */
   private seen = $state<string>()
   seenRevision: number | undefined
+  /** Counts how often the verdict's form was emptied for a new comparison. */
+  resets = 0
   private reading = Promise.resolve()
 
   constructor(readonly id: string) {}
@@ -160,6 +165,7 @@ export class Opened {
     const countVoid = (a: Schemas['Adjudication'] | null) => a?.steps.filter((step) => step.void || step.dissents).length
     const isAskedAgain = next.instruction?.order === 'compare_again' && this.record?.instruction?.order !== 'compare_again'
     if (!isAskedAgain && countVoid(next) === countVoid(this.record)) return
+    this.resets++
     this.verdict.taken = null
     this.verdict.verdict = ''
     this.verdict.grounds = []

@@ -9,8 +9,16 @@
   import { t } from './words'
 
   // The button of one decision on a partner's item or a hit report, and the question that says what it costs.
-  type Props = { id: string; name: string; decision: Schemas['PartnerDecisionKind']; version?: number; done: () => unknown }
-  let { id, name, decision, version, done }: Props = $props()
+  type Props = {
+    id: string
+    name: string
+    decision: Schemas['PartnerDecisionKind']
+    version?: number
+    /** For an entry in force, the question names who waits or is held on it. */
+    showsStops?: boolean
+    done: () => unknown
+  }
+  let { id, name, decision, version, showsStops = false, done }: Props = $props()
   const sending = new Sending()
   const label = $derived(t(`decide.${decision}`))
   let isAsking = $state(false)
@@ -35,10 +43,8 @@
 {#if isAsking}
   <Ask title={name} go={label} {sending} submit={decide} close={() => (isAsking = false)}>
     <p>{t(`decide.${decision}.help`)}</p>
-    {#if decision === 'refuse'}
-      <div role="status"><StopList stops={readStops()} /></div>
-      <PostsToCall ahead />
-    {/if}
+    {#if showsStops}<div role="status"><StopList stops={readStops()} /></div>{/if}
+    {#if decision === 'refuse'}<PostsToCall ahead />{/if}
     {#if decision === 'refuse' || decision === 'accept'}
       <Input label={t('decisions.reference')} at="/reference" bind:value={reference} maxlength={60} hint={t('decisions.reference.hint')}
         required />

@@ -48,7 +48,7 @@
         {@const { report, action } = item}
         <th scope="row">
           <bdi>{name}</bdi>
-          <span class="note">{join(wordBirths(item.births), item.names && item.documents?.join(', '))}</span>
+          <span class="note">{join(...wordBirths(item.births), item.names && item.documents?.join(', '))}</span>
           <span class="note">{join(country(item.partner), action && t(`action.${action}`), item.offence, item.contact)}</span>
         </th>
         <td>
