@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -52,7 +53,7 @@ func TestOneLanguage(t *testing.T) {
 				who = second
 			}
 			_, stdout, stderr := who.run(t.Context(), "", args...)
-			out := stdout + stderr
+			out := strings.ReplaceAll(stdout+stderr, "operator of", "") // That is the label of a key.
 			for other, words := range telltales {
 				if words.MatchString(out) != (other == language) {
 					t.Errorf("%v in %q: words of %s: %q\n%s", args[:2], locale, other, words.FindAllString(out, -1), out)

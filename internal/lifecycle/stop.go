@@ -250,11 +250,13 @@ func rankGround(a *watchlist.Adjudication, state State) int {
 	return 2
 }
 
-// rankEvidence prefers the stronger lead, and then the one whose entry has a face to compare.
+// rankEvidence prefers a lead with a face to compare, unless it is weak, and then the stronger one. The face goes first because
+// another face weakens the very lead that shows it.
 func rankEvidence(l *Lead) int {
-	rank := 2 * slices.Index([]watchlist.Band{watchlist.BandWeak, watchlist.BandPossible, watchlist.BandStrong}, l.Record.Encounter.Band)
-	if e := cmp.Or(l.Alert.Entry, l.Record.Compared); e != nil && len(e.Faces) > 0 {
-		rank++
+	bands := []watchlist.Band{watchlist.BandWeak, watchlist.BandPossible, watchlist.BandStrong}
+	rank := slices.Index(bands, l.Record.Encounter.Band)
+	if e := cmp.Or(l.Alert.Entry, l.Record.Compared); e != nil && len(e.Faces) > 0 && rank > 0 {
+		rank += len(bands)
 	}
 	return rank
 }

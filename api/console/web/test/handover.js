@@ -88,7 +88,8 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await desk.getByRole('link', { name: 'Comparer' }).click()
   await confirm(desk)
   await press(office, 'Remise à une autorité')
-  await press(office, 'Noter cette suite')
+  await office.getByLabel('Autorité destinataire').fill('Parquet de Saint-Louis')
+  await press(office, 'Noter et imprimer')
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await scanUnlisted(otherDesk, passports.clean)
 

@@ -69,7 +69,7 @@ async function refer(person) {
 async function confirm(page) {
   await page.getByRole('button', { name: 'Même personne' }).click()
   await page.getByLabel('Entretien').check()
-  await press(page, 'Enregistrer le verdict')
+  await press(page, /^Enregistrer le verdict/)
 }
 
 async function openEntry({ id, full }) {
@@ -136,12 +136,11 @@ test('a scan leads to an arrest, the entry ends as executed, and the corrected t
   await openEntry(person)
   await owner.getByText('Personne interpellée.', { exact: true }).waitFor()
 
-  await press(office, 'Remise à une autorité')
-  await press(office, 'Noter cette suite')
-  await findOrder(office, 'hand_over').waitFor({ state: 'detached' })
   await office.evaluate(() => void (window.print = () => (globalThis.hasPrinted = true)))
+  await press(office, 'Remise à une autorité')
   await office.getByLabel('Autorité destinataire').fill('Parquet de Saint-Louis')
-  await press(office, 'Imprimer la remise')
+  await press(office, 'Noter et imprimer')
+  await findOrder(office, 'hand_over').waitFor({ state: 'detached' })
   await office.waitForFunction(() => globalThis.hasPrinted)
   const pdf = (await office.pdf({ preferCSSPageSize: true })).toString('latin1')
   const sheets = [...pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g)]
@@ -229,11 +228,12 @@ test('a suspension shows who is held, and the post must call the owner before an
   await findOrder(owner, 'call_owner', 'Qwelimbo').waitFor()
   await inspect(owner, 'today')
   await press(office, 'Remise à une autorité')
-  await press(office, 'Noter cette suite')
+  await office.getByLabel('Autorité destinataire').fill('Parquet de Saint-Louis')
+  await press(office, 'Noter et imprimer')
   await office.getByText('puis cochez la case').waitFor()
   await inspect(office, 'call-owner')
   await office.getByLabel('J’ai appelé le service signalant').check()
-  await press(office, 'Noter cette suite')
+  await press(office, 'Noter et imprimer')
   await office.getByText('À la demande du service signalant').waitFor()
   await call(owner, `entries/${person.id}/withdraw`, { kind: 'executed', reason: 'Mandat exécuté' })
 })

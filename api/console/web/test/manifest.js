@@ -33,7 +33,7 @@ test('an officer screens a bus, sees its alert first, prints it and refers it', 
   await page.getByRole('status').getByText('1 voyageur à orienter').waitFor()
   // The discreet check is among those without a lead.
   assert.deepEqual(await page.locator('main h2, main summary').allInnerTexts(), [
-    'À orienter en deuxième ligne (1)', 'Non recherchés\u202f: à rechercher au guichet (2)',
+    'À orienter en deuxième ligne (1)', 'Non vérifiés\u202f: à saisir au guichet (2)',
     `Sans piste (${innocents + 1})`, 'Comment les colonnes ont été lues',
   ])
   await page.getByText('Nº 234, ligne 235').waitFor()
@@ -108,7 +108,7 @@ test('travellers to check at the desk and those not screened are counted, marked
   await shot(page, 'manifest-desk', { fullPage: true })
   await page.emulateMedia({ media: 'print' })
   assert.match(await page.locator('ul.need_more').innerText(), /XOBUS\s+À contrôler au guichet[^]*À demander.: Photo\.\s+À défaut.: Parents/)
-  assert.match(await page.locator('ul.not_screened').innerText(), /Non recherché[^]*▲ \S+/)
+  assert.match(await page.locator('ul.not_screened').innerText(), /Non vérifié[^]*▲ \S+/)
   await shot(page, 'manifest-desk-print', { fullPage: true })
   assert.deepEqual(wrong, [])
   await context.close()

@@ -107,7 +107,7 @@ test('a referral stands without its attachment, and an innocent traveller is era
 
   await decide(office, 'Autre personne', 'Entretien')
   await office.getByText('ne sont pas conservées').waitFor()
-  await desk.locator('.decision', { hasText: /Autre personne[^]*Poursuivez le contrôle normal/ }).waitFor()
+  await desk.locator('.decision', { hasText: /Autre personne[^]*poursuivez le contrôle normal/ }).waitFor()
   await inspect(desk, '9-ruled-out')
   await press(desk, 'J’ai lu')
 
