@@ -22,7 +22,7 @@ var words = map[string]string{
 	"smuggler": "passeur présumé", "trafficker": "trafiquant présumé", "document_fraud": "fraude documentaire présumée",
 	"facilitator": "complice présumé",
 	"escaped":     "évadé", "in_error": "notée par erreur", "reviewed": "contrôlée", "on_word": "sur ordre verbal",
-	"arrest": "arrêter", "refuse": "refuser l'entrée", "locate": "localiser", "discreet_check": "contrôle discret",
+	"arrest": "interpeller", "refuse": "refuser l'entrée", "locate": "localiser", "discreet_check": "contrôle discret",
 	"inquiry_check": "contrôle d'investigation", "specific_check": "contrôle spécifique", "seize_document": "saisir le document",
 	"search": "recherche", "read": "consultation", "write": "modification", "export": "communication", "policy": "réglage",
 	"cluster": "exploitation", "alert": "alerte",

@@ -93,6 +93,7 @@ test('a hit goes from the scan to one printed page while two officers work', asy
   await office.getByRole('heading', { name: 'Suite donnée' }).waitFor()
   await scanUnlisted(otherDesk, passports.clean)
 
+  await office.getByLabel('Autorité destinataire').fill('')
   await press(office, 'Imprimer la remise')
   await office.getByText('Nommez l’autorité').waitFor()
   await office.getByLabel('Autorité destinataire').fill('Parquet de <Saint-Louis>')

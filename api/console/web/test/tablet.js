@@ -46,7 +46,7 @@ test('scripts, a style and a sign-in that a change of network broke off come by 
   await enter(page, 'fatou.sarr', fr, 'administrator')
   await page.getByRole('navigation').getByRole('link', { name: 'Fiches', exact: true }).click()
   await page.getByText('Cette partie n’a pas pu être chargée').waitFor()
-  await page.getByRole('button', { name: 'Réessayer' }).click()
+  await page.getByRole('button', { name: 'Recharger' }).click()
   await page.getByRole('link', { name: 'Nouvelle fiche' }).waitFor()
   assert.deepEqual(losses, [])
   await context.close()
@@ -59,6 +59,8 @@ test('a page that was open while its node got another release comes to its scree
     viewport: sizes.desktop,
     first: async (page) => {
       let all
+      // Somebody keeps touching the screen, so that it does not reload by itself.
+      await page.addInitScript(() => setInterval(() => dispatchEvent(new Event('pointerdown')), 200))
       await page.route(`${world.url}/`, async (route) => {
         if (all) {
           earlier = route.request().resourceType() !== 'document'

@@ -76,9 +76,9 @@
       </Table>
       {#each l.former ?? [] as code (code)}<Former country={code} changed={() => partners.look()} />{/each}
       {#if l.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
+      <Decisions bind:this={decisions} />
       <Obstacles partners={l.items} />
       <Returned partners={l.items} changed={() => partners.look()} />
-      <Decisions bind:this={decisions} />
       <Policy bind:this={policy} partners={l.items.map((p) => p.country)} changed={refresh} />
       {#if l.items.length}<Courier partners={l.items} done={refresh} />{/if}
     {/snippet}
