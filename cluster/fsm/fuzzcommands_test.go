@@ -252,6 +252,10 @@ func (z *fuzzer) fitFeedSample(sample command.Body) command.Body {
 		}}
 	case command.ReceivedParts:
 		return z.makeNews()
+	case command.PartnerDecide:
+		c.Item = feedtest.Person("MLI", z.r.IntN(2)).ID
+		c.Decision = pick(z.r, watchlist.DecisionRefuse, watchlist.DecisionAccept, watchlist.DecisionReview)
+		return c
 	case command.HeadsSeen:
 		c.Note = pick(z.r, nil, z.mali.Checkpoint())
 		return c
