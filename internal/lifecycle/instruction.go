@@ -100,6 +100,9 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 	if isUnverifiedDocument(a) {
 		next.Title = unverifiedTitle
 	}
+	if next.Advice == watchlist.NextStep(watchlist.VerdictPossible, false, false) && !mayBeDangerous(a, alert) {
+		next.Advice = noSuspectAdvice
+	}
 	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert))
 	if next.Order == OrderCallOwner && a.Block != "" {
 		next.Title = callHomeTitle
@@ -166,4 +169,9 @@ func DescribeCompared(a *watchlist.Adjudication, alert Alert) *watchlist.Entry {
 		e.LegalBasis, e.Offence, e.CaseReference = was.LegalBasis, was.Offence, was.CaseReference
 	}
 	return e
+}
+
+// mayBeDangerous reports whether a warning, on this lead or on another of the stop, cannot be ruled out.
+func mayBeDangerous(a *watchlist.Adjudication, alert Alert) bool {
+	return alert.Entry == nil || len(alert.Entry.Warnings) > 0 || len(a.Siblings) > 0
 }

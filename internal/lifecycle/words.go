@@ -313,3 +313,10 @@ var (
 		Portuguese: "Esta máquina não tem a ficha e não sabe se ainda vale. Verifique junto do posto antes de qualquer medida.",
 	}
 )
+
+// noSuspectAdvice must never stand beside a warning of arms or violence.
+var noSuspectAdvice = watchlist.Advice{
+	French:     "Transmis à la deuxième ligne : accompagnez-y le voyageur, sans le traiter en suspect.",
+	English:    "Passed on to the second line: take the traveller there, and do not treat them as a suspect.",
+	Portuguese: "Transmitido à segunda linha: acompanhe o viajante, sem o tratar como suspeito.",
+}

@@ -139,6 +139,9 @@ func TestE2EMistakesBesideTheLastRelease(t *testing.T) {
 	for c, afterUnmerge := range map[*routeCase]client.Order{atPost: "act", w.beginCase(t, partner): "compare_again"} {
 		cousin, p := c.write(nil), c.list(nil)
 		record := c.arrest(p)
+		if c != atPost { // This program verifies the court file that the release has made.
+			c.admin.has(c.readCourtFile(record), p.name)
+		}
 		c.keeper.ok("entry", "merge", p.id, "--into", cousin.id, "--reason", "taken for one man")
 		c.deliverWords(c.admin, []string{record}, "hit", "list", "--status", "confirmed", "--entry", cousin.id, "--json")
 		c.keeper.ok("entry", "relist", p.id, "--reason", "they are cousins")
