@@ -91,7 +91,8 @@ func (s *step) putRefusal(d watchlist.PartnerDecision) error {
 	return s.scheduleScreening(d.Item.Origin())
 }
 
-// acceptItem holds for the action that the item asks for now, and against the refusals that it resembles now.
+// acceptItem lifts a refusal, or admits an item that waits. The item waits again if its owner changes its action to another one
+// outside the terms, or if it comes to resemble a refusal in a further way.
 func (s *step) acceptItem(d watchlist.PartnerDecision, step watchlist.DecisionStep) (command.Result, error) {
 	done, lifts := command.Result{Code: command.OK, Entry: d.Item}, d.IsRefusal()
 	sent, err := s.tx.SentCopy(d.Item)
