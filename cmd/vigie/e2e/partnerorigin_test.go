@@ -212,6 +212,9 @@ func TestE2EPartnerOrigin(t *testing.T) {
 	v.ok("country", "new-epoch", "--reason", "the end of the log was lost")
 	v.has(v.ok("country", "show"), "not good for epoch 2")
 	certifyCountry(t, v, filepath.Join(filepath.Dir(card), "country.key"), filepath.Join(t.TempDir(), "again.txt"))
+	// A node that lags could serve the old certificate, and then a checkpoint that needs the new one.
+	_, err = c.Converge(t.Context(), 0)
+	must(t, err)
 	again := mali.renewed(partnerAddr(t, c, 1))
 	if again != feed.NewEpoch {
 		t.Errorf("the next epoch is %q to the partner", again)
