@@ -86,7 +86,8 @@ var Case = []Field{
 	textField("case_reference", func(r *Record) *string { return &r.CaseReference },
 		`dossier, n° dossier, référence, réf, n° réf, n° de référence, affaire, n° affaire, référence du dossier, réf dossier, n° pv, pv,
 		procès-verbal, n° de procédure, n° fiche, référence pv, n° parquet, réf parquet, registre du parquet, rp, r.p., n° rp, n° r.p.,
-		ri, n° ri, n° d'instruction, n° rg, procédure, réf procédure, n° procès-verbal, n° avis de recherche, réf pv |
+		ri, n° ri, n° d'instruction, n° rg, procédure, réf procédure, n° procès-verbal, n° avis de recherche, réf pv,
+		référence de l'affaire |
 		case, case no,
 		case reference, case ref, case id, case file, reference, ref, ref no, reference no, file no, file ref, report no, cr no,
 		c.r. no, cr, crime no, crime ref, crime report no, ob no, docket no, case file no, police ref, court ref | processo,

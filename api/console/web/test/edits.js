@@ -66,7 +66,7 @@ test('a reported document outlasts Escape and another screen, and merges by fiel
   for (const [page, reference] of [[first, 'PV 2'], [second, 'PV 3']]) {
     await visit(page, 'documents')
     await press(page, 'Modifier le signalement de S61937204')
-    await page.getByLabel('Référence du dossier').fill(reference)
+    await page.getByLabel('Référence de l’affaire').fill(reference)
   }
   await first.getByRole('dialog').getByLabel('État').selectOption('lost')
   await press(first, 'Enregistrer')

@@ -31,7 +31,7 @@ test('a warrant needs no full name and no typed reason, and Today leads back to 
   await page.getByLabel('Nom de famille').fill('XOLBADJI')
   await page.getByLabel('Prénoms').fill('Ansou')
   await page.getByLabel('Consigne').selectOption('arrest')
-  for (const label of ['Infraction', 'Base légale', 'Référence du dossier']) {
+  for (const label of ['Infraction', 'Base légale', 'Référence de l’affaire']) {
     assert.equal(await page.getByLabel(label).getAttribute('aria-required'), 'true')
     await page.getByLabel(label).fill('Mandat 12/2026')
   }

@@ -283,7 +283,7 @@ test('two cases are linked instead of merged, and a wrong link is removed', asyn
   await dialog.getByRole('table').waitFor()
   await dialog.getByLabel('Motif').fill('Mêmes empreintes')
   await press(dialog, 'Fusionner')
-  await dialog.getByText('Les dossiers diffèrent').waitFor()
+  await dialog.getByText('Les affaires diffèrent').waitFor()
   await press(dialog, 'Lier à une fiche')
   await owner.getByRole('link', { name: 'Dakar 12' }).waitFor()
   await inspect(owner, 'warrants')

@@ -10,7 +10,7 @@ test('a set of entries is changed after a preview, and the change is undone', as
   const countries = async () => (await world.cluster.vigie('entry', 'get', id)).releasable_to ?? []
   const { page, context, wrong } = await admin('Fiches')
   await page.getByRole('link', { name: 'Modifier plusieurs fiches' }).click()
-  await page.getByLabel('Référence du dossier commençant par').fill('LOT-')
+  await page.getByLabel('Référence de l’affaire commençant par').fill('LOT-')
   await page.getByLabel('Pays à ajouter').fill('Gambie')
   await page.getByLabel('Motif').fill('Accord du 12 novembre')
   await press(page, 'Voir ce qui changerait')

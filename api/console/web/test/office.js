@@ -35,7 +35,7 @@ export async function describe(page, name) {
   await page.getByLabel('Consigne').selectOption('locate')
   await page.getByLabel('Infraction').fill('Transport de migrants')
   await page.getByLabel('Base légale').fill('Mandat 12/2026')
-  await page.getByLabel('Référence du dossier').fill('DKR-2026-0012')
+  await page.getByLabel('Référence de l’affaire').fill('DKR-2026-0012')
 }
 
 test('an entry is described, checked against the list, activated, suspended and withdrawn', async () => {
@@ -398,7 +398,7 @@ test('a document is reported, and the report withdrawn', async () => {
   await page.getByRole('dialog').getByLabel('Numéro', { exact: true }).fill('Visa n° A00123456')
   await page.getByRole('dialog').getByLabel('Pays émetteur').fill('Sénégal')
   await page.getByRole('dialog').getByLabel('Signalé le').fill('12 mars 2024')
-  await page.getByLabel('Référence du dossier').fill('PV 44/2026')
+  await page.getByLabel('Référence de l’affaire').fill('PV 44/2026')
   await accessible(page, 'report')
   await press(page, 'Enregistrer')
   await page.getByRole('row', { name: /A00123456.*Sénégal.*Visa.*12\/03\/2024/ }).getByText('Volé').waitFor()
@@ -697,7 +697,7 @@ test('a partner is added by its card, and sees what the policy says and no more'
       assert.doesNotMatch(await preview.innerText(), /Made up/, `the case is not granted to ${viewer}`)
     }
     await press(page, 'Lui montrer davantage de cette fiche')
-    await dialog.getByLabel('Le dossier').check()
+    await dialog.getByLabel('L’affaire').check()
     await dialog.getByLabel('Motif').fill('Piste confirmée à Farafenni')
     await accessible(page, 'a disclosure')
     await dialog.getByRole('button', { name: 'Montrer' }).click()

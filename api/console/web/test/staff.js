@@ -6,7 +6,7 @@ import { seated } from './world.js'
 test('a staff sheet names its bad rows, shows a plan, and prints its passwords once', async () => {
   const { page, context, wrong } = await seated('fatou.sarr', { role: 'administrator', viewport: sizes.desktop, hasTouch: false })
   const press = (name) => page.getByRole('button', { name }).click()
-  const choose = (rows) => page.locator('input[type=file]').setInputFiles({
+  const choose = (rows) => page.locator('.office input[type=file]').setInputFiles({
     name: 'personnel.csv', mimeType: 'text/csv', buffer: Buffer.from(`Identifiant;Nom;Rôle;Poste\n${rows}`),
   })
   const rows = 'k.diop;Khady Diop;Superviseur;Karang\no.ba;Omar Ba;Agent;Karang\n'

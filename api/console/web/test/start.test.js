@@ -51,7 +51,7 @@ test('the console leads through accounts, a first list and a first search', { sk
   await steps.getByRole('link', { name: fr['start.list.write'] }).click()
   await page.getByLabel('Nom de famille').fill('Zerbinetta Wxohalt')
   await page.getByLabel('Consigne').selectOption('locate')
-  for (const label of ['Infraction', 'Base légale', 'Référence du dossier']) await page.getByLabel(label).fill('Spécimen')
+  for (const label of ['Infraction', 'Base légale', 'Référence de l’affaire']) await page.getByLabel(label).fill('Spécimen')
   await press(page, 'Continuer')
   await press(page, 'Activer la fiche')
 

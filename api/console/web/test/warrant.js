@@ -28,7 +28,7 @@ async function typeWarrant(reference) {
   await visit('entries/new')
   const typed = {
     'Nom de famille': 'WXOSPECIMEN', Prénoms: 'Tartaglia', Naissance: '14/03/1987', Infraction: 'Trafic', 'Base légale': 'Mandat 12',
-    'Référence du dossier': reference,
+    'Référence de l’affaire': reference,
   }
   for (const [label, text] of Object.entries(typed)) await findField(label).fill(text)
   await findField('Consigne').selectOption('arrest')
@@ -66,14 +66,14 @@ test('the check offers to link a second warrant', async () => {
   await findButton('Continuer').click()
   await findButton('Activer la fiche').click({ trial: true })
   await inspectSizes('warrant-second')
-  await findButton('Même personne, autre dossier').click()
+  await findButton('Même personne, autre affaire').click()
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('table').waitFor()
   await dialog.getByLabel('Motif').fill('Même état civil')
   await dialog.getByRole('button', { name: 'Lier à une fiche' }).click()
   await page.getByRole('link', { name: 'DKR-1' }).waitFor()
   await findButton('Activer la fiche').waitFor()
-  assert.equal(await findButton('Même personne, autre dossier').count(), 0)
+  assert.equal(await findButton('Même personne, autre affaire').count(), 0)
   await findButton('Activer la fiche').click()
   await page.locator('.tag.active').waitFor()
 })

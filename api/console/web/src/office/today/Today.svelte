@@ -9,6 +9,7 @@
   import PostsToCall from '../parts/PostsToCall.svelte'
   import Activity from './Activity.svelte'
   import { checkBackup, checkCalendar, checkEntries, checkLinks, checkSupervisors, listPostTrouble } from './checks'
+  import type { Item } from './item'
   import Items from './Items.svelte'
   import Loaded from './Loaded.svelte'
   import Posts from './Posts.svelte'
@@ -67,6 +68,15 @@
 
 <svelte:document onvisibilitychange={refresh} />
 
+{#snippet notices(name: string, title: string, items: Item[])}
+  {#if items.length}
+    <section class="panel" aria-labelledby="today-{name}">
+      <h2 id="today-{name}">{title}</h2>
+      <Items {items} />
+    </section>
+  {/if}
+{/snippet}
+
 <main id="content" class="wide office today">
   <header>
     <div>
@@ -76,24 +86,9 @@
     <button type="button" aria-disabled={sources.some((source) => source.busy)} onclick={refresh}>{t('today.refresh')}</button>
   </header>
   {#key day.value?.data.posts_to_call?.filter((post) => post.lacks).length ?? 0}<PostsToCall />{/key}
-  {#if decisions.length}
-    <section class="panel" aria-labelledby="today-decisions">
-      <h2 id="today-decisions">{t('today.decisions')}</h2>
-      <Items items={decisions} />
-    </section>
-  {/if}
-  {#if calendar.length}
-    <section class="panel" aria-labelledby="today-calendar">
-      <h2 id="today-calendar">{t('today.calendar')}</h2>
-      <Items items={calendar} />
-    </section>
-  {/if}
-  {#if unsupervised.length}
-    <section class="panel" aria-labelledby="today-supervisors">
-      <h2 id="today-supervisors">{t('today.supervisors')}</h2>
-      <Items items={unsupervised} />
-    </section>
-  {/if}
+  {@render notices('decisions', t('today.decisions'), decisions)}
+  {@render notices('calendar', t('today.calendar'), calendar)}
+  {@render notices('supervisors', t('today.supervisors'), unsupervised)}
   {#if decides}
     <div class="panels">
       <section class="panel" aria-labelledby="today-waiting">
@@ -107,12 +102,7 @@
       </section>
     </div>
   {/if}
-  {#if troubled.length}
-    <section class="panel" aria-labelledby="today-trouble">
-      <h2 id="today-trouble">{t('today.edges.trouble')}</h2>
-      <Items items={troubled} />
-    </section>
-  {/if}
+  {@render notices('trouble', t('today.edges.trouble'), troubled)}
   {#if isOwner && !cluster.value?.data.home}
     <div class="panels tasks">
       <section class="panel" aria-labelledby="today-arrests">

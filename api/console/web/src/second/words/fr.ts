@@ -81,7 +81,7 @@ const fr = {
   'record.changed': 'La fiche a changé depuis cette recherche.',
   'record.offence': 'Infraction',
   'record.facts': 'Faits',
-  'record.case': 'Dossier',
+  'record.case': 'Affaire',
   'record.owner': 'Service signalant',
   'record.compare': 'Photographier le voyageur pour comparer',
   'record.compare.hint': 'La photo n’est gardée que si vous la joignez au dossier.',

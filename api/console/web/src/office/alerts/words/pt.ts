@@ -5,7 +5,7 @@ export default {
   'alerts.after_question': 'Após uma pergunta',
   'alerts.with_document': 'Só com um documento da ficha',
   'alerts.never': 'Nunca',
-  'alerts.inactive': 'Ninguém: inativa',
+  'alerts.inactive': 'Nenhuma: inativa',
   'alerts.always.help': 'Dá pista com os documentos, mesmo um passaporte novo.',
   'alerts.after_question.help': 'Esta ficha dá pista após uma pergunta: o Vigie pede ao agente uma foto, os pais ou o local de nascimento.',
   'alerts.with_document.help': 'Esta ficha só dá pista com um documento que nela conste: a pessoa passa com um passaporte novo.',

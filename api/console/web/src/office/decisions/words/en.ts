@@ -1,7 +1,7 @@
 export default {
   'decisions.title': 'Refusals and decisions',
   'decisions.none': 'Nothing is refused, and nothing waits for a decision.',
-  'decisions.help': 'A partner’s entry or document is refused from the list.',
+  'decisions.help': 'A partner’s entry or document can be refused where it is listed.',
   'decisions.item': 'Item',
   'decisions.state': 'State',
   'decisions.previous': 'Previous page',
@@ -21,7 +21,7 @@ export default {
   'decide.send': 'Send',
   'decide.withhold': 'Withhold',
   'decide.refuse.help':
-    'Our posts get this lead no more, and whoever is held on it alone is released. The partner learns nothing more of this person. A ' +
+    'Our posts no longer get this lead, and whoever is held on it alone is released. The partner learns nothing more of this person. A ' +
     'second administrator reviews the refusal, which can be lifted. Make a backup afterwards.',
   'decide.review.help': 'You state that you have read the written decision. Whoever refused cannot review.',
   'decide.accept.help': 'Our posts will act on it. Its hit reports leave, unless they need approval or you have withheld them.',

@@ -75,7 +75,7 @@ export default {
   'stops.hidden': 'Voyageurs en attente ou retenus pour d’autres services : {n}.',
   'stops.nobody': 'Aucune personne en attente ou retenue n’est connue.',
   'due.keys': 'Entrée conserve la fiche. Alt+↓ la laisse pour plus tard.',
-  'due.repeated': 'Cette appréciation a servi pour une autre personne. Écrivez-en une pour ce dossier.',
+  'due.repeated': 'Cette appréciation a servi pour une autre personne. Écrivez-en une pour cette affaire.',
   'due.sheet': 'Revoir dans un tableau',
   'due.sheet.help':
     'Pour chaque personne à conserver, changez review_by et expires_at, et écrivez l’appréciation dans extension_assessment. Importez ' +

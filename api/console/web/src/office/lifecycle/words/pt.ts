@@ -58,7 +58,7 @@ export default {
   'due.why.ending': 'Expira em {days} dias',
   'due.why.review': 'A rever',
   'due.assessment': 'A sua avaliação deste caso',
-  'due.hint': 'Para manter a ficha, diga porque continua a ser necessário.',
+  'due.hint': 'Para manter a ficha, diga porque continua a ser necessária.',
   'due.review': 'Próxima revisão',
   'due.end': 'Novo fim',
   'due.later': 'Para manter a ficha, adie a revisão ou o fim.',

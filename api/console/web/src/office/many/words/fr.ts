@@ -2,7 +2,7 @@ export default {
   'many.title': 'Modifier plusieurs fiches',
   'many.help': 'Seules vos fiches en cours changent. Rien n’est écrit avant votre accord.',
   'many.which': 'Quelles fiches',
-  'many.case': 'Référence du dossier commençant par',
+  'many.case': 'Référence de l’affaire commençant par',
   'many.due': 'À revoir sous 30 jours',
   'many.what': 'Ce qui change',
   'many.add': 'Pays à ajouter',

@@ -36,11 +36,11 @@ export default {
     'This node does not listen for partners. Have listen.partners set on the nodes that the card names, and restart them.',
   'obstacle.never_fetched': 'The partner has not fetched the list yet. Has it added this country’s card? Does the firewall let it through?',
   'obstacle.not_fetching': 'The partner has not confirmed changes that are over an hour old. Call it, or send a file by courier.',
-  'obstacle.no_policy': 'The sharing policy grants it nothing. Choose what it sees in the next table.',
+  'obstacle.no_policy': 'The sharing rules grant it nothing. Choose what it sees in the next table.',
   'obstacle.no_entry': 'This country has no active entry. Add one, and mark it for sharing with this partner.',
   'obstacle.not_releasable':
     'No active entry is marked for sharing with it. Name it in an entry, or under Entries, ‘Change several entries’.',
-  'obstacle.unknown_caveat': 'Entries that are marked for it have a caveat that the policy does not list. Add the caveat below.',
+  'obstacle.unknown_caveat': 'Entries that are marked for it have a caveat that the rules do not list. Add the caveat below.',
   'obstacle.category_not_granted': 'Entries that are marked for it are of a category that it is not granted. Grant it in the next table.',
   'obstacle.nothing_left': 'Caveats withhold all that it is granted. Grant another part of the entries.',
   'obstacle.no_report': 'It is granted reported documents only, and none is marked for it. Mark some, or grant entries too.',

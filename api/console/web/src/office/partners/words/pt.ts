@@ -42,7 +42,7 @@ export default {
   'obstacle.unknown_caveat': 'As fichas que lhe são destinadas têm uma advertência desconhecida. Junte-a à lista mais abaixo.',
   'obstacle.category_not_granted': 'As fichas que lhe são destinadas são de uma categoria que não vê. Conceda-a na tabela seguinte.',
   'obstacle.nothing_left': 'As advertências retêm tudo o que lhe é concedido. Conceda outra parte das fichas.',
-  'obstacle.no_report': 'Só vê os documentos sinalizados, e nenhum lhe é destinado. Destine-lhe alguns, ou conceda também fichas.',
+  'obstacle.no_report': 'Só vê os documentos assinalados, e nenhum lhe é destinado. Destine-lhe alguns, ou conceda também fichas.',
   'obstacle.quarantine': 'A sua lista falhou a verificação. O nó volta a tentar; se persistir, telefone ao parceiro.',
   'obstacle.no_file': 'A sua lista vem por estafeta e nenhum ficheiro foi lido. Leia um mais abaixo, ou peça um cartão com endereço.',
   'obstacle.unreachable':
@@ -58,24 +58,24 @@ export default {
     'Os postos adotam as novas chaves sozinhos, e os parceiros após a assinatura da chave offline. Faça depois uma cópia de segurança.',
   'replace.older': 'Numa versão antiga, um posto nada recebe até ser atualizado, nem um parceiro até ter o novo cartão.',
   'obstacle.wrong_key': 'O que responde no seu endereço não tem a chave do cartão. Peça um novo cartão com o endereço certo.',
-  'obstacle.not_paired': 'Não juntou o cartão deste país, ou retirou-o. Envie-lho e leia a impressão digital ao telefone.',
+  'obstacle.not_paired': 'Não juntou o cartão deste país, ou retirou-o. Envie-lho e leia o código de verificação ao telefone.',
   'obstacle.partner_not_certified': 'Não tem certificado válido. Peça-lhe que mande assinar um.',
   'obstacle.waiting': 'Responde, mas a sua lista ainda não chegou. Volte dentro de um minuto.',
   'obstacle.unusable': 'Nenhuma das suas fichas pode ser usada aqui. «vigie partner show» diz porquê.',
   'obstacle.shares_nothing': 'A ligação funciona, mas não partilha nada com este país. Pergunte o que diz o ecrã dele.',
   'export.holds':
-    'Fichas: {entries}, documentos: {documents}, novas retiradas: {withdrawals}, relatórios: {hit_reports}, complementos: ' +
+    'Fichas: {entries}, documentos: {documents}, novas retiradas: {withdrawals}, avisos: {hit_reports}, complementos: ' +
     '{disclosures}, fotografias: {photos}.',
   'export.left_out': 'Fotografias ou complementos omitidos, por falta de espaço ou devido à versão do parceiro: {left_out}.',
   'export.old': 'Podem faltar avisos, fins e detenções. Importe primeiro o ficheiro do parceiro, ou indique o que a sua versão lê.',
   'import.damaged': 'Este ficheiro está danificado ou não é de um parceiro. Copie-o de novo.',
-  'former.lacks': '{name}: removido, mas pode ainda ter a vossa lista. Ligue-lhe e, sem ligação, envie um último ficheiro.',
+  'former.lacks': '{name}: removido, mas pode ainda ter a nossa lista. Ligue-lhe e, sem ligação, envie um último ficheiro.',
   'former.forget': 'Deixar de esperar',
-  'former.forget.help': 'Faça-o quando ele disser que a vossa lista foi apagada. Não receberá mais retiradas.',
+  'former.forget.help': 'Faça-o quando ele disser que a nossa lista foi apagada. Não receberá mais retiradas.',
   'add.phone': 'Telefone para retiradas urgentes',
   'add.anew': 'Voltou a emparelhar: apagar aqui a sua lista e receber a nova',
   'country_key.lost': 'A chave do país perdeu-se',
   'country_key.lost.help':
-    'Depois, assine um certificado com a nova chave, envie o novo cartão aos parceiros e leia-lhes a impressão digital por telefone.',
-  'former.kept': '{name}: não foi possível retirar a sua lista. Ligue-lhe para que a apague.',
+    'Depois, assine um certificado com a nova chave, envie o novo cartão aos parceiros e leia-lhes o código de verificação por telefone.',
+  'former.kept': '{name}: não foi possível retirar-lhe a nossa lista. Ligue-lhe para que a apague.',
 }

@@ -53,15 +53,15 @@ const en: Words = {
   'node.lead.help': 'Saving will pause for a moment. Nothing will be lost.',
   'node.promote': 'Make voter',
   'node.promote.of': 'Make {name} a voter',
-  'node.promote.help': 'Only for a node with a good connection: every change has to wait for the voters.',
+  'node.promote.help': 'Only for a node with a good link: every change has to wait for the voters.',
   'node.remove': 'Remove',
   'node.remove.of': 'Remove {name}',
   'node.remove.help':
     'The cluster will reject this node from now on. Shut it down and keep its disk, which has the only copy of its log. Do not ' +
-    'remove a post that is just offline: it will catch up.',
+    'remove a post that is only cut off: it will catch up.',
   'node.add': 'Add a node',
   'node.add.go': 'Create a token',
-  'node.add.hint': 'Choose non-voter for a post with a poor connection.',
+  'node.add.hint': 'Choose non-voter for a post with a poor link.',
   'node.token': 'Token for one node',
   'node.token.help': 'Enter it on the new machine before {at}. It works once and will not be shown again.',
   'map.title': 'The leader and the connections between nodes',
@@ -90,7 +90,7 @@ const en: Words = {
   'account.login': 'Login',
   'account.login.hint': 'Such as awa.diop, aïssatou.ba or m.n’diaye@police.sn.',
   'rule.malformed.full_name': 'No brackets or invisible characters.',
-  'account.name.hint': 'Printed on the handover page.',
+  'account.name.hint': 'Printed on the handover sheet.',
   'account.role': 'Role',
   'account.post': 'Post',
   'account.post.hint': 'The border post where the person works.',
@@ -220,18 +220,18 @@ const en: Words = {
   'audit.models': 'Versions',
   'audit.reports': 'Reported documents',
   'audit.withheld': 'Withheld from the first line',
-  'audit.suppressed': 'Hidden because the traveller was ruled out earlier',
-  'audit.prev': 'Hash of the previous event',
+  'audit.suppressed': 'Hidden because the traveller was cleared earlier',
+  'audit.prev': 'Digest of the previous event',
   'verify.title': 'Log integrity',
   'verify.busy': 'Verifying the whole log…',
   'verify.intact': '{n} events verified. None was changed, removed, duplicated or moved.',
   'verify.remembered': 'Events that the other nodes have countersigned: {n}.',
-  'verify.head': 'Keep a copy of this hash elsewhere: it protects all earlier events. Last event on {at}:',
+  'verify.head': 'Keep a copy of this digest elsewhere: it protects all earlier events. Last event on {at}:',
   'verify.damaged': 'The log is damaged after event {n}. Leave the folder untouched as evidence, and call IT support. Details: {what}',
   'verify.again': 'Verify again',
 
   'provisional.title': 'Provisional entries',
-  'provisional.help': 'Entries recorded at {name} while it was offline. Each one must be accepted or discarded.',
+  'provisional.help': 'Entries recorded at {name} while it was cut off. Each one must be accepted or discarded.',
   'provisional.none': 'Nothing is waiting on this node.',
   'provisional.by': 'Recorded by',
   'provisional.ends': 'Active until',
@@ -242,7 +242,7 @@ const en: Words = {
   'provisional.discard': 'Discard',
   'provisional.discard.of': 'Discard {name}',
   'provisional.discard.help': 'It will no longer appear in searches and will be erased from this node.',
-  'provisional.apart': 'This post is offline. Until an administrator accepts the entry, it will apply only here, for up to three days.',
+  'provisional.apart': 'This post is cut off. Until an administrator accepts the entry, it will apply only here, for up to three days.',
   'provisional.save': 'Save for this post only',
 
   'partners.title': 'Partners',
@@ -486,7 +486,7 @@ const en: Words = {
     'Only after data loss, when a partner holds entries that this country no longer has. You will then need to sign a new ' +
     'certificate with the offline keys.',
 
-  'courier.title': 'Exchange files without a connection',
+  'courier.title': 'Exchange files without a link',
   'courier.help': 'Only the partner can decrypt the file, so it can travel on a USB stick or by courier.',
   'courier.write': 'Export a file',
   'courier.read': 'Import a file',
@@ -506,7 +506,7 @@ const en: Words = {
   'fault.calibration_gone': 'This node no longer has the faces from that time. Try the node that logged the search.',
   'fault.no_face': 'No face was found in this photo.',
 
-  'dossier.title': 'Case file for a court',
+  'dossier.title': 'Court file',
   'dossier.help':
     'A signed archive with the entry as it was, the verdicts, and proof of who viewed and did what. ‘vigie audit verify’ checks ' +
     'it offline.',
@@ -591,7 +591,7 @@ const en: Words = {
   'request.proof.hint': 'For example, passport shown at the counter.',
   'request.search': 'Search for the data stored',
 
-  'posts.title': 'Posts with a poor connection',
+  'posts.title': 'Posts with a poor link',
   'posts.help': 'A post on satellite or 2G receives a signed copy of the country’s list instead of joining the cluster.',
   'posts.none': 'No posts of this kind.',
   'post.add': 'Invite a post',

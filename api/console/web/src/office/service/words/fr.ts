@@ -224,7 +224,7 @@ const fr = {
   'verify.intact': '{n} événements, aucun changé, retiré, répété ni déplacé.',
   'verify.remembered': 'Événements contresignés par les autres serveurs : {n}.',
   'verify.head': 'Notez ce code de contrôle ailleurs : il répond de tout ce qui précède. Dernier événement le {at} :',
-  'verify.damaged': 'Le journal est abîmé après l’événement {n}. Gardez le dossier tel quel, c’est une preuve, et appelez le service informatique. Détail : {what}',
+  'verify.damaged': 'Le journal est abîmé après l’événement {n}. Gardez le répertoire tel quel, c’est une preuve, et appelez le service informatique. Détail : {what}',
   'verify.again': 'Vérifier de nouveau',
 
   'provisional.title': 'Fiches provisoires',
@@ -299,7 +299,7 @@ const fr = {
   'group.objects': 'Embarcations, véhicules, téléphones',
   'group.documents': 'Documents',
   'group.photo': 'Photos',
-  'group.case': 'Le dossier : faits, infraction, référence',
+  'group.case': 'L’affaire : faits, infraction, référence',
 
   'preview.title': 'Ce que d’autres en verraient',
   'preview.nothing': 'Il ne verrait rien.',

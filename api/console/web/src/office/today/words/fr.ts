@@ -83,7 +83,7 @@ export default {
   'today.fix.link': 'L’exploitant doit vérifier la machine et sa liaison.',
   'today.fix.partner': 'Appelez le partenaire.',
   'today.fix.admin': 'Voyez un administrateur.',
-  'today.arrests': 'Interpellations sur vos fiches',
+  'today.arrests': 'Interpellations et remises sur vos fiches',
   'today.arrests.task': '{name} : retirez ou gardez sa fiche',
   'today.arrests.relist': '{name} : réinscrivez, ou rectifiez la fin',
   'today.arrests.wrong': 'Fiche close après interpellation, mais le voyageur était un autre, ou n’a pas été identifié.',
