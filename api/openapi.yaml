@@ -10352,6 +10352,7 @@ components:
         replace: {type: boolean, description: 'Other country keys on the card are trusted from then on. The received list stays.'}
         anew: {type: boolean, description: 'As `replace`, for a partner that has begun another feed: its list is deleted, and taken anew.'}
         phone: {$ref: '#/components/schemas/PostPhone'}
+        terms: {$ref: '#/components/schemas/PartnerTerms'}
         quota_mb: {type: integer, minimum: 0, maximum: 4096, description: 'The most that the partner''s items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.'}
     PartnerPage:
       type: object

@@ -7249,7 +7249,8 @@ type PartnerInput struct {
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
 
 	// Replace Other country keys on the card are trusted from then on. The received list stays.
-	Replace bool `json:"replace,omitempty,omitzero"`
+	Replace bool         `json:"replace,omitempty,omitzero"`
+	Terms   PartnerTerms `json:"terms,omitempty,omitzero"`
 }
 
 // PartnerItem defines model for PartnerItem.

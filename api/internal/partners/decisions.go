@@ -58,6 +58,7 @@ func finishScreening(ctx context.Context, env *request.Env, r command.Result) co
 	for r.More {
 		next, err := env.Propose(ctx, request.Idempotency{}, command.FeedTick{})
 		if err != nil {
+			env.Logger.Warn("a partner's list is not screened to its end yet; the leader goes on", "error", err)
 			break
 		}
 		r.Index, r.More = next.Index, next.More

@@ -220,6 +220,9 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	if in.QuotaMb > 0 {
 		c.Event.Changes = append(c.Event.Changes, "quota_mb="+strconv.Itoa(in.QuotaMb))
 	}
+	if err := h.setTermsBefore(ctx, body, in.Terms); err != nil {
+		return nil, err
+	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), body)
 	return gen.AddPartner200JSONResponse(wire.WrittenOut(r)), err
 }

@@ -3,11 +3,14 @@ package partners
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"vigie/api/gen"
+	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
 
@@ -39,15 +42,45 @@ func (h *Handler) takeTerms(ctx context.Context, p *sharing.Policy, in *gen.Shar
 	}
 	p.Terms, p.Limits = old.Terms, old.Limits
 	if in.Terms != nil {
-		p.Terms = wire.MapOrNil(*in.Terms, func(t gen.PartnerTerms) sharing.Terms {
-			return sharing.Terms{
-				Partner: watchlist.Country(t.Partner), AsksFirst: wire.CastAll[watchlist.Action](t.AskFirst),
-				Bureau: strings.TrimSpace(t.Bureau), Paused: t.Paused,
-			}
-		})
+		p.Terms = wire.MapOrNil(*in.Terms, termsIn)
 	}
 	if in.Custody != nil {
 		p.Limits = watchlist.CustodyLimits{WaitMinutes: uint32(in.Custody.WaitMinutes), HoldMinutes: uint32(in.Custody.HoldMinutes)}
 	}
+	return nil
+}
+
+func termsIn(t gen.PartnerTerms) sharing.Terms {
+	return sharing.Terms{
+		Partner: watchlist.Country(t.Partner), AsksFirst: wire.CastAll[watchlist.Action](t.AskFirst),
+		Bureau: strings.TrimSpace(t.Bureau), Paused: t.Paused,
+	}
+}
+
+// setTermsBefore stores the terms that come with a checked card. They go first, so that no entry is in force without them.
+func (h *Handler) setTermsBefore(ctx context.Context, put command.PartnerPut, in gen.PartnerTerms) error {
+	if in.Partner == "" {
+		return nil
+	}
+	if in.Partner != string(put.Card.Country) {
+		return watchlist.ValidationError{{Pointer: "/terms/partner", Code: "not_allowed", Detail: "give the country of the card"}}
+	}
+	if _, err := h.findPartner(in.Partner); err == nil && put.Create {
+		return nil // The pairing is refused, or is a repeated request.
+	}
+	old, err := h.Partners.Sharing(0)
+	if err != nil {
+		return err
+	}
+	policy := old.Policy
+	policy.Terms = slices.DeleteFunc(slices.Clone(old.Terms), func(t sharing.Terms) bool { return t.Partner == put.Card.Country })
+	policy.Terms = append(policy.Terms, termsIn(in))
+	r, err := h.Propose(ctx, request.Idempotency{}, command.SharingPut{Policy: policy, IfVersion: old.Version})
+	if err != nil {
+		return err
+	}
+	c := request.CallOf(ctx)
+	c.Event.Changes = append(c.Event.Changes, "terms")
+	finishScreening(ctx, h.Env, r)
 	return nil
 }

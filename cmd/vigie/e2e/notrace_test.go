@@ -39,6 +39,14 @@ func TestE2EPartnerLearnsNothingOfAStop(t *testing.T) {
 				post.second.ok("hit", "follow-up", hit, "--measure", "released")
 				post.expectOrder(hit, "none")
 			})
+			c.admin.fails(exitUsage, "may then learn", "partner", "decide", "accept", refused.id, "--reference", "15/2027")
+			if way == "courier" {
+				// The refusal overtakes a report that no courier has carried yet.
+				late := c.list(nil)
+				hit := c.makeHit(c.search(late))
+				c.decideOn("refuse", late.id)
+				c.keeper.lacks(c.observeOwner(func() {}), hit, late.id)
+			}
 
 			post.route.setLink(t, false) // It would fetch the photo for its own copy.
 			c.admin.ok("partner", "terms", "SEN", "--bureau", bureauPhone)

@@ -24,7 +24,7 @@ func onlyAbroad(play func(*routeCase)) func(*routeCase) {
 
 func (c *routeCase) decideOn(decision, id string) string {
 	c.t.Helper()
-	return c.admin.tell("partner", "decide", decision, id, "--reference", "14/2027")
+	return c.admin.tell("partner", "decide", decision, id, "--reference", "14/2027", "--yes")
 }
 
 func (c *routeCase) awaitNoLead(p wanted) {

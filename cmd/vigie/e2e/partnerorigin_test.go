@@ -146,9 +146,11 @@ func TestE2EPartnerOrigin(t *testing.T) {
 		t.Fatalf("the card: %+v %v", own, err)
 	}
 	mali, maliCard, read := newAsPartner(t, "MLI")
-	v.fails(exitFailure, "another fingerprint", "partner", "add", maliCard, "--fingerprint", fingerprint)
+	v.fails(exitFailure, "another fingerprint", "partner", "add", maliCard, "--fingerprint", fingerprint, "--pause")
 	v.ok("partner", "add", maliCard, "--fingerprint", strings.ToLower(read))
 	v.has(v.ok("partner", "list"), "MLI", read)
+	v.fails(exitFailure, "exists", "partner", "add", maliCard, "--fingerprint", read, "--pause")
+	v.lacks(v.ok("partner", "policy", "show"), "paused")
 
 	entry := strings.NewReplacer(`"specimen": true`, `"specimen": true, "releasable_to": ["MLI"]`, "Convicted in 2024.", "plantedfacts", "O00012345", "PLANTEDDOC").Replace(exampleEntry(t))
 	r := call(t, c, 0, "POST", "/v1/entries", []byte(entry), "Idempotency-Key", "partner-entry-1")
@@ -230,6 +232,8 @@ func TestE2EPartnerOrigin(t *testing.T) {
 		t.Error("a refused export left a file")
 	}
 	v.ok("partner", "rotate", "MLI")
+	v.ok("partner", "add", maliCard, "--fingerprint", read, "--replace", "--bureau", bureauPhone)
+	v.has(v.ok("partner", "policy", "show"), bureauPhone, "groups: [identity]")
 	v.ok("partner", "remove", "MLI", "--yes", "--forget")
 	if out := v.ok("partner", "list"); strings.Contains(out, "MLI") {
 		t.Errorf("still there:\n%s", out)

@@ -1,6 +1,7 @@
 package partner
 
 import (
+	"context"
 	"io"
 	"slices"
 	"strings"
@@ -28,6 +29,7 @@ var stateWords = map[client.PartnerItemState]string{
 
 func partnerDecideCmd(env *cli.Env) *cobra.Command {
 	var in client.PartnerDecisionInput
+	var isSure bool
 	cmd := &cobra.Command{
 		Use: "decide DECISION ID", Short: "Refuse or accept a partner's item, or approve a hit report",
 		Args: cli.ExactArgs(2, "refuse, review, accept, send or withhold, and then an id"),
@@ -45,6 +47,11 @@ withhold  Keeps a hit report here.`,
 				return cli.Usagef("begin with refuse, review, accept, send or withhold, and then give the id")
 			}
 			in.Decision, in.Id = client.PartnerDecisionKind(args[0]), args[1]
+			if in.Decision == "accept" && !isSure {
+				if err := checkNoReportWaits(cmd.Context(), env.Client(), in.Id); err != nil {
+					return err
+				}
+			}
 			params := &client.DecideOnPartnerItemParams{IdempotencyKey: cli.IdempotencyKey()}
 			err := cli.Check(env.Client().DecideOnPartnerItem(cmd.Context(), params, in))
 			if err == nil && in.Decision == "refuse" {
@@ -55,7 +62,31 @@ withhold  Keeps a hit report here.`,
 	}
 	cmd.Flags().StringVar(&in.Reference, "reference", "", "the number of the written decision, to refuse or accept; never its ground")
 	cmd.Flags().Int64Var(&in.Version, "if-version", 0, "send the report only if it still has this version")
+	cmd.Flags().BoolVar(&isSure, "yes", false, "accept although hit reports on the item may then leave")
 	return cmd
+}
+
+// checkNoReportWaits fails if accepting an item could send a hit report, which cannot be taken back. Unsent reports are listed first.
+func checkNoReportWaits(ctx context.Context, c *client.Client, item string) error {
+	var params client.ListPartnerDecisionsParams
+	for {
+		list, err := cli.Answer[client.PartnerItemList](c.ListPartnerDecisions(ctx, &params))
+		if err != nil {
+			return err
+		}
+		for _, x := range list.Items {
+			if x.State != "unsent" {
+				return nil
+			}
+			if x.Report.EntryId == item {
+				return cli.Usagef("the partner may then learn for good where this person was stopped: withhold %s first, or add --yes", x.Id)
+			}
+		}
+		if !list.Truncated {
+			return nil
+		}
+		params.Offset += len(list.Items)
+	}
 }
 
 func partnerDecisionsCmd(env *cli.Env) *cobra.Command {

@@ -94,9 +94,9 @@ whose releasable_to names the partner are sent.`,
 			}
 			in.Card, in.Follow = string(b), !courier
 			c := env.Client()
-			// The terms go first, so that no entry is in force without them. The node says what is wrong with a card.
+			// The node says what is wrong with a card.
 			if card, err := feed.ParseCard(in.Card); err == nil && terms.isGiven() {
-				if err := terms.apply(cmd.Context(), c, string(card.Country)); err != nil {
+				if _, in.Terms, err = terms.editPolicy(cmd.Context(), c, string(card.Country)); err != nil {
 					return err
 				}
 			}

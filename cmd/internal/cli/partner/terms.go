@@ -31,10 +31,11 @@ func (f *termsFlags) isGiven() bool {
 	return slices.ContainsFunc([]string{"ask-first", "bureau", "pause"}, f.cmd.Flags().Changed)
 }
 
-func (f *termsFlags) apply(ctx context.Context, c *client.Client, partner string) error {
+// editPolicy returns the policy as the flags would have it, and the partner's terms in it.
+func (f *termsFlags) editPolicy(ctx context.Context, c *client.Client, partner string) (*client.SharingPolicy, client.PartnerTerms, error) {
 	policy, err := cli.Answer[client.SharingPolicy](c.GetSharingPolicy(ctx, &client.GetSharingPolicyParams{}))
 	if err != nil {
-		return err
+		return nil, client.PartnerTerms{}, err
 	}
 	var all []client.PartnerTerms
 	if policy.Terms != nil {
@@ -61,7 +62,7 @@ func (f *termsFlags) apply(ctx context.Context, c *client.Client, partner string
 		terms.Paused = f.isPaused
 	}
 	policy.Terms = &all
-	return cli.Check(c.SetSharingPolicy(ctx, &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, *policy))
+	return policy, *terms, nil
 }
 
 func partnerTermsCmd(env *cli.Env) *cobra.Command {
@@ -81,7 +82,12 @@ yet is released. For somebody who is held, the post is told to call you.`,
 			if err := cli.Check(c.GetPartner(ctx, args[0], &client.GetPartnerParams{})); err != nil {
 				return err
 			}
-			if err := flags.apply(ctx, c, args[0]); err != nil {
+			policy, _, err := flags.editPolicy(ctx, c, args[0])
+			if err != nil {
+				return err
+			}
+			params := &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}
+			if err := cli.Check(c.SetSharingPolicy(ctx, params, *policy)); err != nil {
 				return err
 			}
 			defer cli.TellWhomToCall(ctx, env)

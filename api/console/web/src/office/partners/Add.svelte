@@ -1,6 +1,6 @@
 <script lang="ts">
   import { answer, api } from '../../api'
-  import { findTerms, isRestricting, saveTerms } from '../decisions/terms'
+  import { findTerms, isRestricting } from '../decisions/terms'
   import TermsFields from '../decisions/TermsFields.svelte'
   import { t as decisions } from '../decisions/words'
   import { once } from '../once.svelte'
@@ -19,17 +19,13 @@
   let phone = $state('')
   let terms = $state(findTerms(''))
 
-  /** The terms go first, so that no entry is in force without them. The node refuses a card that names no country. */
-  async function setTerms(): Promise<boolean> {
-    const partner = /^country (\w{3})/m.exec(once.card)?.[1]
-    if (!partner || replace || !isRestricting(terms)) return true
-    const policy = await sending.run(partner, (_, signal) => answer(api.GET('/v1/sharing-policy', { signal })))
-    return !!policy && saveTerms(sending, policy, { ...terms, partner })
-  }
-
   async function add() {
-    if (!(await setTerms())) return false
-    const body = { card: once.card, fingerprint: fingerprint.trim(), follow, replace, anew: replace && anew, phone: phone.trim() }
+    // The node refuses a card that names no country.
+    const partner = /^country (\w{3})/m.exec(once.card)?.[1]
+    const body = {
+      card: once.card, fingerprint: fingerprint.trim(), follow, replace, anew: replace && anew, phone: phone.trim(),
+      ...(partner && !replace && isRestricting(terms) ? { terms: { ...terms, partner } } : {}),
+    }
     const got = await sending.run(body, (key, signal) => answer(api.POST('/v1/partners', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
     if (got) {
       once.card = ''

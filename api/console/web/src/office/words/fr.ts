@@ -583,7 +583,9 @@ const fr = {
   'twice.why': 'Pourquoi ce n’est pas la personne de {id}',
   'longer.title': 'Pourquoi garder cette fiche plus longtemps',
   'longer.hint': 'Une appréciation de ce cas-ci, en une phrase au moins. Elle reste dans la fiche.',
-  'warning.sensitive_words': 'Le texte semble parler de l’origine, de la religion, des opinions ou de la santé de la personne. Ôtez-le, sauf si la loi le permet et si l’affaire l’exige.',
+  'warning.sensitive_words':
+    'Le texte semble parler de l’origine, de la religion, des opinions ou de la santé de la personne. Ôtez-le, sauf si la loi le permet' +
+    ' et si l’affaire l’exige.',
   'warning.likely_duplicate': 'Une autre fiche a presque le même nom et la même date de naissance : le contrôle ci-dessous la montre.',
   'warning.person_stopped':
     'Quelqu’un attend, est retenu ou a été remis sous l’ancienne identité. Appelez le poste : il doit recomparer ou avertir l’autorité.',

@@ -224,7 +224,9 @@ const fr = {
   'verify.intact': '{n} événements, aucun changé, retiré, répété ni déplacé.',
   'verify.remembered': 'Événements contresignés par les autres serveurs : {n}.',
   'verify.head': 'Notez ce code de contrôle ailleurs : il répond de tout ce qui précède. Dernier événement le {at} :',
-  'verify.damaged': 'Le journal est abîmé après l’événement {n}. Gardez le répertoire tel quel, c’est une preuve, et appelez le service informatique. Détail : {what}',
+  'verify.damaged':
+    'Le journal est abîmé après l’événement {n}. Gardez le répertoire tel quel, c’est une preuve, et appelez le service informatique. ' +
+    'Détail : {what}',
   'verify.again': 'Vérifier de nouveau',
 
   'provisional.title': 'Fiches provisoires',
