@@ -99,6 +99,12 @@ bench-desk: build $(if $(DESK_PHOTOS),bench-encoder var/faces) $(VIGIE_LAST_RELE
 	$(GO) run -trimpath ./benchmarks/cmd/bench -area desk -binary bin/vigie -release $(VIGIE_LAST_RELEASE) \
 	  $(if $(DESK_PHOTOS),-faces var/faces -templates $(DESK_CACHE)) $(BENCH)
 
+.PHONY: bench-real-names
+bench: bench-real-names
+bench-real-names: build ## public figures of West Africa at a real node: innocents referred, listed persons found
+	$(call need-data,$(VIGIE_TESTDATA)/names/real)
+	$(GO) run ./benchmarks/cmd/bench -area real-names -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)
+
 bench-manifest: build ## a manifest of 500 travellers against 500 single requests, at 100,000 entries
 	$(call need-data,$(VIGIE_TESTDATA)/names)
 	$(GO) run ./benchmarks/cmd/bench -area manifest -binary bin/vigie -names "$(VIGIE_TESTDATA)/names" $(BENCH)

@@ -78,9 +78,11 @@ func (q *query) isWorthAsking(c *scored) (photo, others bool) {
 	if slices.ContainsFunc(papers, disagrees) {
 		least = limits.askDisagreeing
 	}
-	photo = q.reaches(c, papers, least-excess)
+	// An answer settles more than a spelling does, so every spelling raises the same questions.
+	spelling := weighRespelling(papers)
+	photo = q.reaches(c, papers, least-excess+spelling)
 	if isFarOff {
-		return photo, photo && excess > 0 && q.reaches(c, papers, leastThreshold-excess)
+		return photo, photo && excess > 0 && q.reaches(c, papers, leastThreshold-excess+spelling)
 	}
 	return photo, photo
 }

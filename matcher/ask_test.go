@@ -250,7 +250,7 @@ func TestOwnEntriesKeepHalfOfEachBudget(t *testing.T) {
 			full, _ := drawPerson(r)
 			d.list(full, "", parents, foreign)
 		}
-		list, shape := d.biographics.Makeup(), probeShape{birth: watchlist.BirthByDay, nationality: true, document: true}
+		list, shape := d.biographics.Makeup(), probeShape{birth: watchlist.BirthByDay, nationality: "SEN", document: true}
 		got := d.matcher.budgetsFor(list, shape)
 		half := d.matcher.spendBudgets(list, budgetKey{shape: shape, alerts: 0.005, questions: 0.05}).alone
 		if got.own != half || got.foreign.ask <= got.own.ask || got.spent > 0.01 {

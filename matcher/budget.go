@@ -4,6 +4,7 @@ import (
 	"math"
 	"sync"
 
+	"vigie/internal/area"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -85,6 +86,10 @@ func (m *Matcher) isOwn(owner watchlist.Country, public bool) bool {
 
 // budgetsFor is spendBudgets, computed once for each make-up and shape.
 func (m *Matcher) budgetsFor(list *watchlist.ListMakeup, shape probeShape) budgets {
+	index, isByNationality := m.c.Biographics.(travellerIndex)
+	if isByNationality {
+		shape.nationality = area.GroupRare(shape.nationality, index.Nationals(shape.nationality).Count)
+	}
 	target, templates := m.target(), size(m.spaces)
 	key := budgetKey{shape: shape, alerts: target - min(mostForFaces*target, enoughFMR*float64(templates))}
 	key.questions = predictedQuestions * m.c.TargetAskRate
@@ -99,6 +104,9 @@ func (m *Matcher) budgetsFor(list *watchlist.ListMakeup, shape probeShape) budge
 	}
 	b, ok := c.budgets[key]
 	if !ok {
+		if isByNationality && shape.nationality != "" {
+			list = index.MakeupFor(shape.nationality)
+		}
 		b = m.spendBudgets(list, key)
 		c.budgets[key] = b
 	}

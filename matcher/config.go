@@ -130,7 +130,7 @@ type Config struct {
 	Entries   Entries
 	// Biographics may be nil. Then names are weighed without the list's counts, nobody is
 	// retrieved by date of birth, and the threshold is that of a short list. Names are weighed by nationality
-	// only if it has the methods CountAmong and Nationals of package biographic's index.
+	// only if it has the methods CountAmong, Nationals and MakeupFor of package biographic's index.
 	Biographics BiographicIndex
 	// ReportIndex and Reports go together; without them no document is looked up
 	// among the reported ones.

@@ -15,6 +15,12 @@ type nationalIndex interface {
 	Nationals(nationality watchlist.Country) watchlist.Proportion
 }
 
+// travellerIndex is a nationalIndex that describes its list for the travellers of each nationality.
+type travellerIndex interface {
+	nationalIndex
+	MakeupFor(travellers watchlist.Country) *watchlist.ListMakeup
+}
+
 // plainIndex makes a nationalIndex of a BiographicIndex that knows no nationalities.
 type plainIndex struct{ BiographicIndex }
 

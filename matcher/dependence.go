@@ -85,6 +85,12 @@ func adjust(evidence []watchlist.Evidence, prior float64) []watchlist.Adjustment
 		papers += a.LLR
 		out = append(out, a)
 	}
+	if less := weighRespelling(evidence); less < 0 {
+		papers += less
+		out = append(out, watchlist.Adjustment{
+			Code: codeSpellingDiffers, LLR: less, Reason: "Seul le nom parle, et il s'écrit autrement : il compte moins.",
+		})
+	}
 	// By rounding, a sum of nearly 0 may have nothing to give back.
 	if shared := math.Log10((math.Pow(10, papers)+othersPapers)/(1+othersPapers)) - papers; papers < 0 && shared > 0 {
 		papers += shared

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"vigie/internal/area"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -164,7 +165,10 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 		count := q.counts.among(among, q.probe.Nationality != "")
 		ev, ok := q.names(list, count)
 		if ev.Params[score.ParamNeedsDate] != "" && !isSameDay {
-			return q.parseNames().CompareStrictly(list, count)
+			ev, ok = q.parseNames().CompareStrictly(list, count)
+		}
+		if ev.Params != nil && area.IsWestAfrican(among) {
+			ev.Params[score.ParamWestAfrican] = "true"
 		}
 		return ev, ok
 	}
@@ -194,15 +198,12 @@ func (q *query) compareNames(e *watchlist.Entry) (ev watchlist.Evidence, weak, o
 }
 
 // nationalityOf gives the nationality among which an entry's name is weighed: the traveller's if the entry has it,
-// else the entry's first, or "".
+// else the one that it is counted under.
 func (q *query) nationalityOf(e *watchlist.Entry) watchlist.Country {
-	switch {
-	case len(e.Nationalities) == 0:
-		return ""
-	case slices.Contains(e.Nationalities, q.probe.Nationality):
+	if slices.Contains(e.Nationalities, q.probe.Nationality) {
 		return q.probe.Nationality
 	}
-	return e.Nationalities[0]
+	return area.FindNationality(e)
 }
 
 // isWeak reports whether name evidence rests on a weak alias.

@@ -30,10 +30,15 @@ func speaksAgainst(ev watchlist.Evidence) bool {
 // hasRoomFor reports whether a candidate is an exact namesake whom no question would settle, and the false-alert budget has room
 // to send him to the second line. One word is no ground for that.
 func (q *query) hasRoomFor(c *scored) bool {
-	if len(c.questions) > 0 || !isExactNamesake(c) {
+	if len(c.questions) > 0 {
 		return false
 	}
-	return q.reaches(c, c.deciding, q.limitsFor(c.Entry).namesake) && !names.IsOneWord(q.probe.Names)
+	least := q.limitsFor(c.Entry).namesake
+	if findLine(c.Evidence, watchlist.EvidenceBirth).Code == "" {
+		least -= score.Shipped().Listed().SameSpelling.LLR // The prediction has added it.
+	}
+	hasRoom := isExactNamesake(c) && q.reaches(c, c.deciding, least) || q.reachesBySpelling(c)
+	return hasRoom && !names.IsOneWord(q.probe.Names)
 }
 
 // cueCommonName says why an exact namesake raises no lead. The first line is not told that a name is listed.

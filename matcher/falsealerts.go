@@ -8,7 +8,7 @@ import (
 	"vigie/watchlist"
 )
 
-// The false-alert model predicts the share of unlisted travellers whose fused evidence against
+// The false-alert model predicts the share of one nationality's unlisted travellers whose fused evidence against
 // some entry reaches a threshold. For each entry it takes the ways in which a stranger's name
 // can agree, by the words' frequencies, and combines them with the ways in which date of birth,
 // nationality, sex, document, face, parents and place of birth compare by chance. The last three count
@@ -80,8 +80,9 @@ func (h *histogram) payForNamesakes(exact *histogram, from float64) {
 
 // probeShape is what the thresholds depend on of a probe that has a name: which other things its papers say.
 type probeShape struct {
-	birth                 watchlist.BirthPrecision
-	nationality, document bool
+	birth       watchlist.BirthPrecision
+	nationality watchlist.Country
+	document    bool
 }
 
 // answers says which of a traveller's answers an entry can be compared with, as bits.
@@ -123,8 +124,8 @@ func (n *nameCounts) add(bin int, share int64, agrees bool) {
 }
 
 // classCounts holds the names of one class of entries. exact is the part with the whole name, and whole the part
-// of that which the floor refers if the date is the same too.
-type classCounts struct{ names, exact, whole nameCounts }
+// of that which the floor refers if the date is the same too. surnames are those beside another given name.
+type classCounts struct{ names, exact, whole, surnames nameCounts }
 
 // raiseToFloor moves the strangers with a whole name and the same date from the LLR of their papers to floorBin.
 func (h *histogram) raiseToFloor(whole *[llrBins]int64, sameDate score.Chance) {
@@ -151,12 +152,8 @@ func predictPapers(
 	exact = new(histogram)
 	cal := score.Shipped()
 	var names [answerSets][watchlist.BirthByDay + 1]*classCounts
-	var sameYear, dated int64
+	ofYear := estimateSameYear(list)
 	for _, e := range list.Sample {
-		if e.Birth != watchlist.BirthUnknown {
-			sameYear += int64(score.Smooth(e.SameYear, cal.SameYear()) / shareUnit)
-			dated++
-		}
 		if !keep(e) {
 			continue
 		}
@@ -179,7 +176,6 @@ func predictPapers(
 			if answers(a)&answerPhoto != 0 {
 				birthChances = cal.BirthChances
 			}
-			ofYear := float64(sameYear/max(1, dated)) * shareUnit
 			births := birthChances(watchlist.BirthPrecision(birth), ofYear)
 			p[a].add(histogramOf(&counts.names.all).combine(births), lowestLLR, math.Inf(1))
 			births = slices.DeleteFunc(slices.Clone(births), func(c score.Chance) bool { return c.LLR <= -undecided })
@@ -189,6 +185,7 @@ func predictPapers(
 				exact.add(histogramOf(&counts.exact.agreeing).combine(births), lowestLLR, math.Inf(1))
 			}
 			sameDate := cal.SameDateChance(watchlist.BirthPrecision(birth), ofYear)
+			p[a].add(histogramOf(&counts.surnames.all).combine([]score.Chance{sameDate}), lowestLLR, math.Inf(1))
 			p[a].raiseToFloor(&counts.whole.all, sameDate)
 			agreeing[a].raiseToFloor(&counts.whole.agreeing, sameDate)
 		}
@@ -196,23 +193,58 @@ func predictPapers(
 	return p, agreeing, exact
 }
 
+// estimateSameYear returns the share of travellers who were born in an entry's year, by the entries of their own area.
+func estimateSameYear(list *watchlist.ListMakeup) float64 {
+	expected := score.Shipped().SameYear()
+	var sum, dated int64
+	for _, e := range list.Sample {
+		if e.Birth != watchlist.BirthUnknown && !e.IsOfOtherArea {
+			sum += int64(score.Smooth(e.SameYear, expected) / shareUnit)
+			dated++
+		}
+	}
+	if dated == 0 {
+		return expected
+	}
+	return float64(sum/dated) * shareUnit
+}
+
 // addNameChances adds how strangers' names, nationalities, sexes and passports compare with one entry.
 func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeShape, short watchlist.Proportion) {
 	cal := score.Shipped()
-	var compatriot, foreigner float64
-	if shape.nationality && e.HasNationality {
-		same, differs := cal.NationalityChances(e.Nationality)
-		compatriot, foreigner = same.LLR, differs.LLR
+	if e.Borne == nil {
+		e.Borne, e.IsCompatriot = e.Names, true
+	}
+	isCompared := shape.nationality != "" && e.HasNationality
+	agrees := !isCompared || e.IsCompatriot
+	var llr float64
+	if isCompared && e.IsCompatriot {
+		same, _ := cal.NationalityChances(e.Nationality)
+		llr = same.LLR
 		if shape.document && e.HasDocument {
-			compatriot += score.OtherDocumentLLR
+			llr += score.OtherDocumentLLR
 		}
 	}
-	add := func(chances []score.Chance, llr float64, agrees bool) {
-		if e.HasSex {
-			llr += score.SexChance().LLR
+	if e.HasSex {
+		llr += score.SexChance().LLR
+	}
+	// Strangers are taken to spell as the list does. Beside a photo or parents, they are asked instead.
+	if min(e.Birth, shape.birth) == watchlist.BirthUnknown && !e.HasFace && !e.HasParents {
+		llr += cal.Listed().SameSpelling.LLR
+	}
+	locate := func(c score.Chance) (bin int, share int64) {
+		return binOf(c.LLR + llr), int64(c.Share * max(1, e.Weight) / shareUnit)
+	}
+	for place, words := range e.Names {
+		if shape.nationality == "" {
+			words = withoutNationality(words, e.Nationality)
 		}
-		for i, c := range chances {
-			bin, share := binOf(c.LLR+llr), int64(c.Share*max(1, e.Weight)/shareUnit)
+		if last := len(words) - 1; min(e.Birth, shape.birth) == watchlist.BirthByDay {
+			bin, share := locate(cal.OtherGivenChance(words[last], e.Borne[place][last]))
+			counts.surnames.add(bin, share, agrees)
+		}
+		for i, c := range cal.NameChancesAmong(words, e.Borne[place], short) {
+			bin, share := locate(c)
 			counts.names.add(bin, share, agrees)
 			// The first chance is that of the whole name.
 			if i == 0 {
@@ -222,18 +254,6 @@ func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeSh
 				counts.whole.add(bin, share, agrees)
 			}
 		}
-	}
-	for _, words := range e.Names {
-		if !e.HasNationality {
-			add(cal.NameChances(words, short), 0, true)
-			continue
-		}
-		if !shape.nationality {
-			words = withoutNationality(words, e.Nationality)
-		}
-		same, others := cal.NameChancesByNationality(words, short, e.Nationality)
-		add(same, compatriot, true)
-		add(others, foreigner, !shape.nationality)
 	}
 }
 

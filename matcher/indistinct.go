@@ -32,8 +32,8 @@ func (m *Matcher) ToAdd(e *watchlist.Entry) []watchlist.Settle {
 // forecaster tries an entry's own person at a first line's desk, by the code that decides real searches.
 type forecaster struct {
 	m *Matcher
-	// budgets are those of papers with a full date and a nationality, alone the same without foreign entries.
-	budgets, alone budgets
+	// budgets are those of papers with a full date, whatever the shape says of the date.
+	budgets func(probeShape) budgets
 }
 
 func (m *Matcher) newForecaster(list *watchlist.ListMakeup) *forecaster {
@@ -42,13 +42,18 @@ func (m *Matcher) newForecaster(list *watchlist.ListMakeup) *forecaster {
 		defer release()
 		m = now
 	}
-	f := &forecaster{m: m, budgets: leastBudgets}
-	if list != nil {
-		f.budgets = m.budgetsFor(list, probeShape{birth: watchlist.BirthByDay, nationality: true, document: true})
-	}
-	f.alone = f.budgets
-	f.alone.own = f.budgets.alone
-	return f
+	kept := m.keepBudgets(list)
+	return &forecaster{m: m, budgets: func(shape probeShape) budgets {
+		shape.birth = watchlist.BirthByDay
+		return kept(shape)
+	}}
+}
+
+// findBudgetsAlone returns the budgets as they would be without foreign entries.
+func (f *forecaster) findBudgetsAlone(shape probeShape) budgets {
+	b := f.budgets(shape)
+	b.own = b.alone
+	return b
 }
 
 // conditions lists the alert conditions from the best to the worst.
@@ -61,8 +66,9 @@ func isWorse(a, b watchlist.AlertCondition) bool {
 }
 
 func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) {
-	if f.budgets.floor > f.m.target() {
-		out.FloorOverBudget = min(1, f.budgets.floor)
+	local := f.budgets(probeShape{document: true})
+	if local.floor > f.m.target() {
+		out.FloorOverBudget = min(1, local.floor)
 	}
 	t := f.newTrial(e)
 	plain := *e
@@ -75,8 +81,8 @@ func (f *forecaster) forecast(e *watchlist.Entry) (out watchlist.AlertForecast) 
 	switch {
 	case e.AlertsAnyway():
 		out.When = watchlist.AlertsAlways
-	case out.When != watchlist.AlertsAlways && f.alone != f.budgets:
-		out.Displaced = isWorse(out.When, t.condition(&plain, f.alone))
+	case out.When != watchlist.AlertsAlways:
+		out.Displaced = isWorse(out.When, t.condition(&plain, f.findBudgetsAlone))
 	}
 	if out.When == watchlist.AlertsAfterQuestion {
 		out.ReliesOnWord = t.condition(withoutDescent(plain), f.budgets).Indistinct()
@@ -116,16 +122,16 @@ func findOwnName(e *watchlist.Entry) []watchlist.Name {
 	return e.Names[i : i+1]
 }
 
-func (t trial) newQuery(p *watchlist.Probe, b budgets) *query {
+func (t trial) newQuery(p *watchlist.Probe, b func(probeShape) budgets) *query {
 	return &query{
-		m: t.m, probe: p, spaces: t.m.spaces, table: t.table, thresholds: thresholds{dated: b, shown: b},
+		m: t.m, probe: p, spaces: t.m.spaces, table: t.table, thresholds: thresholds{papers: b},
 		lead: &watchlist.Lead{Stamp: watchlist.ListStamp{Connected: true}}, load: &loader{now: t.m.c.Clock()},
 		names: t.names, counts: t.counts,
 	}
 }
 
 // reachesSecondLine reports whether all papers that an entry's person may hold refer him, at least as a namesake.
-func (t trial) reachesSecondLine(e *watchlist.Entry, b budgets) bool {
+func (t trial) reachesSecondLine(e *watchlist.Entry, b func(probeShape) budgets) bool {
 	return !slices.ContainsFunc(ownPapers(e), func(p watchlist.Probe) bool {
 		c, ok := t.newQuery(&p, b).weigh(&suspect{entry: e})
 		return !ok || !c.AboveThreshold && !c.hasRoom
@@ -133,7 +139,7 @@ func (t trial) reachesSecondLine(e *watchlist.Entry, b budgets) bool {
 }
 
 // condition is the worst that becomes of the papers that an entry's person may hold.
-func (t trial) condition(e *watchlist.Entry, b budgets) watchlist.AlertCondition {
+func (t trial) condition(e *watchlist.Entry, b func(probeShape) budgets) watchlist.AlertCondition {
 	worst := watchlist.AlertsAlways
 	for _, p := range ownPapers(e) {
 		q := t.newQuery(&p, b)
@@ -192,7 +198,7 @@ func ownDates(e *watchlist.Entry) []watchlist.PartialDate {
 
 // toAdd names what an indistinct entry lacks and would be helped by. A photo or parents help only where the name is
 // rare enough for a question, and the first line may be asked about the entry.
-func (t trial) toAdd(e *watchlist.Entry, b budgets) (out []watchlist.Settle) {
+func (t trial) toAdd(e *watchlist.Entry, b func(probeShape) budgets) (out []watchlist.Settle) {
 	if !slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return b.Precision() == watchlist.BirthByDay }) {
 		out = appendSettle(out, watchlist.SettleBirthOfListed)
 	}

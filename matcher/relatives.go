@@ -42,7 +42,7 @@ func findLine(evidence []watchlist.Evidence, kind watchlist.EvidenceKind) watchl
 func looksLikeSibling(name, birth watchlist.Evidence) bool {
 	unmatched, gap := name.Params[score.ParamUnmatched], birth.Params[score.ParamGap]
 	switch {
-	case name.Code == score.CodeNameOfTwin:
+	case name.Code == score.CodeNameOfTwin, name.Code == score.CodeNameOtherGiven:
 		return true
 	case score.IsWholeName(name):
 		return false
@@ -72,6 +72,9 @@ func excessOfName(evidence []watchlist.Evidence) float64 {
 		limit += furtherWordLLR * float64(max(0, countAgreeingWords(name)-everydayWords))
 	case gap == score.GapPlain:
 		limit += furtherWordLLR * float64(max(0, countAgreeingWords(name)-2))
+		if score.MayBeMisdated(name, birth) {
+			limit = max(limit, score.Shipped().Listed().RareName.LLR)
+		}
 	default:
 		return 0
 	}
@@ -121,7 +124,7 @@ func adjustForRelatives(evidence []watchlist.Evidence) (out []watchlist.Adjustme
 }
 
 // compareNamesInPart gives the line on names for an entry of the traveller's year of birth that its whole name did not
-// admit. A person who is listed by one name, and a woman under her husband's surname, must have the same full date.
+// admit. Only a clipped given name does without the same full date.
 func (q *query) compareNamesInPart(e *watchlist.Entry) (watchlist.Evidence, bool) {
 	p := q.probe
 	if !slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return b.From.Year == p.Birth.From.Year }) {
@@ -133,10 +136,17 @@ func (q *query) compareNamesInPart(e *watchlist.Entry) (watchlist.Evidence, bool
 	switch ev.Code {
 	case score.CodeNameSingle:
 		return ev, isSameDate
+	case score.CodeNameOtherGiven:
+		return ev, isSameDate && p.Birth.Precision() == watchlist.BirthByDay && !areOppositeSexes(p.Sex, e.Sex)
 	case score.CodeNameOtherSurname:
 		return ev, isSameDate && p.Sex != watchlist.SexMale && e.Sex != watchlist.SexMale
 	}
 	return ev, ok
+}
+
+func areOppositeSexes(a, b watchlist.Sex) bool {
+	ev, _ := score.CompareSex(a, b)
+	return ev.Code == score.CodeSexDiffers
 }
 
 // lacksProofOfMarriedName reports whether the surname differs, and neither parents nor face say that the person is the same.

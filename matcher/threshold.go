@@ -2,6 +2,8 @@ package matcher
 
 import (
 	"math"
+	"slices"
+	"sync"
 
 	"vigie/watchlist"
 )
@@ -11,38 +13,51 @@ const leastFaceLLR = 1.0
 
 // thresholds are what a search holds its candidates to.
 type thresholds struct {
-	// dated are for the entries that can use no better date of birth than the probe's. They are those of papers with a
-	// full date, so an undated entry alerts alike whatever the traveller's date says. shown are for the other entries.
-	dated, shown budgets
+	// papers returns the budgets for papers of a shape. It is safe for concurrent use.
+	papers func(probeShape) budgets
 	// faces are the operating points, one for each space, at which a face passes whatever the papers say.
 	faces []watchlist.OperatingPoint
 }
 
-// limitsFor gives the limits that an entry is held to.
+func (q *query) describeShape() probeShape {
+	return probeShape{birth: q.probe.Birth.Precision(), nationality: q.probe.Nationality, document: len(q.probe.Documents) > 0}
+}
+
+// limitsFor gives the limits that an entry is held to. They do not depend on what the entry cannot compare: one without a date or a
+// nationality raises the same leads whatever the traveller's is.
 func (q *query) limitsFor(e *watchlist.Entry) limits {
-	b, known := q.thresholds.dated, q.probe.Birth.Precision()
-	for _, birth := range e.Births {
-		if birth.Precision() > known {
-			b = q.thresholds.shown
-		}
+	shape := q.describeShape()
+	if !slices.ContainsFunc(e.Births, func(b watchlist.Birth) bool { return b.Precision() > shape.birth }) {
+		shape.birth = watchlist.BirthByDay
 	}
+	if len(e.Nationalities) == 0 {
+		shape.nationality = ""
+	}
+	b := q.thresholds.papers(shape)
 	if q.m.isOwn(e.ID.Origin(), e.Source.IsPublic()) {
 		return b.own
 	}
 	return b.foreign
 }
 
-// findLimits returns the thresholds for the probe's papers, without those of faces.
-func (q *query) findLimits() (t thresholds) {
-	if len(q.probe.Names) == 0 || q.m.c.Biographics == nil {
-		return thresholds{dated: leastBudgets, shown: leastBudgets}
+// keepBudgets returns budgetsFor on one make-up, which may be nil. It keeps each result, so that its user goes by the same thresholds
+// throughout although the list changes.
+func (m *Matcher) keepBudgets(list *watchlist.ListMakeup) func(probeShape) budgets {
+	var mu sync.Mutex
+	kept := map[probeShape]budgets{}
+	return func(shape probeShape) budgets {
+		if list == nil {
+			return leastBudgets
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		b, ok := kept[shape]
+		if !ok {
+			b = m.budgetsFor(list, shape)
+			kept[shape] = b
+		}
+		return b
 	}
-	list := q.m.c.Biographics.Makeup()
-	shape := probeShape{birth: watchlist.BirthByDay, nationality: q.probe.Nationality != "", document: len(q.probe.Documents) > 0}
-	t.dated = q.m.budgetsFor(list, shape)
-	shape.birth = q.probe.Birth.Precision()
-	t.shown = q.m.budgetsFor(list, shape)
-	return t
 }
 
 // holdsWithNationality reports whether papers that state no nationality would refer their holder with each of the entry's too. The
@@ -57,8 +72,6 @@ func (q *query) holdsWithNationality(s *suspect) bool {
 		if probe.Nationality == "" {
 			continue
 		}
-		with.thresholds = with.findLimits()
-		with.thresholds.faces = q.thresholds.faces
 		if c, ok := with.weigh(s); !ok || !c.AboveThreshold && !c.hasRoom {
 			return false
 		}
@@ -70,11 +83,18 @@ func (q *query) holdsWithNationality(s *suspect) bool {
 // budget, and states the result in the lead. Photos and parents have no bearing on the limits.
 func (q *query) setThresholds() {
 	target := q.m.target()
-	t := q.findLimits()
-	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: min(t.dated.own.refer, t.shown.own.refer)}
+	var list *watchlist.ListMakeup
+	if len(q.probe.Names) > 0 && q.m.c.Biographics != nil {
+		list = q.m.c.Biographics.Makeup()
+	}
+	t := thresholds{papers: q.m.keepBudgets(list)}
+	shape := q.describeShape()
+	shown := t.papers(shape)
+	shape.birth = watchlist.BirthByDay
+	q.lead.Decision = watchlist.LeadDecision{TargetFPIR: target, Threshold: min(t.papers(shape).own.refer, shown.own.refer)}
 	if len(q.probes) > 0 {
 		t.faces = q.points
-		if spent := t.shown.spent; spent > 0 && size(q.m.spaces) > 0 {
+		if spent := shown.spent; spent > 0 && size(q.m.spaces) > 0 {
 			t.faces = q.pointsAt(target-spent, lowestShift)
 		}
 		last := len(q.spaces) - 1

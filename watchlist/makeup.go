@@ -8,7 +8,7 @@ type ListMakeup struct {
 	// Sample holds all of them, or some thousands of a long list, chosen by their ids. Each owner's
 	// entries and each owner's public lists are sampled apart, so that a short list is not lost in a long one.
 	Sample []EntryProfile
-	// ShortNames counts the names of at most two words among those of Sample.
+	// ShortNames counts the names of at most two words among those of Sample that are not IsOfOtherArea.
 	ShortNames Proportion
 	// SameNationality is always zero.
 	//
@@ -27,7 +27,7 @@ type EntryProfile struct {
 	Birth                   BirthPrecision
 	SameYear                Proportion
 	HasNationality, HasFace bool
-	// Nationality is the share of the entries with a nationality that have this entry's first one.
+	// Nationality is the share of this entry's first nationality among the entries of its area and of nearer ones.
 	Nationality Proportion
 	// HasSex, HasParents, HasBirthPlace and HasDocument say what else the entry holds.
 	HasSex, HasParents, HasBirthPlace, HasDocument bool
@@ -38,6 +38,13 @@ type EntryProfile struct {
 	Weight float64
 	// HasFullDate tells that a date of birth has a day, which may be a register's default.
 	HasFullDate bool
+
+	// The fields below relate the entry to the travellers for whom a ListMakeup was made.
+
+	// Borne is Names as counted among those travellers. If it is nil, they resemble the list.
+	Borne [][]WordCount
+	// IsCompatriot tells that the entry has their nationality, and IsOfOtherArea that it is from another part of the world.
+	IsCompatriot, IsOfOtherArea bool
 }
 
 // Proportion is a count among a total.
@@ -47,10 +54,12 @@ type Proportion struct{ Count, Total int }
 type WordCount struct {
 	// Regional is the share of the region's names that hold the word, by the table of spelling families.
 	Regional float64
-	// Listed is the share of the active entries that hold it in some spelling.
+	// Listed is the share of the active entries of one area that hold it in some spelling.
 	Listed Proportion
 	// National is the same among the entries of one nationality; zero when none is known.
 	National Proportion
+	// Local is the same among the entries of Senegal and its neighbours, if Listed is of another area.
+	Local Proportion
 }
 
 // BirthPrecision says how much a date of birth can tell people apart.

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"slices"
 	"time"
 
 	"vigie/benchmarks/internal/harness"
@@ -148,10 +147,22 @@ func (n *node) makeKey(ctx context.Context, role string) (string, error) {
 
 // enrol imports the persons and sets their ids.
 func (n *node) enrol(ctx context.Context, list []listedPerson) error {
-	for part := range slices.Chunk(list, importLines) {
-		lines := make([]object, len(part))
-		for i, p := range part {
-			lines[i] = object{"line": i + 1, "entry": n.entryOf(p)}
+	describe := func(i int) object { return object{"entry": n.entryOf(list[i])} }
+	ids, err := n.importEntries(ctx, len(list), describe)
+	for i, id := range ids {
+		list[i].id = id
+	}
+	return err
+}
+
+// importEntries imports a number of lines, and returns the id of each one's entry.
+func (n *node) importEntries(ctx context.Context, count int, describe func(i int) object) ([]string, error) {
+	ids := make([]string, count)
+	for first := 0; first < count; first += importLines {
+		lines := make([]object, min(importLines, count-first))
+		for i := range lines {
+			lines[i] = describe(first + i)
+			lines[i]["line"] = i + 1
 		}
 		var report struct {
 			Index   uint64 `json:"index"`
@@ -162,18 +173,18 @@ func (n *node) enrol(ctx context.Context, list []listedPerson) error {
 		}
 		path := fmt.Sprintf("/v1/imports/desk-%d/entries", n.index)
 		if err := n.call(ctx, n.cluster.Admin.Key, "POST", path, object{"lines": lines}, &report); err != nil {
-			return err
+			return nil, err
 		}
 		n.index = report.Index
 		for _, r := range report.Results {
 			// Two of 40,000 random passport numbers may be equal; the second person is then not listed.
 			if r.Code != "" && r.Code != "duplicate_person" {
-				return fmt.Errorf("an entry was refused: %s", r.Code)
+				return nil, fmt.Errorf("an entry was refused: %s", r.Code)
 			}
-			part[r.Line-1].id = r.ID
+			ids[first+r.Line-1] = r.ID
 		}
 	}
-	return nil
+	return ids, nil
 }
 
 func (n *node) entryOf(p listedPerson) object {

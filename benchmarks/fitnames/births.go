@@ -3,6 +3,7 @@ package fitnames
 import (
 	"math"
 
+	"vigie/benchmarks/internal/realnames"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
@@ -39,8 +40,8 @@ func precisionOf(a, b watchlist.PartialDate) int {
 var agreeing = [precisions]string{"exact", "default", "year_default", "month", "year"}
 
 // fitBirths counts how dates of two people of the list compare, and how alternative
-// dates of one person differ. How often those differ is reasoned.
-func fitBirths(list []listed) score.BirthModel {
+// dates of one person differ, on the list and between the publishers of the figures. How often those differ is reasoned.
+func fitBirths(list []realnames.Sanctioned, figures []realnames.Person) score.BirthModel {
 	var dates []watchlist.PartialDate
 	m := score.BirthModel{Differ: score.BirthDiffer}
 	// By outcome: of full dates, and of others; then pairs of each kind.
@@ -49,17 +50,25 @@ func fitBirths(list []listed) score.BirthModel {
 	for i := range others {
 		others[i], alternatives[i] = map[string]float64{}, map[string]float64{}
 	}
+	addAlternative := func(a, b watchlist.PartialDate) {
+		if a != b {
+			alternatives[precisionOf(a, b)][score.BirthOutcome(a, b)]++
+			m.Alternatives++
+		}
+	}
+	for _, p := range figures {
+		for _, other := range p.ListVariants() {
+			addAlternative(p.Birth, other.Birth)
+		}
+	}
 	for _, l := range list {
-		if len(l.births) == 0 {
+		if len(l.Births) == 0 {
 			continue
 		}
-		dates = append(dates, l.births[0])
-		for i, a := range l.births {
-			for _, b := range l.births[:i] {
-				if a != b {
-					alternatives[precisionOf(a, b)][score.BirthOutcome(a, b)]++
-					m.Alternatives++
-				}
+		dates = append(dates, l.Births[0])
+		for i, a := range l.Births {
+			for _, b := range l.Births[:i] {
+				addAlternative(a, b)
 			}
 		}
 	}
@@ -156,15 +165,15 @@ const likeNames = 0.5
 
 // fitNationality counts how much more often strangers of like names share a
 // nationality than any two strangers do.
-func fitNationality(list []listed) (kept float64, pairs int) {
+func fitNationality(list []realnames.Sanctioned) (kept float64, pairs int) {
 	type bearer struct {
 		tokens []*names.Token
 		of     string
 	}
 	var all []bearer
 	for _, l := range list {
-		if l.nationality != "" {
-			all = append(all, bearer{names.Parse(l.name).Tokens, l.nationality})
+		if l.Nationality != "" {
+			all = append(all, bearer{names.Parse(full(l.Name)).Tokens, l.Nationality})
 		}
 	}
 	// Some hundred thousand pairs are enough.

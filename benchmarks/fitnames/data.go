@@ -1,14 +1,15 @@
 package fitnames
 
 import (
+	"errors"
 	"fmt"
 	"hash/fnv"
+	"io/fs"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 
 	"vigie/benchmarks/internal/harness"
+	"vigie/benchmarks/internal/realnames"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -22,19 +23,14 @@ type person struct {
 	names []watchlist.Name
 }
 
-// listed is a person of a list with dates of birth and nationality.
-type listed struct {
-	name        watchlist.Name
-	births      []watchlist.PartialDate
-	nationality string
-}
-
 // data is everything that is read.
 type data struct {
 	files                 []score.CohortFile
 	region, ofac, un, set []person
 	strangers             []person
-	list                  []listed
+	list                  []realnames.Sanctioned
+	// figures are the public figures that are set apart for fitting, or nil if the folder lacks them.
+	figures []realnames.Person
 }
 
 // reader reads the files of a folder and notes their digests.
@@ -96,58 +92,16 @@ func readData(dir string, strangers int) (*data, error) {
 	for _, row := range away[:min(len(away), strangers)] {
 		d.strangers = append(d.strangers, person{fold: foldOf(row[0]), names: []watchlist.Name{full(row[0])}})
 	}
-	if d.list, err = readList(r); err != nil {
+	if d.list, err = realnames.ReadOFAC(r.rows); err != nil {
 		return nil, err
 	}
+	corpus, err := realnames.ReadCorpus(r.rows)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	d.figures = corpus.Fitted
 	d.files = r.files
 	return d, nil
-}
-
-var (
-	bornOn      = regexp.MustCompile(`DOB (\d{1,2} )?([A-Z][a-z]{2} )?(\d{4})([ ;.]|$)`)
-	bornRange   = regexp.MustCompile(`DOB [^;]* to `)
-	nationality = regexp.MustCompile(`nationality ([A-Z][A-Za-z ]+)`)
-	months      = []string{"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"}
-)
-
-// readList reads the individuals of OFAC's list with what their remarks say.
-func readList(r *reader) ([]listed, error) {
-	rows, err := r.rows("ofac/sdn_bench.csv.gz", false)
-	if err != nil {
-		return nil, err
-	}
-	var out []listed
-	for _, row := range rows {
-		if len(row) < 12 || row[2] != "individual" {
-			continue
-		}
-		remarks := row[len(row)-1]
-		l := listed{name: full(row[1])}
-		for _, part := range strings.Split(remarks, ";") {
-			if bornRange.MatchString(part) {
-				continue
-			}
-			m := bornOn.FindStringSubmatch(part)
-			if m == nil {
-				continue
-			}
-			text := m[3]
-			if i := slices.Index(months, strings.TrimSpace(m[2])); i >= 0 {
-				text += fmt.Sprintf("-%02d", i+1)
-				if day := strings.TrimSpace(m[1]); day != "" {
-					text += fmt.Sprintf("-%02s", day)
-				}
-			}
-			if d, err := watchlist.ParsePartialDate(text); err == nil {
-				l.births = append(l.births, d)
-			}
-		}
-		if m := nationality.FindStringSubmatch(remarks); m != nil {
-			l.nationality = m[1]
-		}
-		out = append(out, l)
-	}
-	return out, nil
 }
 
 // readAliases reads rows of id, name, quality and alias. With a quality, it keeps only the aliases that have it.

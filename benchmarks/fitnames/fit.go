@@ -40,10 +40,17 @@ func Fit(ctx context.Context, dir string, o Options) (*score.Calibration, error)
 	pairs, cohort := sets(d, o.Others)
 	o.Progress("comparing words")
 	observe(pairs)
-	base := score.CalibrationData{NamesVersion: names.Version, Births: fitBirths(d.list), Reasoned: score.Reasons()}
+	base := score.CalibrationData{NamesVersion: names.Version, Births: fitBirths(d.list, d.figures), Reasoned: score.Reasons()}
 	base.Cohort = score.Cohort{
 		Text:  "Names of OFAC's and the UN's lists with their aliases, name_bench, and made-up people with the names of Senegalese officials; strangers drawn among them, and synthetic ones.",
 		Files: d.files, Sets: cohort, Seed: seed,
+	}
+	if len(d.figures) > 0 {
+		base.Listed = fitListed(d.figures, d.region)
+		base.Cohort.Text += " Spellings, missing words and differing dates: also West African public figures, mostly footballers."
+	} else {
+		o.Progress("the folder has no real/people.csv: keeping the shipped weights of spellings and missing words")
+		base.Listed = score.Shipped().Listed()
 	}
 	o.Progress("nationalities")
 	base.NationalityKept, base.NationalityPairs = fitNationality(d.list)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"vigie/benchmarks/internal/realnames"
 	"vigie/internal/testdir"
 	"vigie/internal/testsize"
 	"vigie/matcher/score"
@@ -90,12 +91,12 @@ func TestReliability(t *testing.T) {
 
 // TestFitBirths counts on a list whose shares are known.
 func TestFitBirths(t *testing.T) {
-	var list []listed
+	var list []realnames.Sanctioned
 	for i := range 400 {
 		d := watchlist.PartialDate{Year: 1960 + i%40, Month: 2 + i%10, Day: 2 + i%25}
-		list = append(list, listed{births: []watchlist.PartialDate{d, {Year: d.Year + 1, Month: d.Month, Day: d.Day + 1}}})
+		list = append(list, realnames.Sanctioned{Births: []watchlist.PartialDate{d, {Year: d.Year + 1, Month: d.Month, Day: d.Day + 1}}})
 	}
-	m := fitBirths(list)
+	m := fitBirths(list, nil)
 	if m.Dates != 400 || m.Alternatives != 400 || math.Abs(m.YearShare-1.0/40) > 0.003 {
 		t.Fatalf("%+v", m)
 	}

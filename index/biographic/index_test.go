@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -102,11 +103,11 @@ func TestCountsFollowTheList(t *testing.T) {
 
 func TestEntryIsNotItsOwnCompatriot(t *testing.T) {
 	x := New()
-	for i := range leastNationals {
+	for i := range area.LeastNationals {
 		put(t, x, watchlist.EntryID(fmt.Sprint(i)), []string{"Abebe BEKELE", "Girma DESTA"}[i%2], birth(t, "1982", ""), "ETH")
 	}
 	got := x.CountAmong(names.Split(watchlist.Name{Full: "Bekele"})[0], "ETH").National
-	if got != (watchlist.Proportion{Count: leastNationals/2 - 1, Total: leastNationals - 1}) {
+	if got != (watchlist.Proportion{Count: area.LeastNationals/2 - 1, Total: area.LeastNationals - 1}) {
 		t.Errorf("holders among an entry's compatriots: %v", got)
 	}
 }

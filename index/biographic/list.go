@@ -4,6 +4,7 @@ import (
 	"hash/crc32"
 	"slices"
 
+	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -22,14 +23,23 @@ type list struct {
 	entries int
 	vocabulary
 	postings map[posting][]*record
-	years    map[int]int
-	dated    int
-	// nationals counts the entries by their first nationality, and under "" all that have one.
+	areas    [area.Count]areaCounts
+	// years counts the entries of each area by their year of birth.
+	years map[areaYear]int
+	// nationals counts the entries by their first nationality.
 	nationals map[watchlist.Country]int
 	// nationalWords counts the holders of each word by their first nationality.
 	nationalWords map[nationalWord]int
 	// linked has the records that are not their person's first entry, by person.
 	linked map[watchlist.EntryID][]*record
+}
+
+// areaCounts counts the entries of an area: all, those with a date of birth, and those with a nationality.
+type areaCounts struct{ entries, dated, nationals int }
+
+type areaYear struct {
+	area area.Area
+	year int
 }
 
 // groupKey tells apart the entries of each owner, and of these the ones from public lists.
@@ -51,6 +61,7 @@ type record struct {
 	names       [][]*spelling
 	births      []watchlist.Birth
 	nationality watchlist.Country
+	area        area.Area
 	public      bool
 	isMale      bool
 	// The entry has a photo, a sex, a parent, a place of birth, a document, a weak alias.
@@ -74,7 +85,7 @@ func newList() *list {
 		groups:        map[groupKey]*group{},
 		vocabulary:    newVocabulary(),
 		postings:      map[posting][]*record{},
-		years:         map[int]int{},
+		years:         map[areaYear]int{},
 		nationals:     map[watchlist.Country]int{},
 		nationalWords: map[nationalWord]int{},
 		linked:        map[watchlist.EntryID][]*record{},
@@ -142,7 +153,7 @@ func (l *list) listOtherWarrants(r *record) []*record {
 // newRecord describes an entry; spell gives the spelling of each word.
 func newRecord(e *watchlist.Entry, spell func(names.Raw) *spelling) *record {
 	r := &record{
-		id: e.ID, person: e.PersonID(), public: e.Source.IsPublic(),
+		id: e.ID, person: e.PersonID(), public: e.Source.IsPublic(), area: area.Of(area.FindNationality(e)),
 		hasFace: e.CountEncodedFaces() > 0, hasSex: e.Sex != "", isMale: e.Sex == watchlist.SexMale, hasDocument: len(e.Documents) > 0,
 		hasParents: !names.IsPlaceholder(e.Parents.Father) || !names.IsPlaceholder(e.Parents.Mother),
 	}
@@ -197,19 +208,23 @@ func (l *list) remove(id watchlist.EntryID) {
 // does not make his name seem more common.
 func (l *list) count(r *record, by int) {
 	l.entries += by
+	l.areas[r.area].entries += by
 	if b := r.bestBirth(); b.Precision() != watchlist.BirthUnknown {
-		l.years[b.From.Year] += by
-		l.dated += by
+		l.years[areaYear{r.area, b.From.Year}] += by
+		l.areas[r.area].dated += by
 	}
 	if r.nationality != "" {
 		l.nationals[r.nationality] += by
-		l.nationals[""] += by
+		l.areas[r.area].nationals += by
 	}
 	others := l.listOtherWarrants(r)
 	for _, w := range distinctWords(r.names) {
 		hasWord := func(o *record) bool { return slices.Contains(distinctWords(o.names), w) }
 		if !slices.ContainsFunc(others, hasWord) {
 			w.holders += by
+		}
+		if !slices.ContainsFunc(others, func(o *record) bool { return o.area == r.area && hasWord(o) }) {
+			w.holdersIn[r.area] += int32(by)
 		}
 		isCounted := slices.ContainsFunc(others, func(o *record) bool { return o.nationality == r.nationality && hasWord(o) })
 		if key := (nationalWord{w, r.nationality}); r.nationality != "" && !isCounted {

@@ -3,6 +3,7 @@ package biographic
 import (
 	"slices"
 
+	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -13,9 +14,6 @@ const (
 	sampleSize = 4000
 	// leastOfGroup is the number of entries that are sampled of a group, however small a part of the list it is.
 	leastOfGroup = 1000
-	// leastNationals is the number of entries from which a nationality shows which of its names are common. Fewer are
-	// often one family or one network.
-	leastNationals = 30
 )
 
 // Count gives the share of the active entries that hold a word in some spelling.
@@ -29,17 +27,17 @@ func (x *Index) Count(raw names.Raw) watchlist.Proportion {
 	return out
 }
 
-// CountAmong says how common a word is on the list and among the entries of one nationality, which may be "".
+// CountAmong says how common a word is among the entries of one nationality, which may be "", and of its area.
 func (x *Index) CountAmong(raw names.Raw, nationality watchlist.Country) watchlist.WordCount {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
 	if s := x.list.lookUp(raw); s != nil {
-		return x.list.countWord(s, nationality)
+		return x.list.countWord(s, area.Of(nationality), nationality, true)
 	}
-	return watchlist.WordCount{Listed: watchlist.Proportion{Total: x.list.entries}}
+	return watchlist.WordCount{Listed: watchlist.Proportion{Total: x.list.areas[area.Of(nationality)].entries}}
 }
 
-// Nationals gives the share of a nationality among the active entries that have one.
+// Nationals gives the share of a nationality among the active entries that have one of its area, or of a nearer area.
 func (x *Index) Nationals(nationality watchlist.Country) watchlist.Proportion {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
@@ -47,21 +45,29 @@ func (x *Index) Nationals(nationality watchlist.Country) watchlist.Proportion {
 }
 
 func (l *list) shareOf(nationality watchlist.Country) watchlist.Proportion {
-	if nationality == "" {
-		return watchlist.Proportion{}
+	share := watchlist.Proportion{Count: l.nationals[nationality]}
+	for _, counts := range l.areas[:area.Of(nationality)+1] {
+		share.Total += counts.nationals
 	}
-	return watchlist.Proportion{Count: l.nationals[nationality], Total: l.nationals[""]}
+	return share
 }
 
-// countWord counts a word of an entry. Among its nationality the entry itself is left out, since every entry would
-// otherwise make its own name look common.
-func (l *list) countWord(s *spelling, nationality watchlist.Country) watchlist.WordCount {
-	out := watchlist.WordCount{Regional: s.regional, Listed: watchlist.Proportion{Count: s.word.holders, Total: l.entries}}
-	if nationality == "" || l.nationals[nationality] < leastNationals {
+func (l *list) countIn(w *word, a area.Area) watchlist.Proportion {
+	return watchlist.Proportion{Count: int(w.holdersIn[a]), Total: l.areas[a].entries}
+}
+
+// countWord counts a word of an entry in an area and a nationality. Among its own nationality the entry is left out, since every
+// entry would otherwise make its name look common.
+func (l *list) countWord(s *spelling, a area.Area, nationality watchlist.Country, isOwnNationality bool) watchlist.WordCount {
+	out := watchlist.WordCount{Regional: s.regional, Listed: l.countIn(s.word, a)}
+	if a != area.Local {
+		out.Local = l.countIn(s.word, area.Local)
+	}
+	if l.nationals[nationality] < area.LeastNationals {
 		return out
 	}
 	out.National = watchlist.Proportion{Count: l.nationalWords[nationalWord{s.word, nationality}], Total: l.nationals[nationality]}
-	if out.National.Count > 0 {
+	if isOwnNationality && out.National.Count > 0 {
 		out.National.Count--
 		out.National.Total--
 	}
@@ -72,10 +78,10 @@ func (l *list) countWord(s *spelling, nationality watchlist.Country) watchlist.W
 func (x *Index) Profile(e *watchlist.Entry) watchlist.EntryProfile {
 	x.mu.RLock()
 	defer x.mu.RUnlock()
-	return x.list.profile(newRecord(e, x.list.lookUp))
+	return x.list.profile(newRecord(e, x.list.lookUp), "")
 }
 
-// Makeup describes the list. It returns the same pointer until an entry changes.
+// Makeup describes the list for local travellers of no stated nationality. It returns the same pointer until an entry changes.
 func (x *Index) Makeup() *watchlist.ListMakeup {
 	x.describing.Lock()
 	defer x.describing.Unlock()
@@ -84,30 +90,45 @@ func (x *Index) Makeup() *watchlist.ListMakeup {
 	if m := x.makeup.Load(); m != nil {
 		return m
 	}
-	m := &watchlist.ListMakeup{Entries: x.list.entries}
-	for _, g := range x.list.groups {
-		m.Sample = x.list.appendSample(m.Sample, g)
+	m := x.list.describe("")
+	x.makeup.Store(m)
+	return m
+}
+
+// MakeupFor describes the list for the travellers of one nationality.
+func (x *Index) MakeupFor(travellers watchlist.Country) *watchlist.ListMakeup {
+	x.mu.RLock()
+	defer x.mu.RUnlock()
+	return x.list.describe(travellers)
+}
+
+func (l *list) describe(travellers watchlist.Country) *watchlist.ListMakeup {
+	m := &watchlist.ListMakeup{Entries: l.entries, Sample: make([]watchlist.EntryProfile, 0, min(l.entries, sampleSize+leastOfGroup))}
+	for _, g := range l.groups {
+		m.Sample = l.appendSample(m.Sample, g, travellers)
 	}
 	for _, e := range m.Sample {
+		if e.IsOfOtherArea {
+			continue
+		}
 		for _, name := range e.Names {
 			if m.ShortNames.Total++; len(name) <= 2 {
 				m.ShortNames.Count++
 			}
 		}
 	}
-	x.makeup.Store(m)
 	return m
 }
 
 // appendSample adds the profiles of a group's first buckets, each with the number of entries that it stands for.
-func (l *list) appendSample(sample []watchlist.EntryProfile, g *group) []watchlist.EntryProfile {
+func (l *list) appendSample(sample []watchlist.EntryProfile, g *group, travellers watchlist.Country) []watchlist.EntryProfile {
 	first, size := len(sample), max(leastOfGroup, sampleSize*g.entries/max(1, l.entries))
 	for _, bucket := range g.records {
 		if len(sample)-first >= size {
 			break
 		}
 		for _, r := range bucket {
-			sample = append(sample, l.profile(r))
+			sample = append(sample, l.profile(r, travellers))
 		}
 	}
 	for i := first; i < len(sample); i++ {
@@ -116,12 +137,17 @@ func (l *list) appendSample(sample []watchlist.EntryProfile, g *group) []watchli
 	return sample
 }
 
-func (l *list) profile(r *record) watchlist.EntryProfile {
+func (l *list) profile(r *record, travellers watchlist.Country) watchlist.EntryProfile {
+	// Entries without a nationality may be anybody's compatriots, so travellers are taken to resemble them.
+	from := max(area.Local, area.Of(travellers))
+	if r.area == area.Unknown {
+		from = area.Unknown
+	}
 	birth := r.bestBirth()
 	p := watchlist.EntryProfile{
 		Entries:        l.entries,
 		Birth:          birth.Precision(),
-		SameYear:       watchlist.Proportion{Count: l.years[birth.From.Year], Total: l.dated},
+		SameYear:       watchlist.Proportion{Count: l.years[areaYear{r.area, birth.From.Year}], Total: l.areas[r.area].dated},
 		HasFullDate:    slices.ContainsFunc(r.births, func(b watchlist.Birth) bool { return b.From.Day != 0 && b.To.IsZero() }),
 		HasFace:        r.hasFace,
 		HasNationality: r.nationality != "",
@@ -132,17 +158,21 @@ func (l *list) profile(r *record) watchlist.EntryProfile {
 		HasDocument:    r.hasDocument,
 		Owner:          r.id.Origin(),
 		Public:         r.public,
+		IsCompatriot:   area.GroupRare(r.nationality, l.nationals[r.nationality]) == travellers,
+		IsOfOtherArea:  r.area != from,
 	}
 	for i, name := range r.names {
 		// Another spelling of the same name meets the same strangers.
 		if slices.ContainsFunc(r.names[:i], func(o []*spelling) bool { return sameWords(o, name) }) {
 			continue
 		}
-		words := make([]watchlist.WordCount, len(name))
+		words, borne := make([]watchlist.WordCount, len(name)), make([]watchlist.WordCount, len(name))
 		for j, s := range name {
-			words[j] = l.countWord(s, r.nationality)
+			words[j] = l.countWord(s, r.area, r.nationality, true)
+			borne[j] = l.countWord(s, from, travellers, p.IsCompatriot)
 		}
 		p.Names = append(p.Names, words)
+		p.Borne = append(p.Borne, borne)
 	}
 	return p
 }

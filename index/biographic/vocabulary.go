@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"vigie/internal/area"
 	"vigie/internal/slip"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
@@ -22,6 +23,8 @@ type word struct {
 	key string
 	// holders counts the entries that hold the word, spellings the spellings that point at it.
 	holders, spellings int
+	// holdersIn counts the holders in each area.
+	holdersIn [area.Count]int32
 }
 
 // spelling is one way to write a word.

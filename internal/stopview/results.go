@@ -15,7 +15,8 @@ func Judge(ev watchlist.Evidence, isCompared bool) watchlist.Agreement {
 		return watchlist.AgreementUnknown
 	case ev.Code == "name_exact", ev.Code == "birth_same_default", strings.HasSuffix(ev.Code, "_same"):
 		return watchlist.AgreementSame
-	case isOtherBirth, ev.Code == "parents_one_differs", ev.Code == "name_of_twin", strings.HasSuffix(ev.Code, "_different"):
+	case isOtherBirth, ev.Code == "parents_one_differs", ev.Code == "name_of_twin", ev.Code == "name_other_given",
+		strings.HasSuffix(ev.Code, "_different"):
 		return watchlist.AgreementDifferent
 	}
 	return watchlist.AgreementSimilar

@@ -79,6 +79,9 @@ func (c *Calibration) Version() string { return c.data.Version }
 // Data gives the content for reports; its slices must not be changed.
 func (c *Calibration) Data() CalibrationData { return c.data }
 
+// Listed returns the weights that hold against a list's entries.
+func (c *Calibration) Listed() ListedModel { return c.data.Listed }
+
 // NationalityKept is the share of a fitting nationality's LLR that is left beside
 // a fitting name, 0 to 1.
 func (c *Calibration) NationalityKept() float64 { return c.data.NationalityKept }

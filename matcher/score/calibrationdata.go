@@ -37,6 +37,9 @@ type CalibrationData struct {
 	SumMated  int `json:"names_mated"`
 	SumOthers int `json:"names_others"`
 
+	// Listed has the weights that hold against a list's entries.
+	Listed ListedModel `json:"listed,omitzero"`
+
 	Births BirthModel `json:"births"`
 	// NationalityKept is the share of a fitting nationality's LLR that is left
 	// beside a fitting name.
@@ -98,6 +101,19 @@ type WordModel struct {
 	// one side has.
 	Conflict Count `json:"conflict"`
 	Omitted  Count `json:"omitted"`
+}
+
+// ListedModel is what the differences between two records of a name are worth. It is fitted on West African public figures.
+type ListedModel struct {
+	// SameSpelling and OtherSpelling are added to a name whose agreeing words are all written alike, or are not.
+	SameSpelling  Count `json:"same_spelling"`
+	OtherSpelling Count `json:"other_spelling"`
+	// Partial is added to a name with a word more or less. It includes WordModel.Omitted.
+	Partial Count `json:"partial"`
+	// OtherGiven is added to a surname that stands beside another given name.
+	OtherGiven Count `json:"other_given"`
+	// RareName is what a whole name is worth between compatriots if the tables lack one of its words.
+	RareName Count `json:"rare_name"`
 }
 
 // RuleWeight is the LLR of a rule.

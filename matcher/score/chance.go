@@ -15,6 +15,8 @@ type Chance struct{ Share, LLR float64 }
 const (
 	// oneGivenName is the share of names with one given name, before the list says more.
 	oneGivenName = 0.65
+	// unusualGivenName is the share of pairs of given names of which the tables lack one.
+	unusualGivenName = 0.5
 	// soleWord is the share of those who hold the only word of a name that are retrieved for it.
 	soleWord = 0.01
 	// defaultDates is the share of travellers whose default day is counted against entries with a full date. More have such
@@ -33,16 +35,23 @@ const (
 // surname and one of several given names. The first item is for the whole name. short is
 // ListMakeup.ShortNames.
 func (c *Calibration) NameChances(name []watchlist.WordCount, short watchlist.Proportion) []Chance {
-	return c.nameChances(name, short, wordFrequency)
+	return c.nameChances(name, short, func(i int) float64 { return wordFrequency(name[i]) })
+}
+
+// NameChancesAmong is NameChances for the strangers of one nationality; borne has the name's words as counted among them.
+func (c *Calibration) NameChancesAmong(name, borne []watchlist.WordCount, short watchlist.Proportion) []Chance {
+	return c.nameChances(name, short, func(i int) float64 { return borneFrequency(borne[i]) })
 }
 
 // NameChancesByNationality is NameChances for the strangers of the entry's nationality, and for all others.
 // The shares are of all strangers; nationals is EntryProfile.Nationality.
+//
+// Deprecated: it takes the list's nationalities for the travellers'. Use NameChancesAmong.
 func (c *Calibration) NameChancesByNationality(name []watchlist.WordCount, short, nationals watchlist.Proportion) (same, others []Chance) {
 	part := c.nationalShare(nationals)
-	same = c.nameChances(name, short, nationalFrequency)
-	others = c.nameChances(name, short, func(w watchlist.WordCount) float64 {
-		return max(0, listFrequency(w)-float64(part*nationalFrequency(w))) / (1 - part)
+	same = c.NameChancesAmong(name, name, short)
+	others = c.nameChances(name, short, func(i int) float64 {
+		return max(0, listFrequency(name[i])-float64(part*nationalFrequency(name[i]))) / (1 - part)
 	})
 	for i := range same {
 		same[i].Share *= part
@@ -51,8 +60,13 @@ func (c *Calibration) NameChancesByNationality(name []watchlist.WordCount, short
 	return same, others
 }
 
+// OtherGivenChance is the chance that a stranger bears a listed surname beside another given name, which the tables do not both know.
+func (c *Calibration) OtherGivenChance(surname, borne watchlist.WordCount) Chance {
+	return Chance{unusualGivenName * borneFrequency(borne), c.equal(wordFrequency(surname)) + c.data.Listed.OtherGiven.LLR}
+}
+
 // nameChances is NameChances for strangers who hold each word with the frequency that held gives.
-func (c *Calibration) nameChances(name []watchlist.WordCount, short watchlist.Proportion, held func(watchlist.WordCount) float64) []Chance {
+func (c *Calibration) nameChances(name []watchlist.WordCount, short watchlist.Proportion, held func(place int) float64) []Chance {
 	// A name with two given names holds a certain one twice as often. So of the names that hold a
 	// given name and a surname, the share twoWords has no third word, and two given names come
 	// together at furtherGiven times the product of their shares.
@@ -61,8 +75,8 @@ func (c *Calibration) nameChances(name []watchlist.WordCount, short watchlist.Pr
 	omitted, conflict := c.data.Words.Omitted.LLR, c.data.Words.Conflict.LLR
 	partial := func(share, sum float64) Chance { return Chance{share, c.nameLLR(sum, MaxPartialNameLLR, true)} }
 	share, sum := 1.0, 0.0
-	for _, w := range name {
-		share, sum = share*held(w), sum+c.equal(wordFrequency(w))
+	for i, w := range name {
+		share, sum = share*held(i), sum+c.equal(wordFrequency(w))
 	}
 	whole := c.nameLLR(sum, MaxNameLLR, true)
 	switch len(name) {
@@ -73,8 +87,8 @@ func (c *Calibration) nameChances(name []watchlist.WordCount, short watchlist.Pr
 	}
 	out := []Chance{{share * furtherGiven, whole}}
 	surname := name[len(name)-1]
-	for _, given := range name[:len(name)-1] {
-		both := held(given) * held(surname)
+	for i, given := range name[:len(name)-1] {
+		both := held(i) * held(len(name)-1)
 		pair := c.equal(wordFrequency(given)) + c.equal(wordFrequency(surname)) + float64(float64(len(name)-3)*omitted)
 		out = append(out, partial(both*twoWords, pair+omitted), partial(both*(1-twoWords), pair+conflict))
 	}

@@ -3,6 +3,7 @@ package score
 import (
 	"math"
 
+	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/names"
 )
@@ -14,12 +15,11 @@ import (
 const (
 	// MaxListedNameLLR caps a name that is weighed with the list's counts: one stranger in a million.
 	MaxListedNameLLR = 6.0
-	// partialCost is what such a name loses beyond the cost of its missing words when it agrees in
-	// part only. About one record in seven leaves a given name out.
-	partialCost = 0.5
 	// priorEntries is the number of entries that the table's estimate of a share counts for. A
 	// shorter list changes the estimate little.
 	priorEntries = 300
+	// shortList is the number of entries below which that estimate still weighs a sixth or more.
+	shortList = 5 * priorEntries
 	// priorNationals is the same for a share among the entries of one nationality: what the whole
 	// list says of a word counts for so many of them.
 	priorNationals = 60
@@ -55,14 +55,39 @@ func Smooth(listed watchlist.Proportion, expected float64) float64 {
 	return (float64(listed.Count) + float64(priorEntries*expected)) / float64(listed.Total+priorEntries)
 }
 
-// listFrequency estimates the share of all travellers whose name holds a word.
+// listFrequency estimates the share of an area's people whose name holds a word. The local entries correct the table, and the area's
+// own entries correct that.
 func listFrequency(w watchlist.WordCount) float64 {
-	return min(mostFrequent, max(Smooth(w.Listed, w.Regional), leastOfRegional*w.Regional))
+	return min(mostFrequent, max(Smooth(w.Listed, Smooth(w.Local, w.Regional)), leastOfRegional*w.Regional))
 }
 
 // nationalFrequency is listFrequency among the travellers of the word count's nationality.
 func nationalFrequency(w watchlist.WordCount) float64 {
-	return min(mostFrequent, (float64(w.National.Count)+float64(priorNationals*listFrequency(w)))/float64(w.National.Total+priorNationals))
+	return smoothNational(w.National, listFrequency(w))
+}
+
+func smoothNational(count watchlist.Proportion, expected float64) float64 {
+	return min(mostFrequent, (float64(count.Count)+float64(priorNationals*expected))/float64(count.Total+priorNationals))
+}
+
+// borneFrequency is nationalFrequency for a prediction, which must not underrate a people's own names. Where the entries of an area or
+// a nationality clearly refute what was expected of a word, it goes by them alone.
+func borneFrequency(w watchlist.WordCount) float64 {
+	inArea := listFrequency(w)
+	if share, ok := refute(w.Listed, Smooth(w.Local, w.Regional)); ok && w.Listed.Total < shortList {
+		inArea = share
+	}
+	if share, ok := refute(w.National, inArea); ok {
+		return share
+	}
+	return smoothNational(w.National, inArea)
+}
+
+// refute returns a counted share, and whether it is too far above an expected one for chance.
+func refute(count watchlist.Proportion, expected float64) (float64, bool) {
+	const leastHolders, leastRatio = 4, 2
+	share := float64(count.Count) / float64(max(1, count.Total))
+	return min(mostFrequent, share), count.Total >= area.LeastNationals && count.Count >= leastHolders && share > leastRatio*expected
 }
 
 // wordFrequency is the frequency that a word is weighed by. A word that is rare among the entry's compatriots
@@ -111,6 +136,7 @@ func (m nameMatch) omitsTitledName(p names.Pair) bool {
 // without a list's counts. With them the sum itself is the better estimate there.
 func (c *Calibration) nameLLR(sum, highest float64, listed bool) float64 {
 	llr := max(MinNameLLR, min(highest, c.data.Names.At(sum)))
+	partialCost := max(0, c.data.Words.Omitted.LLR-c.data.Listed.Partial.LLR)
 	switch {
 	case !listed || highest < MaxPartialNameLLR || sum <= partialCost:
 		return llr

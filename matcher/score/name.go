@@ -174,6 +174,14 @@ var strength = map[names.Rule]int{
 	names.RuleTypo: 3, names.RuleShort: 3, names.RuleInitial: 3, names.RuleTwoNames: 4,
 }
 
+// IsRespelt reports whether a line on names has a word that agrees without being written alike.
+func IsRespelt(name watchlist.Evidence) bool {
+	return slices.ContainsFunc(name.Pairs, func(p watchlist.TokenPair) bool {
+		rule := names.Rule(p.Rule)
+		return p.LLR > 0 && strength[rule] > 0 && rule != names.RuleTruncated
+	})
+}
+
 func (m nameMatch) reordered() bool {
 	last := -1
 	for _, p := range m.c.Pairs {

@@ -2,8 +2,8 @@ package score
 
 import (
 	"slices"
-	"strings"
 
+	"vigie/internal/area"
 	"vigie/watchlist"
 	"vigie/watchlist/country"
 )
@@ -34,10 +34,8 @@ func CompareSex(probe, entry watchlist.Sex) (watchlist.Evidence, bool) {
 // issue laissez-passer to people of any nationality.
 var stateless = []watchlist.Country{"XXA", "XXB", "XXC", "XXX", "UNO", "UNA", "UNK", "XPO", "XEC", "XOM", "XBA", "XIM", "XCC", "XCE", "XCO", "XMP", "XES", "XDC", "XAF", "XAU", "EUE"}
 
-// region lists West Africa and its neighbours on the routes to the north, where a second passport is easily had.
-var region = strings.Fields("BEN BFA CIV CPV GHA GIN GMB GNB LBR MLI MRT NER NGA SEN SLE TGO CMR TCD DZA ESH LBY MAR TUN")
-
-func isOfRegion(c watchlist.Country) bool { return slices.Contains(region, string(c)) }
+// isOfRegion reports whether a country is one where a second passport is easily had.
+func isOfRegion(c watchlist.Country) bool { return area.Of(c) == area.Local || area.Of(c) == area.Near }
 
 // nationalityOfNeighbour is the LLR of another nationality of the region. Second passports are ordinary among smugglers,
 // so it counts for nothing.

@@ -16,6 +16,8 @@ const (
 	CodeNameSingle = "name_single"
 	// CodeNameOtherSurname: the given name agrees under another surname, which may be a spouse's.
 	CodeNameOtherSurname = "name_other_surname"
+	// CodeNameOtherGiven: the surname agrees beside another given name, which may be the person's second one or a twin's.
+	CodeNameOtherGiven = "name_other_given"
 )
 
 // ParamUnmatched says of a line on names which side has a word that the other lacks. It is absent if neither has.
@@ -78,8 +80,8 @@ func (m nameMatch) noteRelatives(ev *watchlist.Evidence, llrs []float64) {
 }
 
 // CompareInPart compares names that differ as a whole, for two records with the same year of birth. It finds a clipped given
-// name beside the same surname, an entry's name of one word within the probe's, and the given name under another surname.
-// The caller decides whether the rest of the records supports the last two.
+// name beside the same surname, an entry's name of one word within the probe's, the given name under another surname, and the
+// surname beside another given name. The caller decides whether the rest of the records supports the last three.
 func (n Names) CompareInPart(entry []watchlist.Name, count NationalCounter) (watchlist.Evidence, bool) {
 	n.listed = count
 	m, ok := n.best(entry)
@@ -110,20 +112,30 @@ func (n Names) CompareInPart(entry []watchlist.Name, count NationalCounter) (wat
 	case oneWordDiffers && surnameDiffers:
 		ev.Code, ev.Reason = CodeNameOtherSurname, "Même prénom sous un autre nom de famille, peut-être celui du conjoint."
 		ev.LLR = max(0, min(MaxPartialNameLLR, agreement)-otherSurnameCost)
+	case oneWordDiffers && !areRealNames(slices.Concat(inProbe, inEntry)):
+		// Two of the region's usual given names are more likely those of twins.
+		ev.Code, ev.Reason = CodeNameOtherGiven, "Même nom de famille, autre prénom : son second prénom, ou celui d'un jumeau."
+		ev.LLR = min(MaxPartialNameLLR, agreement+m.cal.data.Listed.OtherGiven.LLR)
 	default:
 		return watchlist.Evidence{}, false
 	}
 	return ev, true
 }
 
+func areRealNames(words []*names.Token) bool {
+	return !slices.ContainsFunc(words, func(t *names.Token) bool { return !isRealName(t) })
+}
+
 // hasClippedWord reports whether one of some words is cut from one of the others: Chidi from Chidiebere. Words that the
 // table knows are left to it, since Abdou and Abdoulaye may be brothers.
 func hasClippedWord(clipped, whole []*names.Token) bool {
-	const leastKept, leastCut = 4, 3
+	const leastKept, leastCut = 3, 3
 	for _, short := range clipped {
 		for _, long := range whole {
 			fits := len(short.Text) >= leastKept && len(long.Text) >= len(short.Text)+leastCut
-			if fits && len(long.Families) == 0 && strings.Contains(long.Text, short.Text) {
+			// The shortest words occur within too many others, so they must stand at the start.
+			isCut := strings.HasPrefix(long.Text, short.Text) || len(short.Text) > leastKept && strings.Contains(long.Text, short.Text)
+			if fits && len(long.Families) == 0 && isCut {
 				return true
 			}
 		}

@@ -3,6 +3,7 @@ package score
 import (
 	_ "embed"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -42,6 +43,15 @@ var givenNames = sync.OnceValue(func() map[string]int {
 func (n Names) CompareStrictly(entry []watchlist.Name, count NationalCounter) (watchlist.Evidence, bool) {
 	n.isStrict = true
 	return n.CompareCounted(entry, count)
+}
+
+// ParamWestAfrican is set in a line on names if the entry's nationality is one of those on which ListedModel was fitted.
+const ParamWestAfrican = "west_african"
+
+// MayBeMisdated reports whether two lines show a West African entry's very name, and dates as close as one person's records often are.
+func MayBeMisdated(name, birth watchlist.Evidence) bool {
+	years, _ := strconv.Atoi(birth.Params["years"])
+	return name.Params[ParamWestAfrican] != "" && IsWholeName(name) && years <= mostYearsOff
 }
 
 // isRealName reports whether a table holds this very word.

@@ -111,6 +111,22 @@ func measureDeskPair(ctx context.Context, f flags, o desk.Options) error {
 	return f.publish("desk-second", report, text, f.isWholeDesk())
 }
 
+// measureRealNames measures false leads and misses on the names of public figures, through running nodes.
+func measureRealNames(ctx context.Context, f flags) error {
+	if f.names == "" {
+		return errors.New("give -names DIR (make bench-real-names does)")
+	}
+	o := desk.Options{Binary: f.binary, Names: f.names, Seed: f.seed, Splits: 5, Progress: printProgress}
+	if f.quick {
+		o.Splits = 1
+	}
+	report, err := desk.RunReal(ctx, o)
+	if err != nil {
+		return err
+	}
+	return f.publish("desk-real", report, f.machine.Heading("Results", "make bench-real-names")+report.Markdown(), !f.quick)
+}
+
 // measureManifest times a manifest against single requests through a running node.
 func measureManifest(ctx context.Context, f flags) error {
 	if f.names == "" {

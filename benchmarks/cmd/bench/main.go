@@ -54,6 +54,7 @@ var areas = map[string]func(context.Context, flags) error{
 	"names-start":       measureLargeHere,
 	"desk":              measureDesk,
 	"fusion":            measureDesk,
+	"real-names":        measureRealNames,
 	"manifest":          measureManifest,
 	"backup":            measureBackup,
 	"cluster":           measureCluster,
@@ -67,7 +68,7 @@ func run(ctx context.Context) (err error) {
 	f := flags{machine: benchmarks.ThisMachine(time.Now())}
 	flag.StringVar(&f.binary, "binary", "bin/vigie", "the program to measure")
 	flag.StringVar(&f.area, "area", "core", "what to measure: core, faces, search, morphs, recaptures, names, desk, manifest, backup, "+
-		"cluster, regional, security, security-requests, security-images, border; calibrations fits the shipped ones")
+		"real-names, cluster, regional, security, security-requests, security-images, border; calibrations fits the shipped ones")
 	flag.StringVar(&f.faces, "faces", "", "for -area faces, search, morphs, recaptures and desk: DIR/<group>/<person>/<photo>.jpg")
 	flag.StringVar(&f.press, "press", "", "for -area border and calibrations: press photos, DIR/<person>/<photo>.jpg")
 	flag.StringVar(&f.portraits, "portraits", "", "for -area morphs and recaptures: the folder of consented portraits")

@@ -55,4 +55,6 @@ export default {
   'adjust.papers_may_be_anothers': 'The differences may come from another person’s document.',
   'adjust.family_counts_once': 'Brothers and sisters share surname, parents and place of birth: these count once.',
   'adjust.birth_date_tells_apart': 'Another full date of birth: the name and family may be a namesake’s or a relative’s.',
+  'evidence.name_other_given': 'The same surname with another given name: a second name, or a twin’s.',
+  'adjust.spelling_differs': 'The name stands alone, and is spelt differently: it counts less.',
 }

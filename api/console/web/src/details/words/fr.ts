@@ -56,4 +56,6 @@ export default {
   'adjust.family_counts_once': 'Frères et sœurs partagent nom, parents et lieu de naissance : cela ne compte qu’une fois.',
   'adjust.birth_date_tells_apart':
     'Une autre date de naissance complète : le nom et la famille peuvent être ceux d’un homonyme ou d’un proche.',
+  'evidence.name_other_given': 'Même nom de famille, autre prénom : son second prénom, ou celui d’un jumeau.',
+  'adjust.spelling_differs': 'Seul le nom parle, et il s’écrit autrement : il compte moins.',
 }

@@ -55,4 +55,6 @@ export default {
   'adjust.papers_may_be_anothers': 'As diferenças podem vir do documento de outra pessoa.',
   'adjust.family_counts_once': 'Os irmãos partilham apelido, pais e local de nascimento: contam uma só vez.',
   'adjust.birth_date_tells_apart': 'Outra data de nascimento completa: o nome e a família podem ser de um homónimo ou de um familiar.',
+  'evidence.name_other_given': 'O mesmo apelido com outro nome próprio: um segundo nome, ou o de um gémeo.',
+  'adjust.spelling_differs': 'Só o nome conta, e escreve-se de outra forma: pesa menos.',
 }
