@@ -229,7 +229,7 @@ func addNameChances(counts *classCounts, e watchlist.EntryProfile, shape probeSh
 		llr += score.SexChance().LLR
 	}
 	// Strangers are taken to spell as the list does. Beside a photo or parents, they are asked instead.
-	if min(e.Birth, shape.birth) == watchlist.BirthUnknown && !e.HasFace && !e.HasParents {
+	if min(e.Birth, shape.birth) == watchlist.BirthUnknown && !e.HasFace && !e.HasParents && !(isCompared && e.IsOfOtherArea) {
 		llr += cal.Listed().SameSpelling.LLR
 	}
 	locate := func(c score.Chance) (bin int, share int64) {

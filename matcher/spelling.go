@@ -3,6 +3,7 @@ package matcher
 import (
 	"slices"
 
+	"vigie/internal/area"
 	"vigie/matcher/score"
 	"vigie/watchlist"
 )
@@ -32,5 +33,14 @@ func (q *query) reachesBySpelling(c *scored) bool {
 	if !c.by.Name || score.IsRespelt(findLine(c.Evidence, watchlist.EvidenceName)) || slices.ContainsFunc(c.Evidence, saysMore) {
 		return false
 	}
-	return q.reaches(c, c.deciding, q.limitsFor(c.Entry).refer-score.Shipped().Listed().SameSpelling.LLR)
+	return q.reaches(c, c.deciding, q.limitsFor(c.Entry).refer-q.weighSameSpelling(c.Entry))
+}
+
+// weighSameSpelling returns what the very spelling of an entry's name adds. It was fitted on neighbours, so it adds nothing beside a
+// passport of another area.
+func (q *query) weighSameSpelling(e *watchlist.Entry) float64 {
+	if shown := q.probe.Nationality; shown != "" && len(e.Nationalities) > 0 && area.Of(shown) != area.Of(q.nationalityOf(e)) {
+		return 0
+	}
+	return score.Shipped().Listed().SameSpelling.LLR
 }

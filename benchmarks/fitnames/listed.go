@@ -10,13 +10,17 @@ import (
 	"vigie/watchlist/names"
 )
 
-// matedCounts counts how the names in two records of one person compare. respelt is a part of whole.
-type matedCounts struct{ all, whole, respelt, partial, otherGiven int }
+// matedCounts counts how the names in two records of one person compare. respelt is a part of whole, and long counts
+// the entries' names of more than two words.
+type matedCounts struct{ all, whole, respelt, partial, otherGiven, long int }
 
 func (c *matedCounts) add(entry, probe watchlist.Name) {
 	ev, _ := score.CompareNames([]watchlist.Name{probe}, []watchlist.Name{entry}, true)
 	part, _ := score.NewNames([]watchlist.Name{probe}).CompareInPart([]watchlist.Name{entry}, nil)
 	c.all++
+	if len(names.Split(entry)) > 2 {
+		c.long++
+	}
 	switch unmatched := ev.Params[score.ParamUnmatched]; {
 	case unmatched == "":
 		c.whole++
@@ -28,6 +32,14 @@ func (c *matedCounts) add(entry, probe watchlist.Name) {
 	case part.Code == score.CodeNameOtherGiven:
 		c.otherGiven++
 	}
+}
+
+// estimateOtherLength returns the chance that a stranger who bears two words of a name has a longer or a shorter one. A name with two
+// given names holds a certain one twice as often.
+func (c *matedCounts) estimateOtherLength() float64 {
+	long := estimateShare(c.long, c.all)
+	longAmongBearers := 2 * long / (1 + long)
+	return 2 * longAmongBearers * (1 - longAmongBearers)
 }
 
 // estimateShare adds half a count, so that an outcome that was never seen is still possible.
@@ -46,18 +58,19 @@ func fitListed(figures []realnames.Person, madeUp []person) score.ListedModel {
 		drawn.add(p.names[0], p.names[1])
 	}
 	respelt := (estimateShare(published.respelt, published.whole) + estimateShare(drawn.respelt, drawn.whole)) / 2
-	partial := (estimateShare(published.partial, published.whole) + estimateShare(drawn.partial, drawn.whole)) / 2
+	partial := (estimateShare(published.partial, published.all) + estimateShare(drawn.partial, drawn.all)) / 2
 	strangers := compareStrangers(figures)
 	// Few strangers share a whole name, so the chance of one spelling is counted on words and taken twice.
 	sameByChance := math.Pow(estimateShare(strangers.sameSpellings, strangers.sharedWords), 2)
+	partialByChance := (published.estimateOtherLength() + drawn.estimateOtherLength()) / 2
 	weigh := func(ratio float64, mated, others int) score.Count {
 		return score.Count{LLR: round(math.Log10(ratio)), Mated: mated, Others: others}
 	}
 	return score.ListedModel{
 		SameSpelling:  weigh((1-respelt)/sameByChance, published.whole-published.respelt, strangers.sameSpellings),
 		OtherSpelling: weigh(respelt/(1-sameByChance), published.respelt, strangers.sharedWords-strangers.sameSpellings),
-		// The words' frequencies already are the strangers' side of these two.
-		Partial:    weigh(partial, published.partial, 0),
+		Partial:       weigh(partial/partialByChance, published.partial, 0),
+		// Nearly every stranger has another given name, so u is 1.
 		OtherGiven: weigh(estimateShare(published.otherGiven, published.whole), published.otherGiven, 0),
 		RareName: weigh(estimateShare(published.whole, published.all)/estimateShare(strangers.rareNamesakes, strangers.rarePairs),
 			published.whole, strangers.rareNamesakes),
