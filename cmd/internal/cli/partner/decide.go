@@ -66,7 +66,7 @@ withhold  Keeps a hit report here.`,
 	return cmd
 }
 
-// checkNoReportWaits fails if accepting an item could send a hit report, which cannot be taken back. Unsent reports are listed first.
+// checkNoReportWaits fails if accepting an item could send a hit report, which cannot be taken back.
 func checkNoReportWaits(ctx context.Context, c *client.Client, item string) error {
 	var params client.ListPartnerDecisionsParams
 	for {
@@ -75,11 +75,8 @@ func checkNoReportWaits(ctx context.Context, c *client.Client, item string) erro
 			return err
 		}
 		for _, x := range list.Items {
-			if x.State != "unsent" {
-				return nil
-			}
 			if x.Report.EntryId == item {
-				return cli.Usagef("the partner may then learn for good where this person was stopped: withhold %s first, or add --yes", x.Id)
+				return cli.Usagef("the partner may then learn for good of this person's stop, unless you withhold %s: add --yes to go on", x.Id)
 			}
 		}
 		if !list.Truncated {
