@@ -129,6 +129,8 @@ type (
 	AddressChecker     = backend.AddressChecker
 	AddressLister      = backend.AddressLister
 	ArrestLister       = backend.ArrestLister
+	SentReader         = backend.SentReader
+	ReportFinder       = backend.ReportFinder
 	BatchLister        = backend.BatchLister
 	CertificateChecker = backend.CertificateChecker
 	CourierWriter      = backend.CourierWriter

@@ -85,6 +85,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	tasks, _ := d.Notes.(backend.OwnerTasks)
 	h.Overview = &hits.Overview{
 		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks,
+		History: h.Reader.Warrants.History,
 	}
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
@@ -92,11 +93,12 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.FindStoppedEntries,
 	}
+	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
-		Editions: d.Editions, Losses: d.Losses,
+		Editions: d.Editions, Losses: d.Losses, Senders: senders,
 	}
-	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports}
+	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders}
 	h.hitsHandler = &hits.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,

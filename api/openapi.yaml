@@ -2762,8 +2762,9 @@ paths:
       summary: Write up to 500 reported documents of a batch
       description: |
         Each line is handled separately: a line that breaks a rule is rejected and the others are
-        written. A line with an `id` replaces that report if it exists, so an interrupted import can
-        be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+        written. A line updates the report with its `id`, or else the service's report of that document, and
+        the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+        A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
         everything and writes nothing. The batch can be undone as a whole; its name may also be that
         of a batch of entries.
       x-permission: documents.write
@@ -3249,8 +3250,9 @@ paths:
       summary: Withdraw the persons who have left a named list
       description: |
         Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-        back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-        request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+        back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+        request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+        One that was merged or listed again is rejected with `still_listed`, and
         `successor` names the entry that is in force: withdraw that by its id if it is to end too.
       x-permission: imports.write
       x-audit: write
@@ -7479,7 +7481,7 @@ components:
       description: A program's own number for one warrant on one person, unique within its service. It holds no name.
       type: string
       maxLength: 200
-      pattern: '^\S(.*\S)?$'
+      pattern: '^\s*\S(.*\S)?\s*$'
     EntrySort:
       description: A minus sign reverses the order. Entries whose value is empty or not shown come last.
       type: string
@@ -8689,7 +8691,7 @@ components:
         ticket: {type: string, description: 'The number of the stop. A partner on an older version reports none.'}
         since: {type: string, format: date-time, description: 'When the traveller was stopped or, without a `ticket`, last decided on.'}
         erased: {type: boolean, description: 'The entry is no longer stored.'}
-        free: {type: boolean, description: 'In `list_again`: the person was confirmed, and is free again.'}
+        free: {type: boolean, description: 'In `list_again` and `ended`: the person was confirmed, and is free again.'}
         escaped: {type: boolean, description: 'He is `free` by an escape.'}
         specimen: {type: boolean, description: 'An exercise.'}
     StopList:
@@ -8699,6 +8701,12 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Stop'}}
         hidden: {type: integer, description: 'With `partner` or `edge_post`: how many more there are that the caller may not see.'}
+        ended:
+          type: array
+          description: |
+            The newest 20 hits of the last 30 days whose person has left the post, and all escapes that are a `task`. An escape is one
+            until the entry is changed or ended.
+          items: {$ref: '#/components/schemas/Stop'}
         list_again:
           type: array
           description: |
@@ -8982,6 +8990,7 @@ components:
         format: {type: string, description: '`ftm` is FollowTheMoney.', enum: [jsonl, csv, xlsx, ftm]}
         reason: {type: string, minLength: 1, maxLength: 300, description: 'It is audited and shown to the other administrators.'}
         photos: {type: boolean}
+        review_sheet: {type: string, pattern: '^(fr|en|pt)$', description: 'Writes the review sheet in that language, as xlsx or csv.'}
         encrypt_to:
           description: The public age keys (X25519) of those who may read the file.
           type: array
@@ -11154,7 +11163,7 @@ components:
 
     ListLine:
       description: |
-        A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
+        A line that can be written, with `entry`, `review` or `report`. Pictures in the file are the entry's `faces`. Send
         `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
       type: object
       additionalProperties: false
@@ -11167,6 +11176,7 @@ components:
         entry: {$ref: '#/components/schemas/EntryInput'}
         report: {$ref: '#/components/schemas/ReportInput'}
         update: {$ref: '#/components/schemas/LineUpdate'}
+        review: {$ref: '#/components/schemas/LineReview'}
         photo_files: {type: array, description: 'For the caller to add to `faces`.', items: {type: string}}
 
     ListReading:
@@ -11246,16 +11256,18 @@ components:
     ImportLine:
       type: object
       additionalProperties: false
-      required: [line, entry]
+      description: Has `entry`, or `review` with `id` and `revision`.
+      required: [line]
       properties:
         line: {type: integer, minimum: 1, description: 'The line of the source file.'}
         id: {$ref: '#/components/schemas/EntryId'}
         revision:
-          description: The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
+          description: The revision that was exported. The line changes what differs from it, unless that was changed since too.
           type: integer
           format: int64
           minimum: 0
         update: {$ref: '#/components/schemas/LineUpdate'}
+        review: {$ref: '#/components/schemas/LineReview'}
         entry: {$ref: '#/components/schemas/EntryInput'}
         source: {$ref: '#/components/schemas/EntrySource'}
         reference: {$ref: '#/components/schemas/Reference'}
@@ -11382,6 +11394,8 @@ components:
         outcome:
           description: '`add`, `update`, `unchanged`, `held`, `rejected` or `left_out`. The dry run has the last word on the first two.'
           type: string
+        action: {$ref: '#/components/schemas/Action'}
+        expires_at: {type: string, format: date-time, description: 'With `action`, what a new entry gets.'}
         names: {type: array, items: {$ref: '#/components/schemas/Name'}}
         births: {type: array, items: {$ref: '#/components/schemas/Birth'}}
         sex: {$ref: '#/components/schemas/Sex'}
@@ -11401,6 +11415,18 @@ components:
         text: {type: string, description: 'The words of the file that raise it.'}
         detail: {type: string}
         lines: {type: array, items: {type: integer}}
+    LineReview:
+      description: Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+      type: object
+      additionalProperties: false
+      x-go-type-skip-optional-pointer: false
+      required: [assessment]
+      properties:
+        assessment: {type: string, minLength: 1, maxLength: 4000}
+        end: {$ref: '#/components/schemas/EndKind'}
+        review_by: {type: string, format: date-time}
+        expires_at: {type: string, format: date-time}
+
     LineUpdate:
       description: Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
       type: object

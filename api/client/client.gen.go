@@ -5725,9 +5725,9 @@ type ImpactRequest struct {
 	TravellersPerDay float64 `json:"travellers_per_day,omitempty,omitzero"`
 }
 
-// ImportLine defines model for ImportLine.
+// ImportLine Has `entry`, or `review` with `id` and `revision`.
 type ImportLine struct {
-	Entry EntryInput `json:"entry"`
+	Entry EntryInput `json:"entry,omitempty,omitzero"`
 	Id    EntryId    `json:"id,omitempty,omitzero"`
 
 	// Line The line of the source file.
@@ -5736,7 +5736,10 @@ type ImportLine struct {
 	// Reference A program's own number for one warrant on one person, unique within its service. It holds no name.
 	Reference Reference `json:"reference,omitempty,omitzero"`
 
-	// Revision The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
+	// Review Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+	Review *LineReview `json:"review,omitempty"`
+
+	// Revision The revision that was exported. The line changes what differs from it, unless that was changed since too.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 
 	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
@@ -6021,6 +6024,17 @@ type LimitedView struct {
 	Groups string `json:"groups"`
 }
 
+// LineReview Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+type LineReview struct {
+	Assessment string `json:"assessment"`
+
+	// End How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	End       EndKind   `json:"end,omitempty,omitzero"`
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
+	ReviewBy  time.Time `json:"review_by,omitempty,omitzero"`
+}
+
 // LineUpdate Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
 type LineUpdate struct {
 	// AddDocuments Keeps the stored documents beside those of the line.
@@ -6113,7 +6127,10 @@ type ListExport struct {
 	Photos     bool             `json:"photos,omitempty,omitzero"`
 
 	// Reason It is audited and shown to the other administrators.
-	Reason       string           `json:"reason"`
+	Reason string `json:"reason"`
+
+	// ReviewSheet Writes the review sheet in that language, as xlsx or csv.
+	ReviewSheet  string           `json:"review_sheet,omitempty,omitzero"`
 	ReviewWithin int              `json:"review_within,omitempty,omitzero"`
 	Source       ListExportSource `json:"source,omitempty,omitzero"`
 	Status       EntryStatus      `json:"status,omitempty,omitzero"`
@@ -6160,7 +6177,7 @@ type ListHold struct {
 	Text string `json:"text,omitempty,omitzero"`
 }
 
-// ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
+// ListLine A line that can be written, with `entry`, `review` or `report`. Pictures in the file are the entry's `faces`. Send
 // `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
@@ -6171,7 +6188,10 @@ type ListLine struct {
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
 
 	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
-	Report   ReportInput `json:"report,omitempty,omitzero"`
+	Report ReportInput `json:"report,omitempty,omitzero"`
+
+	// Review Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+	Review   *LineReview `json:"review,omitempty"`
 	Revision int64       `json:"revision,omitempty,omitzero"`
 
 	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
@@ -7678,9 +7698,13 @@ type PhotoVerdict struct {
 
 // PlanStep defines model for PlanStep.
 type PlanStep struct {
+	Action    Action     `json:"action,omitempty,omitzero"`
 	Births    []Birth    `json:"births,omitempty,omitzero"`
 	Cells     []string   `json:"cells,omitempty,omitzero"`
 	Documents []Document `json:"documents,omitempty,omitzero"`
+
+	// ExpiresAt With `action`, what a new entry gets.
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
 
 	// Line The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.
 	Line          int            `json:"line"`
@@ -9070,7 +9094,7 @@ type Stop struct {
 	// Escaped He is `free` by an escape.
 	Escaped bool `json:"escaped,omitempty,omitzero"`
 
-	// Free In `list_again`: the person was confirmed, and is free again.
+	// Free In `list_again` and `ended`: the person was confirmed, and is free again.
 	Free bool `json:"free,omitempty,omitzero"`
 
 	// Held Held on a hit or in custody; otherwise waiting for a decision.
@@ -9122,6 +9146,10 @@ type StopLead struct {
 
 // StopList defines model for StopList.
 type StopList struct {
+	// Ended The newest 20 hits of the last 30 days whose person has left the post, and all escapes that are a `task`. An escape is one
+	// until the entry is changed or ended.
+	Ended []Stop `json:"ended,omitempty,omitzero"`
+
 	// Hidden With `partner` or `edge_post`: how many more there are that the caller may not see.
 	Hidden int    `json:"hidden,omitempty,omitzero"`
 	Items  []Stop `json:"items"`
@@ -12378,8 +12406,9 @@ type ClientInterface interface {
 	// ImportReportsWithBody Write up to 500 reported documents of a batch
 	//
 	// Each line is handled separately: a line that breaks a rule is rejected and the others are
-	// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-	// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+	// written. A line updates the report with its `id`, or else the service's report of that document, and
+	// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+	// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 	// everything and writes nothing. The batch can be undone as a whole; its name may also be that
 	// of a batch of entries.
 	//
@@ -12391,8 +12420,9 @@ type ClientInterface interface {
 	// ImportReports Write up to 500 reported documents of a batch
 	//
 	// Each line is handled separately: a line that breaks a rule is rejected and the others are
-	// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-	// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+	// written. A line updates the report with its `id`, or else the service's report of that document, and
+	// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+	// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 	// everything and writes nothing. The batch can be undone as a whole; its name may also be that
 	// of a batch of entries.
 	//
@@ -13330,8 +13360,9 @@ type ClientInterface interface {
 	// WithdrawGoneWithBody Withdraw the persons who have left a named list
 	//
 	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-	// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-	// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+	// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+	// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+	// One that was merged or listed again is rejected with `still_listed`, and
 	// `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 	//
 	// Takes any type of body and a specified content type.
@@ -13342,8 +13373,9 @@ type ClientInterface interface {
 	// WithdrawGone Withdraw the persons who have left a named list
 	//
 	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-	// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-	// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+	// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+	// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+	// One that was merged or listed again is rejected with `still_listed`, and
 	// `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 	//
 	// Takes a body of the `application/json` content type.
@@ -16477,8 +16509,9 @@ func (c *Raw) CreateReport(ctx context.Context, params *CreateReportParams, body
 // ImportReportsWithBody Write up to 500 reported documents of a batch
 //
 // Each line is handled separately: a line that breaks a rule is rejected and the others are
-// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+// written. A line updates the report with its `id`, or else the service's report of that document, and
+// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 // everything and writes nothing. The batch can be undone as a whole; its name may also be that
 // of a batch of entries.
 //
@@ -16500,8 +16533,9 @@ func (c *Raw) ImportReportsWithBody(ctx context.Context, batch BatchId, params *
 // ImportReports Write up to 500 reported documents of a batch
 //
 // Each line is handled separately: a line that breaks a rule is rejected and the others are
-// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+// written. A line updates the report with its `id`, or else the service's report of that document, and
+// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 // everything and writes nothing. The batch can be undone as a whole; its name may also be that
 // of a batch of entries.
 //
@@ -18189,8 +18223,9 @@ func (c *Raw) UndoImport(ctx context.Context, batch BatchId, params *UndoImportP
 // WithdrawGoneWithBody Withdraw the persons who have left a named list
 //
 // Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+// One that was merged or listed again is rejected with `still_listed`, and
 // `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 //
 // Takes any type of body and a specified content type.
@@ -18211,8 +18246,9 @@ func (c *Raw) WithdrawGoneWithBody(ctx context.Context, batch BatchId, contentTy
 // WithdrawGone Withdraw the persons who have left a named list
 //
 // Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+// One that was merged or listed again is rejected with `still_listed`, and
 // `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 //
 // Takes a body of the `application/json` content type.
@@ -31161,8 +31197,9 @@ type ClientWithResponsesInterface interface {
 	// ImportReportsWithBodyWithResponse Write up to 500 reported documents of a batch
 	//
 	// Each line is handled separately: a line that breaks a rule is rejected and the others are
-	// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-	// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+	// written. A line updates the report with its `id`, or else the service's report of that document, and
+	// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+	// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 	// everything and writes nothing. The batch can be undone as a whole; its name may also be that
 	// of a batch of entries.
 	//
@@ -31174,8 +31211,9 @@ type ClientWithResponsesInterface interface {
 	// ImportReportsWithResponse Write up to 500 reported documents of a batch
 	//
 	// Each line is handled separately: a line that breaks a rule is rejected and the others are
-	// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-	// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+	// written. A line updates the report with its `id`, or else the service's report of that document, and
+	// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+	// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 	// everything and writes nothing. The batch can be undone as a whole; its name may also be that
 	// of a batch of entries.
 	//
@@ -32145,8 +32183,9 @@ type ClientWithResponsesInterface interface {
 	// WithdrawGoneWithBodyWithResponse Withdraw the persons who have left a named list
 	//
 	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-	// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-	// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+	// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+	// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+	// One that was merged or listed again is rejected with `still_listed`, and
 	// `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -32157,8 +32196,9 @@ type ClientWithResponsesInterface interface {
 	// WithdrawGoneWithResponse Withdraw the persons who have left a named list
 	//
 	// Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-	// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-	// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+	// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+	// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+	// One that was merged or listed again is rejected with `still_listed`, and
 	// `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
@@ -42162,8 +42202,9 @@ func (c *ClientWithResponses) CreateReportWithResponse(ctx context.Context, para
 // ImportReportsWithBodyWithResponse Write up to 500 reported documents of a batch
 //
 // Each line is handled separately: a line that breaks a rule is rejected and the others are
-// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+// written. A line updates the report with its `id`, or else the service's report of that document, and
+// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 // everything and writes nothing. The batch can be undone as a whole; its name may also be that
 // of a batch of entries.
 //
@@ -42181,8 +42222,9 @@ func (c *ClientWithResponses) ImportReportsWithBodyWithResponse(ctx context.Cont
 // ImportReportsWithResponse Write up to 500 reported documents of a batch
 //
 // Each line is handled separately: a line that breaks a rule is rejected and the others are
-// written. A line with an `id` replaces that report if it exists, so an interrupted import can
-// be sent again; a line equal to what is stored is `unchanged`. `dry_run=true` checks
+// written. A line updates the report with its `id`, or else the service's report of that document, and
+// the result has that report's id. It changes only what differs from the last line, so it can be sent again.
+// A document whose report a person has withdrawn is rejected with `report_withdrawn`. `dry_run=true` checks
 // everything and writes nothing. The batch can be undone as a whole; its name may also be that
 // of a batch of entries.
 //
@@ -43602,8 +43644,9 @@ func (c *ClientWithResponses) UndoImportWithResponse(ctx context.Context, batch 
 // WithdrawGoneWithBodyWithResponse Withdraw the persons who have left a named list
 //
 // Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+// One that was merged or listed again is rejected with `still_listed`, and
 // `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
@@ -43620,8 +43663,9 @@ func (c *ClientWithResponses) WithdrawGoneWithBodyWithResponse(ctx context.Conte
 // WithdrawGoneWithResponse Withdraw the persons who have left a named list
 //
 // Send all of a plan's `gone` that are not `unsure`, once its lines are written. Undoing the batch puts the persons
-// back on the list. Each entry is handled separately, and an entry that is withdrawn already is `unchanged`, so the
-// request can be sent again. One that was merged or listed again is rejected with `still_listed`, and
+// back on the list. Each entry is handled separately, and an ending that has come before is `unchanged`, so the
+// request can be sent again. Another kind corrects it, or is rejected with `ending_differs`.
+// One that was merged or listed again is rejected with `still_listed`, and
 // `successor` names the entry that is in force: withdraw that by its id if it is to end too.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).

@@ -5726,9 +5726,9 @@ type ImpactRequest struct {
 	TravellersPerDay float64 `json:"travellers_per_day,omitempty,omitzero"`
 }
 
-// ImportLine defines model for ImportLine.
+// ImportLine Has `entry`, or `review` with `id` and `revision`.
 type ImportLine struct {
-	Entry EntryInput `json:"entry"`
+	Entry EntryInput `json:"entry,omitempty,omitzero"`
 	Id    EntryId    `json:"id,omitempty,omitzero"`
 
 	// Line The line of the source file.
@@ -5737,7 +5737,10 @@ type ImportLine struct {
 	// Reference A program's own number for one warrant on one person, unique within its service. It holds no name.
 	Reference Reference `json:"reference,omitempty,omitzero"`
 
-	// Revision The revision that was exported. The line then replaces the whole entry, unless that has another revision by now.
+	// Review Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+	Review *LineReview `json:"review,omitempty"`
+
+	// Revision The revision that was exported. The line changes what differs from it, unless that was changed since too.
 	Revision int64 `json:"revision,omitempty,omitzero"`
 
 	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
@@ -6022,6 +6025,17 @@ type LimitedView struct {
 	Groups string `json:"groups"`
 }
 
+// LineReview Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+type LineReview struct {
+	Assessment string `json:"assessment"`
+
+	// End How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	End       EndKind   `json:"end,omitempty,omitzero"`
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
+	ReviewBy  time.Time `json:"review_by,omitempty,omitzero"`
+}
+
 // LineUpdate Makes a line change only some fields of the entry with its `id`. Photos are added only to an entry without any.
 type LineUpdate struct {
 	// AddDocuments Keeps the stored documents beside those of the line.
@@ -6114,7 +6128,10 @@ type ListExport struct {
 	Photos     bool             `json:"photos,omitempty,omitzero"`
 
 	// Reason It is audited and shown to the other administrators.
-	Reason       string           `json:"reason"`
+	Reason string `json:"reason"`
+
+	// ReviewSheet Writes the review sheet in that language, as xlsx or csv.
+	ReviewSheet  string           `json:"review_sheet,omitempty,omitzero"`
 	ReviewWithin int              `json:"review_within,omitempty,omitzero"`
 	Source       ListExportSource `json:"source,omitempty,omitzero"`
 	Status       EntryStatus      `json:"status,omitempty,omitzero"`
@@ -6161,7 +6178,7 @@ type ListHold struct {
 	Text string `json:"text,omitempty,omitzero"`
 }
 
-// ListLine A line that can be written, with either `entry` or `report`. Pictures in the file are the entry's `faces`. Send
+// ListLine A line that can be written, with `entry`, `review` or `report`. Pictures in the file are the entry's `faces`. Send
 // `source` on with it, and `id`, `revision` and `update`, which it may have when it updates an entry.
 type ListLine struct {
 	Entry EntryInput `json:"entry,omitempty,omitzero"`
@@ -6172,7 +6189,10 @@ type ListLine struct {
 	PhotoFiles []string `json:"photo_files,omitempty,omitzero"`
 
 	// Report A document, or with `number_to` a run of documents. Nothing here names a person.
-	Report   ReportInput `json:"report,omitempty,omitzero"`
+	Report ReportInput `json:"report,omitempty,omitzero"`
+
+	// Review Ends the entry, or keeps it. Without dates, its next review is in a year, and it lasts until then.
+	Review   *LineReview `json:"review,omitempty"`
 	Revision int64       `json:"revision,omitempty,omitzero"`
 
 	// Source The item of another service's list that an entry was imported from. A line of an import that has a `source`
@@ -7679,9 +7699,13 @@ type PhotoVerdict struct {
 
 // PlanStep defines model for PlanStep.
 type PlanStep struct {
+	Action    Action     `json:"action,omitempty,omitzero"`
 	Births    []Birth    `json:"births,omitempty,omitzero"`
 	Cells     []string   `json:"cells,omitempty,omitzero"`
 	Documents []Document `json:"documents,omitempty,omitzero"`
+
+	// ExpiresAt With `action`, what a new entry gets.
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
 
 	// Line The row, plus a multiple of 10,000,000 in further sheets and in blocks side by side.
 	Line          int            `json:"line"`
@@ -9071,7 +9095,7 @@ type Stop struct {
 	// Escaped He is `free` by an escape.
 	Escaped bool `json:"escaped,omitempty,omitzero"`
 
-	// Free In `list_again`: the person was confirmed, and is free again.
+	// Free In `list_again` and `ended`: the person was confirmed, and is free again.
 	Free bool `json:"free,omitempty,omitzero"`
 
 	// Held Held on a hit or in custody; otherwise waiting for a decision.
@@ -9123,6 +9147,10 @@ type StopLead struct {
 
 // StopList defines model for StopList.
 type StopList struct {
+	// Ended The newest 20 hits of the last 30 days whose person has left the post, and all escapes that are a `task`. An escape is one
+	// until the entry is changed or ended.
+	Ended []Stop `json:"ended,omitempty,omitzero"`
+
 	// Hidden With `partner` or `edge_post`: how many more there are that the caller may not see.
 	Hidden int    `json:"hidden,omitempty,omitzero"`
 	Items  []Stop `json:"items"`

@@ -76,6 +76,8 @@ func (s *step) dispatch() (command.Result, error) {
 		return s.sharingPut(&body)
 	case command.PartnerPut:
 		return s.partnerPut(&body)
+	case command.SentPut:
+		return s.putSent(body)
 	case command.PartnerDecide:
 		return s.decideOnPartner(body)
 	case command.PartnerDrop:

@@ -19,7 +19,8 @@ func atHome(b command.Body) bool {
 	case command.EntryPut, command.EntryBatch, command.BatchUndo, command.ReportPut, command.ReportUndo, command.Erase, command.RulesPropose, command.RulesReview,
 		command.BorderPut, command.BorderCertify, command.BorderEpoch, command.SharingPut, command.PartnerPut, command.EdgePostPut,
 		command.Clear, command.Acknowledge, command.Disclose, command.AlertOverridePut, command.FollowUpAdd, command.Reencode,
-		command.TheftReport, command.BorderReplace, command.EntryMerge, command.SourcePut, command.EditionUndo, command.PartnerDecide:
+		command.TheftReport, command.BorderReplace, command.EntryMerge, command.SourcePut, command.EditionUndo, command.PartnerDecide,
+		command.SentPut:
 		return true
 	case command.CaseOpen:
 		return b.Case.Export != nil // the administrators at home would not learn of it

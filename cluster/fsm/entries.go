@@ -80,7 +80,8 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}
-	if batch == nil { // A look at the tasks for each row would hold an import up.
+	// A look at the tasks for each row would hold an import up.
+	if batch == nil || s.hasReversals() && s.correctsEnding(p, old) {
 		err = s.settleRelistings(e, old)
 	}
 	return command.Result{Code: command.OK, Entry: e.ID, Revision: e.Revision}, err

@@ -216,6 +216,12 @@ func (s *step) undoOne(u registry.Undo, c *command.BatchUndo, isSuperseded bool)
 	if err := s.keepChange(watchlist.ChangeUndo, e, now, c.Reason, c.Batch); err != nil {
 		return command.Result{}, err
 	}
+	if err := s.tx.DropSentVersions(e.ID, restored+1); err != nil {
+		return command.Result{}, err
+	}
+	if s.hasReversals() && e.Status == watchlist.StatusWithdrawn {
+		wasWithdrawn = false // Only a corrected ending is taken back.
+	}
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}

@@ -185,6 +185,9 @@ func (s *step) undoReport(u registry.ReportUndo, reason string) (command.Result,
 	case now.Withdrawn:
 		return command.Result{Code: command.BadTransition, Report: u.Report, Revision: now.Revision}, nil
 	}
+	if err := s.undoSentReport(u); err != nil {
+		return command.Result{}, err
+	}
 	r := u.Prior
 	if r == nil {
 		r = now.Clone()

@@ -125,6 +125,7 @@ var (
 	bucketPartnerDecisions = bucket{name: "partner_decisions", since: 23}
 	bucketScreenedCopies   = bucket{name: "screened_copies", since: 23}
 	bucketUnsentReports    = bucket{name: "unsent_reports", since: 23}
+	bucketSentVersions     = bucket{name: "sent_versions", since: 23}
 	bucketPartnerStates    = bucket{name: "partner_states", since: 23}
 	bucketPostTerms        = bucket{name: "post_terms", note: true, since: 23}
 	// The posts that each node serves.
@@ -146,6 +147,7 @@ func buckets() []bucket {
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
 		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
 		bucketRuledOut, bucketPartnerDecisions, bucketScreenedCopies, bucketUnsentReports, bucketPartnerStates, bucketPostTerms,
+		bucketSentVersions,
 	}
 }
 

@@ -73,6 +73,7 @@ var decoders = map[string]decoder{
 
 	bucketPartnerDecisions.name: keyedBy(func(x watchlist.PartnerDecision) []byte { return []byte(x.Item) }),
 	bucketScreenedCopies.name:   keyedBy(func(x watchlist.ScreenedCopy) []byte { return []byte(x.ID) }),
+	bucketSentVersions.name:     keyedBy(sentKey),
 	bucketUnsentReports.name:    keyedBy(func(x watchlist.UnsentReport) []byte { return []byte(x.Report.ID) }),
 	bucketPartnerStates.name:    keyedBy(func(x watchlist.PartnerState) []byte { return []byte(x.Country) }),
 	bucketPostTerms.name:        keyedBy(func(watchlist.PostTerms) []byte { return postTermsKey }),

@@ -233,7 +233,8 @@ func (t *Tx) DropReceivedLeaf(kind feed.Kind, id string) error {
 // DropEntry removes an entry, with what is kept of its earlier versions; there may be none.
 func (t *Tx) DropEntry(id watchlist.EntryID) error {
 	prefix := []byte(string(id) + "/") // of the records about each of its revisions
-	err := errors.Join(t.dropWithPrefix(bucketExhibits, prefix), t.dropWithPrefix(bucketEntryChanges, prefix), t.DropReturned(id))
+	err := errors.Join(t.dropWithPrefix(bucketExhibits, prefix), t.dropWithPrefix(bucketEntryChanges, prefix), t.DropReturned(id),
+		t.DropSentVersions(id, 0))
 	if err != nil {
 		return err
 	}
@@ -245,7 +246,8 @@ func (t *Tx) DropEntry(id watchlist.EntryID) error {
 
 // DropReport removes the copy of a partner's reported document; there may be none.
 func (t *Tx) DropReport(id watchlist.ReportID) error {
-	return errors.Join(t.dropAny(bucketReports, []byte(id)), t.DropReturned(watchlist.EntryID(id)))
+	item := watchlist.EntryID(id)
+	return errors.Join(t.dropAny(bucketReports, []byte(id)), t.DropReturned(item), t.DropSentVersions(item, 0))
 }
 
 // dropAny is drop for a bucket that the file may not have yet.

@@ -17,7 +17,8 @@ var unscripted = map[string]string{
 		AuthorityDrop TheftAdvance`,
 	"it belongs to an exchange with a second cluster, which is not simulated": `BorderPut BorderCertify BorderEpoch BorderReplace
 		BorderTaken SharingPut PartnerPut PartnerDrop PartnerRekey RetiredKeyUse HomeRekey HomeNotes EdgePostLate ReceivedParts
-		ReceivedPiece ReceivedMark ReceivedPurge ReceivedDisclosures Disclose Acknowledge HeadsSeen FeedCosigned PartnerDecide`,
+		ReceivedPiece ReceivedMark ReceivedPurge ReceivedDisclosures Disclose Acknowledge HeadsSeen FeedCosigned PartnerDecide
+		SentPut`,
 	"it follows a restore or another repair of a stopped cluster": `LogsLost FeedsLost FeedResume TakeBack PhotosBack ClockReset`,
 	"it feeds a matcher, and the simulated index holds entries alone": `CalibrationPut FaceSearchPut Reencode FamilyPropose
 		FamilyReview RulesPropose RulesReview ReportPut ReportUndo AlertOverridePut`,

@@ -17,8 +17,9 @@ import (
 // single numbers in an index of the same kind, which knows each report as an entry
 // with one document, and the runs by their beginning.
 type reported struct {
-	single *Index
-	runs   *runTable
+	single    *Index
+	runs      *runTable
+	withdrawn *withdrawnReports
 }
 
 // runTable holds the runs of document numbers. It is never changed.
@@ -47,7 +48,7 @@ type reportedRun struct {
 
 func newReported() *reported {
 	runs := &runTable{byStart: map[runKey][]reportedRun{}, kept: map[watchlist.ReportID][]runKey{}, own: map[runKey]bool{}}
-	return &reported{single: newIndex(), runs: runs}
+	return &reported{single: newIndex(), runs: runs, withdrawn: newWithdrawnReports()}
 }
 
 // ApplyReports takes over changed reports, in order. It belongs to the goroutine
@@ -61,6 +62,7 @@ func (x *Index) ApplyReports(changes []watchlist.ReportChange, index uint64) err
 	}
 	for _, c := range changes {
 		r := c.Report
+		old.withdrawn.add(r)
 		singles = append(singles, watchlist.Change{ID: watchlist.EntryID(r.ID), Entry: asEntry(r), Index: c.Index})
 		if runs != old.runs {
 			runs.put(r)
@@ -69,7 +71,7 @@ func (x *Index) ApplyReports(changes []watchlist.ReportChange, index uint64) err
 	if err := old.single.Apply(singles, index); err != nil {
 		return err
 	}
-	x.reports.Store(&reported{single: old.single, runs: runs})
+	x.reports.Store(&reported{single: old.single, runs: runs, withdrawn: old.withdrawn})
 	return nil
 }
 
@@ -83,6 +85,7 @@ func (x *Index) RebuildReports(reports iter.Seq2[*watchlist.ReportedDocument, er
 			return fmt.Errorf("rebuild the index of reported documents: %w", err)
 		}
 		fresh.runs.put(r)
+		fresh.withdrawn.add(r)
 		w.add(watchlist.EntryID(r.ID), listItems(asEntry(r)))
 	}
 	w.push(w.listKeys(0))

@@ -7,7 +7,6 @@ import (
 	"unique"
 
 	"vigie/watchlist"
-	"vigie/watchlist/cell"
 )
 
 // Kind is what decides who may see an entry. Many entries share one.
@@ -48,10 +47,10 @@ func New(e *watchlist.Entry) *Row {
 	}
 	r := &Row{
 		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
-		Case: cell.Fold(e.CaseReference), ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
+		Case: foldNumbered(e.CaseReference), ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
 	}
 	if len(e.Names) > 0 {
-		r.Name = cell.Fold(e.Names[0].Full)
+		r.Name = foldSurnameFirst(e.Names[0])
 	}
 	return r
 }

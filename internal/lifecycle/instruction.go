@@ -51,6 +51,8 @@ type Instruction struct {
 	// Ended and EndKind are those of the record.
 	Ended   watchlist.Ending
 	EndKind watchlist.EndKind
+	// HasEscaped tells that the traveller has fled, so the post still needs the owner's number and the warnings.
+	HasEscaped bool
 	// Measures may be recorded now. With NeedsOwner, each but the release needs the owner's word.
 	Measures   []watchlist.Measure
 	NeedsOwner bool
@@ -78,6 +80,7 @@ func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
 // instructFor returns the part of an instruction that the first line gets too.
 func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instruction {
 	next := Instruction{State: state, Order: orders[state], Advice: advise(state, a, alert), Ended: a.Ended, EndKind: a.EndKind}
+	next.HasEscaped = a.HasEscaped()
 	doubt, isInDoubt := adviseOnDoubt(alert)
 	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible && state != HandedOver
 	switch {

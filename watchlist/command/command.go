@@ -118,6 +118,7 @@ const (
 	KindStaffReport        Kind = 180
 	KindHomeStaff          Kind = 181
 	KindPartnerDecide      Kind = 190
+	KindSentPut            Kind = 191
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -93,6 +93,9 @@ func samples() map[string]command.Envelope {
 	bodies["retired_key_use"] = command.RetiredKeyUse{Partner: "MLI", Address: "192.0.2.1"}
 	bodies["home_rekey"] = command.HomeRekey{IfSPKI: "a", SPKI: "b", Key: "c"}
 	maps.Copy(bodies, postSamples())
+	bodies["sent_put"] = command.SentPut{Versions: []watchlist.SentVersion{
+		{Item: "SEN-1", Revision: 1, Sender: "SEN-2", Entry: &watchlist.Entry{Contact: "desk"}, Report: &watchlist.ReportedDocument{Number: "1"}},
+	}}
 	bodies["partner_decide"] = command.PartnerDecide{Item: "MLI-1", Decision: "refuse", Reference: "14/2027", Version: 7, Record: "SEN-1"}
 	bodies["edge_post_phone"] = command.EdgePostPhone{Name: "kidira", Phone: "+221 33 000 00 00"}
 	bodies["feed_tick_contacts"] = command.FeedTick{Contacts: &[]watchlist.PostContact{{

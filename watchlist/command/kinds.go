@@ -106,6 +106,7 @@ var kinds = map[Kind]kindInfo{
 	KindHomeStaff:           {decodeAs[HomeStaff], StopsReader},
 	KindPostAccountsReport:  {decodeAs[PostAccountsReport], LifecycleReader},
 	KindHomeNotes:           {decodeAs[HomeNotes], LifecycleReader},
+	KindSentPut:             {decodeAs[SentPut], ReversalsReader},
 	KindPartnerDecide:       {decodeAs[PartnerDecide], ReversalsReader},
 }
 

@@ -33,7 +33,7 @@ type Table struct {
 func ReadTable(s *sheet.Sheet) (*Table, error) {
 	namesHeader := field.Exported(false)[0].Header()
 	at := slices.IndexFunc(s.Rows[:min(len(s.Rows), maxTitles+1)], func(row sheet.Row) bool {
-		return slices.Contains(row.Cells, field.ID) || slices.Contains(row.Cells, namesHeader)
+		return slices.ContainsFunc(row.Cells, func(text string) bool { return isHeader(text, field.ID) || isHeader(text, namesHeader) })
 	})
 	if at < 0 {
 		return nil, nil
@@ -45,7 +45,7 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 		field.ID, field.Revision, field.Assessment, field.Photos, field.Objects, field.EndKind, field.MergedInto, field.SamePerson,
 	}
 	for _, c := range field.Exported(true) {
-		names := func(header string) bool { return header == c.Key || header == c.Header() }
+		names := func(header string) bool { return isHeader(header, c.Key) || isHeader(header, c.Header()) }
 		switch i := slices.IndexFunc(headers, names); {
 		case i >= 0 && slices.ContainsFunc(headers[i+1:], names):
 			return nil, &FieldError{c.Key, errors.New("two columns have this header: delete or rename one")}
@@ -57,6 +57,8 @@ func ReadTable(s *sheet.Sheet) (*Table, error) {
 	}
 	return t, nil
 }
+
+func isHeader(text, header string) bool { return strings.EqualFold(strings.TrimSpace(text), header) }
 
 // HasPhotos reports whether the table has a column of photos.
 func (t *Table) HasPhotos() bool { return slices.Contains(t.Fields, field.Photos) }

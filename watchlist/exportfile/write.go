@@ -10,6 +10,7 @@ import (
 
 	"vigie/watchlist"
 	"vigie/watchlist/internal/field"
+	"vigie/watchlist/internal/reviewsheet"
 	"vigie/watchlist/plaintext"
 	"vigie/watchlist/sheet"
 )
@@ -35,13 +36,17 @@ type Options struct {
 	Now time.Time
 	// ReadPhoto returns a stored photo. If it is set, the export is a ZIP archive of the list and its photos.
 	ReadPhoto func(watchlist.BlobID) ([]byte, error)
+	// ReviewSheet is "fr", "en" or "pt" for the review sheet in that language, as CSV or XLSX.
+	ReviewSheet string
 }
 
 // Write writes the entries to w. After an error the output is incomplete, and the caller must discard it.
 func Write(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options) error {
 	buffered := bufio.NewWriterSize(w, 64<<10)
 	var err error
-	if opt.ReadPhoto != nil {
+	if opt.ReviewSheet != "" {
+		err = writeReviewSheet(buffered, entries, opt)
+	} else if opt.ReadPhoto != nil {
 		err = writeArchive(buffered, entries, opt)
 	} else {
 		err = writeList(buffered, entries, opt, func(*watchlist.Entry) []string { return nil })
@@ -86,27 +91,47 @@ func newLineWriter(w io.Writer, opt Options) (lineWriter, error) {
 		return lineWriter{func(l *Line) error { return encoder.Encode(l) }, doNothing}, nil
 	case FollowTheMoney:
 		return lineWriter{func(l *Line) error { return writeEntities(encoder, l) }, doNothing}, nil
-	case CSV:
-		return newCSVWriter(w, columns)
-	case XLSX:
-		book, err := sheet.NewXLSXStream(w, listHeaders(columns))
-		if err != nil {
-			return lineWriter{}, err
-		}
-		return lineWriter{func(l *Line) error { return book.WriteRow(formatRow(columns, l)) }, book.Close}, nil
+	case CSV, XLSX:
+		table, err := newTableWriter(w, opt.Format, listHeaders(columns))
+		return lineWriter{func(l *Line) error { return table.write(formatRow(columns, l)) }, table.finish}, err
 	}
 	return lineWriter{}, fmt.Errorf("format: use one of %v", Formats())
 }
 
-func newCSVWriter(w io.Writer, columns []field.Field) (lineWriter, error) {
+func writeReviewSheet(w io.Writer, entries iter.Seq2[*watchlist.Entry, error], opt Options) error {
+	table, err := newTableWriter(w, opt.Format, reviewsheet.ListHeaders(opt.ReviewSheet))
+	if err != nil {
+		return err
+	}
+	for e, err := range entries {
+		if err != nil {
+			return err
+		}
+		if err := table.write(reviewsheet.FormatRow(e)); err != nil {
+			return err
+		}
+	}
+	return table.finish()
+}
+
+// tableWriter writes the rows of a workbook or a CSV file.
+type tableWriter struct {
+	write  func(cells []string) error
+	finish func() error
+}
+
+func newTableWriter(w io.Writer, format Format, headers []string) (tableWriter, error) {
+	if format == XLSX {
+		book, err := sheet.NewXLSXStream(w, headers)
+		return tableWriter{book.WriteRow, book.Close}, err
+	}
 	// Excel reads a file as UTF-8 only after a byte order mark.
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return lineWriter{}, err
+		return tableWriter{}, err
 	}
 	table := csv.NewWriter(w)
-	return lineWriter{
-		write: func(l *Line) error {
-			cells := formatRow(columns, l)
+	return tableWriter{
+		write: func(cells []string) error {
 			for i := range cells {
 				cells[i] = field.GuardFormula(cells[i])
 			}
@@ -116,7 +141,7 @@ func newCSVWriter(w io.Writer, columns []field.Field) (lineWriter, error) {
 			table.Flush()
 			return table.Error()
 		},
-	}, table.Write(listHeaders(columns))
+	}, table.Write(headers)
 }
 
 func listHeaders(columns []field.Field) (headers []string) {

@@ -2,8 +2,10 @@ package listfile
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"vigie/internal/damage"
 	"vigie/watchlist"
 	"vigie/watchlist/internal/lazyregexp"
 )
@@ -50,6 +52,13 @@ func Doubts(list []*Record) (out []Problem) {
 		}
 	}
 	return append(out, findLostDigits(all)...)
+}
+
+// reviewLetters asks about a person whose name has lost letters, and who would not be found by it.
+func (l *List) reviewLetters(s *Step) {
+	if l.foreign == nil && slices.ContainsFunc(s.Person.Names, func(n watchlist.Name) bool { return damage.HasLostLetters(n.Full) }) {
+		l.askOfPerson(s, "letters_lost", "a name has lost letters, so a search may miss it: save the original list as xlsx", false)
+	}
 }
 
 // ReportDoubts is Doubts for reported documents.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,6 +13,8 @@ import (
 	"vigie/watchlist/cell"
 	"vigie/watchlist/exportfile"
 	"vigie/watchlist/internal/field"
+	"vigie/watchlist/internal/reviewsheet"
+	"vigie/watchlist/roster"
 	"vigie/watchlist/sheet"
 )
 
@@ -55,6 +58,14 @@ func (l *List) openExportedTable(book *sheet.Book, opt *Options) (iter.Seq2[*Rec
 		return nil, nil
 	}
 	l.describeExportedTable(book)
+	if limit := cmp.Or(opt.MaxRows, roster.DefaultMaxRows); len(l.exported.Body) > limit {
+		return nil, sheet.TooLargeError{Detail: fmt.Sprintf("the file has more than %d rows: split it", limit)}
+	}
+	var dated []int
+	for _, key := range []string{"births", "issued", "review_by", "expires_at"} {
+		dated = append(dated, slices.Index(l.exported.Fields, key))
+	}
+	opt.Order = cmp.Or(opt.Order, field.SettleOrder(l.exported.Body, opt.Today, dated...))
 	l.exported.Dates = cell.Dates{Order: opt.Order, Today: opt.Today}
 	return l.readExportedRows(l.exported.Rows(), opt)
 }
@@ -139,6 +150,8 @@ func makeExportedRecord(row exportfile.Row, opt *Options) (*Record, *Problem) {
 		return nil, &Problem{Field: "withdrawn_reason", Detail: "only a withdrawn entry has this: empty it, or withdraw the entry itself"}
 	case line.End != watchlist.AlertEnd{}:
 		return nil, &Problem{Field: "end_kind", Detail: "only a withdrawn entry has this: empty it, or withdraw the entry itself"}
+	case reviewsheet.SaysLifted(line.ExtensionAssessment):
+		return nil, &Problem{Field: field.Assessment, Code: "review_contradicted", Detail: reviewsheet.DetailLifted}
 	case (line.ID == "") != (line.Revision == 0) || line.ID != "" && !line.ID.Valid():
 		return nil, &Problem{Field: "vigie_id", Detail: "it or vigie_revision was changed: leave both as they were exported, " +
 			"or empty both for a new person"}

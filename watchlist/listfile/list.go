@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"vigie/watchlist/cell"
+	"vigie/watchlist/docnum"
 	"vigie/watchlist/exportfile"
 	"vigie/watchlist/foreign"
 	"vigie/watchlist/roster"
@@ -65,9 +66,9 @@ type List struct {
 	rows     []roster.Row
 	foreign  *foreign.File
 	isChosen func(id string) bool
-	// isExport tells that Vigie wrote the file, and exported is its table if it is one.
-	isExport bool
-	exported *exportfile.Table
+	// isExport tells that Vigie wrote the file, and isReview that it is a review sheet. exported is the table of any other export.
+	isExport, isReview bool
+	exported           *exportfile.Table
 	// answers and holds are by the id of their question. kept has the names of the columns that go into the facts.
 	answers, kept map[string]bool
 	holds         map[string]*Hold
@@ -124,6 +125,9 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 	if opt.Source != "" && (list.foreign != nil || list.isExport) {
 		return nil, Problem{Field: "source", Code: "source_needless", Detail: "this file finds its entries by its own ids: name no list"}
 	}
+	if list.isReview {
+		return list, nil
+	}
 	list.Records, err = CheckLines(records, &list.Lines, &list.Problems, func(r *Record) []Problem {
 		s := list.StepAt(r.Line)
 		s.Person, s.hasOwnCase = &r.Entry, r.Entry.CaseReference != ""
@@ -133,6 +137,7 @@ func readEntryList(file []byte, opt Options) (*List, error) {
 		}
 		if r.Entry.ID == "" {
 			list.reviewAge(s, opt.Today)
+			list.reviewLetters(s)
 		}
 		if list.rows == nil && !list.isExport {
 			list.warnOfMentions(r.Line, &r.Entry, []roster.Text{{Column: "/facts", Value: r.Entry.Facts}}, opt.Today)
@@ -189,6 +194,9 @@ func (l *List) openEntries(file []byte, opt *Options) (iter.Seq2[*Record, error]
 	if err != nil {
 		return nil, err
 	}
+	if err := l.readReviewSheets(book, opt); err != nil || l.isReview {
+		return nil, err
+	}
 	if records, err := l.openExportedTable(book, opt); records != nil || err != nil {
 		if len(opt.Only) > 0 {
 			return nil, errNoIDs
@@ -224,9 +232,20 @@ func ReadReports(file []byte, opt Options, keepUntil time.Time) (*List, error) {
 	} else if reports = list.readReportRows(&opt); list.Question != nil {
 		return list, nil
 	}
+	lineOf := map[[4]string]int{}
 	list.Reports, err = CheckLines(reports, &list.Lines, &list.Problems, func(r *Report) []Problem {
 		defaults.apply(r)
-		return r.Check(opt.Today, keepUntil)
+		if problems := r.Check(opt.Today, keepUntil); len(problems) > 0 {
+			return problems
+		}
+		d := &r.Document
+		key := [4]string{string(d.Issuer), d.Type, docnum.Normalise(d.Number), docnum.Normalise(d.NumberTo)}
+		if earlier := lineOf[key]; earlier > 0 {
+			detail := fmt.Sprintf("line %d has the same document: keep one of the two", RowOf(earlier))
+			return []Problem{{Line: r.Line, Field: "/number", Code: "duplicate_line", Detail: detail}}
+		}
+		lineOf[key] = r.Line
+		return nil
 	})
 	if err != nil {
 		return nil, err

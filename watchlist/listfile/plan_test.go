@@ -50,7 +50,7 @@ func TestDoubtHoldsARow(t *testing.T) {
 		{makeTable("Auteur;Victime", "X;", ";X"), "add held:marked:marked"},
 		{makeTable("Date de sauvetage", "13/05/2026"), "held:marked"},
 		{makeTable("Passeur", "Ali XOL"), "held:two_persons held:two_persons"},
-		{makeTable("Passeport;Motif;Valid until", "A0123456;trafic;2039-01-15", "A0123457;trafic;2020-01-15"), "add held:marked"},
+		{makeTable("Passeport;Motif;Valid until", "A0123456;trafic;2039-01-15", "A0123457;trafic;2020-01-15"), "held:end_unread held:marked"},
 		{makeTable("Motif;Passeport;Valid until", "trafic;A0123456;2020-01-15"), "add"},
 		{makeTable("Motif", "Aide au séjour irrégulier", "Séjour irrégulier", "Émigration clandestine"), "add held:offence held:offence"},
 		{"Passeurs recherchés\n" + makeTable("Motif", "Émigration clandestine", "Tentative d'émigration"), "add held:offence"},

@@ -35,6 +35,8 @@ type Record struct {
 
 	// Update is set when the record changes only some fields of the entry with its ID; see List.ApplyMatches.
 	Update *PartialUpdate
+	// Review is set for the row of a review sheet. Of Entry, only ID and Revision then count.
+	Review *Review
 }
 
 // Problem is one thing that is wrong in one line of the input.

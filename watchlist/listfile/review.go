@@ -274,6 +274,9 @@ func (v *reviewer) reviewCell(s *Step, row *roster.Row, text roster.Text) wanted
 		v.ask(s, "marked", marked, wanted.Doubtful)
 	case kind == wanted.Validity && v.hasPassed(text.Value):
 		v.ask(s, "marked", marked, wanted.Doubtful)
+	case kind == wanted.Validity && !isEmpty && v.list.isUnusedEnd(text.Column):
+		id := makeHoldID("end " + text.Column)
+		v.list.ask(s, Hold{ID: id, Code: "end_unread", Column: text.Column, Text: text.Column, Detail: detailEndUnread}, false)
 	case kind == wanted.Remarks && !isEmpty:
 		v.ask(s, "remark", text, v.readRemark(text.Value))
 	case kind != wanted.Victims && kind != wanted.Reasons && !isEmpty:

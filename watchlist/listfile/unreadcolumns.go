@@ -19,6 +19,15 @@ const codeColumnUnread = "column_unread"
 const detailColumnUnread = "this column seems to hold document numbers or dates of birth, and was not read: say what it holds, " +
 	"as in --column HEADER=passport, or answer that the persons are wanted without it"
 
+const detailEndUnread = "this column may say when the search ends, and was not read: say so with --column HEADER=expires_at, " +
+	"or answer that the persons are wanted until the end that you have set"
+
+// isUnusedEnd reports whether a column of last days is kept among the facts, while no other column gives the entries' end.
+func (l *List) isUnusedEnd(name string) bool {
+	isKept := slices.ContainsFunc(l.Columns, func(c roster.Column) bool { return c.Name() == name && l.IsKept(c) })
+	return isKept && !l.hasColumn(roster.ExpiresAt) && !l.isPublished()
+}
+
 // findUnreadColumns returns the names of the kept columns whose values look like document numbers or births.
 func (l *List) findUnreadColumns(today time.Time) (names []string) {
 	// A publisher's other dates are those of regulations, which may be as old as a birth.
@@ -75,6 +84,13 @@ func (v *reviewer) reviewUnreadColumns(s *Step, row *roster.Row) {
 // listReadColumns returns a row's columns without those whose cell was not understood, so that such a cell erases nothing.
 func listReadColumns(row *roster.Row) []roster.Column {
 	columns := row.Columns()
+	for i, text := range row.Cells[:min(len(row.Cells), len(columns))] {
+		// Arabic becomes question marks in a Windows encoding.
+		if strings.Contains(text, "??") && strings.Trim(text, "? ") == "" {
+			field := row.Columns()[i].Field
+			columns = slices.DeleteFunc(slices.Clone(columns), func(c roster.Column) bool { return c.Field == field })
+		}
+	}
 	for _, warning := range row.Warnings {
 		at := slices.IndexFunc(columns, func(c roster.Column) bool { return c.Name() == warning.Column })
 		if warning.Code == roster.CodeValueUnread && at >= 0 {

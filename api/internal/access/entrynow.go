@@ -111,7 +111,7 @@ func (rs *Records) DescribeAlert(
 	}
 	isStillHeld := next.State == lifecycle.Unsettled || next.State == lifecycle.HandedOver || next.IsExecuted()
 	e := cmp.Or(alert.Entry, compared)
-	if e == nil || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || (ended != "" && !isStillHeld) {
+	if e == nil || !auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || (ended != "" && !isStillHeld && !next.HasEscaped) {
 		return out
 	}
 	out.Warnings, out.Contact, out.Caveats = wire.CastAll[gen.SafetyWarning](e.Warnings), e.Contact, e.Caveats

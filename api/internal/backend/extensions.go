@@ -66,6 +66,19 @@ type BatchLister interface {
 	Batches() ([]watchlist.Batch, error)
 }
 
+// SentReader knows what lists and programs have last sent. Deps.Editions may implement it.
+type SentReader interface {
+	SentVersions(item watchlist.EntryID) ([]watchlist.SentVersion, error)
+}
+
+// ReportFinder finds reports by their document. Deps.Reports may implement it.
+type ReportFinder interface {
+	// FindReports returns the reports that may be about a document, withdrawn ones too.
+	FindReports(ctx context.Context, d watchlist.Document) ([]watchlist.ReportID, error)
+	// ListCorrectedReports returns the reports that were once about another document.
+	ListCorrectedReports() []watchlist.ReportID
+}
+
 // SmallCopies knows the small copies of photos that an edge post holds. Deps.Blobs may implement it.
 type SmallCopies interface {
 	ReadSmallCopy(e watchlist.EntryID, id watchlist.BlobID) []byte

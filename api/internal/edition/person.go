@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"vigie/internal/damage"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/listfile"
@@ -39,6 +40,26 @@ func newPerson(id *listfile.Identity) *person {
 		}
 	}
 	return p
+}
+
+// restoreCases gives a line the case of its namesake's entry, where a spreadsheet has taken that number for a date or dropped its
+// zeros. The line would otherwise make a second warrant.
+func restoreCases(lines, entries []*person) {
+	byName := map[string][]*person{}
+	for _, e := range entries {
+		byName[e.name] = append(byName[e.name], e)
+	}
+	for _, l := range lines {
+		namesakes := byName[l.name]
+		if !l.ownCase || l.name == "" || slices.ContainsFunc(namesakes, func(e *person) bool { return shareCase(l, e) }) {
+			continue
+		}
+		for _, e := range namesakes {
+			if damage.IsRetyped(l.line.CaseReference, e.entry.Identity.CaseReference) {
+				l.reference = e.reference
+			}
+		}
+	}
 }
 
 // hasBirthday reports whether the birth is a day, and not one that registers write for an unknown day.

@@ -64,6 +64,7 @@ func Recognise(
 			live = append(live, e)
 		}
 	}
+	restoreCases(lines, slices.Concat(live, merged))
 	open := pairSurely(lines, live, merged, source, takenOff)
 	batches := findEarlierEditions(live, source)
 	isMember := func(e *person) bool {

@@ -29,6 +29,7 @@ type Overview struct {
 	Adjudications backend.AdjudicationReader
 	Notes         backend.AlertNotes
 	Tasks         backend.OwnerTasks
+	History       backend.ListHistory
 }
 
 // ListClearances lists the clearances on the entries that the caller may read, the newest first.

@@ -60,6 +60,9 @@ func (h *Overview) ListStops(ctx context.Context, req gen.ListStopsRequestObject
 		}
 		return isAskedFor
 	})
+	if err == nil {
+		list.Ended, err = h.listEnded(c, v, req.Params.EntryId)
+	}
 	return gen.ListStops200JSONResponse(list), err
 }
 

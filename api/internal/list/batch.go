@@ -28,6 +28,10 @@ type batchItem[T any] struct {
 	size int
 	// named is true if the line came with an id.
 	named bool
+	// isCorrection is true of a withdrawal whose entry is withdrawn already.
+	isCorrection bool
+	// sent is what must be remembered of the line, or nil.
+	sent *watchlist.SentVersion
 }
 
 // entryItem is one line of an import of entries.

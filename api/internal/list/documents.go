@@ -3,8 +3,6 @@ package list
 import (
 	"cmp"
 	"context"
-	"errors"
-	"reflect"
 	"strings"
 
 	"vigie/api/gen"
@@ -22,6 +20,7 @@ type Documents struct {
 	*request.Env
 	Access  *access.Filter
 	Reports backend.ReportReader
+	Senders *Senders
 }
 
 // reportOut converts a reported document as it stands at now.
@@ -121,6 +120,7 @@ func (h *Documents) CreateReport(ctx context.Context, req gen.CreateReportReques
 	if err != nil {
 		return nil, err
 	}
+	h.warnOfOthers(ctx, r, &w)
 	c.Headers["Location"] = "/v1/documents/" + w.Id
 	return gen.CreateReport201JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, nil
 }
@@ -189,6 +189,9 @@ func (h *Documents) ReplaceReport(ctx context.Context, req gen.ReplaceReportRequ
 	if err := applyReport(r, req.Body); err != nil {
 		return nil, err
 	}
+	if err := h.keepFirstVersion(ctx, watchlist.ReportID(req.Report)); err != nil {
+		return nil, err
+	}
 	w, err := h.putReport(ctx, idem, command.ReportItem{Op: command.OpReplace, Report: *r, IfRevision: r.Revision})
 	if lifecycle.CorrectsDocument(r, &before) {
 		w.Warnings = cmp.Or(w.Warnings, new([]gen.Warning))
@@ -214,67 +217,23 @@ func (h *Documents) WithdrawReport(ctx context.Context, req gen.WithdrawReportRe
 		if shouldRetry(err, req.Params.IfMatch, try) {
 			continue
 		}
+		if err == nil {
+			h.warnOfOthers(ctx, r, &w)
+		}
 		return gen.WithdrawReport200JSONResponse{ReportWrittenJSONResponse: gen.ReportWrittenJSONResponse(w)}, err
 	}
 }
 
-// ImportReports writes the lines of one request of a batch.
-func (h *Documents) ImportReports(ctx context.Context, req gen.ImportReportsRequestObject) (gen.ImportReportsResponseObject, error) {
-	request.CallOf(ctx).RecordBatch(req.Batch, req.Params.DryRun)
-	if err := h.CatchUp(ctx); err != nil && !req.Params.DryRun {
-		return nil, err
-	}
-	items, err := prepareItems(len(req.Body.Lines), func(i int) (batchItem[command.ReportItem], error) {
-		it, err := h.prepareReport(request.CallOf(ctx), &req.Body.Lines[i])
-		it.result.Line = req.Body.Lines[i].Line
-		return it, err
-	})
-	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
-	if err == nil && !report.DryRun {
-		idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body)
-		report.Index, err = writeItems(ctx, h.Env, idem, items, func(puts []command.ReportItem) command.Body {
-			return command.ReportPut{Batch: watchlist.BatchID(req.Batch), Label: req.Body.Label, Items: puts}
-		})
-	}
-	addResults(&report, items)
-	return gen.ImportReports200JSONResponse(report), err
-}
-
-// prepareReport makes the write of one line, or only its result if there is nothing to write.
-func (h *Documents) prepareReport(c *request.Call, line *gen.ReportImportLine) (it batchItem[command.ReportItem], _ error) {
-	r, err := h.newReport(c, line.Id)
-	if err != nil {
-		return it, err
-	}
-	it.put.Op = command.OpCreate
-	old, err := h.Reports.Report(r.ID)
-	switch {
-	case err == nil && !h.Access.SameOwner(old.Origin, r.Origin):
-		return it, h.Access.CheckOwner(c, old.Origin)
-	case err == nil && old.Withdrawn:
-		return it, request.Fail("bad_transition")
-	case err == nil:
-		it.put.Op, it.put.IfRevision, r = command.OpReplace, old.Revision, old.Clone()
-	case !errors.Is(err, watchlist.ErrNotFound):
-		return it, err
-	}
-	if err := applyReport(r, &line.Report); err != nil {
-		return it, err
-	}
-	if old != nil && reflect.DeepEqual(old.Clone(), r.Clone()) {
-		it.result = unchangedResult(string(r.ID), old.Revision)
-		return it, nil
-	}
-	it.put.Report = *r
-	b, err := command.Marshal(it.put)
-	it.result, it.size, it.named = previewResult(string(r.ID), it.put.IfRevision), len(b)+itemOverhead, line.Id != ""
-	it.result.Warnings = warnOfEnd(h.Env, "/keep_until", r.KeepUntil)
-	return it, err
-}
-
 // UndoReports takes a batch of reported documents back.
 func (h *Documents) UndoReports(ctx context.Context, req gen.UndoReportsRequestObject) (gen.UndoReportsResponseObject, error) {
-	undo := command.ReportUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	batch, err := h.Senders.resolveBatch(request.CallOf(ctx), reportBatchPrefix, req.Batch, true)
+	if err != nil {
+		return nil, err
+	}
+	undo := command.ReportUndo{Batch: batch, Reason: req.Body.Reason}
 	request.CallOf(ctx).Event.Reason = undo.Reason
 	out, err := undoBatch(ctx, h.Env, request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body), req.Batch, undo)
 	return gen.UndoReports200JSONResponse(out), err

@@ -76,32 +76,6 @@ func (h *Importer) markLostSources(live []*edition.Stored) error {
 	return err
 }
 
-// patchEntry returns a stored entry with what a line of a newer edition states.
-func patchEntry(old *watchlist.Entry, line *gen.ImportLine) (gen.EntryInput, error) {
-	row := *old
-	row.Status, row.Objects = "", nil
-	if err := applyInput(&row, &line.Entry); err != nil {
-		return gen.EntryInput{}, err
-	}
-	update := (*listfile.PartialUpdate)(line.Update)
-	if update == nil {
-		update = listfile.MakePublishedUpdate(&row)
-	}
-	merged, ok := update.Apply(old, &row)
-	if !ok {
-		return gen.EntryInput{}, request.FailField("invalid", "/update/fields", "malformed",
-			"name only fields of an entry that a list can hold")
-	}
-	in := wire.EditableOut(merged)
-	in.Objects = append([]gen.LinkedObject{}, in.Objects...) // Nil would keep the stored objects.
-	in.SamePersonAs = ""                                     // An edition keeps the link.
-	in.ExtensionAssessment = line.Entry.ExtensionAssessment
-	if old.CountEncodedFaces() == 0 {
-		in.Faces = line.Entry.Faces
-	}
-	return in, nil
-}
-
 // warnOfKept says where an update leaves an entry otherwise than its line would have made it.
 func warnOfKept(kept, line *gen.EntryInput, update *gen.LineUpdate, now time.Time) (out []gen.Warning) {
 	warn := func(pointer string, differs bool) {

@@ -84,7 +84,7 @@ func (h *Reader) ListEntryChanges(ctx context.Context, req gen.ListEntryChangesR
 func changeOut(c *watchlist.EntryChange, after *watchlist.Entry) (gen.EntryChange, error) {
 	out := gen.EntryChange{
 		Revision: int64(c.Revision), Operation: gen.EntryChangeOperation(c.Op), At: time.UnixMilli(c.At).UTC(),
-		By: c.By, Reason: c.Reason, Batch: string(c.Batch), Fields: []gen.FieldChange{},
+		By: c.By, Reason: c.Reason, Batch: nameBatch(c.Batch), Fields: []gen.FieldChange{},
 	}
 	if c.Before == nil {
 		return out, nil

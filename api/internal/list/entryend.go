@@ -57,6 +57,12 @@ func (h *Editor) nameSuccessor(ctx context.Context, id watchlist.EntryID, w *gen
 	return cmp.Or(refusal, err)
 }
 
+var endingCorrected = gen.Warning{
+	Pointer: "/kind", Code: "ending_corrected",
+	Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older version, where the old " +
+		"order stays",
+}
+
 // correctEnding proposes the withdrawal of an entry that is withdrawn already: a correction, or the repetition of a request.
 func (h *Editor) correctEnding(
 	ctx context.Context, idem request.Idempotency, p command.EntryPut, before *watchlist.Entry,
@@ -79,11 +85,7 @@ func (h *Editor) correctEnding(
 	}
 	event := &request.CallOf(ctx).Event
 	event.Changes = append(event.Changes, "ending_corrected")
-	w.Warnings = append(w.Warnings, gen.Warning{
-		Pointer: "/kind", Code: "ending_corrected",
-		Detail: "the earlier ending is corrected: call whoever holds somebody and is cut off or on an older version, where the old " +
-			"order stays",
-	})
+	w.Warnings = append(w.Warnings, endingCorrected)
 	return w, nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/internal/entryrow"
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/sharing"
 )
 
@@ -97,6 +99,11 @@ func (s *entrySearch) add(id watchlist.EntryID, searched sharing.Groups, fields 
 // findWords finds words as a text and, if they could be a name, in other spellings too.
 func (s *entrySearch) findWords(ctx context.Context, words string) error {
 	err := s.findText(ctx, words)
+	for _, order := range []cell.Order{cell.DayFirst, cell.MonthFirst} {
+		if dated := writeDates(words, cell.Dates{Order: order, Today: s.Now()}); err == nil && dated != words {
+			err = s.findText(ctx, dated)
+		}
+	}
 	if strings.ContainsAny(words, `0123456789:*"`) || strings.Contains(words, " -") {
 		return err
 	}
@@ -108,6 +115,18 @@ func (s *entrySearch) findWords(ctx context.Context, words string) error {
 		return err
 	}
 	return s.findNames(ctx, words, otherSpelling)
+}
+
+var typedDate = regexp.MustCompile(`\b\d{1,2}(?:[/.-]\d{1,2}[/.-]|(?:er)? (?:de )?\pL+\.? (?:de )?)\d{2,4}\b`)
+
+// writeDates returns words with their dates as the text index has them.
+func writeDates(words string, dates cell.Dates) string {
+	return typedDate.ReplaceAllStringFunc(words, func(text string) string {
+		if d, err := dates.Read(text); err == nil && !d.IsZero() {
+			return d.String()
+		}
+		return text
+	})
 }
 
 // findNames finds the entries with a name that scores at least so much beside q.

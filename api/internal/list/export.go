@@ -31,6 +31,9 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	if strings.TrimSpace(in.Reason) == "" {
 		return nil, request.FailField("invalid", "/reason", "required", "the reason is blank: say why the list is exported")
 	}
+	if in.ReviewSheet != "" && (in.Photos || in.Format != "xlsx" && in.Format != "csv") {
+		return nil, request.FailField("invalid", "/review_sheet", "conflict", "the review sheet is a table: choose xlsx or csv, without photos")
+	}
 	recipients, err := parseRecipients(in.EncryptTo)
 	if err != nil {
 		return nil, err
@@ -58,7 +61,7 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 		return nil, err
 	}
 	c.Headers["X-Vigie-Entries"] = strconv.Itoa(count)
-	opt := exportfile.Options{Format: exportfile.Format(in.Format), Now: h.Now()}
+	opt := exportfile.Options{Format: exportfile.Format(in.Format), Now: h.Now(), ReviewSheet: in.ReviewSheet}
 	if in.Photos {
 		opt.ReadPhoto = func(id watchlist.BlobID) ([]byte, error) { return h.readExportedPhoto(ctx, id) }
 	}
@@ -81,7 +84,7 @@ func describeExport(in *gen.ListExport) []string {
 		"format=" + string(in.Format), "photos=" + strconv.FormatBool(in.Photos), "status=" + string(in.Status),
 		"category=" + string(in.Category), "source=" + string(in.Source), "indistinct=" + strconv.FormatBool(in.Indistinct),
 		"displaced=" + strconv.FormatBool(in.Displaced), "selection=" + strconv.FormatBool(in.Entries != nil),
-		"ending_within=" + strconv.Itoa(in.EndingWithin), "review_within=" + strconv.Itoa(in.ReviewWithin),
+		"ending_within=" + strconv.Itoa(in.EndingWithin), "review_within=" + strconv.Itoa(in.ReviewWithin), "review_sheet=" + in.ReviewSheet,
 	}
 	return slices.DeleteFunc(asked, func(pair string) bool {
 		_, value, _ := strings.Cut(pair, "=")

@@ -22,7 +22,7 @@ func (w *lineWriter) setFaces(ctx context.Context, e *watchlist.Entry, line *gen
 		box := in.Photo.Face
 		id := resend.DeriveFaceID(t.id, fmt.Append(nil, hashPhoto(in), box.Left, box.Top, box.Right, box.Bottom, in.Template.Values))
 		if line.Revision == 0 && indexFace(e, id) < 0 && t.history.HasRemoved(id) {
-			out = append(out, warnOfDecision(field))
+			out = append(out, warnOfMerge(codeKept, field)...)
 			continue
 		}
 		f, err := w.findOrMakeFace(ctx, in, id, "/"+field, e.Faces, sent)

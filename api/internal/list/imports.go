@@ -7,7 +7,6 @@ import (
 	"reflect"
 	"slices"
 	"sync"
-	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
@@ -30,6 +29,7 @@ type Importer struct {
 	Holders  backend.DocumentHolders
 	Editions backend.EditionNotes
 	Losses   backend.Losses
+	Senders  *Senders
 }
 
 // ImportEntries writes the lines of one request of a batch.
@@ -45,15 +45,21 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	if err != nil {
 		return nil, err
 	}
+	batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
+	if err != nil {
+		return nil, err
+	}
 	idem := request.Idempotency{
 		Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Batch, Body: req.Body}, CachedHash: new([]byte),
 	}
 	w := &lineWriter{
 		Importer: h, origin: origin, isDry: req.Params.DryRun, stopped: sync.OnceValues(h.Editor.Stopped), references: map[string]bool{},
+		batch: batch,
 	}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {
-		it, err := w.prepareEntry(ctx, &req.Body.Lines[i])
-		it.result.Line = req.Body.Lines[i].Line
+		line := req.Body.Lines[i] // A copy is completed, so that the idempotency key stands for what was sent.
+		it, err := w.prepareEntry(ctx, &line)
+		it.result.Line = line.Line
 		return it, err
 	})
 	if err != nil {
@@ -62,7 +68,10 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
 	slices.SortStableFunc(items, compareWriteOrder)
 	if !report.DryRun {
-		if report.Index, err = writeItems(ctx, h.Env, idem, items, makeEntryBatch(req.Batch, req.Body.Label)); err != nil {
+		if report.Index, err = writeItems(ctx, h.Env, idem, items, makeEntryBatch(batch, req.Body.Label)); err != nil {
+			return nil, err
+		}
+		if err := h.Senders.storeSent(ctx, collectSent(items)); err != nil {
 			return nil, err
 		}
 	}
@@ -73,9 +82,9 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 }
 
 // makeEntryBatch returns the function that puts writes of entries into one command of a batch.
-func makeEntryBatch(batch, label string) func([]command.EntryPut) command.Body {
+func makeEntryBatch(batch watchlist.BatchID, label string) func([]command.EntryPut) command.Body {
 	return func(puts []command.EntryPut) command.Body {
-		return command.EntryBatch{Batch: watchlist.BatchID(batch), Label: label, Items: puts}
+		return command.EntryBatch{Batch: batch, Label: label, Items: puts}
 	}
 }
 
@@ -102,35 +111,13 @@ func isFromPublishedList(line *gen.ImportLine) bool {
 	return line.Revision == 0 && line.Source.Id != "" && line.Source.Format != watchlist.SourceOffice
 }
 
-// mergeLine completes a line with what stays of its stored entry, which is nil for a new one. It warns of what the line can't change.
-func mergeLine(line *gen.ImportLine, old *watchlist.Entry, now time.Time) ([]gen.Warning, error) {
-	switch {
-	case old == nil:
-	case line.Update != nil:
-		merged, err := patchEntry(old, line)
-		kept := warnOfKept(&merged, &line.Entry, line.Update, now)
-		if line.Source.Id == old.Source.ID {
-			line.Source.List = cmp.Or(line.Source.List, old.Source.List) // a delta may not name the dataset
-		}
-		if line.Entry = merged; line.Update.CompareOnly {
-			line.Source = gen.EntrySource{}
-		}
-		return kept, err
-	case isFromPublishedList(line):
-		merged, err := patchEntry(old, line)
-		line.Entry = merged
-		return nil, err
-	}
-	return nil, nil
-}
-
 // checkChange returns how a line changes its stored entry, and refuses in a dry run too what the real run would.
 func checkChange(line *gen.ImportLine, old, e *watchlist.Entry) ([]gen.FieldChange, error) {
 	if old == nil {
 		return nil, nil
 	}
 	changes, err := wire.DiffEntries(old, e)
-	if err := cmp.Or(err, refuseStaleLine(line, old), refuseUpdate(line.Update, old)); err != nil {
+	if err := cmp.Or(err, refuseUpdate(line.Update, old)); err != nil {
 		return changes, err
 	}
 	if errs := watchlist.CheckAssessment(line.Entry.ExtensionAssessment); e.Extends(old) && len(errs) > 0 {
@@ -149,7 +136,14 @@ func isSameEntry(a, b *watchlist.Entry) bool {
 
 // UndoImport takes a batch back.
 func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObject) (gen.UndoImportResponseObject, error) {
-	undo := command.BatchUndo{Batch: watchlist.BatchID(req.Batch), Reason: req.Body.Reason}
+	if err := h.CatchUp(ctx); err != nil {
+		return nil, err
+	}
+	batch, err := h.Senders.resolveBatch(request.CallOf(ctx), "", req.Batch, true)
+	if err != nil {
+		return nil, err
+	}
+	undo := command.BatchUndo{Batch: batch, Reason: req.Body.Reason}
 	request.CallOf(ctx).Event.Reason = undo.Reason
 	superseded, err := h.listSuperseded(ctx, undo.Batch)
 	if err != nil {
@@ -194,15 +188,6 @@ func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 		return 0, watchlist.ErrTooLarge
 	}
 	return len(b) + itemOverhead, nil
-}
-
-// refuseStaleLine refuses a line that would undo what was changed after the export.
-func refuseStaleLine(line *gen.ImportLine, old *watchlist.Entry) error {
-	if old == nil || line.Revision == 0 || uint64(line.Revision) == old.Revision {
-		return nil
-	}
-	return request.FailField("revision_conflict", "/revision", "changed_since_export",
-		"the entry was changed after this export: export it again, and correct that file")
 }
 
 // findDuplicate returns, for a dry run, the refusal that the state machine would give an entry with the document of

@@ -142,11 +142,15 @@ func listColumnOut(c roster.Column) gen.ListColumn {
 
 func stepOut(s *listfile.Step) gen.PlanStep {
 	e := wire.EditableOut(s.Person)
-	return gen.PlanStep{
+	step := gen.PlanStep{
 		Line: s.Line, Row: listfile.RowOf(s.Line), Sheet: s.Sheet, Cells: s.Cells, Outcome: string(s.Outcome),
 		Names: e.Names, Births: e.Births, Sex: e.Sex, Nationalities: e.Nationalities, Documents: e.Documents, Parents: e.Parents,
 		Objects: e.Objects,
 	}
+	if s.Outcome == listfile.Add && s.Person.ID == "" {
+		step.Action, step.ExpiresAt = e.Action, e.ExpiresAt
+	}
+	return step
 }
 
 func holdOut(h *listfile.Hold) gen.ListHold {
@@ -154,6 +158,10 @@ func holdOut(h *listfile.Hold) gen.ListHold {
 }
 
 func entryLineOut(r *listfile.Record) gen.ListLine {
+	if r.Review != nil {
+		review := gen.LineReview{Assessment: r.Assessment, End: gen.EndKind(r.Review.End), ReviewBy: r.Review.Next, ExpiresAt: r.Review.Until}
+		return gen.ListLine{Line: r.Line, Id: string(r.Entry.ID), Revision: int64(r.Entry.Revision), Review: &review}
+	}
 	line := gen.ListLine{
 		Line: r.Line, Id: string(r.Entry.ID), Source: wire.SourceOut(r.Entry.Source), Entry: wire.EditableOut(&r.Entry),
 		PhotoFiles: r.Photos, Revision: int64(r.Entry.Revision), Update: (*gen.LineUpdate)(r.Update),

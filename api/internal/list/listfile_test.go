@@ -9,8 +9,11 @@ import (
 
 func TestNewerFileKeepsTheParentThatItDoesNotName(t *testing.T) {
 	old := &watchlist.Entry{Parents: watchlist.Parents{Father: "Specimen Un", Mother: "Specimen Deux"}}
-	got, err := patchEntry(old, &gen.ImportLine{Entry: gen.EntryInput{Parents: gen.Parents{Mother: "Specimen Trois"}}})
-	if err != nil || got.Parents != (gen.Parents{Father: "Specimen Un", Mother: "Specimen Trois"}) {
+	line := &gen.ImportLine{
+		Source: gen.EntrySource{Format: "un", Id: "1"}, Entry: gen.EntryInput{Parents: gen.Parents{Mother: "Specimen Trois"}},
+	}
+	got, _, err := (&lineTarget{old: old}).readLine(line, old)
+	if err != nil || got.Parents != (watchlist.Parents{Father: "Specimen Un", Mother: "Specimen Trois"}) {
 		t.Errorf("%+v, %v", got.Parents, err)
 	}
 }

@@ -35,7 +35,7 @@ func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequest
 	batches = slices.DeleteFunc(batches, func(b watchlist.Batch) bool { return b.Actor != caller || b.UndoUntil <= now })
 	slices.SortFunc(batches, func(a, b watchlist.Batch) int { return cmp.Compare(b.UpdatedAt, a.UpdatedAt) })
 	for _, b := range batches[:min(len(batches), maxPastImports)] {
-		id, isOfDocuments := strings.CutPrefix(string(b.ID), reportBatchPrefix)
+		id, isOfDocuments := strings.CutPrefix(nameBatch(b.ID), reportBatchPrefix)
 		out.Items = append(out.Items, gen.PastImport{
 			Batch: id, Label: b.Label, Documents: isOfDocuments, At: wire.TimeAt(b.UpdatedAt),
 			Written: int(b.Created + b.Changed), Undone: int(b.Undone),

@@ -49,7 +49,11 @@ func (h *Importer) ChangeEntries(ctx context.Context, req gen.ChangeEntriesReque
 		items = append(items, &entryItem{result: gen.ImportResult{Line: i, Id: string(old.ID)}, put: put, size: size, named: true})
 	}
 	if !dry {
-		if _, err := writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(req.Batch, "")); err != nil {
+		batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(batch, "")); err != nil {
 			return nil, err
 		}
 	}

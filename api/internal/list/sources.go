@@ -47,7 +47,11 @@ func (h *Importer) RememberListSource(
 	if err != nil {
 		return nil, err
 	}
-	put := command.SourcePut{Owner: origin, Name: listfile.NameList(req.Body.Name), Batch: watchlist.BatchID(req.Batch)}
+	batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
+	if err != nil {
+		return nil, err
+	}
+	put := command.SourcePut{Owner: origin, Name: listfile.NameList(req.Body.Name), Batch: batch}
 	if req.Body.Settings != nil {
 		if put.Settings, err = json.Marshal(req.Body.Settings); err != nil {
 			return nil, err

@@ -5,11 +5,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"vigie/api/gen"
 	"vigie/api/internal/edition"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/listfile"
@@ -23,8 +25,12 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
+	batch, err := h.Senders.resolveBatch(c, "", req.Batch, false)
+	if err != nil {
+		return nil, err
+	}
 	items, err := prepareItems(len(in.Entries), func(i int) (entryItem, error) {
-		it, err := h.prepareWithdrawal(ctx, in.Entries[i], in.Reason)
+		it, err := h.prepareWithdrawal(ctx, in.Entries[i], in.Reason, batch)
 		it.result.Line = i + 1
 		return it, err
 	})
@@ -35,9 +41,12 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 		return nil, err
 	}
 	report := gen.ImportReport{Batch: req.Batch}
-	report.Index, err = writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(req.Batch, ""))
+	report.Index, err = writeItems(ctx, h.Env, request.Idempotency{}, items, makeEntryBatch(batch, ""))
 	if request.HasCode(err, "upgrade_unfinished") {
 		err = h.withdrawSingly(ctx, items)
+	}
+	if err == nil {
+		err = h.Senders.storeSent(ctx, collectSent(items))
 	}
 	if err == nil {
 		err = h.nameSuccessors(ctx, items)
@@ -51,7 +60,7 @@ func (h *Importer) WithdrawGone(ctx context.Context, req gen.WithdrawGoneRequest
 func (h *Importer) requireConfirmation(ctx context.Context, in *gen.WithdrawalRequest, items []*entryItem) (err error) {
 	count, size := len(items), in.ListSize
 	if size == 0 {
-		count = len(slices.DeleteFunc(slices.Clone(items), func(it *entryItem) bool { return it.size == 0 }))
+		count = len(slices.DeleteFunc(slices.Clone(items), func(it *entryItem) bool { return it.size == 0 || it.isCorrection }))
 		size, err = h.Reader.countCurrent(ctx)
 	}
 	if err == nil && listfile.NeedsConfirmation(count, size) && in.ConfirmGone < count {
@@ -63,7 +72,9 @@ func (h *Importer) requireConfirmation(ctx context.Context, in *gen.WithdrawalRe
 
 // prepareWithdrawal makes the write that ends an entry. It never ends a successor: a person has decided on that one, and the request
 // may be an old one that is sent again.
-func (h *Importer) prepareWithdrawal(ctx context.Context, gone gen.WithdrawnEntry, reason string) (it entryItem, _ error) {
+func (h *Importer) prepareWithdrawal(
+	ctx context.Context, gone gen.WithdrawnEntry, reason string, batch watchlist.BatchID,
+) (it entryItem, _ error) {
 	c, id := request.CallOf(ctx), watchlist.EntryID(gone.EntryId)
 	if (gone.EntryId == "") == (gone.Reference == "") {
 		return it, request.FailField("invalid", "/entry_id", "conflict", "give entry_id or reference, and not both")
@@ -72,8 +83,11 @@ func (h *Importer) prepareWithdrawal(ctx context.Context, gone gen.WithdrawnEntr
 	if err != nil {
 		return it, err
 	}
+	var t lineTarget
 	if gone.Reference != "" {
-		id = resend.DeriveEntryID(owner, gone.Reference)
+		if id, err = h.resolveSentEntry(owner, strings.TrimSpace(gone.Reference), &t); err != nil {
+			return it, err
+		}
 	}
 	l, err := h.Editor.Warrants.traceLineage(id)
 	if err != nil || (len(l.entries) == 0 && !l.isErased) {
@@ -87,17 +101,69 @@ func (h *Importer) prepareWithdrawal(ctx context.Context, gone gen.WithdrawnEntr
 		return it, err
 	}
 	if old.Status == watchlist.StatusWithdrawn {
-		return entryItem{result: unchangedResult(string(id), old.Revision)}, nil
+		t.old = old
+		if err := h.followHistory(&t, l.keepOnly(id)); err != nil {
+			return it, err
+		}
+		return t.correctEnding(watchlist.EndKind(gone.Kind), reason, batch)
 	}
 	// A program that ends one of two duplicates still wants the person under the other.
 	if parts, err := h.listMergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
 		it.result.Successor = string(id)
 		return it, cmp.Or(err, refuseStillListed(id))
 	}
-	it = entryItem{result: previewResult(string(id), old.Revision), named: true}
+	return makeWithdrawal(old, watchlist.EndKind(gone.Kind), reason)
+}
+
+// resolveSentEntry returns the last entry that a program itself has made under a reference, and notes the sender in t.
+func (h *Importer) resolveSentEntry(owner watchlist.Origin, reference string, t *lineTarget) (watchlist.EntryID, error) {
+	id, err := h.resolveReference(owner, reference)
+	if err != nil {
+		return "", err
+	}
+	t.history.Sender = id
+	l, err := h.Editor.Warrants.traceLineage(id)
+	for _, e := range l.entries {
+		if e.ID == lifecycle.DeriveRelistedID(id) && e.Creation != nil && e.Creation.Batch != "" {
+			id = e.ID
+		}
+	}
+	return id, err
+}
+
+// correctEnding merges an ending into an entry that has ended already. Over a person's ending, it takes only a kind that releases.
+func (t *lineTarget) correctEnding(kind watchlist.EndKind, reason string, batch watchlist.BatchID) (it entryItem, err error) {
+	it.result = unchangedResult(string(t.old.ID), t.old.Revision)
+	stored, last := t.old.End.Kind, t.history.Last
+	if kind == "" || stored == watchlist.EndMerged {
+		return it, nil
+	}
+	t.sent = last.Clone()
+	if !t.history.HasEnded(batch, kind) { // Otherwise this is an old request.
+		t.sent.Status, t.sent.End = watchlist.StatusWithdrawn, watchlist.AlertEnd{Kind: kind}
+	}
+	merged, conflicts := resend.Merge(last, t.sent, t.old, resend.Fields{"kind": "End"})
+	switch {
+	case kind == stored:
+	case merged.End.Kind == stored:
+		it.result.Warnings = warnOfMerge(codeKept, "kind")
+	case len(conflicts) > 0 && kind != watchlist.EndLifted && kind != watchlist.EndMistaken:
+		return it, request.FailField("bad_transition", "/kind", "ending_differs",
+			"a person has ended the entry as "+string(stored)+": if that is wrong, correct it with 'vigie entry withdraw'")
+	default:
+		it, err = makeWithdrawal(t.old, kind, reason)
+		it.isCorrection = true
+		it.result.Warnings = append(warnOfMerge(codeReplaced, conflicts...), endingCorrected)
+	}
+	it.sent = t.findUntold(merged)
+	return it, err
+}
+
+func makeWithdrawal(old *watchlist.Entry, kind watchlist.EndKind, reason string) (it entryItem, err error) {
+	it = entryItem{result: previewResult(string(old.ID), old.Revision), named: true}
 	it.put = command.EntryPut{Op: command.OpWithdraw, Entry: *old, IfRevision: old.Revision}.KeepTermsOnly()
 	e := &it.put.Entry
-	e.Status, e.WithdrawnReason, e.End = watchlist.StatusWithdrawn, reason, watchlist.AlertEnd{Kind: watchlist.EndKind(gone.Kind)}
+	e.Status, e.WithdrawnReason, e.End = watchlist.StatusWithdrawn, reason, watchlist.AlertEnd{Kind: kind}
 	it.size, err = measurePut(&it.put, old)
 	return it, err
 }
@@ -164,9 +230,6 @@ const maxSuperseded = 1000
 // listSuperseded returns the entries that a batch has withdrawn and whose persons were entered anew since. What has become of the
 // newer entry stands, even an acquittal, so an undo leaves the older one withdrawn.
 func (h *Importer) listSuperseded(ctx context.Context, batch watchlist.BatchID) ([]watchlist.EntryID, error) {
-	if err := h.CatchUp(ctx); err != nil {
-		return nil, err
-	}
 	var withdrawn, newer []*watchlist.Entry
 	for e, err := range request.WalkEntries(ctx, h.Entries, func(e *watchlist.Entry) bool { return e.Status == watchlist.StatusWithdrawn }) {
 		if err != nil {

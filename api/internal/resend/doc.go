@@ -1,3 +1,3 @@
-// Package resend decides what a line changes when its publisher, a list or a program, sends it again: a repeated value takes back
-// nothing that a person has decided since, and a repeated photo stays the same face.
+// Package resend merges what a list, a program or a sheet sends again with what people have changed meanwhile, and derives the ids by
+// which a sender finds its items.
 package resend

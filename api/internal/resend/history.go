@@ -1,7 +1,6 @@
 package resend
 
 import (
-	"reflect"
 	"slices"
 
 	"vigie/watchlist"
@@ -10,24 +9,60 @@ import (
 
 // step is one change of an entry.
 type step struct {
-	before, after *watchlist.Entry
-	isPublishers  bool
+	watchlist.EntryChange
+	after     *watchlist.Entry
+	isSenders bool
 }
 
-// History has the changes of an entry and of those whose place it has taken, the newest first.
+// History follows an entry, and those whose place it has taken, for one sender.
 type History struct {
-	steps  []step
-	oldest *watchlist.Entry
+	// Sender is as in watchlist.SentVersion.
+	Sender watchlist.EntryID
+	// Last is what the sender has last sent. The first entry counts as sent as it was made.
+	Last *watchlist.Entry
+
+	steps            []step
+	hasStoredVersion bool
+	// wasUndone is IsUndone of the last entry. A batch that makes its successor begins anew.
+	wasUndone bool
 }
 
-// AddEarlier adds an entry with its changes, the first change first. Call it with the present entry, and then with each predecessor.
-func (h *History) AddEarlier(e *watchlist.Entry, changes []watchlist.EntryChange) {
-	after := e.Clone() // A copy has nil for every empty list.
-	if h.oldest != nil {
-		successor := h.oldest.Clone()
-		successor.Faces = after.Faces // A merge or a relisting removes no face.
-		h.steps = append(h.steps, step{before: after, after: successor})
+// Add follows an entry's changes, the first one first. Call it with each predecessor, and then with the present entry.
+func (h *History) Add(e *watchlist.Entry, changes []watchlist.EntryChange, sent []watchlist.SentVersion) {
+	steps, first := h.listSteps(e, changes)
+	if h.Last == nil || e.Creation != nil && e.Creation.Batch != "" && h.wasUndone {
+		h.Last, h.steps = first, nil
 	}
+	if h.Last.Status == watchlist.StatusWithdrawn { // A successor is in force, whatever ended the entry before it.
+		h.Last = h.Last.Clone()
+		h.Last.Status, h.Last.End = first.Status, first.End
+	}
+	var known uint64
+	for _, x := range sent {
+		if x.Sender == h.Sender && x.Entry != nil {
+			h.Last, h.hasStoredVersion, known = x.Entry, true, x.Revision
+		}
+	}
+	for _, s := range steps {
+		if s.isSenders && s.Revision > known {
+			h.Last, _ = Merge(s.Before, s.after, h.Last, EntryFields)
+		}
+	}
+	h.steps = append(h.steps, steps...)
+	h.wasUndone = IsUndone(e, changes)
+}
+
+// IsUndone reports whether an entry was withdrawn by the undo of the batch that made it.
+func IsUndone(e *watchlist.Entry, changes []watchlist.EntryChange) bool {
+	if e.Status != watchlist.StatusWithdrawn || len(changes) < 2 {
+		return false
+	}
+	last := changes[len(changes)-1]
+	return last.Op == watchlist.ChangeUndo && last.Batch == changes[0].Batch
+}
+
+// listSteps returns the changes that were not undone, and the entry as it was made.
+func (h *History) listSteps(e *watchlist.Entry, changes []watchlist.EntryChange) (steps []step, first *watchlist.Entry) {
 	isUndone := map[watchlist.BatchID]bool{}
 	for _, c := range slices.Backward(changes) {
 		if c.Before == nil {
@@ -36,58 +71,39 @@ func (h *History) AddEarlier(e *watchlist.Entry, changes []watchlist.EntryChange
 		if c.Op == watchlist.ChangeUndo {
 			isUndone[c.Batch] = true
 		}
-		// People write in batches too: a change of several entries has a reason, and a corrected export is a patch.
-		isPublishers := c.Batch != "" && c.Op == string(command.OpReplace) && c.Reason == ""
-		before := c.Before.Clone()
+		// People write in batches too: a change of several entries has a reason, and a returned sheet is a patch.
+		isSenders := c.Batch != "" && (c.Op == string(command.OpReplace) && c.Reason == "" || c.Op == string(command.OpWithdraw))
+		// After a merge, a list sends the rows of both entries as one.
+		isJoined := h.Sender == "" && c.Op == string(command.OpMerge) && e.Status != watchlist.StatusWithdrawn
 		if !isUndone[c.Batch] {
-			h.steps = append(h.steps, step{before, after, isPublishers})
+			steps = append(steps, step{c, e, isSenders || isJoined})
 		}
-		after = before
+		e = c.Before
 	}
-	h.oldest = after
+	slices.Reverse(steps)
+	return steps, e
 }
 
-// Fields maps names in the API to fields of watchlist.Entry.
-type Fields map[string]string
-
-// Terms are the fields that a review decides, and Details all others that a line states.
-var (
-	Terms   = Fields{"status": "Status", "review_by": "ReviewBy", "expires_at": "ExpiresAt", "releasable_to": "ReleasableTo"}
-	Details = Fields{
-		"category": "Category", "action": "Action", "names": "Names", "births": "Births", "sex": "Sex", "nationalities": "Nationalities",
-		"documents": "Documents", "facts": "Facts", "assessments": "Assessments", "legal_basis": "LegalBasis", "offence": "Offence",
-		"case_reference": "CaseReference", "issued": "Issued", "caveats": "Caveats", "specimen": "Specimen", "distinct_from": "Distinct",
-		"parents": "Parents", "warnings": "Warnings", "contact": "Contact", "objects": "Objects",
+// GuessLast returns Last for a line that would leave the entry as stated. Releases before feature level 13 kept no trace of a line that
+// agreed with a person, so a value that people gave and replaced in that time counts as sent.
+func (h *History) GuessLast(stated, stored *watchlist.Entry) *watchlist.Entry {
+	last := h.Last.Clone()
+	if h.hasStoredVersion || stored.Corrected.IsKnown() {
+		return last
 	}
-)
-
-// KeepDecided gives a row the stored value of each field in which it only repeats what a person has replaced, and names those fields.
-func (h *History) KeepDecided(row, stored *watchlist.Entry, fields Fields) (kept []string) {
-	sent, present := row.Clone(), stored.Clone()
-	for name, field := range fields {
-		if !agree(sent, present, field) && h.hasReplaced(sent, field) {
-			getField(row, field).Set(getField(present, field))
-			kept = append(kept, name)
+	for _, name := range Diff(stated, stored, EntryFields) {
+		field := EntryFields[name]
+		for _, s := range slices.Backward(h.steps) {
+			isChanged := !agree(getField(s.Before, field), getField(s.after, field))
+			if isChanged && s.isSenders {
+				break
+			}
+			if isChanged && agree(getField(s.Before, field), getField(stated, field)) {
+				getField(last, field).Set(getField(s.Before, field))
+			}
 		}
 	}
-	slices.Sort(kept)
-	return kept
-}
-
-// hasReplaced reports whether a person has replaced a row's value since the publisher last changed that field.
-func (h *History) hasReplaced(row *watchlist.Entry, field string) bool {
-	for _, s := range h.steps {
-		// An earlier end pulls the review forward with it, although the publisher has not changed that cell.
-		isPulled := s.isPublishers && field == "ReviewBy" && s.after.ReviewBy == s.after.ExpiresAt && s.before.ReviewBy > s.after.ReviewBy
-		switch {
-		case isPulled || agree(s.before, s.after, field):
-		case s.isPublishers:
-			return false
-		case agree(s.before, row, field):
-			return true
-		}
-	}
-	return false
+	return last.Clone()
 }
 
 // HasRemoved reports whether a person has removed a face.
@@ -95,13 +111,25 @@ func (h *History) HasRemoved(face string) bool {
 	has := func(e *watchlist.Entry) bool {
 		return slices.ContainsFunc(e.Faces, func(f watchlist.Face) bool { return f.ID == face })
 	}
-	return slices.ContainsFunc(h.steps, func(s step) bool { return !s.isPublishers && has(s.before) && !has(s.after) })
+	return slices.ContainsFunc(h.steps, func(s step) bool { return !s.isSenders && has(s.Before) && !has(s.after) })
 }
 
-func getField(e *watchlist.Entry, field string) reflect.Value {
-	return reflect.ValueOf(e).Elem().FieldByName(field)
+// HasEnded reports whether a batch has given the entry a kind of ending before.
+func (h *History) HasEnded(batch watchlist.BatchID, kind watchlist.EndKind) bool {
+	return slices.ContainsFunc(h.steps, func(s step) bool { return s.Batch == batch && s.after.End.Kind == kind })
 }
 
-func agree(a, b *watchlist.Entry, field string) bool {
-	return reflect.DeepEqual(getField(a, field).Interface(), getField(b, field).Interface())
+// FindExported returns the stored entry as it was at a revision, and the fields that anybody has changed since.
+func FindExported(stored *watchlist.Entry, changes []watchlist.EntryChange, revision uint64) (exported *watchlist.Entry, changed []string) {
+	steps, _ := new(History).listSteps(stored, changes)
+	for _, s := range steps {
+		if s.Revision > revision {
+			changed = append(changed, Diff(s.Before, s.after, EntryFields)...)
+		}
+	}
+	exported = stored
+	if at := slices.IndexFunc(changes, func(c watchlist.EntryChange) bool { return c.Revision > revision && c.Before != nil }); at >= 0 {
+		exported = changes[at].Before
+	}
+	return exported.Clone(), changed
 }

@@ -11,7 +11,7 @@ import (
 	"vigie/watchlist"
 )
 
-func TestKeepDecided(t *testing.T) {
+func TestHistoryOfAnEarlierRelease(t *testing.T) {
 	// A story begins with the value 1. P is a publisher's line, H a change by hand, and U the undo of the line before.
 	for _, c := range []struct {
 		story      string
@@ -31,7 +31,7 @@ func TestKeepDecided(t *testing.T) {
 		stored := &watchlist.Entry{ExpiresAt: 1}
 		var changes []watchlist.EntryChange
 		for i, word := range strings.Fields(c.story) {
-			change := watchlist.EntryChange{Op: "patch", Before: stored}
+			change := watchlist.EntryChange{Op: "patch", Revision: uint64(i + 2), Before: stored}
 			switch word[0] {
 			case 'P':
 				change.Op, change.Batch = "replace", watchlist.BatchID(fmt.Sprint(i))
@@ -42,10 +42,10 @@ func TestKeepDecided(t *testing.T) {
 			stored = &watchlist.Entry{ExpiresAt: int64(word[1] - '0')}
 		}
 		var h History
-		h.AddEarlier(stored, changes)
+		h.Add(stored, changes, nil)
 		row := &watchlist.Entry{ExpiresAt: c.sent}
-		if kept := h.KeepDecided(row, stored, Terms); row.ExpiresAt != c.want || (len(kept) > 0) != (c.sent != c.want) {
-			t.Errorf("%q, then %d: %d with %v kept, want %d", c.story, c.sent, row.ExpiresAt, kept, c.want)
+		if merged, _ := Merge(h.GuessLast(row, stored), row, stored, EntryFields); merged.ExpiresAt != c.want {
+			t.Errorf("%q, then %d: %d, want %d", c.story, c.sent, merged.ExpiresAt, c.want)
 		}
 	}
 }
@@ -54,8 +54,8 @@ func TestEveryFieldOfALineIsKnown(t *testing.T) {
 	for f := range reflect.TypeFor[gen.EntryInput]().Fields() {
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		hasOwnRule := slices.Contains([]string{"faces", "same_person_as", "reason", "extension_assessment"}, name)
-		if !hasOwnRule && !getField(&watchlist.Entry{}, Terms[name]+Details[name]).IsValid() {
-			t.Errorf("%s is in neither Terms nor Details", name)
+		if !hasOwnRule && !getField(&watchlist.Entry{}, EntryFields[name]).IsValid() {
+			t.Errorf("%s is not in EntryFields", name)
 		}
 	}
 }

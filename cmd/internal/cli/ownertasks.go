@@ -35,6 +35,23 @@ func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (line
 			lines = append(lines, l.Text("Correct its ending, or list the wanted person again: vigie entry relist %s --reason …", s.EntryId))
 		}
 	}
+	for _, s := range list.Ended {
+		if s.Task {
+			lines = append(lines, l.Text("TO DO: the person stopped at %s has ESCAPED. Check the warnings of entry %s, and edit or extend it.",
+				l.DescribeStopPlace(s), s.EntryId))
+		}
+	}
+	return lines
+}
+
+// DescribeEndedStops says how the recent stops on the owner's entries have ended.
+func (l Language) DescribeEndedStops(list *client.StopList) (lines []string) {
+	for _, s := range list.Ended {
+		if s.Escaped {
+			s.Measure = "escaped"
+		}
+		lines = append(lines, l.Text("Ended on %s at %s: %s. Entry %s", FormatDate(s.At), l.DescribeStopPlace(s), l.Word(s.Measure), s.EntryId))
+	}
 	return lines
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"vigie/api"
 	"vigie/api/auth"
+	"vigie/cluster/registry"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/galleries"
 	"vigie/cmd/internal/hint"
@@ -113,7 +114,7 @@ func (s *server) apiDeps() api.Deps {
 		Entries:       reg,
 		Warrants:      &s.listing,
 		Listing:       &s.listing,
-		Reports:       reg,
+		Reports:       findableReports{reg, s.documents},
 		Accounts:      ordered,
 		AccountList:   ordered,
 		Passkeys:      reg,
@@ -234,4 +235,10 @@ func loadProvider(p *config.Provider) (*auth.ProviderConfig, error) {
 		}
 	}
 	return out, nil
+}
+
+// findableReports adds the index of documents to the stored reports.
+type findableReports struct {
+	*registry.Store
+	api.ReportFinder
 }

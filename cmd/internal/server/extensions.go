@@ -15,6 +15,8 @@ import (
 var (
 	_ auth.HomeOrders        = postAdapter{}
 	_ api.EntryRows          = (*listing.Index)(nil)
+	_ api.SentReader         = (*registry.Store)(nil)
+	_ api.ReportFinder       = findableReports{}
 	_ api.BatchLister        = (*registry.Store)(nil)
 	_ api.EndConfirmer       = (*registry.Store)(nil)
 	_ api.ListHistory        = (*registry.Store)(nil)

@@ -69,7 +69,9 @@ func TestE2EExport(t *testing.T) {
 	awa.ok("export", "--format", "csv", "--to", table, "--reason", "corrections")
 	corrected := strings.ReplaceAll(string(readFile(t, table)), "dit WXODEUX", "WXOTROIS")
 	awa.has(awa.ok("import", "file", writeFile(t, filepath.Join(dir, "new.csv"), []byte(corrected))), "1 have changed and 1 have not")
-	awa.fails(exitFailure, "", "import", "file", table)
+	awa.has(awa.ok("import", "file", table), "0 have changed", "only repeats the old one")
+	colliding := strings.ReplaceAll(corrected, "WXOTROIS", "WXOQUATRE")
+	awa.fails(exitFailure, "", "import", "file", writeFile(t, filepath.Join(dir, "late.csv"), []byte(colliding)))
 
 	other.has(other.ok("entry", "list", "--status", "draft"), "ENTRY") // this waits until the second node has caught up
 	other.has(other.ok("status"), "LIST EXPORTED", "by export.awa: 2 entries as xlsx, with photos, encrypted", "the move")

@@ -5,10 +5,12 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"time"
 
 	"vigie/watchlist"
 	"vigie/watchlist/cell"
 	"vigie/watchlist/country"
+	"vigie/watchlist/sheet"
 )
 
 // This file reads the cells of an export. A value in the export's own form is taken as it stands. Any other was retyped, and is
@@ -153,4 +155,20 @@ func restoreDocuments(r *Record, p []string) ([]watchlist.Document, error) {
 		d.Type, d.Issuer, d.Expiry, d.Status = cmp.Or(d.Type, kind, "other"), cmp.Or(d.Issuer, cmp.Or(issuers...)), expiry, status
 	}
 	return documents, nil
+}
+
+// SettleOrder returns the order of day and month that the dates in some columns show, or cell.UnknownOrder.
+func SettleOrder(rows []sheet.Row, today time.Time, columns ...int) cell.Order {
+	var evidence cell.OrderEvidence
+	for _, row := range rows {
+		for _, at := range columns {
+			if at >= 0 && at < len(row.Cells) {
+				evidence.Add(row.Cells[at], today)
+			}
+		}
+	}
+	if orders := evidence.Candidates(); len(orders) == 1 {
+		return orders[0]
+	}
+	return cell.UnknownOrder
 }

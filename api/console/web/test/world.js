@@ -47,7 +47,9 @@ export const world = { cluster, browser, url: cluster.url() }
 
 export const fr = { title: 'Connexion', login: 'Identifiant', password: 'Mot de passe', signin: 'Se connecter', next: 'Nouveau mot de passe', again: 'Le nouveau, encore une fois', save: 'Enregistrer', form: 'Voyageur',
   open: 'Photographier', take: 'Prendre la photo', search: 'Chercher', lead: /piste.? à vérifier/, more: 'Encore une précision', notice: /n’est pas une identification/ }
-export const en = { title: 'Sign in', login: 'Login', password: 'Password', signin: 'Sign in', next: 'New password', again: 'Repeat the new password', save: 'Save', form: 'Traveller',
+export const en = {
+  title: 'Sign in', login: 'Login', password: 'Password', signin: 'Sign in', next: 'New password',
+  again: 'Repeat the new password', save: 'Save', form: 'Traveller',
   open: 'Use the camera', take: 'Take the photo', search: 'Search', lead: /leads? to check/, notice: /is not an identification/ }
 export const pt = { title: 'Iniciar sessão', login: 'Identificador', password: 'Palavra-passe', signin: 'Entrar', next: 'Nova palavra-passe', again: 'A nova, outra vez', save: 'Guardar', form: 'Viajante',
   open: 'Fotografar', take: 'Tirar a foto', search: 'Procurar', lead: /pistas? a verificar/, notice: /não é uma identificação/ }

@@ -56,9 +56,9 @@ or their usual French or Portuguese headers; and where needed number_to, expiry,
 releasable_to, specimen. --set supplies a column that it lacks. JSON lines have the same
 fields, one object a line. Run with --dry-run first.
 
-Valid lines are imported, and invalid lines are listed. The batch is named after the file's
-content: running the command again writes nothing twice. 'vigie document undo BATCH' undoes
-the import.`,
+Valid lines are imported, and invalid lines are listed. A document that your service has
+reported already takes only what its row has changed. 'vigie document undo BATCH' undoes the
+import.`,
 		Example: "  vigie document import stolen.csv --dry-run\n  vigie document import stolen.csv --label 'list of March'",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var err error

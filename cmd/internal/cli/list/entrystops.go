@@ -39,6 +39,7 @@ posts that wait for your answer, and persons to put back on the list.`,
 					w.Rowf("Nobody is known to wait or to be held.")
 				}
 				cli.Lines(w, w.DescribeOwnerTasks(list, time.Now())...)
+				cli.Lines(w, w.DescribeEndedStops(list)...)
 			})
 		},
 	}

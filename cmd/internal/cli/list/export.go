@@ -56,6 +56,8 @@ imported again. With --photos the file is a ZIP archive of the list and its phot
 	fl.StringVar((*string)(&in.Format), "format", "", "jsonl, csv, xlsx, or ftm for FollowTheMoney (required)")
 	fl.StringVar(&file, "to", "", "file to write (required)")
 	fl.StringVar(&in.Reason, "reason", "", "why; it is audited and shown to the other administrators (required)")
+	fl.StringVar(&in.ReviewSheet, "review-sheet", "", "write only what a review needs, in this language: fr, en or pt")
+	cli.FilterFlag(cmd, "review-sheet", cli.Choose("fr", "en", "pt"))
 	fl.BoolVar(&in.Photos, "photos", false, "write a ZIP archive of the list and its photos")
 	fl.StringArrayVar(&in.EncryptTo, "encrypt", nil, "encrypt the file for this public key, age1…; may be repeated")
 	fl.StringVar((*string)(&in.Status), "status", "", "only draft, active, suspended, withdrawn or expired")

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"vigie/api/client"
 	"vigie/cmd/internal/cli"
@@ -42,6 +43,9 @@ type planStep struct {
 	Person  string               `json:"person"`
 	Cells   []string             `json:"cells,omitempty"`
 	Changes []client.FieldChange `json:"changes,omitempty"`
+	// Action and End are what a new entry gets.
+	Action watchlist.Action `json:"action,omitempty"`
+	End    string           `json:"end,omitempty"`
 }
 
 // codeListed is the node's refusal of a line that differs from an entry that the file may not update.
@@ -56,7 +60,10 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 	p.Counts, p.Steps = map[listfile.Outcome]int{}, make([]planStep, 0, len(list.Plan))
 	for _, s := range list.Plan {
 		r := results[s.Line]
-		step := planStep{listfile.RowOf(s.Line), s.Sheet, s.Outcome, string(s.Person.ID), describePerson(s.Person), s.Cells, r.Changes}
+		step := planStep{
+			Line: listfile.RowOf(s.Line), Sheet: s.Sheet, Outcome: s.Outcome, Entry: string(s.Person.ID), Person: describePerson(s.Person),
+			Cells: s.Cells, Changes: r.Changes,
+		}
 		switch {
 		case len(r.Errors) > 0 && r.Errors[0].Code == codeListed,
 			slices.ContainsFunc(r.Warnings, func(w client.Warning) bool { return w.Code == listfile.CodeRowsDiffer }):
@@ -69,6 +76,9 @@ func (p *plan) fill(list *listfile.List, results map[int]client.ImportResult) {
 			step.Outcome = listfile.Update
 		case r.Outcome != "":
 			step.Outcome = listfile.Unchanged
+		}
+		if step.Outcome == listfile.Add {
+			step.Action, step.End = s.Person.Action, time.UnixMilli(s.Person.ExpiresAt).UTC().Format(time.DateOnly)
 		}
 		p.Steps = append(p.Steps, step)
 		p.Counts[step.Outcome]++
@@ -123,6 +133,9 @@ func (p *plan) writeSteps(w io.Writer, isDryRun bool) {
 		cli.Rowf(w, "%-9s %s: %s", outcome, strings.TrimSpace(fmt.Sprint(s.Sheet, " row ", s.Line)), s.Person)
 		if cells := slices.DeleteFunc(slices.Clone(s.Cells), func(text string) bool { return text == "" }); len(cells) > 0 {
 			cli.Rowf(w, "%9s from %s", "", strings.Join(cells, " | "))
+		}
+		if s.End != "" {
+			cli.Rowf(w, "%9s %s, until %s", "", s.Action, s.End)
 		}
 		for _, c := range s.Changes {
 			before, after := formatCell(cli.English, c.Field, c.Before), formatCell(cli.English, c.Field, c.After)

@@ -132,6 +132,10 @@ func (s *sender) post(ctx context.Context, open []pendingLine) (*http.Response, 
 		for _, ph := range pc.photos {
 			line.Entry.Faces = append(line.Entry.Faces, client.FaceInput{Photo: client.PhotoInput{Image: ph.bytes}})
 		}
+		if r := pc.rec.Review; r != nil {
+			line.Entry = client.EntryInput{}
+			line.Review = &client.LineReview{Assessment: pc.rec.Assessment, End: client.EndKind(r.End), ReviewBy: r.Next, ExpiresAt: r.Until}
+		}
 		req.Lines = append(req.Lines, line)
 	}
 	params := &client.ImportEntriesParams{DryRun: s.im.flags.dryRun, XKeepPictures: true}

@@ -59,6 +59,7 @@ unknown. Anybody else who keeps entries gets his tasks without the counts.`,
 func writeTasks(ctx context.Context, w io.Writer, c *client.Client) {
 	if stops, err := cli.Answer[client.StopList](c.ListStops(ctx, &client.ListStopsParams{})); err == nil {
 		writeOwnerTasks(w, stops)
+		writeDueReviews(ctx, w, c)
 	}
 	cleared, err := cli.Answer[client.ClearanceList](c.ListClearances(ctx, &client.ListClearancesParams{Limit: 10}))
 	if err == nil && len(cleared.Items) > 0 {
@@ -125,6 +126,15 @@ func writeOwnerTasks(w io.Writer, stops *client.StopList) {
 				s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
 		}
 	}
+	cli.Lines(w, cli.English.DescribeEndedStops(stops)...)
+}
+
+func writeDueReviews(ctx context.Context, w io.Writer, c *client.Client) {
+	const days = 30
+	due, err := cli.Answer[client.EntryList](c.ListEntries(ctx, &client.ListEntriesParams{ReviewWithin: days, Sort: "expires_at", Limit: 1}))
+	if err == nil && due.Total != nil && *due.Total > 0 {
+		cli.Rowf(w, "TO DO: entries that end or are due for review within %d days: %d. Go through them: vigie entry review", days, *due.Total)
+	}
 }
 
 // printTasksOnly prints the tasks of an owner who may not read the counts. For anybody else it returns their refusal.
@@ -136,6 +146,7 @@ func printTasksOnly(ctx context.Context, env *cli.Env, refusal error) error {
 	return reply.Emit(env, func(w io.Writer, stops *client.StopList) {
 		cli.Rowf(w, "Stops on your entries: %d. List them: vigie entry stops", len(stops.Items))
 		writeOwnerTasks(w, stops)
+		writeDueReviews(ctx, w, env.Client())
 		if posts, err := cli.Answer[client.PostToCallList](env.Client().ListPostsToCall(ctx, &client.ListPostsToCallParams{})); err == nil {
 			cli.Lines(w, cli.English.DescribePostsToCall(posts.Items)...)
 		}

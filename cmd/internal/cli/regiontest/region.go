@@ -72,7 +72,7 @@ func (r *Region) newSite(n *clitest.Node) *Site {
 
 func (r *Region) newUser(contextFile string) *clitest.User {
 	user := clitest.NewUser(r.t, admin.ClusterCmd, admin.LoginCmd, admin.StatusCmd, newUserCommand, list.DocumentCmd, list.EntryCmd,
-		list.ImportCmd, oversight.TodayCmd, partner.PartnerCmd, search.HitCmd, search.MatchCmd)
+		list.ExportCmd, list.ImportCmd, oversight.TodayCmd, partner.PartnerCmd, search.HitCmd, search.MatchCmd)
 	user.Env["VIGIE_CONTEXT"] = contextFile
 	return user
 }

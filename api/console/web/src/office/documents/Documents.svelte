@@ -53,10 +53,15 @@
 
   const nameNumbers = (r: Row): string => r.number + (r.number_to ? ` – ${r.number_to}` : '')
   const nameSelectable = (r: Row): string | undefined => (isOwn(r.origin, cluster.value) && !r.withdrawn ? nameNumbers(r) : undefined)
-  const withdraw = ({ id }: Row, reason: string, key: string, signal: AbortSignal): Promise<object> =>
-    answer(api.POST('/v1/documents/{report}/withdraw', {
+  async function withdraw({ id }: Row, reason: string, key: string, signal: AbortSignal): Promise<object> {
+    const written = await answer(api.POST('/v1/documents/{report}/withdraw', {
       params: { path: { report: id }, header: { 'Idempotency-Key': key } }, body: { reason }, signal,
     }))
+    // A warning names the reports that remain, and this one no longer does.
+    warnings = [...warnings.filter(({ detail }) => !detail.includes(id)), ...written.warnings ?? []]
+    return written
+  }
+  const listIds = ({ detail }: Schemas['Warning']): string => detail.match(/[A-Z]+-[\da-f-]{36}/g)?.join(', ') ?? ''
 
   function endWithdrawing(): void {
     isWithdrawing = false
@@ -70,7 +75,7 @@
     <div class="does"><a class="button" href={to('documents', 'import')}>{t('import.title')}</a><button type="button" class="main" onclick={() => edit(null)}>{t('report.add')}</button></div>
   {/if}
 </header>
-{#each warnings as one (one.code)}<p class="problem" role="alert">▲ {word('warning', one.code, one.detail)}</p>{/each}
+{#each warnings as one (one)}<p class="problem" role="alert">▲ {word('warning', one.code, one.detail)} {listIds(one)}</p>{/each}
 <DataTable bind:this={table} {place} {columns} {load} label={t('documents.title')} searchLabel={t('documents.words')}
   none={t('documents.none')} usualSort="-reported" nameSelectable={mayWrite ? nameSelectable : undefined}>
   {#snippet filters()}

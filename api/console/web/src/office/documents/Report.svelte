@@ -76,7 +76,7 @@
 
   async function withdraw(reason: string) {
     const got = await sending.run([was!.id, reason], (key, signal) => answer(api.POST('/v1/documents/{report}/withdraw', { params: { path: about().path, header: { 'Idempotency-Key': key } }, body: { reason }, signal })))
-    if (got) finish()
+    if (got) finish(got.warnings)
     return !!got
   }
 </script>

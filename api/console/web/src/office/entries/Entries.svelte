@@ -108,7 +108,9 @@
 <DataTable {place} {columns} {load} label={t('entries.title')} searchLabel={t('entries.words')} none={t('entries.none')}
   usualSort={place.words ? '' : '-updated_at'} nameSelectable={mayWrite ? nameSelectable : undefined}>
   {#snippet filters()}
-    {#if place.typed.trim()}<Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} />{/if}
+    {#if place.typed.trim()}
+      <Input label={t('reason')} at="/reason" bind:value={place.filters.reason} maxlength={500} hint={t('reason.hint')} />
+    {/if}
     <Input label={t('entry.status')} at="/status" bind:value={place.filters.status}
       options={[any, ...statuses.map((s) => [s, t(`status.${s}`)] as const)]} />
     <Input label={t('entry.category')} at="/category" bind:value={place.filters.category}

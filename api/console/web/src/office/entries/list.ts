@@ -2,10 +2,11 @@ import { answer, api, type Schemas } from '../../api'
 import { refuseFields } from '../faults'
 import { horizonDays } from '../lifecycle/horizon'
 import { Place, type Query } from '../table/place.svelte'
+import { t } from '../words'
 
 type Filters = Pick<Schemas['EntrySearch'], 'status' | 'category' | 'review_within' | 'ending_within' | 'indistinct' | 'displaced'>
 
-const unfiltered = { status: '', category: '', due: '', reason: '' }
+const unfiltered = { status: '', category: '', due: '', reason: t('entries.reason') }
 export const place = new Place<Schemas['EntrySummary'], typeof unfiltered>(unfiltered)
 
 /** The entries that their owner has to look at. */

@@ -12,7 +12,7 @@
   type Props = { filters: Omit<Request, 'format' | 'reason'>; close: () => void; done: () => void }
   let { filters, close, done }: Props = $props()
 
-  const formats = ['xlsx', 'csv', 'jsonl', 'ftm'] as const
+  const formats: Request['format'][] = $derived(filters.review_sheet ? ['xlsx', 'csv'] : ['xlsx', 'csv', 'jsonl', 'ftm'])
   const sending = new Sending()
   const leaving = new AbortController()
   onDestroy(() => leaving.abort())
@@ -51,7 +51,7 @@
 <section class="panel" {@attach (panel) => panel.scrollIntoView({ block: 'nearest' })}>
   <h2>{t('export.title')}</h2>
   {#if filters.entries}<p><strong>{office('table.selected', { n: filters.entries.length })}</strong></p>{/if}
-  <p>{t('export.help')} {t('export.ended')}</p>
+  {#if !filters.review_sheet}<p>{t('export.help')} {t('export.ended')}</p>{/if}
   <Form {sending} go={t('export.go')} submit={writeFile} cancel={close} label={t('export.title')}>
     <Input
       label={t('export.format')}
@@ -59,8 +59,10 @@
       bind:value={format as string}
       options={formats.map((f) => [f, t(`export.format.${f}`)])}
     />
-    <label class="check"><input type="checkbox" bind:checked={photos} /> {t('export.photos')}</label>
-    <Input label={t('export.key')} at="/encrypt_to/0" bind:value={key} maxlength={200} hint={t('export.key.hint')} />
+    {#if !filters.review_sheet}
+      <label class="check"><input type="checkbox" bind:checked={photos} /> {t('export.photos')}</label>
+      <Input label={t('export.key')} at="/encrypt_to/0" bind:value={key} maxlength={200} hint={t('export.key.hint')} />
+    {/if}
     <Input label={t('export.reason')} at="/reason" bind:value={reason} maxlength={300} />
   </Form>
   {#if written}<p class="fine" role="status">✓ {t('export.written', { name: written })}</p>{/if}

@@ -25,7 +25,8 @@ export const entries: Kind = {
   send: ({ batch, label, lines, dryRun, key, signal }) => answer(api.POST('/v1/imports/{batch}/entries', {
     params: { path: { batch }, query: { dry_run: dryRun }, header: { 'Idempotency-Key': key, 'X-Keep-Pictures': true } },
     body: {
-      label, lines: lines.map(({ line, id, revision, entry, source, update }) => ({ line, id, revision, entry: entry!, source, update })),
+      label,
+      lines: lines.map(({ line, id, revision, entry, review, source, update }) => ({ line, id, revision, entry, review, source, update })),
     },
     signal,
   })),

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import { begin, to } from '../../route.svelte'
+  import { lang } from '../../words.svelte'
   import Export from '../export/Export.svelte'
   import Shown from '../parts/Shown.svelte'
   import { Reading } from '../read.svelte'
@@ -53,7 +54,7 @@
 {#if isExporting}
   {@const filters = selected ? { entries: selected.map(({ id }) => id) } : { review_within: horizonDays }}
   <p>{t('due.sheet.help')} <a class="back" href={to('entries', 'import')}>{office('import.title')}</a></p>
-  <Export {filters} close={() => (isExporting = false)} done={() => {}} />
+  <Export filters={{ ...filters, review_sheet: lang() }} close={() => (isExporting = false)} done={() => {}} />
 {/if}
 <div role="status">
   {#if last}

@@ -16,7 +16,7 @@
   import Present from './Present.svelte'
   import { listAttention, listDecisions } from './records'
   import { makeClearanceSource, makeSource, type Source } from './source'
-  import { listArrests, listClearances } from './tasks'
+  import { listArrests, listClearances, listEnded } from './tasks'
   import './today.css'
   import { t } from './words'
 
@@ -118,6 +118,7 @@
       {/if}
     </div>
   {/if}
+  {@render notices('ended', t('today.ended'), listEnded(stops.value?.data))}
   <section aria-label={t('today.figures')}>
     {#if mayCount}
       <Loaded source={day}>{#snippet children(counts)}<Activity day={counts} bind:post />{/snippet}</Loaded>

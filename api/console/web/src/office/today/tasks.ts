@@ -1,5 +1,6 @@
 // What the owner of entries must know of what posts did with them.
 import type { Schemas } from '../../api'
+import { nameMeasure } from '../../instruction'
 import { to } from '../../route.svelte'
 import { describeCall, describePlace } from '../lifecycle/stops'
 import type { Item } from './item'
@@ -10,7 +11,7 @@ const linkEntry = (stop: Schemas['Stop']) => (stop.erased ? {} : { href: to('ent
 const explainRelisting = ({ escaped, free }: Schemas['Stop']) => t(`today.arrests.${escaped ? 'escaped' : free ? 'free' : 'wrong'}`)
 
 /** Lists the owner's tasks: the posts that wait for an answer, the persons to list again, and the arrests. */
-export function listArrests({ items, list_again = [] }: Schemas['StopList']): Item[] {
+export function listArrests({ items, list_again = [], ended = [] }: Schemas['StopList']): Item[] {
   const calls = items.filter((stop) => stop.calls_owner).map((stop): Item => ({
     level: 'bad', text: `${nameEntry(stop)} · ${describeCall(stop)}`, note: describePlace(stop), ...linkEntry(stop),
   }))
@@ -22,9 +23,18 @@ export function listArrests({ items, list_again = [] }: Schemas['StopList']): It
     level: 'warn', text: t('today.arrests.task', { name: stop.entry_name ?? '–' }), note: describePlace(stop),
     href: to('entries', `due/${stop.entry_id}`),
   }))
-  const tasks = [...calls, ...relistings, ...arrests]
+  const escapes = ended.filter((stop) => stop.task).map((stop): Item => ({
+    level: 'bad', text: t('today.arrests.escape', { name: nameEntry(stop) }), note: describePlace(stop), ...linkEntry(stop),
+  }))
+  const tasks = [...calls, ...escapes, ...relistings, ...arrests]
   return tasks.length ? tasks : [{ level: 'good', text: t('today.arrests.none') }]
 }
+
+/** Lists how the recent stops on the service's entries have ended. */
+export const listEnded = (list?: Schemas['StopList']): Item[] => (list?.ended ?? []).map((stop) => ({
+  level: stop.escaped ? 'warn' : 'good', text: `${nameEntry(stop)} · ${nameMeasure(stop.measure!, stop.escaped)}`,
+  note: describePlace(stop), ...linkEntry(stop),
+}))
 
 /** Lists the clearances on this country's entries, the newest first. */
 export function listClearances({ items }: Schemas['ClearanceList']): Item[] {

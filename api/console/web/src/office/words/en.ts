@@ -716,6 +716,25 @@ const en: Words = {
   'impact.shared':
     'The photo is not at fault: all entries share one total of false leads, and each one’s part falls as the list grows. An ' +
     'administrator sets that total under Figures.',
+  'entries.reason': 'List upkeep',
+  'hold.letters_lost': 'A name has lost letters, so a search may miss it. Save the original list as xlsx.',
+  'hold.end_unread': 'This column may say when the entries end. Choose its field, or list them with the end that you have set.',
+  'rule.letters_lost': 'A name has lost letters. Type it again, and save as xlsx.',
+  'rule.decision_replaced': 'This value was changed here too. The file’s replaces it: check it.',
+  'rule.cell_damaged': 'The spreadsheet has damaged this value, so the stored one stays.',
+  'rule.assessment_unused': 'Without a later date, this assessment does not keep the entry.',
+  'rule.changed_since_export': 'The entry was changed after this sheet was made. Take the row from a new one.',
+  'rule.report_withdrawn': 'This document’s report was withdrawn. If it is missing again, report it by hand. Otherwise delete the row.',
+  'rule.review_columns': 'A column of the review sheet is missing or doubled. Put its header back.',
+  'rule.review_code': 'The code is lost, or the cells have shifted. Take the row from a new sheet.',
+  'rule.review_decision': 'Write one of the header’s decisions, and dates only to keep the entry.',
+  'rule.review_assessment': 'Say why this entry is kept or ended.',
+  'rule.review_contradicted': 'By this assessment, the person is no longer wanted. End the entry, or say why it is still needed.',
+  'rule.review_repeated': 'This assessment was given for another person. Write one for this case.',
+  'rule.review_undecided': 'Nothing is decided, so the entry stays due and ends at its date.',
+  'rule.review_not_later': 'To keep the entry, give later dates, or leave them empty.',
+  'rule.review_stopped': 'Somebody waits, is held or was handed over on this entry. End it from its page.',
+  'warning.still_reported': 'This document has other reports, which still stop its holder:',
 }
 
 export default en

@@ -727,6 +727,27 @@ const fr = {
   'impact.shared':
     'Cette photo n’est pas en cause : les fiches se partagent un même total de fausses pistes, et la part de chacune baisse quand la ' +
     'liste grandit. Un administrateur règle ce total sous Chiffres.',
+  'entries.reason': 'Tenue de la liste',
+  'hold.letters_lost': 'Un nom a perdu des lettres : la recherche peut le manquer. Enregistrez la liste d’origine en xlsx.',
+  'hold.end_unread': 'Cette colonne donne peut-être la fin des fiches. Choisissez son champ, ou inscrivez avec la fin que vous avez fixée.',
+  'rule.letters_lost': 'Un nom a perdu des lettres. Retapez-le, et enregistrez en xlsx.',
+  'rule.decision_replaced': 'Cette valeur avait aussi été modifiée ici. Celle du fichier la remplace : vérifiez-la.',
+  'rule.cell_damaged': 'Le tableur a abîmé cette valeur : l’ancienne est gardée.',
+  'rule.assessment_unused': 'Sans date plus lointaine, cette appréciation ne garde pas la fiche.',
+  'rule.changed_since_export': 'La fiche a été modifiée depuis ce tableau. Reprenez la ligne dans un nouveau tableau.',
+  'rule.report_withdrawn':
+    'Le signalement de ce document a été retiré. S’il manque de nouveau, signalez-le à la main. Sinon, ôtez la ligne.',
+  'rule.review_columns': 'Une colonne du tableau de révision manque ou est en double. Rétablissez son titre.',
+  'rule.review_code': 'Le code manque, ou les cellules sont décalées. Reprenez la ligne dans un nouveau tableau.',
+  'rule.review_decision': 'Écrivez une des décisions du titre, et des dates seulement pour garder la fiche.',
+  'rule.review_assessment': 'Dites pourquoi cette fiche est gardée ou retirée.',
+  'rule.review_contradicted':
+    'D’après cette appréciation, la personne n’est plus recherchée. Retirez la fiche, ou dites pourquoi la garder.',
+  'rule.review_repeated': 'Cette appréciation a servi pour une autre personne. Écrivez-en une pour cette affaire.',
+  'rule.review_undecided': 'Rien n’est décidé : la fiche reste à revoir, et prendra fin à sa date.',
+  'rule.review_not_later': 'Pour garder la fiche, donnez des dates plus lointaines, ou laissez-les vides.',
+  'rule.review_stopped': 'Quelqu’un attend, est retenu ou a été remis sur cette fiche. Retirez-la depuis sa page.',
+  'warning.still_reported': 'Ce document a d’autres signalements, qui arrêtent encore son porteur :',
 }
 
 export default fr

@@ -720,6 +720,25 @@ const pt: Words = {
   'impact.shared':
     'A foto não é a causa: as fichas partilham um mesmo total de pistas falsas, e a parte de cada uma desce quando a lista cresce. Um ' +
     'administrador define esse total em Números.',
+  'entries.reason': 'Manutenção da lista',
+  'hold.letters_lost': 'Um nome perdeu letras, e a pesquisa pode falhá-lo. Guarde a lista original como xlsx.',
+  'hold.end_unread': 'Esta coluna pode indicar o fim das fichas. Escolha o seu campo, ou inscreva-as com o fim que fixou.',
+  'rule.letters_lost': 'Um nome perdeu letras. Escreva-o de novo e guarde como xlsx.',
+  'rule.decision_replaced': 'Este valor também foi alterado aqui. O do ficheiro substitui-o: verifique-o.',
+  'rule.cell_damaged': 'A folha de cálculo danificou este valor: mantém-se o anterior.',
+  'rule.assessment_unused': 'Sem uma data posterior, esta avaliação não mantém a ficha.',
+  'rule.changed_since_export': 'A ficha foi alterada depois desta folha. Use a linha de uma folha nova.',
+  'rule.report_withdrawn': 'A sinalização deste documento foi retirada. Se voltou a faltar, assinale-o à mão. Senão, apague a linha.',
+  'rule.review_columns': 'Falta uma coluna da folha de revisão, ou está repetida. Reponha o título.',
+  'rule.review_code': 'Falta o código, ou as células estão deslocadas. Use a linha de uma folha nova.',
+  'rule.review_decision': 'Escreva uma das decisões do título, e datas só para manter a ficha.',
+  'rule.review_assessment': 'Diga porque esta ficha é mantida ou retirada.',
+  'rule.review_contradicted': 'Segundo esta avaliação, a pessoa já não é procurada. Retire a ficha, ou diga porque a mantém.',
+  'rule.review_repeated': 'Esta avaliação serviu para outra pessoa. Escreva uma para este caso.',
+  'rule.review_undecided': 'Nada foi decidido: a ficha continua por rever e termina na sua data.',
+  'rule.review_not_later': 'Para manter a ficha, indique datas posteriores, ou deixe-as vazias.',
+  'rule.review_stopped': 'Alguém aguarda, está retido ou foi entregue por esta ficha. Retire-a na sua página.',
+  'warning.still_reported': 'Este documento tem outras sinalizações, que ainda retêm o portador:',
 }
 
 export default pt

@@ -75,7 +75,5 @@ export default {
   'due.keys': 'Enter keeps the entry. Alt+↓ leaves it for later.',
   'due.repeated': 'This assessment was given for another person. Write one for this case.',
   'due.sheet': 'Review in a sheet',
-  'due.sheet.help':
-    'For each person to keep, change review_by and expires_at, and write the assessment in extension_assessment. Then import the ' +
-    'sheet.',
+  'due.sheet.help': 'For each person, write your decision and your assessment. Then import the sheet.',
 }

@@ -77,7 +77,5 @@ export default {
   'due.keys': 'Entrée conserve la fiche. Alt+↓ la laisse pour plus tard.',
   'due.repeated': 'Cette appréciation a servi pour une autre personne. Écrivez-en une pour cette affaire.',
   'due.sheet': 'Revoir dans un tableau',
-  'due.sheet.help':
-    'Pour chaque personne à conserver, changez review_by et expires_at, et écrivez l’appréciation dans extension_assessment. Importez ' +
-    'ensuite le tableau.',
+  'due.sheet.help': 'Pour chaque personne, écrivez votre décision et votre appréciation. Importez ensuite le tableau.',
 }

@@ -75,6 +75,5 @@ export default {
   'due.keys': 'Enter mantém a ficha. Alt+↓ deixa-a para depois.',
   'due.repeated': 'Esta avaliação serviu para outra pessoa. Escreva uma para este caso.',
   'due.sheet': 'Rever numa folha',
-  'due.sheet.help':
-    'Para cada pessoa a manter, altere review_by e expires_at, e escreva a avaliação em extension_assessment. Depois importe a folha.',
+  'due.sheet.help': 'Para cada pessoa, escreva a sua decisão e a sua avaliação. Depois importe a folha.',
 }

@@ -98,4 +98,6 @@ export default {
   'today.entries.review': '{n, plural, one {# entry} other {# entries}} to review within {days} days',
   'today.decisions': 'To decide',
   'today.overdue': '№ {ticket}: at a post for longer than the set time',
+  'today.ended': 'Stops that have ended on your entries',
+  'today.arrests.escape': '{name}: escaped. Bring the entry up to date',
 }

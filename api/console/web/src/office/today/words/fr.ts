@@ -100,4 +100,6 @@ export default {
   'today.entries.review': '{n, plural, one {# fiche} other {# fiches}} à revoir sous {days} jours',
   'today.decisions': 'À décider',
   'today.overdue': '№ {ticket} : au poste au-delà du délai fixé',
+  'today.ended': 'Contrôles terminés sur vos fiches',
+  'today.arrests.escape': '{name} : évasion. Mettez sa fiche à jour',
 }

@@ -98,4 +98,6 @@ export default {
   'today.entries.review': '{n, plural, one {# ficha} other {# fichas}} a rever dentro de {days} dias',
   'today.decisions': 'A decidir',
   'today.overdue': '№ {ticket}: no posto para além do prazo fixado',
+  'today.ended': 'Controlos terminados nas suas fichas',
+  'today.arrests.escape': '{name}: evasão. Atualize a ficha',
 }

@@ -1,0 +1,165 @@
+package list
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/resend"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// reportItem is one line of an import of reported documents.
+type reportItem = batchItem[command.ReportItem]
+
+// ImportReports writes the lines of one request of a batch.
+func (h *Documents) ImportReports(ctx context.Context, req gen.ImportReportsRequestObject) (gen.ImportReportsResponseObject, error) {
+	request.CallOf(ctx).RecordBatch(req.Batch, req.Params.DryRun)
+	if err := h.CatchUp(ctx); err != nil && !req.Params.DryRun {
+		return nil, err
+	}
+	batch, err := h.Senders.resolveBatch(request.CallOf(ctx), reportBatchPrefix, req.Batch, false)
+	if err != nil {
+		return nil, err
+	}
+	w := &registerWriter{Documents: h, isSeen: map[string]bool{}}
+	if w.corrected, err = h.indexCorrected(); err != nil {
+		return nil, err
+	}
+	items, err := prepareItems(len(req.Body.Lines), func(i int) (reportItem, error) {
+		it, err := w.prepareReport(ctx, &req.Body.Lines[i])
+		it.result.Line = req.Body.Lines[i].Line
+		return it, err
+	})
+	report := gen.ImportReport{Batch: req.Batch, DryRun: req.Params.DryRun}
+	if err == nil && !report.DryRun {
+		idem := request.NewIdempotency(req.Params.IdempotencyKey, req.Batch, req.Body)
+		report.Index, err = writeItems(ctx, h.Env, idem, items, func(puts []command.ReportItem) command.Body {
+			return command.ReportPut{Batch: batch, Label: req.Body.Label, Items: puts}
+		})
+		if err == nil {
+			err = h.Senders.storeSent(ctx, collectSent(items))
+		}
+	}
+	addResults(&report, items)
+	return gen.ImportReports200JSONResponse(report), err
+}
+
+// registerWriter prepares the lines of one request of an import of reported documents. Its keys are those of resend.IdentifyDocument.
+type registerWriter struct {
+	*Documents
+	isSeen map[string]bool
+	// corrected has the reports whose document a person has corrected, by the one that was sent.
+	corrected map[string][]watchlist.ReportID
+}
+
+// prepareReport makes the write of one line, or only its result if there is nothing to write.
+func (w *registerWriter) prepareReport(ctx context.Context, line *gen.ReportImportLine) (it reportItem, _ error) {
+	sent, err := w.newReport(request.CallOf(ctx), line.Id)
+	if err != nil {
+		return it, err
+	}
+	old, err := w.Reports.Report(sent.ID)
+	switch {
+	case err == nil && !w.Access.SameOwner(old.Origin, sent.Origin):
+		return it, w.Access.CheckOwner(request.CallOf(ctx), old.Origin)
+	case err == nil && old.Withdrawn:
+		return it, request.Fail("bad_transition")
+	case err == nil:
+		sent = old.Clone()
+	case !errors.Is(err, watchlist.ErrNotFound):
+		return it, err
+	}
+	if err := applyReport(sent, &line.Report); err != nil {
+		return it, err
+	}
+	if old == nil {
+		if old, err = w.recognise(ctx, sent); err != nil {
+			return it, err
+		}
+	}
+	it.put = command.ReportItem{Op: command.OpCreate, Report: *sent}
+	it.result = previewResult(string(sent.ID), 0)
+	if old != nil {
+		if it, err = w.mergeReport(sent, old); err != nil {
+			return it, err
+		}
+	}
+	it.result.Warnings = append(it.result.Warnings, warnOfEnd(w.Env, "/keep_until", it.put.Report.KeepUntil)...)
+	if it.result.Outcome == gen.ImportResultOutcomeUnchanged {
+		return it, nil
+	}
+	b, err := command.Marshal(it.put)
+	// A line without an id is unchanged on a second try too, wherever documents are recognised.
+	_, isRecognised := w.Reports.(backend.ReportFinder)
+	it.size, it.named = len(b)+itemOverhead, line.Id != "" || isRecognised
+	return it, err
+}
+
+// recognise returns the owner's report of a line's document, or nil. It refuses a document whose report a person has withdrawn.
+func (w *registerWriter) recognise(ctx context.Context, sent *watchlist.ReportedDocument) (*watchlist.ReportedDocument, error) {
+	key := resend.IdentifyDocument(sent)
+	if w.isSeen[key] {
+		return nil, request.FailField("invalid", "/number", "duplicate", "an earlier line has this document: keep one of the two")
+	}
+	w.isSeen[key] = true
+	reports, err := w.findReports(ctx, sent, w.corrected[key])
+	if err != nil {
+		return nil, err
+	}
+	var refusal error
+	for _, r := range reports {
+		isSame := resend.IdentifyDocument(r) == key || slices.Contains(w.corrected[key], r.ID) && r.Reference == sent.Reference
+		if !isSame || !w.Access.SameOwner(r.Origin, sent.Origin) {
+			continue
+		}
+		if !r.Withdrawn {
+			return r, nil
+		}
+		last, err := w.findLastSent(r.ID)
+		if err != nil {
+			return nil, err
+		}
+		if isUndone := last.Item != "" && last.Report == nil; !isUndone {
+			refusal = request.FailField("invalid", "/number", "report_withdrawn", "report "+string(r.ID)+" of this document was withdrawn: "+
+				"if it is missing again, report it by hand ('vigie document add'), and otherwise delete the row")
+		}
+	}
+	return nil, refusal
+}
+
+// mergeReport makes the write of what a register has changed in a report since it last sent it.
+func (w *registerWriter) mergeReport(sent, old *watchlist.ReportedDocument) (it reportItem, _ error) {
+	version, err := w.findLastSent(old.ID)
+	if err != nil {
+		return it, err
+	}
+	last := cmp.Or(version.Report, old)
+	// A row without an end gets the usual one, counted from the day of each import. That extends no report.
+	usualEnd := w.Now().AddDate(reportYears, 0, 0)
+	if time.UnixMilli(sent.KeepUntil).Sub(usualEnd).Abs() < 48*time.Hour && sent.Reported == last.Reported {
+		sent.KeepUntil = last.KeepUntil
+	}
+	damaged := resend.Repair(sent, last, resend.ReportFields, true)
+	if len(resend.Diff(last, sent, resend.ReportFields)) > 0 {
+		it.sent = &watchlist.SentVersion{Report: sent}
+	}
+	if version.Report == nil && old.Revision > 1 && old.ID != sent.ID {
+		last = sent // An earlier release has not noted who changed the report, so it may have been a person.
+	}
+	merged, conflicts := resend.Merge(last, sent, old, resend.ReportFields)
+	it.put = command.ReportItem{Op: command.OpReplace, Report: *merged, IfRevision: old.Revision}
+	it.result = previewResult(string(old.ID), old.Revision)
+	if len(resend.Diff(merged, old, resend.ReportFields)) == 0 {
+		it.result = unchangedResult(string(old.ID), old.Revision)
+	}
+	it.result.Warnings = slices.Concat(warnOfMerge(codeDamaged, damaged...), warnOfMerge(codeReplaced, conflicts...),
+		warnOfMerge(codeKept, resend.Diff(merged, sent, resend.ReportFields)...))
+	return it, merged.Validate()
+}

@@ -1,0 +1,117 @@
+package list
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"vigie/api/gen"
+	"vigie/api/internal/access"
+	"vigie/api/internal/backend"
+	"vigie/api/internal/request"
+	"vigie/api/internal/wire"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// Senders keeps the batches of the services apart, and remembers what they have sent. Notes may be nil.
+type Senders struct {
+	*request.Env
+	Access *access.Filter
+	Notes  backend.EditionNotes
+}
+
+// serviceMark stands between a batch's name and its service in the stored id. No client's name holds it.
+const serviceMark = "@"
+
+// nameBatch returns the name that the client gave a stored batch.
+func nameBatch(id watchlist.BatchID) string {
+	name, _, _ := strings.Cut(string(id), serviceMark)
+	return name
+}
+
+// resolveBatch returns the stored id of the caller's batch of a name. That is the name alone for the service that runs the cluster.
+// prefix is that of the kind of batch.
+func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool) (watchlist.BatchID, error) {
+	plain := watchlist.BatchID(name)
+	host, err := s.Access.Cluster.Origin()
+	lister, ok := s.Notes.(backend.BatchLister)
+	if err != nil || !ok || c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
+		return plain, err
+	}
+	scoped := watchlist.BatchID(fmt.Sprintf("%s%s%.8x", name, serviceMark, sha256.Sum256([]byte(watchlist.OfficeKey(c.Caller.Authority)))))
+	batches, err := lister.Batches()
+	find := func(id watchlist.BatchID) int {
+		return slices.IndexFunc(batches, func(b watchlist.Batch) bool { return string(b.ID) == prefix+string(id) })
+	}
+	// Earlier releases stored every batch under its name alone.
+	if at := find(plain); at >= 0 && find(scoped) < 0 && (isUndo || batches[at].Actor == c.Caller.ID) {
+		return plain, err
+	}
+	return scoped, err
+}
+
+func (s *Senders) listSent(item watchlist.EntryID) ([]watchlist.SentVersion, error) {
+	if reader, ok := s.Notes.(backend.SentReader); ok {
+		return reader.SentVersions(item)
+	}
+	return nil, nil
+}
+
+// storeSent stores versions in commands that fit the log. While an upgrade is unfinished, the history has to do.
+func (s *Senders) storeSent(ctx context.Context, versions []watchlist.SentVersion) error {
+	if _, ok := s.Notes.(backend.SentReader); !ok {
+		return nil
+	}
+	var items []*batchItem[watchlist.SentVersion]
+	for _, version := range versions {
+		b, err := command.Marshal(version)
+		if err != nil {
+			return err
+		}
+		if len(b) <= batchRoom {
+			items = append(items, &batchItem[watchlist.SentVersion]{put: version, size: len(b) + itemOverhead})
+		}
+	}
+	for len(items) > 0 {
+		chunk, _ := takeChunk(items)
+		items = items[len(chunk):]
+		_, err := s.Propose(ctx, request.Idempotency{}, command.SentPut{Versions: chunk})
+		if err != nil && !request.HasCode(err, "upgrade_unfinished") {
+			return err
+		}
+	}
+	return nil
+}
+
+// collectSent returns what must be remembered of the lines that were taken.
+func collectSent[T any](items []*batchItem[T]) (versions []watchlist.SentVersion) {
+	for _, it := range items {
+		if it.sent != nil && it.result.Outcome != gen.ImportResultOutcomeRejected {
+			it.sent.Item, it.sent.Revision = watchlist.EntryID(it.result.Id), uint64(it.result.Revision)
+			versions = append(versions, *it.sent)
+		}
+	}
+	return versions
+}
+
+// The warnings of a merge.
+const (
+	codeKept     = "decision_kept"
+	codeReplaced = "decision_replaced"
+	codeDamaged  = "cell_damaged"
+)
+
+var mergeDetails = map[string]string{
+	codeKept:     "a person has changed this value, and the line only repeats the old one: to go back to that, edit the entry itself",
+	codeReplaced: "a person had changed this value too, and the line's new one replaces it: check which is right",
+	codeDamaged:  "a spreadsheet has damaged this value, so the stored one stays: save the file as xlsx, with the column as text",
+}
+
+func warnOfMerge(code string, fields ...string) []gen.Warning {
+	return wire.MapOrNil(fields, func(field string) gen.Warning {
+		return gen.Warning{Pointer: "/" + field, Code: code, Detail: mergeDetails[code]}
+	})
+}

@@ -1,0 +1,58 @@
+package fsm
+
+import (
+	"vigie/cluster/registry"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// putSent stores what senders have last sent.
+func (s *step) putSent(c command.SentPut) (command.Result, error) {
+	for _, sent := range c.Versions {
+		isAllowed, err := s.mayNoteSent(sent)
+		if err == nil && isAllowed {
+			err = s.tx.PutSentVersion(sent)
+		}
+		if err != nil {
+			return command.Result{}, err
+		}
+	}
+	return command.Result{Code: command.OK}, nil
+}
+
+// mayNoteSent reports whether a version is about a stored revision of an item of the sender's service.
+func (s *step) mayNoteSent(sent watchlist.SentVersion) (bool, error) {
+	if !sent.Item.Valid() || sent.Sender != "" && !sent.Sender.Valid() {
+		return false, nil
+	}
+	var owner watchlist.Origin
+	var revision uint64
+	if sent.Entry != nil {
+		e, found, err := optional(s.tx.Entry(sent.Item))
+		if !found {
+			return false, err
+		}
+		owner, revision = e.Origin, e.Revision
+	} else {
+		r, found, err := optional(s.tx.Report(watchlist.ReportID(sent.Item)))
+		if !found {
+			return false, err
+		}
+		owner, revision = r.Origin, r.Revision
+	}
+	isForeign, err := s.foreign(owner)
+	return !isForeign && owner.Country == s.setup.origin.Country && sent.Revision <= revision, err
+}
+
+// undoSentReport forgets what an undone batch has sent of a report. If the batch made the report, it notes that nobody has found the
+// document, so that a later import may report it again.
+func (s *step) undoSentReport(u registry.ReportUndo) error {
+	id := watchlist.EntryID(u.Report)
+	switch {
+	case !s.hasReversals():
+		return nil
+	case u.Prior == nil:
+		return s.tx.PutSentVersion(watchlist.SentVersion{Item: id, Revision: u.Revision + 1})
+	}
+	return s.tx.DropSentVersions(id, u.Prior.Revision+1)
+}
