@@ -17,6 +17,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/homeaddress"
 	"vigie/cluster/internal/succession"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/pki"
@@ -59,6 +60,8 @@ type answer struct {
 	// time is what the clock of an edge post's home says, Unix milliseconds, 0 if it is not
 	// trusted there.
 	time int64
+	// addresses are the home's, if the post has not heard them.
+	addresses string
 }
 
 // statusError is a refusal of a partner's node.
@@ -264,6 +267,7 @@ func headers(h http.Header) (a answer, err error) {
 	a.orders, a.lists = h.Get("Vigie-Orders"), h.Get("Vigie-Lists")
 	a.records = h.Get("Vigie-Records")
 	a.receipt = h.Get(trail.Header)
+	a.addresses = h.Get(homeaddress.Header)
 	a.notes = h.Get("Vigie-Notes")
 	a.wantsState = h.Get(feedserve.StateWantedHeader) != ""
 	a.lost = h.Get("Vigie-Lost") != ""

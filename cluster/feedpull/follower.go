@@ -13,6 +13,7 @@ import (
 
 	"vigie/cluster/feed"
 	"vigie/cluster/feedserve"
+	"vigie/cluster/internal/homeaddress"
 	"vigie/cluster/internal/trail"
 	"vigie/cluster/received"
 	"vigie/cluster/registry"
@@ -98,6 +99,8 @@ type follower struct {
 	witnessed time.Time
 	every     time.Duration
 	heard     *rumours
+	// heardAddresses is the home's last announcement that was dealt with.
+	heardAddresses string
 }
 
 // errHeld: withdrawals are taken over, the rest waits.
@@ -228,6 +231,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 	path := fmt.Sprintf("checkpoint?epoch=%d&from=%d&wait=%d&bodies=%d", epoch, from, seconds, bodies)
 	if f.home {
 		path += "&records=" + f.records.Load().String() + "&notes=" + url.QueryEscape(f.news.read().Notes) + f.describeState()
+		path += "&homes=" + homeaddress.Digest(f.heardAddresses)
 	}
 	a, err := f.askNews(ctx, path+verified+f.offers(&k)+f.orders()+f.describePost(&k), time.Duration(seconds)*time.Second)
 	if err != nil || a.wantsState {
@@ -242,6 +246,7 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		f.records.Store(new(feedserve.ParseRecordsMark(a.records)))
 		f.news.note(HomeNews{Notes: a.notes, Epoch: a.epoch, Size: a.size, address: f.c.at})
 		f.ages = ages{a.lists, a.epoch, a.size}
+		f.learnAddresses(ctx, a.addresses)
 		err = f.obey(ctx, a.orders)
 	}
 	if err != nil {

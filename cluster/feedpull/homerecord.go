@@ -3,8 +3,10 @@ package feedpull
 import (
 	"context"
 	"fmt"
+	"slices"
 	mutex "sync" // a type of this package is called sync
 
+	"vigie/cluster/internal/homeaddress"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -41,4 +43,18 @@ func (f *follower) change(ctx context.Context, what func(*watchlist.Home)) error
 	what(&h)
 	_, err = f.in.propose(ctx, command.HomePut{Home: h})
 	return err
+}
+
+// learnAddresses adds the addresses that the home announces. After a failure the next answer brings them again.
+func (f *follower) learnAddresses(ctx context.Context, header string) {
+	if header == "" {
+		return
+	}
+	home, err := f.in.c.Registry().Home()
+	if err == nil && !slices.Equal(homeaddress.Merge(home.Addresses, header), home.Addresses) {
+		err = f.change(ctx, func(h *watchlist.Home) { h.Addresses = homeaddress.Merge(h.Addresses, header) })
+	}
+	if err == nil {
+		f.heardAddresses = header
+	}
 }

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/homeaddress"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -132,6 +133,14 @@ func (s *Server) tellTime(h http.Header) {
 	}
 }
 
+// tellAddresses tells an edge post where its home listens, unless heard is the digest of that.
+func (s *Server) tellAddresses(h http.Header, heard string) {
+	border, err := s.cfg.Registry.Border()
+	if header := strings.Join(border.Addresses, " "); err == nil && homeaddress.Digest(header) != heard {
+		h.Set(homeaddress.Header, header)
+	}
+}
+
 // serve answers one request.
 func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*request, *moment) (answer, error)) {
 	g, in := s.admit(w, req, true)
@@ -186,6 +195,9 @@ func (s *Server) serve(w http.ResponseWriter, req *http.Request, fn func(*reques
 	}
 	if g.post != nil && r.q.Has("notes") {
 		w.Header().Set("Vigie-Notes", s.markNotes())
+	}
+	if g.post != nil && r.q.Has("homes") {
+		s.tellAddresses(w.Header(), r.q.Get("homes"))
 	}
 	if record {
 		if err := s.cfg.Disclosed(req.Context(), watchlist.Country(g.to), part); err != nil {

@@ -41,6 +41,8 @@ type copiesFile struct {
 	HomeLevel uint16 `cbor:"7,keyasint,omitempty"`
 	// FullNames is as in feedserve.RecordsPage.
 	FullNames map[string]string `cbor:"8,keyasint,omitempty"`
+	// OwnLevel is the feature level of the release that fetched the copies. Earlier releases drop it.
+	OwnLevel uint16 `cbor:"9,keyasint,omitempty"`
 }
 
 // Copies stores an edge post's copies of its records at home. On other nodes it stays empty. It is safe for concurrent use.

@@ -65,11 +65,14 @@ func (f *Follower) followMark(ctx context.Context) error {
 		return f.Copies.update(func(file *copiesFile) { *file = copiesFile{} })
 	case isRemoved || mark.Epoch == 0:
 		return nil
-	case mark.Level != have.HomeLevel:
+	case mark.Level != have.HomeLevel || (have.Served && have.OwnLevel != command.Reader):
 		// Copies that an earlier release has stored lack the fields that it did not know, so all are fetched again.
 		f.fetching.Lock()
 		defer f.fetching.Unlock()
-		return f.Copies.update(func(file *copiesFile) { file.HomeLevel, file.After = mark.Level, watchlist.AdjudicationPlace{} })
+		return f.Copies.update(func(file *copiesFile) {
+			file.HomeLevel, file.OwnLevel = mark.Level, command.Reader
+			file.After = watchlist.AdjudicationPlace{}
+		})
 	case mark.Epoch != have.Epoch || have.After.Compare(watchlist.AdjudicationPlace{Index: mark.Index, Place: math.MaxUint32}) < 0:
 		return f.CatchUp(ctx, mark.Index)
 	}
@@ -98,6 +101,9 @@ func (f *Follower) CatchUp(ctx context.Context, minIndex uint64) error {
 func (f *copiesFile) addPage(page *feedserve.RecordsPage, post string) {
 	if page.Epoch != f.Epoch {
 		clear(f.Sent) // A home that was restored has lost its attachments.
+	}
+	if !f.Served {
+		f.OwnLevel = command.Reader
 	}
 	f.Served, f.Epoch, f.After = true, page.Epoch, page.Next
 	maps.Copy(f.Logins, page.Logins)

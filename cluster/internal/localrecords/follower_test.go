@@ -66,6 +66,17 @@ func TestUpgradedHomeIsAskedForEverythingAgain(t *testing.T) {
 	}
 }
 
+func TestUpgradedPostAsksForEverythingAgain(t *testing.T) {
+	p := newTestPost(t)
+	err := p.Copies.update(func(file *copiesFile) { file.OwnLevel = 0 })
+	for range 3 {
+		p.follow()
+	}
+	if err != nil || p.fetches != 4 {
+		t.Errorf("%d requests, %v", p.fetches, err)
+	}
+}
+
 func TestRestoredHomeGetsAttachmentsAgain(t *testing.T) {
 	p := newTestPost(t)
 	must(t, p.Copies.NoteSent("SEN-first", "v1"))

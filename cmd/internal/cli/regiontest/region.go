@@ -33,6 +33,8 @@ type Region struct {
 	PostLink, PartnerLink Link
 
 	t testing.TB
+	// homeAddress is where the post was told to find its home.
+	homeAddress string
 	// addHome and addPartner are the commands by which the other country adds that one.
 	addHome, addPartner []string
 }
@@ -60,8 +62,9 @@ func Start(t testing.TB, share string, settings ...string) *Region {
 	r.Home.Operator.OK(r.addPartner...)
 	r.Partner.Operator.OK(r.addHome...)
 
+	r.homeAddress = r.PostLink.addRelay(t, r.Home.PartnerAddr)
 	var invited client.EdgePostInvitation
-	r.Home.Operator.Decode(&invited, "cluster", "post", "add", PostName, "--address", r.PostLink.addRelay(t, r.Home.PartnerAddr))
+	r.Home.Operator.Decode(&invited, "cluster", "post", "add", PostName, "--address", r.homeAddress)
 	r.Post = r.newSite(clitest.StartPost(t, invited.Invitation, settings...))
 	return r
 }
@@ -72,7 +75,8 @@ func (r *Region) newSite(n *clitest.Node) *Site {
 
 func (r *Region) newUser(contextFile string) *clitest.User {
 	user := clitest.NewUser(r.t, admin.ClusterCmd, admin.LoginCmd, admin.StatusCmd, newUserCommand, list.DocumentCmd, list.EntryCmd,
-		list.ExportCmd, list.ImportCmd, oversight.TodayCmd, partner.PartnerCmd, search.HitCmd, search.MatchCmd)
+		list.ExportCmd, list.ImportCmd, oversight.TodayCmd, partner.PartnerCmd, search.HitCmd, search.MatchCmd,
+		oversight.AuditCmd, partner.CountryCmd)
 	user.Env["VIGIE_CONTEXT"] = contextFile
 	return user
 }

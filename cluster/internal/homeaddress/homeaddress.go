@@ -1,0 +1,42 @@
+package homeaddress
+
+import (
+	"hash/crc32"
+	"slices"
+	"strconv"
+	"strings"
+
+	"vigie/watchlist"
+)
+
+// Header carries the home's addresses, parted by spaces.
+const Header = "Vigie-Addresses"
+
+// Digest returns the short form of a header by which a post says that it need not hear it again.
+func Digest(header string) string {
+	return strconv.FormatUint(uint64(crc32.ChecksumIEEE([]byte(header))), 36)
+}
+
+// Merge returns a post's addresses with the new ones of a header after them. If they are too many, those go that the home no longer names.
+// A post that has none of the announced addresses reaches its home over another network, and takes nothing.
+func Merge(own []string, header string) []string {
+	announced := strings.Fields(header)
+	isAnnounced := func(address string) bool { return slices.Contains(announced, address) }
+	if !watchlist.ValidAddresses(announced) || !slices.ContainsFunc(own, isAnnounced) {
+		return own
+	}
+	merged := slices.Clone(own)
+	for _, address := range announced {
+		if !slices.Contains(merged, address) {
+			merged = append(merged, address)
+		}
+	}
+	for !watchlist.ValidAddresses(merged) {
+		oldest := slices.IndexFunc(merged, func(address string) bool { return !isAnnounced(address) })
+		if oldest < 0 {
+			return announced
+		}
+		merged = slices.Delete(merged, oldest, oldest+1)
+	}
+	return merged
+}
