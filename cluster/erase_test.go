@@ -189,3 +189,35 @@ func TestWrongPrisonersEntryWaitsForItsOwner(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEntryOutlivesItsOpenStop(t *testing.T) {
+	t.Parallel()
+	n := newCluster(t, 1, func(cfg *Config) { cfg.Retention = time.Nanosecond }).leader().node
+	actor := "s1"
+	do := func(b command.Body) {
+		t.Helper()
+		if res, err := n.Propose(ctxFor(t), command.New(actor, b)); err != nil || res.Code != command.OK {
+			t.Fatalf("%T: %+v, %v", b, res, err)
+		}
+	}
+	held, other := testEntry(1), testEntry(2)
+	held.Action = watchlist.ActionArrest
+	do(command.EntryPut{Op: command.OpCreate, Entry: held})
+	do(command.EntryPut{Op: command.OpCreate, Entry: other})
+	for _, login := range []string{"s1", "s2"} {
+		user := watchlist.User{ID: watchlist.UserID(login), Login: login, Role: watchlist.RoleSupervisor, PasswordHash: "$argon2id$x"}
+		do(command.UserPut{Create: true, User: user})
+		actor = login
+		step := watchlist.VerdictStep{ID: login, Verdict: watchlist.VerdictConfirmed, By: login}
+		step.Grounds = []watchlist.Ground{watchlist.GroundFace}
+		met := watchlist.Encounter{Query: "q1", Entry: held.ID, Revision: 1, Band: watchlist.BandStrong, Node: n.ID(), By: "s1", At: 1}
+		do(command.Adjudicate{Findings: []watchlist.Finding{{Encounter: met, Step: &step}}})
+	}
+	for _, e := range []watchlist.Entry{held, other} {
+		e.Status, e.WithdrawnReason = watchlist.StatusWithdrawn, "closed"
+		do(command.EntryPut{Op: command.OpWithdraw, Entry: e, IfRevision: 1})
+	}
+	if due, err := n.ListDue(); len(due.Entries) != 1 || due.Entries[0] != other.ID || err != nil {
+		t.Errorf("due: %v, %v", due.Entries, err)
+	}
+}

@@ -197,6 +197,12 @@ func (n *Node) Referrals(ctx context.Context, q watchlist.ReferralQuery) (list [
 	return n.referrals.Referrals(ctx, q)
 }
 
+// ListDue returns what EraseEnded would erase now.
+func (n *Node) ListDue() (command.Erase, error) {
+	due, _, err := n.retention.ListDue()
+	return due, err
+}
+
 // EraseEnded erases the records that ended Config.Retention ago or earlier; see [retention.Service.EraseEnded].
 func (n *Node) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
 	return n.retention.EraseEnded(ctx, actor, reason, all)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"vigie/cluster/internal/replica"
@@ -72,20 +71,9 @@ func (s *Service) Run(ctx context.Context) {
 // EraseEnded erases the entries and reports that ended Retention ago or earlier, and returns their number. Unless all
 // is true, it fails with ErrManyEnded if they are a large part of the list.
 func (s *Service) EraseEnded(ctx context.Context, actor, reason string, all bool) (erased int, err error) {
-	now, err := s.Replica.Registry.Clock()
-	if err != nil {
-		return 0, fmt.Errorf("reading the cluster's clock: %w", err)
-	}
-	due, total, err := listEnded(s.Replica.Registry, now-s.Retention.Milliseconds())
+	due, total, err := s.ListDue()
 	if err != nil {
 		return 0, err
-	}
-	relistings, err := s.Replica.Registry.Relistings(now)
-	if err != nil {
-		return 0, err
-	}
-	for _, task := range relistings { // The owner needs the entry to list its person again.
-		due.Entries = slices.DeleteFunc(due.Entries, func(id watchlist.EntryID) bool { return id == task.Entry })
 	}
 	count := len(due.Entries) + len(due.Reports)
 	if !all && count > max(AlwaysErased, total/eraseDivisor) {
@@ -111,6 +99,7 @@ func (s *Service) EraseEnded(ctx context.Context, actor, reason string, all bool
 }
 
 // listEnded lists this country's records that had ended by the given time, and counts all of this country's records.
+// An end date that is typed in the past counts from the day on which it was typed.
 // Copies of partners' records are left out: their owners erase them.
 func listEnded(reg *registry.Store, by int64) (out command.Erase, own int, err error) {
 	setup, err := reg.Cluster()
@@ -132,7 +121,7 @@ func listEnded(reg *registry.Store, by int64) (out command.Erase, own int, err e
 			continue
 		}
 		own++
-		if e.Status == watchlist.StatusWithdrawn && e.UpdatedAt <= by || e.ExpiresAt <= by {
+		if e.Ended(by) && e.UpdatedAt <= by {
 			out.Entries = append(out.Entries, e.ID)
 		}
 	}
@@ -144,7 +133,7 @@ func listEnded(reg *registry.Store, by int64) (out command.Erase, own int, err e
 			continue
 		}
 		own++
-		if r.Withdrawn && r.UpdatedAt <= by || r.KeepUntil <= by {
+		if r.Ended(by) && r.UpdatedAt <= by {
 			out.Reports = append(out.Reports, r.ID)
 		}
 	}

@@ -34,6 +34,9 @@ func TestPartnersRaiseNoBound(t *testing.T) {
 			if e.ExpiresAt = 3; i == 0 {
 				e.ExpiresAt = 9
 			}
+			if i == 1 {
+				e.UpdatedAt = 6 // Its end date was typed afterwards.
+			}
 			if err := tx.PutEntry(&e); err != nil {
 				return err
 			}
@@ -43,7 +46,7 @@ func TestPartnersRaiseNoBound(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if due, own, err := listEnded(reg, 5); err != nil || len(due.Entries) != 2 || own != 3 {
+	if due, own, err := listEnded(reg, 5); err != nil || len(due.Entries) != 1 || own != 3 {
 		t.Errorf("%d of %d are due, %v", len(due.Entries), own, err)
 	}
 }

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"vigie/internal/address"
-
 	"go.yaml.in/yaml/v3"
 
+	"vigie/internal/address"
+	"vigie/internal/period"
 	"vigie/watchlist"
 )
 
@@ -312,15 +312,16 @@ func (c *Config) resolve() {
 	}
 }
 
-// Duration is a time.Duration written as "20s" or "1h30m"; a bare number is
+// Duration is a time.Duration written as "20s", "1h30m", "30d" or "5y"; a bare number is
 // refused, since its unit would be a guess.
 type Duration time.Duration
 
 // UnmarshalYAML implements yaml.Unmarshaler; the error carries the line.
 func (d *Duration) UnmarshalYAML(n *yaml.Node) error {
-	v, err := time.ParseDuration(n.Value)
+	v, err := period.Parse(n.Value)
 	if err != nil {
-		return &yaml.TypeError{Errors: []string{fmt.Sprintf("line %d: a duration has a number and a unit, such as 20s or 1h30m", n.Line)}}
+		problem := fmt.Sprintf("line %d: a duration has a number and a unit, such as 20s or 1h30m, or 30d or 5y", n.Line)
+		return &yaml.TypeError{Errors: []string{problem}}
 	}
 	*d = Duration(v)
 	return nil

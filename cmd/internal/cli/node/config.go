@@ -12,6 +12,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/owncert"
+	"vigie/internal/period"
 )
 
 // ConfigCmd returns the command 'vigie config'.
@@ -40,6 +41,9 @@ func ConfigCmd(env *cli.Env) *cobra.Command {
 				env.Note("warning: %v", err)
 			} else if err != nil {
 				return err
+			}
+			if warning := period.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
+				env.Note("warning: %s", warning)
 			}
 			plain, err := configAsMap(c)
 			if err != nil {

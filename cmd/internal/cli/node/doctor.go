@@ -13,8 +13,6 @@ import (
 	"strings"
 	"time"
 
-	"vigie/internal/address"
-
 	"github.com/spf13/cobra"
 	"golang.org/x/sys/cpu"
 
@@ -23,6 +21,8 @@ import (
 	"vigie/cmd/internal/engine"
 	"vigie/cmd/internal/hint"
 	"vigie/index/face/kernel"
+	"vigie/internal/address"
+	"vigie/internal/period"
 	"vigie/matcher/face"
 	"vigie/matcher/face/dlib"
 	"vigie/matcher/face/onnx"
@@ -112,6 +112,9 @@ func (d *doctor) run(ctx context.Context) {
 
 // checkConfig warns if other users may change the file, which names the keys and ports.
 func (d *doctor) checkConfig(c *config.Config) {
+	if warning := period.WarnOfRetention(c.Retention.Ended.Std()).English; warning != "" {
+		d.warn("retention", "correct it on all nodes, and restart them", "%s", warning)
+	}
 	st, err := os.Stat(c.Path())
 	if err == nil && st.Mode().Perm()&0o022 != 0 {
 		d.warn("config", "chmod go-w "+c.Path(), "%s can be changed by other users", c.Path())
