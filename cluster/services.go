@@ -246,9 +246,14 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	n.records = localrecords.NewView(local)
 	n.records.Follower = &localrecords.Follower{Config: local, Announced: n.upstream.Puller().RecordsMark, Fetch: n.upstream.AskRecords}
 	n.referrals = &referral.Service{
-		Log:         n.log,
-		Store:       store,
-		Records:     n.records,
+		Log:        n.log,
+		Store:      store,
+		Records:    n.records,
+		Replicated: n.rep.Registry,
+		OnLoss: func(id watchlist.AdjudicationID) {
+			n.losses.Report(loss.Loss{Kind: loss.Evidence, Place: "record " + string(id)})
+		},
+		Leads:       n.leads,
 		Copies:      local.Copies,
 		IsLoaded:    n.records.Backlog.IsLoaded,
 		LastChange:  n.records.FindLastChange,

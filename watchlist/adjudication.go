@@ -230,6 +230,8 @@ type Adjudication struct {
 	Splits int `json:"-" cbor:"49,keyasint,omitempty"`
 	// Block is that of the alert's ending.
 	Block Block `json:"block,omitempty" cbor:"50,keyasint,omitempty"`
+	// AttachedSteps is the number of Steps that the hit had when a node last vouched that it holds its traveller, or 0.
+	AttachedSteps int `json:"-" cbor:"51,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

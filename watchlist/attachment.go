@@ -201,6 +201,8 @@ const (
 	AttachmentAbsent AttachmentState = "absent"
 	// AttachmentUnreachable: a node that may have one does not answer.
 	AttachmentUnreachable AttachmentState = "unreachable"
+	// AttachmentLost: the hit had one, and no node has it any more.
+	AttachmentLost AttachmentState = "lost"
 	// AttachmentErased: the record keeps none any more.
 	AttachmentErased AttachmentState = "erased"
 )

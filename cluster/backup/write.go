@@ -116,7 +116,7 @@ type writer struct {
 	src source
 	tar *tar.Writer
 	// evidence is set by writeState: see listEvidence.
-	evidence []watchlist.AdjudicationID
+	evidence evidence
 }
 
 // writeArchive writes the tar that is inside a backup.
@@ -169,7 +169,7 @@ func (b *writer) writeState(ctx context.Context, m *Manifest) (blobs []watchlist
 		return nil, err
 	}
 	hasIndex := slices.ContainsFunc(b.src.audit, func(f audit.File) bool { return strings.Contains(f.Name, prefixIndex) })
-	if len(b.evidence) > 0 || hasIndex {
+	if len(b.evidence.records) > 0 || hasIndex {
 		m.Format = formatTravellers
 	}
 	key, err := seal.NewKey()

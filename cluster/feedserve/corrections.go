@@ -49,7 +49,7 @@ func (s *Server) readCorrection(
 		return HomeCorrection{}, nil
 	}
 	a, state, err := s.cfg.Attachment(ctx, &record)
-	if err != nil || state == watchlist.AttachmentErased || state == watchlist.AttachmentAbsent {
+	if err != nil || (a == nil && state != watchlist.AttachmentUnreachable) {
 		return HomeCorrection{}, err
 	}
 	if a != nil && isInherited {

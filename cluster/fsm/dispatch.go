@@ -114,10 +114,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.ClockReset:
 		return s.resetClock(body)
 	case command.Recheck:
-		if body.CorrectedAt != 0 {
-			return s.noteCorrection(body)
-		}
-		return s.recheck(body)
+		return s.applyRecheck(body)
 	case command.FollowUpAdd:
 		return s.followUpAdd(body)
 	case command.Checkpoint:

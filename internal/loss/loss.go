@@ -23,6 +23,8 @@ const (
 	Records     Kind = "records"
 	Provisional Kind = "provisional_entry"
 	Traveller   Kind = "traveller"
+	// Evidence is the traveller of a hit, of which no member has a copy.
+	Evidence Kind = "evidence"
 )
 
 // Loss is one thing that may be lost.
@@ -89,6 +91,11 @@ var words = map[Kind]watchlist.Advice{
 		French:     "Une fiche provisoire est endommagée, et la personne n'est plus trouvée. Saisissez-la de nouveau.",
 		English:    "A provisional entry is damaged, and its person is no longer found. Enter it again.",
 		Portuguese: "Uma ficha provisória está danificada, e a pessoa já não é encontrada. Introduza-a de novo.",
+	},
+	Evidence: {
+		French:     "Aucune machine n'a plus la photo et les données d'un voyageur confirmé. Gardez les anciennes sauvegardes et les disques.",
+		English:    "No machine has a confirmed traveller's photo and data any more. Keep the older backups and disks.",
+		Portuguese: "Já nenhuma máquina tem a foto e os dados de um viajante confirmado. Guarde as cópias de segurança e os discos antigos.",
 	},
 	Traveller: {
 		French:     "La photo et les données d'un voyageur ont été endommagées. S'il est encore là, corrigez le voyageur dans son dossier.",

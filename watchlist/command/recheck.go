@@ -11,4 +11,6 @@ type Recheck struct {
 	Records []watchlist.AdjudicationID `cbor:"1,keyasint"`
 	// CorrectedAt, if set, is noted in the records instead; see watchlist.Adjudication. It needs StopsReader.
 	CorrectedAt int64 `cbor:"4,keyasint,omitempty"`
+	// AttachedSteps, if set, is noted likewise. It needs ReversalsReader.
+	AttachedSteps int `cbor:"5,keyasint,omitempty"`
 }

@@ -77,7 +77,7 @@ func fieldsReader(b Body) uint16 {
 	case Checkpoint:
 		return since(v.Post != "", LifecycleReader)
 	case Recheck:
-		return since(v.CorrectedAt != 0, StopsReader)
+		return max(since(v.CorrectedAt != 0, StopsReader), since(v.AttachedSteps != 0, ReversalsReader))
 	case PostAccountsReport:
 		for _, a := range v.Accounts {
 			hasHomesFields := a.Staff || a.Left || a.Renewed || a.ChangedAt != 0 || a.GrantedAt != 0

@@ -1,8 +1,10 @@
 package referral
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"vigie/cluster/internal/rpc"
 	"vigie/watchlist"
@@ -28,7 +30,7 @@ func NewStoppedExporter(dir string, sealer Sealer, others []watchlist.Member) (E
 	return s.Export, err
 }
 
-// Export is the Exporter of a running node. It also asks the other members, since each attachment lies on one node.
+// Export is the Exporter of a running node. It also asks the other members, since a copy may not have arrived.
 func (s *Service) Export(
 	ctx context.Context, ids []watchlist.AdjudicationID, take func(*watchlist.Attachment) error,
 ) (lacking []string, _ error) {
@@ -54,10 +56,15 @@ func (s *Service) Export(
 				lacking = append(lacking, "the travellers of hits that only "+m.Name+" holds: back up while both nodes run")
 			}
 		}
-		for _, part := range parts {
-			if err := take(part); err != nil {
-				return nil, err
-			}
+		if len(parts) == 0 {
+			continue
+		}
+		slices.SortStableFunc(parts, func(a, b *watchlist.Attachment) int { return cmp.Compare(findCorrectedAt(a), findCorrectedAt(b)) })
+		for _, part := range parts[1:] {
+			addPart(parts[0], part)
+		}
+		if err := take(parts[0]); err != nil {
+			return nil, err
 		}
 	}
 	return lacking, ctx.Err()

@@ -127,6 +127,11 @@ func (s *Service) locate(ctx context.Context, record *watchlist.Adjudication) (l
 	if len(found.files) > 0 {
 		found.state = watchlist.AttachmentPresent
 	}
+	// An edge post gives its copy up while the home keeps its own.
+	if found.state == watchlist.AttachmentAbsent && slices.ContainsFunc(st, WasAttached) && s.makesCopies() {
+		found.state = watchlist.AttachmentLost
+		s.OnLoss(record.ID)
+	}
 	return found, nil
 }
 

@@ -69,20 +69,27 @@ type Service struct {
 	// Home is used only while IsEdgePost reports true.
 	Home       Home
 	IsEdgePost func() bool
+	// Replicated reads the records without the outbox.
+	Replicated lifecycle.RecordReader
+	// OnLoss is told of each hit whose traveller no member has any more. The node that Leads looks for those.
+	OnLoss func(watchlist.AdjudicationID)
+	Leads  func() bool
 	// Propose, Stamp and Now are those of cluster.Node.
 	Propose func(context.Context, command.Envelope) (command.Result, error)
 	Stamp   func() watchlist.ListStamp
 	Now     func() time.Time
 }
 
-// Register adds the routes on which other members fetch and correct an attachment.
+// Register adds the routes on which other members fetch, correct and copy an attachment.
 func (s *Service) Register(control *http.ServeMux) {
 	rpc.Handle(control, pathAttachment, func(_ context.Context, id watchlist.AdjudicationID) (*watchlist.Attachment, error) {
 		return s.Store.get(id)
 	})
-	rpc.Handle(control, pathCorrection, func(_ context.Context, a watchlist.Attachment) (struct{}, error) {
-		return struct{}{}, s.Store.put(&a)
+	rpc.Handle(control, pathCorrection, func(ctx context.Context, a watchlist.Attachment) (struct{}, error) {
+		return struct{}{}, s.storeCorrection(ctx, &a)
 	})
+	rpc.Handle(control, pathVersions, s.listVersions)
+	rpc.Handle(control, pathCopy, s.takeCopy)
 }
 
 // Attach stores the attachment of a referral on this node. The record need not be here yet: the verdict that opens it
@@ -170,7 +177,7 @@ func (s *Service) Correct(ctx context.Context, record *watchlist.Adjudication, c
 
 func (s *Service) sendCorrection(ctx context.Context, holder watchlist.NodeID, a *watchlist.Attachment) error {
 	if !slices.ContainsFunc(s.Others(), func(m watchlist.Member) bool { return m.ID == holder }) {
-		return s.Store.put(a)
+		return s.storeCorrection(ctx, a)
 	}
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()

@@ -66,8 +66,10 @@ type Store struct {
 	sealer Sealer
 
 	mu        sync.Mutex
-	files     map[watchlist.AdjudicationID]file // files and corrected are guarded by mu.
+	files     map[watchlist.AdjudicationID]file // files, corrected and versions are guarded by mu.
 	corrected []watchlist.AdjudicationID
+	// versions spares readVersion the reading of files that have not changed.
+	versions map[watchlist.AdjudicationID]version
 }
 
 // OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
@@ -75,6 +77,7 @@ func OpenStore(dir string, sealer Sealer) (*Store, error) { return openStore(dir
 
 func openStore(dir string, sealer Sealer, eraseLeftover func(path string) error) (*Store, error) {
 	s := &Store{dir: dir, sealer: sealer, files: map[watchlist.AdjudicationID]file{}, OnDamage: func(watchlist.AdjudicationID) {}}
+	s.versions = map[watchlist.AdjudicationID]version{}
 	list, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("listing the attachments of referrals: %w", err)
@@ -174,6 +177,7 @@ func (s *Store) add(a *watchlist.Attachment) error {
 }
 
 func (s *Store) write(f file, a *watchlist.Attachment) error {
+	delete(s.versions, f.record)
 	plain, err := command.Marshal(a)
 	if err != nil {
 		return fmt.Errorf("encoding an attachment: %w", err)
@@ -199,6 +203,30 @@ func (s *Store) get(id watchlist.AdjudicationID) (*watchlist.Attachment, error) 
 	return s.read(f)
 }
 
+// version says which parts of an attachment a node holds. The zero value stands for none.
+type version struct {
+	HasTraveller bool  `cbor:"1,keyasint,omitempty"`
+	CorrectedAt  int64 `cbor:"2,keyasint,omitempty"`
+}
+
+// readVersion returns the version of a record's attachment. A damaged file counts as none, so that a copy replaces it.
+func (s *Store) readVersion(id watchlist.AdjudicationID) (version, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	f, isStored := s.files[id]
+	if known, ok := s.versions[id]; ok || !isStored {
+		return known, nil
+	}
+	a, err := s.read(f)
+	if errors.Is(err, errDamaged) {
+		return version{}, nil
+	} else if err != nil {
+		return version{}, err
+	}
+	s.versions[id] = version{HasTraveller: !a.Traveller.IsZero(), CorrectedAt: findCorrectedAt(a)}
+	return s.versions[id], nil
+}
+
 // errDamaged lets a case go on as one without an attachment.
 var errDamaged = fmt.Errorf("the attachment is damaged: %w", watchlist.ErrNotFound)
 
@@ -209,6 +237,7 @@ func (s *Store) read(f file) (*watchlist.Attachment, error) {
 	}
 	plain, err := s.sealer.Open(sealed, associatedData(f.record))
 	if err != nil {
+		s.versions[f.record] = version{}
 		s.OnDamage(f.record)
 		return nil, errDamaged
 	}
@@ -243,6 +272,7 @@ func (s *Store) erase(id watchlist.AdjudicationID) error {
 	if err := shred(s.path(f)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("erasing an attachment: %w", err)
 	}
+	delete(s.versions, id)
 	delete(s.files, id)
 	return durable.SyncDir(s.dir)
 }

@@ -32,6 +32,7 @@ func (s *Service) Run(ctx context.Context) {
 	defer handing.Wait()
 	handing.Go(func() { s.runHandOver(ctx) })
 	handing.Go(func() { s.runCorrections(ctx) })
+	handing.Go(func() { s.runCopies(ctx) })
 	for pause := sweepEvery; rpc.Pause(ctx, pause); {
 		begin := time.Now()
 		err := s.sweep()

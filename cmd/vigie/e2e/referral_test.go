@@ -133,9 +133,10 @@ func TestE2EReferral(t *testing.T) {
 		t.Errorf("the officer learns of a discreet alert:\n%s", out)
 	}
 
+	awaitAttachments(t, c, 2)
 	d.referDocument(admin)
 	waiting := d.referWhileCutOff(hit)
-	awaitAttachments(t, c, 2)
+	awaitAttachments(t, c, 3)
 	d.checkNoOtherCopy()
 	admin.ok("entry", "withdraw", entry, "--reason", "end of the test")
 	admin.ok("entry", "erase", entry, "--reason", "end of the test")
@@ -145,7 +146,7 @@ func TestE2EReferral(t *testing.T) {
 	for i := range c.Len() {
 		restartShifted(t, c, i, 11*time.Minute)
 	}
-	awaitAttachments(t, c, 1)
+	awaitAttachments(t, c, 2)
 	d.awaitTraveller(hit)
 }
 
@@ -180,7 +181,7 @@ func (d *desk) referDocument(admin *cli) {
 }
 
 // referWhileCutOff: a referral at a post that is cut off, and then loses its power, keeps its traveller. While the post is
-// away, the second line is told why it sees nobody.
+// away, the second line still sees an earlier hit.
 func (d *desk) referWhileCutOff(earlier string) (kept string) {
 	t, c := d.t, d.c
 	must(t, c.Stop(1))
@@ -193,10 +194,7 @@ func (d *desk) referWhileCutOff(earlier string) (kept string) {
 	c.Kill9(0)
 	started := make(chan error, 1) // Neither node is ready before the other is.
 	go func() { started <- c.Restart(t.Context(), 1) }()
-	until(t, patience, "the second line is not told that the post is away", func() bool {
-		_, out, _ := d.second.run(t.Context(), "", "hit", "traveller", earlier)
-		return strings.Contains(out, "does not answer")
-	})
+	d.awaitTraveller(earlier)
 	must(t, c.Restart(t.Context(), 0))
 	must(t, <-started)
 	d.awaitTraveller(kept)

@@ -27,7 +27,8 @@ running or stopped; a running node keeps answering. The file is encrypted for th
 elsewhere.
 
 With --dir the file is named by node and time, and --keep deletes this node's older files of
-such names there, once the new backup is verified. The package's timer does that daily.
+such names there, once the new backup is verified. The package's timer does that daily. While
+new backups lack a hit's traveller, the last backup that did not lack it stays too.
 
 Trust a backup only if the command reports success. The command reads the file back,
 restores it into a temporary folder, and compares the state hash. For this test, the file is
@@ -139,6 +140,11 @@ func runBackup(ctx context.Context, env *cli.Env, f backupFlags) error {
 	if err := job.recordSuccess(backup.Verified{Taken: rep.Taken, Index: rep.Index}); err != nil {
 		env.Note("warning: the backup is good, but 'vigie status' may not show it: %v", err)
 	}
+	if f.dir != "" {
+		if err := writeGaps(f.to, rep.Gaps); err != nil {
+			return fmt.Errorf("%s lacks evidence, and that could not be noted: copy the older backups elsewhere: %w", f.to, err)
+		}
+	}
 	if f.keep > 0 {
 		deleted, err := folder.deleteOld(f.keep-1, f.to)
 		rep.Deleted = append(rep.Deleted, deleted...)
@@ -219,7 +225,11 @@ const staleListAge = time.Hour
 
 func emitBackup(env *cli.Env, rep backupReport) error {
 	return env.Emit(rep, func(w io.Writer) {
-		cli.Fieldf(w, "good", "%s, %.1f MB, restored beside and compared", rep.File, float64(rep.Bytes)/1e6)
+		verdict := "good"
+		if len(rep.Gaps) > 0 {
+			verdict = "good only in part"
+		}
+		cli.Fieldf(w, verdict, "%s, %.1f MB, restored beside and compared", rep.File, float64(rep.Bytes)/1e6)
 		cli.Row(w, "taken", cli.FormatTime(rep.Taken), fmt.Sprintf("of node %s, cluster %s", rep.Node, rep.Cluster))
 		if !rep.Current.IsZero() && rep.Taken.Sub(rep.Current) > staleListAge {
 			cli.Row(w, "OLD LIST", "the node last knew on "+cli.FormatTime(rep.Current)+" that it was current",

@@ -1,13 +1,17 @@
 package node
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
+
+	"vigie/internal/durable"
 )
 
 // backupTimeLayout ends the name of a backup in a folder. Such names sort by time.
@@ -70,6 +74,10 @@ func (f backupFolder) deleteOld(keep int, made string) (deleted []string, err er
 	if ahead := slices.IndexFunc(backups, func(b backupFile) bool { return b.taken.Sub(f.now) < clockSlack }); ahead > 1 {
 		backups = slices.Concat(backups[:1], backups[ahead:], backups[1:ahead])
 	}
+	isSpared, err := findLastCopies(backups, made)
+	if err != nil {
+		return nil, err
+	}
 	for _, b := range backups {
 		if b.path == made || b.isPartial && f.now.Sub(b.taken).Abs() < 24*time.Hour {
 			continue
@@ -78,10 +86,47 @@ func (f backupFolder) deleteOld(keep int, made string) (deleted []string, err er
 			keep--
 			continue
 		}
+		if isSpared[b.path] {
+			continue
+		}
 		if err := os.Remove(b.path); err != nil {
 			return deleted, fmt.Errorf("delete a backup: %w", err)
 		}
+		_ = os.Remove(b.path + gapsSuffix) // Most backups have none.
 		deleted = append(deleted, b.path)
 	}
 	return deleted, nil
+}
+
+// gapsSuffix ends the name of the note beside a backup that lacks evidence. The node cannot read the backup itself.
+const gapsSuffix = ".missing"
+
+func writeGaps(backup string, gaps []string) error {
+	if len(gaps) == 0 {
+		return nil
+	}
+	return durable.WriteFile(backup+gapsSuffix, []byte(strings.Join(gaps, "\n")+"\n"), 0o600)
+}
+
+// findLastCopies returns, for each gap of the backup just made or else of the newest, the newest backup without that gap.
+func findLastCopies(backups []backupFile, newest string) (map[string]bool, error) {
+	backups = slices.DeleteFunc(slices.Clone(backups), func(b backupFile) bool { return b.isPartial })
+	gaps := map[string][]string{}
+	for _, b := range backups {
+		note, err := os.ReadFile(b.path + gapsSuffix)
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("read what a backup lacks: %w", err)
+		}
+		gaps[b.path] = slices.Collect(strings.Lines(string(note)))
+		if newest == "" {
+			newest = b.path
+		}
+	}
+	isLast := map[string]bool{}
+	for _, gap := range gaps[newest] {
+		if at := slices.IndexFunc(backups, func(b backupFile) bool { return !slices.Contains(gaps[b.path], gap) }); at >= 0 {
+			isLast[backups[at].path] = true
+		}
+	}
+	return isLast, nil
 }
