@@ -40,6 +40,14 @@ func ByPost(name string) Term { return makeTerm('p', watchlist.OfficeKey(name)) 
 // ByHit finds the events for which IsOfHit holds.
 func ByHit() Term { return makeTerm('h', "") }
 
+// ByListExport finds the events for which IsListExport holds.
+func ByListExport() Term { return makeTerm('x', "") }
+
+// IsListExport reports whether an event gave out entries without naming them.
+func IsListExport(e *watchlist.AuditEvent) bool {
+	return e.Operation == "exportList" && e.Kind == watchlist.AuditExport
+}
+
 // appendTerms appends an event's terms, except that of its post.
 func appendTerms(terms []Term, e *watchlist.AuditEvent) []Term {
 	terms = append(terms, ByAccount(e.Principal))
@@ -57,6 +65,9 @@ func appendTerms(terms []Term, e *watchlist.AuditEvent) []Term {
 	}
 	if IsUse(e) {
 		terms = append(terms, ByUse(e.Entries[0]))
+	}
+	if IsListExport(e) {
+		terms = append(terms, ByListExport())
 	}
 	if IsOfHit(e) {
 		terms = append(terms, ByHit())

@@ -32,7 +32,7 @@ func (q *JournalQuery) matches(e *watchlist.AuditEvent) bool {
 	return e.Time >= q.From && e.Time < q.Until &&
 		(q.Account == "" || e.Principal == q.Account) &&
 		(q.Post == "" || watchlist.SameOffice(e.Post, q.Post)) &&
-		(q.Entry == "" || Concerns(e, q.Entry))
+		(q.Entry == "" || Concerns(e, q.Entry) || audit.IsListExport(e))
 }
 
 // Concerns reports whether an event found, showed, read, changed or named an entry, even if the entry was hidden from
@@ -94,7 +94,7 @@ func listLookups(q JournalQuery, post string) []lookup {
 	var terms []audit.Term
 	switch {
 	case q.Entry != "":
-		terms = append(terms, audit.ByEntry(q.Entry))
+		terms = append(terms, audit.ByEntry(q.Entry), audit.ByListExport())
 	case q.Account != "":
 		terms = append(terms, audit.ByAccount(q.Account))
 	case q.Post != "":
