@@ -49,7 +49,7 @@ var apiArrows = map[string][]string{
 	"offices":   {"backend", "wire", "request"},
 	"accounts":  append([]string{"staff"}, apiShared...),
 	"search":    apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
-	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared,
+	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared, "preview": apiShared,
 }
 
 var apiShared = []string{"backend", "wire", "request", "access", "offices"}
@@ -228,6 +228,9 @@ func TestSoleImporters(t *testing.T) {
 
 func checkArrow(t *testing.T, s source, p string) {
 	t.Helper()
+	if p == module+"/internal/damage" {
+		return // It imports nothing of this module, and both the readers of files and the API need it.
+	}
 	rest, ours := strings.CutPrefix(p, module+"/")
 	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)

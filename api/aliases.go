@@ -130,6 +130,9 @@ type (
 	AddressLister      = backend.AddressLister
 	ArrestLister       = backend.ArrestLister
 	SentReader         = backend.SentReader
+	UndoReader         = backend.UndoReader
+	DueLister          = backend.DueLister
+	RulesForecaster    = backend.RulesForecaster
 	ReportFinder       = backend.ReportFinder
 	BatchLister        = backend.BatchLister
 	CertificateChecker = backend.CertificateChecker

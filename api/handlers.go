@@ -12,6 +12,7 @@ import (
 	"vigie/api/internal/oversight"
 	"vigie/api/internal/partners"
 	"vigie/api/internal/policy"
+	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
 	"vigie/api/internal/search"
 	"vigie/watchlist"
@@ -43,6 +44,8 @@ type handlers struct {
 	*partners.Decider
 	*oversightHandler
 	*nodesHandler
+	*preview.Estimator
+	*oversight.Inventory
 }
 
 // connect gives the middleware and each handler the dependencies that they need.
@@ -93,12 +96,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.FindStoppedEntries,
 	}
-	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions}
-	h.Importer = &list.Importer{
-		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
-		Editions: d.Editions, Losses: d.Losses, Senders: senders,
-	}
-	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders}
+	h.connectImports(d, filter)
 	h.hitsHandler = &hits.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
@@ -129,7 +127,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Offices: directory, Recovery: findRecovery(d), AccessWarnings: h.ListAccessWarnings,
 		Local: d.Local,
 	}
-
+	h.connectSummaries(d, filter)
 	handover := &accounts.Handover{Env: env, Authenticator: authenticator, Accounts: d.Accounts}
 	guard := &request.Guard{
 		Env: env, Authenticator: authenticator, Failures: request.NewFailureLimiter(),
@@ -138,6 +136,27 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		MetricsNeedKey: opt.MetricsNeedKey || len(opt.TrustedProxies) > 0,
 	}
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
+}
+
+func (h *handlers) connectImports(d *Deps, filter *access.Filter) {
+	env := filter.Env
+	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions}
+	h.Importer = &list.Importer{
+		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
+		Editions: d.Editions, Losses: d.Losses, Senders: senders,
+	}
+	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders}
+}
+
+// connectSummaries adds what draws on the handlers of several areas.
+func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
+	h.Editor.AddRemains = h.partnersHandler.AddRemains
+	h.Inventory = &oversight.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
+	h.Estimator = &preview.Estimator{Env: filter.Env, FindStops: h.ListAffectedStops, Partners: d.Partners, Plans: &preview.Planner{
+		Access: filter, Reports: d.Reports, Eraser: d.Eraser, Forecasts: d.Forecasts,
+		RuleChanges: d.SearchRules.RuleChanges, ReadPolicy: h.ReadPolicy,
+		VisitSetChange: h.VisitSetChange, FindBatchToUndo: h.Importer.Senders.FindBatchToUndo,
+	}}
 }
 
 func newListReader(d *Deps, filter *access.Filter, receipts *access.Receipts) *list.Reader {

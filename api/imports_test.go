@@ -152,7 +152,8 @@ func TestImportBrokenOff(t *testing.T) {
 		entries = append(entries, l)
 	}
 	for i := range 400 {
-		l := map[string]any{"line": i + 1, "report": reportInput(map[string]any{"reference": strings.Repeat("é", 200)})}
+		report := reportInput(map[string]any{"number": fmt.Sprintf("A%08d", i), "reference": strings.Repeat("é", 200)})
+		l := map[string]any{"line": i + 1, "report": report}
 		if i%4 != 0 {
 			l["id"] = fmt.Sprintf("SEN-0192f0c1-5555-7abc-8def-012345678%03x", i)
 		}

@@ -93,6 +93,7 @@ var matrix = map[string][]watchlist.Role{
 	"rotateWebhookSecret": {admin}, "clearWebhook": {admin},
 	"exportDossier": {admin}, "searchAudit": {admin, watchlist.RoleAuditor}, "exportAudit": {admin, watchlist.RoleAuditor},
 	"listPartnerDecisions": {admin, watchlist.RoleAuditor}, "decideOnPartnerItem": {admin},
+	"previewChange": {admin}, "getInventory": {admin, watchlist.RoleAuditor},
 	"listIncidents": {admin, watchlist.RoleAuditor}, "openIncident": {admin}, "addIncidentStep": {admin},
 	"listSubjectRequests": {admin}, "openSubjectRequest": {admin}, "addSubjectRequestStep": {admin}, "searchForSubject": {admin},
 
@@ -115,7 +116,7 @@ var everyone = []watchlist.Role{
 var keeperOperations = strings.Fields(`match matchManifest judgePhoto readMrz scanMrz readChip convertPhoto
 	listEntries getEntry searchEntries getFacePhoto listThumbnails countAlerts listProvisional acceptProvisional listReturned
 	createEntry replaceEntry updateEntry withdrawEntry relistEntry mergeEntry addFace removeFace checkFaces repairFace
-	entryImpact listEntryChanges listEntryHolders listPostsToCall listStops exportList
+	entryImpact listEntryChanges listEntryHolders listPostsToCall listStops exportList previewChange
 	importEntries undoImport readList changeEntries recognisePersons withdrawGone getListSource listMyImports rememberListSource
 	listReports getReport createReport replaceReport withdrawReport importReports undoReports
 	getCluster listNameFamilies listFamilyChanges getFamilyChange`)

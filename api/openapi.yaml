@@ -12,6 +12,9 @@ info:
     `public` needs no account, `own` any account. `x-audit` names the kind of audit event that is written before the
     answer leaves; if it can't be made, the answer is 503 `audit_unavailable` and nothing is disclosed.
 
+    **Mistakes.** `x-change` says whether an operation is `undone by` another, `previewed` by `POST /v1/previews`, `harmless`
+    because it takes nothing out of use, or `final`.
+
     **Idle sessions** end after `sign_in.idle` without a request (401); API keys never do. A screen sends
     `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such reads, and a
     browser's event streams, do not count as activity. Once a screen's session is idle, these requests work only for
@@ -78,6 +81,7 @@ paths:
         with `passkey`. At a post that is cut off the session is valid on this node only.
       x-permission: public
       x-audit: login
+      x-change: undone by endSession
       x-max-body: 16384
       security: []
       requestBody:
@@ -118,6 +122,7 @@ paths:
       description: Ends the session of this request on every node that can be reached, and clears the cookie.
       x-permission: own
       x-audit: logout
+      x-change: undone by createSession
       x-locked-screen: true
       responses:
         '204':
@@ -143,6 +148,7 @@ paths:
         off, the session is valid on this node only.
       x-permission: public
       x-audit: login
+      x-change: undone by endSession
       x-max-body: 16384
       security: []
       requestBody:
@@ -244,6 +250,7 @@ paths:
         there or their account is closed.
       x-permission: public
       x-audit: logout
+      x-change: undone by createSession
       x-max-body: 16384
       security: []
       requestBody:
@@ -305,6 +312,7 @@ paths:
         domain is configured.
       x-permission: public
       x-audit: none
+      x-change: harmless
       security: []
       responses:
         '200':
@@ -366,6 +374,7 @@ paths:
       description: Needs the old password. Ends every session of the account, this one included; sign in again. Machines (API keys) have no password and get 403.
       x-permission: own
       x-audit: policy
+      x-change: undone by updateUser
       x-max-body: 8192
       requestBody:
         required: true
@@ -401,6 +410,7 @@ paths:
         has no password: the person uses a passkey, or signs in again.
       x-permission: own
       x-audit: login
+      x-change: harmless
       x-locked-screen: true
       x-max-body: 16384
       requestBody:
@@ -457,6 +467,7 @@ paths:
         at most ten passkeys.
       x-permission: own
       x-audit: policy
+      x-change: undone by removeMyPasskey
       x-max-body: 16384
       requestBody:
         required: true
@@ -497,6 +508,7 @@ paths:
         within the last ten minutes.
       x-permission: own
       x-audit: login
+      x-change: harmless
       x-max-body: 4096
       requestBody:
         required: true
@@ -533,6 +545,7 @@ paths:
       description: The passkey stops working. Open sessions continue.
       x-permission: own
       x-audit: policy
+      x-change: undone by addMyPasskey
       parameters:
         - {$ref: '#/components/parameters/PasskeyId'}
       responses:
@@ -617,6 +630,7 @@ paths:
       description: The first password is set here and, unless `must_change` is false, has to be changed at the first sign-in.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by updateUser
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -666,6 +680,7 @@ paths:
         It needs feature level 11.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by updateUser
       x-max-body: 8388608
       requestBody:
         required: true
@@ -710,6 +725,7 @@ paths:
         old password may stop working.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by updateUser
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/UserId'}
@@ -757,6 +773,7 @@ paths:
         API key that you made (409 `self_change`). The incident stays open.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by updateUser
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/UserId'}
@@ -826,6 +843,7 @@ paths:
       description: The passkey stops working, and all sessions of the account end.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by addMyPasskey
       parameters:
         - {$ref: '#/components/parameters/UserId'}
         - {$ref: '#/components/parameters/PasskeyId'}
@@ -908,6 +926,7 @@ paths:
         revoke that key and create another if it was lost.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by revokeKey
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -953,6 +972,7 @@ paths:
         them.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by createKey
       parameters:
         - {$ref: '#/components/parameters/KeyId'}
       responses:
@@ -1010,6 +1030,7 @@ paths:
         `/names/N/given`.
       x-permission: match.run
       x-audit: search
+      x-change: harmless
       x-max-body: 8388608
       x-max-multipart: 33554432
       parameters: [{$ref: '#/components/parameters/AcceptEncoding'}]
@@ -1130,6 +1151,7 @@ paths:
         with the next travellers. The answer is complete when `persons` travellers have come.
       x-permission: match.run
       x-audit: search
+      x-change: harmless
       x-max-body: 12582912
       requestBody:
         required: true
@@ -1191,6 +1213,7 @@ paths:
         `mrz_malformed`.
       x-permission: match.run
       x-audit: read
+      x-change: harmless
       x-max-body: 4096
       requestBody:
         required: true
@@ -1244,6 +1267,7 @@ paths:
         picture without a readable zone gives 422 `mrz_not_found`.
       x-permission: match.run
       x-audit: read
+      x-change: harmless
       x-max-body: 44040192
       x-max-multipart: 32505856
       parameters: [{$ref: '#/components/parameters/AcceptEncoding'}]
@@ -1301,6 +1325,7 @@ paths:
         A photo has at most 30 MiB, in either form.
       x-permission: match.run
       x-audit: none
+      x-change: harmless
       x-max-body: 44040192
       x-max-multipart: 32505856
       parameters: [{$ref: '#/components/parameters/AcceptEncoding'}]
@@ -1351,6 +1376,7 @@ paths:
         verified. A file that does not contain the stated data group gives 422 `chip_malformed`.
       x-permission: match.run
       x-audit: read
+      x-change: harmless
       x-max-body: 2097152
       requestBody:
         required: true
@@ -1482,6 +1508,7 @@ paths:
         Send an `Idempotency-Key`, so that a retry can't enrol a person twice.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by withdrawEntry
       x-max-body: 8388608
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -1535,6 +1562,7 @@ paths:
         partner. A partner's photos are fetched only when somebody opens the entry.
       x-permission: photos.read
       x-audit: read
+      x-change: harmless
       x-max-body: 16384
       requestBody:
         required: true
@@ -1590,6 +1618,7 @@ paths:
         long, as after a large import.
       x-permission: entries.read
       x-audit: search
+      x-change: harmless
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/Consistency'}
@@ -1686,6 +1715,7 @@ paths:
       description: Everything that the body leaves out is cleared, except the faces, which have their own operations. Needs `If-Match`.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by replaceEntry
       x-max-body: 262144
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -1723,6 +1753,7 @@ paths:
         replaced as a whole. Needs `If-Match`. Faces have their own operations.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by updateEntry
       x-max-body: 262144
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -1861,6 +1892,7 @@ paths:
         Purpose and reason are required, and the request is audited like a search.
       x-permission: entries.write
       x-audit: search
+      x-change: harmless
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -1934,6 +1966,7 @@ paths:
         at edge posts too, but not in partner countries.
       x-permission: entries.decide
       x-audit: write
+      x-change: undone by decideAlertOverride
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -1976,6 +2009,7 @@ paths:
         loses what this one brought.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by withdrawEntry
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -2015,6 +2049,7 @@ paths:
         parents, action, category or `releasable_to` differ, the answer is 422: make them agree first.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by relistEntry
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -2057,6 +2092,7 @@ paths:
         409 if the request changes neither, or if the entry was merged. `relistEntry` makes the person wanted again.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by relistEntry
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -2122,6 +2158,7 @@ paths:
         instead.
       x-permission: provisional.write
       x-audit: write
+      x-change: undone by discardProvisional
       x-max-body: 8388608
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -2168,6 +2205,7 @@ paths:
         answer, it returns the existing entry (`replayed`), or 404.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by withdrawEntry
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
       responses:
@@ -2193,6 +2231,7 @@ paths:
         goes into the audit log. The entry's author or an administrator may discard it.
       x-permission: provisional.write
       x-audit: write
+      x-change: undone by createProvisional
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -2234,6 +2273,7 @@ paths:
         is 503 `file_not_taken` and the entry does not change.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by removeFace
       x-max-body: 44040192
       x-max-multipart: 32505856
       parameters:
@@ -2305,6 +2345,7 @@ paths:
         photo gives an error.
       x-permission: match.run
       x-audit: none
+      x-change: harmless
       x-max-body: 44040192
       x-max-multipart: 32505856
       parameters:
@@ -2402,6 +2443,7 @@ paths:
         second encoder answers 409 `no_second_encoder`.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: harmless
       x-max-body: 4096
       requestBody:
         required: true
@@ -2441,6 +2483,7 @@ paths:
         face's id gives 404.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by addFace
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
@@ -2487,6 +2530,7 @@ paths:
       description: Removes the template and the photo from the entry. Needs `If-Match`.
       x-permission: entries.write
       x-audit: write
+      x-change: undone by addFace
       parameters:
         - {$ref: '#/components/parameters/EntryId'}
         - {$ref: '#/components/parameters/FaceId'}
@@ -2606,6 +2650,7 @@ paths:
         differ only in the digits at their end.
       x-permission: documents.write
       x-audit: write
+      x-change: undone by withdrawReport
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -2690,6 +2735,7 @@ paths:
       description: Everything that the body leaves out is cleared. Needs `If-Match`.
       x-permission: documents.write
       x-audit: write
+      x-change: undone by replaceReport
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/ReportId'}
@@ -2728,6 +2774,7 @@ paths:
         Withdrawal is final. `If-Match` is optional here.
       x-permission: documents.write
       x-audit: write
+      x-change: undone by createReport
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/ReportId'}
@@ -2769,6 +2816,7 @@ paths:
         of a batch of entries.
       x-permission: documents.write
       x-audit: write
+      x-change: undone by undoReports
       x-max-body: 1048576
       x-max-values: 16384
       parameters:
@@ -2818,6 +2866,7 @@ paths:
       description: Withdraws the reports that the batch created and puts back the earlier version of those that it changed, except where they were changed since (`kept`).
       x-permission: documents.write
       x-audit: write
+      x-change: previewed
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/BatchId'}
@@ -2865,6 +2914,7 @@ paths:
         way, the node breaks the connection, and the caller must discard what has arrived.
       x-permission: entries.export
       x-audit: export
+      x-change: harmless
       x-max-body: 65536
       requestBody:
         required: true
@@ -2912,6 +2962,7 @@ paths:
         until you answer.
       x-permission: imports.write
       x-audit: read
+      x-change: harmless
       x-max-body: 50331648
       x-max-values: 524288
       requestBody:
@@ -2961,6 +3012,7 @@ paths:
         audited. A text that can't be read for certain gets a `problem`, with 200.
       x-permission: own
       x-audit: none
+      x-change: harmless
       x-max-body: 65536
       requestBody:
         required: true
@@ -3000,6 +3052,7 @@ paths:
         kept.
       x-permission: imports.write
       x-audit: read
+      x-change: harmless
       x-max-body: 50331648
       x-max-values: 2400000
       requestBody:
@@ -3047,6 +3100,7 @@ paths:
         that a person has changed since. A photo that the entry has is not encoded again.
       x-permission: imports.write
       x-audit: write
+      x-change: undone by undoImport
       x-max-body: 8388608
       x-max-values: 524288
       parameters:
@@ -3109,6 +3163,7 @@ paths:
         batch. A review date that is later than before needs `extension_assessment`.
       x-permission: imports.write
       x-audit: write
+      x-change: previewed
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/BatchId'}
@@ -3210,6 +3265,7 @@ paths:
         settings. A request without `settings` permanently deletes the list's settings.
       x-permission: imports.write
       x-audit: write
+      x-change: undone by undoImport
       x-max-body: 131072
       x-max-values: 8192
       parameters:
@@ -3256,6 +3312,7 @@ paths:
         `successor` names the entry that is in force: withdraw that by its id if it is to end too.
       x-permission: imports.write
       x-audit: write
+      x-change: undone by undoImport
       x-max-body: 16777216
       x-max-values: 1200000
       parameters:
@@ -3299,6 +3356,7 @@ paths:
         of the same owner now has its document.
       x-permission: imports.write
       x-audit: write
+      x-change: previewed
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/BatchId'}
@@ -3447,6 +3505,7 @@ paths:
         `GET /v1/cluster` lists the tasks until they are done.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: previewed
       x-max-body: 4096
       requestBody:
         required: true
@@ -3487,6 +3546,7 @@ paths:
         source or the cluster's own time contradicts the date, and the doubt stays.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: final
       x-max-body: 4096
       requestBody:
         required: true
@@ -3523,6 +3583,7 @@ paths:
       description: Admits one new node. The token is shown once, works once, and ends after `ttl_seconds`.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by removeMember
       x-max-body: 4096
       requestBody:
         required: true
@@ -3558,6 +3619,7 @@ paths:
       description: The node loses its vote and its certificate is refused from then on. Keep its disk, which alone has its audit log.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: previewed
       parameters:
         - {$ref: '#/components/parameters/MemberId'}
       responses:
@@ -3586,6 +3648,7 @@ paths:
         only way to undo a promotion is to remove the node.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by removeMember
       parameters:
         - {$ref: '#/components/parameters/MemberId'}
       responses:
@@ -3644,6 +3707,7 @@ paths:
         up when they return.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: harmless
       x-max-body: 4096
       requestBody:
         required: true
@@ -3680,6 +3744,7 @@ paths:
       description: Use this operation before maintenance. Writes pause for a moment, and no acknowledged write is lost.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by transferLeadership
       parameters:
         - name: to
           in: query
@@ -3710,6 +3775,7 @@ paths:
         `no_edge_post`.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by moveHome
       x-max-body: 16384
       requestBody:
         required: true
@@ -3774,6 +3840,7 @@ paths:
         invitation.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by removeEdgePost
       x-max-body: 16384
       requestBody:
         required: true
@@ -3814,6 +3881,7 @@ paths:
         stops working when the post next has a link, and what it decides until then does not count at home.
       x-permission: accounts.manage
       x-audit: policy
+      x-change: undone by setPostAccount
       x-max-body: 1024
       parameters:
         - name: post
@@ -3887,6 +3955,7 @@ paths:
       description: The numbers are shown wherever somebody should call the post. An empty text removes them.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by updateEdgePost
       x-max-body: 1024
       parameters:
         - name: post
@@ -3925,6 +3994,7 @@ paths:
         stolen post never makes contact again, only the encryption of its disk protects the list.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: previewed
       parameters:
         - name: post
           in: path
@@ -3956,6 +4026,7 @@ paths:
         gets 503 `face_search_off`.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by switchFaceSearch
       x-max-body: 16384
       requestBody:
         required: true
@@ -4015,6 +4086,7 @@ paths:
         `people_only`. The answer is 409 `exists` while another proposal waits.
       x-permission: calibration.decide
       x-audit: policy
+      x-change: previewed
       x-max-body: 8192
       requestBody:
         required: true
@@ -4054,6 +4126,7 @@ paths:
         it.
       x-permission: calibration.decide
       x-audit: policy
+      x-change: previewed
       x-max-body: 8192
       parameters:
         - name: change
@@ -4142,6 +4215,7 @@ paths:
         meantime. `GET /v1/calibration` shows the progress. With `dry_run`, nothing changes.
       x-permission: calibration.decide
       x-audit: policy
+      x-change: undone by adoptCalibration
       x-max-body: 8388608
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4193,6 +4267,7 @@ paths:
         twice.
       x-permission: cluster.manage
       x-audit: cluster
+      x-change: undone by setSharingPolicy
       x-max-body: 33554432
       parameters:
         - {$ref: '#/components/parameters/PartnerCountry'}
@@ -4263,6 +4338,7 @@ paths:
         signed a certificate.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: undone by setUpCountry
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4307,6 +4383,7 @@ paths:
         does not list are revoked.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: undone by certifyCountry
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4352,6 +4429,7 @@ paths:
         the next certificate. Each call creates new keys. The answer is 404 if there are no keys to replace.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: final
       x-max-body: 65536
       requestBody:
         required: true
@@ -4394,6 +4472,7 @@ paths:
         certified the new epoch. `vigie restore` starts a new epoch automatically.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: final
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4473,6 +4552,7 @@ paths:
         see.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: previewed
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4544,6 +4624,7 @@ paths:
         `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: final
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4589,6 +4670,7 @@ paths:
         leave the cluster's `recovery_tasks`.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: final
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4634,6 +4716,7 @@ paths:
         paused, so for a post this only ends the wait for its answer.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: final
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4737,6 +4820,7 @@ paths:
         read to you. Set `replace` to replace the card of an existing partner.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: undone by removePartner
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4809,6 +4893,7 @@ paths:
         has confirmed, it is listed as `former` and by `listPostsToCall`.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: previewed
       parameters:
         - {$ref: '#/components/parameters/PartnerCountry'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4854,6 +4939,7 @@ paths:
         that has one of these fields.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: undone by setPartnerBodyVersion
       x-max-body: 1024
       parameters:
         - {$ref: '#/components/parameters/PartnerCountry'}
@@ -4897,6 +4983,7 @@ paths:
         This also happens automatically every 30 days.
       x-permission: cluster.manage
       x-audit: policy
+      x-change: harmless
       parameters:
         - {$ref: '#/components/parameters/PartnerCountry'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -5044,6 +5131,7 @@ paths:
         reason.
       x-permission: entries.decide
       x-audit: export
+      x-change: undone by disclosePartnerEntry
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/PartnerCountry'}
@@ -5207,6 +5295,7 @@ paths:
         API key gets 403 `people_only`.
       x-permission: families.decide
       x-audit: policy
+      x-change: undone by reviewFamilyChange
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -5302,6 +5391,7 @@ paths:
         the affected words again.
       x-permission: families.decide
       x-audit: policy
+      x-change: undone by proposeFamilyChange
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/FamilyChangeNumber'}
@@ -5442,6 +5532,7 @@ paths:
         If others have decided the opposite by then, the record opens again with a `conflict`.
       x-permission: verdicts.give
       x-audit: write
+      x-change: undone by decideAdjudication
       x-max-body: 32768
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -5557,6 +5648,7 @@ paths:
         the verdicts and the custody that he had only from the other.
       x-permission: verdicts.decide
       x-audit: write
+      x-change: undone by decideAdjudication
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5585,6 +5677,7 @@ paths:
         decision, it is erased 72 hours after the search. From then on the answer is 409.
       x-permission: verdicts.give
       x-audit: write
+      x-change: undone by correctTraveller
       x-max-body: 44040192
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5656,6 +5749,7 @@ paths:
         does not answer.
       x-permission: verdicts.decide
       x-audit: write
+      x-change: undone by correctTraveller
       x-max-body: 44040192
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5701,6 +5795,7 @@ paths:
         A measure that is marked `in_error` leaves `follow_ups` and stays in `view.custody`. An officer marks only his own.
       x-permission: verdicts.give
       x-audit: write
+      x-change: undone by addFollowUp
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5791,6 +5886,7 @@ paths:
         repeating the request changes nothing.
       x-permission: verdicts.give
       x-audit: write
+      x-change: undone by giveVerdict
       x-locked-screen: true
       x-max-body: 32768
       requestBody:
@@ -5909,6 +6005,7 @@ paths:
         the record is opened again, and when a change contradicts the entry's identity.
       x-permission: verdicts.decide
       x-audit: write
+      x-change: undone by withdrawClearance
       x-max-body: 8192
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5953,6 +6050,7 @@ paths:
         the documents are deleted.
       x-permission: verdicts.decide
       x-audit: write
+      x-change: undone by clearTraveller
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -5987,6 +6085,7 @@ paths:
         not a hit gives 409 `not_confirmed`, unless `unconfirmed` is set.
       x-permission: evidence.export
       x-audit: export
+      x-change: harmless
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
@@ -6164,10 +6263,79 @@ paths:
       description: The partner sees the time, and a pseudonym of the reader. A verdict that changes has to be acknowledged again.
       x-permission: verdicts.decide
       x-audit: write
+      x-change: harmless
       parameters:
         - {$ref: '#/components/parameters/AdjudicationId'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses: *clearanceResponses
+
+  /v1/previews:
+    post:
+      operationId: previewChange
+      tags: [entries]
+      summary: Find out what a sweeping change would cost, without making it
+      description: |
+        The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+        operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+        check whether the change would be accepted.
+
+        The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+        `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+      x-permission: entries.write
+      x-audit: read
+      x-change: harmless
+      x-max-body: 131072
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PlannedChange'}
+            example: {undo_import: import-20261123-1a2b3c4d}
+      responses:
+        '200':
+          description: The cost.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Cost'}
+              example: {effects: [{kind: unlisted, count: 300}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMedia'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
+  /v1/inventory:
+    get:
+      operationId: getInventory
+      tags: [audit]
+      summary: Count the data that is held, and list who gets it
+      description: The facts for a data protection authority. They name no traveller, listed person or member of staff.
+      x-permission: audit.read
+      x-audit: read
+      responses:
+        '200':
+          description: The inventory.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Inventory'}
+              example: {accounts: {officer: 40}, by_legal_basis: {warrant: 12}, by_age: [9, 3], policy: {revision: 0, grants: [], caveats: []}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '422': {$ref: '#/components/responses/Unprocessable'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
 
   /v1/erasures:
     get:
@@ -6212,6 +6380,7 @@ paths:
         has not ended is refused separately. A note without content remains (`GET /v1/erasures`).
       x-permission: entries.decide
       x-audit: write
+      x-change: previewed
       x-max-body: 32768
       requestBody:
         required: true
@@ -6278,6 +6447,7 @@ paths:
       description: The 72 hours start at `known_at`, even if the incident is recorded later. Only a person can record an incident.
       x-permission: incidents.manage
       x-audit: write
+      x-change: undone by addIncidentStep
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -6323,6 +6493,7 @@ paths:
         `same_person`).
       x-permission: incidents.manage
       x-audit: write
+      x-change: undone by addIncidentStep
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/CaseId'}
@@ -6397,6 +6568,7 @@ paths:
         while the receiver accepts a later message, the failing message is set aside and retried from time to time.
       x-permission: webhooks.manage
       x-audit: policy
+      x-change: undone by setWebhook
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/WebhookName'}
@@ -6433,6 +6605,7 @@ paths:
       description: Messages that the receiver has not accepted yet are not sent.
       x-permission: webhooks.manage
       x-audit: policy
+      x-change: undone by setWebhook
       parameters:
         - {$ref: '#/components/parameters/WebhookName'}
       responses:
@@ -6457,6 +6630,7 @@ paths:
       description: Sets the webhook again with its present address and certificates.
       x-permission: webhooks.manage
       x-audit: policy
+      x-change: undone by setWebhook
       parameters:
         - {$ref: '#/components/parameters/WebhookName'}
       responses:
@@ -6485,6 +6659,7 @@ paths:
       description: The messages are not sent again, and the warning about them ends. Their records stay.
       x-permission: webhooks.manage
       x-audit: policy
+      x-change: final
       parameters:
         - {$ref: '#/components/parameters/WebhookName'}
       responses:
@@ -6509,6 +6684,7 @@ paths:
       description: The node that answers sends a message of type `test`. If the delivery fails, `fault` says why.
       x-permission: webhooks.manage
       x-audit: policy
+      x-change: harmless
       parameters:
         - {$ref: '#/components/parameters/WebhookName'}
       responses:
@@ -6566,6 +6742,7 @@ paths:
         may list the decoys can tell which entries are marked.
       x-permission: canaries.manage
       x-audit: policy
+      x-change: undone by markCanary
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -6598,6 +6775,7 @@ paths:
         (92 days at most). The request is deleted a year after it is closed.
       x-permission: requests.manage
       x-audit: write
+      x-change: undone by addSubjectRequestStep
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -6619,6 +6797,7 @@ paths:
         not; `disclosed` needs the reason in `text`. `extended` takes a later `due`.
       x-permission: requests.manage
       x-audit: write
+      x-change: final
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/CaseId'}
@@ -6644,6 +6823,7 @@ paths:
         came up.
       x-permission: requests.manage
       x-audit: search
+      x-change: harmless
       x-max-body: 8388608
       parameters:
         - {$ref: '#/components/parameters/CaseId'}
@@ -6856,6 +7036,7 @@ paths:
         a refresh.
       x-permission: audit.read
       x-audit: read
+      x-change: harmless
       x-max-body: 4096
       requestBody:
         required: true
@@ -6904,6 +7085,7 @@ paths:
         Only a person can export: an API key gets 403 `people_only`.
       x-permission: audit.read
       x-audit: export
+      x-change: harmless
       x-max-body: 4096
       requestBody:
         required: true
@@ -6966,6 +7148,7 @@ paths:
         photos are compared as one only when their sources allow it.
       x-permission: audit.replay
       x-audit: search
+      x-change: harmless
       x-max-body: 8388608
       x-max-multipart: 33554432
       parameters: [{$ref: '#/components/parameters/AcceptEncoding'}]
@@ -8299,6 +8482,7 @@ components:
         original: {$ref: '#/components/schemas/Traveller'}
         corrected_at: {type: string, format: date-time, description: 'When the second line corrected `traveller`. `original` is the officer''s.'}
         corrected_by: {type: string, description: 'The login or id of that account.'}
+        lost: {type: boolean, description: 'With `absent`: this hit had a traveller, and no node has it any more.'}
         original_in_error: {type: boolean, description: 'What the officer sent is marked as an error, and left out.'}
     Measure: {type: string, description: 'What was done after a hit.', enum: [arrested, refused, handed_over, released]}
     FollowUpInput:
@@ -9038,6 +9222,7 @@ components:
       additionalProperties: false
       required: [incident, machine, done, tasks]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         incident: {type: string}
         machine: {type: string}
         since: {type: string, format: date-time}
@@ -9368,7 +9553,7 @@ components:
       properties:
         kind:
           type: string
-          description: '`audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry` or `traveller`.'
+          description: '`audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry`, `traveller` or `evidence`.'
         place: {type: string, description: 'The file or the events.'}
         notice: {$ref: '#/components/schemas/Advice'}
     ReportStatus: {type: string, description: 'Why the document is not to be accepted as it stands.', enum: [lost, stolen, stolen_blank, revoked, forged_series]}
@@ -10129,6 +10314,7 @@ components:
       additionalProperties: false
       required: [index, replayed]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         index: {type: integer, format: int64}
         replayed: {type: boolean}
         office_warnings: {type: array, x-go-type-skip-optional-pointer: false, description: 'Only after a change of the sharing policy.', items: {$ref: '#/components/schemas/OfficeWarning'}}
@@ -10137,6 +10323,7 @@ components:
       additionalProperties: false
       required: [index, replayed]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         not_taken_back: {type: boolean, description: 'The partner keeps what it has of this country''s list: call it.'}
         index: {type: integer, format: int64}
         replayed: {type: boolean}
@@ -10361,7 +10548,7 @@ components:
         replace: {type: boolean, description: 'Other country keys on the card are trusted from then on. The received list stays.'}
         anew: {type: boolean, description: 'As `replace`, for a partner that has begun another feed: its list is deleted, and taken anew.'}
         phone: {$ref: '#/components/schemas/PostPhone'}
-        terms: {$ref: '#/components/schemas/PartnerTerms'}
+        terms: {allOf: [{$ref: '#/components/schemas/PartnerTerms'}], x-go-type-skip-optional-pointer: false}
         quota_mb: {type: integer, minimum: 0, maximum: 4096, description: 'The most that the partner''s items take here, in MiB. 0: as before, 256 at first. The memory of each node must hold about as much again.'}
     PartnerPage:
       type: object
@@ -10727,6 +10914,7 @@ components:
       additionalProperties: false
       required: [number, target_fpir, minors_fpir, reason, proposed_by, proposed_at, status]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         number: {type: integer, format: int64}
         target_fpir: {type: number, format: double}
         minors_fpir: {type: number, format: double}
@@ -10839,6 +11027,86 @@ components:
         written_at: {type: string, format: date-time}
         ends_at: {type: string, format: date-time, description: 'When it stops matching. It is kept until a person decides.'}
         matches: {type: boolean, description: 'Whether it can appear in a lead now.'}
+    PlannedChange:
+      type: object
+      additionalProperties: false
+      properties:
+        policy: {allOf: [{$ref: '#/components/schemas/SharingPolicy'}], x-go-type-skip-optional-pointer: false}
+        search_rules: {$ref: '#/components/schemas/PlannedRules'}
+        accept_rules: {type: integer, format: int64, minimum: 1, description: 'The number of proposed search rules.'}
+        change_entries: {allOf: [{$ref: '#/components/schemas/SetChange'}], x-go-type-skip-optional-pointer: false}
+        undo_import: {$ref: '#/components/schemas/BatchId'}
+        undo_reports: {$ref: '#/components/schemas/BatchId'}
+        erase: {type: array, maxItems: 256, items: {$ref: '#/components/schemas/EntryId'}}
+        erase_ended: {type: boolean}
+        remove_partner: {$ref: '#/components/schemas/Country'}
+        remove_post: {type: string, maxLength: 128}
+        remove_member: {type: string, maxLength: 128, description: 'The name or id of a node.'}
+        stolen: {type: string, maxLength: 128, description: 'The name of a node or post, or the id of a node.'}
+
+    PlannedRules:
+      type: object
+      additionalProperties: false
+      required: [target_fpir, minors_fpir]
+      properties:
+        target_fpir: {type: number, format: double, minimum: 0, maximum: 0.5}
+        minors_fpir: {type: number, format: double, minimum: 0, maximum: 0.05}
+
+    Cost:
+      description: What a change takes out of use. It is empty if the change costs nothing.
+      type: object
+      additionalProperties: false
+      properties:
+        effects: {type: array, items: {$ref: '#/components/schemas/CostEffect'}}
+        stops: {type: array, description: 'Who waits or is held on that.', items: {$ref: '#/components/schemas/Stop'}}
+        hidden_stops: {type: integer, description: 'How many more there are that the caller may not see.'}
+        irreversible: {type: boolean, description: 'No operation takes the change back.'}
+        incomplete: {type: boolean, description: 'The node could not count everything, so the cost may be higher.'}
+
+    CostEffect:
+      type: object
+      additionalProperties: false
+      required: [kind, count]
+      properties:
+        kind:
+          type: string
+          description: |
+            What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
+            partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
+            `faceless`: minors are no longer found by face. `erased`. With `machine`, a node or post is locked out.
+        count: {type: integer}
+        recipient: {type: string, description: 'That partner or service.'}
+
+    Inventory:
+      type: object
+      additionalProperties: false
+      required: [accounts, by_legal_basis, by_age, policy]
+      properties:
+        accounts: {type: object, description: 'The enabled accounts of each role.', additionalProperties: {type: integer}}
+        by_legal_basis:
+          type: object
+          description: This country's stored entries. A basis of fewer than five might name a case, and is counted under the empty key.
+          additionalProperties: {type: integer}
+        by_age: {type: array, description: 'The same entries, by the whole years since they were made.', items: {type: integer}}
+        programs: {type: array, items: {$ref: '#/components/schemas/InventoryRecipient'}}
+        posts: {type: array, items: {$ref: '#/components/schemas/InventoryRecipient'}}
+        partners: {type: array, items: {$ref: '#/components/schemas/InventoryRecipient'}}
+        policy: {$ref: '#/components/schemas/SharingPolicy'}
+
+    InventoryRecipient:
+      description: A program with a valid API key, an edge post or a partner.
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string}
+        place: {type: string, description: 'The post of a program, or the country of a partner.'}
+        role: {type: string}
+        removed: {type: boolean}
+        sent: {type: integer, format: int64, description: 'The items that it gets.'}
+        received_entries: {type: integer, format: int64}
+        received_reports: {type: integer, format: int64}
+
     ErasureInput:
       type: object
       additionalProperties: false
@@ -10852,6 +11120,7 @@ components:
       additionalProperties: false
       required: [erased, refused]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         erased: {type: integer}
         refused: {type: array, items: {$ref: '#/components/schemas/ErasureRefusal'}}
     ErasureRefusal:
@@ -10910,6 +11179,9 @@ components:
         reason: {type: string}
         index: {type: integer, format: int64, description: 'The raft index of the erasure.'}
         revision: {type: integer, format: int64, description: 'The last one that the item had.'}
+        posts: {type: array, description: 'Edge posts that have not confirmed that it is gone.', items: {type: string}}
+        partners: {type: array, description: 'Partners that have not. A partner confirms for its list, not for its posts or hits.', items: {type: string}}
+        hits: {type: array, description: 'Up to 100 records here that still hold its extract or their traveller.', items: {type: string}}
         traces_on: {type: array, description: 'Nodes whose log, snapshots or history may still hold it; empty once it has left all.', items: {type: string}}
     FaceSearchInput:
       type: object
@@ -11361,6 +11633,7 @@ components:
       additionalProperties: false
       required: [results]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         results: {type: array, items: {$ref: '#/components/schemas/SetChangeResult'}}
         next: {$ref: '#/components/schemas/EntryId'}
     SetChangeResult:
@@ -11622,6 +11895,7 @@ components:
       additionalProperties: false
       required: [batch, index, undone, kept, replayed]
       properties:
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         batch: {$ref: '#/components/schemas/BatchId'}
         index: {type: integer, format: int64}
         undone: {type: integer}
@@ -11702,6 +11976,7 @@ components:
         home: {$ref: '#/components/schemas/Home'}
         last_backup: {$ref: '#/components/schemas/LastBackup'}
         edge_posts: {$ref: '#/components/schemas/PostSummary'}
+        retention_warning: {$ref: '#/components/schemas/Advice'}
         access_warnings: {type: array, description: 'For administrators: where the second factor is not set up, and keys that have outlived their makers.', items: {$ref: '#/components/schemas/Advice'}}
         key_files_warning: {type: string, description: 'Why whoever steals this machine or its disk can read the data, and what to do; absent when nothing is known against the key files.'}
         webhooks_set_aside: {type: integer, description: 'Messages that a webhook''s receiver refused, and that nobody has looked at.'}

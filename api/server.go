@@ -18,6 +18,7 @@ import (
 
 	"vigie/api/console"
 	"vigie/api/internal/hits"
+	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
 )
 
@@ -90,7 +91,7 @@ func (s *Server) newRouter(h *handlers) *echo.Echo {
 		// The pipeline answers every error; nothing gets here but a broken connection.
 		s.opt.Logger.Debug("unanswered error", slog.String("type", fmt.Sprintf("%T", err)), slog.Bool("committed", ec.Response().Committed))
 	}
-	s.pipeline.Install(e, h)
+	s.pipeline.Install(e, preview.Answers{StrictServerInterface: h, Estimator: h.Estimator})
 	e.GET("/metrics", echo.WrapHandler(promhttp.HandlerFor(s.opt.Registry, promhttp.HandlerOpts{})))
 	e.GET("/openapi.json", s.opt.Contract.serve)
 	pages := echo.WrapHandler(console.Handler())

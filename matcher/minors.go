@@ -10,6 +10,14 @@ func (m *Matcher) rules() watchlist.SearchRules {
 	return m.c.Rules()
 }
 
+// ForecastAlertsUnder is ForecastAlerts as if other search rules were in force.
+func (m *Matcher) ForecastAlertsUnder(rules watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
+	other := *m
+	other.c.Rules = func() watchlist.SearchRules { return rules }
+	other.thresholds = &thresholdCache{}
+	return other.ForecastAlerts()
+}
+
 // target is the share of searches for people who are not on the list that may show
 // anybody: the node's own setting, up to what the cluster has decided.
 func (m *Matcher) target() float64 { return m.rules().Target(m.c.TargetFPIR) }

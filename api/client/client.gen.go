@@ -3012,6 +3012,9 @@ type Attachment struct {
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
 
+	// Lost With `absent`: this hit had a traveller, and no node has it any more.
+	Lost bool `json:"lost,omitempty,omitzero"`
+
 	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Original Traveller `json:"original,omitempty,omitzero"`
 
@@ -3862,6 +3865,9 @@ type ClusterStatus struct {
 	// Replication How replication does on this node, counted since it started.
 	Replication Replication `json:"replication,omitempty,omitzero"`
 
+	// RetentionWarning One short instruction for whoever takes the photo or reads the document.
+	RetentionWarning Advice `json:"retention_warning,omitempty,omitzero"`
+
 	// SecondEncoder The second face encoder of this node; absent when it runs with one. Its gallery holds the photos that both encoders have seen, `gallery` all others.
 	SecondEncoder SecondEncoder `json:"second_encoder,omitempty,omitzero"`
 
@@ -3908,6 +3914,36 @@ type CorrectionInput struct {
 // photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
 // Confirmations that may rest on the error become void.
 type CorrectionInputInError string
+
+// Cost What a change takes out of use. It is empty if the change costs nothing.
+type Cost struct {
+	Effects []CostEffect `json:"effects,omitempty,omitzero"`
+
+	// HiddenStops How many more there are that the caller may not see.
+	HiddenStops int `json:"hidden_stops,omitempty,omitzero"`
+
+	// Incomplete The node could not count everything, so the cost may be higher.
+	Incomplete bool `json:"incomplete,omitempty,omitzero"`
+
+	// Irreversible No operation takes the change back.
+	Irreversible bool `json:"irreversible,omitempty,omitzero"`
+
+	// Stops Who waits or is held on that.
+	Stops []Stop `json:"stops,omitempty,omitzero"`
+}
+
+// CostEffect defines model for CostEffect.
+type CostEffect struct {
+	Count int `json:"count"`
+
+	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
+	// partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
+	// `faceless`: minors are no longer found by face. `erased`. With `machine`, a node or post is locked out.
+	Kind string `json:"kind"`
+
+	// Recipient That partner or service.
+	Recipient string `json:"recipient,omitempty,omitzero"`
+}
 
 // CountedNode defines model for CountedNode.
 type CountedNode struct {
@@ -4850,11 +4886,20 @@ type Erasure struct {
 	// ErasedBy The id of the account, or `node` when its time was over.
 	ErasedBy string `json:"erased_by"`
 
+	// Hits Up to 100 records here that still hold its extract or their traveller.
+	Hits []string `json:"hits,omitempty,omitzero"`
+
 	// Index The raft index of the erasure.
-	Index  int64       `json:"index"`
-	Kind   ErasureKind `json:"kind"`
-	Reason string      `json:"reason"`
-	Record EntryId     `json:"record"`
+	Index int64       `json:"index"`
+	Kind  ErasureKind `json:"kind"`
+
+	// Partners Partners that have not. A partner confirms for its list, not for its posts or hits.
+	Partners []string `json:"partners,omitempty,omitzero"`
+
+	// Posts Edge posts that have not confirmed that it is gone.
+	Posts  []string `json:"posts,omitempty,omitzero"`
+	Reason string   `json:"reason"`
+	Record EntryId  `json:"record"`
 
 	// Revision The last one that the item had.
 	Revision int64 `json:"revision"`
@@ -4891,6 +4936,7 @@ type ErasureRefusal struct {
 
 // ErasureReport defines model for ErasureReport.
 type ErasureReport struct {
+	Cost    *Cost            `json:"cost,omitempty"`
 	Erased  int              `json:"erased"`
 	Refused []ErasureRefusal `json:"refused"`
 }
@@ -5855,6 +5901,37 @@ type Instruction struct {
 // InstructionState defines model for Instruction.State.
 type InstructionState string
 
+// Inventory defines model for Inventory.
+type Inventory struct {
+	// Accounts The enabled accounts of each role.
+	Accounts map[string]int `json:"accounts"`
+
+	// ByAge The same entries, by the whole years since they were made.
+	ByAge []int `json:"by_age"`
+
+	// ByLegalBasis This country's stored entries. A basis of fewer than five might name a case, and is counted under the empty key.
+	ByLegalBasis map[string]int       `json:"by_legal_basis"`
+	Partners     []InventoryRecipient `json:"partners,omitempty,omitzero"`
+	Policy       SharingPolicy        `json:"policy"`
+	Posts        []InventoryRecipient `json:"posts,omitempty,omitzero"`
+	Programs     []InventoryRecipient `json:"programs,omitempty,omitzero"`
+}
+
+// InventoryRecipient A program with a valid API key, an edge post or a partner.
+type InventoryRecipient struct {
+	Name string `json:"name"`
+
+	// Place The post of a program, or the country of a partner.
+	Place           string `json:"place,omitempty,omitzero"`
+	ReceivedEntries int64  `json:"received_entries,omitempty,omitzero"`
+	ReceivedReports int64  `json:"received_reports,omitempty,omitzero"`
+	Removed         bool   `json:"removed,omitempty,omitzero"`
+	Role            string `json:"role,omitempty,omitzero"`
+
+	// Sent The items that it gets.
+	Sent int64 `json:"sent,omitempty,omitzero"`
+}
+
 // KeyCreate defines model for KeyCreate.
 type KeyCreate struct {
 	// Authority A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.
@@ -6414,7 +6491,7 @@ type Login = string
 
 // Loss defines model for Loss.
 type Loss struct {
-	// Kind `audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry` or `traveller`.
+	// Kind `audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry`, `traveller` or `evidence`.
 	Kind string `json:"kind"`
 
 	// Notice One short instruction for whoever takes the photo or reads the document.
@@ -7268,8 +7345,8 @@ type PartnerInput struct {
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
 
 	// Replace Other country keys on the card are trusted from then on. The received list stays.
-	Replace bool         `json:"replace,omitempty,omitzero"`
-	Terms   PartnerTerms `json:"terms,omitempty,omitzero"`
+	Replace bool          `json:"replace,omitempty,omitzero"`
+	Terms   *PartnerTerms `json:"terms,omitempty"`
 }
 
 // PartnerItem defines model for PartnerItem.
@@ -7411,6 +7488,8 @@ type PartnerPreview struct {
 
 // PartnerRemoved defines model for PartnerRemoved.
 type PartnerRemoved struct {
+	Cost *Cost `json:"cost,omitempty"`
+
 	// Held What was stored of a partner's list when it was removed. The partner can check it against
 	// its own feed at that size.
 	Held  PartnerHeld `json:"held,omitempty,omitzero"`
@@ -7724,6 +7803,35 @@ type PlanStep struct {
 
 	// Sheet Where several were read.
 	Sheet string `json:"sheet,omitempty,omitzero"`
+}
+
+// PlannedChange defines model for PlannedChange.
+type PlannedChange struct {
+	// AcceptRules The number of proposed search rules.
+	AcceptRules   int64          `json:"accept_rules,omitempty,omitzero"`
+	ChangeEntries *SetChange     `json:"change_entries,omitempty"`
+	Erase         []EntryId      `json:"erase,omitempty,omitzero"`
+	EraseEnded    bool           `json:"erase_ended,omitempty,omitzero"`
+	Policy        *SharingPolicy `json:"policy,omitempty"`
+
+	// RemoveMember The name or id of a node.
+	RemoveMember string `json:"remove_member,omitempty,omitzero"`
+
+	// RemovePartner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	RemovePartner Country      `json:"remove_partner,omitempty,omitzero"`
+	RemovePost    string       `json:"remove_post,omitempty,omitzero"`
+	SearchRules   PlannedRules `json:"search_rules,omitempty,omitzero"`
+
+	// Stolen The name of a node or post, or the id of a node.
+	Stolen      string  `json:"stolen,omitempty,omitzero"`
+	UndoImport  BatchId `json:"undo_import,omitempty,omitzero"`
+	UndoReports BatchId `json:"undo_reports,omitempty,omitzero"`
+}
+
+// PlannedRules defines model for PlannedRules.
+type PlannedRules struct {
+	MinorsFpir float64 `json:"minors_fpir"`
+	TargetFpir float64 `json:"target_fpir"`
 }
 
 // PopulationImpact The result of comparing the entry with a population of volunteers.
@@ -8533,6 +8641,7 @@ type Role string
 
 // RuleChange defines model for RuleChange.
 type RuleChange struct {
+	Cost       *Cost     `json:"cost,omitempty"`
 	MinorsFpir float64   `json:"minors_fpir"`
 	Number     int64     `json:"number"`
 	ProposedAt time.Time `json:"proposed_at"`
@@ -8741,6 +8850,7 @@ type SetChange struct {
 
 // SetChangeReport defines model for SetChangeReport.
 type SetChangeReport struct {
+	Cost    *Cost             `json:"cost,omitempty"`
 	Next    EntryId           `json:"next,omitempty,omitzero"`
 	Results []SetChangeResult `json:"results"`
 }
@@ -9261,6 +9371,7 @@ type TextIndexState string
 type Theft struct {
 	// Changes Only in the answer to a report: what anybody changed in the list while the thief of a node could.
 	Changes []TheftChange `json:"changes,omitempty,omitzero"`
+	Cost    *Cost         `json:"cost,omitempty"`
 
 	// DisabledAccounts Logins of administrators who were made since then.
 	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
@@ -9499,6 +9610,7 @@ type TypedValues struct {
 // UndoReport defines model for UndoReport.
 type UndoReport struct {
 	Batch BatchId `json:"batch"`
+	Cost  *Cost   `json:"cost,omitempty"`
 	Index int64   `json:"index"`
 
 	// Kept Entries left alone because they were changed since.
@@ -9861,6 +9973,7 @@ type WithdrawnEntry struct {
 
 // Written defines model for Written.
 type Written struct {
+	Cost  *Cost `json:"cost,omitempty"`
 	Index int64 `json:"index"`
 
 	// OfficeWarnings Only after a change of the sharing policy.
@@ -11286,6 +11399,9 @@ type ConvertPhotoJSONRequestBody = PhotoFile
 
 // ConvertPhotoMultipartRequestBody defines body for ConvertPhoto for multipart/form-data ContentType.
 type ConvertPhotoMultipartRequestBody ConvertPhotoMultipartBody
+
+// PreviewChangeJSONRequestBody defines body for PreviewChange for application/json ContentType.
+type PreviewChangeJSONRequestBody = PlannedChange
 
 // CreateProvisionalJSONRequestBody defines body for CreateProvisional for application/json ContentType.
 type CreateProvisionalJSONRequestBody = EntryInput
@@ -13435,6 +13551,13 @@ type ClientInterface interface {
 	// Corresponds with POST /v1/incidents/{case}/steps (the `AddIncidentStep` operationId).
 	AddIncidentStep(ctx context.Context, pCase CaseId, params *AddIncidentStepParams, body AddIncidentStepJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
+	// GetInventory Count the data that is held, and list who gets it
+	//
+	// The facts for a data protection authority. They name no traveller, listed person or member of staff.
+	//
+	// Corresponds with GET /v1/inventory (the `GetInventory` operationId).
+	GetInventory(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
+
 	// ListKeys List the API keys
 	//
 	// Returns all API keys, without their secrets.
@@ -14116,6 +14239,34 @@ type ClientInterface interface {
 	//
 	// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
 	ListPostsToCall(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// PreviewChangeWithBody Find out what a sweeping change would cost, without making it
+	//
+	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+	// check whether the change would be accepted.
+	//
+	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+	//
+	// Takes any type of body and a specified content type.
+	//
+	// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+	PreviewChangeWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
+
+	// PreviewChange Find out what a sweeping change would cost, without making it
+	//
+	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+	// check whether the change would be accepted.
+	//
+	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+	//
+	// Takes a body of the `application/json` content type.
+	//
+	// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+	PreviewChange(ctx context.Context, body PreviewChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error)
 
 	// ListProvisional List this node's provisional entries
 	//
@@ -18368,6 +18519,23 @@ func (c *Raw) AddIncidentStep(ctx context.Context, pCase CaseId, params *AddInci
 	return c.Client.Do(req)
 }
 
+// GetInventory Count the data that is held, and list who gets it
+//
+// The facts for a data protection authority. They name no traveller, listed person or member of staff.
+//
+// Corresponds with GET /v1/inventory (the `GetInventory` operationId).
+func (c *Raw) GetInventory(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewGetInventoryRequest(c.Server)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
 // ListKeys List the API keys
 //
 // Returns all API keys, without their secrets.
@@ -19590,6 +19758,54 @@ func (c *Raw) ConvertPhoto(ctx context.Context, body ConvertPhotoJSONRequestBody
 // Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
 func (c *Raw) ListPostsToCall(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
 	req, err := NewListPostsToCallRequest(c.Server, params)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// PreviewChangeWithBody Find out what a sweeping change would cost, without making it
+//
+// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+// check whether the change would be accepted.
+//
+// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+//
+// Takes any type of body and a specified content type.
+//
+// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+func (c *Raw) PreviewChangeWithBody(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewPreviewChangeRequestWithBody(c.Server, contentType, body)
+	if err != nil {
+		return nil, err
+	}
+	req = req.WithContext(ctx)
+	if err := c.applyEditors(ctx, req, reqEditors); err != nil {
+		return nil, err
+	}
+	return c.Client.Do(req)
+}
+
+// PreviewChange Find out what a sweeping change would cost, without making it
+//
+// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+// check whether the change would be accepted.
+//
+// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+//
+// Takes a body of the `application/json` content type.
+//
+// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+func (c *Raw) PreviewChange(ctx context.Context, body PreviewChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*http.Response, error) {
+	req, err := NewPreviewChangeRequest(c.Server, body)
 	if err != nil {
 		return nil, err
 	}
@@ -26329,6 +26545,33 @@ func NewAddIncidentStepRequestWithBody(server string, pCase CaseId, params *AddI
 	return req, nil
 }
 
+// NewGetInventoryRequest constructs an http.Request for the GetInventory method
+func NewGetInventoryRequest(server string) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/inventory")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodGet, queryURL.String(), nil)
+	if err != nil {
+		return nil, err
+	}
+
+	return req, nil
+}
+
 // NewListKeysRequest constructs an http.Request for the ListKeys method
 func NewListKeysRequest(server string, params *ListKeysParams) (*http.Request, error) {
 	var err error
@@ -28276,6 +28519,46 @@ func NewListPostsToCallRequest(server string, params *ListPostsToCallParams) (*h
 	if err != nil {
 		return nil, err
 	}
+
+	return req, nil
+}
+
+// NewPreviewChangeRequest calls the generic PreviewChange builder with application/json body
+func NewPreviewChangeRequest(server string, body PreviewChangeJSONRequestBody) (*http.Request, error) {
+	var bodyReader io.Reader
+	buf, err := json.Marshal(body)
+	if err != nil {
+		return nil, err
+	}
+	bodyReader = bytes.NewReader(buf)
+	return NewPreviewChangeRequestWithBody(server, "application/json", bodyReader)
+}
+
+// NewPreviewChangeRequestWithBody constructs an http.Request for the PreviewChange method, with any body, and a specified content type
+func NewPreviewChangeRequestWithBody(server string, contentType string, body io.Reader) (*http.Request, error) {
+	var err error
+
+	serverURL, err := url.Parse(server)
+	if err != nil {
+		return nil, err
+	}
+
+	operationPath := fmt.Sprintf("/v1/previews")
+	if operationPath[0] == '/' {
+		operationPath = "." + operationPath
+	}
+
+	queryURL, err := serverURL.Parse(operationPath)
+	if err != nil {
+		return nil, err
+	}
+
+	req, err := http.NewRequest(http.MethodPost, queryURL.String(), body)
+	if err != nil {
+		return nil, err
+	}
+
+	req.Header.Add("Content-Type", contentType)
 
 	return req, nil
 }
@@ -32260,6 +32543,15 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with POST /v1/incidents/{case}/steps (the `AddIncidentStep` operationId).
 	AddIncidentStepWithResponse(ctx context.Context, pCase CaseId, params *AddIncidentStepParams, body AddIncidentStepJSONRequestBody, reqEditors ...RequestEditorFn) (*AddIncidentStepResponse, error)
 
+	// GetInventoryWithResponse Count the data that is held, and list who gets it
+	//
+	// The facts for a data protection authority. They name no traveller, listed person or member of staff.
+	//
+	// Returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with GET /v1/inventory (the `GetInventory` operationId).
+	GetInventoryWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetInventoryResponse, error)
+
 	// ListKeysWithResponse List the API keys
 	//
 	// Returns all API keys, without their secrets.
@@ -32983,6 +33275,34 @@ type ClientWithResponsesInterface interface {
 	//
 	// Corresponds with GET /v1/posts-to-call (the `ListPostsToCall` operationId).
 	ListPostsToCallWithResponse(ctx context.Context, params *ListPostsToCallParams, reqEditors ...RequestEditorFn) (*ListPostsToCallResponse, error)
+
+	// PreviewChangeWithBodyWithResponse Find out what a sweeping change would cost, without making it
+	//
+	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+	// check whether the change would be accepted.
+	//
+	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+	//
+	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+	PreviewChangeWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*PreviewChangeResponse, error)
+
+	// PreviewChangeWithResponse Find out what a sweeping change would cost, without making it
+	//
+	// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+	// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+	// check whether the change would be accepted.
+	//
+	// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+	// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+	//
+	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+	//
+	// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+	PreviewChangeWithResponse(ctx context.Context, body PreviewChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*PreviewChangeResponse, error)
 
 	// ListProvisionalWithResponse List this node's provisional entries
 	//
@@ -37648,6 +37968,47 @@ func (r AddIncidentStepResponse) ContentType() string {
 	return ""
 }
 
+type GetInventoryResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Inventory
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r GetInventoryResponse) GetJSON200() *Inventory {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r GetInventoryResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r GetInventoryResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r GetInventoryResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r GetInventoryResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
 type ListKeysResponse struct {
 	Body         []byte
 	HTTPResponse *http.Response
@@ -39165,6 +39526,47 @@ func (r ListPostsToCallResponse) StatusCode() int {
 
 // ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
 func (r ListPostsToCallResponse) ContentType() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Header.Get("Content-Type")
+	}
+	return ""
+}
+
+type PreviewChangeResponse struct {
+	Body         []byte
+	HTTPResponse *http.Response
+	// JSON200 the response for an HTTP 200 `application/json` response
+	JSON200 *Cost
+}
+
+// GetJSON200 returns the response for an HTTP 200 `application/json` response
+func (r PreviewChangeResponse) GetJSON200() *Cost {
+	return r.JSON200
+}
+
+// GetBody returns the raw response body bytes
+func (r PreviewChangeResponse) GetBody() []byte {
+	return r.Body
+}
+
+// Status returns HTTPResponse.Status
+func (r PreviewChangeResponse) Status() string {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.Status
+	}
+	return http.StatusText(0)
+}
+
+// StatusCode returns HTTPResponse.StatusCode
+func (r PreviewChangeResponse) StatusCode() int {
+	if r.HTTPResponse != nil {
+		return r.HTTPResponse.StatusCode
+	}
+	return 0
+}
+
+// ContentType is a convenience method to retrieve the Content-Type value from the HTTP response headers
+func (r PreviewChangeResponse) ContentType() string {
 	if r.HTTPResponse != nil {
 		return r.HTTPResponse.Header.Get("Content-Type")
 	}
@@ -43763,6 +44165,21 @@ func (c *ClientWithResponses) AddIncidentStepWithResponse(ctx context.Context, p
 	return ParseAddIncidentStepResponse(rsp)
 }
 
+// GetInventoryWithResponse Count the data that is held, and list who gets it
+//
+// The facts for a data protection authority. They name no traveller, listed person or member of staff.
+//
+// Returns a wrapper object for the known response body format(s).
+//
+// Corresponds with GET /v1/inventory (the `GetInventory` operationId).
+func (c *ClientWithResponses) GetInventoryWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetInventoryResponse, error) {
+	rsp, err := c.GetInventory(ctx, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParseGetInventoryResponse(rsp)
+}
+
 // ListKeysWithResponse List the API keys
 //
 // Returns all API keys, without their secrets.
@@ -44815,6 +45232,46 @@ func (c *ClientWithResponses) ListPostsToCallWithResponse(ctx context.Context, p
 		return nil, err
 	}
 	return ParseListPostsToCallResponse(rsp)
+}
+
+// PreviewChangeWithBodyWithResponse Find out what a sweeping change would cost, without making it
+//
+// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+// check whether the change would be accepted.
+//
+// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+//
+// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+func (c *ClientWithResponses) PreviewChangeWithBodyWithResponse(ctx context.Context, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*PreviewChangeResponse, error) {
+	rsp, err := c.PreviewChangeWithBody(ctx, contentType, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParsePreviewChangeResponse(rsp)
+}
+
+// PreviewChangeWithResponse Find out what a sweeping change would cost, without making it
+//
+// The dry run of every operation that is marked `x-change: previewed`. Give one change; you need the permission of its
+// operation too. The answer counts what would stop being found or shared, and names who waits or is held on that. It does not
+// check whether the change would be accepted.
+//
+// The operation itself answers with the same `cost`, if there is one. An answer without a body has it in the header
+// `X-Vigie-Cost`, as JSON, with all stops counted in `hidden_stops`.
+//
+// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
+//
+// Corresponds with POST /v1/previews (the `PreviewChange` operationId).
+func (c *ClientWithResponses) PreviewChangeWithResponse(ctx context.Context, body PreviewChangeJSONRequestBody, reqEditors ...RequestEditorFn) (*PreviewChangeResponse, error) {
+	rsp, err := c.PreviewChange(ctx, body, reqEditors...)
+	if err != nil {
+		return nil, err
+	}
+	return ParsePreviewChangeResponse(rsp)
 }
 
 // ListProvisionalWithResponse List this node's provisional entries
@@ -48271,6 +48728,32 @@ func ParseAddIncidentStepResponse(rsp *http.Response) (*AddIncidentStepResponse,
 	return response, nil
 }
 
+// ParseGetInventoryResponse parses an HTTP response from a GetInventoryWithResponse call
+func ParseGetInventoryResponse(rsp *http.Response) (*GetInventoryResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &GetInventoryResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Inventory
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
 // ParseListKeysResponse parses an HTTP response from a ListKeysWithResponse call
 func ParseListKeysResponse(rsp *http.Response) (*ListKeysResponse, error) {
 	bodyBytes, err := io.ReadAll(rsp.Body)
@@ -49202,6 +49685,32 @@ func ParseListPostsToCallResponse(rsp *http.Response) (*ListPostsToCallResponse,
 	switch {
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
 		var dest PostToCallList
+		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
+			return nil, err
+		}
+		response.JSON200 = &dest
+
+	}
+
+	return response, nil
+}
+
+// ParsePreviewChangeResponse parses an HTTP response from a PreviewChangeWithResponse call
+func ParsePreviewChangeResponse(rsp *http.Response) (*PreviewChangeResponse, error) {
+	bodyBytes, err := io.ReadAll(rsp.Body)
+	defer func() { _ = rsp.Body.Close() }()
+	if err != nil {
+		return nil, err
+	}
+
+	response := &PreviewChangeResponse{
+		Body:         bodyBytes,
+		HTTPResponse: rsp,
+	}
+
+	switch {
+	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && rsp.StatusCode == 200:
+		var dest Cost
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
 			return nil, err
 		}

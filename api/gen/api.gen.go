@@ -3013,6 +3013,9 @@ type Attachment struct {
 	// KeepUntil It is erased then at the latest, as the record stands now.
 	KeepUntil time.Time `json:"keep_until,omitempty,omitzero"`
 
+	// Lost With `absent`: this hit had a traveller, and no node has it any more.
+	Lost bool `json:"lost,omitempty,omitzero"`
+
 	// Original What was read or typed about a referred traveller; a name, a document or a photo at least. Nothing in it is verified.
 	Original Traveller `json:"original,omitempty,omitzero"`
 
@@ -3863,6 +3866,9 @@ type ClusterStatus struct {
 	// Replication How replication does on this node, counted since it started.
 	Replication Replication `json:"replication,omitempty,omitzero"`
 
+	// RetentionWarning One short instruction for whoever takes the photo or reads the document.
+	RetentionWarning Advice `json:"retention_warning,omitempty,omitzero"`
+
 	// SecondEncoder The second face encoder of this node; absent when it runs with one. Its gallery holds the photos that both encoders have seen, `gallery` all others.
 	SecondEncoder SecondEncoder `json:"second_encoder,omitempty,omitzero"`
 
@@ -3909,6 +3915,36 @@ type CorrectionInput struct {
 // photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
 // Confirmations that may rest on the error become void.
 type CorrectionInputInError string
+
+// Cost What a change takes out of use. It is empty if the change costs nothing.
+type Cost struct {
+	Effects []CostEffect `json:"effects,omitempty,omitzero"`
+
+	// HiddenStops How many more there are that the caller may not see.
+	HiddenStops int `json:"hidden_stops,omitempty,omitzero"`
+
+	// Incomplete The node could not count everything, so the cost may be higher.
+	Incomplete bool `json:"incomplete,omitempty,omitzero"`
+
+	// Irreversible No operation takes the change back.
+	Irreversible bool `json:"irreversible,omitempty,omitzero"`
+
+	// Stops Who waits or is held on that.
+	Stops []Stop `json:"stops,omitempty,omitzero"`
+}
+
+// CostEffect defines model for CostEffect.
+type CostEffect struct {
+	Count int `json:"count"`
+
+	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
+	// partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
+	// `faceless`: minors are no longer found by face. `erased`. With `machine`, a node or post is locked out.
+	Kind string `json:"kind"`
+
+	// Recipient That partner or service.
+	Recipient string `json:"recipient,omitempty,omitzero"`
+}
 
 // CountedNode defines model for CountedNode.
 type CountedNode struct {
@@ -4851,11 +4887,20 @@ type Erasure struct {
 	// ErasedBy The id of the account, or `node` when its time was over.
 	ErasedBy string `json:"erased_by"`
 
+	// Hits Up to 100 records here that still hold its extract or their traveller.
+	Hits []string `json:"hits,omitempty,omitzero"`
+
 	// Index The raft index of the erasure.
-	Index  int64       `json:"index"`
-	Kind   ErasureKind `json:"kind"`
-	Reason string      `json:"reason"`
-	Record EntryId     `json:"record"`
+	Index int64       `json:"index"`
+	Kind  ErasureKind `json:"kind"`
+
+	// Partners Partners that have not. A partner confirms for its list, not for its posts or hits.
+	Partners []string `json:"partners,omitempty,omitzero"`
+
+	// Posts Edge posts that have not confirmed that it is gone.
+	Posts  []string `json:"posts,omitempty,omitzero"`
+	Reason string   `json:"reason"`
+	Record EntryId  `json:"record"`
 
 	// Revision The last one that the item had.
 	Revision int64 `json:"revision"`
@@ -4892,6 +4937,7 @@ type ErasureRefusal struct {
 
 // ErasureReport defines model for ErasureReport.
 type ErasureReport struct {
+	Cost    *Cost            `json:"cost,omitempty"`
 	Erased  int              `json:"erased"`
 	Refused []ErasureRefusal `json:"refused"`
 }
@@ -5856,6 +5902,37 @@ type Instruction struct {
 // InstructionState defines model for Instruction.State.
 type InstructionState string
 
+// Inventory defines model for Inventory.
+type Inventory struct {
+	// Accounts The enabled accounts of each role.
+	Accounts map[string]int `json:"accounts"`
+
+	// ByAge The same entries, by the whole years since they were made.
+	ByAge []int `json:"by_age"`
+
+	// ByLegalBasis This country's stored entries. A basis of fewer than five might name a case, and is counted under the empty key.
+	ByLegalBasis map[string]int       `json:"by_legal_basis"`
+	Partners     []InventoryRecipient `json:"partners,omitempty,omitzero"`
+	Policy       SharingPolicy        `json:"policy"`
+	Posts        []InventoryRecipient `json:"posts,omitempty,omitzero"`
+	Programs     []InventoryRecipient `json:"programs,omitempty,omitzero"`
+}
+
+// InventoryRecipient A program with a valid API key, an edge post or a partner.
+type InventoryRecipient struct {
+	Name string `json:"name"`
+
+	// Place The post of a program, or the country of a partner.
+	Place           string `json:"place,omitempty,omitzero"`
+	ReceivedEntries int64  `json:"received_entries,omitempty,omitzero"`
+	ReceivedReports int64  `json:"received_reports,omitempty,omitzero"`
+	Removed         bool   `json:"removed,omitempty,omitzero"`
+	Role            string `json:"role,omitempty,omitzero"`
+
+	// Sent The items that it gets.
+	Sent int64 `json:"sent,omitempty,omitzero"`
+}
+
 // KeyCreate defines model for KeyCreate.
 type KeyCreate struct {
 	// Authority A service of the country, such as customs, as the origin of entries names it. Absent or empty: the one that runs the cluster.
@@ -6415,7 +6492,7 @@ type Login = string
 
 // Loss defines model for Loss.
 type Loss struct {
-	// Kind `audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry` or `traveller`.
+	// Kind `audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry`, `traveller` or `evidence`.
 	Kind string `json:"kind"`
 
 	// Notice One short instruction for whoever takes the photo or reads the document.
@@ -7269,8 +7346,8 @@ type PartnerInput struct {
 	QuotaMb int `json:"quota_mb,omitempty,omitzero"`
 
 	// Replace Other country keys on the card are trusted from then on. The received list stays.
-	Replace bool         `json:"replace,omitempty,omitzero"`
-	Terms   PartnerTerms `json:"terms,omitempty,omitzero"`
+	Replace bool          `json:"replace,omitempty,omitzero"`
+	Terms   *PartnerTerms `json:"terms,omitempty"`
 }
 
 // PartnerItem defines model for PartnerItem.
@@ -7412,6 +7489,8 @@ type PartnerPreview struct {
 
 // PartnerRemoved defines model for PartnerRemoved.
 type PartnerRemoved struct {
+	Cost *Cost `json:"cost,omitempty"`
+
 	// Held What was stored of a partner's list when it was removed. The partner can check it against
 	// its own feed at that size.
 	Held  PartnerHeld `json:"held,omitempty,omitzero"`
@@ -7725,6 +7804,35 @@ type PlanStep struct {
 
 	// Sheet Where several were read.
 	Sheet string `json:"sheet,omitempty,omitzero"`
+}
+
+// PlannedChange defines model for PlannedChange.
+type PlannedChange struct {
+	// AcceptRules The number of proposed search rules.
+	AcceptRules   int64          `json:"accept_rules,omitempty,omitzero"`
+	ChangeEntries *SetChange     `json:"change_entries,omitempty"`
+	Erase         []EntryId      `json:"erase,omitempty,omitzero"`
+	EraseEnded    bool           `json:"erase_ended,omitempty,omitzero"`
+	Policy        *SharingPolicy `json:"policy,omitempty"`
+
+	// RemoveMember The name or id of a node.
+	RemoveMember string `json:"remove_member,omitempty,omitzero"`
+
+	// RemovePartner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	RemovePartner Country      `json:"remove_partner,omitempty,omitzero"`
+	RemovePost    string       `json:"remove_post,omitempty,omitzero"`
+	SearchRules   PlannedRules `json:"search_rules,omitempty,omitzero"`
+
+	// Stolen The name of a node or post, or the id of a node.
+	Stolen      string  `json:"stolen,omitempty,omitzero"`
+	UndoImport  BatchId `json:"undo_import,omitempty,omitzero"`
+	UndoReports BatchId `json:"undo_reports,omitempty,omitzero"`
+}
+
+// PlannedRules defines model for PlannedRules.
+type PlannedRules struct {
+	MinorsFpir float64 `json:"minors_fpir"`
+	TargetFpir float64 `json:"target_fpir"`
 }
 
 // PopulationImpact The result of comparing the entry with a population of volunteers.
@@ -8534,6 +8642,7 @@ type Role string
 
 // RuleChange defines model for RuleChange.
 type RuleChange struct {
+	Cost       *Cost     `json:"cost,omitempty"`
 	MinorsFpir float64   `json:"minors_fpir"`
 	Number     int64     `json:"number"`
 	ProposedAt time.Time `json:"proposed_at"`
@@ -8742,6 +8851,7 @@ type SetChange struct {
 
 // SetChangeReport defines model for SetChangeReport.
 type SetChangeReport struct {
+	Cost    *Cost             `json:"cost,omitempty"`
 	Next    EntryId           `json:"next,omitempty,omitzero"`
 	Results []SetChangeResult `json:"results"`
 }
@@ -9262,6 +9372,7 @@ type TextIndexState string
 type Theft struct {
 	// Changes Only in the answer to a report: what anybody changed in the list while the thief of a node could.
 	Changes []TheftChange `json:"changes,omitempty,omitzero"`
+	Cost    *Cost         `json:"cost,omitempty"`
 
 	// DisabledAccounts Logins of administrators who were made since then.
 	DisabledAccounts []string `json:"disabled_accounts,omitempty,omitzero"`
@@ -9500,6 +9611,7 @@ type TypedValues struct {
 // UndoReport defines model for UndoReport.
 type UndoReport struct {
 	Batch BatchId `json:"batch"`
+	Cost  *Cost   `json:"cost,omitempty"`
 	Index int64   `json:"index"`
 
 	// Kept Entries left alone because they were changed since.
@@ -9862,6 +9974,7 @@ type WithdrawnEntry struct {
 
 // Written defines model for Written.
 type Written struct {
+	Cost  *Cost `json:"cost,omitempty"`
 	Index int64 `json:"index"`
 
 	// OfficeWarnings Only after a change of the sharing policy.
@@ -11288,6 +11401,9 @@ type ConvertPhotoJSONRequestBody = PhotoFile
 // ConvertPhotoMultipartRequestBody defines body for ConvertPhoto for multipart/form-data ContentType.
 type ConvertPhotoMultipartRequestBody ConvertPhotoMultipartBody
 
+// PreviewChangeJSONRequestBody defines body for PreviewChange for application/json ContentType.
+type PreviewChangeJSONRequestBody = PlannedChange
+
 // CreateProvisionalJSONRequestBody defines body for CreateProvisional for application/json ContentType.
 type CreateProvisionalJSONRequestBody = EntryInput
 
@@ -11638,6 +11754,9 @@ type ServerInterface interface {
 	// AddIncidentStep Record what was done about an incident
 	// (POST /v1/incidents/{case}/steps)
 	AddIncidentStep(ctx echo.Context, pCase CaseId, params AddIncidentStepParams) error
+	// GetInventory Count the data that is held, and list who gets it
+	// (GET /v1/inventory)
+	GetInventory(ctx echo.Context) error
 	// ListKeys List the API keys
 	// (GET /v1/keys)
 	ListKeys(ctx echo.Context, params ListKeysParams) error
@@ -11752,6 +11871,9 @@ type ServerInterface interface {
 	// ListPostsToCall List the edge posts and partners that have not confirmed a withdrawal
 	// (GET /v1/posts-to-call)
 	ListPostsToCall(ctx echo.Context, params ListPostsToCallParams) error
+	// PreviewChange Find out what a sweeping change would cost, without making it
+	// (POST /v1/previews)
+	PreviewChange(ctx echo.Context) error
 	// ListProvisional List this node's provisional entries
 	// (GET /v1/provisional)
 	ListProvisional(ctx echo.Context) error
@@ -14668,6 +14790,15 @@ func (w *ServerInterfaceWrapper) AddIncidentStep(ctx echo.Context) error {
 	return err
 }
 
+// GetInventory converts echo context to params.
+func (w *ServerInterfaceWrapper) GetInventory(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetInventory(ctx)
+	return err
+}
+
 // ListKeys converts echo context to params.
 func (w *ServerInterfaceWrapper) ListKeys(ctx echo.Context) error {
 	var err error
@@ -15557,6 +15688,15 @@ func (w *ServerInterfaceWrapper) ListPostsToCall(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.ListPostsToCall(ctx, params)
+	return err
+}
+
+// PreviewChange converts echo context to params.
+func (w *ServerInterfaceWrapper) PreviewChange(ctx echo.Context) error {
+	var err error
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.PreviewChange(ctx)
 	return err
 }
 
@@ -16527,6 +16667,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.GET(options.BaseURL+"/v1/incidents", wrapper.ListIncidents, options.OperationMiddlewares["listIncidents"]...)
 	router.POST(options.BaseURL+"/v1/incidents", wrapper.OpenIncident, options.OperationMiddlewares["openIncident"]...)
 	router.POST(options.BaseURL+"/v1/incidents/:case/steps", wrapper.AddIncidentStep, options.OperationMiddlewares["addIncidentStep"]...)
+	router.GET(options.BaseURL+"/v1/inventory", wrapper.GetInventory, options.OperationMiddlewares["getInventory"]...)
 	router.GET(options.BaseURL+"/v1/keys", wrapper.ListKeys, options.OperationMiddlewares["listKeys"]...)
 	router.POST(options.BaseURL+"/v1/keys", wrapper.CreateKey, options.OperationMiddlewares["createKey"]...)
 	router.DELETE(options.BaseURL+"/v1/keys/:key", wrapper.RevokeKey, options.OperationMiddlewares["revokeKey"]...)
@@ -16565,6 +16706,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.POST(options.BaseURL+"/v1/passkeys/challenge", wrapper.CreatePasskeyChallenge, options.OperationMiddlewares["createPasskeyChallenge"]...)
 	router.POST(options.BaseURL+"/v1/photos/convert", wrapper.ConvertPhoto, options.OperationMiddlewares["convertPhoto"]...)
 	router.GET(options.BaseURL+"/v1/posts-to-call", wrapper.ListPostsToCall, options.OperationMiddlewares["listPostsToCall"]...)
+	router.POST(options.BaseURL+"/v1/previews", wrapper.PreviewChange, options.OperationMiddlewares["previewChange"]...)
 	router.GET(options.BaseURL+"/v1/provisional", wrapper.ListProvisional, options.OperationMiddlewares["listProvisional"]...)
 	router.POST(options.BaseURL+"/v1/provisional", wrapper.CreateProvisional, options.OperationMiddlewares["createProvisional"]...)
 	router.POST(options.BaseURL+"/v1/provisional/:entry/accept", wrapper.AcceptProvisional, options.OperationMiddlewares["acceptProvisional"]...)
@@ -18866,6 +19008,27 @@ func (response AddIncidentStep200JSONResponse) VisitAddIncidentStepResponse(w ht
 	return err
 }
 
+type GetInventoryRequestObject struct {
+}
+
+type GetInventoryResponseObject interface {
+	VisitGetInventoryResponse(w http.ResponseWriter) error
+}
+
+type GetInventory200JSONResponse Inventory
+
+func (response GetInventory200JSONResponse) VisitGetInventoryResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
 type ListKeysRequestObject struct {
 	Params ListKeysParams
 }
@@ -19735,6 +19898,28 @@ type ListPostsToCallResponseObject interface {
 type ListPostsToCall200JSONResponse PostToCallList
 
 func (response ListPostsToCall200JSONResponse) VisitListPostsToCallResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type PreviewChangeRequestObject struct {
+	Body *PreviewChangeJSONRequestBody
+}
+
+type PreviewChangeResponseObject interface {
+	VisitPreviewChangeResponse(w http.ResponseWriter) error
+}
+
+type PreviewChange200JSONResponse Cost
+
+func (response PreviewChange200JSONResponse) VisitPreviewChangeResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -20857,6 +21042,9 @@ type StrictServerInterface interface {
 	// AddIncidentStep Record what was done about an incident
 	// (POST /v1/incidents/{case}/steps)
 	AddIncidentStep(ctx context.Context, request AddIncidentStepRequestObject) (AddIncidentStepResponseObject, error)
+	// GetInventory Count the data that is held, and list who gets it
+	// (GET /v1/inventory)
+	GetInventory(ctx context.Context, request GetInventoryRequestObject) (GetInventoryResponseObject, error)
 	// ListKeys List the API keys
 	// (GET /v1/keys)
 	ListKeys(ctx context.Context, request ListKeysRequestObject) (ListKeysResponseObject, error)
@@ -20971,6 +21159,9 @@ type StrictServerInterface interface {
 	// ListPostsToCall List the edge posts and partners that have not confirmed a withdrawal
 	// (GET /v1/posts-to-call)
 	ListPostsToCall(ctx context.Context, request ListPostsToCallRequestObject) (ListPostsToCallResponseObject, error)
+	// PreviewChange Find out what a sweeping change would cost, without making it
+	// (POST /v1/previews)
+	PreviewChange(ctx context.Context, request PreviewChangeRequestObject) (PreviewChangeResponseObject, error)
 	// ListProvisional List this node's provisional entries
 	// (GET /v1/provisional)
 	ListProvisional(ctx context.Context, request ListProvisionalRequestObject) (ListProvisionalResponseObject, error)
@@ -24916,6 +25107,29 @@ func (sh *strictHandler) AddIncidentStep(ctx echo.Context, pCase CaseId, params 
 	return nil
 }
 
+// GetInventory operation middleware
+func (sh *strictHandler) GetInventory(ctx echo.Context) error {
+	var request GetInventoryRequestObject
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetInventory(ctx.Request().Context(), request.(GetInventoryRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetInventory")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetInventoryResponseObject); ok {
+		return validResponse.VisitGetInventoryResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
 // ListKeys operation middleware
 func (sh *strictHandler) ListKeys(ctx echo.Context, params ListKeysParams) error {
 	var request ListKeysRequestObject
@@ -26267,6 +26481,52 @@ func (sh *strictHandler) ListPostsToCall(ctx echo.Context, params ListPostsToCal
 		return err
 	} else if validResponse, ok := response.(ListPostsToCallResponseObject); ok {
 		return validResponse.VisitListPostsToCallResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// PreviewChange operation middleware
+func (sh *strictHandler) PreviewChange(ctx echo.Context) error {
+	var request PreviewChangeRequestObject
+
+	var body PreviewChangeJSONRequestBody
+	var err error
+	if binder, ok := ctx.Echo().Binder.(*echo.DefaultBinder); ok {
+		// A request validator built on kin-openapi's openapi3filter with
+		// KeepValidatedValue leaves the value it validated on the body. Bind
+		// that value, matching member names exactly, so the handler receives
+		// what was validated instead of a second, case-insensitive decode.
+		// Otherwise bind only the request body, so that path and query
+		// parameters are not also bound into the body struct.
+		if vb, ok := ctx.Request().Body.(interface{ ValidatedValue() any }); !ok || runtime.BindJSONValue(vb.ValidatedValue(), &body) != nil {
+			err = binder.BindBody(ctx, &body)
+		}
+	} else {
+		// A custom binder is installed on the Echo instance; defer to it
+		// entirely, since echo.Binder does not expose body-only binding and
+		// the binder may do more than decode (for example call ctx.Validate).
+		err = ctx.Bind(&body)
+	}
+	if err != nil {
+		return err
+	}
+	request.Body = &body
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.PreviewChange(ctx.Request().Context(), request.(PreviewChangeRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "PreviewChange")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(PreviewChangeResponseObject); ok {
+		return validResponse.VisitPreviewChangeResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

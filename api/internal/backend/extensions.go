@@ -5,6 +5,7 @@ import (
 
 	"vigie/internal/loss"
 	"vigie/watchlist"
+	"vigie/watchlist/command"
 )
 
 // A released interface cannot gain a method, so the API finds later methods by type assertion. A backend that lacks one loses
@@ -112,4 +113,20 @@ type AddressLister interface {
 // DetectorNamer knows which face detector is in use. Deps.Enroller may implement it.
 type DetectorNamer interface {
 	Detector() string
+}
+
+// UndoReader knows what undoing a batch would put back. Deps.Entries may implement it.
+type UndoReader interface {
+	VisitUndos(watchlist.BatchID, func(watchlist.EntryID, uint64, *watchlist.Entry) error) error
+	VisitReportUndos(watchlist.BatchID, func(watchlist.ReportID, uint64, *watchlist.ReportedDocument) error) error
+}
+
+// DueLister knows what is due to be erased. Deps.Eraser may implement it.
+type DueLister interface {
+	ListDue() (command.Erase, error)
+}
+
+// RulesForecaster knows when entries would alert under other search rules. Deps.Forecasts may implement it.
+type RulesForecaster interface {
+	ForecastAlertsUnder(watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast
 }

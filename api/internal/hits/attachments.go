@@ -96,6 +96,9 @@ func (h *Handler) GetAttachment(ctx context.Context, req gen.GetAttachmentReques
 	}
 	c.Event.Query, c.Event.Changes = record.Encounter.Query, []string{"attachment=" + string(state)}
 	out := gen.GetAttachment200JSONResponse{State: gen.AttachmentState(state)}
+	if state == watchlist.AttachmentLost {
+		out.State, out.Lost = gen.AttachmentStateAbsent, true
+	}
 	if a == nil {
 		return out, nil
 	}

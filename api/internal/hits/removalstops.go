@@ -12,16 +12,43 @@ import (
 	"vigie/watchlist"
 )
 
+func (s *ownerStop) findPlace() access.StopPlace {
+	place := access.StopPlace{Entry: s.alert.ID, Partner: s.Partner}
+	if s.record == nil {
+		return place
+	}
+	place.Partner = ""
+	if lifecycle.IsAtPost(s.record) {
+		place.EdgePost, _ = watchlist.SplitAccount(s.record.Encounter.By)
+		place.Node = s.record.Encounter.Node
+	}
+	return place
+}
+
 // listBeforeRemoval returns the stops that the removal of a partner or an edge post would cut off from their alerts.
 func (h *Overview) listBeforeRemoval(c *request.Call, v access.Visibility, p gen.ListStopsParams) (gen.StopList, error) {
-	list := gen.StopList{Items: []gen.Stop{}}
 	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
-		return list, request.Fail("forbidden")
+		return gen.StopList{}, request.Fail("forbidden")
 	}
+	list, err := h.ListAffectedStops(v, func(place access.StopPlace) bool {
+		if p.Partner != "" {
+			return place.Involves(p.Partner)
+		}
+		return place.EdgePost == p.EdgePost
+	})
+	for _, stop := range list.Items {
+		c.RecordSubject(watchlist.EntryID(stop.EntryId), false)
+	}
+	return list, err
+}
+
+// ListAffectedStops returns some of the open stops, as far as a reader may see them. The caller audits that.
+func (h *Overview) ListAffectedStops(v access.Visibility, isAffected func(access.StopPlace) bool) (gen.StopList, error) {
+	list := gen.StopList{Items: []gen.Stop{}}
 	own, errOwn := h.Access.Cluster.Origin()
 	stops, errStops := h.collectStops("", h.Now().UnixMilli())
 	for _, stop := range stops {
-		if stop.isOver || !stop.dependsOn(p) {
+		if stop.isOver || !isAffected(stop.findPlace()) {
 			continue
 		}
 		isHidden := h.Access.HidesEntry(v, stop.alert.ID, own.Country)
@@ -34,21 +61,8 @@ func (h *Overview) listBeforeRemoval(c *request.Call, v access.Visibility, p gen
 			continue
 		}
 		stop.EntryName = access.NameAlert(v, stop.alert, compared)
-		c.RecordSubject(stop.alert.ID, false)
 		list.Items = append(list.Items, stop.Stop)
 	}
 	slices.SortFunc(list.Items, compareStops)
 	return list, errors.Join(errOwn, errStops)
-}
-
-// dependsOn reports whether a stop involves the partner, or is still at the edge post, that a request names.
-func (s *ownerStop) dependsOn(p gen.ListStopsParams) bool {
-	if p.Partner != "" {
-		return s.Partner == p.Partner || string(s.alert.ID.Origin()) == p.Partner
-	}
-	if s.record == nil {
-		return false
-	}
-	post, _ := watchlist.SplitAccount(s.record.Encounter.By)
-	return post == p.EdgePost && lifecycle.IsAtPost(s.record)
 }

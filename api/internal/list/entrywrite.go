@@ -42,6 +42,8 @@ type Editor struct {
 	Stopped      stoppedEntries
 	// ConvertToJPEG makes an upright JPEG without metadata.
 	ConvertToJPEG func(ctx context.Context, photo []byte) ([]byte, error)
+	// AddRemains says in the note of an erasure what is left elsewhere.
+	AddRemains func(*gen.Erasure) error
 }
 
 // CreateEntry enrols a person.

@@ -237,6 +237,9 @@ func (h *Editor) ListErasures(ctx context.Context, req gen.ListErasuresRequestOb
 			}
 		}
 		slices.Sort(x.TracesOn)
+		if err := h.AddRemains(&x); err != nil {
+			return nil, err
+		}
 		out.Items = append(out.Items, x)
 	}
 	out.Next = cur.Next(next)

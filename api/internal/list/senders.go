@@ -53,6 +53,16 @@ func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool
 	return scoped, err
 }
 
+// FindBatchToUndo returns the id under which the registry keeps the caller's batch of entries or of reported documents.
+func (s *Senders) FindBatchToUndo(c *request.Call, name string, ofReports bool) (watchlist.BatchID, error) {
+	prefix := ""
+	if ofReports {
+		prefix = reportBatchPrefix
+	}
+	id, err := s.resolveBatch(c, prefix, name, true)
+	return watchlist.BatchID(prefix) + id, err
+}
+
 func (s *Senders) listSent(item watchlist.EntryID) ([]watchlist.SentVersion, error) {
 	if reader, ok := s.Notes.(backend.SentReader); ok {
 		return reader.SentVersions(item)

@@ -13,6 +13,7 @@ import (
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/period"
 	"vigie/watchlist"
 )
 
@@ -118,6 +119,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		CertificateProblem: h.describeCertificate(request.CallOf(ctx).Caller.Principal),
 		Expiries:           h.listExpiries(request.CallOf(ctx).Caller.Principal), ServiceFlags: flags, RecoveryTasks: recovery,
 		AccessWarnings: warnings, EdgePosts: posts, AddressProblem: h.describeAddress(),
+		RetentionWarning: wire.AdviceOut(period.WarnOfRetention(st.Settings.Ended)),
 	}, nil
 }
 

@@ -220,7 +220,7 @@ func (h *Handler) AddPartner(ctx context.Context, req gen.AddPartnerRequestObjec
 	if in.QuotaMb > 0 {
 		c.Event.Changes = append(c.Event.Changes, "quota_mb="+strconv.Itoa(in.QuotaMb))
 	}
-	if err := h.setTermsBefore(ctx, body, in.Terms); err != nil {
+	if err := h.setTermsBefore(ctx, body, *cmp.Or(in.Terms, &gen.PartnerTerms{})); err != nil {
 		return nil, err
 	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), body)

@@ -48,13 +48,11 @@ func (h *Handler) GetSharingPolicy(ctx context.Context, req gen.GetSharingPolicy
 	return out, nil
 }
 
-// SetSharingPolicy puts another policy in force.
-func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicyRequestObject) (gen.SetSharingPolicyResponseObject, error) {
-	in := req.Body
-	request.CallOf(ctx).Event.Subject = "sharing-policy"
+// ReadPolicy returns the policy that a request would put in force.
+func (h *Handler) ReadPolicy(ctx context.Context, in *gen.SharingPolicy) (sharing.Policy, error) {
 	var p sharing.Policy
 	if err := h.takeTerms(ctx, &p, in); err != nil {
-		return nil, err
+		return p, err
 	}
 	for _, g := range in.Grants {
 		p.Grants = append(p.Grants, sharing.Grant{
@@ -74,6 +72,17 @@ func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicy
 			rule.Kinds = []sharing.Kind{sharing.Partner, sharing.Authority}
 		}
 		p.Caveats = append(p.Caveats, rule)
+	}
+	return p, nil
+}
+
+// SetSharingPolicy puts another policy in force.
+func (h *Handler) SetSharingPolicy(ctx context.Context, req gen.SetSharingPolicyRequestObject) (gen.SetSharingPolicyResponseObject, error) {
+	in := req.Body
+	request.CallOf(ctx).Event.Subject = "sharing-policy"
+	p, err := h.ReadPolicy(ctx, in)
+	if err != nil {
+		return nil, err
 	}
 	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in),
 		command.SharingPut{Policy: p, IfVersion: uint64(in.Revision)})
@@ -248,7 +257,7 @@ func (h *Handler) ListEntryHolders(ctx context.Context, req gen.ListEntryHolders
 		if _, err := h.Access.RequireVisible(c, e, sharing.Core); err != nil {
 			return nil, err
 		}
-	case !errors.Is(err, watchlist.ErrNotFound) || len(all)+len(posts) == 0:
+	case !errors.Is(err, watchlist.ErrNotFound) || (len(all)+len(posts) == 0 && !h.isErased(id)):
 		return nil, err // an erased entry that partners may still hold is still asked for
 	}
 	return gen.ListEntryHolders200JSONResponse{Items: wire.Map(all, holderOut), Posts: posts}, nil

@@ -1,6 +1,7 @@
 package dossier
 
 import (
+	"fmt"
 	"time"
 
 	"vigie/watchlist"
@@ -19,6 +20,9 @@ type Privacy struct {
 	Purposes   []watchlist.Purpose
 	Categories []watchlist.Category
 	Entries    int
+	// ByLegalBasis and ByAge count this country's stored entries, as the API's inventory does.
+	ByLegalBasis map[string]int
+	ByAge        []int
 	// Ended is how soon ended records are erased, Traces how soon their copies are, AuditKept how long the audit log is
 	// kept, and Session how long a sign-in lasts.
 	Ended, Traces, AuditKept, Session string
@@ -36,6 +40,17 @@ type Privacy struct {
 	Since    string
 	Rounded  int
 	Practice []Period
+}
+
+// ListPeriods returns, in French, the retention periods that the code fixes.
+func (*Privacy) ListPeriods() map[string]string {
+	const hour = int64(time.Hour / time.Millisecond)
+	formatDays := func(ms int64) string { return fmt.Sprintf("%d jours", ms/(24*hour)) }
+	return map[string]string{
+		"Referral": fmt.Sprintf("%d heures", watchlist.KeepAttachment/hour), "Hit": formatDays(watchlist.KeepHit),
+		"Record": formatDays(watchlist.KeepOpen), "Clearance": formatDays(watchlist.MaxClearance), "Request": formatDays(watchlist.KeepRequest),
+		"Digest": formatDays(watchlist.KeepTakenOff),
+	}
 }
 
 // RoleUse says who may do what.

@@ -89,6 +89,7 @@ var words = map[string]string{
 	"setUpCountry": "préparation du pays pour ses partenaires", "certifyCountry": "installation du certificat du pays",
 	"replaceCountryKeys": "remplacement des clés du pays", "refuseSender": "envoi refusé d'un poste retiré ou d'une ancienne clé",
 	"openEpoch": "ouverture d'une époque", "setSharingPolicy": "changement de ce que voient les autres",
+	"previewChange": "aperçu d'un changement", "getInventory": "lecture de l'inventaire",
 	"listPartnerDecisions": "lecture des refus", "decideOnPartnerItem": "décision sur une demande étrangère",
 	"addPartner": "ajout d'un partenaire", "removePartner": "exclusion d'un partenaire",
 	"resumeFeed":     "reprise des envois après une restauration",

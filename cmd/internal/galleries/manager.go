@@ -34,6 +34,7 @@ type Matcher interface {
 	Impact(ctx context.Context, q watchlist.ImpactQuery) (*watchlist.Impact, error)
 	ToAdd(e *watchlist.Entry) []watchlist.Settle
 	ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast
+	ForecastAlertsUnder(watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast
 }
 
 // Registry is the list that a new space is built from.
@@ -190,6 +191,18 @@ func (m *Manager) ToAdd(e *watchlist.Entry) []watchlist.Settle {
 // call. The function pins the space during each call, and begins anew in a space that has replaced it. Before Start it returns the
 // zero value.
 func (m *Manager) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForecast {
+	return m.followSpace(Matcher.ForecastAlerts)
+}
+
+type forecastFunc = func(*watchlist.Entry) watchlist.AlertForecast
+
+// ForecastAlertsUnder is ForecastAlerts as if other search rules were in force.
+func (m *Manager) ForecastAlertsUnder(rules watchlist.SearchRules) func(*watchlist.Entry) watchlist.AlertForecast {
+	return m.followSpace(func(match Matcher) forecastFunc { return match.ForecastAlertsUnder(rules) })
+}
+
+// followSpace returns a forecast that is begun anew whenever the gallery is replaced.
+func (m *Manager) followSpace(begin func(Matcher) forecastFunc) forecastFunc {
 	var used *space
 	var forecast func(*watchlist.Entry) watchlist.AlertForecast
 	return func(e *watchlist.Entry) watchlist.AlertForecast {
@@ -199,7 +212,7 @@ func (m *Manager) ForecastAlerts() func(e *watchlist.Entry) watchlist.AlertForec
 		}
 		defer sp.refs.release()
 		if sp != used {
-			used, forecast = sp, match.ForecastAlerts()
+			used, forecast = sp, begin(match)
 		}
 		return forecast(e)
 	}

@@ -6,6 +6,7 @@ import (
 	"vigie/cluster"
 	"vigie/cluster/registry"
 	"vigie/cmd/internal/engine"
+	"vigie/cmd/internal/galleries"
 	"vigie/cmd/internal/theft"
 	"vigie/index/listing"
 )
@@ -16,6 +17,9 @@ var (
 	_ auth.HomeOrders        = postAdapter{}
 	_ api.EntryRows          = (*listing.Index)(nil)
 	_ api.SentReader         = (*registry.Store)(nil)
+	_ api.UndoReader         = (*registry.Store)(nil)
+	_ api.DueLister          = eraseAdapter{}
+	_ api.RulesForecaster    = (*galleries.Manager)(nil)
 	_ api.ReportFinder       = findableReports{}
 	_ api.BatchLister        = (*registry.Store)(nil)
 	_ api.EndConfirmer       = (*registry.Store)(nil)

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { test } from 'node:test'
+import { acceptCosts } from './costs.js'
 import { accessible, browse, program, shot, sizes, tablet } from './browser.js'
 import { binary, Cluster, portraits } from './cluster.js'
 import { signIn } from './firstsignin.js'
@@ -50,6 +51,7 @@ test('a partner asks, and the country decides', { skip: missing && `missing ${mi
   await press(page, /Conditions pour.*Mali/)
   await dialog.getByLabel('Interpeller').check()
   await dialog.getByLabel('Téléphone de notre bureau').fill('+221 33 800 00 00')
+  acceptCosts(page)
   await submit('terms')
   await visit('today')
   await page.getByText(/sans effet jusqu.à votre décision.: 1/).click()

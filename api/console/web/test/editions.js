@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { acceptCosts } from './costs.js'
 import { accessible, shot, sizes } from './browser.js'
 import { seated, world } from './world.js'
 
@@ -106,6 +107,7 @@ test('a list remembers its settings, a cut file needs its own confirmation, and 
   const undo = page.getByRole('form', { name: 'Annuler un import' })
   await undo.getByLabel('Nom du lot').fill(await page.locator('code').innerText())
   await undo.getByRole('textbox').last().fill('fichier tronqué')
+  acceptCosts(page)
   await press(page, 'Annuler l’import')
   await page.getByText(/Fiches réinscrites\s: 3/).waitFor()
 })

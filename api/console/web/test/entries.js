@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import './imports.js'
+import { acceptCosts } from './costs.js'
 import { admin, describe, pictures, press } from './office.js'
 import { fr, held, password, world } from './world.js'
 
@@ -88,6 +89,7 @@ test('a list whose import was undone is not said to be there, and can be importe
   await page.getByText('Annuler un import').click()
   await page.getByLabel('Nom du lot').fill(batch)
   await page.getByLabel('Motif').fill('Mauvaise mesure')
+  acceptCosts(page)
   await press(page, 'Annuler l’import')
   await page.getByText('1 ligne annulée').waitFor()
   assert.ok(!(await listed()))

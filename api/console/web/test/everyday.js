@@ -1,6 +1,7 @@
 // Everyday work on a small phone and a low laptop.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { acceptCosts } from './costs.js'
 import { shot, sizes } from './browser.js'
 import { inspect, laptop, phone } from './sizes.js'
 import { liftEntry, seated, until, wanted, world } from './world.js'
@@ -110,6 +111,7 @@ test('a victim is not a line to correct, and an import is undone from a list', a
   await page.getByLabel('Import à annuler').selectOption({ index: 1 })
   await page.getByLabel('Motif').fill('Mauvaise liste')
   await inspect(page, 'undo', page.getByText('Annuler un import'))
+  acceptCosts(page)
   await press('Annuler l’import')
   await page.getByText('1 ligne annulée').waitFor()
   const other = await seated('omar.bureau', { role: 'administrator' })

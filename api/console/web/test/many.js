@@ -1,6 +1,7 @@
 // Changing several entries at once.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { acceptCosts } from './costs.js'
 import { accessible, shot } from './browser.js'
 import { admin, press } from './office.js'
 import { world } from './world.js'
@@ -21,6 +22,7 @@ test('a set of entries is changed after a preview, and the change is undone', as
   await press(page, 'Modifier 1 fiche')
   await page.getByText('Modifiées : 1.').waitFor()
   assert.deepEqual(await countries(), ['GMB'])
+  acceptCosts(page)
   await press(page, 'Annuler cette modification')
   await page.getByText('Rétablies : 1.').waitFor()
   assert.deepEqual(await countries(), [])

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { acceptCosts } from './costs.js'
 import { accessible, shot, sizes } from './browser.js'
 import { Cluster, portraits } from './cluster.js'
 import { fr, held, password, seated, until, world } from './world.js'
@@ -357,6 +358,7 @@ test('a list is checked before anything is written, and can be undone', async ()
   await page.getByText('Annuler un import').click()
   await page.getByLabel('Import à annuler').selectOption(batch)
   await page.getByLabel('Motif').fill('Mauvaise liste')
+  acceptCosts(page)
   await press(page, 'Annuler l’import')
   await page.getByText('2 lignes annulées').waitFor()
   assert.ok(!(await names()).includes('Lamine SANÉ'))
@@ -493,6 +495,7 @@ test('one administrator makes face search stricter, two make it freer', async ()
     await accessible(page, 'a rule')
     await press(page, 'Enregistrer')
   }
+  acceptCosts(page)
   await propose('500', 'Essai plus strict à Rosso')
   await page.getByRole('row', { name: /Essai plus strict/ }).getByText('Accepté').waitFor()
   await propose('50', 'Recherche d’un réseau actif')
@@ -671,6 +674,7 @@ test('a partner is added by its card, and sees what the policy says and no more'
     await press(page, 'Enregistrer')
     await page.getByRole('row', { name: /Gambie.*Noms, naissance/ }).waitFor()
     await world.cluster.vigie('user', 'add', 'douane', '--role', 'officer', '--service', 'Douanes')
+    acceptCosts(page)
     await press(page, 'Ajouter une règle entre services')
     await dialog.getByLabel('Qui voit').selectOption('Douanes')
     await dialog.getByLabel('Noms, naissance, nationalité').check()

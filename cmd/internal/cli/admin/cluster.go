@@ -16,6 +16,7 @@ import (
 
 // ClusterCmd returns the command 'vigie cluster'.
 func ClusterCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	members := &cobra.Command{
 		Use: "members", Short: "List the nodes, and say how many voters may still fail", Args: cli.NoArgs,
 		Long: `A voter takes part in every write and every election. A nonvoter only receives the list.
@@ -62,11 +63,15 @@ with an empty data folder.`,
 			if err != nil {
 				return err
 			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{RemoveMember: id}); !goOn {
+				return err
+			}
 			err = cli.Check(c.RemoveMember(cmd.Context(), id))
 			return env.Confirm(err, "%s is out of the cluster. Stop it, and keep its disk: the voters may lack its "+
 				"last audit events.", args[0])
 		},
 	}
+	preview.AddFlags(remove)
 	promote := &cobra.Command{
 		Use: "promote NODE", Short: "Make a nonvoter a voter", Args: cli.ExactArgs(1, "the name or id of a node"),
 		Long: `Writes and elections then depend on the node, so it needs a good link. An odd number of

@@ -52,29 +52,26 @@ the post has not joined yet, running the command again cancels the earlier invit
 }
 
 func edgePostRemoveCmd(env *cli.Env) *cobra.Command {
-	sure := false
+	var preview cli.Preview
 	cmd := &cobra.Command{
 		Use: "remove NAME", Short: "Remove a post: it gets nothing more, and deletes its list", Args: cli.ExactArgs(1, "the name of a post"),
-		Long: `The command first names who waits or is held at the post. At a terminal it then needs --yes.
+		Long: `The command first names who waits or is held at the post. At a terminal it then asks.
 
 The post learns of its removal at its next contact. From now on, its messages create no hit
 and no lead. For 30 days they go to the audit log, and 'vigie cluster post list' counts
 them. So if a post is cut off, let it send its verdicts before you remove it. For a stolen
 post, use 'vigie cluster stolen NAME'.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			stops := cli.TellStopsBeforeRemoval(cmd.Context(), env, client.ListStopsParams{EdgePost: args[0]})
 			warnIfCutOff(cmd.Context(), env, args[0])
-			// A script that was written before --yes existed must still lock a post out.
-			if stops > 0 && !sure && cli.IsTerminal(env.Out) {
-				return cli.Usagef("the removal locks out the staff who keep these travellers: settle their cases first, or add --yes")
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{RemovePost: args[0]}); !goOn {
+				return err
 			}
 			err := cli.Check(env.Client().RemoveEdgePost(cmd.Context(), args[0]))
 			return env.Confirm(err, "%s gets nothing more. It deletes its list when it asks next. "+
 				"If it was stolen, run 'vigie cluster stolen %s'.", args[0], args[0])
 		},
 	}
-	cmd.Flags().BoolVar(&sure, "yes", false, "remove the post although somebody waits or is held there")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 // warnIfCutOff says that a post will not hear of its removal.

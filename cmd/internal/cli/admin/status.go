@@ -100,6 +100,9 @@ func WriteStatus(w io.Writer, st *client.ClusterStatus) {
 	if st.AddressProblem.En != "" {
 		cli.Rowf(w, "ADDRESS: %s", st.AddressProblem.En)
 	}
+	if st.RetentionWarning.En != "" {
+		cli.Rowf(w, "RETENTION: %s", st.RetentionWarning.En)
+	}
 	for _, warning := range st.AccessWarnings {
 		cli.Rowf(w, "ACCESS: %s", warning.En)
 	}

@@ -13,6 +13,7 @@ import (
 )
 
 func stolenCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	var report client.TheftReport
 	var posts []string
 	since := ""
@@ -46,6 +47,11 @@ tasks until they are done.`,
 			if len(posts) > 0 {
 				report.Posts = &posts
 			}
+			if !report.Removed || preview.DryRun {
+				if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{Stolen: args[0]}); !goOn {
+					return err
+				}
+			}
 			theft, err := cli.Answer[client.Theft](env.Client().ReportTheft(cmd.Context(), report))
 			switch code := cli.ProblemCode(err); {
 			case code == "no_leader":
@@ -65,7 +71,7 @@ tasks until they are done.`,
 	cmd.Flags().BoolVar(&report.Removed, "removed", false,
 		"the stolen node is no longer a member, for example after a recovery or a restore")
 	cmd.Flags().StringArrayVar(&posts, "post", nil, "another post that the node served, whose API keys are revoked too; may be repeated")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 var theftSteps = map[string]string{

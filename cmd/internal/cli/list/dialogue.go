@@ -3,7 +3,6 @@ package list
 import (
 	"bufio"
 	"errors"
-	"io"
 	"net/http"
 	"slices"
 	"strconv"
@@ -23,9 +22,7 @@ type dialogue struct {
 }
 
 func newDialogue(env *cli.Env) *dialogue {
-	in, _ := env.In.(io.Writer)
-	isTerminal := cli.IsTerminal(in) && cli.IsTerminal(env.Out) && cli.IsTerminal(env.Err)
-	return &dialogue{env: env, lines: bufio.NewScanner(env.In), isAttended: isTerminal && !env.JSON}
+	return &dialogue{env: env, lines: bufio.NewScanner(env.In), isAttended: env.IsAttended()}
 }
 
 func addYesFlag(cmd *cobra.Command, yes *bool) {
@@ -98,5 +95,5 @@ func (d *dialogue) joinPersons(send func(refusesConflicts bool) (*http.Response,
 
 func (d *dialogue) readYes() bool {
 	answer, _ := d.readLine()
-	return slices.Contains([]string{"yes", "oui", "sim"}, strings.ToLower(answer))
+	return cli.IsYes(answer)
 }

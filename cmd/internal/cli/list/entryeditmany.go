@@ -27,6 +27,7 @@ type setReport struct {
 }
 
 func entryEditManyCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	var in client.SetChange
 	var report setReport
 	var add, remove, only []string
@@ -45,6 +46,10 @@ would change. 'vigie import undo BATCH' undoes the change.`,
 			in.AddReleasableTo = append(typed.Countries("--releasable-to", only), typed.Countries("--add-releasable-to", add)...)
 			if in.RemoveReleasableTo = typed.Countries("--remove-releasable-to", remove); typed.Err != nil {
 				return typed.Err
+			}
+			preview.Yes = preview.Yes || report.DryRun
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ChangeEntries: &in}); !goOn {
+				return err
 			}
 			err := report.change(cmd.Context(), env.Client(), in)
 			if err != nil && len(report.Results) == 0 {
@@ -72,7 +77,7 @@ would change. 'vigie import undo BATCH' undoes the change.`,
 	f.StringVar(&in.ExtensionAssessment, "assessment", "", "why these persons are still wanted; needed for a later review date")
 	f.StringVar(&in.Reason, "reason", "", "why (required)")
 	f.BoolVar(&report.DryRun, "dry-run", false, "show what would change, and write nothing")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 // previewedNames is how many persons a dry run names. Each counts as an entry that was read.

@@ -10,6 +10,7 @@ import (
 )
 
 func entryEraseCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	reason, ended := "", false
 	cmd := &cobra.Command{
 		Use: "erase [ID …]", Short: "Permanently erase entries and reported documents that have ended",
@@ -27,6 +28,9 @@ history.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if ended == (len(args) > 0) {
 				return cli.Usagef("give ids, or --ended for all that ended long ago")
+			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{Erase: args, EraseEnded: ended}); !goOn {
+				return err
 			}
 			out, err := cli.Answer[client.ErasureReport](env.Client().EraseRecords(cmd.Context(),
 				client.ErasureInput{Records: args, Ended: ended, Reason: reason}))
@@ -48,5 +52,5 @@ history.`,
 	}
 	cli.AddReasonFlag(cmd, &reason, "--reason is required; it is kept for good")
 	cmd.Flags().BoolVar(&ended, "ended", false, "erase all items that ended longer ago than retention.ended; nothing if that setting is 0s")
-	return cmd
+	return preview.AddFlags(cmd)
 }

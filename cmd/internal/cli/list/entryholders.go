@@ -34,7 +34,7 @@ partner is listed until it has confirmed, or until it is removed with --forget.`
 						signed = cli.FormatTime(h.SignedAt)
 					}
 					cli.Row(w, h.Partner, w.Word(map[client.EntryHolderState]string{
-						"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it",
+						"holds": "holds it", "may_hold": "MAY HOLD IT", "deleted": "has deleted it from its list",
 					}[h.State]), h.Revision, cli.FormatTime(h.ToldAt), signed)
 				}
 			})

@@ -40,6 +40,9 @@ and punctuation, and with a wrong letter or two unless they have digits:
   vigie entry list --name 'djallo' --purpose investigation --reason 'review of case 12'
   vigie entry list --text 'faux passeport gao' --purpose investigation --reason 'review of case 12'`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			if cmd.Flags().Changed("review-within") && f.review == 0 {
+				env.Note("--review-within 0 filters nothing: use 1 for the reviews that are overdue or due by tomorrow.")
+			}
 			if err := f.check(); err != nil {
 				return err
 			}

@@ -84,12 +84,3 @@ func tellTasks(ctx context.Context, env *cli.Env, written *client.EntryWritten) 
 		env.Note("%s", cli.Printable(line))
 	}
 }
-
-// tellStopsOfBatch shows who waits or is held on the entries that a batch wrote. A stop whose entry can't be read is shown too.
-func tellStopsOfBatch(ctx context.Context, env *cli.Env, batch string) {
-	stops, _ := lookForStops(ctx, env, "")
-	tellStops(env, slices.DeleteFunc(stops, func(s client.Stop) bool {
-		history, err := cli.Answer[client.EntryChangeList](env.Client().ListEntryChanges(ctx, s.EntryId, nil))
-		return err == nil && !slices.ContainsFunc(history.Items, func(c client.EntryChange) bool { return c.Batch == batch })
-	}))
-}

@@ -107,7 +107,6 @@ func importMappingCmd(env *cli.Env) *cobra.Command {
 
 func importUndoCmd(env *cli.Env) *cobra.Command {
 	cmd := newUndoCmd(env, "entries", "--restart", func(ctx context.Context, batch string, in client.ReasonInput) (*http.Response, error) {
-		tellStopsOfBatch(ctx, env, batch)
 		return env.Client().UndoImport(ctx, batch, &client.UndoImportParams{IdempotencyKey: cli.IdempotencyKey()}, in)
 	})
 	cmd.Short = "Undo an import: withdraw its new entries and restore those that it changed or withdrew"
@@ -120,12 +119,20 @@ type undoRequest func(ctx context.Context, batch string, in client.ReasonInput) 
 
 // newUndoCmd returns the command that undoes a batch of records. againFlag is the flag that imports the same file anew.
 func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobra.Command {
+	var preview cli.Preview
 	reason := ""
 	cmd := &cobra.Command{
 		Use: "undo BATCH", Args: cli.ExactArgs(1, "the id of a batch"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if reason == "" {
 				return cli.Usagef("undoing a batch needs --reason; it is kept with the %s", records)
+			}
+			change := client.PlannedChange{UndoImport: args[0]}
+			if records == "reports" {
+				change = client.PlannedChange{UndoReports: args[0]}
+			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, change); !goOn {
+				return err
 			}
 			reply := cli.Receive[client.UndoReport](undo(cmd.Context(), args[0], client.ReasonInput{Reason: reason}))
 			if reply.Err == nil {
@@ -146,7 +153,7 @@ func newUndoCmd(env *cli.Env, records, againFlag string, undo undoRequest) *cobr
 		},
 	}
 	cmd.Flags().StringVar(&reason, "reason", "", "why (required)")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 // importRun is one import: the input in memory, and the progress of writing it.

@@ -104,13 +104,14 @@ func fetchPrivacyFacts(ctx context.Context, env *cli.Env, out *dossier.Privacy) 
 	if len(out.Practice) > 0 {
 		out.Since = out.Practice[0].Period
 	}
-	if err := fetchRoleFacts(ctx, c, out); err != nil {
+	inventory, err := cli.Answer[client.Inventory](c.GetInventory(ctx))
+	if err != nil {
 		return err
 	}
-	if err := fetchMachineFacts(ctx, c, out); err != nil {
-		return err
-	}
-	return fetchPartnerFacts(ctx, c, out)
+	out.ByLegalBasis, out.ByAge = inventory.ByLegalBasis, inventory.ByAge
+	addUserFacts(inventory, out)
+	addPartnerFacts(inventory, out)
+	return nil
 }
 
 // fetchFigures asks a node for what both pages state.
@@ -144,12 +145,8 @@ func toCalibrationFacts(c *client.Calibration) dossier.Calibration {
 	return out
 }
 
-// fetchRoleFacts counts the accounts of each role.
-func fetchRoleFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
-	users, err := cli.Answer[client.UserList](c.ListUsers(ctx, &client.ListUsersParams{}))
-	if err != nil {
-		return err
-	}
+// addUserFacts adds the accounts of each role, the programs that may search, and the posts that hold a copy of the list.
+func addUserFacts(in *client.Inventory, out *dossier.Privacy) {
 	for _, r := range []dossier.RoleUse{
 		{Role: watchlist.RoleOfficer, May: "chercher, et dire ce qu'est devenue une piste"},
 		{Role: watchlist.RoleSupervisor, May: "voir les fiches, conclure"},
@@ -157,49 +154,23 @@ func fetchRoleFacts(ctx context.Context, c *client.Client, out *dossier.Privacy)
 		{Role: watchlist.RoleKeeper, May: "tenir la liste de son service"},
 		{Role: watchlist.RoleAuditor, May: "relire les journaux, sans voir les fiches"},
 	} {
-		for _, u := range users.Items {
-			if string(u.Role) == string(r.Role) && !u.Disabled {
-				r.Accounts++
-			}
-		}
+		r.Accounts = in.Accounts[string(r.Role)]
 		out.Roles = append(out.Roles, r)
 	}
-	return nil
+	for _, k := range in.Programs {
+		out.Programs = append(out.Programs, dossier.ProgramUse{Label: k.Name, Post: k.Place, Role: watchlist.Role(k.Role)})
+	}
+	for _, p := range in.Posts {
+		out.Posts = append(out.Posts, dossier.PostUse{Name: p.Name, Records: p.Sent, Removed: p.Removed})
+	}
 }
 
-// fetchMachineFacts lists the programs that may search, and the posts that hold a copy of the list.
-func fetchMachineFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
-	keys, err := cli.Answer[client.KeyList](c.ListKeys(ctx, &client.ListKeysParams{}))
-	if err != nil {
-		return err
+// addPartnerFacts adds what is exchanged with other countries.
+func addPartnerFacts(in *client.Inventory, out *dossier.Privacy) {
+	if len(in.Partners) == 0 {
+		return
 	}
-	for _, k := range keys.Items {
-		if !k.Revoked && (k.ExpiresAt.IsZero() || k.ExpiresAt.After(out.MadeAt)) {
-			out.Programs = append(out.Programs, dossier.ProgramUse{Label: k.Label, Post: k.Post, Role: watchlist.Role(k.Role)})
-		}
-	}
-	posts, err := cli.Answer[client.EdgePostList](c.ListEdgePosts(ctx, &client.ListEdgePostsParams{}))
-	if err != nil {
-		return err
-	}
-	for _, p := range posts.Items {
-		if !p.JoinedAt.IsZero() {
-			out.Posts = append(out.Posts, dossier.PostUse{Name: p.Name, Records: p.Records, Removed: !p.RemovedAt.IsZero()})
-		}
-	}
-	return nil
-}
-
-// fetchPartnerFacts lists what is exchanged with other countries.
-func fetchPartnerFacts(ctx context.Context, c *client.Client, out *dossier.Privacy) error {
-	partners, err := cli.Answer[client.PartnerPage](c.ListPartners(ctx, &client.ListPartnersParams{}))
-	if err != nil || len(partners.Items) == 0 {
-		return err
-	}
-	policy, err := cli.Answer[client.SharingPolicy](c.GetSharingPolicy(ctx, &client.GetSharingPolicyParams{}))
-	if err != nil {
-		return err
-	}
+	policy := in.Policy
 	out.Policy = dossier.Policy{Revision: policy.Revision, By: policy.DecidedBy, At: policy.DecidedAt}
 	for _, g := range policy.Grants {
 		what := make([]string, 0, 5)
@@ -219,17 +190,16 @@ func fetchPartnerFacts(ctx context.Context, c *client.Client, out *dossier.Priva
 		out.Policy.Grants = append(out.Policy.Grants,
 			dossier.Grant{To: g.Partner, What: strings.Join(what, ", "), Groups: strings.Join(groups, ", ")})
 	}
-	for _, x := range partners.Items {
+	for _, x := range in.Partners {
 		u := dossier.PartnerUse{
-			Country: x.Country, Name: x.Name, Sent: fmt.Sprintf("%d fiches ou documents", x.Sending.Records), Received: "rien",
+			Country: x.Place, Name: x.Name, Sent: fmt.Sprintf("%d fiches ou documents", x.Sent), Received: "rien",
 		}
-		if x.Follow {
-			u.Received = fmt.Sprintf("%d fiches, %d documents signalés", x.Receiving.Entries, x.Receiving.Reports)
+		if x.ReceivedEntries+x.ReceivedReports > 0 {
+			u.Received = fmt.Sprintf("%d fiches, %d documents signalés", x.ReceivedEntries, x.ReceivedReports)
 		}
 		out.Partners = append(out.Partners, u)
 	}
 	slices.SortFunc(out.Partners, func(a, b dossier.PartnerUse) int { return strings.Compare(a.Country, b.Country) })
-	return nil
 }
 
 // formatDaysFrench writes a number of seconds as a duration in French.

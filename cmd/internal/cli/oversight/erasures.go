@@ -3,6 +3,7 @@ package oversight
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -21,7 +22,15 @@ func erasuresCmd(env *cli.Env) *cobra.Command {
 				cli.Head(w, cli.ChooseLabel(w, "ITEM", "RECORD"), "KIND", "ERASED", "BY", "REASON", "TRACES MAY BE LEFT ON")
 				for _, e := range page.Items {
 					cli.Row(w, e.Record, e.Kind, cli.FormatTime(e.ErasedAt), fmt.Sprintf("%.13s", e.ErasedBy), e.Reason,
-						cli.Dash(strings.Join(e.TracesOn, " ")))
+						cli.Dash(strings.Join(slices.Concat(e.TracesOn, e.Posts, e.Partners), " ")))
+				}
+				for _, e := range page.Items {
+					if unconfirmed := slices.Concat(e.Posts, e.Partners); len(unconfirmed) > 0 {
+						cli.Rowf(w, "%s MAY STILL BE FOUND at %s.", e.Record, strings.Join(unconfirmed, ", "))
+					}
+					if len(e.Hits) > 0 {
+						cli.Rowf(w, "%s: these hits keep its extract and their traveller: %s.", e.Record, strings.Join(e.Hits, ", "))
+					}
 				}
 				cli.MoreRow(w, cmd, "cursor", page.Next)
 			})

@@ -96,7 +96,8 @@ whose releasable_to names the partner are sent.`,
 			c := env.Client()
 			// The node says what is wrong with a card.
 			if card, err := feed.ParseCard(in.Card); err == nil && terms.isGiven() {
-				if _, in.Terms, err = terms.editPolicy(cmd.Context(), c, string(card.Country)); err != nil {
+				in.Terms = &client.PartnerTerms{}
+				if _, *in.Terms, err = terms.editPolicy(cmd.Context(), c, string(card.Country)); err != nil {
 					return err
 				}
 			}

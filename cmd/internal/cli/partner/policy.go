@@ -134,7 +134,8 @@ func readPolicy(b []byte) (client.SharingPolicy, error) {
 }
 
 func policySetCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
+	var preview cli.Preview
+	return preview.AddFlags(&cobra.Command{
 		Use: "set FILE", Short: "Replace the sharing policy", Args: cli.ExactArgs(1, "a file with the policy, - for standard input"),
 		Long: `The file must have the revision of the current policy, as 'show' printed it. This protects
 changes that somebody else made in the meantime. Partners get the change within seconds.`,
@@ -148,6 +149,9 @@ changes that somebody else made in the meantime. Partners get the change within 
 			if err != nil {
 				return err
 			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{Policy: &pol}); !goOn {
+				return err
+			}
 			c := env.Client()
 			err = cli.Check(c.SetSharingPolicy(cmd.Context(), &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, pol))
 			if err := env.Confirm(err, "policy %d is in force", pol.Revision+1); err != nil {
@@ -155,7 +159,7 @@ changes that somebody else made in the meantime. Partners get the change within 
 			}
 			return warnOfUnknownServices(cmd.Context(), env, c, pol.Services)
 		},
-	}
+	})
 }
 
 // warnOfUnknownServices warns of rules for services that have no account, and the reverse: a mistyped name restricts nobody.

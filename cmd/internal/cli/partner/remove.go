@@ -13,6 +13,7 @@ import (
 )
 
 func partnerRemoveCmd(env *cli.Env) *cobra.Command {
+	preview := cli.Preview{Yes: true} // This command always needs --yes.
 	sure, params := false, &client.RemovePartnerParams{}
 	cmd := &cobra.Command{
 		Use: "remove COUNTRY --yes", Short: "End the pairing with a country", Args: cli.ExactArgs(1, "a country code, such as MLI"),
@@ -26,9 +27,8 @@ named until it has confirmed that. --forget ends the wait, and answers the partn
 		Example: "  vigie partner remove MLI\n  vigie partner remove MLI --yes",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, country := cmd.Context(), args[0]
-			cli.TellStopsBeforeRemoval(ctx, env, client.ListStopsParams{Partner: country})
-			if p, err := cli.Answer[client.Partner](env.Client().GetPartner(ctx, country, &client.GetPartnerParams{})); err == nil {
-				env.Note("Items of this country at %s: %d. They stay in force there until it learns of the removal.", country, p.Sending.Records)
+			if goOn, err := preview.Confirm(ctx, env, client.PlannedChange{RemovePartner: country}); !goOn {
+				return err
 			}
 			if !sure {
 				return cli.Usagef("add --yes: pairing again needs both countries")
@@ -50,7 +50,7 @@ named until it has confirmed that. --forget ends the wait, and answers the partn
 	}
 	cmd.Flags().BoolVar(&sure, "yes", false, "confirm that the pairing ends")
 	cmd.Flags().BoolVar(&params.Forget, "forget", false, "take nothing back, or stop waiting for a removed partner's confirmation")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 // tellWhatIsLeft gives a removed partner some seconds to confirm, and says what to do if it has not.

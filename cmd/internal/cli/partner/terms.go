@@ -66,6 +66,7 @@ func (f *termsFlags) editPolicy(ctx context.Context, c *client.Client, partner s
 }
 
 func partnerTermsCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	var flags termsFlags
 	cmd := &cobra.Command{
 		Use: "terms COUNTRY", Short: "Say how this country acts on a partner's list, or pause it",
@@ -86,6 +87,9 @@ yet is released. For somebody who is held, the post is told to call you.`,
 			if err != nil {
 				return err
 			}
+			if goOn, err := preview.Confirm(ctx, env, client.PlannedChange{Policy: policy}); !goOn {
+				return err
+			}
 			params := &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}
 			if err := cli.Check(c.SetSharingPolicy(ctx, params, *policy)); err != nil {
 				return err
@@ -95,5 +99,5 @@ yet is released. For somebody who is held, the post is told to call you.`,
 		},
 	}
 	flags.add(cmd)
-	return cmd
+	return preview.AddFlags(cmd)
 }

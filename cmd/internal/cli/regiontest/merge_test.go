@@ -77,7 +77,8 @@ func (s sender) openProgram(number string) wayIn {
 
 func (s sender) openEdition(number string) wayIn {
 	send := func(v version) client.ImportResult {
-		return s.sendEdition(number, fmt.Sprintf("Name;Birth;Case;Service à contacter;Action;releasable_to\nKemo Specimen;1980-03-14;%s;%s;%s;%s\n",
+		return s.sendEdition(number, fmt.Sprintf(
+			"Name;Birth;Case;Service à contacter;Action;releasable_to\nKemo Specimen;1980-03-14;%s;%s;%s;%s\n",
 			number, v.text(), v.choose(mergedActions...), strings.Join(v.listCountries(), "/")))
 	}
 	return s.keepEntry(send, send(version{}).Id)

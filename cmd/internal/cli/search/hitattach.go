@@ -161,6 +161,10 @@ func savePhotos(dir, record string, photos []client.TravellerPhoto) (paths []str
 }
 
 func writeAttachment(w *cli.Printer, a *client.Attachment, files []string) {
+	if a.Lost {
+		w.Field("attachment", w.Text("LOST: it was attached, and no node has it any more; keep the older backups"))
+		return
+	}
 	if why, ok := attachmentWords[a.State]; ok {
 		w.Field("attachment", w.Word(why))
 		return

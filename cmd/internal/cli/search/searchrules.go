@@ -59,6 +59,7 @@ func writeRuleChange(w io.Writer, c *client.RuleChange) {
 }
 
 func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	in := client.SearchRulesInput{}
 	cmd := &cobra.Command{
 		Use: "propose", Short: "Propose new rules; stricter rules apply at once", Args: cli.NoArgs,
@@ -75,6 +76,10 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 			if !cmd.Flags().Changed("minors-fpir") {
 				in.MinorsFpir = now.MinorsFpir
 			}
+			rules := client.PlannedRules{TargetFpir: in.TargetFpir, MinorsFpir: in.MinorsFpir}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{SearchRules: rules}); !goOn {
+				return err
+			}
 			return cli.Receive[client.RuleChange](c.ProposeSearchRules(cmd.Context(), in)).Emit(env, writeRuleChange)
 		},
 	}
@@ -83,10 +88,11 @@ func searchRulesProposeCmd(env *cli.Env) *cobra.Command {
 		"the target for entries about minors, at most a tenth of --target-fpir; 0 turns their face search off (default: unchanged)")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
 	cli.RequireFlags(cmd, "give --reason: it is kept for good", "reason")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 func searchRulesReviewCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	in, refuse := client.RuleReviewInput{}, false
 	cmd := &cobra.Command{
 		Use: "review NUMBER --accept|--refuse", Short: "Accept or refuse proposed rules", Args: cli.ExactArgs(1, "the number of a change"),
@@ -99,11 +105,16 @@ func searchRulesReviewCmd(env *cli.Env) *cobra.Command {
 			if in.Accept == refuse || in.Reason == "" {
 				return cli.Usagef("give --accept or --refuse, and --reason")
 			}
+			if in.Accept || preview.DryRun {
+				if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{AcceptRules: n}); !goOn {
+					return err
+				}
+			}
 			return cli.Receive[client.RuleChange](env.Client().ReviewSearchRules(cmd.Context(), n, in)).Emit(env, writeRuleChange)
 		},
 	}
 	cmd.Flags().BoolVar(&in.Accept, "accept", false, "apply the proposed rules")
 	cmd.Flags().BoolVar(&refuse, "refuse", false, "keep the current rules")
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, 10 characters at least (required)")
-	return cmd
+	return preview.AddFlags(cmd)
 }

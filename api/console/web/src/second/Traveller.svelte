@@ -74,7 +74,7 @@
       {#if rows.length}<Comparison {rows} />{/if}
       <Problem of={view.problem} />
       {#if view.found && view.found.state !== 'present'}
-        <p role="status">{t(`traveller.${view.found.state}`)}</p>
+        <p role="status">{t(view.found.lost ? 'traveller.lost' : `traveller.${view.found.state}`)}</p>
       {:else if hasAttachment && !view.found && !view.problem}
         <p role="status">{t('app.starting')}</p>
       {/if}

@@ -37,7 +37,14 @@
         <td><span class="id">{e.record}</span></td>
         <td>{e.erased_by === 'node' ? t('erasures.due') : who(e.erased_by)}</td>
         <td><bdi>{e.reason}</bdi></td>
-        <td>{e.traces_on.length ? t('erasures.nodes', { n: e.traces_on.length }) : t('erasures.gone')}</td>
+        <td>
+          {#if e.traces_on.length}<p>{t('erasures.nodes', { n: e.traces_on.length })}</p>{/if}
+          {#if e.posts || e.partners}
+            <p>{t('erasures.unconfirmed', { names: [...(e.posts ?? []), ...(e.partners ?? [])].join(', ') })}</p>
+          {/if}
+          {#if e.hits}<p>{t('erasures.hits')} <span class="id">{e.hits.join(', ')}</span></p>{/if}
+          {#if !e.traces_on.length && !e.posts && !e.partners && !e.hits}{t('erasures.gone')}{/if}
+        </td>
       {/snippet}
     </Table>
     {#if l.next}<button type="button" aria-disabled={more.busy} onclick={() => further(l)}>{t('more')}</button>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
@@ -28,5 +29,8 @@
   <button type="button" class="quiet" aria-label={t(`node.${one}.of`, { name: m.name })} onclick={() => (step = one)}>{t(`node.${one}`)}</button>
 {/each}
 {#if step}
-  <Ask title={t(`node.${step}.of`, { name: m.name })} go={t(`node.${step}`)} {sending} submit={act} close={() => (step = null)}><p>{t(`node.${step}.help`)}</p></Ask>
+  <Ask title={t(`node.${step}.of`, { name: m.name })} go={t(`node.${step}`)} {sending} submit={act} close={() => (step = null)}>
+    {#if step === 'remove'}<Cost change={{ remove_member: m.id }} />{/if}
+    <p>{t(`node.${step}.help`)}</p>
+  </Ask>
 {/if}

@@ -3,8 +3,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { moment } from '../../words.svelte'
   import { once } from '../once.svelte'
-  import StopList from '../lifecycle/StopList.svelte'
-  import { readStopsBeforeRemoval } from '../lifecycle/stops'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import Secret from '../parts/Secret.svelte'
@@ -134,7 +133,7 @@
   <PostReplace post={replacing} close={() => (replacing = null)} />
 {:else if removing}
   <Ask title={t('node.remove.of', { name: removing })} go={t('node.remove')} {sending} submit={remove} close={() => (removing = '')}>
-    <div role="status"><StopList stops={readStopsBeforeRemoval({ edge_post: removing })} named /></div>
+    <Cost change={{ remove_post: removing }} />
     <p>{t('post.remove.help')}</p>
   </Ask>
 {:else if once.invitation}

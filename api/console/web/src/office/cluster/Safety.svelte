@@ -8,6 +8,7 @@
   const backup = $derived(status.last_backup)
 </script>
 
+{#if status.retention_warning}<p class="problem">▲ {advice(status.retention_warning)}</p>{/if}
 {#if status.address_problem}<p class="problem">▲ {advice(status.address_problem)}</p>{/if}
 {#if status.webhooks_set_aside || status.webhooks_disabled || status.webhooks_failing}
   <p class="problem">▲ {t('safety.webhooks')}</p>

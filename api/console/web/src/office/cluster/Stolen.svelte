@@ -1,6 +1,7 @@
 <!-- Reports a node or an edge post as stolen. -->
 <script lang="ts">
   import { answer, api } from '../../api'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
@@ -29,7 +30,7 @@
 </button>
 {#if isAsking}
   <Ask {title} go={t('stolen.go')} {sending} submit={reportTheft} close={() => (isAsking = false)}>
-    {#if kind !== 'since'}<p>{t(`stolen.${kind}`)}</p>{/if}
+    {#if kind !== 'since'}<Cost change={{ stolen: machine }} /><p>{t(`stolen.${kind}`)}</p>{/if}
     <Input label={t('stolen.since')} at="/since" type="datetime-local" bind:value={since} hint={t('stolen.since.hint')} />
   </Ask>
 {/if}

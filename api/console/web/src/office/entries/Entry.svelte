@@ -12,6 +12,7 @@
   import Relist from '../lifecycle/Relist.svelte'
   import Stops from '../lifecycle/Stops.svelte'
   import { t as lifecycle } from '../lifecycle/words'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Lines from '../parts/Lines.svelte'
   import PostsToCall from '../parts/PostsToCall.svelte'
@@ -171,7 +172,11 @@
     {#if session.may('audit.read')}<Looks {id} />{/if}
 
     {#if asking === 'erased'}
-      <Ask title={t('entry.erase.title')} go={t('entry.erase')} {sending} submit={erase} close={() => (asking = null)} reason={t('reason')} hint={t('reason.hint')}><p>{t('entry.erase.help')}</p></Ask>
+      <Ask title={t('entry.erase.title')} go={t('entry.erase')} {sending} submit={erase} close={() => (asking = null)}
+        reason={t('reason')} hint={t('reason.hint')}>
+        <Cost change={{ erase: [id] }} />
+        <p>{t('entry.erase.help')}</p>
+      </Ask>
     {:else if asking === 'suspended'}
       <Ask title={t('entry.suspend.title')} go={t('entry.suspend')} {sending} submit={(reason) => suspend(reason, e)}
         close={() => (asking = null)} reason={t('entry.suspend.reason')} hint={t('reason.hint')}>

@@ -3,6 +3,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { session } from '../../session.svelte'
   import { moment } from '../../words.svelte'
+  import { confirmCost } from '../lifecycle/cost'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import Shown from '../parts/Shown.svelte'
@@ -37,6 +38,7 @@
     // What was left alone stays to the last bit.
     const keep = (n: string, of: number) => (n.trim() === text(of) ? of : share(n))
     const body = { target_fpir: keep(every, was.target_fpir), minors_fpir: keep(minors, was.minors_fpir), reason }
+    if (!(await confirmCost({ search_rules: { target_fpir: body.target_fpir, minors_fpir: body.minors_fpir } }))) return false
     const got = await sending.run(body, (_, signal) => answer(api.POST('/v1/search-rules', { body, signal })))
     if (got) {
       void rules.look()
@@ -47,6 +49,7 @@
   async function review(reason: string) {
     const change = reviewing!.number
     const body = { accept, reason }
+    if (accept && !(await confirmCost({ accept_rules: change }))) return false
     const got = await sending.run([change, body], (_, signal) => answer(api.POST('/v1/search-rules/{change}/review', { params: { path: { change } }, body, signal })))
     if (got) {
       void rules.look()

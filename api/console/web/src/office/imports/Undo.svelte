@@ -2,6 +2,7 @@
   import { untrack } from 'svelte'
   import { answer, api, type Schemas } from '../../api'
   import { moment } from '../../words.svelte'
+  import { confirmCost } from '../lifecycle/cost'
   import Fault from '../parts/Fault.svelte'
   import Form from '../parts/Form.svelte'
   import Input from '../parts/Input.svelte'
@@ -35,6 +36,7 @@
 
   async function undo() {
     done = ''
+    if (!(await confirmCost(kind.name === 'documents' ? { undo_reports: batch.trim() } : { undo_import: batch.trim() }))) return
     const got = await sending.run([batch, reason], (key, signal) => kind.undo(batch.trim(), reason.trim(), key, signal))
     if (got) done = t('undo.done', { undone: got.undone, kept: got.kept })
     if (got?.relisted) done += ` ${edition('relisted.yes', { n: got.relisted })}`

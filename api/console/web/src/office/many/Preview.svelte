@@ -4,6 +4,7 @@
   import { country, word } from '../../words.svelte'
   import { groupRepeats, ruled } from '../faults'
   import { t as lifecycle } from '../lifecycle/words'
+  import Cost from '../lifecycle/Cost.svelte'
   import Fault from '../parts/Fault.svelte'
   import Table from '../parts/Table.svelte'
   import { day } from '../words'
@@ -32,6 +33,7 @@
         {#if same[0]?.errors?.[0]?.code === 'after_end'}<a href={to('entries', 'due')}>{lifecycle('due.title')}</a>{/if}
       </p>
     {/each}
+    {#if change.phase === 'previewed'}<Cost change={{ change_entries: change.request }} />{/if}
     {#if started}<p>{t('many.batch')} <code>{change.batch}</code></p>{/if}
     <div class="does">
       {#if change.phase !== 'written' && change.counts.changed}

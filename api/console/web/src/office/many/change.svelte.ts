@@ -1,5 +1,6 @@
 import { answer, api, type Schemas } from '../../api'
 import { ahead } from '../entries/draft.svelte'
+import { confirmCost } from '../lifecycle/cost'
 import { Sending } from '../send.svelte'
 
 type Result = Schemas['SetChangeResult']
@@ -15,7 +16,7 @@ export class SetChange {
   results = $state.raw<Result[]>([])
   undone = $state.raw<Schemas['UndoReport'] | null>(null)
 
-  constructor(private readonly request: Schemas['SetChange']) {}
+  constructor(readonly request: Schemas['SetChange']) {}
 
   get counts(): Record<Result['outcome'], number> {
     const counts = { changed: 0, unchanged: 0, rejected: 0 }
@@ -44,6 +45,7 @@ export class SetChange {
   }
 
   async undo(): Promise<void> {
+    if (!(await confirmCost({ undo_import: this.batch }))) return
     const path = { batch: this.batch }
     const body = { reason: this.request.reason }
     this.undone = await this.sending.run([path], (key, signal) =>

@@ -1,8 +1,7 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
   import { country } from '../../words.svelte'
-  import StopList from '../lifecycle/StopList.svelte'
-  import { readStopsBeforeRemoval } from '../lifecycle/stops'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
@@ -31,7 +30,7 @@
 {#if step}
   <Ask title={t(`partner.${step}.of`, { name: country(p.country) })} go={t(`partner.${step}`)} {sending} submit={act} close={() => (step = null)}>
     {#if step === 'remove'}
-      <div role="status"><StopList stops={readStopsBeforeRemoval({ partner: p.country })} named /></div>
+      <Cost change={{ remove_partner: p.country }} />
     {/if}
     <p>{t(`partner.${step}.help`, { n: p.sending?.records ?? 0 })}</p>
   </Ask>

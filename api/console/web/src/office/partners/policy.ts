@@ -1,12 +1,14 @@
 import { answer, api, type Schemas } from '../../api'
+import { confirmCost } from '../lifecycle/cost'
 import type { Sending } from '../send.svelte'
 
 export const groups = ['identity', 'photo', 'templates', 'documents', 'case', 'objects'] as const
 export const categories = ['smuggler', 'trafficker', 'document_fraud', 'facilitator'] as const
 
 /** Puts a policy in the place of the one that it was made from. */
-export const decide = (sending: Sending, was: Schemas['SharingPolicy'], change: Partial<Schemas['SharingPolicy']>) => {
+export const decide = async (sending: Sending, was: Schemas['SharingPolicy'], change: Partial<Schemas['SharingPolicy']>) => {
   const body = { revision: was.revision, grants: was.grants, caveats: was.caveats, ...(was.services && { services: was.services }), ...change }
+  if (!(await confirmCost({ policy: body }))) return
   return sending.run(body, (key, signal) => answer(api.PUT('/v1/sharing-policy', { params: { header: { 'Idempotency-Key': key } }, body, signal })))
 }
 

@@ -212,6 +212,7 @@ const en: Words = {
   'handover.unrecorded': 'The sheet is printed, but this handover is not recorded.',
   'handover.record': 'Record this handover',
   'ending.blocked': 'Foreign alert, not in force in our country',
+  'traveller.lost': 'The attached photo and data are lost. Tell the administrator.',
 }
 
 export default en

@@ -209,6 +209,7 @@ const fr = {
   'handover.unrecorded': 'La feuille est imprimée, mais cette remise n’est pas notée.',
   'handover.record': 'Noter cette remise',
   'ending.blocked': 'Fiche étrangère sans effet dans notre pays',
+  'traveller.lost': 'La photo et les données jointes sont perdues. Prévenez l’administrateur.',
 }
 
 export default fr

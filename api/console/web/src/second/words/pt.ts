@@ -212,6 +212,7 @@ const pt: Words = {
   'handover.unrecorded': 'A folha foi impressa, mas esta entrega não está registada.',
   'handover.record': 'Registar esta entrega',
   'ending.blocked': 'Ficha estrangeira sem efeito no nosso país',
+  'traveller.lost': 'A foto e os dados anexados perderam-se. Avise o administrador.',
 }
 
 export default pt

@@ -196,6 +196,8 @@ const en: Words = {
   'gap.behind': 'has not sent its latest events: read its own log there.',
   'operation.listPartnerDecisions': 'Refusals read',
   'operation.decideOnPartnerItem': 'Decision on a partner’s request',
+  'operation.previewChange': 'Change previewed',
+  'operation.getInventory': 'Inventory viewed',
 }
 
 export default en

@@ -197,6 +197,8 @@ const fr = {
   'gap.behind': 'n’a pas transmis ses derniers événements : consultez son journal sur place.',
   'operation.listPartnerDecisions': 'Lecture des refus',
   'operation.decideOnPartnerItem': 'Décision sur une demande étrangère',
+  'operation.previewChange': 'Aperçu d’un changement',
+  'operation.getInventory': 'Inventaire consulté',
 }
 
 export default fr

@@ -197,6 +197,8 @@ const pt: Words = {
   'gap.behind': 'não enviou os últimos eventos: consulte lá o seu registo.',
   'operation.listPartnerDecisions': 'Leitura das recusas',
   'operation.decideOnPartnerItem': 'Decisão sobre um pedido estrangeiro',
+  'operation.previewChange': 'Pré-visualização de uma alteração',
+  'operation.getInventory': 'Inventário consultado',
 }
 
 export default pt

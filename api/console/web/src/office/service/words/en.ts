@@ -463,7 +463,7 @@ const en: Words = {
   'status.unknown': 'Erased',
   'audit.back': 'Log',
   'erasures.title': 'Erased entries',
-  'erasures.help': 'This is all that remains of each erased entry.',
+  'erasures.help': 'What remains of each erased entry. Backups and the hits of partners are not listed.',
   'erasures.none': 'Nothing has been erased yet.',
   'erasures.record': 'Number',
   'erasures.due': 'Retention period ended',
@@ -661,6 +661,8 @@ const en: Words = {
   'courier.fields.6': '6: also photos and disclosures',
   'courier.fields.7': '7: also which revisions were corrected',
   'verify.alone': 'No other node has countersigned this log.',
+  'erasures.unconfirmed': 'Erasure not confirmed by {names}',
+  'erasures.hits': 'Hits that keep the person:',
 }
 
 export default en

@@ -455,7 +455,7 @@ const fr = {
   'status.unknown': 'Effacée',
   'audit.back': 'Journal',
   'erasures.title': 'Ce qui a été effacé',
-  'erasures.help': 'De chaque fiche effacée, il ne reste que ceci.',
+  'erasures.help': 'Ce qui reste de chaque fiche effacée. Les sauvegardes et les affaires des partenaires n’y figurent pas.',
   'erasures.none': 'Rien n’a encore été effacé.',
   'erasures.record': 'Numéro',
   'erasures.due': 'Fin du délai',
@@ -651,6 +651,8 @@ const fr = {
   'courier.fields.6': '6 : aussi photos et compléments communiqués',
   'courier.fields.7': '7 : aussi les révisions corrigées',
   'verify.alone': 'Aucun autre serveur n’a contresigné ce journal.',
+  'erasures.unconfirmed': 'Effacement non confirmé par {names}',
+  'erasures.hits': 'Affaires qui gardent la personne :',
 }
 
 export default fr

@@ -462,7 +462,7 @@ const pt: Words = {
   'status.unknown': 'Apagada',
   'audit.back': 'Registo',
   'erasures.title': 'O que foi apagado',
-  'erasures.help': 'De cada ficha apagada, só resta isto.',
+  'erasures.help': 'O que resta de cada ficha apagada. As cópias de segurança e os casos dos parceiros não constam.',
   'erasures.none': 'Ainda nada foi apagado.',
   'erasures.record': 'Número',
   'erasures.due': 'Fim do prazo',
@@ -653,6 +653,8 @@ const pt: Words = {
   'courier.fields.6': '6: também fotografias e dados comunicados',
   'courier.fields.7': '7: também as revisões corrigidas',
   'verify.alone': 'Nenhum outro nó contra-assinou este registo.',
+  'erasures.unconfirmed': 'Apagamento não confirmado por {names}',
+  'erasures.hits': 'Casos que guardam a pessoa:',
 }
 
 export default pt

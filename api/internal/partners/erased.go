@@ -1,0 +1,45 @@
+package partners
+
+import (
+	"errors"
+	"math"
+
+	"vigie/api/gen"
+	"vigie/api/internal/backend"
+	"vigie/watchlist"
+)
+
+// maxRemainingHits bounds the hits that the note of an erasure names.
+const maxRemainingHits = 100
+
+func (h *Handler) isErased(id watchlist.EntryID) bool {
+	history, ok := h.Entries.(backend.ListHistory)
+	if !ok {
+		return false
+	}
+	isErased, err := history.Erased(string(id))
+	return err == nil && isErased
+}
+
+// AddRemains adds to the note of an erasure the posts and partners that have not confirmed it, and the hits that outlive it.
+func (h *Handler) AddRemains(note *gen.Erasure) error {
+	id := watchlist.EntryID(note.Record)
+	posts, errPosts := h.listPostsLacking(id)
+	for _, post := range posts {
+		note.Posts = append(note.Posts, post.Name)
+	}
+	holders, errHolders := h.Disclosures.Holders(id)
+	for _, holder := range holders {
+		if !holder.Gone || !holder.Confirmed {
+			note.Partners = append(note.Partners, string(holder.Partner))
+		}
+	}
+	records, errRecords := h.Adjudications.Adjudications(watchlist.AdjudicationQuery{Entry: id, Limit: math.MaxInt32})
+	for _, a := range records {
+		isKept := a.HasExtract() || (a.Status == watchlist.VerdictConfirmed && !a.Document)
+		if isKept && len(note.Hits) < maxRemainingHits {
+			note.Hits = append(note.Hits, string(a.ID))
+		}
+	}
+	return errors.Join(errPosts, errHolders, errRecords)
+}

@@ -1,0 +1,113 @@
+package cli
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"vigie/api/client"
+)
+
+// Preview says what a sweeping change will cost, and asks a person whether to go on. A script is told, and never asked.
+type Preview struct {
+	DryRun, Yes bool
+}
+
+// AddFlags adds --dry-run and --yes, unless the command has its own.
+func (p *Preview) AddFlags(cmd *cobra.Command) *cobra.Command {
+	if cmd.Flags().Lookup("dry-run") == nil {
+		cmd.Flags().BoolVar(&p.DryRun, "dry-run", false, "show what would change, and write nothing")
+	}
+	if cmd.Flags().Lookup("yes") == nil {
+		cmd.Flags().BoolVar(&p.Yes, "yes", false, "ask nothing on a terminal, even if somebody is held")
+	}
+	return cmd
+}
+
+// Confirm reports whether to make a change. After a dry run that is false, without an error.
+func (p *Preview) Confirm(ctx context.Context, env *Env, change client.PlannedChange) (bool, error) {
+	cost, err := Answer[client.Cost](env.Client().PreviewChange(ctx, change))
+	switch {
+	case err != nil && p.DryRun:
+		return false, err
+	case p.DryRun:
+		return false, env.Print(cost, func(w *Printer) {
+			for _, line := range describeCost(env.Language(), cost) {
+				Row(w, line)
+			}
+			w.Rowf("Dry run: nothing was written.")
+		})
+	case slices.Contains([]string{"invalid", "forbidden", "unauthenticated"}, ProblemCode(err)):
+		return true, nil // The change is refused likewise, and says why in its own terms.
+	case err != nil:
+		cost = &client.Cost{Incomplete: true}
+	}
+	lines := describeCost(env.Language(), cost)
+	for _, line := range lines {
+		env.Note("%s", Printable(line))
+	}
+	isUrgent := change.Stolen != "" && len(cost.Stops)+cost.HiddenStops == 0
+	if len(lines) == 0 || p.Yes || isUrgent || !env.IsAttended() {
+		return true, nil
+	}
+	env.Tell("Type yes to go on:")
+	if answer, _ := bufio.NewReader(env.In).ReadString('\n'); !IsYes(answer) {
+		return false, Usagef("nothing was changed: answer yes, or add --yes")
+	}
+	return true, nil
+}
+
+// IsAttended reports whether a person sits at a terminal, and can be asked.
+func (e *Env) IsAttended() bool {
+	in, _ := e.In.(io.Writer)
+	return IsTerminal(in) && IsTerminal(e.Out) && IsTerminal(e.Err) && !e.JSON
+}
+
+// IsYes reports whether an answer agrees, in any of the languages.
+func IsYes(answer string) bool {
+	return slices.Contains([]string{"yes", "oui", "sim"}, strings.ToLower(strings.TrimSpace(answer)))
+}
+
+func describeCost(l Language, cost *client.Cost) (lines []string) {
+	for _, effect := range cost.Effects {
+		lines = append(lines, describeEffect(l, effect))
+	}
+	for _, stop := range cost.Stops {
+		lines = append(lines, l.DescribeStop(stop))
+	}
+	if cost.HiddenStops > 0 {
+		lines = append(lines, l.Text("Travellers who wait or are held for other services: %d.", cost.HiddenStops))
+	}
+	if cost.Incomplete {
+		lines = append(lines, l.Text("The node could not count the whole cost. Ask the posts who is held."))
+	}
+	if cost.Irreversible {
+		lines = append(lines, l.Text("This cannot be undone."))
+	}
+	return lines
+}
+
+func describeEffect(l Language, e client.CostEffect) string {
+	switch e.Kind {
+	case "unlisted":
+		return l.Text("Items that will no longer be found: %d.", e.Count)
+	case "unshared":
+		return l.Text("Items that %s will no longer find: %d.", e.Recipient, e.Count)
+	case "narrowed":
+		return l.Text("Items of which %s will see less: %d.", e.Recipient, e.Count)
+	case "silenced":
+		return l.Text("Entries whose name and birth will no longer raise a lead: %d.", e.Count)
+	case "faceless":
+		return l.Text("Minors who will no longer be found by face: %d.", e.Count)
+	case "erased":
+		return l.Text("Items that will be erased, with their photos and history: %d.", e.Count)
+	case "machine":
+		return l.Text("Nobody will be able to work at this machine any more.")
+	}
+	return fmt.Sprintf("%s: %d.", e.Kind, e.Count)
+}
