@@ -39,7 +39,7 @@ func arrestAbroad(t *testing.T, mali *clustertest.Cluster) *prisonerAbroad {
 // removeWhileAway removes a partner that is away, and waits until it has come back and given up the list.
 func (p *prisonerAbroad) removeWhileAway() {
 	p.setLink(false)
-	p.sen.has(p.sen.tell("partner", "remove", "MLI", "--yes"), "HELD (arrested)", referredName, "at MLI: 1", "CALL MLI")
+	p.sen.has(p.sen.tell("partner", "remove", "MLI", "--yes"), "HELD (arrested)", referredName, "MLI will no longer find: 1", "CALL MLI")
 	p.sen.until([]string{"CALL MLI"}, "entry", "holders", p.entry)
 	p.setLink(true)
 	p.owner.awaitGone(p.entry)
