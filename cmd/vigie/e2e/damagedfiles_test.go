@@ -195,8 +195,12 @@ func (x *crossing) observe(mustTell bool) string {
 			x.second.has(queue, "A verdict or a measure may have been lost")
 			continue
 		}
-		if traveller := x.second.ok("hit", "traveller", record, "--json"); !strings.Contains(traveller, plantedName) {
-			x.second.until([]string{`"absent"`}, "hit", "traveller", record, "--json")
+		var traveller string
+		until(x.t, patience, "the traveller is neither shown nor absent", func() bool {
+			traveller = x.second.ok("hit", "traveller", record, "--json")
+			return strings.Contains(traveller, plantedName) || strings.Contains(traveller, `"absent"`)
+		})
+		if !strings.Contains(traveller, plantedName) {
 			return "absent"
 		}
 	}
@@ -269,6 +273,10 @@ func TestE2EDamagedFiles(t *testing.T) {
 		}
 		x.openDesk(c, openAccounts(t, c))
 		until(t, patience, "the logs are not copied", func() bool { return len(x.glob("audit-copies/[^.]*/head")) == 2 })
+		until(t, patience, "the hit is not copied", func() bool {
+			copies, _ := filepath.Glob(filepath.Join(c.Dir(0), "../*/data/referrals/*.hit"))
+			return len(copies) == c.Len()
+		})
 		x.tryEveryFile(columnVoter)
 	})
 }

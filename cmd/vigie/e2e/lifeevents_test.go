@@ -3,6 +3,7 @@
 package e2e
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
@@ -252,7 +253,9 @@ func (s *lifeStory) checkStops(a *modelAlert) {
 	if s.owner != s.home || s.isCut {
 		return
 	}
-	stops := string(call(s.t, s.home, 0, "GET", "/v1/stops?entry_id="+a.id, nil).body)
+	var answer struct{ Items json.RawMessage }
+	s.expect(call(s.t, s.home, 0, "GET", "/v1/stops?entry_id="+a.id, nil), &answer)
+	stops := string(answer.Items)
 	for _, c := range s.cases {
 		isListed := strings.Contains(stops, c.id)
 		if c.alert == a && (s.mustStay(c) && !isListed || c.isOver() && isListed) {
