@@ -137,7 +137,7 @@ bench-security: build models demo-faces ## stolen disks, falsified audit logs, r
 	var/bench/bench-security -area security-requests -binary bin/vigie -within 10m $(BENCH)
 	var/bench/bench-security -area security-images -binary bin/vigie -within 20m $(BENCH)
 
-chaos: build ## break clusters of three and five real nodes with an edge post 1,616 times under load; benchmarks/out/chaos.json (root; CHAOS="-clusters 1" is shorter)
+chaos: build models demo-faces ## break clusters of three and five real nodes with an edge post 1,616 times under load; benchmarks/out/chaos.json (root; CHAOS="-clusters 1" is shorter)
 	CGO_ENABLED=0 $(GO) build -trimpath -tags 'nodlib plantedbugs' -o var/bench/vigie-planted ./cmd/vigie
 	$(GO) run ./benchmarks/cmd/chaos -binary bin/vigie -planted var/bench/vigie-planted -results docs/benchmarks $(CHAOS)
 

@@ -37,6 +37,18 @@ func TestChaos(t *testing.T) {
 	}
 }
 
+func TestACourtFileOutlivesTheVoterOfItsReferral(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
+	binary := os.Getenv("VIGIE_BINARY")
+	if binary == "" {
+		t.Skip("needs a program with a face engine in VIGIE_BINARY: make test SIZE=medium runs it")
+	}
+	opt := Options{Binary: binary, Dir: t.TempDir(), Seed: 1, Models: "../../var/models", Portraits: "../../var/demo-faces"}
+	if _, err := DestroyVoter(t.Context(), opt); err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestFindingOnACaseFailsTheTotal(t *testing.T) {
 	one, total := NewResult(1), NewResult(1)
 	one.Casework.Findings = casework.Counts{"measures lost": 1}

@@ -22,7 +22,7 @@
 // syncs are made to fail: it can't record them then, and refuses.
 //
 // The post also gets flipped bits in its registry, raft log, records and audit log. A voter's registry is not damaged.
-// Hunt shows that the checks can fail.
+// DestroyVoter takes a voter away for good. Hunt shows that the checks can fail.
 //
 // It needs the right to mount (root), mkfs.ext4 and loop devices for power cuts,
 // strace for failing syncs, ip, tc and nsenter for broken links, and says what it leaves

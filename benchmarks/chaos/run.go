@@ -20,6 +20,8 @@ import (
 type Options struct {
 	// Binary is the vigie executable, Dir an empty folder.
 	Binary, Dir string
+	// Models and Portraits are the folders of `make models` and `make demo-faces`. Only DestroyVoter needs them.
+	Models, Portraits string
 	// Nodes is how many voters there are, 3 (default) to 9. They have one edge post.
 	Nodes int
 	// Rounds is how many faults are made, Seed draws them. More follow until each kind of case was completed under faults.

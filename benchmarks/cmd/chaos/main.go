@@ -42,6 +42,8 @@ func run() error {
 	if *planted != "" {
 		err = all.add(ctx, chaos.Hunt, chaos.Options{Binary: *planted, Seed: *seed})
 	}
+	withPhotos := chaos.Options{Binary: *binary, Seed: *seed, Models: "var/models", Portraits: "var/demo-faces"}
+	err = errors.Join(err, all.add(ctx, chaos.DestroyVoter, withPhotos))
 	// One that fails ends no other: what those find counts too.
 	var running errgroup.Group
 	running.SetLimit(max(1, *atOnce))

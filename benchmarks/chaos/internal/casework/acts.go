@@ -55,6 +55,9 @@ func (t *trial) listPerson(ctx context.Context, warrants int) *person {
 		e := harness.MakeEntry(p.name, nil, "")
 		e["action"], e["case_reference"] = client.ActionArrest, t.makeName()
 		e["births"], e["documents"] = []object{{"date": p.birth}}, p.listDocuments()
+		if t.photos.Listed != nil {
+			e["faces"] = []object{{"photo": object{"image": t.photos.Listed}}}
+		}
 		if i > 0 {
 			e["same_person_as"] = p.entries[0]
 		}
@@ -97,7 +100,11 @@ func (t *trial) refer(ctx context.Context, d *desk, officer string, p *person) *
 	t.stops = append(t.stops, s)
 	// The referral stands without its attachment, so that gets one try.
 	r := request{token: officer, method: http.MethodPut, path: "/v1/adjudications/" + ack.ID + "/attachment"}
-	r.body = object{"token": ack.AttachToken, "traveller": object{"names": []string{p.name}, "documents": []object{{"number": p.passport}}}}
+	traveller := object{"names": []string{p.name}, "documents": []object{{"number": p.passport}}}
+	if t.photos.Traveller != nil {
+		traveller["photos"] = []object{{"image": t.photos.Traveller}}
+	}
+	r.body = object{"token": ack.AttachToken, "traveller": traveller}
 	if d.getSite().send(ctx, r, nil) == nil {
 		t.countWrite(d, writePapers, false)
 	}

@@ -136,6 +136,9 @@ func (k *checker) verifyCourtFile(ctx context.Context, id string) error {
 	if bytes.Contains(out, []byte("MISSING")) || !bytes.Contains(out, []byte(id)) {
 		return fmt.Errorf("it is incomplete: %s", out)
 	}
+	if err := k.photos.findIn(archive); err != nil {
+		return err
+	}
 	return os.Remove(path)
 }
 

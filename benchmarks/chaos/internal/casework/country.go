@@ -56,17 +56,24 @@ type Country struct {
 func Open(ctx context.Context, opt Options) (*Country, error) {
 	c := &Country{opt: opt, voters: newSide(atVoters, "Dakar", opt.Home), post: newSide(atPost, PostName, opt.Post)}
 	for _, s := range c.listSides() {
-		t := c.newTrial("staff", s)
-		s.officer = t.hire(ctx, "officer", s.office).token
-		s.supervisor = t.hire(ctx, "supervisor", s.office).token
-		if s == c.voters {
-			s.administrator = t.hire(ctx, "administrator", s.office).token
-		}
-		if t.err != nil {
-			return nil, fmt.Errorf("sign in the staff %s: %w", s.name, t.err)
+		if err := c.hireStaff(ctx, s); err != nil {
+			return nil, err
 		}
 	}
 	return c, nil
+}
+
+func (c *Country) hireStaff(ctx context.Context, s *side) error {
+	t := c.newTrial("staff", s)
+	s.officer = t.hire(ctx, "officer", s.office).token
+	s.supervisor = t.hire(ctx, "supervisor", s.office).token
+	if s == c.voters {
+		s.administrator = t.hire(ctx, "administrator", s.office).token
+	}
+	if t.err != nil {
+		return fmt.Errorf("sign in the staff %s: %w", s.name, t.err)
+	}
+	return nil
 }
 
 func (c *Country) listSides() []*side { return []*side{c.voters, c.post} }

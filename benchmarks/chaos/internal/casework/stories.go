@@ -23,7 +23,10 @@ var stories = []struct {
 
 // arrest takes a traveller from the search to his arrest. The second confirmation is given at secondLine.
 func (t *trial) arrest(ctx context.Context, p *person, secondLine *desk) *stop {
-	s := t.refer(ctx, t.here, t.here.officer, p)
+	return t.arrestReferred(ctx, t.refer(ctx, t.here, t.here.officer, p), secondLine)
+}
+
+func (t *trial) arrestReferred(ctx context.Context, s *stop, secondLine *desk) *stop {
 	t.giveVerdict(ctx, s, t.here.officer, client.VerdictConfirmed)
 	t.decide(ctx, secondLine, s, client.VerdictConfirmed)
 	t.obey(ctx, s, client.OrderAct, client.MeasureArrested)

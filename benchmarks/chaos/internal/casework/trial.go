@@ -24,6 +24,8 @@ type trial struct {
 	rnd     *rand.Rand
 	// here is where the traveller arrives, and across is on the other side. centre is at a voter, at first not the same as these.
 	here, across, centre *desk
+	// photos is empty in a case that goes by papers alone.
+	photos Photos
 	// names counts the results of makeName.
 	names int
 	err   error
