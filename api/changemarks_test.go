@@ -1,7 +1,6 @@
 package api
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -21,13 +20,10 @@ func TestEveryWriteSaysHowAMistakeIsMet(t *testing.T) {
 			}
 		}
 	}
-	// These have neither an undo nor a preview. The list may only shrink.
-	final := strings.Fields(`replaceCountryKeys openEpoch resumeFeed confirmRestore confirmClock clearWebhook decideOnPartnerItem
-		addSubjectRequestStep`)
 	for id, mark := range marks {
 		undo, isUndone := strings.CutPrefix(mark, "undone by ")
 		switch {
-		case isUndone && marks[undo] != "", mark == "harmless", mark == "previewed", mark == "final" && slices.Contains(final, id):
+		case isUndone && marks[undo] != "", mark == "harmless", mark == "previewed":
 		default:
 			t.Errorf("%s has x-change %q: say harmless, previewed, or undone by which operation", id, mark)
 		}

@@ -157,6 +157,9 @@ func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
 		RuleChanges: d.SearchRules.RuleChanges, ReadPolicy: h.ReadPolicy,
 		VisitSetChange: h.VisitSetChange, FindBatchToUndo: h.Importer.Senders.FindBatchToUndo,
 	}}
+	h.Estimator.Upkeep = &preview.UpkeepPlanner{
+		Consistency: d.Consistency, Calendar: d.Calendar, Decisions: d.Decisions, EdgePosts: d.EdgePosts, Losses: d.Losses, Webhooks: d.Webhooks,
+	}
 }
 
 func newListReader(d *Deps, filter *access.Filter, receipts *access.Receipts) *list.Reader {

@@ -12,8 +12,8 @@ info:
     `public` needs no account, `own` any account. `x-audit` names the kind of audit event that is written before the
     answer leaves; if it can't be made, the answer is 503 `audit_unavailable` and nothing is disclosed.
 
-    **Mistakes.** `x-change` says whether an operation is `undone by` another, `previewed` by `POST /v1/previews`, `harmless`
-    because it takes nothing out of use, or `final`.
+    **Mistakes.** `x-change` says whether an operation is `undone by` another, `previewed` by `POST /v1/previews`, or `harmless`
+    because it takes nothing out of use.
 
     **Idle sessions** end after `sign_in.idle` without a request (401); API keys never do. A screen sends
     `X-Vigie-Background: 1` at its sign-in, and with every request that no person has caused. Such reads, and a
@@ -3546,7 +3546,7 @@ paths:
         source or the cluster's own time contradicts the date, and the doubt stays.
       x-permission: cluster.manage
       x-audit: cluster
-      x-change: final
+      x-change: previewed
       x-max-body: 4096
       requestBody:
         required: true
@@ -4429,7 +4429,7 @@ paths:
         the next certificate. Each call creates new keys. The answer is 404 if there are no keys to replace.
       x-permission: cluster.manage
       x-audit: policy
-      x-change: final
+      x-change: previewed
       x-max-body: 65536
       requestBody:
         required: true
@@ -4472,7 +4472,7 @@ paths:
         certified the new epoch. `vigie restore` starts a new epoch automatically.
       x-permission: cluster.manage
       x-audit: policy
-      x-change: final
+      x-change: previewed
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4624,7 +4624,7 @@ paths:
         `send` and `withhold` are about a hit report that waits. What was sent cannot be taken back.
       x-permission: cluster.manage
       x-audit: policy
-      x-change: final
+      x-change: previewed
       x-max-body: 4096
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4670,7 +4670,7 @@ paths:
         leave the cluster's `recovery_tasks`.
       x-permission: cluster.manage
       x-audit: policy
-      x-change: final
+      x-change: undone by removeEdgePost
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -4716,7 +4716,7 @@ paths:
         paused, so for a post this only ends the wait for its answer.
       x-permission: cluster.manage
       x-audit: policy
-      x-change: final
+      x-change: previewed
       x-max-body: 65536
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -5672,8 +5672,8 @@ paths:
         request fails. A record keeps its first attachment, so the request may be repeated.
 
         The attachment is one sealed file on this node, also while the node is cut off; an edge post
-        hands it to its home. It enters no log, snapshot, feed or backup. It is erased at the
-        decision, unless the hit is confirmed: then it is erased with the hit's record. Without a
+        hands it to its home. It enters no log, snapshot or feed. It is erased at the decision,
+        unless the hit is confirmed: then voters and backups keep it as long as the record. Without a
         decision, it is erased 72 hours after the search. From then on the answer is 409.
       x-permission: verdicts.give
       x-audit: write
@@ -6659,7 +6659,7 @@ paths:
       description: The messages are not sent again, and the warning about them ends. Their records stay.
       x-permission: webhooks.manage
       x-audit: policy
-      x-change: final
+      x-change: previewed
       parameters:
         - {$ref: '#/components/parameters/WebhookName'}
       responses:
@@ -6797,7 +6797,7 @@ paths:
         not; `disclosed` needs the reason in `text`. `extended` takes a later `due`.
       x-permission: requests.manage
       x-audit: write
-      x-change: final
+      x-change: undone by addSubjectRequestStep
       x-max-body: 16384
       parameters:
         - {$ref: '#/components/parameters/CaseId'}
@@ -9956,6 +9956,7 @@ components:
       properties:
         node_name: {type: string}
         now: {type: string, format: date-time, description: 'The time that the node goes by.'}
+        cost: {allOf: [{$ref: '#/components/schemas/Cost'}], x-go-type-skip-optional-pointer: false}
         entries_ending: {type: integer, description: 'How many active entries a confirmation ends, or has just ended.'}
         clock_doubt: {$ref: '#/components/schemas/ClockDoubt'}
 
@@ -11043,6 +11044,12 @@ components:
         remove_post: {type: string, maxLength: 128}
         remove_member: {type: string, maxLength: 128, description: 'The name or id of a node.'}
         stolen: {type: string, maxLength: 128, description: 'The name of a node or post, or the id of a node.'}
+        decide: {$ref: '#/components/schemas/PartnerDecisionInput'}
+        replace_keys: {type: boolean}
+        open_epoch: {type: boolean}
+        resume_feed: {type: string, maxLength: 100, description: 'A country, or `post/NAME`.'}
+        confirm_clock: {type: boolean}
+        clear_webhook: {type: string, maxLength: 128}
 
     PlannedRules:
       type: object
@@ -11073,7 +11080,11 @@ components:
           description: |
             What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
             partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
-            `faceless`: minors are no longer found by face. `erased`. With `machine`, a node or post is locked out.
+            `faceless`: minors are no longer found by face. `erased`.
+
+            The other kinds count other things. `machine`: nodes or posts that are locked out. `reported`: hit reports that go to a
+            partner. `discarded`: a webhook's messages. `invitations`: posts' invitations that end. `halted`: a partner that gets
+            nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack.
         count: {type: integer}
         recipient: {type: string, description: 'That partner or service.'}
 

@@ -3753,6 +3753,7 @@ type Clock struct {
 	// source supports it, and nothing expires because of it. If `machine` is earlier, entries that are still valid may
 	// be missing.
 	ClockDoubt *ClockDoubt `json:"clock_doubt,omitempty"`
+	Cost       *Cost       `json:"cost,omitempty"`
 
 	// EntriesEnding How many active entries a confirmation ends, or has just ended.
 	EntriesEnding int    `json:"entries_ending"`
@@ -3939,7 +3940,11 @@ type CostEffect struct {
 
 	// Kind What happens to `count` entries and reported documents. `unlisted`: they are no longer found. `unshared`: they leave a
 	// partner's list. `narrowed`: a partner or service sees less of them. `silenced`: their name and birth no longer raise a lead.
-	// `faceless`: minors are no longer found by face. `erased`. With `machine`, a node or post is locked out.
+	// `faceless`: minors are no longer found by face. `erased`.
+	//
+	// The other kinds count other things. `machine`: nodes or posts that are locked out. `reported`: hit reports that go to a
+	// partner. `discarded`: a webhook's messages. `invitations`: posts' invitations that end. `halted`: a partner that gets
+	// nothing new until the offline key has signed. `keys`: the country's keys, which earlier backups then lack.
 	Kind string `json:"kind"`
 
 	// Recipient That partner or service.
@@ -7809,19 +7814,27 @@ type PlanStep struct {
 // PlannedChange defines model for PlannedChange.
 type PlannedChange struct {
 	// AcceptRules The number of proposed search rules.
-	AcceptRules   int64          `json:"accept_rules,omitempty,omitzero"`
-	ChangeEntries *SetChange     `json:"change_entries,omitempty"`
-	Erase         []EntryId      `json:"erase,omitempty,omitzero"`
-	EraseEnded    bool           `json:"erase_ended,omitempty,omitzero"`
-	Policy        *SharingPolicy `json:"policy,omitempty"`
+	AcceptRules   int64                `json:"accept_rules,omitempty,omitzero"`
+	ChangeEntries *SetChange           `json:"change_entries,omitempty"`
+	ClearWebhook  string               `json:"clear_webhook,omitempty,omitzero"`
+	ConfirmClock  bool                 `json:"confirm_clock,omitempty,omitzero"`
+	Decide        PartnerDecisionInput `json:"decide,omitempty,omitzero"`
+	Erase         []EntryId            `json:"erase,omitempty,omitzero"`
+	EraseEnded    bool                 `json:"erase_ended,omitempty,omitzero"`
+	OpenEpoch     bool                 `json:"open_epoch,omitempty,omitzero"`
+	Policy        *SharingPolicy       `json:"policy,omitempty"`
 
 	// RemoveMember The name or id of a node.
 	RemoveMember string `json:"remove_member,omitempty,omitzero"`
 
 	// RemovePartner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	RemovePartner Country      `json:"remove_partner,omitempty,omitzero"`
-	RemovePost    string       `json:"remove_post,omitempty,omitzero"`
-	SearchRules   PlannedRules `json:"search_rules,omitempty,omitzero"`
+	RemovePartner Country `json:"remove_partner,omitempty,omitzero"`
+	RemovePost    string  `json:"remove_post,omitempty,omitzero"`
+	ReplaceKeys   bool    `json:"replace_keys,omitempty,omitzero"`
+
+	// ResumeFeed A country, or `post/NAME`.
+	ResumeFeed  string       `json:"resume_feed,omitempty,omitzero"`
+	SearchRules PlannedRules `json:"search_rules,omitempty,omitzero"`
 
 	// Stolen The name of a node or post, or the id of a node.
 	Stolen      string  `json:"stolen,omitempty,omitzero"`

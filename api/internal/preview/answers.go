@@ -124,3 +124,43 @@ func (a Answers) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestOb
 	return addCost(ctx, a.Estimator, count, a.StrictServerInterface.RemoveMember, req,
 		func(_ *gen.RemoveMember204Response, cost *gen.Cost) { setHeader(ctx, cost) })
 }
+
+// DecideOnPartnerItem adds the cost to the answer.
+func (a Answers) DecideOnPartnerItem(
+	ctx context.Context, req gen.DecideOnPartnerItemRequestObject,
+) (gen.DecideOnPartnerItemResponseObject, error) {
+	return addCost(ctx, a.Estimator, a.Estimator.planDecision(*req.Body), a.StrictServerInterface.DecideOnPartnerItem, req,
+		func(out *gen.DecideOnPartnerItem200JSONResponse, cost *gen.Cost) { out.Cost = cost })
+}
+
+// ReplaceCountryKeys adds the cost to the answer.
+func (a Answers) ReplaceCountryKeys(
+	ctx context.Context, req gen.ReplaceCountryKeysRequestObject,
+) (gen.ReplaceCountryKeysResponseObject, error) {
+	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.countKeyReplacement, a.StrictServerInterface.ReplaceCountryKeys, req,
+		func(out *gen.ReplaceCountryKeys200JSONResponse, cost *gen.Cost) { out.Cost = cost })
+}
+
+// OpenEpoch adds the cost to the answer.
+func (a Answers) OpenEpoch(ctx context.Context, req gen.OpenEpochRequestObject) (gen.OpenEpochResponseObject, error) {
+	return addCost(ctx, a.Estimator, countEpoch, a.StrictServerInterface.OpenEpoch, req,
+		func(out *gen.OpenEpoch200JSONResponse, cost *gen.Cost) { out.Cost = cost })
+}
+
+// ResumeFeed adds the cost to the answer.
+func (a Answers) ResumeFeed(ctx context.Context, req gen.ResumeFeedRequestObject) (gen.ResumeFeedResponseObject, error) {
+	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.planResumption(req.Body.Recipient), a.StrictServerInterface.ResumeFeed, req,
+		func(out *gen.ResumeFeed200JSONResponse, cost *gen.Cost) { out.Cost = cost })
+}
+
+// ConfirmClock adds the cost to the answer.
+func (a Answers) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestObject) (gen.ConfirmClockResponseObject, error) {
+	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.countClockConfirmation, a.StrictServerInterface.ConfirmClock, req,
+		func(out *gen.ConfirmClock200JSONResponse, cost *gen.Cost) { out.Cost = cost })
+}
+
+// ClearWebhook adds the cost to the answer.
+func (a Answers) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
+	return addCost(ctx, a.Estimator, a.Estimator.Upkeep.planWebhookClearing(req.Webhook), a.StrictServerInterface.ClearWebhook, req,
+		func(_ *gen.ClearWebhook204Response, cost *gen.Cost) { setHeader(ctx, cost) })
+}

@@ -26,6 +26,7 @@ const (
 type Estimator struct {
 	*request.Env
 	Plans     *Planner
+	Upkeep    *UpkeepPlanner
 	FindStops func(access.Visibility, func(access.StopPlace) bool) (gen.StopList, error)
 	Partners  backend.Partners
 }
@@ -74,7 +75,20 @@ func (e *Estimator) listChoices(in *gen.PlannedChange) []choice {
 		{in.RemovePost != "", auth.ClusterManage, p.planLockout(in.RemovePost, "")},
 		{in.RemoveMember != "", auth.ClusterManage, p.planLockout("", in.RemoveMember)},
 		{in.Stolen != "", auth.ClusterManage, p.planLockout(in.Stolen, in.Stolen)},
+		{in.Decide.Id != "", auth.ClusterManage, e.planDecision(in.Decide)},
+		{in.ReplaceKeys, auth.ClusterManage, e.Upkeep.countKeyReplacement},
+		{in.OpenEpoch, auth.ClusterManage, countEpoch},
+		{in.ResumeFeed != "", auth.ClusterManage, e.Upkeep.planResumption(in.ResumeFeed)},
+		{in.ConfirmClock, auth.ClusterManage, e.Upkeep.countClockConfirmation},
+		{in.ClearWebhook != "", auth.WebhooksManage, e.Upkeep.planWebhookClearing(in.ClearWebhook)},
 	}
+}
+
+func (e *Estimator) planDecision(in gen.PartnerDecisionInput) plan {
+	if watchlist.DecisionKind(in.Decision) == watchlist.DecisionRefuse {
+		return e.Plans.planRefusal(watchlist.EntryID(in.Id))
+	}
+	return e.Upkeep.planReports(in)
 }
 
 // estimate returns a plan's cost, or nil if it has none. It never fails, so that it never stands in the way of an urgent change.

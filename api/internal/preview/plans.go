@@ -13,13 +13,13 @@ import (
 	"vigie/watchlist/sharing"
 )
 
-// reportsPerPage is how many reported documents are read at a time.
-const reportsPerPage = 256
+// itemsPerPage is how many items are read at a time.
+const itemsPerPage = 256
 
 // plan counts the effects of one change.
 type plan func(context.Context, *tally) error
 
-// Planner makes the plan of each kind of change.
+// Planner makes the plans of changes to the list, and of removals.
 type Planner struct {
 	Access      *access.Filter
 	Reports     backend.ReportReader
@@ -41,7 +41,7 @@ func (p *Planner) compareAll(ctx context.Context, t *tally) error {
 		t.compareEntries(e, e)
 	}
 	for after := watchlist.ReportID(""); ctx.Err() == nil; {
-		page, next, err := p.Reports.Reports(after, reportsPerPage, func(r *watchlist.ReportedDocument) bool { return !r.Ended(t.now) })
+		page, next, err := p.Reports.Reports(after, itemsPerPage, func(r *watchlist.ReportedDocument) bool { return !r.Ended(t.now) })
 		for _, r := range page {
 			t.compareReports(r, r)
 		}
@@ -93,6 +93,21 @@ func (p *Planner) planPartnerRemoval(country string, takesBack bool) plan {
 	}
 }
 
+// planRefusal is for a partner's entry or reported document.
+func (p *Planner) planRefusal(id watchlist.EntryID) plan {
+	return func(_ context.Context, t *tally) error {
+		e, errEntry := p.Access.Entries.Entry(id)
+		if errEntry == nil {
+			t.compareEntries(e, nil)
+		}
+		r, errReport := p.Reports.Report(watchlist.ReportID(id))
+		if errReport == nil {
+			t.compareReports(r, nil)
+		}
+		return errors.Join(dropNotFound(errEntry), dropNotFound(errReport))
+	}
+}
+
 // planLockout is for the removal or theft of an edge post or a member. Either name may be "".
 func (p *Planner) planLockout(post, member string) plan {
 	return func(_ context.Context, t *tally) error {
@@ -105,8 +120,7 @@ func (p *Planner) planLockout(post, member string) plan {
 		posts, err := p.Access.EdgePosts.EdgePosts()
 		isPost := slices.ContainsFunc(posts, func(x backend.EdgePostStatus) bool { return x.Name == post && x.RemovedAt == 0 })
 		if isPost || node != "" {
-			t.count(machine)
-			t.isIrreversible = true
+			t.countFinal(machine, "", 1)
 			t.cutsOff = func(stop access.StopPlace) bool {
 				return (isPost && stop.EdgePost == post) || (node != "" && stop.Node == node)
 			}

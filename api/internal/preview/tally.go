@@ -18,7 +18,13 @@ const (
 	silenced = "silenced"
 	faceless = "faceless"
 	erased   = "erased"
-	machine  = "machine"
+
+	machine     = "machine"
+	reported    = "reported"
+	discarded   = "discarded"
+	invitations = "invitations"
+	halted      = "halted"
+	keys        = "keys"
 )
 
 type effect struct{ kind, recipient string }
@@ -43,6 +49,14 @@ func newTally(now int64, country watchlist.Country, policy *sharing.Policy) *tal
 }
 
 func (t *tally) count(kind string) { t.counts[effect{kind: kind}]++ }
+
+// countFinal counts n things that nothing takes back.
+func (t *tally) countFinal(kind string, partner watchlist.Country, n int) {
+	if n > 0 {
+		t.counts[effect{kind, string(partner)}] += n
+		t.isIrreversible = true
+	}
+}
 
 func (t *tally) countGone(kind string, id watchlist.EntryID, partner watchlist.Country) {
 	t.counts[effect{kind, string(partner)}]++

@@ -108,6 +108,16 @@ func describeEffect(l Language, e client.CostEffect) string {
 		return l.Text("Items that will be erased, with their photos and history: %d.", e.Count)
 	case "machine":
 		return l.Text("Nobody will be able to work at this machine any more.")
+	case "reported":
+		return l.Text("Hit reports that will go to %s: %d.", e.Recipient, e.Count)
+	case "discarded":
+		return l.Text("Messages that will never be sent: %d.", e.Count)
+	case "invitations":
+		return l.Text("Invitations of posts that will end: %d.", e.Count)
+	case "halted":
+		return l.Text("%s will get nothing new, not even withdrawals, until the offline key has signed.", e.Recipient)
+	case "keys":
+		return l.Text("Earlier backups will lack the new keys.")
 	}
 	return fmt.Sprintf("%s: %d.", e.Kind, e.Count)
 }

@@ -219,10 +219,10 @@ match:
   # first. This choice is recorded too. First ask the person responsible for the data.
   unrecorded: false
 
-# How long old data is kept. Use the same values on all nodes.
+# How long old data is kept. Use the same values on all nodes. The units are h, d (days) and y (years).
 retention:
-  # An entry or a reported document is erased on all nodes this long after its end date or
-  # its withdrawal. 0s keeps it for ever.
+  # An entry or a reported document is erased on all nodes this long after its end or its last
+  # change, whichever is later, unless it has an open stop. 0s keeps it for ever.
   ended: 720h
   # How long logs, snapshots and the history of galleries may still contain an erased item.
   # Once these traces are deleted, earlier searches cannot be replayed.

@@ -65,7 +65,7 @@ func TestE2EDoubtUntilConfirmed(t *testing.T) {
 
 	h.second.fails(exitFailure, "403", "clock", "confirm", date)
 	admin.fails(exitFailure, "other_date", "clock", "confirm", time.Now().Format(time.DateOnly))
-	admin.has(admin.ok("clock", "confirm", date), "Entries ended by this: 2.")
+	admin.has(admin.runPreviewed("no longer be found: 2.", "clock", "confirm", date), "Entries ended by this: 2.")
 	if lead := search(referredName); !strings.Contains(lead, "No candidate") || strings.Contains(lead, "DOUBT") {
 		t.Errorf("after the confirmation: %s", lead)
 	}

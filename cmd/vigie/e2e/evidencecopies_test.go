@@ -29,6 +29,7 @@ func TestE2EEvidenceOutlivesItsVoter(t *testing.T) {
 
 	lost, err := c.Status(t.Context(), 2)
 	must(t, err)
+	admin.has(admin.ok("cluster", "remove", string(lost.Stamp.Node), "--dry-run"), "at this machine", "cannot be undone")
 	c.Kill9(2)
 	d.awaitTraveller(hit)
 	until(t, patience, "the voter is not removed", func() bool {

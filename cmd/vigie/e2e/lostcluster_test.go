@@ -223,11 +223,13 @@ func TestE2ELostPolicy(t *testing.T) {
 	v.has(v.ok("partner", "show", "MLI"), "not even withdrawals")
 	partnerSettled(t, v, "MLI", 0)
 	v.fails(exitFailure, "country returned", "partner", "export", "MLI", filepath.Join(t.TempDir(), "early.vigie"))
+	v.has(v.ok("country", "resume", "MLI", "--reason", "too early", "--dry-run"), "MLI will no longer find: ")
 	d.waitHeld(d.mali, entry)
 
 	v.ok("partner", "policy", "set", writeFile(t, filepath.Join(t.TempDir(), "policy.yaml"), []byte("revision: 0\n"+grantToMali)))
 	v.fails(exitFailure, "Not found", "country", "resume", "GMB", "--reason", "no partner")
-	v.ok("country", "resume", "MLI", "--reason", "the policy is as before")
+	partnerSettled(t, v, "MLI", 1)
+	v.lacks(v.tell("country", "resume", "MLI", "--reason", "the policy is as before"), "no longer find")
 	d.waitMaliFollows(v)
 	d.waitHeld(d.mali, entry)
 }

@@ -39,7 +39,7 @@ func TestE2EPartnerLearnsNothingOfAStop(t *testing.T) {
 				post.second.ok("hit", "follow-up", hit, "--measure", "released")
 				post.expectOrder(hit, "none")
 			})
-			c.admin.fails(exitUsage, "may then learn", "partner", "decide", "accept", refused.id, "--reference", "15/2027")
+			c.admin.has(c.admin.ok("partner", "decide", "accept", refused.id, "--dry-run"), "will go to SEN", "cannot be undone")
 			if way == "courier" {
 				// The refusal overtakes a report that no courier has carried yet.
 				late := c.list(nil)

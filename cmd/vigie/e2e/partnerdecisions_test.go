@@ -39,7 +39,7 @@ func describePerson(name, birth string) object {
 func playRefusal(c *routeCase) {
 	p := c.list(nil)
 	hit := c.arrest(p)
-	c.decideOn("refuse", p.id)
+	c.admin.runPreviewed("no longer be found: 1.", "partner", "decide", "refuse", p.id, "--reference", "14/2027")
 	c.expectOrder(hit, "release")
 	c.change(p, object{"contact": "another desk"})
 	again := c.write(describePerson(p.name, "1984"))
@@ -87,7 +87,7 @@ func playApproval(c *routeCase) {
 	c.list(nil)
 	c.keeper.lacks(c.keeper.ok("hit", "reports"), hit)
 	c.decideOn("withhold", hit)
-	c.decideOn("send", hit)
+	c.admin.runPreviewed("will go to SEN: 1.", "partner", "decide", "send", hit)
 	c.deliverWords(c.keeper, []string{hit}, "hit", "reports")
 }
 

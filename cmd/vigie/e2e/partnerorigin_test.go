@@ -211,7 +211,7 @@ func TestE2EPartnerOrigin(t *testing.T) {
 		v.has(v.ok("partner", "status"), x.want)
 	}
 
-	v.ok("country", "new-epoch", "--reason", "the end of the log was lost")
+	v.runPreviewed("MLI will get nothing new", "country", "new-epoch", "--reason", "the end of the log was lost")
 	v.has(v.ok("country", "show"), "not good for epoch 2")
 	certifyCountry(t, v, filepath.Join(filepath.Dir(card), "country.key"), filepath.Join(t.TempDir(), "again.txt"))
 	// A node that lags could serve the old certificate, and then a checkpoint that needs the new one.

@@ -53,7 +53,7 @@ func TestE2EPartnerRestore(t *testing.T) {
 	signatureDue(t, n, "1")
 	certifyCountry(t, n, filepath.Join(filepath.Dir(card), "country.key"), filepath.Join(dir, "again.txt"))
 	n.has(n.ok("country", "returned"), "MLI has not answered") // This partner gives nothing back.
-	n.ok("country", "resume", "MLI", "--reason", "it cannot answer")
+	n.runPreviewed("could not count the whole cost", "country", "resume", "MLI", "--reason", "it cannot answer")
 	if news := mali.renewed(addr); news != feed.Cut {
 		t.Errorf("the restored country is %q to a partner that holds more", news)
 	}

@@ -99,7 +99,7 @@ func TestE2ECustodyWithTheFifthRelease(t *testing.T) {
 	abroad.sen.until([]string{"was released", "entry relist"}, "entry", "stops")
 
 	home, old := abroad.owner.c, abroad.desk.c
-	post := startRelease(t, fifthRelease, clustertest.Options{Feed: abroad.sen.invitePostAt("kidira", partnerAddr(t, home, 0))})
+	post := startRelease(t, fifthRelease, clustertest.Options{Nodes: 1, Feed: abroad.sen.invitePostAt("kidira", partnerAddr(t, home, 0))})
 	setPolicy(t, old, "grants: [{partner: SEN, groups: [identity]}]")
 	owner := &listOwner{t, old, "SEN", []*clustertest.Cluster{home, post}}
 	owner.enrol("Baldassare Qulater")
@@ -115,6 +115,9 @@ func TestE2ECustodyWithTheFifthRelease(t *testing.T) {
 	expect("arrested", "hit")
 	recordMeasure(d.second, hit, "escaped")
 	expect("released", "closed")
+
+	upgradeNode(t, post, 0)
+	newAccount(t, post, "night.shift", "supervisor", 0).until([]string{"escaped"}, "hit", "show", hit)
 }
 
 // readOwnersHit returns the last that a program of the owner learns of the hits on a person.

@@ -203,7 +203,7 @@ func TestE2EWebhookSetsAside(t *testing.T) {
 	if !old.FormerSecretUntil.IsZero() || fresh.FormerSecretUntil.IsZero() {
 		t.Errorf("the old secret signs until %v, then %v", old.FormerSecretUntil, fresh.FormerSecretUntil)
 	}
-	boss.ok("hit", "webhook", "clear", "room")
+	boss.runPreviewed("never be sent: 1.", "hit", "webhook", "clear", "room")
 	if out := list(); strings.Contains(out, "SET ASIDE") || strings.Contains(out, "DISABLED") {
 		t.Errorf("after the clearing:\n%s", out)
 	}

@@ -182,6 +182,8 @@ test('an entry tells who changed what, from what to what; erased, it leaves a no
   await page.getByRole('navigation').getByRole('link', { name: 'Journal' }).click()
   await page.getByRole('link', { name: 'Ce qui a été effacé' }).click()
   await page.getByRole('row', { name: /Jugement du tribunal de Dakar/ }).waitFor()
+  await page.getByText('Fiches conservées, par base légale').click()
+  await page.getByText(/Ancienneté en années, de 0 à 1 · [1-9]/).waitFor()
   assert.doesNotMatch(await page.locator('main').innerText(), /xalissa/i)
   await pictures(page, 'erasures')
   assert.equal(await page.evaluate((id) => fetch(`/v1/entries${id}/changes`).then((r) => r.status), id), 404)

@@ -12,6 +12,7 @@ import (
 
 // ClockConfirmCmd returns the command 'vigie clock confirm'.
 func ClockConfirmCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	cmd := &cobra.Command{
 		Use: "confirm YYYY-MM-DD", Short: "Confirm today's date to a node whose clock is in doubt",
 		Args: cli.ExactArgs(1, "today's date, as YYYY-MM-DD"),
@@ -25,6 +26,9 @@ time.`,
 			if err != nil {
 				return err
 			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ConfirmClock: true}); !goOn {
+				return err
+			}
 			reply := cli.Receive[client.Clock](env.Client().ConfirmClock(cmd.Context(), client.ClockConfirmation{Date: args[0]}))
 			return reply.Emit(env, func(w io.Writer, c *client.Clock) {
 				cli.Rowf(w, "%s trusts its clock: it is %s. Entries ended by this: %d.",
@@ -33,5 +37,5 @@ time.`,
 		},
 	}
 	env.ReadArg(cmd, 0, "today's date", cli.AsUsageReader(cli.ReadDay))
-	return env.WithLinkFlags(cmd)
+	return env.WithLinkFlags(preview.AddFlags(cmd))
 }

@@ -325,6 +325,7 @@ func countryInstallCmd(env *cli.Env) *cobra.Command {
 }
 
 func countryEpochCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	in := client.EpochInput{}
 	cmd := &cobra.Command{
 		Use: "new-epoch --reason TEXT", Short: "Start a new epoch of the feeds after a loss of data", Args: cli.NoArgs,
@@ -342,16 +343,20 @@ changes back. With this command, you give up the lost changes.`,
 			if err != nil {
 				return err
 			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{OpenEpoch: true}); !goOn {
+				return err
+			}
 			in.Epoch = st.Epoch
 			err = cli.Check(env.Client().OpenEpoch(cmd.Context(), &client.OpenEpochParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			return env.Confirm(err, "epoch %d; next: vigie country request FILE", in.Epoch+1)
 		},
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "say why: --reason TEXT, at least 10 characters")
-	return cmd
+	return preview.AddFlags(cmd)
 }
 
 func countryReplaceKeysCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	in := client.CountryKeysInput{}
 	cmd := &cobra.Command{
 		Use:   "replace-keys --reason TEXT",
@@ -374,6 +379,9 @@ keys.`,
 			if err != nil {
 				return err
 			}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ReplaceKeys: true}); !goOn {
+				return err
+			}
 			err = cli.Check(env.Client().ReplaceCountryKeys(cmd.Context(), in))
 			if cli.ProblemCode(err) == "not_found" {
 				return hint.Wrap(err, "This cluster has no keys for partners or edge posts, so there is nothing to replace.")
@@ -386,5 +394,5 @@ keys.`,
 		},
 	}
 	cli.AddReasonFlag(cmd, &in.Reason, "say why: --reason TEXT, at least 10 characters")
-	return cmd
+	return preview.AddFlags(cmd)
 }

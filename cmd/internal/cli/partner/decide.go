@@ -1,7 +1,6 @@
 package partner
 
 import (
-	"context"
 	"io"
 	"slices"
 	"strings"
@@ -28,8 +27,8 @@ var stateWords = map[client.PartnerItemState]string{
 }
 
 func partnerDecideCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	var in client.PartnerDecisionInput
-	var isSure bool
 	cmd := &cobra.Command{
 		Use: "decide DECISION ID", Short: "Refuse or accept a partner's item, or approve a hit report",
 		Args: cli.ExactArgs(2, "refuse, review, accept, send or withhold, and then an id"),
@@ -47,10 +46,8 @@ withhold  Keeps a hit report here.`,
 				return cli.Usagef("begin with refuse, review, accept, send or withhold, and then give the id")
 			}
 			in.Decision, in.Id = client.PartnerDecisionKind(args[0]), args[1]
-			if in.Decision == "accept" && !isSure {
-				if err := checkNoReportWaits(cmd.Context(), env.Client(), in.Id); err != nil {
-					return err
-				}
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{Decide: in}); !goOn {
+				return err
 			}
 			params := &client.DecideOnPartnerItemParams{IdempotencyKey: cli.IdempotencyKey()}
 			err := cli.Check(env.Client().DecideOnPartnerItem(cmd.Context(), params, in))
@@ -62,28 +59,7 @@ withhold  Keeps a hit report here.`,
 	}
 	cmd.Flags().StringVar(&in.Reference, "reference", "", "the number of the written decision, to refuse or accept; never its ground")
 	cmd.Flags().Int64Var(&in.Version, "if-version", 0, "send the report only if it still has this version")
-	cmd.Flags().BoolVar(&isSure, "yes", false, "accept although hit reports on the item may then leave")
-	return cmd
-}
-
-// checkNoReportWaits fails if accepting an item could send a hit report, which cannot be taken back.
-func checkNoReportWaits(ctx context.Context, c *client.Client, item string) error {
-	var params client.ListPartnerDecisionsParams
-	for {
-		list, err := cli.Answer[client.PartnerItemList](c.ListPartnerDecisions(ctx, &params))
-		if err != nil {
-			return err
-		}
-		for _, x := range list.Items {
-			if x.Report.EntryId == item {
-				return cli.Usagef("the partner may then learn for good of this person's stop, unless you withhold %s: add --yes to go on", x.Id)
-			}
-		}
-		if !list.Truncated {
-			return nil
-		}
-		params.Offset += len(list.Items)
-	}
+	return preview.AddFlags(cmd)
 }
 
 func partnerDecisionsCmd(env *cli.Env) *cobra.Command {

@@ -114,7 +114,7 @@ whose releasable_to names the partner are sent.`,
 			card, err := feed.ParseCard(in.Card)
 			if err == nil {
 				grant.Partner = string(card.Country)
-				err = replaceGrants(cmd.Context(), c, grant)
+				err = replaceGrants(cmd.Context(), env, grant)
 			}
 			if err != nil {
 				return hint.Wrap(fmt.Errorf("paired, but the policy could not be changed: %w", err),

@@ -97,6 +97,7 @@ func writeUnsettled(w io.Writer, u *client.UnsettledRecipient) {
 }
 
 func countryResumeCmd(env *cli.Env) *cobra.Command {
+	var preview cli.Preview
 	var in client.FeedResumption
 	cmd := &cobra.Command{
 		Use: "resume COUNTRY", Short: "Resume sending the list to a partner after a loss of data",
@@ -106,6 +107,9 @@ and gets what the sharing policy now allows. For an edge post, post/NAME only en
 for its answer; 'vigie cluster confirm' gives it new entries.`,
 		Example: "  vigie country resume MLI --reason 'the sharing policy is as before the fire'",
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ResumeFeed: args[0]}); !goOn {
+				return err
+			}
 			in.Recipient = args[0]
 			err := cli.Check(env.Client().ResumeFeed(cmd.Context(), &client.ResumeFeedParams{IdempotencyKey: cli.IdempotencyKey()}, in))
 			return env.Confirm(err, "%s gets the list as it is now", args[0])
@@ -113,5 +117,5 @@ for its answer; 'vigie cluster confirm' gives it new entries.`,
 	}
 	cmd.Flags().StringVar(&in.Reason, "reason", "", "why, for the audit log (required)")
 	cli.RequireFlags(cmd, "say why: --reason TEXT", "reason")
-	return cmd
+	return preview.AddFlags(cmd)
 }

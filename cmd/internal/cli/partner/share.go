@@ -27,7 +27,8 @@ func parseShare(words []string) (grant client.SharingGrant, err error) {
 }
 
 // replaceGrants makes grant the only one to its partner, and leaves the rest of the policy as it is.
-func replaceGrants(ctx context.Context, c *client.Client, grant client.SharingGrant) error {
+func replaceGrants(ctx context.Context, env *cli.Env, grant client.SharingGrant) error {
+	c := env.Client()
 	policy, err := cli.Answer[client.SharingPolicy](c.GetSharingPolicy(ctx, &client.GetSharingPolicyParams{}))
 	if err != nil {
 		return err
@@ -35,6 +36,9 @@ func replaceGrants(ctx context.Context, c *client.Client, grant client.SharingGr
 	policy.Grants = slices.DeleteFunc(policy.Grants, func(g client.SharingGrant) bool { return g.Partner == grant.Partner })
 	if len(grant.Groups) > 0 || grant.Reports {
 		policy.Grants = append(policy.Grants, grant)
+	}
+	if goOn, err := new(cli.Preview).Confirm(ctx, env, client.PlannedChange{Policy: policy}); !goOn {
+		return err
 	}
 	return cli.Check(c.SetSharingPolicy(ctx, &client.SetSharingPolicyParams{IdempotencyKey: cli.IdempotencyKey()}, *policy))
 }

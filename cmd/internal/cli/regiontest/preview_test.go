@@ -92,6 +92,28 @@ func TestAPreviewSaysWhatThePartnerLoses(t *testing.T) {
 	if cost := send[client.Cost](p, p.keeper, "POST", "previews", object{"change_entries": change}); len(cost.Stops) == 0 {
 		t.Errorf("the partner's prisoner is not named: %+v", cost)
 	}
+	p.checkCost(object{"open_epoch": true}, "POST", "country/epoch", object{"epoch": 1, "reason": "after a fire"}, "haltedMLI=1 irreversible")
+}
+
+func TestAPreviewSaysWhatARemovalCosts(t *testing.T) {
+	testsize.Mark(t, testsize.Medium)
+	p := newPlayer(t, "post")
+	p.arrestListed()
+	p.awaitCopies(2)
+	p.checkCost(object{"remove_partner": "MLI"}, "DELETE", "partners/MLI", nil, "unsharedMLI=2 irreversible")
+	p.awaitCopies(0)
+
+	p.keeper.OK("cluster", "post", "add", "invited", "--address", p.region.Home.PartnerAddr)
+	p.checkCost(object{"replace_keys": true}, "POST", "country/keys", object{"reason": "a disk went missing"}, "invitations=1 keys=1 irreversible")
+	if cost := summariseCost(send[client.Cost](p, p.keeper, "POST", "previews", object{"replace_keys": true})); cost != "keys=1 irreversible" {
+		t.Errorf("the invitation has not ended: %s", cost)
+	}
+
+	theft := object{"machine": PostName}
+	p.checkCost(object{"stolen": PostName}, "POST", "cluster/thefts", theft, "machine=1 arrested irreversible")
+	if cost := summariseCost(send[client.Cost](p, p.keeper, "POST", "previews", object{"remove_post": PostName})); cost != "" {
+		t.Errorf("the post is not locked out: %s", cost)
+	}
 }
 
 func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {
@@ -118,6 +140,19 @@ func TestAPreviewCountsWhatStricterRulesSilence(t *testing.T) {
 	send[object](p, p.keeper, "POST", "search-rules", rules)
 	if want := fmt.Sprint("silenced=", countMissed()-before); summariseCost(preview) != want {
 		t.Errorf("previewed %q, want %q", summariseCost(preview), want)
+	}
+
+	// Rules that also include minors need a second administrator, who is told the same.
+	propose := func(target, minors float64) {
+		send[object](p, p.keeper, "POST", "search-rules", object{"target_fpir": target, "minors_fpir": minors, "reason": "another try"})
+	}
+	propose(0.01, 0)
+	propose(0.000001, 0.00000001)
+	p.keeper = p.region.AddAccount(p.region.Home, "other.keeper", "administrator")
+	review := object{"accept": true, "reason": "read and agreed"}
+	p.checkCost(object{"accept_rules": 3}, "POST", "search-rules/3/review", review, summariseCost(preview))
+	if got := fmt.Sprint("silenced=", countMissed()-before); got != summariseCost(preview) {
+		t.Errorf("the review has %s", got)
 	}
 }
 

@@ -77,17 +77,22 @@ func webhookRotateCmd(env *cli.Env) *cobra.Command {
 }
 
 func webhookClearCmd(env *cli.Env) *cobra.Command {
-	return &cobra.Command{
+	var preview cli.Preview
+	cmd := &cobra.Command{
 		Use: "clear NAME", Short: "Discard the messages that were set aside", Args: cli.ExactArgs(1, "the name of a webhook"),
 		Long: `If the receiver refuses a message but accepts later messages, the refused message is set
 aside and retried from time to time. 'list' shows its record. Tell the receiver's staff
 about that record, then run this command. The message is not sent again, and the warning
 ends.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{ClearWebhook: args[0]}); !goOn {
+				return err
+			}
 			err := cli.Check(env.Client().ClearWebhook(cmd.Context(), args[0]))
 			return env.Confirm(err, "Nothing is set aside for %s any more.", args[0])
 		},
 	}
+	return preview.AddFlags(cmd)
 }
 
 // writeWebhookTrouble says what a receiver has not got, and what to do about it.

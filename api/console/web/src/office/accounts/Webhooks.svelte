@@ -3,6 +3,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { moment } from '../../words.svelte'
   import { once } from '../once.svelte'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import Secret from '../parts/Secret.svelte'
@@ -128,6 +129,7 @@
 {:else if clearing}
   <Ask title={t('webhook.aside.of', { name: clearing })} go={t('webhook.clear')} {sending} submit={clear} close={() => (clearing = '')}>
     <p>{t('webhook.clear.help')}</p>
+    <Cost change={{ clear_webhook: clearing }} />
   </Ask>
 {:else if once.webhook}
   <Secret title={t('webhook.secret')} help={t('webhook.secret.help')} secret={once.webhook} close={() => (once.webhook = '')} />

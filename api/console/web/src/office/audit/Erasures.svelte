@@ -10,6 +10,7 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import Inventory from './Inventory.svelte'
 
   /** What was erased for good: notes without content. */
   type Page = Schemas['ErasureList']
@@ -51,3 +52,4 @@
     <Fault of={more.problem} />
   {/snippet}
 </Shown>
+<Inventory />

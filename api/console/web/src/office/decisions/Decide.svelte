@@ -1,7 +1,6 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
-  import StopList from '../lifecycle/StopList.svelte'
-  import { readStopsBeforeRemoval } from '../lifecycle/stops'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import PostsToCall from '../parts/PostsToCall.svelte'
@@ -14,20 +13,13 @@
     name: string
     decision: Schemas['PartnerDecisionKind']
     version?: number
-    /** For an entry in force, the question names who waits or is held on it. */
-    showsStops?: boolean
     done: () => unknown
   }
-  let { id, name, decision, version, showsStops = false, done }: Props = $props()
+  let { id, name, decision, version, done }: Props = $props()
   const sending = new Sending()
   const label = $derived(t(`decide.${decision}`))
   let isAsking = $state(false)
   let reference = $state('')
-
-  async function readStops(): Promise<Schemas['StopList']> {
-    const stops = await readStopsBeforeRemoval({ partner: id.slice(0, 3) })
-    return { ...stops, items: stops.items.filter((stop) => stop.entry_id === id) }
-  }
 
   async function decide(): Promise<boolean> {
     const body = { id, decision, version, reference: reference.trim() || undefined }
@@ -43,7 +35,7 @@
 {#if isAsking}
   <Ask title={name} go={label} {sending} submit={decide} close={() => (isAsking = false)}>
     <p>{t(`decide.${decision}.help`)}</p>
-    {#if showsStops}<div role="status"><StopList stops={readStops()} /></div>{/if}
+    <Cost change={{ decide: { id, decision } }} />
     {#if decision === 'refuse'}<PostsToCall ahead />{/if}
     {#if decision === 'refuse' || decision === 'accept'}
       <Input label={t('decisions.reference')} at="/reference" bind:value={reference} maxlength={60} hint={t('decisions.reference.hint')}

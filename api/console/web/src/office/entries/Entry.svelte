@@ -117,7 +117,7 @@
       {/if}
       {#if mine(e) && !over(e) && !awaitsActivation(e)}{@render actions(e)}{/if}
       {#if foreign(e) && session.may('cluster.manage')}
-        <Decide {id} name={e.names[0]?.full ?? id} decision="refuse" showsStops done={() => (location.hash = to('partners'))} />
+        <Decide {id} name={e.names[0]?.full ?? id} decision="refuse" done={() => (location.hash = to('partners'))} />
       {/if}
     </header>
     {#if awaitsActivation(e)}<p class="problem"><strong>{t('entry.inactive')}</strong></p>{/if}

@@ -6,6 +6,7 @@
   import { t } from './words'
 
   let { change }: { change: Schemas['PlannedChange'] } = $props()
+  const namesStops = $derived(!!(change.erase ?? change.remove_partner ?? change.remove_post ?? change.remove_member ?? change.stolen))
   const reading = untrack(() => readCost(change))
 </script>
 
@@ -14,6 +15,6 @@
     <p>{t('stops.reading')}</p>
   {:then cost}
     {#each describeCost(cost) as line, i (i)}<p><strong><bdi>{line}</bdi></strong></p>{/each}
-    {#if cost.irreversible && !cost.stops && !cost.hidden_stops && !cost.incomplete}<p>{t('stops.nobody')}</p>{/if}
+    {#if namesStops && cost.irreversible && !cost.stops && !cost.hidden_stops && !cost.incomplete}<p>{t('stops.nobody')}</p>{/if}
   {/await}
 </div>

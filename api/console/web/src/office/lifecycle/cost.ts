@@ -4,7 +4,9 @@ import { t } from './words'
 
 /** How long a change waits for its preview, in milliseconds. */
 const timeout = 30_000
-const kinds = ['unlisted', 'unshared', 'narrowed', 'silenced', 'faceless', 'erased', 'machine'] as const
+const kinds = [
+  'unlisted', 'unshared', 'narrowed', 'silenced', 'faceless', 'erased', 'machine', 'reported', 'discarded', 'invitations', 'halted', 'keys',
+] as const
 
 /** Reads what a change would cost. A change that the node refuses costs nothing. */
 export async function readCost(body: Schemas['PlannedChange']): Promise<Schemas['Cost']> {

@@ -12,10 +12,6 @@ export const kindsVersion = 4
 export const readStops = (entry_id?: string) =>
   answer(api.GET('/v1/stops', { params: { query: { entry_id } }, signal: AbortSignal.timeout(timeout) }))
 
-/** Reads the stops that involve a partner or an edge post. */
-export const readStopsBeforeRemoval = (query: { partner?: string; edge_post?: string }) =>
-  answer(api.GET('/v1/stops', { params: { query }, signal: AbortSignal.timeout(timeout) }))
-
 /** Lists the partners that may have an entry and are not known to read the kind of its ending. */
 export async function listPartnersToCall(entry: string, mayListPartners: boolean): Promise<string[]> {
   const query = { consistency: 'local' as const }

@@ -3,6 +3,7 @@
   import { answer, api, type Schemas } from '../../api'
   import { to } from '../../route.svelte'
   import { country, word } from '../../words.svelte'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Fault from '../parts/Fault.svelte'
   import Input from '../parts/Input.svelte'
@@ -87,6 +88,7 @@
 {#if recipient}
   <Ask title={nameOf(recipient)} go={t('returned.resume')} {sending} submit={resumeFeed} close={() => (recipient = '')}>
     <p>{t('returned.resume.help')}</p>
+    <Cost change={{ resume_feed: recipient }} />
     <Input label={office('reason')} at="/reason" bind:value={reason} />
   </Ask>
 {/if}

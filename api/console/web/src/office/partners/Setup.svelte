@@ -1,5 +1,6 @@
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
+  import Cost from '../lifecycle/Cost.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
@@ -70,7 +71,12 @@
   <Ask {title} go={title} {sending} submit={save} close={() => (step = null)} reason={t('reason')} hint={t('reason.hint')}>
     <p>{own('replace.help')}</p>
     <p>{own('replace.older')}</p>
+    <Cost change={{ replace_keys: true }} />
   </Ask>
 {:else if step === 'epoch'}
-  <Ask title={t('country.epoch')} go={t('country.epoch')} {sending} submit={save} close={() => (step = null)} reason={t('reason')} hint={t('reason.hint')}><p>{t('country.epoch.help')}</p></Ask>
+  <Ask title={t('country.epoch')} go={t('country.epoch')} {sending} submit={save} close={() => (step = null)} reason={t('reason')}
+    hint={t('reason.hint')}>
+    <p>{t('country.epoch.help')}</p>
+    <Cost change={{ open_epoch: true }} />
+  </Ask>
 {/if}

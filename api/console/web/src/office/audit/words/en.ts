@@ -198,6 +198,9 @@ const en: Words = {
   'operation.decideOnPartnerItem': 'Decision on a partner’s request',
   'operation.previewChange': 'Change previewed',
   'operation.getInventory': 'Inventory viewed',
+  'inventory.title': 'Stored entries, by legal basis and by age',
+  'inventory.rare': 'Legal bases of fewer than five entries',
+  'inventory.age': 'Age in years, from {from} to {to}',
 }
 
 export default en

@@ -199,6 +199,9 @@ const fr = {
   'operation.decideOnPartnerItem': 'Décision sur une demande étrangère',
   'operation.previewChange': 'Aperçu d’un changement',
   'operation.getInventory': 'Inventaire consulté',
+  'inventory.title': 'Fiches conservées, par base légale et par ancienneté',
+  'inventory.rare': 'Bases légales de moins de cinq fiches',
+  'inventory.age': 'Ancienneté en années, de {from} à {to}',
 }
 
 export default fr

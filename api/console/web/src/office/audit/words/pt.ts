@@ -199,6 +199,9 @@ const pt: Words = {
   'operation.decideOnPartnerItem': 'Decisão sobre um pedido estrangeiro',
   'operation.previewChange': 'Pré-visualização de uma alteração',
   'operation.getInventory': 'Inventário consultado',
+  'inventory.title': 'Fichas guardadas, por base legal e por antiguidade',
+  'inventory.rare': 'Bases legais de menos de cinco fichas',
+  'inventory.age': 'Antiguidade em anos, de {from} a {to}',
 }
 
 export default pt

@@ -86,4 +86,9 @@ export default {
   'cost.incomplete': 'The node could not count the whole cost. Ask the posts who is held.',
   'cost.irreversible': 'This cannot be undone.',
   'cost.ask': 'Go on all the same?',
+  'cost.reported': 'Hit reports that will go to {recipient}: {n}.',
+  'cost.discarded': 'Messages that will never be sent: {n}.',
+  'cost.invitations': 'Invitations of posts that will end: {n}.',
+  'cost.halted': '{recipient} will get nothing new, not even withdrawals, until the offline key has signed.',
+  'cost.keys': 'Earlier backups will lack the new keys.',
 }

@@ -88,4 +88,9 @@ export default {
   'cost.incomplete': 'Les conséquences n’ont pas pu être toutes comptées. Demandez aux postes qui est retenu.',
   'cost.irreversible': 'Il n’y a pas de retour en arrière.',
   'cost.ask': 'Continuer quand même ?',
+  'cost.reported': 'Avis qui partiront vers {recipient} : {n}.',
+  'cost.discarded': 'Messages qui ne seront jamais envoyés : {n}.',
+  'cost.invitations': 'Invitations de postes qui prendront fin : {n}.',
+  'cost.halted': '{recipient} ne recevra plus rien, pas même les retraits, avant la signature de la clé hors ligne.',
+  'cost.keys': 'Les nouvelles clés manqueront aux sauvegardes antérieures.',
 }

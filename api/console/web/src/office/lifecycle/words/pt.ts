@@ -86,4 +86,9 @@ export default {
   'cost.incomplete': 'Não foi possível contar todas as consequências. Pergunte aos postos quem está retido.',
   'cost.irreversible': 'Isto não pode ser desfeito.',
   'cost.ask': 'Continuar mesmo assim?',
+  'cost.reported': 'Avisos que seguirão para {recipient}: {n}.',
+  'cost.discarded': 'Mensagens que nunca serão enviadas: {n}.',
+  'cost.invitations': 'Convites de postos que terminarão: {n}.',
+  'cost.halted': '{recipient} nada receberá, nem sequer as retiradas, até que a chave offline assine.',
+  'cost.keys': 'As cópias de segurança anteriores não terão as novas chaves.',
 }
