@@ -148,7 +148,7 @@ type Faces struct {
 	// ./var/models, /var/lib/vigie/models, ../share/vigie/models from the program, /usr/share/vigie/models, in turn.
 	ModelsDir string `yaml:"models_dir"`
 	// Workers is the number of photos encoded at once, 0 (default) for one per
-	// core, at most 64. Each takes about 150 MB.
+	// core, at most 64. Each takes about 10 MB.
 	Workers int `yaml:"workers"`
 	// MaxQueue is how many photos of one account may wait for a worker, default 32, 1 to 10000. Further ones get 503 with
 	// Retry-After unless they move up within 10 s.

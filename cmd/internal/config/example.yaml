@@ -157,7 +157,7 @@ faces:
   # /var/lib/vigie/models, ../share/vigie/models from the program,
   # /usr/share/vigie/models, in turn.
   models_dir: ""
-  # Photos encoded at once; 0: one per core. Each takes about 150 MB,
+  # Photos encoded at once; 0: one per core. Each takes about 10 MB,
   # and up to 160 MB more while it decodes a large photo.
   workers: 0
   # How many photos of one account may wait for a worker. Further ones get the

@@ -6,7 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
+	"vigie/internal/onnxgraph"
 	"vigie/models"
 )
 
@@ -19,14 +21,17 @@ var arcFacePoints = models.RecipeAlignment{
 const blankCard = "What: a face encoder whose recipe was drafted from its file.\nTrained on: not stated.\nPublished: not stated.\n" +
 	"Not for: deciding on its own. A candidate is a lead for an officer, never an identity."
 
+// Runner runs a model on one picture, and returns its outputs as they came.
+type Runner func(model []byte, in models.RecipeInput) ([]onnxgraph.Tensor, error)
+
 // Draft returns a recipe called name for the content of an ONNX file, and what it assumed, each with the field to correct.
-func Draft(name string, model []byte) (r models.Recipe, assumed []string, err error) {
-	graph := message(model).first(modelGraph)
-	inputs, outputs := listTensors(graph, graphInput), listTensors(graph, graphOutput)
+// If run is nil, it goes by the outputs that the file declares.
+func Draft(name string, model []byte, run Runner) (r models.Recipe, assumed []string, err error) {
+	inputs, outputs := onnxgraph.ListTensors(model)
 	if len(inputs) == 0 || len(outputs) == 0 {
 		return r, nil, errors.New("this is not a whole ONNX file")
 	}
-	if len(inputs) > 1 || !inputs[0].isFloat32 {
+	if len(inputs) > 1 || !inputs[0].IsFloat32 {
 		return r, nil, errors.New("the model does not take one picture of float32")
 	}
 	r = models.Recipe{
@@ -37,16 +42,16 @@ func Draft(name string, model []byte) (r models.Recipe, assumed []string, err er
 		},
 		Use: models.UseEvaluation, Alignment: arcFacePoints, Mirror: models.MirrorNone,
 	}
-	if r.Input, err = draftInput(inputs[0].shape); err != nil {
-		return r, nil, err
-	}
-	if r.Output, err = draftOutput(outputs); err != nil {
+	if r.Input, err = draftInput(inputs[0].Shape); err != nil {
 		return r, nil, err
 	}
 	levels := "levels from -1 to 1"
-	if scalesItsInput(graph, inputs[0].name) {
+	if onnxgraph.ScalesItsInput(model, inputs[0].Name) {
 		levels = "levels from 0 to 255, since the model begins by scaling them"
 		r.Input.Subtract, r.Input.Divide = 0, 1
+	}
+	if r.Output, err = findOutput(model, r, run); err != nil {
+		return r, nil, err
 	}
 	keep := min(r.Output.Dim, max(160, r.Output.Dim/2))
 	r.Comparison = models.RecipeComparison{Weight: 0.7, Lambda: 0.5, Keep: keep, Within: 0.5, Margin: 2}
@@ -75,13 +80,51 @@ func draftInput(shape []int) (models.RecipeInput, error) {
 	return in, nil
 }
 
-// draftOutput picks the encoding. Some models also give its length or a quality, which are single numbers.
-func draftOutput(outputs []tensor) (models.RecipeOutput, error) {
-	encodings := slices.DeleteFunc(outputs, func(t tensor) bool {
-		return !t.isFloat32 || len(t.shape) != 2 || t.shape[0] > 1 || t.shape[1] < 32 || t.shape[1] > 512
-	})
-	if len(encodings) != 1 {
-		return models.RecipeOutput{}, fmt.Errorf("the model gives %d rows of 32 to 512 values, and an encoder gives one", len(encodings))
+// Check fails unless a model is whole, runs, and gives what its recipe says. If run is nil, it checks only the first.
+func Check(r models.Recipe, model []byte, run Runner) error {
+	if run == nil {
+		return onnxgraph.CheckWeights(model)
 	}
-	return models.RecipeOutput{Name: encodings[0].name, Dim: encodings[0].shape[1], Normalise: "l2"}, nil
+	outputs, err := run(model, r.Input)
+	isDescribed := func(t onnxgraph.Tensor) bool {
+		return t.Name == cmp.Or(r.Output.Name, t.Name) && measureRow(t) == r.Output.Dim
+	}
+	if err == nil && !slices.ContainsFunc(outputs, isDescribed) {
+		err = fmt.Errorf("the model gives %s: correct the recipe's output", describeTensors(outputs))
+	}
+	return err
+}
+
+// findOutput picks the encoding. Some models also give its length or a quality, which are single numbers.
+func findOutput(model []byte, r models.Recipe, run Runner) (models.RecipeOutput, error) {
+	_, outputs := onnxgraph.ListTensors(model)
+	err := onnxgraph.CheckWeights(model)
+	if err == nil && run != nil {
+		outputs, err = run(model, r.Input)
+	}
+	if err != nil {
+		return models.RecipeOutput{}, err
+	}
+	encodings := slices.DeleteFunc(slices.Clone(outputs), func(t onnxgraph.Tensor) bool { return measureRow(t) < 32 || measureRow(t) > 512 })
+	if len(encodings) != 1 {
+		return models.RecipeOutput{}, fmt.Errorf("the model gives %s, and an encoder gives one row of 32 to 512 values of float32",
+			describeTensors(outputs))
+	}
+	return models.RecipeOutput{Name: encodings[0].Name, Dim: measureRow(encodings[0]), Normalise: "l2"}, nil
+}
+
+// measureRow returns the width of a tensor that is one row of float32, such as [1 512] or [1 512 1 1], and otherwise 0.
+func measureRow(t onnxgraph.Tensor) int {
+	if !t.IsFloat32 || len(t.Shape) < 2 || t.Shape[0] > 1 || slices.ContainsFunc(t.Shape[2:], func(n int) bool { return n != 1 }) {
+		return 0
+	}
+	return t.Shape[1]
+}
+
+func describeTensors(tensors []onnxgraph.Tensor) string {
+	var parts []string
+	for _, t := range tensors {
+		parts = append(parts, fmt.Sprintf("%q of shape %v", t.Name, t.Shape))
+	}
+	return strings.Join(parts, ", ")
 }

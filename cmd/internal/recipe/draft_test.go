@@ -3,11 +3,8 @@ package recipe
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
-
-	"google.golang.org/protobuf/encoding/protowire"
 
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
@@ -15,7 +12,7 @@ import (
 
 func TestDraftReadsTheShapes(t *testing.T) {
 	for layout, dim := range map[string]int{"nchw": 512, "nhwc": 128} {
-		r, _, err := Draft("own", onnxtest.Model(dim, layout))
+		r, _, err := Draft("own", onnxtest.Model(dim, layout), nil)
 		want := models.RecipeInput{Channels: "rgb", Layout: layout, Subtract: 127.5, Divide: 127.5, Side: 112}
 		if err != nil || r.Input != want || r.Output.Dim != dim || r.Use != models.UseEvaluation {
 			t.Errorf("%+v, %v", r, err)
@@ -26,23 +23,8 @@ func TestDraftReadsTheShapes(t *testing.T) {
 func TestDraftRefusesOtherFiles(t *testing.T) {
 	whole := onnxtest.Model(128, "nchw")
 	for i, file := range [][]byte{nil, []byte("<html>"), whole[:len(whole)/2], onnxtest.Model(1000, "nchw")} {
-		if _, _, err := Draft("own", file); err == nil {
+		if _, _, err := Draft("own", file, nil); err == nil {
 			t.Errorf("file %d is taken for an encoder", i)
-		}
-	}
-}
-
-func TestAModelThatScalesItsInputIsRecognised(t *testing.T) {
-	field := func(number protowire.Number, value string) string {
-		return string(protowire.AppendString(protowire.AppendTag(nil, number, protowire.BytesType), value))
-	}
-	for operators, want := range map[string]bool{"Sub Mul Conv": true, "Identity Mul": true, "Conv Mul": false, "Transpose Conv Add": false} {
-		graph := ""
-		for i, operator := range strings.Fields(operators) {
-			graph += field(graphNode, field(nodeInput, fmt.Sprint(i))+field(nodeOutput, fmt.Sprint(i+1))+field(nodeOperator, operator))
-		}
-		if scalesItsInput(message(graph), "0") != want {
-			t.Errorf("%s: want %t", operators, want)
 		}
 	}
 }
@@ -50,7 +32,7 @@ func TestAModelThatScalesItsInputIsRecognised(t *testing.T) {
 // Two countries may give one name to different models, and a corrected recipe makes other templates.
 func TestOnlyComparableTemplatesShareAnID(t *testing.T) {
 	readID := func(change func(*models.Recipe)) string {
-		r, _, _ := Draft("own", onnxtest.Model(128, "nchw"))
+		r, _, _ := Draft("own", onnxtest.Model(128, "nchw"), nil)
 		change(&r)
 		text, _ := json.Marshal(r)
 		r, err := models.ParseRecipe(bytes.NewReader(text))

@@ -181,3 +181,19 @@ func TestE2EChangeOfEncoder(t *testing.T) {
 	w.switchOver(post)
 	check("arcface", partner)
 }
+
+func TestE2EModelsAddRunsTheModel(t *testing.T) {
+	t.Parallel()
+	inputs, dir := filepath.Join(os.Getenv("VIGIE_TESTDATA"), "roundtrips"), t.TempDir()
+	if _, err := os.Stat(inputs); err != nil {
+		loudSkip(t, "VIGIE_TESTDATA has no roundtrips")
+	}
+	runOutside(t, dir, "ln", "-s", onnxtest.Runtime(t, repoRoot))
+	for name, want := range map[string]string{"open-width": "32 values out", "two-files": "as one file", "spatial-zero": "cannot run it"} {
+		out, notes, err := vigieRun(t, "models", "add", filepath.Join(inputs, name+".onnx"), "--to", dir)
+		installed, _ := filepath.Glob(filepath.Join(dir, name+"*"))
+		if isGood := name == "open-width"; !strings.Contains(out+notes, want) || (err == nil) != isGood || (installed != nil) != isGood {
+			t.Errorf("%s: %v, installed %v\n%s%s", name, err, installed, out, notes)
+		}
+	}
+}

@@ -63,6 +63,9 @@ func (e *Engine) start() (_ *process, err error) {
 		err = &StartError{ready.Failed, ready.Hint}
 	case err == nil && e.model != "" && ready.Model != e.model:
 		err = fmt.Errorf("the face worker now makes templates of %q, not of %q: was the program replaced? Restart the node", ready.Model, e.model)
+	case errors.Is(err, os.ErrDeadlineExceeded):
+		err = fmt.Errorf("the face worker did not get ready within %s: free the processor, lower faces.workers or use a smaller encoder: %w",
+			e.opt.Start, err)
 	case err != nil:
 		err = fmt.Errorf("the face worker did not get ready: %w", err)
 	}

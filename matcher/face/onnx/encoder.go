@@ -5,9 +5,10 @@ package onnx
 import (
 	"errors"
 	"fmt"
-	"math"
 	"path/filepath"
+	"runtime/debug"
 	"sync"
+	"sync/atomic"
 
 	ort "github.com/yalue/onnxruntime_go"
 
@@ -44,12 +45,25 @@ func load(library string) error {
 	return nil
 }
 
-// Encoder is one worker. Calls are serialised; workers share nothing.
+// sharedSession holds a model's weights for all workers. The runtime lets them run it at the same time.
+type sharedSession struct {
+	*ort.DynamicAdvancedSession
+	input, output ort.Shape
+	users         atomic.Int32
+}
+
+func (s *sharedSession) release() {
+	if s.users.Add(-1) == 0 {
+		_ = s.Destroy()
+	}
+}
+
+// Encoder is one worker. Calls are serialised.
 type Encoder struct {
 	recipe models.Recipe
 
 	mu      sync.Mutex
-	session *ort.AdvancedSession // nil once closed
+	session *sharedSession // nil once closed
 	input   *ort.Tensor[float32]
 	output  *ort.Tensor[float32]
 }
@@ -57,8 +71,8 @@ type Encoder struct {
 // Available tells whether this build can run ONNX models.
 func Available() bool { return true }
 
-// Open verifies library and model, loads them and makes n workers, each with its
-// own copy of the model. The library stays loaded until the process ends, and a
+// Open verifies library and model, loads them and makes n workers, which share
+// the weights. The library stays loaded until the process ends, and a
 // second path is refused. Every error names the file that it is about.
 func Open(o Options, n int) ([]*Encoder, error) {
 	model, err := o.check()
@@ -68,49 +82,64 @@ func Open(o Options, n int) ([]*Encoder, error) {
 	if err := load(o.Library); err != nil {
 		return nil, fmt.Errorf("second encoder: %w", err)
 	}
+	defer debug.FreeOSMemory() // The runtime has copied the file's bytes.
+	session, err := openSharedSession(model, o.Recipe)
+	if err != nil {
+		return nil, fmt.Errorf("second encoder: the model %s of recipe %s: %w", o.Model, o.Recipe.ID, err)
+	}
+	defer session.release()
 	var out []*Encoder
 	for range n {
-		var e *Encoder
-		err := withoutDenormals(func() (err error) {
-			e, err = newEncoder(model, o.Recipe)
-			return err
-		})
+		session.users.Add(1)
+		e := &Encoder{recipe: o.Recipe, session: session}
+		out = append(out, e)
+		if e.input, err = ort.NewEmptyTensor[float32](session.input); err == nil {
+			e.output, err = ort.NewEmptyTensor[float32](session.output)
+		}
 		if err != nil {
 			for _, e := range out {
 				e.Close()
 			}
-			return nil, fmt.Errorf("second encoder: the model %s of recipe %s: %w", o.Model, o.Recipe.ID, err)
+			return nil, fmt.Errorf("second encoder: %w", err)
 		}
-		out = append(out, e)
 	}
 	return out, nil
 }
 
-func newEncoder(model []byte, r models.Recipe) (_ *Encoder, err error) {
-	e := &Encoder{recipe: r}
-	defer func() {
-		if err != nil {
-			e.Close()
-		}
-	}()
-	in, out, err := shapes(model, r)
+// openSharedSession returns a session whose only user is the caller.
+func openSharedSession(model []byte, r models.Recipe) (*sharedSession, error) {
+	var in, out ort.InputOutputInfo
+	err := withoutDenormals(func() (err error) {
+		in, out, err = shapes(model, r)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
-	if e.input, err = ort.NewEmptyTensor[float32](in.Dimensions); err != nil {
-		return nil, err
-	}
-	if e.output, err = ort.NewEmptyTensor[float32](out.Dimensions); err != nil {
-		return nil, err
-	}
+	s := &sharedSession{input: in.Dimensions, output: out.Dimensions}
+	s.users.Store(1)
+	s.DynamicAdvancedSession, err = openSession(model, in.Name, out.Name)
+	return s, err
+}
+
+func openSession(model []byte, input string, outputs ...string) (session *ort.DynamicAdvancedSession, _ error) {
 	options, err := newSessionOptions()
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = errors.Join(err, options.Destroy()) }()
-	e.session, err = ort.NewAdvancedSessionWithONNXData(model, []string{in.Name}, []string{out.Name},
-		[]ort.Value{e.input}, []ort.Value{e.output}, options)
-	return e, err
+	err = withoutDenormals(func() (err error) {
+		session, err = ort.NewDynamicAdvancedSessionWithONNXData(model, []string{input}, outputs, options)
+		return err
+	})
+	return session, errors.Join(err, options.Destroy())
+}
+
+func makeInputShape(in models.RecipeInput) ort.Shape {
+	side := int64(in.Pixels())
+	if in.Layout == "nhwc" {
+		return ort.NewShape(1, side, side, 3)
+	}
+	return ort.NewShape(1, 3, side, side)
 }
 
 // newSessionOptions asks for one thread: the workers fill the cores already, and sums keep their order.
@@ -134,12 +163,7 @@ func shapes(model []byte, r models.Recipe) (in, out ort.InputOutputInfo, err err
 	if err != nil {
 		return in, out, err
 	}
-	side := int64(r.Input.Pixels())
-	want := ort.NewShape(1, 3, side, side)
-	if r.Input.Layout == "nhwc" {
-		want = ort.NewShape(1, side, side, 3)
-	}
-	if in, err = pick("input", ins, r.Input.Name, want); err != nil {
+	if in, err = pick("input", ins, r.Input.Name, makeInputShape(r.Input)); err != nil {
 		return in, out, err
 	}
 	out, err = pick("output", outs, r.Output.Name, ort.NewShape(1, int64(r.Output.Dim)))
@@ -153,6 +177,9 @@ func pick(what string, list []ort.InputOutputInfo, name string, want ort.Shape) 
 		}
 		if name == "" && len(list) != 1 {
 			return i, fmt.Errorf("it has %d %ss: the recipe must name one", len(list), what)
+		}
+		for len(want) < len(i.Dimensions) { // A row may come as [1 512 1 1].
+			want = append(want, 1)
 		}
 		fits := len(i.Dimensions) == len(want) && i.DataType == ort.TensorElementDataTypeFloat
 		for k := range want {
@@ -176,14 +203,15 @@ func (e *Encoder) Embed(c *Chip) ([]float32, error) {
 		return nil, ErrClosed
 	}
 	c.fill(e.input.GetData(), e.recipe.Input)
-	if err := withoutDenormals(e.session.Run); err != nil {
+	run := func() error { return e.session.Run([]ort.Value{e.input}, []ort.Value{e.output}) }
+	if err := withoutDenormals(run); err != nil {
 		return nil, fmt.Errorf("second encoder: %w", err)
 	}
 	out := make([]float32, e.recipe.TemplateDim())
 	copy(out, e.output.GetData())
 	zero := true
 	for _, v := range out {
-		if f := float64(v); math.IsNaN(f) || math.IsInf(f, 0) {
+		if isNotFinite(v) {
 			return nil, errors.New("second encoder: the model gives values that are not finite")
 		}
 		zero = zero && v == 0
@@ -200,7 +228,7 @@ func (e *Encoder) Close() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.session != nil {
-		_ = e.session.Destroy()
+		e.session.release()
 		e.session = nil
 	}
 	for _, t := range []**ort.Tensor[float32]{&e.input, &e.output} {

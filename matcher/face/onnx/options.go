@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"vigie/internal/onnxgraph"
 	"vigie/models"
 )
 
@@ -80,15 +81,20 @@ func readModel(path string, want models.File) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	b, err := io.ReadAll(io.LimitReader(f, want.Size+1))
-	if err != nil {
+	b := make([]byte, want.Size+1) // One more byte shows a file that is too long.
+	n, err := io.ReadFull(f, b)
+	if err != nil && err != io.EOF && err != io.ErrUnexpectedEOF {
 		return nil, err
 	}
+	b = b[:n]
 	if int64(len(b)) != want.Size {
 		return nil, fmt.Errorf("%s does not have the recipe's %d bytes", path, want.Size)
 	}
 	if sum := sha256.Sum256(b); hex.EncodeToString(sum[:]) != want.SHA256 {
 		return nil, fmt.Errorf("%s has SHA-256 %x instead of %s", path, sum, want.SHA256)
+	}
+	if err := onnxgraph.CheckWeights(b); err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return b, nil
 }

@@ -2,6 +2,8 @@
 
 package onnx
 
+import "vigie/models"
+
 // Encoder is absent from this build; there is never one.
 type Encoder struct{}
 
@@ -10,6 +12,9 @@ func Available() bool { return false }
 
 // Open fails with ErrAbsent.
 func Open(Options, int) ([]*Encoder, error) { return nil, ErrAbsent }
+
+// RunOnce fails with ErrAbsent.
+func RunOnce(string, []byte, models.RecipeInput) ([][]int, error) { return nil, ErrAbsent }
 
 // Embed fails with ErrAbsent.
 func (*Encoder) Embed(*Chip) ([]float32, error) { return nil, ErrAbsent }

@@ -97,7 +97,7 @@ func addModel(ctx context.Context, env *cli.Env, f addFlags) error {
 	}
 	switch {
 	case f.file != "":
-		err = models.InstallFile(r.File, f.file, f.to)
+		err = installTried(env, r, f.file, f.to)
 	case r.Original == models.Original{}:
 		err = cli.Usagef("name the recipe and the model file: --recipe RECIPE --file FILE")
 	case models.VerifyFile(r.File, filepath.Join(f.to, r.File.Name), "") != nil:

@@ -33,7 +33,7 @@ func (f addFlags) needsDraft() bool {
 }
 
 // draftRecipe returns the recipe of a model file as JSON, as it is read back, and what it assumes.
-func draftRecipe(name, file string) (text []byte, r models.Recipe, assumed []string, err error) {
+func draftRecipe(name, file string, run recipe.Runner) (text []byte, r models.Recipe, assumed []string, err error) {
 	if st, err := os.Stat(file); err == nil && (!st.Mode().IsRegular() || st.Size() > maxModelBytes) {
 		return nil, r, nil, errors.New("it is not a file of at most 1 GiB")
 	}
@@ -41,7 +41,7 @@ func draftRecipe(name, file string) (text []byte, r models.Recipe, assumed []str
 	if err != nil {
 		return nil, r, nil, err
 	}
-	if r, assumed, err = recipe.Draft(name, model); err != nil {
+	if r, assumed, err = recipe.Draft(name, model, run); err != nil {
 		return nil, r, nil, err
 	}
 	if text, err = json.MarshalIndent(r, "", "  "); err != nil {
@@ -55,7 +55,7 @@ func draftRecipe(name, file string) (text []byte, r models.Recipe, assumed []str
 func addWithDraft(env *cli.Env, f addFlags) (err error) {
 	stem := strings.TrimSuffix(filepath.Base(f.file), filepath.Ext(f.file))
 	name := strings.Join(strings.Fields(strings.ToLower(cmp.Or(f.recipe, stem))), "-")
-	text, r, assumed, err := draftRecipe(name, f.file)
+	text, r, assumed, err := draftRecipe(name, f.file, findRunner(env, f.to))
 	if err != nil {
 		return hint.Wrap(fmt.Errorf("%s: %w", f.file, err),
 			"Nothing was installed. Give the ONNX file of a face encoder, and a short name: vigie models add NAME --file FILE")

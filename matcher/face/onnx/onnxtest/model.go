@@ -3,17 +3,26 @@ package onnxtest
 import (
 	"encoding/binary"
 	"math"
+	"strings"
 )
 
 // pool is the side of the squares that a model averages over.
 const pool = 28
 
+// cells is how many mean colours that gives.
+const cells = 3 * (112 / pool) * (112 / pool)
+
 // Model gives the bytes of an ONNX model: the mean colours of 4 x 4 squares of a
 // picture of 112 x 112 px, mixed into dim values by weights that are a fixed
 // function of dim. layout is "nchw" or "nhwc"; the input is called "data", the
 // output "fc1".
-func Model(dim int, layout string) []byte {
-	const cells = 3 * (112 / pool) * (112 / pool)
+func Model(dim int, layout string) []byte { return buildModel(layout, dim) }
+
+// LargeModel is Model(128, "nchw") with a hidden layer that gives the file about so many bytes.
+func LargeModel(bytes int) []byte { return buildModel("nchw", bytes/4/(cells+128), 128) }
+
+// buildModel returns a model with a layer of each width.
+func buildModel(layout string, widths ...int) []byte {
 	shape, first := []int64{1, 3, 112, 112}, "data"
 	var nodes []message
 	if layout == "nhwc" {
@@ -22,26 +31,23 @@ func Model(dim int, layout string) []byte {
 	}
 	nodes = append(nodes,
 		node("AveragePool", "pooled", []string{first}, ints("kernel_shape", pool, pool), ints("strides", pool, pool)),
-		node("Flatten", "flat", []string{"pooled"}),
-		node("MatMul", "fc1", []string{"flat", "weights"}))
-	weights := make([]byte, 0, 4*cells*dim)
-	for i := range cells * dim {
-		// The quadratic term keeps rows and columns from being alike.
-		w := math.Sin(float64(i) + float64(i)*float64(i)/float64(977))
-		weights = binary.LittleEndian.AppendUint32(weights, math.Float32bits(float32(w)))
+		node("Flatten", "flat", []string{"pooled"}))
+	var tensors []message
+	input, dim := "flat", cells
+	for i, width := range widths {
+		hidden := strings.Repeat("_", len(widths)-1-i) // The last layer has the plain names.
+		nodes = append(nodes, node("MatMul", hidden+"fc1", []string{input, hidden + "weights"}))
+		tensors = append(tensors, makeWeights(hidden+"weights", dim, width))
+		input, dim = hidden+"fc1", width
 	}
 	var graph message
 	for _, n := range nodes {
 		graph.bytes(1, n)
 	}
 	graph.bytes(2, message("specimen"))
-	var tensor message
-	tensor.number(1, cells)
-	tensor.number(1, uint64(dim))
-	tensor.number(2, 1) // float32
-	tensor.bytes(8, message("weights"))
-	tensor.bytes(9, weights)
-	graph.bytes(5, tensor)
+	for _, tensor := range tensors {
+		graph.bytes(5, tensor)
+	}
 	graph.bytes(11, value("data", shape))
 	graph.bytes(12, value("fc1", []int64{1, int64(dim)}))
 	var opset, model message
@@ -50,6 +56,21 @@ func Model(dim int, layout string) []byte {
 	model.bytes(7, graph)
 	model.bytes(8, opset)
 	return model
+}
+
+func makeWeights(name string, rows, columns int) (tensor message) {
+	weights := make([]byte, 0, 4*rows*columns)
+	for i := range rows * columns {
+		// The quadratic term keeps rows and columns from being alike.
+		w := math.Sin(float64(i) + float64(i)*float64(i)/float64(977))
+		weights = binary.LittleEndian.AppendUint32(weights, math.Float32bits(float32(w)))
+	}
+	tensor.number(1, uint64(rows))
+	tensor.number(1, uint64(columns))
+	tensor.number(2, 1) // float32
+	tensor.bytes(8, message(name))
+	tensor.bytes(9, weights)
+	return tensor
 }
 
 // message is a protocol buffer under construction.

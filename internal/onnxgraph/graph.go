@@ -1,4 +1,4 @@
-package recipe
+package onnxgraph
 
 import (
 	"slices"
@@ -57,35 +57,41 @@ func (m message) number(field protowire.Number) int {
 	return int(n)
 }
 
-// tensor is an input or an output of a graph. A dimension that the caller may choose is 0.
-type tensor struct {
-	name      string
-	isFloat32 bool
-	shape     []int
+// Tensor is an input or an output of a graph. A dimension that the file leaves open is 0.
+type Tensor struct {
+	Name      string
+	IsFloat32 bool
+	Shape     []int
+}
+
+// ListTensors returns what a model takes and gives. Both are empty if it is no ONNX file.
+func ListTensors(model []byte) (inputs, outputs []Tensor) {
+	graph := message(model).first(modelGraph)
+	return listTensors(graph, graphInput), listTensors(graph, graphOutput)
 }
 
 // listTensors returns a graph's inputs or outputs. Older files list their weights among the inputs, and those are left out.
-func listTensors(graph message, field protowire.Number) (tensors []tensor) {
+func listTensors(graph message, field protowire.Number) (tensors []Tensor) {
 	weights := map[string]bool{}
 	for _, w := range graph.all(graphInitializer) {
 		weights[string(w.first(initializerName))] = true
 	}
 	for _, value := range graph.all(field) {
 		kind := value.first(valueType).first(typeTensor)
-		t := tensor{name: string(value.first(valueName)), isFloat32: kind.number(tensorElement) == float32Element}
+		t := Tensor{Name: string(value.first(valueName)), IsFloat32: kind.number(tensorElement) == float32Element}
 		for _, dimension := range kind.first(tensorShape).all(shapeDimension) {
-			t.shape = append(t.shape, max(dimension.number(dimensionValue), 0))
+			t.Shape = append(t.Shape, max(dimension.number(dimensionValue), 0))
 		}
-		if !weights[t.name] {
+		if !weights[t.Name] {
 			tensors = append(tensors, t)
 		}
 	}
 	return tensors
 }
 
-// scalesItsInput reports whether the first thing that a graph computes from its input is a shift or a factor.
-func scalesItsInput(graph message, input string) bool {
-	for _, node := range graph.all(graphNode) {
+// ScalesItsInput reports whether the first thing that a graph computes from its input is a shift or a factor.
+func ScalesItsInput(model []byte, input string) bool {
+	for _, node := range message(model).first(modelGraph).all(graphNode) {
 		if !slices.ContainsFunc(node.all(nodeInput), func(name message) bool { return string(name) == input }) {
 			continue
 		}
