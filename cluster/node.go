@@ -183,6 +183,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "observing", n.observeLoop)
 	n.background(life, "disk", n.diskLoop)
 	n.background(life, "scrub", n.scrubber.Run)
+	n.background(life, "long logs", n.rep.SnapshotLongLogs)
 	n.background(life, "losses", n.losses.Run)
 	n.background(life, "replaced log", func(ctx context.Context) { n.quarantine.DropReplacedLog(ctx, n.losses) })
 	n.background(life, "receiving", n.transfers.Run)

@@ -14,7 +14,7 @@ const aheadRun = 256
 // next ones are opened on all cores.
 func (s *Store) EachAhead() iter.Seq2[*watchlist.Entry, error] {
 	return ahead(s, bucketEntries, func(v *View, key, sealed []byte) (*watchlist.Entry, error) {
-		return openAs[*watchlist.Entry](v, bucketEntries, key, sealed)
+		return v.openEntry(key, sealed, (*entryDecoder).readUsualField)
 	})
 }
 
@@ -67,6 +67,7 @@ func each[T any](v *View, b bucket, open func(v *View, key, sealed []byte) (T, e
 			for k != nil && len(runs) <= runtime.GOMAXPROCS(0) {
 				r := &opened[T]{done: make(chan struct{})}
 				for ; k != nil && len(r.keys) < aheadRun; k, sealed = c.Next() {
+					v.noteScanned(sealed)
 					r.keys, r.sealed = append(r.keys, k), append(r.sealed, sealed)
 				}
 				go r.run(v, open)

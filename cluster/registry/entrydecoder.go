@@ -3,6 +3,7 @@ package registry
 import (
 	"hash/maphash"
 	"math"
+	"sync"
 	"unicode/utf8"
 
 	"vigie/watchlist"
@@ -27,13 +28,42 @@ type entryDecoder struct {
 
 func newEntryDecoder() *entryDecoder { return &entryDecoder{seed: maphash.MakeSeed()} }
 
+// entryDecoders holds idle decoders.
+var entryDecoders = sync.Pool{New: func() any { return newEntryDecoder() }}
+
+// fieldReader reads the value of a key into an entry, or reads nothing and returns false.
+type fieldReader func(d *entryDecoder, e *watchlist.Entry, key uint64) bool
+
+// openEntry opens a stored entry, and decodes it with an idle decoder.
+func (v *View) openEntry(key, sealed []byte, readField fieldReader) (*watchlist.Entry, error) {
+	r, err := v.open(bucketEntries, key, sealed)
+	if err != nil {
+		return nil, err
+	}
+	return decodeEntry(r, readField)
+}
+
+func decodeEntry(r Record, readField fieldReader) (*watchlist.Entry, error) {
+	d := entryDecoders.Get().(*entryDecoder)
+	defer entryDecoders.Put(d)
+	e, err := d.decodeFields(r.Value, readField)
+	if err != nil {
+		return nil, corrupt(bucketEntries, err)
+	}
+	return e, nil
+}
+
 func (d *entryDecoder) decode(record []byte) (*watchlist.Entry, error) {
+	return d.decodeFields(record, (*entryDecoder).readUsualField)
+}
+
+func (d *entryDecoder) decodeFields(record []byte, readField fieldReader) (*watchlist.Entry, error) {
 	d.cborReader = cborReader{rest: record}
 	e := &watchlist.Entry{}
 	var others []byte
 	var otherCount uint64
 	d.readFields(func(key uint64) {
-		if !d.readUsualField(e, key) {
+		if !readField(d, e, key) {
 			others = appendHead(others, cborUnsigned, key)
 			others = append(others, d.skipValue()...)
 			otherCount++

@@ -38,7 +38,7 @@ func TestOutline(t *testing.T) {
 		o.Category, o.Names, o.Births, o.Nationalities = e.Category, e.Names, e.Births, e.Nationalities
 		o.Sex, o.Parents, o.Source = e.Sex, e.Parents, e.Source
 		for _, f := range e.Faces {
-			o.Faces = append(o.Faces, watchlist.Face{Photo: f.Photo})
+			o.Faces = append(o.Faces, watchlist.Face{ID: f.ID, Model: f.Model, Photo: f.Photo})
 		}
 		want = append(want, o)
 	}

@@ -72,7 +72,22 @@ func (s *Store) Entry(id watchlist.EntryID) (*watchlist.Entry, error) {
 // order of ids, leaving out those that keep refuses (nil keeps all). The second
 // result is the place to go on from, "" at the end.
 func (s *Store) Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) (list []*watchlist.Entry, next watchlist.EntryID, err error) {
-	for e, err := range scanAfter[watchlist.Entry](s, bucketEntries, after) {
+	return s.readPage(after, limit, keep, (*entryDecoder).readUsualField)
+}
+
+func (s *Store) readPage(
+	after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool, readField fieldReader,
+) (list []*watchlist.Entry, next watchlist.EntryID, _ error) {
+	v, err := s.begin()
+	if err != nil {
+		return nil, "", err
+	}
+	defer func() { _ = v.Close() }() // It only read.
+	for r, err := range v.scan(bucketEntries, keyAfter(after)) {
+		var e *watchlist.Entry
+		if err == nil {
+			e, err = decodeEntry(r, readField)
+		}
 		switch {
 		case len(list) >= limit:
 			return list, after, nil

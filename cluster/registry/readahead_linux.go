@@ -33,3 +33,8 @@ func readAhead(path string) {
 		}
 	}
 }
+
+// unmapPages lets go of the pages of a shared mapping. They come back unchanged at the next access, and a failure costs memory only.
+func unmapPages(start, size uintptr) {
+	_, _, _ = unix.Syscall(unix.SYS_MADVISE, start, size, unix.MADV_DONTNEED)
+}

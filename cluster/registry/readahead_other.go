@@ -4,3 +4,5 @@ package registry
 
 // readAhead does nothing: the system reads as it likes.
 func readAhead(string) {}
+
+func unmapPages(_, _ uintptr) {}

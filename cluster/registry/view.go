@@ -97,6 +97,7 @@ func (v *View) scanWithin(b bucket, prefix, from []byte) iter.Seq2[Record, error
 		}
 		c := bb.Cursor()
 		for k, sealed := c.Seek(from); k != nil && bytes.HasPrefix(k, prefix); k, sealed = c.Next() {
+			v.noteScanned(sealed)
 			r, err := v.open(b, k, sealed)
 			if !yield(r, err) || err != nil {
 				return

@@ -24,7 +24,7 @@ func Fold(text string) string {
 		return strings.ToLower(text)
 	}
 	text = strings.Map(func(r rune) rune {
-		if unicode.Is(unicode.Mn, r) || unicode.Is(unicode.Cf, r) {
+		if r > unicode.MaxASCII && unicode.In(r, unicode.Mn, unicode.Cf) {
 			return -1
 		}
 		return unicode.ToLower(r)

@@ -1,6 +1,7 @@
 package names
 
 import (
+	"bytes"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -55,7 +56,7 @@ var digitLetters = map[rune]string{'0': "o", '1': "i", '5': "s", '8': "b", '2': 
 
 type folder struct {
 	out             []Raw
-	text, rich, alt strings.Builder
+	text, rich, alt bytes.Buffer
 	source          []rune
 	syllabic        bool
 }
@@ -67,7 +68,7 @@ func Split(n watchlist.Name) []Raw {
 	if out, ok := splitPlain(n.Full); ok {
 		return finish(out, n.Truncated)
 	}
-	f := &folder{}
+	f := &folder{out: make([]Raw, 0, min(strings.Count(n.Full, " ")+1, MaxTokens))}
 	runes := 0
 	s := ExpandFiliation(n.Full)
 	for len(s) > 0 && runes < MaxRunes {
@@ -218,10 +219,8 @@ func (f *folder) mark(m rune) {
 	if !ok || size != len(composed) {
 		return
 	}
-	trim := func(b *strings.Builder, s string) {
-		old := b.String()
-		b.Reset()
-		b.WriteString(old[:len(old)-1])
+	trim := func(b *bytes.Buffer, s string) {
+		b.Truncate(b.Len() - 1)
 		b.WriteString(s)
 	}
 	trim(&f.text, x[0])
@@ -253,9 +252,13 @@ func (f *folder) flush() {
 	if f.text.Len() == 0 {
 		return
 	}
-	r := Raw{Text: f.text.String(), Rich: f.rich.String(), Syllabic: f.syllabic}
-	if alt := f.alt.String(); alt != r.Text {
-		r.Alt = alt
+	text := f.text.String()
+	r := Raw{Text: text, Rich: text, Syllabic: f.syllabic}
+	if !bytes.Equal(f.rich.Bytes(), f.text.Bytes()) {
+		r.Rich = f.rich.String()
+	}
+	if !bytes.Equal(f.alt.Bytes(), f.text.Bytes()) {
+		r.Alt = f.alt.String()
 	}
 	f.out = append(f.out, r)
 }

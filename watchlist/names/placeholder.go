@@ -23,7 +23,7 @@ var linkingWords = words(`pere mere parent parents lieu nom naissance je il elle
 // IsPlaceholder reports whether the text of a parent's name or of a place names nobody and no place: it is empty,
 // or says "inconnu", "X", "NSP", "-" or the like.
 func IsPlaceholder(text string) bool {
-	if cell.EmptyName(text) {
+	if text == "" || cell.EmptyName(text) {
 		return true
 	}
 	all := cell.Words(text)

@@ -8,6 +8,7 @@ import (
 	"hash/fnv"
 	"io"
 	"os"
+	"slices"
 )
 
 // The layout of a bbolt file, version 2, numbers in the machine's order, which is
@@ -39,6 +40,8 @@ type boltFile struct {
 	root     uint64
 	free     uint64
 	used     map[uint64]bool
+	// buffers holds the page that is being read at each depth of the tree.
+	buffers [boltMaxDepth + 1][]byte
 	// badMetas counts head pages that are not sound; one is.
 	badMetas int
 }
@@ -113,17 +116,17 @@ func (b *boltFile) meta() error {
 	return nil
 }
 
-// page reads a page with its overflow and marks it as used.
-func (b *boltFile) page(id uint64) ([]byte, error) {
+// page reads a page with its overflow and marks it as used. The next page of the same depth overwrites it.
+func (b *boltFile) page(id uint64, depth int) ([]byte, error) {
 	if id < 2 || id >= b.high {
 		return nil, fmt.Errorf("page %d of %d: %w", id, b.high, ErrPages)
 	}
-	var h [boltHeaderLen]byte
-	if _, err := b.f.ReadAt(h[:], int64(id*b.pageSize)); err != nil {
+	h := slices.Grow(b.buffers[depth][:0], int(b.pageSize))[:b.pageSize]
+	if _, err := b.f.ReadAt(h, int64(id*b.pageSize)); err != nil {
 		return nil, fmt.Errorf("page %d: %w", id, err)
 	}
 	over := uint64(binary.LittleEndian.Uint32(h[12:]))
-	if binary.LittleEndian.Uint64(h[:]) != id || over >= b.high-id {
+	if binary.LittleEndian.Uint64(h) != id || over >= b.high-id {
 		return nil, fmt.Errorf("page %d has another's head: %w", id, ErrPages)
 	}
 	for i := id; i <= id+over; i++ {
@@ -132,8 +135,9 @@ func (b *boltFile) page(id uint64) ([]byte, error) {
 		}
 		b.used[i] = true
 	}
-	p := make([]byte, (over+1)*b.pageSize)
-	if _, err := b.f.ReadAt(p, int64(id*b.pageSize)); err != nil && !errors.Is(err, io.EOF) {
+	p := append(h, make([]byte, over*b.pageSize)...)
+	b.buffers[depth] = p
+	if _, err := b.f.ReadAt(p[b.pageSize:], int64((id+1)*b.pageSize)); err != nil && !errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("page %d: %w", id, err)
 	}
 	return p, nil
@@ -147,7 +151,7 @@ func (b *boltFile) tree(id uint64, depth int, keys keyRange) error {
 	if depth > boltMaxDepth {
 		return fmt.Errorf("page %d lies too deep: %w", id, ErrPages)
 	}
-	p, err := b.page(id)
+	p, err := b.page(id, depth)
 	if err != nil {
 		return err
 	}
@@ -228,7 +232,7 @@ func (b *boltFile) freelist() error {
 	if b.free == boltNoFreelist {
 		return nil
 	}
-	p, err := b.page(b.free)
+	p, err := b.page(b.free, 0)
 	if err != nil {
 		return err
 	}

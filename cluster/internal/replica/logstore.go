@@ -20,6 +20,9 @@ type LogStore struct {
 	base atomic.Pointer[raft.Log]
 	// resetting is true while Transport.resetLogEnd runs.
 	resetting atomic.Bool
+	// bytes counts the commands that were stored since the start, and those after the snapshot that raft read while isStarting.
+	bytes      atomic.Int64
+	isStarting atomic.Bool
 }
 
 func newLogStore(store raft.LogStore) (*LogStore, error) {
@@ -62,7 +65,11 @@ func checkSendable(req *raft.AppendEntriesRequest) error {
 func (l *LogStore) GetLog(index uint64, out *raft.Log) error {
 	b := l.base.Load()
 	if b == nil || b.Index != index || index < 2 {
-		return l.LogCache.GetLog(index, out) // raft compares it
+		err := l.LogCache.GetLog(index, out)
+		if l.isStarting.Load() {
+			l.bytes.Add(int64(len(out.Data)))
+		}
+		return err // raft compares it
 	}
 	if l.resetting.Load() {
 		*out = *placeholder(index, 0) // term 0 conflicts with every entry
@@ -90,6 +97,9 @@ func (l *LogStore) StoreLog(e *raft.Log) error { return l.StoreLogs([]*raft.Log{
 func (l *LogStore) StoreLogs(e []*raft.Log) error {
 	if b := l.base.Load(); l.resetting.Load() && len(e) == 1 && e[0].Index == b.Index {
 		return nil // the snapshot already holds the entry
+	}
+	for _, entry := range e {
+		l.bytes.Add(int64(len(entry.Data)))
 	}
 	return l.LogCache.StoreLogs(e) // raft's own
 }

@@ -194,6 +194,8 @@ func (r *Replica) Start(trans raft.Transport, bootstrap *raft.Configuration) err
 			return fmt.Errorf("bootstrapping raft: %w", err)
 		}
 	}
+	logs.isStarting.Store(true)
+	defer logs.isStarting.Store(false)
 	if r.Raft, err = raft.NewRaft(conf, rc.observed(r.FSM), logs, store, snaps, trans); err != nil {
 		return fmt.Errorf("starting raft: %w", err)
 	}

@@ -37,7 +37,7 @@ func (w *Worker) surveyList(ctx context.Context) (*survey, error) {
 	var spent time.Duration
 	for after := watchlist.EntryID(""); ; {
 		began := time.Now()
-		page, next, err := w.List.Entries(after, surveyPage, nil)
+		page, next, err := w.List.Outlines(after, surveyPage)
 		if err != nil {
 			return nil, err
 		}

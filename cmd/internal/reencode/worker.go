@@ -24,7 +24,7 @@ const (
 // List is the part of the registry that a Worker reads.
 type List interface {
 	Entry(id watchlist.EntryID) (*watchlist.Entry, error)
-	Entries(after watchlist.EntryID, limit int, keep func(*watchlist.Entry) bool) ([]*watchlist.Entry, watchlist.EntryID, error)
+	Outlines(after watchlist.EntryID, limit int) ([]*watchlist.Entry, watchlist.EntryID, error)
 	Position() (index, term uint64, stateHash string)
 	ChangedSince(index uint64) (changes iter.Seq2[watchlist.Change, error], known bool)
 	Reader() (uint16, error)

@@ -92,8 +92,8 @@ func (c *fakeCluster) Entry(id watchlist.EntryID) (e *watchlist.Entry, err error
 	return e, nil
 }
 
-func (c *fakeCluster) Entries(
-	after watchlist.EntryID, limit int, _ func(*watchlist.Entry) bool,
+func (c *fakeCluster) Outlines(
+	after watchlist.EntryID, limit int,
 ) (page []*watchlist.Entry, next watchlist.EntryID, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

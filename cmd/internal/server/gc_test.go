@@ -9,14 +9,14 @@ import (
 )
 
 func TestCollectorPercent(t *testing.T) {
-	for live, want := range map[uint64]int{0: 800, 6 << 20: 800, 16 << 20: 300, 32 << 20: 150, 60 << 20: 100, 4 << 30: 100} {
+	for live, want := range map[uint64]int{0: 800, 6 << 20: 800, 16 << 20: 300, 32 << 20: 150, 40 << 20: 100, 4 << 30: 50} {
 		if got := gcPercent(live); got != want {
 			t.Errorf("%d live bytes: %d%%, want %d%%", live, got, want)
 		}
 	}
 }
 
-// TestCollectorFollowsTheHeap: a heap that grows is collected as Go does by itself from
+// TestCollectorFollowsTheHeap: a heap that grows is collected at the least percentage from
 // the next collection on, and one that is small again is not.
 func TestCollectorFollowsTheHeap(t *testing.T) {
 	t.Setenv("GOGC", "")
@@ -46,7 +46,7 @@ func TestCollectorFollowsTheHeap(t *testing.T) {
 	}
 	until("small heap", func(p int) bool { return p > defaultGCPercent })
 	held := make([]byte, 2*minGCInterval)
-	until("large heap", func(p int) bool { return p == defaultGCPercent })
+	until("large heap", func(p int) bool { return p == minGCPercent })
 	runtime.KeepAlive(held)
 	held = nil
 	until("small again", func(p int) bool { return p > defaultGCPercent })
