@@ -1610,8 +1610,8 @@ paths:
         punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
         a prefix that has at least three letters and matches at most 1,000 words.
 
-        Each node reads all entries into its text index after it has started; until then `text` is
-        answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+        The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+        After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
         in the answer is the raft index that the search saw: at least `min_index`, and all that was
         committed before unless `consistency` is `local`. Even then a search by text waits for the
         entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -6327,7 +6327,8 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Inventory'}
-              example: {accounts: {officer: 40}, by_legal_basis: {warrant: 12}, by_age: [9, 3], policy: {revision: 0, grants: [], caveats: []}}
+              example: {accounts: {officer: 40}, by_legal_basis: {warrant: 12}, by_age: [9, 3], policy: {revision: 0, grants: [],
+                caveats: []}}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -9553,7 +9554,8 @@ components:
       properties:
         kind:
           type: string
-          description: '`audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`, `provisional_entry`, `traveller` or `evidence`.'
+          description: '`audit_events`, `audit_copy`, `findings` (verdicts and measures), `last_changes`, `records`,
+            `provisional_entry`, `traveller` or `evidence`.'
         place: {type: string, description: 'The file or the events.'}
         notice: {$ref: '#/components/schemas/Advice'}
     ReportStatus: {type: string, description: 'Why the document is not to be accepted as it stands.', enum: [lost, stolen, stolen_blank, revoked, forged_series]}
@@ -11191,7 +11193,8 @@ components:
         index: {type: integer, format: int64, description: 'The raft index of the erasure.'}
         revision: {type: integer, format: int64, description: 'The last one that the item had.'}
         posts: {type: array, description: 'Edge posts that have not confirmed that it is gone.', items: {type: string}}
-        partners: {type: array, description: 'Partners that have not. A partner confirms for its list, not for its posts or hits.', items: {type: string}}
+        partners: {type: array, description: 'Partners that have not. A partner confirms for its list, not for its posts or hits.',
+          items: {type: string}}
         hits: {type: array, description: 'Up to 100 records here that still hold its extract or their traveller.', items: {type: string}}
         traces_on: {type: array, description: 'Nodes whose log, snapshots or history may still hold it; empty once it has left all.', items: {type: string}}
     FaceSearchInput:
@@ -12326,7 +12329,9 @@ components:
       additionalProperties: false
       required: [state, entries, applied_index, lag, done, total, failures]
       properties:
-        state: {type: string, enum: [building, ready, refreshing], description: '`building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.'}
+        state: {type: string, enum: [building, ready, refreshing], description: '`building`: it still reads entries, after the first
+          search or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.'}
+        deferred: {type: boolean, description: 'Nobody has searched by text since the start, so the first search builds the index.'}
         entries: {type: integer, description: 'Entries that can be found, of any status.'}
         applied_index: {type: integer, format: int64, description: 'The raft index that searches see; 0 while `building`.'}
         lag: {type: integer, format: int64, description: 'How many raft indexes that is behind this node''s list.'}

@@ -123,6 +123,10 @@ func TestTextSearch(t *testing.T) {
 	if rec := r.want(503, search("zzfaux")); rec.Header().Get("Retry-After") == "" || !strings.Contains(rec.Body.String(), "text_index_building") {
 		t.Errorf("%v %s", rec.Header(), rec.Body)
 	}
+	// No name is like these words, which says nothing about the other fields.
+	words := search("zzfaux")
+	words.body = map[string]any{"words": "zzfaux", "purpose": "investigation", "reason": "a request of the court"}
+	r.problem("text_index_building", words)
 	r.w.textErr, r.w.textBehind = nil, true
 	// An index that lags behind the node's list says so, and never answers without the newest entries.
 	r.problem("text_index_building", search("zzfaux"))

@@ -9358,6 +9358,9 @@ type TextIndex struct {
 	// AppliedIndex The raft index that searches see; 0 while `building`.
 	AppliedIndex int64 `json:"applied_index"`
 
+	// Deferred Nobody has searched by text since the start, so the first search builds the index.
+	Deferred bool `json:"deferred,omitempty,omitzero"`
+
 	// Done Entries read since everything was read last,
 	Done int `json:"done"`
 
@@ -9370,14 +9373,14 @@ type TextIndex struct {
 	// Lag How many raft indexes that is behind this node's list.
 	Lag int64 `json:"lag"`
 
-	// State `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
+	// State `building`: it still reads entries, after the first search or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 	State TextIndexState `json:"state"`
 
 	// Total of how many.
 	Total int `json:"total"`
 }
 
-// TextIndexState `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
+// TextIndexState `building`: it still reads entries, after the first search or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
 // Theft defines model for Theft.
@@ -12750,8 +12753,8 @@ type ClientInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// Each node reads all entries into its text index after it has started; until then `text` is
-	// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
 	// entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -12779,8 +12782,8 @@ type ClientInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// Each node reads all entries into its text index after it has started; until then `text` is
-	// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
 	// entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -17088,8 +17091,8 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// Each node reads all entries into its text index after it has started; until then `text` is
-// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
 // entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -17127,8 +17130,8 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// Each node reads all entries into its text index after it has started; until then `text` is
-// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
 // entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -31716,8 +31719,8 @@ type ClientWithResponsesInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// Each node reads all entries into its text index after it has started; until then `text` is
-	// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
 	// entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -31745,8 +31748,8 @@ type ClientWithResponsesInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// Each node reads all entries into its text index after it has started; until then `text` is
-	// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
 	// entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -42960,8 +42963,8 @@ func (c *ClientWithResponses) CreateEntryWithResponse(ctx context.Context, param
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// Each node reads all entries into its text index after it has started; until then `text` is
-// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
 // entries that this node stores, and is answered with `text_index_building` if that takes too
@@ -42995,8 +42998,8 @@ func (c *ClientWithResponses) SearchEntriesWithBodyWithResponse(ctx context.Cont
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// Each node reads all entries into its text index after it has started; until then `text` is
-// answered with `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
+// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
 // entries that this node stores, and is answered with `text_index_building` if that takes too

@@ -9359,6 +9359,9 @@ type TextIndex struct {
 	// AppliedIndex The raft index that searches see; 0 while `building`.
 	AppliedIndex int64 `json:"applied_index"`
 
+	// Deferred Nobody has searched by text since the start, so the first search builds the index.
+	Deferred bool `json:"deferred,omitempty,omitzero"`
+
 	// Done Entries read since everything was read last,
 	Done int `json:"done"`
 
@@ -9371,14 +9374,14 @@ type TextIndex struct {
 	// Lag How many raft indexes that is behind this node's list.
 	Lag int64 `json:"lag"`
 
-	// State `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
+	// State `building`: it still reads entries, after the first search or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 	State TextIndexState `json:"state"`
 
 	// Total of how many.
 	Total int `json:"total"`
 }
 
-// TextIndexState `building`: it still reads entries, after a start or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
+// TextIndexState `building`: it still reads entries, after the first search or a large import, and a search by text may be refused. `refreshing`: answers, and clears away what is outdated.
 type TextIndexState string
 
 // Theft defines model for Theft.

@@ -35,6 +35,7 @@ func (w *worker) build() error {
 		return err
 	}
 	w.ready = !w.stale && !w.closed
+	w.isFirstBuild = false
 	w.signal()
 	w.log.Info("text index is built", "entries", w.done, "index", upTo, "took", time.Since(begun).Round(time.Millisecond).String())
 	return nil
@@ -85,7 +86,7 @@ func (w *worker) pages(answering bool, yield func(watchlist.Change, error) bool)
 				return nil, false
 			}
 		}
-		if !w.rest(time.Since(begun)) {
+		if !w.restFor(time.Since(begun), w.hurried()) {
 			yield(watchlist.Change{}, errClosed)
 			return nil, false
 		}

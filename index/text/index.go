@@ -46,9 +46,11 @@ type Index struct {
 	src Source
 	// stale: everything must be read anew. ready: searches are answered.
 	stale, ready, closed bool
-	building             bool
-	done, total          int
-	failures             uint64
+	// isDeferred means that nobody has searched yet, so that nothing is indexed. isFirstBuild holds from then until the build ends.
+	isDeferred, isFirstBuild bool
+	building                 bool
+	done, total              int
+	failures                 uint64
 	// moved is closed and replaced when there is something new to be seen.
 	moved chan struct{}
 	// waiting are those who wait for the index; hurry is closed while there are any.
@@ -63,10 +65,12 @@ type Index struct {
 
 // Status tells how an index stands.
 type Status struct {
-	// Ready tells that searches are answered without a long wait, Building that all
+	// Ready tells that searches are answered, Building that all
 	// entries are being read. Done of Total entries are read, then or while it is not ready.
 	Ready, Building bool
 	Done, Total     int
+	// Deferred tells that the first search will build the index, and wait for that.
+	Deferred bool
 	// Entries can be found, as of raft index Applied; Lag is how many raft indexes
 	// that is behind the registry, Waiting how many entries changed meanwhile.
 	Entries, Waiting int
@@ -98,6 +102,14 @@ func (x *Index) Start(src Source) {
 	x.wg.Go(w.run)
 }
 
+// StartOnDemand is like Start, but reads nothing before the first call of Wait. Most nodes are never searched by text.
+func (x *Index) StartOnDemand(src Source) {
+	x.mu.Lock()
+	x.isDeferred, x.src, x.dirty = true, src, map[watchlist.EntryID]struct{}{}
+	x.mu.Unlock()
+	x.Start(src)
+}
+
 // Close ends the background work and frees the memory.
 func (x *Index) Close() error {
 	x.mu.Lock()
@@ -105,7 +117,7 @@ func (x *Index) Close() error {
 		x.mu.Unlock()
 		return nil
 	}
-	x.closed, x.ready = true, false
+	x.closed, x.ready, x.isDeferred, x.isFirstBuild = true, false, false, false
 	close(x.stop)
 	x.signal()
 	x.mu.Unlock()
@@ -119,6 +131,10 @@ func (x *Index) Apply(changes []watchlist.Change, index uint64) error {
 	defer x.mu.Unlock()
 	if index < x.told {
 		return fmt.Errorf("text index: change at index %d, but %d is told", index, x.told)
+	}
+	if x.isDeferred {
+		x.told = index
+		return nil
 	}
 	for _, c := range changes {
 		x.dirty[c.ID] = struct{}{}
@@ -182,7 +198,7 @@ func (x *Index) signal() {
 
 // Wait returns once searches include a raft index. It fails with
 // watchlist.ErrTextBuilding at once while nothing can be searched, and when ctx
-// ends.
+// ends. It begins the build that StartOnDemand has put off, and waits for that one.
 //
 // The worker rests between changes; it doesn't while somebody waits here.
 func (x *Index) Wait(ctx context.Context, index uint64) error {
@@ -194,12 +210,16 @@ func (x *Index) Wait(ctx context.Context, index uint64) error {
 	}()
 	for {
 		x.mu.Lock()
-		ready, moved := x.ready, x.moved
+		if x.isDeferred {
+			x.isDeferred, x.isFirstBuild = false, true
+			x.poke()
+		}
+		ready, isFirstBuild, moved := x.ready, x.isFirstBuild, x.moved
 		x.mu.Unlock()
 		switch {
-		case !ready:
+		case !ready && !isFirstBuild:
 			return watchlist.ErrTextBuilding
-		case x.core.Applied() >= index:
+		case ready && x.core.Applied() >= index:
 			return nil
 		}
 		if !waits {
@@ -253,6 +273,9 @@ func (x *Index) Search(ctx context.Context, q watchlist.TextQuery) (watchlist.Te
 func (x *Index) Status() Status {
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	if x.isDeferred {
+		return Status{Ready: true, Deferred: true, Entries: x.src.Count(), Applied: x.told}
+	}
 	st := Status{Ready: x.ready, Building: x.building, Done: x.done, Total: x.total, Waiting: len(x.dirty), Failures: x.failures}
 	if x.ready {
 		st.Entries, st.Applied = x.core.size(), x.core.Applied()

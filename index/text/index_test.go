@@ -203,6 +203,26 @@ func TestFollows(t *testing.T) {
 
 // TestReplaced: a restored snapshot is another registry; nothing of the old one is
 // answered from the moment on that the index is told.
+func TestTheFirstWaitBuildsADeferredIndex(t *testing.T) {
+	x, r := testIndex(t, 2*page)
+	x.StartOnDemand(r)
+	if err := x.Apply([]watchlist.Change{r.put(noted(1, 2, "second"))}, 2); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := x.Search(t.Context(), watchlist.TextQuery{Text: "second", K: 5}); !errors.Is(err, watchlist.ErrTextBuilding) {
+		t.Errorf("an empty index answers: %v", err)
+	}
+	if st := x.Status(); !st.Deferred || len(x.dirty) > 0 {
+		t.Errorf("before the first search: %+v, %d changes kept", st, len(x.dirty))
+	}
+	if err := x.Wait(t.Context(), 0); err != nil {
+		t.Fatal(err)
+	}
+	if first, second := totalOf(t, x, "first"), totalOf(t, x, "second"); first != 2*page-1 || second != 1 || x.Status().Deferred {
+		t.Errorf("found %d and %d: %+v", first, second, x.Status())
+	}
+}
+
 func TestReplaced(t *testing.T) {
 	x, r := testIndex(t, 10)
 	x.Start(r)

@@ -45,11 +45,11 @@ func (w *worker) run() {
 // step does what is to be done next and reports whether there may be more.
 func (w *worker) step() bool {
 	w.mu.Lock()
-	stale, closed := w.stale, w.closed
+	stale, isIdle := w.stale, w.closed || w.isDeferred
 	w.mu.Unlock()
 	var err error
 	switch {
-	case closed:
+	case isIdle:
 		return false
 	case stale || w.core.worn():
 		err = w.build()
@@ -69,7 +69,7 @@ func (w *worker) step() bool {
 	}
 	w.mu.Lock()
 	w.failures++
-	w.stale, w.ready = true, false
+	w.stale, w.ready, w.isFirstBuild = true, false, false
 	w.signal()
 	w.mu.Unlock()
 	w.log.Warn("the text index failed and is built anew", "error", err)

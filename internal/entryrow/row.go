@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 	"unique"
 
 	"vigie/watchlist"
@@ -31,12 +32,31 @@ func (k Kind) MakeSample() *watchlist.Entry {
 
 // Row stands for one version of an entry, and never changes.
 type Row struct {
-	ID, Person watchlist.EntryID
-	Kind       unique.Handle[Kind]
-	// Name and Case are folded for sorting.
-	Name, Case                     string
+	ID, Person                     watchlist.EntryID
+	Kind                           unique.Handle[Kind]
 	ReviewBy, ExpiresAt, UpdatedAt int64
 	Extensions                     int
+	// fullName, surname and caseReference are as in the entry until folding has made sort keys of the first and the last.
+	fullName, surname, caseReference string
+	folding                          sync.Once
+}
+
+// foldKeys waits for the first sorting, which most nodes never see.
+func (r *Row) foldKeys() {
+	r.fullName = foldSurnameFirst(watchlist.Name{Full: r.fullName, Surname: r.surname})
+	r.caseReference = foldNumbered(r.caseReference)
+}
+
+// Name returns the name, folded for sorting.
+func (r *Row) Name() string {
+	r.folding.Do(r.foldKeys)
+	return r.fullName
+}
+
+// Case returns the case reference, folded for sorting.
+func (r *Row) Case() string {
+	r.folding.Do(r.foldKeys)
+	return r.caseReference
 }
 
 // New returns the row of an entry.
@@ -47,10 +67,10 @@ func New(e *watchlist.Entry) *Row {
 	}
 	r := &Row{
 		ID: e.ID, Person: e.Person, Kind: unique.Make(Kind{e.Origin, e.Status, e.Category, caveats.String(), len(e.Objects) > 0}),
-		Case: foldNumbered(e.CaseReference), ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
+		caseReference: e.CaseReference, ReviewBy: e.ReviewBy, ExpiresAt: e.ExpiresAt, UpdatedAt: e.UpdatedAt, Extensions: len(e.Extensions),
 	}
 	if len(e.Names) > 0 {
-		r.Name = foldSurnameFirst(e.Names[0])
+		r.fullName, r.surname = e.Names[0].Full, e.Names[0].Surname
 	}
 	return r
 }
@@ -73,9 +93,9 @@ func (o Order) Compare(a, b *Row) int {
 	order := 0
 	switch o {
 	case ByName:
-		order = strings.Compare(a.Name, b.Name)
+		order = strings.Compare(a.Name(), b.Name())
 	case ByCase:
-		order = strings.Compare(a.Case, b.Case)
+		order = strings.Compare(a.Case(), b.Case())
 	case ByReview:
 		order = cmp.Compare(a.ReviewBy, b.ReviewBy)
 	case ByEnd:

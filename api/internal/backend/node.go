@@ -171,6 +171,8 @@ type TextStatus struct {
 	// Ready is true if searches are answered. Building is true while all entries are read, Done of Total so far.
 	Ready, Building bool
 	Done, Total     int
+	// Deferred is true until the first search, which builds the index.
+	Deferred bool
 	// Entries can be found, as of raft index Applied, which is Lag behind the list.
 	Entries      int
 	Applied, Lag uint64

@@ -57,15 +57,8 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 		return nil, err
 	}
 	s := &entrySearch{table: t, matched: map[watchlist.EntryID][]string{}}
-	switch {
-	case in.Q != "":
-		err = s.findNames(ctx, in.Q, 0)
-	case in.Text != "":
-		err = s.findText(ctx, in.Text)
-	default:
-		err = s.findWords(ctx, in.Words)
-	}
-	if err != nil {
+	c.IsBulk = true // An officer's search goes first.
+	if err := s.find(ctx, in.Q, in.Text, in.Words); err != nil {
 		return nil, err
 	}
 	if in.Sort != "" {
@@ -81,6 +74,36 @@ func (h *Reader) SearchEntries(ctx context.Context, req gen.SearchEntriesRequest
 	out.Names, out.TextIndex, out.Incomplete = s.namesVersion, int64(s.textIndex), s.isIncomplete
 	out.Truncated = in.Q == "" && (s.isIncomplete || in.Offset+len(out.Items) < *out.Total)
 	return gen.SearchEntries200JSONResponse(out), nil
+}
+
+// find searches by the one of its arguments that is not empty. It holds no seat while it waits for the text index.
+func (s *entrySearch) find(ctx context.Context, name, text, words string) error {
+	findNames := func(q string, least float64) error {
+		return s.Scheduler.Run(ctx, request.PaperSearches, func() error { return s.findNames(ctx, q, least) })
+	}
+	if name != "" {
+		return findNames(name, 0)
+	}
+	if mayBeName(words) && errors.Is(s.AwaitTexts(ctx, s.Texts, s.ReadTimeout), watchlist.ErrTextBuilding) {
+		// The names need not wait. But an empty answer would be taken for "no entry".
+		s.isIncomplete = true
+		if err := findNames(words, otherSpelling); err != nil || len(s.rows) > 0 {
+			return err
+		}
+	}
+	if err := s.AwaitTexts(ctx, s.Texts, request.FirstBuildPatience*s.ReadTimeout); err != nil {
+		return err
+	}
+	return s.Scheduler.Run(ctx, request.PaperSearches, func() error {
+		if text != "" {
+			return s.findText(ctx, text)
+		}
+		return s.findWords(ctx, words)
+	})
+}
+
+func mayBeName(words string) bool {
+	return words != "" && !strings.ContainsAny(words, `0123456789:*"`) && !strings.Contains(words, " -")
 }
 
 // add takes an entry that was found, if the reader sees the groups in which it was looked for.
@@ -104,14 +127,7 @@ func (s *entrySearch) findWords(ctx context.Context, words string) error {
 			err = s.findText(ctx, dated)
 		}
 	}
-	if strings.ContainsAny(words, `0123456789:*"`) || strings.Contains(words, " -") {
-		return err
-	}
-	if errors.Is(err, watchlist.ErrTextBuilding) {
-		s.isIncomplete = true
-		return s.findNames(ctx, words, 0)
-	}
-	if err != nil {
+	if err != nil || !mayBeName(words) {
 		return err
 	}
 	return s.findNames(ctx, words, otherSpelling)
@@ -158,18 +174,9 @@ func (s *entrySearch) findNames(ctx context.Context, q string, least float64) er
 	return nil
 }
 
-// findText finds entries by text. It waits until the index has all of this node's list, because an entry that is
-// missing from the answer would be taken for one that is not listed.
+// findText finds entries by text.
 func (s *entrySearch) findText(ctx context.Context, text string) error {
 	p := s.params
-	wctx, cancel := context.WithTimeout(ctx, s.ReadTimeout)
-	defer cancel()
-	if err := s.Texts.Wait(wctx, max(uint64(max(p.MinIndex, 0)), s.Consistency.Stamp().AppliedIndex)); err != nil {
-		if wctx.Err() != nil && ctx.Err() == nil {
-			return watchlist.ErrTextBuilding // The node has the list, and only its text index is behind.
-		}
-		return err
-	}
 	query := watchlist.TextQuery{Text: text, Status: watchlist.Status(p.Status), Category: watchlist.Category(p.Category), K: maxTextHits}
 	if query.Status == watchlist.StatusExpired {
 		query.Status = watchlist.StatusActive // The index does not know the time.

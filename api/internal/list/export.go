@@ -46,7 +46,8 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	if err != nil {
 		return nil, err
 	}
-	entries, count := h.Warrants.hideLinks(v, request.WalkEntries(ctx, h.Entries, keep)), 0
+	stream := h.Scheduler.NewStream()
+	entries, count := stream.Pace(ctx, h.Warrants.hideLinks(v, request.WalkEntries(ctx, h.Entries, keep))), 0
 	for _, err := range entries {
 		if count++; err != nil {
 			return nil, err
@@ -63,14 +64,17 @@ func (h *Reader) ExportList(ctx context.Context, req gen.ExportListRequestObject
 	c.Headers["X-Vigie-Entries"] = strconv.Itoa(count)
 	opt := exportfile.Options{Format: exportfile.Format(in.Format), Now: h.Now(), ReviewSheet: in.ReviewSheet}
 	if in.Photos {
-		opt.ReadPhoto = func(id watchlist.BlobID) ([]byte, error) { return h.readExportedPhoto(ctx, id) }
+		opt.ReadPhoto = func(id watchlist.BlobID) ([]byte, error) {
+			stream.Leave() // The photo may have to come from another node.
+			return h.readExportedPhoto(ctx, id)
+		}
 	}
 	return exportStream(func(w http.ResponseWriter) error {
 		w.Header().Set("Content-Type", "application/octet-stream")
 		if in.Photos || len(recipients) > 0 || opt.Format == exportfile.XLSX {
 			w.Header().Set(gzhttp.HeaderNoCompression, "1")
 		}
-		err := writeExport(deadlineWriter{w, h.AnswerTimeout}, entries, opt, recipients)
+		err := writeExport(deadlineWriter{w, h.AnswerTimeout, stream}, entries, opt, recipients)
 		if err != nil {
 			c.Recorded = false // a second event says that the export broke off
 		}
@@ -155,9 +159,11 @@ func (write exportStream) VisitExportListResponse(w http.ResponseWriter) error {
 type deadlineWriter struct {
 	response http.ResponseWriter
 	timeout  time.Duration
+	stream   *request.Stream
 }
 
 func (w deadlineWriter) Write(p []byte) (int, error) {
+	w.stream.Leave()
 	// Where the connection has no deadlines, there is none to extend.
 	_ = http.NewResponseController(w.response).SetWriteDeadline(time.Now().Add(w.timeout))
 	n, err := w.response.Write(p)

@@ -82,7 +82,8 @@ func (t *table) arrange(rows []*entryrow.Row) []*entryrow.Row {
 	for _, r := range rows {
 		switch view := t.viewKind(r); {
 		case !t.admits(r, view):
-		case isByName && (r.Name == "" || !view.groups.Has(sharing.Identity)), isByCase && (r.Case == "" || !view.groups.Has(sharing.Case)):
+		case isByName && (r.Name() == "" || !view.groups.Has(sharing.Identity)),
+			isByCase && (r.Case() == "" || !view.groups.Has(sharing.Case)):
 			last = append(last, r)
 		default:
 			placed = append(placed, r)

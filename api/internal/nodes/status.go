@@ -232,7 +232,7 @@ func textOut(t backend.TextStatus) gen.TextIndex {
 	}
 	return gen.TextIndex{
 		State: state, Entries: t.Entries, AppliedIndex: int64(t.Applied), Lag: int64(t.Lag),
-		Done: t.Done, Total: t.Total, Failures: int64(t.Failures),
+		Deferred: t.Deferred, Done: t.Done, Total: t.Total, Failures: int64(t.Failures),
 	}
 }
 

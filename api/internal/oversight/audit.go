@@ -146,7 +146,7 @@ func (h *Handler) ExportDossier(ctx context.Context, req gen.ExportDossierReques
 	if err != nil {
 		return nil, err
 	}
-	file, err := h.Evidence.Dossier(ctx,
+	file, err := request.RunJob(ctx, h.Scheduler, h.Evidence.Dossier,
 		backend.Disclosure{Record: a, By: c.Caller.ID, Recipient: req.Body.Recipient, Reason: req.Body.Reason, View: view})
 	if err != nil {
 		return nil, err
@@ -174,7 +174,7 @@ func (h *Handler) ExportAudit(ctx context.Context, req gen.ExportAuditRequestObj
 	if err != nil {
 		return nil, err
 	}
-	file, err := h.Evidence.Journal(ctx, d)
+	file, err := request.RunJob(ctx, h.Scheduler, h.Evidence.Journal, d)
 	if err != nil {
 		return nil, err
 	}

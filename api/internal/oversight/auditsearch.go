@@ -53,7 +53,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 		}
 		d.Entry = watchlist.EntryID(out.Entries[0].Id)
 	}
-	trail, err := trails.ReadTrail(ctx, d)
+	trail, err := request.RunJob(ctx, h.Scheduler, trails.ReadTrail, d)
 	if err != nil {
 		return nil, err
 	}
@@ -159,12 +159,7 @@ func (h *Handler) findEntries(ctx context.Context, sought string) (ids []watchli
 	if len(words) == 0 || len(words) > maxEntryWords {
 		return nil, unreadable
 	}
-	waiting, cancel := context.WithTimeout(ctx, h.ReadTimeout)
-	defer cancel()
-	if err := h.Texts.Wait(waiting, h.Consistency.Stamp().AppliedIndex); err != nil {
-		if waiting.Err() != nil && ctx.Err() == nil {
-			return nil, watchlist.ErrTextBuilding
-		}
+	if err := h.AwaitTexts(ctx, h.Texts, request.FirstBuildPatience*h.ReadTimeout); err != nil {
 		return nil, err
 	}
 	for _, text := range []string{`case:"` + sought + `"`, `name:"` + strings.Join(words, `" name:"`) + `"`} {

@@ -45,7 +45,8 @@ func (h *Inventory) countEntries(ctx context.Context, v access.Visibility, out *
 		return err
 	}
 	now, bases := h.Access.Now(), map[string]int{}
-	for e, err := range request.WalkEntries(ctx, h.Access.Entries, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country }) {
+	entries := request.WalkEntries(ctx, h.Access.Entries, func(e *watchlist.Entry) bool { return e.Origin.Country == own.Country })
+	for e, err := range h.Access.Scheduler.NewStream().Pace(ctx, entries) {
 		if err != nil {
 			return err
 		}

@@ -80,6 +80,15 @@ func (s *Scheduler) Run(ctx context.Context, kind Work, work func() error) error
 	return s.run(ctx, kind, 1, work)
 }
 
+// RunJob is Run for a long job with one argument and one result.
+func RunJob[In, Out any](ctx context.Context, s *Scheduler, job func(context.Context, In) (Out, error), in In) (out Out, err error) {
+	err = s.Run(ctx, LongJobs, func() (err error) {
+		out, err = job(ctx, in)
+		return err
+	})
+	return out, err
+}
+
 // RunSearch is Run for the search of a probe, whose content decides where it waits.
 func (s *Scheduler) RunSearch(ctx context.Context, p *watchlist.Probe, search func() error) error {
 	switch {

@@ -8,9 +8,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"vigie/api/auth"
-
 	"github.com/prometheus/client_golang/prometheus"
+
+	"vigie/api/auth"
+	"vigie/watchlist"
 )
 
 func newTestScheduler(t *testing.T) *Scheduler {
@@ -86,4 +87,35 @@ func TestLeavingHidesNoWrongPassword(t *testing.T) {
 	if !errors.Is(err, auth.ErrPassword) {
 		t.Errorf("the attempt would be audited as %v", err)
 	}
+}
+
+func TestAStreamWaitsForItsTurnAndRestsBesideSearches(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newTestScheduler(t)
+		s.queues[LongJobs].Seats, s.queues[LongJobs].Spare = 1, 0
+		const count, work = 10, 10 * turnLength
+		entries := func(yield func(*watchlist.Entry, error) bool) {
+			for i := 0; i < count && yield(nil, nil); i++ {
+			}
+		}
+		expect := func(what string, want time.Duration) {
+			began := time.Now()
+			for _, err := range s.NewStream().Pace(WithCall(t.Context(), newCall(nil, "")), entries) {
+				if time.Sleep(turnLength); err != nil {
+					t.Fatalf("%s: %v", what, err)
+				}
+			}
+			if took := time.Since(began); took != want {
+				t.Errorf("%s: it takes %v, want %v", what, took, want)
+			}
+		}
+		expect("alone", work)
+		timeAnswer(t, s, PaperSearches, 0)
+		expect("after a search", (1+restFactor)*work)
+		var job sync.WaitGroup
+		defer job.Wait()
+		job.Go(func() { timeAnswer(t, s, LongJobs, time.Hour) })
+		synctest.Wait()
+		expect("behind a long job", time.Hour+work)
+	})
 }

@@ -141,7 +141,7 @@ func (s *server) run(ctx context.Context) (err error) {
 		}
 	}
 	listener := address.WithLoopback(s.listener)
-	s.texts.Start(s.node.Registry()) // The text index starts last, because it reads the whole list.
+	s.texts.StartOnDemand(s.node.Registry())
 	s.log.Info("ready", "api", s.listener.Addr().String(), "cluster", s.node.Addr(), "node", string(s.node.ID()),
 		"version", s.version, "console", "https://"+s.conf.Advertise.API+"/")
 	// Status takes every lock that the node's loops hold, so a stuck node stops feeding the watchdog.

@@ -148,7 +148,7 @@ func (s *server) warnOfKeyFiles() string {
 // textStatus converts the text index's status for the API.
 func textStatus(s text.Status) api.TextStatus {
 	return api.TextStatus{
-		Ready: s.Ready, Building: s.Building, Done: s.Done, Total: s.Total,
+		Ready: s.Ready, Building: s.Building, Deferred: s.Deferred, Done: s.Done, Total: s.Total,
 		Entries: s.Entries, Applied: s.Applied, Lag: s.Lag, Failures: s.Failures,
 	}
 }

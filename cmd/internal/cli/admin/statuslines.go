@@ -116,6 +116,9 @@ func textLine(t client.TextIndex) string {
 	if t.State != "ready" {
 		line = fmt.Sprintf("Text index: %s, %d of %d entries read", t.State, t.Done, t.Total)
 	}
+	if t.Deferred {
+		line += "; the first search builds it"
+	}
 	if t.Failures > 0 {
 		line += fmt.Sprintf(", %d FAILURES; see the node's log", t.Failures)
 	}

@@ -104,7 +104,7 @@ func TestAPreviewSaysWhatARemovalCosts(t *testing.T) {
 	p.awaitCopies(0)
 
 	p.keeper.OK("cluster", "post", "add", "invited", "--address", p.region.Home.PartnerAddr)
-	p.checkCost(object{"replace_keys": true}, "POST", "country/keys", object{"reason": "a disk went missing"}, "invitations=1 keys=1 irreversible")
+	p.checkCost(object{"replace_keys": true}, "POST", "country/keys", object{"reason": "a disk is lost"}, "invitations=1 keys=1 irreversible")
 	if cost := summariseCost(send[client.Cost](p, p.keeper, "POST", "previews", object{"replace_keys": true})); cost != "keys=1 irreversible" {
 		t.Errorf("the invitation has not ended: %s", cost)
 	}
