@@ -59,11 +59,13 @@ bench-thin-link: build bench-encoder demo-faces $(VIGIE_LAST_RELEASE) ## scan to
 	$(call need-data,$(LONDON))
 	node $(WEB)/test/thin.bench.js "$(VIGIE_TESTDATA)/faces" $(VIGIE_LAST_RELEASE)
 
+# LOAD=Node, LOAD=Kill or LOAD=LargeEncoder runs one part.
+LOAD = .
 # With AVX2=only, nodes and go-face run as on a processor without AVX-512.
 WITH_PROCESSOR = $(if $(AVX2),-exec 'env LD_PRELOAD=$(abspath var/bench/noavx512.so)')
-bench-load: build test-models demo-faces var/bench/noavx512.so $(VIGIE_LAST_RELEASE) ## an officer beside a busy gate; portraits and zones
+bench-load: build test-models demo-faces var/bench/noavx512.so $(VIGIE_LAST_RELEASE) ## an officer beside a busy gate; a start after a kill
 	VIGIE_BINARY=$(abspath bin/vigie) VIGIE_LAST_RELEASE=$(abspath $(VIGIE_LAST_RELEASE)) VIGIE_MODELS=$(abspath var/models-test) \
-	  $(GO) test $(WITH_PROCESSOR) -v -run '^$$' -bench Node -benchtime 1x -timeout 30m ./benchmarks/core $(BENCH)
+	  $(GO) test $(WITH_PROCESSOR) -v -run '^$$' -bench '$(LOAD)' -benchtime 1x -timeout 60m ./benchmarks/core $(BENCH)
 
 var/bench/noavx512.so: benchmarks/peers/noavx512.c
 	@mkdir -p $(@D)

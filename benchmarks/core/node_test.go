@@ -10,7 +10,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"runtime"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -54,7 +53,7 @@ func BenchmarkNode(b *testing.B) {
 	must(b, imports.Wait())
 	for _, n := range nodes {
 		must(b, harness.AwaitTextIndex(b.Context(), n.cluster))
-		must(b, n.awaitIdle(b.Context()))
+		awaitIdle(b, n.cluster.PID(0))
 	}
 	b.Run("Zone", func(b *testing.B) { measureZones(b, nodes) })
 	b.Run("Portrait", func(b *testing.B) { measurePortraits(b, nodes) })
@@ -96,22 +95,6 @@ func startNode(b *testing.B, binary string) *measuredNode {
 	must(b, err)
 	n.portrait = photos[0]
 	return n
-}
-
-// awaitIdle waits until the node uses less than a tenth of a core, since a text index goes on merging after it is ready.
-func (n *measuredNode) awaitIdle(ctx context.Context) error {
-	const userTimeField, idleTicks = 13, 10
-	before := 0
-	return harness.Poll(ctx, time.Second, func() (bool, error) {
-		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.cluster.PID(0)))
-		if err != nil {
-			return false, err
-		}
-		ticks, err := strconv.Atoi(strings.Fields(string(stat))[userTimeField])
-		isIdle := ticks-before < idleTicks
-		before = ticks
-		return isIdle, err
-	})
 }
 
 func (n *measuredNode) timeRequest(ctx context.Context, key, path string, body json.RawMessage) (time.Duration, error) {

@@ -8,3 +8,5 @@ import "errors"
 func pin(int, int) error { return errors.ErrUnsupported }
 
 func resident(int) (float64, error) { return 0, errors.ErrUnsupported }
+
+func family(int) ([]int, error) { return nil, errors.ErrUnsupported }

@@ -103,8 +103,8 @@ func MeasureBackup(ctx context.Context, o BackupOptions) (report *BackupReport, 
 
 // timeAfterImport waits for the text index, and lists the drafts, of which there are none.
 func (n *node) timeAfterImport(ctx context.Context) (textIndex, drafts time.Duration, err error) {
-	start := time.Now()
-	if err := harness.AwaitTextIndex(ctx, n.cluster); err != nil {
+	start, search := time.Now(), object{"text": "specimen", "purpose": "test", "reason": "benchmark"}
+	if err := harness.CallPatiently(ctx, n.cluster, 0, "POST", "/v1/entries/search", search, nil); err != nil {
 		return 0, 0, err
 	}
 	textIndex, start = time.Since(start), time.Now()

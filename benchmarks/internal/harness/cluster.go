@@ -93,7 +93,7 @@ func ListEntries(ctx context.Context, c *clustertest.Cluster, node int, query st
 	}
 }
 
-// AwaitTextIndex waits until the first node has built its text index, which would take a core from a measurement.
+// AwaitTextIndex waits until the first node is not building its text index, which would take a core from a measurement.
 func AwaitTextIndex(ctx context.Context, c *clustertest.Cluster) error {
 	return Poll(ctx, time.Second, func() (bool, error) {
 		var status struct{ Text struct{ State string } }

@@ -1,0 +1,247 @@
+package core
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"maps"
+	"os"
+	"runtime"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"vigie/benchmarks"
+	"vigie/benchmarks/gen"
+	"vigie/benchmarks/internal/harness"
+	"vigie/cluster/clustertest"
+	"vigie/models"
+)
+
+// restartCosts are the figures of one program on one machine, by their units.
+type restartCosts map[string]float64
+
+// killedNode is a voter or an edge post with a full list.
+type killedNode struct {
+	*testing.B
+	cluster *clustertest.Cluster
+	names   []string
+	// portrait is nil without a face engine.
+	portrait []byte
+	isVoter  bool
+}
+
+// BenchmarkKill measures a voter and its edge post after kill -9, beside the last release. Run it with make bench-load.
+// The release fills the nodes and runs first, because it cannot open a folder that a later program has upgraded.
+func BenchmarkKill(b *testing.B) {
+	if os.Getenv("VIGIE_LAST_RELEASE") == "" {
+		b.Skip("make bench-load runs this")
+	}
+	b.Run("Papers", func(b *testing.B) { compareKills(b, false) })
+	b.Run("Faces", func(b *testing.B) { compareKills(b, true) })
+}
+
+func compareKills(b *testing.B, hasFaces bool) {
+	nodes := fillCountry(b, hasFaces)
+	var released []restartCosts
+	for _, n := range nodes {
+		must(b, n.cluster.Stop(0)) // Both programs begin with their indexes' files up to date.
+	}
+	for _, n := range nodes {
+		released = append(released, n.measureCosts())
+	}
+	for _, n := range nodes {
+		must(b, n.cluster.Stop(0))
+		n.cluster.Install(0, os.Getenv("VIGIE_BINARY"))
+		must(b, n.cluster.Restart(b.Context(), 0))
+	}
+	for _, n := range nodes {
+		n.awaitIdle()
+		must(b, n.cluster.Stop(0))
+	}
+	for i, role := range []string{"voter", "post"} {
+		now := nodes[i].measureCosts()
+		for _, unit := range slices.Sorted(maps.Keys(now)) {
+			b.Logf("%s, %s: %.2f, last release %.2f, ratio %.2f", role, unit, now[unit], released[i][unit], now[unit]/released[i][unit])
+		}
+	}
+}
+
+// fillCountry starts a voter and a post of the last release. Each entry has a name, a birth, a nationality and a passport.
+func fillCountry(b *testing.B, hasFaces bool) []*killedNode {
+	recipe, err := models.OpenRecipe(models.RecommendedRecipe)
+	must(b, err)
+	opt := clustertest.Options{Binary: os.Getenv("VIGIE_LAST_RELEASE"), Nodes: 1, Partners: true, Set: map[string]string{}}
+	voter := killedNode{B: b, names: gen.Names(7, *listSize), isVoter: true}
+	draw := func() []float32 { return nil }
+	if hasFaces {
+		opt.Faces, opt.Workers, opt.ModelsDir = true, runtime.NumCPU(), os.Getenv("VIGIE_MODELS")
+		opt.Set["faces.second.recipe"] = models.RecommendedRecipe
+		voter.portrait = readPortrait(b, 1)
+		draw, err = prepareTemplates(recipe.CompositeModel(), 7)
+		must(b, err)
+	}
+	voter.start(opt)
+	var invited struct{ Invitation string }
+	voter.call("/v1/edge-posts", map[string]any{"name": "kidira", "addresses": []string{voter.cluster.PartnerAddr(0)}}, &invited)
+	post := killedNode{B: b, names: voter.names, portrait: voter.portrait}
+	opt.Feed, opt.Partners = invited.Invitation, false
+	post.start(opt)
+	for at := 0; at < *listSize; at += harness.ImportLines {
+		voter.call("/v1/imports/bench/entries", harness.EncodeImport(at, *listSize, func(i int) map[string]any {
+			e := harness.MakeEntry(voter.names[i], draw(), recipe.CompositeModel())
+			e["births"], e["documents"] = []any{describeBirth(i)}, describePassport(i)
+			e["case_reference"], e["nationalities"] = fmt.Sprint("DKR-", i), []string{"SEN"}
+			return e
+		}), nil)
+	}
+	must(b, harness.Poll(b.Context(), time.Second, func() (bool, error) {
+		status, err := post.cluster.Status(b.Context(), 0)
+		return status.Stamp.Entries == *listSize, err
+	}))
+	return []*killedNode{&voter, &post}
+}
+
+func describeBirth(i int) map[string]any {
+	return map[string]any{"date": fmt.Sprintf("%d-%02d-%02d", 1960+i%41, 1+i%12, 2+i%25)}
+}
+
+func describePassport(i int) []map[string]any {
+	return []map[string]any{{"type": "passport", "issuer": "SEN", "number": harness.MakePassportNumber(i)}}
+}
+
+func (n *killedNode) start(opt clustertest.Options) {
+	c, err := harness.StartCluster(n.Context(), opt)
+	must(n.B, err)
+	n.Cleanup(func() { must(n.B, harness.RemoveCluster(c)) })
+	n.cluster = c
+}
+
+func (n *killedNode) call(path string, in, out any) {
+	must(n.B, harness.CallPatiently(n.Context(), n.cluster, 0, "POST", path, in, out))
+}
+
+func (n *killedNode) startAndSearch() {
+	must(n.B, n.cluster.Restart(n.Context(), 0))
+	n.searchPapers(len(n.names) - 1)
+}
+
+// searchPapers searches for a listed person, who must be found.
+func (n *killedNode) searchPapers(i int) {
+	var lead []byte
+	n.call("/v1/match", map[string]any{
+		"names": []map[string]any{{"full": n.names[i]}}, "birth": describeBirth(i), "documents": describePassport(i),
+		"purpose": "test", "reason": "benchmark",
+	}, &lead)
+	if !bytes.Contains(lead, []byte(`"document_same"`)) {
+		n.Fatalf("entry %d is not found:\n%s", i, lead)
+	}
+}
+
+func (n *killedNode) searchText(i int) {
+	var found struct{ Total int }
+	n.call("/v1/entries/search", map[string]any{"text": harness.MakePassportNumber(i), "purpose": "test", "reason": "benchmark"}, &found)
+	if found.Total != 1 {
+		n.Fatalf("the passport of entry %d finds %d entries", i, found.Total)
+	}
+}
+
+// timeSearches times searches one after another, with a pause between them as at a row of desks.
+func (n *killedNode) timeSearches(count int, search func(i int)) benchmarks.Latency {
+	var times []time.Duration
+	for i := range count {
+		began := time.Now()
+		search(i * len(n.names) / count)
+		times = append(times, time.Since(began))
+		time.Sleep(10 * time.Millisecond)
+	}
+	return benchmarks.Summarise(times)
+}
+
+func (n *killedNode) measureCosts() restartCosts {
+	const searches = 200
+	costs := restartCosts{}
+	n.startAndSearch()
+	afterStart := n.timeSearches(searches, n.searchPapers)
+	n.cluster.Kill9(0)
+	n.startAndSearch()
+	costs["CPU s to the first answer"], _ = readUsage(n.B, n.cluster.PID(0))
+	n.awaitIdle()
+	costs["CPU s until idle"], costs["peak MB until idle"] = readUsage(n.B, n.cluster.PID(0))
+	idle := n.timeSearches(searches, n.searchPapers)
+	costs["p95 after a start, over idle"] = afterStart.P95 / idle.P95
+	costs["ms by papers"] = idle.P50
+	if n.portrait != nil {
+		costs["ms by portrait"] = n.timeSearches(40, func(int) { n.call("/v1/match", encodeSearch("photos", "image", n.portrait), nil) }).P50
+	}
+	if n.isVoter { // A post owns no entries, so it exports none.
+		stop := n.startExports()
+		costs["p95 beside exports, over idle"] = n.timeSearches(searches, n.searchPapers).P95 / idle.P95
+		stop()
+	}
+	_, costs["peak MB at work"] = readUsage(n.B, n.cluster.PID(0))
+
+	costs["s of a keeper's first search"] = n.timeSearches(1, n.searchText).P50 / 1000
+	n.awaitIdle()
+	costs["ms of a keeper's search"] = n.timeSearches(searches, n.searchText).P50
+	_, costs["peak MB with the text index"] = readUsage(n.B, n.cluster.PID(0))
+	return costs
+}
+
+// startExports has an administrator keep four exports of the whole list running.
+func (n *killedNode) startExports() (stop func()) {
+	ctx, cancel := context.WithCancel(n.Context())
+	var exports sync.WaitGroup
+	for range 4 {
+		exports.Go(func() {
+			for ctx.Err() == nil {
+				err := harness.Call(ctx, n.cluster, 0, "POST", "/v1/exports", map[string]any{"format": "xlsx", "reason": "for the benchmark"}, nil)
+				if err != nil && ctx.Err() == nil {
+					n.Errorf("export: %v", err)
+					return
+				}
+			}
+		})
+	}
+	return func() {
+		cancel()
+		exports.Wait()
+	}
+}
+
+func (n *killedNode) awaitIdle() { awaitIdle(n.B, n.cluster.PID(0)) }
+
+// awaitIdle waits until a node has used less than a twentieth of a core for three seconds.
+func awaitIdle(b *testing.B, pid int) {
+	const period = 3 * time.Second
+	before, _ := readUsage(b, pid)
+	for {
+		time.Sleep(period)
+		now, _ := readUsage(b, pid)
+		if now-before < period.Seconds()/20 {
+			return
+		}
+		before = now
+	}
+}
+
+// readUsage returns the processor time and the peak memory of a node and its face worker, added up. Mapped files count.
+func readUsage(b *testing.B, pid int) (seconds, megabytes float64) {
+	const userTimeField, ticksPerSecond = 13, 100
+	pids, err := family(pid)
+	must(b, err)
+	for _, pid := range pids {
+		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+		must(b, err)
+		for _, field := range strings.Fields(string(stat))[userTimeField:][:2] {
+			ticks, err := strconv.ParseFloat(field, 64)
+			must(b, err)
+			seconds += ticks / ticksPerSecond
+		}
+		megabytes += float64(harness.ReadKilobytes(fmt.Sprintf("/proc/%d/status", pid), "VmHWM")) * 1024 / 1e6
+	}
+	return seconds, megabytes
+}
