@@ -137,6 +137,9 @@ func (f *folder) rune(r rune) {
 	switch {
 	case r < utf8.RuneSelf:
 		f.ascii(r)
+	case isAccented(r):
+		x := &accentedLetters()[r]
+		f.add(x.text, x.rich, x.alt)
 	case (isArabic(r) || isNKo(r)) && !unicode.IsPunct(r):
 		if f.text.Len() > 0 {
 			f.flush()

@@ -6,8 +6,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
-
 	"vigie/watchlist"
 )
 
@@ -63,7 +61,7 @@ func isPlain(full string) bool {
 // foldRoughly folds a character as Split does, as far as the notable words need it, in a fraction of the time.
 func foldRoughly(r rune) rune {
 	if r >= utf8.RuneSelf {
-		r, _ = utf8.DecodeRuneInString(norm.NFD.String(string(r)))
+		r = findBaseLetter(r)
 	}
 	if r == '\'' || isApostrophe(r) || r >= utf8.RuneSelf && unicode.Is(unicode.Mn, r) {
 		return -1
