@@ -12753,7 +12753,7 @@ type ClientInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -12782,7 +12782,7 @@ type ClientInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -17091,7 +17091,7 @@ func (c *Raw) CreateEntry(ctx context.Context, params *CreateEntryParams, body C
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 // After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -17130,7 +17130,7 @@ func (c *Raw) SearchEntriesWithBody(ctx context.Context, params *SearchEntriesPa
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 // After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -31719,7 +31719,7 @@ type ClientWithResponsesInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -31748,7 +31748,7 @@ type ClientWithResponsesInterface interface {
 	// punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 	// a prefix that has at least three letters and matches at most 1,000 words.
 	//
-	// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+	// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 	// After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 	// in the answer is the raft index that the search saw: at least `min_index`, and all that was
 	// committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -42963,7 +42963,7 @@ func (c *ClientWithResponses) CreateEntryWithResponse(ctx context.Context, param
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 // After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the
@@ -42998,7 +42998,7 @@ func (c *ClientWithResponses) SearchEntriesWithBodyWithResponse(ctx context.Cont
 // punctuation don't matter. A query has at most 16 words or phrases. An asterisk can only end
 // a prefix that has at least three letters and matches at most 1,000 words.
 //
-// The first search by text after a node's start builds its text index, and waits up to 25 seconds.
+// The first search by text after a node's start builds its text index, and waits up to 50 seconds.
 // After that the answer is `text_index_building`, and `GET /v1/cluster` shows the progress. `text_index`
 // in the answer is the raft index that the search saw: at least `min_index`, and all that was
 // committed before unless `consistency` is `local`. Even then a search by text waits for the

@@ -9,7 +9,7 @@ import (
 )
 
 // FirstBuildPatience is how many times as long as other reads a search waits for the text index, which the first search builds.
-const FirstBuildPatience = 5
+const FirstBuildPatience = 10
 
 // AwaitTexts waits until the text index has all of this node's list, because an entry that is missing from an answer would be taken
 // for one that is not listed.

@@ -16,7 +16,7 @@ const (
 	// maxGCPercent applies to a node that holds almost nothing.
 	maxGCPercent = 800
 	// minGCPercent applies to a long list. Its heap is mostly indexes that stay, and Go's default would double them.
-	minGCPercent = 50
+	minGCPercent = 75
 	// defaultGCPercent is Go's default.
 	defaultGCPercent = 100
 )
@@ -60,5 +60,5 @@ func afterEachGC(ctx context.Context, f func()) {
 // program.
 func gcPercent(live uint64) int {
 	percent := minGCInterval * 100 / max(live, 1)
-	return int(min(max(percent/50*50, minGCPercent), maxGCPercent))
+	return int(min(max(percent/25*25, minGCPercent), maxGCPercent))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestCollectorPercent(t *testing.T) {
-	for live, want := range map[uint64]int{0: 800, 6 << 20: 800, 16 << 20: 300, 32 << 20: 150, 40 << 20: 100, 4 << 30: 50} {
+	for live, want := range map[uint64]int{0: 800, 6 << 20: 800, 16 << 20: 300, 32 << 20: 150, 40 << 20: 100, 4 << 30: 75} {
 		if got := gcPercent(live); got != want {
 			t.Errorf("%d live bytes: %d%%, want %d%%", live, got, want)
 		}
