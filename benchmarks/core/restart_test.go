@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"path/filepath"
 	"runtime"
 	"slices"
 	"strconv"
@@ -24,6 +25,15 @@ import (
 // restartCosts are the figures of one program on one machine, by their units.
 type restartCosts map[string]float64
 
+const (
+	// searches is how many searches make one figure.
+	searches   = 200
+	afterStart = "p95 after a start, over idle"
+)
+
+// The two programs, by the variables that name them.
+const releasedProgram, currentProgram = "VIGIE_LAST_RELEASE", "VIGIE_BINARY"
+
 // killedNode is a voter or an edge post with a full list.
 type killedNode struct {
 	*testing.B
@@ -35,7 +45,7 @@ type killedNode struct {
 }
 
 // BenchmarkKill measures a voter and its edge post after kill -9, beside the last release. Run it with make bench-load.
-// The release fills the nodes and runs first, because it cannot open a folder that a later program has upgraded.
+// Each machine runs alone, so the post has no link.
 func BenchmarkKill(b *testing.B) {
 	if os.Getenv("VIGIE_LAST_RELEASE") == "" {
 		b.Skip("make bench-load runs this")
@@ -46,28 +56,52 @@ func BenchmarkKill(b *testing.B) {
 
 func compareKills(b *testing.B, hasFaces bool) {
 	nodes := fillCountry(b, hasFaces)
-	var released []restartCosts
 	for _, n := range nodes {
-		must(b, n.cluster.Stop(0)) // Both programs begin with their indexes' files up to date.
-	}
-	for _, n := range nodes {
-		released = append(released, n.measureCosts())
-	}
-	for _, n := range nodes {
+		// Both programs begin with their indexes' files up to date. Each has its own copy, since the release opens no upgraded folder.
 		must(b, n.cluster.Stop(0))
-		n.cluster.Install(0, os.Getenv("VIGIE_BINARY"))
+		must(b, harness.RunTool("cp", "-a", n.locate("data"), n.locate(releasedProgram)))
+	}
+	for _, n := range nodes {
+		n.cluster.Install(0, os.Getenv(currentProgram))
 		must(b, n.cluster.Restart(b.Context(), 0))
 	}
 	for _, n := range nodes {
 		n.awaitIdle()
 		must(b, n.cluster.Stop(0))
+		must(b, os.Rename(n.locate("data"), n.locate(currentProgram)))
 	}
 	for i, role := range []string{"voter", "post"} {
-		now := nodes[i].measureCosts()
+		now, released := nodes[i].comparePrograms()
 		for _, unit := range slices.Sorted(maps.Keys(now)) {
-			b.Logf("%s, %s: %.2f, last release %.2f, ratio %.2f", role, unit, now[unit], released[i][unit], now[unit]/released[i][unit])
+			b.Logf("%s, %s: %.2f, last release %.2f, ratio %.2f", role, unit, now[unit], released[unit], now[unit]/released[unit])
 		}
 	}
+}
+
+func (n *killedNode) locate(folder string) string { return filepath.Join(n.cluster.Dir(0), folder) }
+
+// comparePrograms starts and kills the two programs in turn, so that a changing load weighs on both. The last round goes on until idle.
+func (n *killedNode) comparePrograms() (now, released restartCosts) {
+	const starts = 3
+	costs := map[string]restartCosts{currentProgram: {}, releasedProgram: {}}
+	for round := 1; round <= starts; round++ {
+		for _, program := range []string{releasedProgram, currentProgram} {
+			must(n.B, os.Rename(n.locate(program), n.locate("data")))
+			n.cluster.Install(0, os.Getenv(program))
+			must(n.B, n.cluster.Restart(n.Context(), 0))
+			n.searchPapers(len(n.names) - 1)
+			seconds, _ := readUsage(n.B, n.cluster.PID(0))
+			costs[program]["CPU s to the first answer"] += seconds / starts
+			if round < starts {
+				costs[program][afterStart] += n.timeSearches(searches, n.searchPapers).P95 / (starts - 1)
+			} else {
+				n.measureUntilWarm(costs[program])
+			}
+			n.cluster.Kill9(0)
+			must(n.B, os.Rename(n.locate("data"), n.locate(program)))
+		}
+	}
+	return costs[currentProgram], costs[releasedProgram]
 }
 
 // fillCountry starts a voter and a post of the last release. Each entry has a name, a birth, a nationality and a passport.
@@ -124,11 +158,6 @@ func (n *killedNode) call(path string, in, out any) {
 	must(n.B, harness.CallPatiently(n.Context(), n.cluster, 0, "POST", path, in, out))
 }
 
-func (n *killedNode) startAndSearch() {
-	must(n.B, n.cluster.Restart(n.Context(), 0))
-	n.searchPapers(len(n.names) - 1)
-}
-
 // searchPapers searches for a listed person, who must be found.
 func (n *killedNode) searchPapers(i int) {
 	var lead []byte
@@ -161,18 +190,11 @@ func (n *killedNode) timeSearches(count int, search func(i int)) benchmarks.Late
 	return benchmarks.Summarise(times)
 }
 
-func (n *killedNode) measureCosts() restartCosts {
-	const searches = 200
-	costs := restartCosts{}
-	n.startAndSearch()
-	afterStart := n.timeSearches(searches, n.searchPapers)
-	n.cluster.Kill9(0)
-	n.startAndSearch()
-	costs["CPU s to the first answer"], _ = readUsage(n.B, n.cluster.PID(0))
+func (n *killedNode) measureUntilWarm(costs restartCosts) {
 	n.awaitIdle()
 	costs["CPU s until idle"], costs["peak MB until idle"] = readUsage(n.B, n.cluster.PID(0))
 	idle := n.timeSearches(searches, n.searchPapers)
-	costs["p95 after a start, over idle"] = afterStart.P95 / idle.P95
+	costs[afterStart] /= idle.P95
 	costs["ms by papers"] = idle.P50
 	if n.portrait != nil {
 		costs["ms by portrait"] = n.timeSearches(40, func(int) { n.call("/v1/match", encodeSearch("photos", "image", n.portrait), nil) }).P50
@@ -188,7 +210,6 @@ func (n *killedNode) measureCosts() restartCosts {
 	n.awaitIdle()
 	costs["ms of a keeper's search"] = n.timeSearches(searches, n.searchText).P50
 	_, costs["peak MB with the text index"] = readUsage(n.B, n.cluster.PID(0))
-	return costs
 }
 
 // startExports has an administrator keep four exports of the whole list running.
