@@ -14,7 +14,7 @@ const (
 	// turnLength is how long a stream works before the next one has its seat.
 	turnLength = 2 * time.Millisecond
 	// restFactor is how many times as long a stream then rests while officers search.
-	restFactor = 2
+	restFactor = 3
 )
 
 // Stream is a long job that takes many short turns, such as an export. It is never refused, since a part of its answer may be sent

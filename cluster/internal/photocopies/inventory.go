@@ -47,16 +47,26 @@ func takeInventory(store *Store, reg *registry.Store) (*inventory, error) {
 	return in, in.readList(reg)
 }
 
+// After each page of the list, readList rests several times as long as it took. It runs just after a start, when officers wait.
+const entriesPerPage, restFactor = 128, 4
+
+// readList reads the whole list. What changes meanwhile is left to followList.
 func (in *inventory) readList(reg *registry.Store) error {
 	index, _, _ := reg.Position()
 	for id := range in.listed {
 		in.setEntry(id, nil)
 	}
-	for e, err := range reg.EachOutline() {
+	for after, more := watchlist.EntryID(""), true; more; more = after != "" {
+		began := time.Now()
+		page, next, err := reg.Outlines(after, entriesPerPage)
 		if err != nil {
 			return err
 		}
-		in.setEntry(e.ID, e)
+		for _, e := range page {
+			in.setEntry(e.ID, e)
+		}
+		after = next
+		time.Sleep(restFactor * time.Since(began))
 	}
 	in.index = index
 	return nil
