@@ -14,6 +14,7 @@ import (
 	"vigie/benchmarks/evalfaces"
 	"vigie/cluster/clustertest"
 	"vigie/internal/durable"
+	"vigie/internal/testdir"
 	"vigie/internal/testsize"
 	"vigie/matcher/face/onnx/onnxtest"
 	"vigie/models"
@@ -184,7 +185,7 @@ func TestE2EChangeOfEncoder(t *testing.T) {
 
 func TestE2EModelsAddRunsTheModel(t *testing.T) {
 	t.Parallel()
-	inputs, dir := filepath.Join(os.Getenv("VIGIE_TESTDATA"), "roundtrips"), t.TempDir()
+	inputs, dir := testdir.Find("roundtrips"), t.TempDir()
 	if _, err := os.Stat(inputs); err != nil {
 		loudSkip(t, "VIGIE_TESTDATA has no roundtrips")
 	}
