@@ -8845,8 +8845,14 @@ components:
           enum: [correction, original]
           description: |
             Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
-            photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+            photos. `original` keeps the officer's traveller off every screen and paper.
             Confirmations that may rest on the error become void.
+        corrected_at:
+          type: string
+          format: date-time
+          description: |
+            The attachment's `corrected_at` as you have read it. If it has another by now, the answer is 409. Send it with
+            `in_error: correction`, or a repeated request erases the correction before too.
     Arrest:
       description: The listed person was arrested, and no release is recorded.
       type: object

@@ -3903,8 +3903,12 @@ type ClusterStatus struct {
 
 // CorrectionInput defines model for CorrectionInput.
 type CorrectionInput struct {
+	// CorrectedAt The attachment's `corrected_at` as you have read it. If it has another by now, the answer is 409. Send it with
+	// `in_error: correction`, or a repeated request erases the correction before too.
+	CorrectedAt time.Time `json:"corrected_at,omitempty,omitzero"`
+
 	// InError Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
-	// photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+	// photos. `original` keeps the officer's traveller off every screen and paper.
 	// Confirmations that may rest on the error become void.
 	InError CorrectionInputInError `json:"in_error,omitempty,omitzero"`
 
@@ -3913,7 +3917,7 @@ type CorrectionInput struct {
 }
 
 // CorrectionInputInError Says what was about somebody else; `traveller` is then empty. `correction` erases the last correction with its
-// photos, so read the attachment before you repeat it. `original` keeps the officer's traveller off every screen and paper.
+// photos. `original` keeps the officer's traveller off every screen and paper.
 // Confirmations that may rest on the error become void.
 type CorrectionInputInError string
 

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"time"
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
@@ -177,6 +178,9 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.makeAttachable(ctx, traveller.Photos); err != nil {
 		return nil, err
 	}
+	if err := h.refuseStaleCorrection(ctx, &record, req.Body.CorrectedAt); err != nil {
+		return nil, err
+	}
 	correction, err := h.makeCorrection(c, &record, traveller, req.Body.InError)
 	if err != nil {
 		return nil, err
@@ -186,6 +190,23 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	}
 	err = h.Corrections.CorrectTraveller(ctx, &record, correction)
 	return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
+}
+
+// refuseStaleCorrection fails if the caller has read another correction than the last one. A zero time is not checked.
+func (h *Handler) refuseStaleCorrection(ctx context.Context, record *watchlist.Adjudication, read time.Time) error {
+	if read.IsZero() {
+		return nil
+	}
+	a, state, err := h.Referrals.Attachment(ctx, record)
+	switch {
+	case err != nil:
+		return err
+	case a == nil && state == watchlist.AttachmentUnreachable:
+		return explainAttachmentError(watchlist.ErrMemberAway)
+	case a == nil || a.Correction == nil || a.Correction.At != read.UnixMilli():
+		return request.FailDetail("bad_transition", "The traveller's data have changed since you read them: read them again.")
+	}
+	return nil
 }
 
 func (h *Handler) makeCorrection(

@@ -99,5 +99,9 @@ func (p *player) releaseInError(person int) {
 func (p *player) attachStranger(person int) {
 	record := p.records[person]
 	p.correctPapers(record, object{"traveller": object{"photos": []object{{"image": []byte("\xff\xd8\xff a stranger")}}}})
-	p.correctPapers(record, object{"traveller": object{}, "in_error": "correction"})
+	undo := object{"traveller": object{}, "in_error": "correction", "corrected_at": p.readPapers(record).CorrectedAt}
+	p.correctPapers(record, undo)
+	if _, err := try[struct{}](p, p.supervisor, "PUT", "adjudications/"+record+"/attachment/correction", undo); err == nil {
+		panic(fault("a repeated request erases another correction"))
+	}
 }

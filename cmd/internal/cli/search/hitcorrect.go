@@ -51,6 +51,8 @@ officer sent off every screen and paper. Confirmations that may rest on it becom
 			if f.inError == "" {
 				in.Traveller = f.correct(now.Traveller, given)
 				done = env.Language().Text("The traveller is corrected, and the original is kept.")
+			} else {
+				in.CorrectedAt = now.CorrectedAt
 			}
 			if dropsNumber && len(in.Traveller.Documents) > 0 {
 				in.Traveller.Documents = in.Traveller.Documents[1:]

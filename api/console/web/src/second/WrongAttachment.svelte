@@ -8,8 +8,8 @@
   let isOpen = $state(false)
 
   async function markError(part: Schemas['CorrectionInput']['in_error']) {
-    if (!(await one.correction.save(one.id, {}, part))) return
-    isOpen = false
+    // After a timeout the node may have taken the request, so the record is read again either way.
+    isOpen = !(await one.correction.save(one.id, {}, { in_error: part, corrected_at: attachment.corrected_at }))
     await one.read()
   }
 </script>

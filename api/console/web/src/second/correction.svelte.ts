@@ -70,13 +70,13 @@ export class CorrectionForm {
   }
 
   /** Reports whether the node took the correction. */
-  async save(id: string, traveller: Traveller, in_error?: Schemas['CorrectionInput']['in_error']): Promise<boolean> {
+  async save(id: string, traveller: Traveller, error?: Omit<Schemas['CorrectionInput'], 'traveller'>): Promise<boolean> {
     if (this.busy) return false
     this.busy = true
     this.problem = null
     try {
       await answer(api.PUT('/v1/adjudications/{adjudication}/attachment/correction', {
-        params: { path: { adjudication: id } }, body: { traveller, in_error }, signal: AbortSignal.timeout(timeout),
+        params: { path: { adjudication: id } }, body: { traveller, ...error }, signal: AbortSignal.timeout(timeout),
       }))
       this.saves++
     } catch (e) {
