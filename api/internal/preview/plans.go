@@ -27,8 +27,9 @@ type Planner struct {
 	Forecasts   backend.AlertForecaster
 	RuleChanges func() ([]watchlist.RuleChange, error)
 	ReadPolicy  func(context.Context, *gen.SharingPolicy) (sharing.Policy, error)
-	// VisitSetChange and FindBatchToUndo are those of package list.
-	VisitSetChange  func(*request.Call, *gen.SetChange, func(before, after *watchlist.Entry)) (string, error)
+	// VisitSetChange shows what one page of a change of many entries would write, and returns where the next page begins.
+	VisitSetChange func(*request.Call, *gen.SetChange, func(before, after *watchlist.Entry)) (string, error)
+	// FindBatchToUndo returns the stored id of the caller's batch of a name.
 	FindBatchToUndo func(c *request.Call, name string, ofReports bool) (watchlist.BatchID, error)
 }
 

@@ -2,7 +2,6 @@ package search
 
 import (
 	"bufio"
-	"io"
 	"slices"
 	"strings"
 
@@ -25,9 +24,7 @@ func writeEvidence(w *cli.Printer, persons []client.PersonEvidence) {
 
 // mayAskReason reports whether somebody at a terminal confirms without a note. A script is never asked.
 func mayAskReason(env *cli.Env, in *client.DecisionInput) bool {
-	keyboard, _ := env.In.(io.Writer)
-	isAttended := cli.IsTerminal(keyboard) && cli.IsTerminal(env.Out) && cli.IsTerminal(env.Err) && !env.JSON
-	return isAttended && in.Verdict == client.VerdictConfirmed && in.Note == ""
+	return env.IsAttended() && in.Verdict == client.VerdictConfirmed && in.Note == ""
 }
 
 // askReason asks why an entry is confirmed against the evidence, if it is, and makes the answer the verdict's note.

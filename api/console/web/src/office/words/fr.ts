@@ -737,7 +737,7 @@ const fr = {
   'rule.changed_since_export': 'La fiche a été modifiée depuis ce tableau. Reprenez la ligne dans un nouveau tableau.',
   'rule.report_withdrawn':
     'Le signalement de ce document a été retiré. S’il manque de nouveau, signalez-le à la main. Sinon, ôtez la ligne.',
-  'rule.review_columns': 'Une colonne du tableau de révision manque ou est en double. Rétablissez son titre.',
+  'rule.review_columns': 'Une colonne du tableau de revue manque ou est en double. Rétablissez son titre.',
   'rule.review_code': 'Le code manque, ou les cellules sont décalées. Reprenez la ligne dans un nouveau tableau.',
   'rule.review_decision': 'Écrivez une des décisions du titre, et des dates seulement pour garder la fiche.',
   'rule.review_assessment': 'Dites pourquoi cette fiche est gardée ou retirée.',
