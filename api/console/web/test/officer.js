@@ -5,8 +5,8 @@ import { test } from 'node:test'
 import { accessible, fits, shot, sizes, tablet } from './browser.js'
 import { portraits } from './cluster.js'
 import { expectUncovered } from './sizes.js'
-import { enterZone, scan } from './wedge.js'
-import { en, enter, fr, held, password, pt, seated, world } from './world.js'
+import { enterZone, makeZone, scan } from './wedge.js'
+import { en, enter, fr, held, liftEntry, password, pt, seated, world } from './world.js'
 
 await world.cluster.ensureSecondNode()
 
@@ -55,14 +55,28 @@ for (const [locale, login, words] of [['fr-SN', 'awa.diop', fr], ['en-GM', 'ebri
     await accessible(page, 'lead')
     await shot(page, `lead-${locale.slice(0, 2)}`)
     await fits(page, 'lead')
-    if (locale === 'en-GM') {
-      await page.setViewportSize({ width: 1180, height: 1000 })
-      await shot(page, 'docs-console', { type: 'jpeg', quality: 62 })
-    }
     assert.deepEqual(wrong, [])
     await context.close()
   })
 }
+
+test('a lead by papers shows what agrees and what differs', async () => {
+  const { id } = await world.cluster.entry({
+    names: [{ kind: 'primary', full: 'Aïssatou SPECIMEN' }], births: [{ date: '1979-06-21' }], nationalities: ['GIN'], action: 'arrest',
+    warnings: ['escape_risk'], offence: 'smuggling of migrants',
+  })
+  const { page, context } = await tablet(world.browser, world.url, { locale: 'en-GM', viewport: { width: 1180, height: 850 } })
+  await enter(page, 'ebrima', en)
+  await scan(page, `${makeZone('SPECIMEN<<ISATOU', 'U7704211', { born: '790621' }).join('\n')}\n`)
+  await page.locator('.card').getByText('Differs: nationality').waitFor()
+  await page.locator('.card summary').click()
+  await page.locator('.card .evidence .for', { hasText: 'date of birth' }).waitFor()
+  await page.locator('.lead [aria-disabled=true]').first().waitFor({ state: 'detached' })
+  await page.evaluate(() => scrollTo(0, 0))
+  await shot(page, 'docs-console', { type: 'jpeg', quality: 62, animations: 'disabled' })
+  await liftEntry(id)
+  await context.close()
+})
 
 test('the camera says what to mend while it is aimed, and is no search', async () => {
   const { page, context, wrong, matches } = await seated('awa.diop')
