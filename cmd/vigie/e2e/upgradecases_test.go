@@ -128,6 +128,23 @@ var unreferredWarrant = upgradeStory{
 	},
 }
 
+// mistakenMerge merges a prisoner's entry into another on the release, which cannot take that back.
+var mistakenMerge = upgradeStory{
+	name: "a prisoner's entry was merged by mistake",
+	before: func(c *upgradeCase) {
+		c.arrest()
+		c.second = new(*c.wanted)
+		c.mergeWarrant()
+	},
+	after: func(c *upgradeCase) {
+		newCLI(c.t, c.home).ok("entry", "relist", c.second.id, "--reason", "they are two persons")
+		c.awaitCopy(c.second)
+		c.end(c.wanted, "lifted")
+		c.wanted = c.second
+		c.executeAndHandOver()
+	},
+}
+
 func (c *upgradeCase) begin() {
 	c.listWanted()
 	c.story.before(c)

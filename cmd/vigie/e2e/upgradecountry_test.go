@@ -30,11 +30,11 @@ type upgradeStep struct {
 	exporters []int
 }
 
-// TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last two releases.
+// TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last three releases.
 func TestE2EUpgradeCountry(t *testing.T) {
 	testsize.Mark(t, testsize.Large)
 	t.Parallel()
-	for _, release := range []string{fourthRelease, fifthRelease} {
+	for _, release := range []string{fourthRelease, fifthRelease, sixthRelease} {
 		t.Run(release, func(t *testing.T) { upgradeCountry(t, release) })
 	}
 }
@@ -138,8 +138,12 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		w.makeCases([]upgradeStory{unreferredWarrant}, "dakar", "kidira"),
 		w.makeCases([]upgradeStory{foreignPrisoner}, "bamako"),
 	)
+	if w.release == sixthRelease {
+		lasting = append(lasting, w.makeCases([]upgradeStory{mistakenMerge}, "dakar", "kidira")...)
+	}
 	w.playCases("before all", lasting, (*upgradeCase).begin)
 	deliverFiles := w.sendCouriers()
+	runCaseSystem := w.startCaseSystem()
 	w.backUp()
 	for _, step := range steps {
 		cases := w.makeCases(linkedStories, step.desks...)
@@ -155,6 +159,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		w.checkReplicas()
 	}
 	deliverFiles()
+	runCaseSystem()
 	exchanged := w.makeCases([]upgradeStory{foreignPrisoner}, "dakar", "kidira", "rosso", "bamako")
 	w.playCases("listed afterwards", exchanged, (*upgradeCase).begin)
 	w.playCases("after all", slices.Concat(lasting, exchanged), (*upgradeCase).finish)
@@ -190,6 +195,25 @@ func (w *workingCountry) sendCouriers() (deliver func()) {
 		carryFile(gambia.cli, "SEN", sen.cli)
 		gambia.read(sen.work())
 		gambia.checkListOf(sen)
+	}
+}
+
+// startCaseSystem has a case system send two warrants. The returned function is its next run, which changes one of them.
+func (w *workingCountry) startCaseSystem() (runAgain func()) {
+	if w.release != sixthRelease {
+		return func() {}
+	}
+	s := newCaseSystem(w.t, w.home)
+	same, changed := s.file("Osmodia Wxosame", nil), s.file("Pantaleone Wxochanged", nil)
+	s.send("created", same, changed)
+	s.poll()
+	return func() {
+		s.send("unchanged", same, changed)
+		s.warrants[changed]["offence"] = "trafficking"
+		id := s.send("replaced", changed).Id
+		if s.poll(); s.copies[id].Offence != "trafficking" {
+			w.t.Errorf("the cursor from before the upgrade misses a change: %+v", s.copies[id])
+		}
 	}
 }
 
