@@ -27,7 +27,7 @@ changelog.
   4  from Vigie 1.1.0: how an alert ended; measures and clearances in hit reports
   5  from Vigie 1.2.0: links between warrants; tickets and waiting times in hit reports
   6  from Vigie 1.3.0: photos and disclosures in files; the last word on an executed alert
-  7  after Vigie 1.3.0: which revisions were corrected; the last link of an ended entry
+  7  from Vigie 1.4.0: which revisions were corrected; the last link of an ended entry
 
 Never set a higher body version than the partner can read: an older Vigie sets aside every
 entry that has a field it does not know, and does not find that person. After a change, the
