@@ -5770,6 +5770,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '408': {$ref: '#/components/responses/Timeout'}
         '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMedia'}
         '422': {$ref: '#/components/responses/Unprocessable'}
@@ -8851,7 +8852,7 @@ components:
           type: string
           format: date-time
           description: |
-            The attachment's `corrected_at` as you have read it. If it has another by now, the answer is 409. Send it with
+            The attachment's `corrected_at` as you have read it. If it has another by now, the answer is 412. Send it with
             `in_error: correction`, or a repeated request erases the correction before too.
     Arrest:
       description: The listed person was arrested, and no release is recorded.

@@ -3903,7 +3903,7 @@ type ClusterStatus struct {
 
 // CorrectionInput defines model for CorrectionInput.
 type CorrectionInput struct {
-	// CorrectedAt The attachment's `corrected_at` as you have read it. If it has another by now, the answer is 409. Send it with
+	// CorrectedAt The attachment's `corrected_at` as you have read it. If it has another by now, the answer is 412. Send it with
 	// `in_error: correction`, or a repeated request erases the correction before too.
 	CorrectedAt time.Time `json:"corrected_at,omitempty,omitzero"`
 

@@ -204,7 +204,7 @@ func (h *Handler) refuseStaleCorrection(ctx context.Context, record *watchlist.A
 	case a == nil && state == watchlist.AttachmentUnreachable:
 		return explainAttachmentError(watchlist.ErrMemberAway)
 	case a == nil || a.Correction == nil || a.Correction.At != read.UnixMilli():
-		return request.FailDetail("bad_transition", "The traveller's data have changed since you read them: read them again.")
+		return request.FailDetail("revision_conflict", "The traveller's data have changed since you read them: read them again.")
 	}
 	return nil
 }

@@ -83,6 +83,11 @@ test('a wrong attachment is set aside, and a dismissal against a confirmation is
   await see(office, 'Podor')
   await office.getByText('Photo ou données d’un autre voyageur').click()
   await shot(office, 'mistakes-attachment')
+  // The node refuses a request that names another correction than its last one.
+  const sendOutdated = (route) => route.continue({ postData: { ...route.request().postDataJSON(), corrected_at: '2026-01-01T00:00:00Z' } })
+  await office.route('**/attachment/correction', sendOutdated, { times: 1 })
+  await press(office, 'Écarter l’envoi de l’agent')
+  await see(office, 'ont changé entre-temps')
   await press(office, 'Écarter l’envoi de l’agent')
   await see(office, 'écarté comme erroné')
   assert.equal(await office.locator('.record').getByText('Podor').count(), 0)

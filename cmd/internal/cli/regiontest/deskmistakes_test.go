@@ -1,7 +1,9 @@
 package regiontest
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"vigie/api/client"
 )
@@ -101,7 +103,8 @@ func (p *player) attachStranger(person int) {
 	p.correctPapers(record, object{"traveller": object{"photos": []object{{"image": []byte("\xff\xd8\xff a stranger")}}}})
 	undo := object{"traveller": object{}, "in_error": "correction", "corrected_at": p.readPapers(record).CorrectedAt}
 	p.correctPapers(record, undo)
-	if _, err := try[struct{}](p, p.supervisor, "PUT", "adjudications/"+record+"/attachment/correction", undo); err == nil {
-		panic(fault("a repeated request erases another correction"))
+	_, err := try[struct{}](p, p.supervisor, "PUT", "adjudications/"+record+"/attachment/correction", undo)
+	if err == nil || !strings.Contains(err.Error(), "revision_conflict") {
+		panic(fault(fmt.Sprint("a repeated request is not refused as out of date: ", err)))
 	}
 }

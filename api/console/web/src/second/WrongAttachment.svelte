@@ -8,8 +8,10 @@
   let isOpen = $state(false)
 
   async function markError(part: Schemas['CorrectionInput']['in_error']) {
-    // After a timeout the node may have taken the request, so the record is read again either way.
-    isOpen = !(await one.correction.save(one.id, {}, { in_error: part, corrected_at: attachment.corrected_at }))
+    const isSaved = await one.correction.save(one.id, {}, { in_error: part, corrected_at: attachment.corrected_at })
+    // After a timeout the node may have taken the request, so the traveller is read again either way.
+    if (!isSaved) one.correction.saves++
+    isOpen = !isSaved
     await one.read()
   }
 </script>

@@ -50,6 +50,7 @@ export function readFields(typed: Fields): Traveller {
 function explainFailure(e: unknown) {
   if (!(e instanceof Refused)) return e
   if (e.problem.code === 'bad_transition') return t('traveller.erased')
+  if (e.problem.code === 'revision_conflict') return t('wrong.changed')
   const field = e.problem.errors?.[0]?.pointer?.split('/').pop()
   if (field === 'birth') return t('correct.birth')
   return field === 'nationality' || field === 'issuer' ? t('correct.country') : e

@@ -177,6 +177,7 @@ const en: Words = {
   'wrong.help': 'Confirmations that may rest on them become void.',
   'wrong.correction': 'Erase the last correction for good',
   'wrong.original': 'Set aside what the officer sent',
+  'wrong.changed': 'The traveller’s data have changed meanwhile. Look at them before you go on.',
   'wrong.marked': 'What the officer sent is set aside as an error.',
   'correct.open': 'Correct the traveller’s data',
   'correct.help': 'Write what the traveller says or shows, and do not copy the entry. What the officer sent is kept.',

@@ -174,6 +174,7 @@ const fr = {
   'wrong.help': 'Les confirmations qui ont pu s’y appuyer seront annulées.',
   'wrong.correction': 'Effacer pour de bon la dernière correction',
   'wrong.original': 'Écarter l’envoi de l’agent',
+  'wrong.changed': 'Les données du voyageur ont changé entre-temps. Relisez-les avant de continuer.',
   'wrong.marked': 'L’envoi de l’agent est écarté comme erroné.',
   'correct.open': 'Corriger les données du voyageur',
   'correct.help': 'Notez ce que le voyageur dit ou montre, sans recopier la fiche. La saisie de l’agent est gardée.',

@@ -177,6 +177,7 @@ const pt: Words = {
   'wrong.help': 'As confirmações que se possam ter baseado neles são anuladas.',
   'wrong.correction': 'Apagar de vez a última correção',
   'wrong.original': 'Pôr de parte o que o agente enviou',
+  'wrong.changed': 'Os dados do viajante mudaram entretanto. Reveja-os antes de continuar.',
   'wrong.marked': 'O que o agente enviou foi posto de parte por erro.',
   'correct.open': 'Corrigir os dados do viajante',
   'correct.help': 'Escreva o que o viajante diz ou mostra, sem copiar a ficha. O que o agente enviou fica guardado.',
