@@ -180,6 +180,7 @@ var (
 	metaFormat   = []byte("format")
 	metaSecret   = []byte("secret")
 	metaPosition = []byte("position")
+	metaChecksum = []byte("checksum")
 
 	keySetup = []byte("setup")
 	keyClock = []byte("clock")

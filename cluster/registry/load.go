@@ -37,13 +37,14 @@ type loader struct {
 	syncer sync.WaitGroup
 
 	// The writer's until end has waited for it.
-	tx    *bolt.Tx
-	bytes int // of tx
-	fresh int // bytes in the file that were not synced
-	state State
-	last  map[string][]byte // the highest key of each bucket, by name
-	held  held
-	err   error
+	tx       *bolt.Tx
+	checksum *checksum
+	bytes    int // of tx
+	fresh    int // bytes in the file that were not synced
+	state    State
+	last     map[string][]byte // the highest key of each bucket, by name
+	held     held
+	err      error
 	// unsynced is why the file could not be brought to the disk: the kernel tells once.
 	unsynced error
 	// failed is closed with the first error.
@@ -78,6 +79,7 @@ type loaded struct {
 
 func newLoader(g *generation) *loader {
 	l := &loader{g: g, queue: make(chan *loadedRun, loadAhead), failed: make(chan struct{}), last: map[string][]byte{}}
+	l.checksum = newChecksum()
 	l.writer.Go(l.write)
 	return l
 }
@@ -237,6 +239,7 @@ func (l *loader) putOne(b bucket, x placed) error {
 	if err := bb.Put(x.key, x.value); err != nil {
 		return fmt.Errorf("bucket %s: %w", b.name, err)
 	}
+	l.checksum.add(b, x.key, x.value)
 	if !b.derived {
 		l.state.Records++
 	}

@@ -117,7 +117,7 @@ func (n *Successor) Finish(want State) error {
 		return err
 	}
 	tx := n.load.tx
-	if err := errors.Join(n.g.putState(tx, want), n.g.resetTouched(tx, want.Index)); err != nil {
+	if err := errors.Join(n.g.putState(tx, want), n.g.putChecksum(tx, n.load.checksum, want), n.g.resetTouched(tx, want.Index)); err != nil {
 		return err
 	}
 	n.load.tx = nil

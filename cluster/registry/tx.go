@@ -36,6 +36,8 @@ type Tx struct {
 	// putsEntries tells that an entry or a reported document was written.
 	putsEntries bool
 	indexed     indexChange
+	// checksum is nil in a file that has none.
+	checksum *checksum
 }
 
 // Update runs fn and makes its changes, the raft position and the state hash
@@ -67,6 +69,7 @@ func (s *Store) Update(index, term uint64, fn func(*Tx) error) (err error) {
 		return fmt.Errorf("registry: index %d, applied %d: %w", index, st.Index, ErrApplied)
 	}
 	tx := &Tx{View: View{tx: btx, g: g, state: st, absent: map[string][]byte{}}, index: index}
+	tx.checksum = tx.readChecksum()
 	if err := tx.beginTouched(); err != nil {
 		return fmt.Errorf("registry bucket touched: %w", err)
 	}
@@ -74,7 +77,7 @@ func (s *Store) Update(index, term uint64, fn func(*Tx) error) (err error) {
 		return err
 	}
 	tx.state.Index, tx.state.Term = index, term
-	if err := g.putState(btx, tx.state); err != nil {
+	if err := errors.Join(g.putState(btx, tx.state), g.putChecksum(btx, tx.checksum, tx.state)); err != nil {
 		return fmt.Errorf("registry: position: %w", err)
 	}
 	if err := tx.endTouched(); err != nil {
@@ -134,6 +137,7 @@ func (t *Tx) put(b bucket, key, value []byte) error {
 	if err := bb.Put(fk, sealed); err != nil {
 		return fmt.Errorf("registry bucket %s: %w", b.name, err)
 	}
+	t.checksum.add(b, fk, sealed)
 	if !b.derived {
 		t.state.Hash.Add(Record{Bucket: b.name, Key: key, Value: value})
 		t.state.Records++
@@ -177,12 +181,13 @@ func (t *Tx) drop(b bucket, key []byte) error {
 	return nil
 }
 
-// forget takes the stored record out of the state hash and the counts.
+// forget takes the stored record out of the state hash, the checksum and the counts.
 func (t *Tx) forget(b bucket, bb *bolt.Bucket, fileKey []byte) error {
 	old := bb.Get(fileKey)
 	if old == nil {
 		return nil
 	}
+	t.checksum.remove(b, fileKey, old)
 	if !b.derived {
 		r, err := t.open(b, fileKey, old)
 		if err != nil {

@@ -71,7 +71,7 @@ type Config struct {
 	SegmentSize int
 	// PreloadLog makes Open read the raft log while it rebuilds the indexes.
 	PreloadLog bool
-	// VerifyRegistry makes Open compare all records with the state hash meanwhile.
+	// VerifyRegistry makes Open check all records for damage meanwhile.
 	VerifyRegistry bool
 	// Repairing means that the log was quarantined, so the log may end before the registry does.
 	Repairing bool
@@ -134,7 +134,7 @@ func Open(rc Config) (r *Replica, err error) {
 	}
 	var verifying errgroup.Group
 	if rc.VerifyRegistry {
-		verifying.Go(func() error { return reg.Verify(context.Background()) })
+		verifying.Go(func() error { return reg.Check(context.Background()) })
 	}
 	f, err := fsm.New(reg, rc.Identity.ClusterKey, rc.Indexes, rc.Logger)
 	if err := errors.Join(err, verifying.Wait()); err != nil {
