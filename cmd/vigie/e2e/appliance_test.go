@@ -122,7 +122,8 @@ func TestApplianceUpgrade(t *testing.T) {
 	te.typeText(strings.Replace(firstVoter, "\n"+installCommand, "", 1))
 	te.listWanted()
 
-	// The last release left the service of a master image disabled.
+	// Releases before 1.3.0 left the service of a master image disabled, and an upgrade must warn of that.
+	home.run("systemctl is-enabled vigie && systemctl disable vigie")
 	te.shell("office").has(te.follow("docs/guide/upgrade.md", "Upgrade the nodes"), "Run 'systemctl enable vigie'")
 	home.run("systemctl enable vigie")
 	version := strings.Fields(te.runVigie("office", "version"))[1]
