@@ -2,9 +2,9 @@ package registry
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/binary"
 	"errors"
-	"math/rand/v2"
 
 	"github.com/cespare/xxhash/v2"
 	bolt "go.etcd.io/bbolt"
@@ -21,7 +21,11 @@ type checksum struct {
 	Sum  uint64 `cbor:"3,keyasint"`
 }
 
-func newChecksum() *checksum { return &checksum{Seed: rand.Uint64()} }
+func newChecksum() *checksum {
+	var seed [8]byte
+	_, _ = rand.Read(seed[:]) // It never fails.
+	return &checksum{Seed: binary.LittleEndian.Uint64(seed[:])}
+}
 
 // add takes a stored record into the sum. It does nothing for a file without a checksum.
 func (c *checksum) add(b bucket, fileKey, sealed []byte) {
