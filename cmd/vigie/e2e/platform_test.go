@@ -182,7 +182,8 @@ eval "$(make env)"
 make deps
 make install DOWNLOAD=no
 (cd /tmp && vigie demo --once >demo.log 2>&1 && grep 'A face is found' demo.log || { cat demo.log; false; })
-VIGIE_BINARY=/usr/local/bin/vigie go test ./cmd/vigie/e2e -tags e2e -v -run '^Test(LinkedLibraries|E2EEveryFormat|E2EGoFace)$'
+export VIGIE_BINARY=/usr/local/bin/vigie VIGIE_SHIPPED=1 VIGIE_TEST_SIZE=large
+go test ./cmd/vigie/e2e -tags e2e -v -run '^Test(LinkedLibraries|E2EEveryFormat|E2EGoFace)$'
 make deb
 dpkg-deb --field bin/*.deb Version Architecture Depends
 apt-get install -y -qq --no-install-recommends ./bin/*.deb
