@@ -53,6 +53,23 @@ func reachesSecondLine(lead *watchlist.Lead, e *watchlist.Entry) bool {
 	return slices.ContainsFunc(lead.Candidates, func(c watchlist.Candidate) bool { return c.Entry == e && (c.AboveThreshold || c.Unsettled) })
 }
 
+// endsInReferral reports whether papers refer their holder for an entry, with no question about that entry. An unsettled namesake
+// is referred only after the questions about other entries, so the traveller says that he cannot answer those.
+func (d *desk) endsInReferral(e *watchlist.Entry, full, date string, changes ...func(*watchlist.Probe)) bool {
+	var unanswered []string
+	changes = append(slices.Clip(changes), func(p *watchlist.Probe) { p.CannotAnswer = unanswered })
+	for {
+		lead := d.check(full, date, changes...)
+		isQuestioned := slices.ContainsFunc(lead.Questioned, func(c watchlist.Candidate) bool { return c.Entry == e })
+		if len(lead.AskFor) == 0 || isQuestioned {
+			return reachesSecondLine(lead, e)
+		}
+		for _, question := range lead.AskFor {
+			unanswered = append(unanswered, question.Code)
+		}
+	}
+}
+
 // wantAgreementToKeepLeads tries every set of true additions to a name against the same set with one more.
 func (d *desk) wantAgreementToKeepLeads(h holder) {
 	additions := []struct {
@@ -72,7 +89,7 @@ func (d *desk) wantAgreementToKeepLeads(h holder) {
 				changes = append(changes, a.add)
 			}
 		}
-		isFound[set] = reachesSecondLine(d.check(h.fullName(), "", changes...), h.entry)
+		isFound[set] = d.endsInReferral(h.entry, h.fullName(), "", changes...)
 		for i, a := range additions {
 			if isFound[set&^(1<<i)] && !isFound[set] {
 				d.t.Errorf("%s: adding the %s loses the lead (additions %04b)", h, a.name, set)
@@ -80,7 +97,7 @@ func (d *desk) wantAgreementToKeepLeads(h holder) {
 		}
 	}
 
-	finds := func(full string) bool { return reachesSecondLine(d.check(full, h.date[:4], listAll), h.entry) }
+	finds := func(full string) bool { return d.endsInReferral(h.entry, full, h.date[:4], listAll) }
 	if h.alias == "" || !finds(h.alias) && !finds(h.fullName()) {
 		return
 	}
