@@ -94,7 +94,8 @@ func changeEntry(tx *registry.Tx) error {
 func TestChecksumFollowsWrites(t *testing.T) {
 	f := newCheckedFile(t)
 	f.write(2, func(tx *registry.Tx) error {
-		return errors.Join(changeEntry(tx), tx.PutUser(watchlist.User{ID: "u1", Login: "second"}), tx.DropAPIKey("k1"), tx.DropAPIKey("none"))
+		renamed := watchlist.User{ID: "u1", Login: "second"}
+		return errors.Join(changeEntry(tx), tx.PutUser(renamed), tx.DropAPIKey("k1"), tx.DropAPIKey("none"))
 	})
 	if !f.isCheckQuick() {
 		t.Error("the records were opened after changes")
@@ -130,7 +131,9 @@ func TestSoundFileGetsNewChecksum(t *testing.T) {
 		},
 		"with a damaged checksum": func(f checkedFile) { f.plant("meta", "checksum", []byte("damaged")) },
 		"under a new key": func(f checkedFile) {
-			f.use(func(s *registry.Store) error { return s.Reseal(f.Context(), func([]byte) bool { return false }, func(int) {}) })
+			f.use(func(s *registry.Store) error {
+				return s.Reseal(f.Context(), func([]byte) bool { return false }, func(int) {})
+			})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
