@@ -121,7 +121,7 @@ func TestRestartWhileFetching(t *testing.T) {
 		cfg.Profile = ProfileRegional
 		dial := cfg.Dial
 		cfg.Dial = func(ctx context.Context, network, addr string) (net.Conn, error) {
-			if read.Load() > 250<<10 {
+			if read.Load() > bytesBeforeCut {
 				return nil, errCut
 			}
 			conn, err := dial(ctx, network, addr)
@@ -129,7 +129,7 @@ func TestRestartWhileFetching(t *testing.T) {
 		}
 	}
 	n.start()
-	c.eventually("the link is cut", func() bool { return read.Load() > 250<<10 })
+	c.eventually("the link is cut", func() bool { return read.Load() > bytesBeforeCut })
 	n.stop()
 	c.tune = func(cfg *Config) { cfg.Profile = ProfileRegional }
 	n.start()
@@ -142,14 +142,17 @@ func TestRestartWhileFetching(t *testing.T) {
 	}
 }
 
-// countedConn breaks all connections of a test once they have read 250 KiB.
+// bytesBeforeCut leaves over 100 KiB of whole chunks, although a cut loses the two that are under way, of up to 96 KiB each.
+const bytesBeforeCut = 500 << 10
+
+// countedConn breaks all connections of a test once they have read bytesBeforeCut.
 type countedConn struct {
 	net.Conn
 	read *atomic.Int64
 }
 
 func (c *countedConn) Read(b []byte) (int, error) {
-	if c.read.Load() > 250<<10 {
+	if c.read.Load() > bytesBeforeCut {
 		c.Close()
 		return 0, errCut
 	}
