@@ -90,8 +90,8 @@ func (v *View) computeChecksum(seed uint64) checksum {
 	return c
 }
 
-// Check finds the damage that Verify finds on a disk, in a part of the time. If the checksum is missing or differs, Verify decides,
-// and a sound file gets a new checksum.
+// Check returns ErrCorrupt if a record is damaged, missing or outdated. It is faster than Verify, because it compares the checksum
+// and opens no record. If the checksum is missing or differs, Verify decides, and a sound file gets a new checksum.
 func (s *Store) Check(ctx context.Context) error {
 	v, err := s.View()
 	if err != nil {
@@ -109,8 +109,8 @@ func (s *Store) Check(ctx context.Context) error {
 	return nil
 }
 
-// saveChecksum ignores a failure, such as a full disk, since that only makes the next Check slow. So does a state that has changed
-// meanwhile, because readChecksum compares it.
+// saveChecksum stores a checksum. It ignores a failure, such as a full disk, which only makes the next Check slow. If the state
+// has changed since c was computed, readChecksum rejects c, and the next Check is slow too.
 func (s *Store) saveChecksum(c checksum) {
 	s.writer.Lock()
 	defer s.writer.Unlock()
