@@ -1,6 +1,7 @@
 package matcher
 
 import (
+	"maps"
 	"math/rand/v2"
 	"testing"
 
@@ -82,6 +83,23 @@ func TestExactNameWhileTheBudgetHasRoom(t *testing.T) {
 	outsider := func(p *watchlist.Probe) { p.Hidden = func(*watchlist.Entry) bool { return true } }
 	if lead := check(supervisor, outsider); len(lead.Cues) > 0 {
 		t.Errorf("another service is told of a hidden entry: %+v", lead.Cues)
+	}
+}
+
+func TestSkippedQuestionNamesTheNamesakeWhoWaitsForIt(t *testing.T) {
+	d := newDesk(t)
+	waiting := d.list("Mamadou NDIAYE", "")
+	asked := d.list("Mamadou NDIAYE", "", d.photo(0))
+	d.list("Mamadou NDIAYE", "1955-06-03")
+
+	lead := d.check("Mamadou Ndiaye", "1987-02-11")
+	d.want("the officer", lead, "need_more")
+	isUnsettled := map[watchlist.EntryID]bool{}
+	for _, c := range lead.Questioned {
+		isUnsettled[c.Entry.ID] = c.Unsettled
+	}
+	if want := map[watchlist.EntryID]bool{waiting.ID: true, asked.ID: false}; !maps.Equal(isUnsettled, want) {
+		t.Errorf("the second line would learn of %v, want %v", isUnsettled, want)
 	}
 }
 

@@ -133,11 +133,7 @@ func (q *query) setOutcome(list []*scored) {
 		q.lead.Outcome = watchlist.OutcomeRefer
 	case len(open) > 0:
 		q.lead.Outcome, q.lead.AskFor = watchlist.OutcomeNeedMore, open
-		for _, c := range list {
-			if len(c.questions) > 0 {
-				q.lead.Questioned = append(q.lead.Questioned, c.Candidate)
-			}
-		}
+		q.lead.Questioned = q.listQuestioned(list)
 	case slices.ContainsFunc(questions, func(s watchlist.Settle) bool { return slices.Contains(paperQuestions, s.Code) }):
 		q.lead.Outcome = watchlist.OutcomeNotChecked
 	case len(q.lead.Documents) > 0:
@@ -145,6 +141,21 @@ func (q *query) setOutcome(list []*scored) {
 	default:
 		q.lead.Outcome = watchlist.OutcomeNone
 	}
+}
+
+// listQuestioned returns the namesakes that stay open if the officer skips the question; see Lead.Questioned.
+func (q *query) listQuestioned(list []*scored) (out []watchlist.Candidate) {
+	for _, c := range list {
+		switch {
+		case len(c.questions) > 0:
+			out = append(out, c.Candidate)
+		case q.isUnsettled(c):
+			waiting := c.Candidate
+			waiting.Unsettled = true
+			out = append(out, waiting)
+		}
+	}
+	return out
 }
 
 // isRuledOutByFace reports whether a candidate who is not referred would pass, or raise a question, without the traveller's photo.

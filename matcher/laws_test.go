@@ -60,8 +60,8 @@ func (d *desk) endsInReferral(e *watchlist.Entry, full, date string, changes ...
 	changes = append(slices.Clip(changes), func(p *watchlist.Probe) { p.CannotAnswer = unanswered })
 	for {
 		lead := d.check(full, date, changes...)
-		isQuestioned := slices.ContainsFunc(lead.Questioned, func(c watchlist.Candidate) bool { return c.Entry == e })
-		if len(lead.AskFor) == 0 || isQuestioned {
+		isWaiting := slices.ContainsFunc(lead.Questioned, func(c watchlist.Candidate) bool { return c.Entry == e && c.Unsettled })
+		if !isWaiting {
 			return reachesSecondLine(lead, e)
 		}
 		for _, question := range lead.AskFor {

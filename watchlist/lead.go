@@ -199,7 +199,8 @@ type Lead struct {
 	// Probe.FirstLine or Probe.Hidden is set.
 	Withheld []Candidate
 	// Questioned are the namesakes that AskFor is about, the likeliest first. They are never shown: the second line
-	// learns of them if the officer skips the question.
+	// learns of them if the officer skips the question. Those marked Unsettled raise no question themselves, and
+	// are referred once it is answered.
 	Questioned []Candidate
 	// Suppressed are entries that came up and are left out: the traveller had been ruled
 	// out before (Clearance), and the face is another's.
