@@ -63,6 +63,23 @@ func TestE2EPictureOnly(t *testing.T) {
 	v.has(v.ok("match", "photo", portrait, "--purpose", "test", "--reason", "end-to-end test", "--json"), written.Id)
 }
 
+// TestE2ECommonNameWithPhoto checks that a keeper is asked for more only if his photo cannot tell namesakes apart.
+func TestE2ECommonNameWithPhoto(t *testing.T) {
+	t.Parallel()
+	models, faces := needFaces(t)
+	v := newCLI(t, startNodes(t, clustertest.Options{Nodes: 1, Faces: true, ModelsDir: models}))
+	add := func(name, photo string) string {
+		return v.ok("entry", "add", "--name", name, "--photo", photo, "--category", "smuggler", "--action", "locate",
+			"--legal-basis", "test", "--offence", "test", "--case", name, "--until", "2090-01-01")
+	}
+	const warning = "too many travellers fit"
+	blank := writeFile(t, filepath.Join(t.TempDir(), "blank.jpg"), jpegBytes(t, image.NewGray(image.Rect(0, 0, 300, 300))))
+	v.has(add("Mamadou Diop", blank), warning)
+	if out := add("Mamadou Ndiaye", filepath.Join(faces, "profile-picture-1.jpg")); strings.Contains(out, warning) {
+		t.Errorf("an entry with a portrait:\n%s", out)
+	}
+}
+
 // TestE2EPictureBesideEditions checks that a list's later portrait joins the picture that an earlier edition brought.
 func TestE2EPictureBesideEditions(t *testing.T) {
 	t.Parallel()

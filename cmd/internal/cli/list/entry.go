@@ -3,11 +3,13 @@ package list
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -140,6 +142,9 @@ whom to call, are shown to the officer with a lead. "objects" are boats, vehicle
 					w.Warnings = append(w.Warnings, client.Warning{Pointer: flags.photos[i], Code: x.Code, Detail: x.Detail})
 				}
 			}
+			if len(files) > 0 {
+				dropOutdatedWarning(cmd.Context(), c, w)
+			}
 			if err := env.Print(w, func(p *cli.Printer) { writeWritten(p, w) }); err != nil || env.JSON || in.Status != "draft" {
 				return err
 			}
@@ -153,6 +158,19 @@ whom to call, are shown to the officer with a lead. "objects" are boats, vehicle
 	}
 	flags.add(cmd)
 	return cmd
+}
+
+// dropOutdatedWarning removes the warning that a new entry is indistinct, if the photos that were added afterwards have mended that.
+// The entry is written by then, so a failed read only leaves the warning standing.
+func dropOutdatedWarning(ctx context.Context, c *client.Client, w *client.EntryWritten) {
+	isIndistinct := func(x client.Warning) bool { return x.Code == "indistinct" }
+	if !slices.ContainsFunc(w.Warnings, isIndistinct) {
+		return
+	}
+	e, err := cli.Answer[client.Entry](c.GetEntry(ctx, w.Id, &client.GetEntryParams{}))
+	if err == nil && e.Alerts != "" && !watchlist.AlertCondition(e.Alerts).Indistinct() {
+		w.Warnings = slices.DeleteFunc(w.Warnings, isIndistinct)
+	}
 }
 
 func writeWritten(w *cli.Printer, e *client.EntryWritten) {
