@@ -33,27 +33,46 @@ read the entry, use 'vigie audit list'.`,
 			}
 			who := fetchLogins(cmd.Context(), c)
 			return env.Print(list, func(w *cli.Printer) {
-				w.Head("REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON")
-				for _, x := range list.Items {
-					head := []any{x.Revision, cli.FormatTime(x.At), cmp.Or(x.ByLogin, who[x.By], fmt.Sprintf("%.13s", x.By))}
-					if len(x.Fields) == 0 {
-						cli.Row(w, append(head, w.Word(x.Operation), "-", "-", cli.Dash(x.Reason))...)
-					}
-					for i, f := range x.Fields {
-						if i > 0 {
-							head = []any{"", "", ""}
-							x.Reason = ""
-						}
-						before, after := formatCell(w.Language, f.Field, f.Before), formatCell(w.Language, f.Field, f.After)
-						cli.Row(w, append(head, w.Word(f.Field), cli.Dash(before), cli.Dash(after), x.Reason)...)
-					}
-				}
+				writeHistory(w, list.Items, who)
 				cli.MoreRow(w, cmd, "cursor", list.Next)
 			})
 		},
 	}
 	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of changes")
 	return cmd
+}
+
+// writeHistory writes a row for each changed field. A terminal names the author under BY. A pipe keeps the id there for a key, and
+// for an account that logins lacks, because released scripts read it. It gets the author's name in a last column.
+func writeHistory(w *cli.Printer, changes []client.EntryChange, logins map[string]string) {
+	columns := []string{"REVISION", "TIME", "BY", "WHAT", "BEFORE", "AFTER", "REASON"}
+	if cli.IsPiped(w) {
+		columns = append(columns, "LOGIN")
+	}
+	w.Head(columns...)
+	for _, x := range changes {
+		by := cmp.Or(logins[x.By], fmt.Sprintf("%.13s", x.By))
+		var last []any
+		if cli.IsPiped(w) {
+			last = []any{cli.Dash(x.ByLogin)}
+		} else {
+			by = cmp.Or(x.ByLogin, by)
+		}
+		head := []any{x.Revision, cli.FormatTime(x.At), by}
+		if len(x.Fields) == 0 {
+			row := append(head, w.Word(x.Operation), "-", "-", cli.Dash(x.Reason))
+			cli.Row(w, append(row, last...)...)
+		}
+		for i, f := range x.Fields {
+			if i > 0 {
+				head = []any{"", "", ""}
+				x.Reason = ""
+			}
+			before, after := formatCell(w.Language, f.Field, f.Before), formatCell(w.Language, f.Field, f.After)
+			row := append(head, w.Word(f.Field), cli.Dash(before), cli.Dash(after), x.Reason)
+			cli.Row(w, append(row, last...)...)
+		}
+	}
 }
 
 // fetchLogins returns logins by account id, as far as the caller may read them.
