@@ -4,7 +4,6 @@ package e2e
 
 import (
 	"net/http"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -124,9 +123,7 @@ func TestE2EWaysBackOnTheCommandLine(t *testing.T) {
 func TestE2EMistakesBesideTheLastRelease(t *testing.T) {
 	t.Parallel()
 	w, voter := openOwner(t)
-	if w.postBinary = os.Getenv("VIGIE_MIXED_RELEASE"); w.postBinary == "" {
-		loudSkip(t, "needs the last release: make test-e2e SIZE=medium runs it")
-	}
+	w.postBinary = findLastRelease(t)
 	atPost := w.beginCase(t, w.addPost("released post", "rosso", voter))
 	options := describeCountry("MLI")
 	options.Binary = w.postBinary

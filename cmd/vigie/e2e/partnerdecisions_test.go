@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"os"
 	"strings"
 	"testing"
 	"time"
@@ -113,9 +112,7 @@ func (w *routeWorld) addMali(isCourier bool) (_ *route, addOwner []string) {
 func TestE2EDecisionsBesideTheLastRelease(t *testing.T) {
 	t.Parallel()
 	options := describeCountry("SEN")
-	if options.Binary = os.Getenv("VIGIE_MIXED_RELEASE"); options.Binary == "" {
-		loudSkip(t, "needs the last release: make test-e2e SIZE=medium runs it")
-	}
+	options.Binary = findLastRelease(t)
 	w := &routeWorld{t: t, owner: startNodes(t, options), postBinary: options.Binary}
 	w.keeper = newAccount(t, w.owner, "list.keeper", "administrator", 0)
 	mali, _ := w.addMali(false)

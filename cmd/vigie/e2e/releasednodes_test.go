@@ -30,6 +30,16 @@ func findRelease(t *testing.T, commit string) string {
 	return filepath.Join(dir, "vigie-"+commit)
 }
 
+// findLastRelease returns the last release without its face engine, which CI has too.
+func findLastRelease(t *testing.T) string {
+	t.Helper()
+	binary := os.Getenv("VIGIE_MIXED_RELEASE")
+	if binary == "" {
+		loudSkip(t, "needs the last release: make test-e2e SIZE=medium runs it")
+	}
+	return binary
+}
+
 // startRelease starts nodes of a release, which stop with the test.
 func startRelease(t *testing.T, commit string, opt clustertest.Options) *clustertest.Cluster {
 	t.Helper()

@@ -3,7 +3,6 @@
 package e2e
 
 import (
-	"os"
 	"testing"
 
 	"vigie/cluster/clustertest"
@@ -21,10 +20,7 @@ func TestE2EUpgradeFromTheRelease(t *testing.T) {
 // TestE2EMixedCluster is the part of the upgrade tests that CI runs: the last release beside this tree, without the face engine.
 func TestE2EMixedCluster(t *testing.T) {
 	t.Parallel()
-	binary := os.Getenv("VIGIE_MIXED_RELEASE")
-	if binary == "" {
-		loudSkip(t, "needs the last release: make test-e2e SIZE=medium runs it")
-	}
+	binary := findLastRelease(t)
 	upgradeUnderLoad(t, startNodes(t, clustertest.Options{Nodes: 3, Binary: binary}))
 }
 

@@ -149,7 +149,9 @@ func runCommonCommands(t *testing.T, locale string) {
 	if strings.Contains(cleared, "action now") {
 		t.Errorf("an action stands beside somebody else: %s", cleared)
 	}
-	search := []string{"audit", "search", "--since", time.Now().AddDate(0, 0, -1).Format("02/01/2006"), "--reason", "complaint", "--entry"}
+	// No month has the number 25, so every locale reads these dates the same way.
+	since := time.Date(time.Now().Year(), time.Now().Month()-1, 25, 0, 0, 0, 0, time.UTC)
+	search := []string{"audit", "search", "--since", since.Format("02/01/2006"), "--reason", "complaint", "--entry"}
 	o.has(o.see(exitOK, append(search, longName)...), " awa match ", "Logs read: node1.")
 	o.has(o.see(exitOK, append(search, "Nobody Known")...), "No entry has")
 	day := time.Date(time.Now().Year(), time.Now().Month()+2, 25, 0, 0, 0, 0, time.UTC)
@@ -159,9 +161,10 @@ func runCommonCommands(t *testing.T, locale string) {
 	o.see(exitOK, makeImport(t, o.path, makeRows(3))...)
 	o.see(exitOK, "entry", "edit", entry, "--set", "action=Localiser")
 	o.has(o.see(exitOK, "entry", "show", entry), longName, map[string]string{"en": "smuggler", "fr": "passeur"}[locale[:2]])
+	o.has(o.see(exitOK, "entry", "history", entry), "operator of node1")
 	o.has(o.see(exitOK, "entry", "list", "--status", "Active"), entry, "CONCEIÇÃO")
 	for _, command := range []string{
-		"entry history " + entry, "document list --issuer Senegal", "status", "today", "audit list --limit 4 --newest", "user list",
+		"document list --issuer Senegal", "status", "today", "audit list --limit 4 --newest", "user list",
 		"key list", "cluster members", "statistics --since 01/2026", "version", "entry withdraw --kind Lifted --reason levé " + entry,
 	} {
 		o.see(exitOK, strings.Fields(command)...)
@@ -208,11 +211,17 @@ func newOfficeWithInvitedPost(t *testing.T) *listOffice {
 	return &listOffice{cli: o.homeV, test: t, nodes: o.home}
 }
 
-func TestE2EPipesGetWhatTheLastReleasePrinted(t *testing.T) {
-	released := findRelease(t, thirdRelease)
+func TestE2EPipesGetWhatReleasesPrinted(t *testing.T) {
 	t.Parallel()
+	t.Run("1.0.0", func(t *testing.T) { comparePipedOutput(t, findRelease(t, thirdRelease)) })
+	t.Run("last", func(t *testing.T) { comparePipedOutput(t, findLastRelease(t)) })
+}
+
+// comparePipedOutput runs the same commands with this program and with a released one, against one node.
+func comparePipedOutput(t *testing.T, released string) {
 	o := newOfficeWithInvitedPost(t)
 	entry := o.addLongName()
+	o.ok("entry", "edit", entry, "--set", "action=locate", "--set", "offence=smuggling")
 	varying := regexp.MustCompile(`(?m)^(Query|Stages|Recherche|Étapes).*|[\d.]+ m?s\b|index \d+, \S+ \w+`)
 	const search = "match document A04817297 --purpose test --reason comparison"
 	for _, command := range []string{
