@@ -13,7 +13,22 @@ import (
 	"vigie/watchlist"
 )
 
-// TestE2ECorrectedTraveller: the second line corrects a traveller whom another node holds. The page and the court's file show both
+// TestE2ECorrectionAtAnotherNode: the correction of a waiting traveller goes to the one node that has his data.
+func TestE2ECorrectionAtAnotherNode(t *testing.T) {
+	t.Parallel()
+	c := startNodes(t, clustertest.Options{Nodes: 2})
+	d := newDesk(t, c, newAccount(t, c, "first.line", "officer", 0), newAccount(t, c, "second.line", "supervisor", 1))
+	d.enrols(referredName, watchlist.ActionArrest)
+	awaitReader(t, c)
+	record := d.referName()
+	d.awaitTraveller(record)
+	d.second.ok("hit", "correct", record, "--name", "Corrected NAME")
+	d.second.ok("hit", "correct", record, "--father", "Ansoumana")
+	d.second.has(d.second.ok("hit", "traveller", record), "Corrected NAME", "Ansoumana", plantedName)
+	awaitAttachments(t, c, 1)
+}
+
+// TestE2ECorrectedTraveller: the second line corrects the traveller of a hit, on every copy. The page and the court's file show both
 // versions, also after the entry's erasure.
 func TestE2ECorrectedTraveller(t *testing.T) {
 	t.Parallel()
@@ -23,13 +38,15 @@ func TestE2ECorrectedTraveller(t *testing.T) {
 	entry := d.enrols(referredName, watchlist.ActionArrest)
 	d.patchEntry(entry, `{"legal_basis":"Loi 2005-06"}`)
 	hit := d.makeHit(d.match(d.officer, referredName))
+	awaitAttachments(t, c, 2) // Both nodes keep the traveller of a hit.
 	d.officer.fails(exitFailure, "403", "hit", "correct", hit, "--name", "Somebody ELSE")
 	d.second.fails(exitFailure, "no such date", "hit", "correct", hit, "--birth", "1972-02-31")
 	d.second.ok("hit", "correct", hit, "--name", "Corrected NAME")
 	d.second.ok("hit", "correct", hit, "--father", "Ansoumana")
 	both := []string{"Corrected NAME", "Ansoumana", plantedName, "second.line"}
 	admin.has(admin.ok("hit", "traveller", hit), both...)
-	awaitAttachments(t, c, 1)
+	d.second.has(d.second.ok("hit", "traveller", hit), both...)
+	awaitAttachments(t, c, 2)
 
 	// The confirmations were of a traveller with another name.
 	d.second.fails(exitFailure, "decide first", "hit", "follow-up", hit, "--measure", "arrested")
