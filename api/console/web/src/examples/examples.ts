@@ -21,7 +21,8 @@ export const examples: Example[] = [
   { id: 'stolen', typed: { name: 'Paul Sagna', year: '1990', number: 'S61937204', issuer: 'UTO' } },
   { id: 'question', typed: namesake },
   { id: 'unsettled', typed: namesake, cannotAnswer: ['parents'] },
-  { id: 'paperless', typed: { name: 'Mamadou Diallo' }, cannotAnswer: ['birth', 'document', 'parents'] },
+  // The listed man of this name has no photo, so nothing is left to ask.
+  { id: 'paperless', typed: { name: 'Ousmane Camara' }, cannotAnswer: ['birth', 'document', 'parents'] },
 ]
 
 /** Gives a listed man's portrait. The console ships no face, so it gets one as any officer does: by an audited search of his name. */
