@@ -24,6 +24,8 @@ await home.card()
 const link = await openLink(home.nodes[0].partners)
 const post = await Cluster.joinAsPost(home, 'kidira', link.address)
 after(() => post.close())
+// A post is cut off until its first list has come, and a page that opens before then says so until it next asks.
+await until(async () => (await post.vigie('status')).stamp.connected, 'the post does not reach its home')
 
 const seats = []
 afterEach(async () => {
