@@ -8810,6 +8810,7 @@ components:
         action: {$ref: '#/components/schemas/Action'}
         title: {$ref: '#/components/schemas/Advice'}
         notice: {$ref: '#/components/schemas/Advice'}
+        has_dissent: {type: boolean, description: 'An officer disputes a confirmation, and `notice` says to keep the traveller.'}
         advice: {$ref: '#/components/schemas/Advice'}
         measures: {type: array, description: 'The measures that may be recorded.', items: {$ref: '#/components/schemas/Measure'}}
         needs_owner: {type: boolean, description: 'Every measure but `released` needs `validity_checked`.'}

@@ -5878,6 +5878,9 @@ type Instruction struct {
 	// CanSplit The search was joined with an earlier one, and `split` takes that back.
 	CanSplit bool `json:"can_split,omitempty,omitzero"`
 
+	// HasDissent An officer disputes a confirmation, and `notice` says to keep the traveller.
+	HasDissent bool `json:"has_dissent,omitempty,omitzero"`
+
 	// Measures The measures that may be recorded.
 	Measures []Measure `json:"measures,omitempty,omitzero"`
 

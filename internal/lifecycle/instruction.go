@@ -48,6 +48,8 @@ type Instruction struct {
 	Title, Advice watchlist.Advice
 	// Notice says what else the reader must know: of a conflict, of a cut link, or of a right that is missing. It may be zero.
 	Notice watchlist.Advice
+	// HasDissent tells that an officer disputes a confirmation. Notice then says to keep the traveller.
+	HasDissent bool
 	// Ended and EndKind are those of the record.
 	Ended   watchlist.Ending
 	EndKind watchlist.EndKind
@@ -81,6 +83,7 @@ func Instruct(a *watchlist.Adjudication, alert Alert) Instruction {
 func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instruction {
 	next := Instruction{State: state, Order: orders[state], Advice: advise(state, a, alert), Ended: a.Ended, EndKind: a.EndKind}
 	next.HasEscaped = a.HasEscaped()
+	next.HasDissent = a.Awaits && hasDissent(a)
 	doubt, isInDoubt := adviseOnDoubt(alert)
 	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible && state != HandedOver
 	switch {

@@ -217,7 +217,7 @@ func AdjudicationOut(a watchlist.Adjudication) gen.Adjudication {
 func InstructionOut(next lifecycle.Instruction) *gen.Instruction {
 	return &gen.Instruction{
 		State: gen.InstructionState(next.State), Order: gen.Order(next.Order), Action: gen.Action(next.Action),
-		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice), Notice: AdviceOut(next.Notice),
+		Title: AdviceOut(next.Title), Advice: AdviceOut(next.Advice), Notice: AdviceOut(next.Notice), HasDissent: next.HasDissent,
 		Measures: CastAll[gen.Measure](next.Measures), NeedsOwner: next.NeedsOwner, Verdicts: CastAll[gen.Verdict](next.Verdicts),
 		CanPrint: next.CanPrint, CanClear: next.CanClear, TakesEscape: next.TakesEscape, TakesWord: next.TakesWord, CanSplit: next.CanSplit,
 	}

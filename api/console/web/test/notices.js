@@ -133,8 +133,20 @@ test('a second scan follows the open record or refers another traveller, and the
   await page.getByRole('link', { name: 'Mon service' }).click()
   await page.locator('main').getByRole('link', { name: 'Comparer' }).click()
   await giveVerdict(page, 'Autre personne')
-  await page.locator('.decision', { hasText: 'Autre personne' }).waitFor()
+  await page.locator('.taken', { hasText: 'Autre personne' }).waitFor()
+  await page.locator('main').getByText('Gardez le voyageur au poste').waitFor()
+  await inspect(page, '4-dissent')
   assert.deepEqual((await listRecords(person)).map((record) => record.steps.length).sort(), [1, 3])
+})
+
+test('an officer who disputes a confirmation at the desk is told to keep the traveller', async () => {
+  const [page, person] = [await openDesk('khady'), await listPerson('VORLAXE')]
+  await refer(page, person)
+  await decide(person, 'confirmed')
+  await page.getByRole('heading', { name: 'À vous de comparer' }).waitFor()
+  await giveVerdict(page, 'Autre personne')
+  await page.locator('main').getByText('Gardez le voyageur au poste').waitFor()
+  await inspect(page, '4-dissent-desk')
 })
 
 test('every way past a lead is reported, also when the node is away', async () => {

@@ -22,6 +22,7 @@ afterEach(() => assert.deepEqual(seats.flatMap((seat) => seat.wrong.splice(0)), 
 const listPerson = (full, date, fields, photo) =>
   cluster.entry({ action: 'arrest', names: [{ kind: 'primary', full }], births: [{ date }], ...fields }, photo)
 await listPerson('Modou DRAZKOVEL', '1987-03-14', { warnings: ['armed'], contact: 'Permanence, 800 00 17' }, portraits[3])
+await listPerson('Lamine VORLAXE', '1979-11-23')
 const warrants = [
   await listPerson('Samba WEXOLAR', '1972-06-09', { case_reference: 'Dakar 12' }),
   await listPerson('Samba WEXOLAR', '1972-06-09', { case_reference: 'Kolda 7', warnings: ['violent'] }),
@@ -192,6 +193,23 @@ test('three travellers each come to the right end at a post that is cut off', as
   await cluster.stop(1)
   for (const { page } of seats) await page.getByText('Coupé du réseau').waitFor()
   await finishThreeStops(true)
+})
+
+test('an officer who disputes a confirmation without a link is told to keep the traveller', async () => {
+  const traveller = await refer('VORLAXE LAMINE', 'C40917253', '791123')
+  await visit(office, `second/${traveller.id}`)
+  await office.locator('.record .presented', { hasText: traveller.ticket }).waitFor()
+  await giveVerdict(office, 'Même personne', 'Empreintes')
+  await visit(colleague, 'shift')
+  const row = colleague.locator('main li', { hasText: traveller.ticket })
+  await row.getByRole('link', { name: 'Comparer' }).click()
+  await giveVerdict(colleague, 'Autre personne', 'Empreintes')
+  await colleague.locator('.taken').waitFor()
+  await colleague.locator('.record').getByText('Gardez le voyageur au poste').waitFor()
+  await visit(colleague, 'shift')
+  await row.getByText('Gardez le voyageur au poste').waitFor()
+  await shot(colleague, 'stops-dissent')
+  await giveVerdict(office, 'Autre personne', 'Empreintes')
 })
 
 test('a lone officer records what he did, and on whose word', async () => {

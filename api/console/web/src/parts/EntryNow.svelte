@@ -31,7 +31,7 @@
     const isCut = !(now.stamp.connected && referrals.current && session.reachable)
     const isOutageSaid = notice && session.reachable
     // The header says that the link is down. What that means for a measure comes with the order.
-    const isOnlyComparing = record.receipt && !record.conflict && !now.stamp.connected
+    const isOnlyComparing = record.receipt && !record.conflict && !record.instruction?.has_dissent && !now.stamp.connected
     return [
       !isOnlyComparing && notice,
       isCut && !isOutageSaid && t('now.cut', { age: age(now.stamp.age_ms + silence) }),

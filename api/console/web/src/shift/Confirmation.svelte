@@ -4,6 +4,7 @@
   import { readEnding, readFacts } from '../facts'
   import { nameSubject, wordInstruction } from '../instruction'
   import Decision from '../parts/Decision.svelte'
+  import EntryNow from '../parts/EntryNow.svelte'
   import Evidence from '../parts/Evidence.svelte'
   import OtherLeads from '../parts/OtherLeads.svelte'
   import Photos from '../parts/Photos.svelte'
@@ -85,6 +86,8 @@
       {:else if shown?.births?.length}<p>{t('card.born', { dates: wordBirths(shown.births).join(' ; ') })}</p>{/if}
       <Problem of={view.problem} />
       {#if isAsked && !probe}<p>{t('shift.compare')}</p>{/if}
+      <!-- A verdict may decide nothing, as against a confirmation. The node's notice then says what to do. -->
+      {#if !answer}<EntryNow {record} />{/if}
       {#if form.answer || form.taken}<Verdict {form} onDocument={!!referral.document} compare={reopen} />{/if}
     </div>
   {/if}
@@ -98,7 +101,7 @@
   article h2.name { margin: .3rem 0; }
   @media (min-width: 44rem) {
     .beside { display: grid; grid-template-columns: 2fr 3fr; gap: 0 .8rem; align-items: start; }
-    .beside > :global(.verdict) { grid-column: 1 / -1; }
+    .beside > :global(.verdict), .beside > :global(.entry-note) { grid-column: 1 / -1; }
   }
   @media (max-width: 30rem) {
     article { margin-inline: -.6rem; padding-top: .4rem; }

@@ -23,7 +23,7 @@
   <StopWarnings record={r} brief={!r.stop?.held} />
   <div class="order-box" data-order={findOverride(r)}><Instruction record={r} ticket={false} /></div>
   <OtherLeads record={r} />
-  {#if referrals.current || r.stop?.held || (isNew && !request)}<EntryNow record={r} />{/if}
+  {#if referrals.current || r.stop?.held || r.instruction?.has_dissent || (isNew && !request)}<EntryNow record={r} />{/if}
   <div class="actions">
     {#if request}<a class="button task" href={to('shift', request.id)}>{t('notice.compare')}</a>
     {:else if r.instruction?.measures?.length || r.instruction?.can_print}
