@@ -62,15 +62,16 @@ for (const [locale, login, words] of [['fr-SN', 'awa.diop', fr], ['en-GM', 'ebri
 
 test('a lead by papers shows what agrees and what differs', async () => {
   const { id } = await world.cluster.entry({
-    names: [{ kind: 'primary', full: 'Aïssatou SPECIMEN' }], births: [{ date: '1979-06-21' }], nationalities: ['GIN'], action: 'arrest',
-    warnings: ['escape_risk'], offence: 'smuggling of migrants',
+    names: [{ kind: 'primary', full: 'Aïssatou SPECIMEN' }], births: [{ date: '1968-02-03' }], nationalities: ['GIN'], action: 'arrest',
+    documents: [{ type: 'passport', number: 'U7704211', issuer: 'UTO' }], warnings: ['escape_risk'], offence: 'smuggling of migrants',
   })
   const { page, context } = await tablet(world.browser, world.url, { locale: 'en-GM', viewport: { width: 1180, height: 850 } })
   await enter(page, 'ebrima', en)
   await scan(page, `${makeZone('SPECIMEN<<ISATOU', 'U7704211', { born: '790621' }).join('\n')}\n`)
-  await page.locator('.card').getByText('Differs: nationality').waitFor()
+  await page.locator('.card').getByText(/Differs: .*nationality/).waitFor()
   await page.locator('.card summary').click()
-  await page.locator('.card .evidence .for', { hasText: 'date of birth' }).waitFor()
+  await page.locator('.card .evidence .for', { hasText: 'document number' }).waitFor()
+  await page.locator('.card .evidence .against', { hasText: 'birth' }).waitFor()
   await page.locator('.lead [aria-disabled=true]').first().waitFor({ state: 'detached' })
   await page.evaluate(() => scrollTo(0, 0))
   await shot(page, 'docs-console', { type: 'jpeg', quality: 62, animations: 'disabled' })
