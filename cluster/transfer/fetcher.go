@@ -7,7 +7,9 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"maps"
 	"os"
+	"slices"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -143,7 +145,7 @@ func (f *Fetcher) Fetch(ctx context.Context, least func() uint64) (State, error)
 	if err := t.own(); err != nil {
 		f.opt.Logger.Error("this node's own state can't be read; all of it is fetched", "event", "transfer_own_unread", "error", err)
 	}
-	defer t.release()
+	defer t.release(ctx)
 	for pause, round := firstPause, 1; ; pause, round = min(2*pause, longestPause), round+1 {
 		before := f.bytes.Load()
 		st, err := t.round(ctx, round)
@@ -225,10 +227,22 @@ func (t *transfer) own() error {
 	return nil
 }
 
-func (t *transfer) release() {
+// release frees all that the transfer holds, here and at its sources.
+func (t *transfer) release(ctx context.Context) {
 	t.discard()
 	if t.mine != nil {
 		_ = t.mine.close() // a view that can't be closed is of a closed registry
+	}
+	for _, peer := range slices.Sorted(maps.Keys(t.known)) {
+		t.releaseSource(ctx, peer)
+	}
+}
+
+// releaseSource forgets a source's manifest, and tells the source so. While it keeps that state, its registry grows with every write.
+func (t *transfer) releaseSource(ctx context.Context, peer watchlist.NodeID) {
+	if m, isKnown := t.known[peer]; isKnown {
+		delete(t.known, peer)
+		t.opt.Peers.Done(ctx, peer, m.Image)
 	}
 }
 
@@ -261,7 +275,7 @@ func (t *transfer) round(ctx context.Context, round int) (State, error) {
 			continue
 		case errors.Is(err, ErrWrong):
 			t.wrong[peer] = true
-			delete(t.known, peer)
+			t.releaseSource(ctx, peer)
 			t.opt.Logger.Error("a node hands out a wrong state", "event", "transfer_wrong", "source", string(peer), "error", err)
 		}
 		errs = append(errs, fmt.Errorf("node %s: %w", peer, err))
@@ -281,7 +295,7 @@ func (t *transfer) from(ctx context.Context, peer watchlist.NodeID) (State, erro
 			return st, err
 		}
 		if errors.Is(err, ErrGone) {
-			delete(t.known, peer)
+			t.releaseSource(ctx, peer)
 		}
 		if t.bytes.Load() == before {
 			return st, err
@@ -301,15 +315,16 @@ func (t *transfer) try(ctx context.Context, peer watchlist.NodeID) (State, error
 		if err != nil {
 			return State{}, err
 		}
-		if err := first.check(); err != nil {
-			return State{}, err
-		}
 		m = &listing{Manifest: first, grown: make(chan struct{})}
 		t.known[peer] = m
+		if err := first.check(); err != nil {
+			t.releaseSource(ctx, peer)
+			return State{}, err
+		}
 		t.opt.Logger.Info("the state is being fetched", "event", "transfer", "source", string(peer), "index", m.State.Index, "entries", m.State.Entries)
 	}
 	if least := t.least(); m.State.Index < least {
-		delete(t.known, peer)
+		t.releaseSource(ctx, peer)
 		return State{}, fmt.Errorf("it is at raft index %d, %d is needed", m.State.Index, least)
 	}
 	if t.build == nil || t.build.m.Image != m.Image {
@@ -325,7 +340,6 @@ func (t *transfer) try(ctx context.Context, peer watchlist.NodeID) (State, error
 		}
 		return State{}, err
 	}
-	t.opt.Peers.Done(ctx, peer, m.Image)
 	next, err := t.build.finish()
 	if err != nil {
 		t.discard()

@@ -201,7 +201,7 @@ func (p statePeers) Done(ctx context.Context, peer watchlist.NodeID, image strin
 	ctx, cancel := context.WithTimeout(ctx, p.t.AskTimeout)
 	defer cancel()
 	if _, err := rpc.RoundTrip(ctx, p.t.Net.BulkClient(), http.MethodDelete, peer, pathState+"/"+image, nil, rpc.MaxReply); err != nil {
-		p.t.Log.Debug("a member was not told that its state has arrived", "source", string(peer), "error", err)
+		p.t.Log.Debug("a member was not told that its state is no longer needed", "source", string(peer), "error", err)
 	}
 }
 
