@@ -31,9 +31,28 @@ func (p *player) joinAndRuleOut(person int) {
 func (p *player) disputeAndConfirm(person int) {
 	record := p.readLeading(person).Id
 	p.giveVerdict(p.supervisor, record, "confirmed")
-	p.answerLead(person, "not_same_person")
+	hasDissented := p.answerLead(person, "not_same_person")
 	p.awaitOrder(record, "confirm")
+	p.awaitDissentNotice(record, hasDissented)
 	p.giveVerdict(p.colleague, record, "confirmed")
+	p.awaitDissentNotice(record, false)
+}
+
+// awaitDissentNotice waits until the officer's own list tells him to keep the traveller because of a dissent, or no longer does.
+func (p *player) awaitDissentNotice(record string, want bool) {
+	await(func() string {
+		var shown client.Instruction
+		for _, referral := range send[client.ReferralList](p, p.officer, "GET", "me/referrals", nil).Items {
+			if referral.Id == record {
+				shown = *referral.Instruction
+			}
+		}
+		saysKeep := strings.Contains(shown.Notice.En, "disputes the confirmation. Keep the traveller")
+		if shown.HasDissent != want || saysKeep != want {
+			return fmt.Sprintf("has_dissent is %t with the notice %q, want %t", shown.HasDissent, shown.Notice.En, want)
+		}
+		return ""
+	})
 }
 
 func (p *player) confirmAndOverrule(person int) {

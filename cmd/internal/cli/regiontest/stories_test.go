@@ -42,6 +42,7 @@ var writtenStories = []string{
 	`refer the smuggler; confirm the smuggler; arrest with approval the smuggler; refer the cousin; refuse and accept the first warrant;
 	pause and resume the partner; list and link the alias warrant; refuse and accept the first warrant`,
 	`misreport and correct the passport; remove and report again the passport`,
+	`switch the link; refer the cousin; dispute and confirm the cousin; switch the link`,
 }
 
 // TestStoriesKeepTheRules lets users act, err and correct themselves at a voter, a post and a partner. After each step, every
