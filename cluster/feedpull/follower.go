@@ -266,19 +266,26 @@ func (f *follower) head(ctx context.Context, k kept, patience int) (parts []comm
 		id = named
 	}
 	proof := a.proof
-	if a.epoch != epoch && k.r.Size > 0 && a.size >= k.r.Size {
-		// A new epoch is proved from what was taken over, not from what was announced.
-		p, err := f.get(ctx, maxSmall, "proof?epoch=%d&from=%d&to=%d", a.epoch, k.r.Size, size)
-		if err != nil {
+	if a.epoch != epoch {
+		if proof, err = f.fetchEpochProof(ctx, &a, k.r.Size, size); err != nil {
 			return nil, "", err
 		}
-		proof = p.body
 	}
 	parts = append(parts, part(feed.PartCheckpoint, a.body, proof))
 	if !k.hasKey(a.epoch) {
 		parts, err = f.withKey(ctx, parts)
 	}
 	return parts, id, err
+}
+
+// fetchEpochProof returns the proof that the first checkpoint of a new epoch, of size to, begins with the leaves that were taken over.
+// The proof that came with the checkpoint does not do, because it starts at the leaves that were announced.
+func (f *follower) fetchEpochProof(ctx context.Context, checkpoint *answer, taken, to uint64) ([]byte, error) {
+	if taken == 0 || taken > checkpoint.size {
+		return nil, nil // There is nothing to prove, or the origin has lost leaves.
+	}
+	p, err := f.get(ctx, maxSmall, "proof?epoch=%d&from=%d&to=%d", checkpoint.epoch, taken, to)
+	return p.body, err
 }
 
 // withKey adds the partner's newest content key behind the checkpoint.
