@@ -290,7 +290,9 @@ func (s *lifeStory) checkSearch(a *modelAlert) {
 	i := slices.IndexFunc(lead.Candidates, func(x client.Candidate) bool { return x.EntryId == a.id })
 	isWanted := a.ending == "" && !s.isCleared(a)
 	isArrested := slices.ContainsFunc(s.cases, func(c *modelCase) bool {
-		return c.alert == a && !c.isOver() && c.record.Status != client.VerdictNotSamePerson && c.inCustody() && len(c.record.FollowUps) > 0
+		isLateHit := c.isHit() && a.action == "arrest" // A prisoner may be confirmed on this warrant after his arrest on another.
+		isHeldOnIt := c.inCustody() && (len(c.record.FollowUps) > 0 || isLateHit)
+		return c.alert == a && !c.isOver() && c.record.Status != client.VerdictNotSamePerson && isHeldOnIt
 	})
 	isOnAnyList := slices.ContainsFunc(s.alerts, func(x *modelAlert) bool { return x.ending == "" })
 	switch {
