@@ -207,10 +207,23 @@ func playExtension(c *routeCase) {
 			c.decide(wanted, "confirmed")
 		}
 		c.write(nil) // An idle owner would take a minute to publish the expiry.
+		if c.route.isApart {
+			c.deliverExpiry(expired, free)
+		}
 		c.expectOrder(free, "release")
 		c.expectOrder(wanted, "confirm")
 		c.search(extended)
 	}
+}
+
+// deliverExpiry lets news cross until a post has the record that its home has closed for an expiry. A post that loses its link before
+// then rightly doubts the expiry again.
+func (c *routeCase) deliverExpiry(p wanted, record string) {
+	c.deliver("the home does not close the record", func() bool {
+		return strings.Contains(string(c.admin.get("/v1/adjudications?status=inconclusive&entry_id="+p.id)), record)
+	})
+	later := c.stop(c.list(nil)) // A post gets its records in the order in which they changed.
+	c.deliver("the later record", func() bool { return !c.readRecord(later).Unsent })
 }
 
 func playCorrection(c *routeCase) {
