@@ -335,7 +335,10 @@ func (w *workingCountry) checkCourtFiles(cases []*upgradeCase, voter int, silent
 		silentPosts = nil // Later posts send their logs home.
 	}
 	cases = slices.DeleteFunc(slices.Clone(cases), func(c *upgradeCase) bool { return !c.story.goesToCourt })
+	var exporting sync.Mutex // A busy node refuses an account that asks for more than a few files at once.
 	w.playCases("the file from "+w.home.Name(voter), cases, func(c *upgradeCase) {
+		exporting.Lock()
+		defer exporting.Unlock()
 		clerk := &cli{t: c.t, env: w.clerk.env}
 		lacksSearch := slices.ContainsFunc(silentPosts, func(post string) bool { return c.desk == w.desks[post].desk })
 		var said, page string
