@@ -14,7 +14,7 @@ IS_SMALL = $(filter small,$(SIZE))
 IS_LARGE = $(filter large,$(SIZE))
 
 # The commits of the releases, from the oldest to the last. Tests and benchmarks run them beside this tree.
-RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f
+RELEASES := 0060e6d0 53427f55 a905abc0 cf1cf5e1 3f5d3178 fe0a5f5f 2c46894a
 $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	@rm -rf $@.src && mkdir -p $@.src
 	git archive $* | tar -x -C $@.src
@@ -25,8 +25,9 @@ $(RELEASES:%=var/bench/vigie-%): var/bench/vigie-%: | deps
 	cd $@.src && $(GO) build -ldflags '-X main.version=$*' -o $(CURDIR)/$@ ./cmd/vigie
 	@rm -rf $@.src
 
-# The last release without its face engine, which would take minutes to compile. A copy of the source may lack the history.
+# The last two releases without their face engine, which would take minutes to compile. A copy of the source may lack the history.
 MIXED_RELEASE := var/bench/nodlib-$(lastword $(RELEASES))
+MIXED_RELEASES := var/bench/nodlib-fe0a5f5f $(MIXED_RELEASE)
 var/bench/nodlib-%:
 	@rm -rf $@.src && mkdir -p $@.src
 	@if git cat-file -e $*; then git archive $* | tar -x -C $@.src && cd $@.src && \
@@ -63,7 +64,7 @@ test-unit: test-inputs $(if $(IS_SMALL),,test-asm)
 # The main journeys are the small end-to-end tests. Every other one is at least medium.
 RUN ?= $(if $(IS_SMALL),^Test(Journey|Released))
 WITH_RELEASES = VIGIE_MIXED_RELEASE=$$(realpath -eq $(MIXED_RELEASE)) $(if $(IS_LARGE),VIGIE_RELEASES=$(CURDIR)/var/bench)
-test-e2e: test-inputs $(if $(IS_SMALL),,$(MIXED_RELEASE)) $(if $(IS_LARGE),$(RELEASES:%=var/bench/vigie-%))
+test-e2e: test-inputs $(if $(IS_SMALL),,$(MIXED_RELEASES)) $(if $(IS_LARGE),$(RELEASES:%=var/bench/vigie-%))
 	$(WITH_RELEASES) $(if $(IS_LARGE),VIGIE_ALL_PHOTOS=1) $(E2E) $(SIZED) -run '$(RUN)'
 
 test-console: test-inputs

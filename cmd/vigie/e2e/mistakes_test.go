@@ -119,11 +119,11 @@ func TestE2EWaysBackOnTheCommandLine(t *testing.T) {
 	}
 }
 
-// TestE2EMistakesBesideTheLastRelease checks what docs/guide/upgrade.md says of a post and a partner on that release.
-func TestE2EMistakesBesideTheLastRelease(t *testing.T) {
+// TestE2EMistakesBesideTheSixthRelease checks what docs/guide/upgrade.md says of a post and a partner on that release.
+func TestE2EMistakesBesideTheSixthRelease(t *testing.T) {
 	t.Parallel()
 	w, voter := openOwner(t)
-	w.postBinary = findLastRelease(t)
+	w.postBinary = findSixthRelease(t)
 	atPost := w.beginCase(t, w.addPost("released post", "rosso", voter))
 	options := describeCountry("MLI")
 	options.Binary = w.postBinary

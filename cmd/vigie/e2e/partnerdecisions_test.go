@@ -108,11 +108,11 @@ func (w *routeWorld) addMali(isCourier bool) (_ *route, addOwner []string) {
 	return r, addOwner
 }
 
-// TestE2EDecisionsBesideTheLastRelease has both the owner and the deciding country's post on that release.
-func TestE2EDecisionsBesideTheLastRelease(t *testing.T) {
+// TestE2EDecisionsBesideTheSixthRelease has both the owner and the deciding country's post on that release.
+func TestE2EDecisionsBesideTheSixthRelease(t *testing.T) {
 	t.Parallel()
 	options := describeCountry("SEN")
-	options.Binary = findLastRelease(t)
+	options.Binary = findSixthRelease(t)
 	w := &routeWorld{t: t, owner: startNodes(t, options), postBinary: options.Binary}
 	w.keeper = newAccount(t, w.owner, "list.keeper", "administrator", 0)
 	mali, _ := w.addMali(false)

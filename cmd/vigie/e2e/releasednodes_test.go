@@ -10,14 +10,15 @@ import (
 	"vigie/cluster/clustertest"
 )
 
-// The commits of the releases, with the feature levels 7 to 12.
+// The commits of the releases, with the feature levels 7 to 13.
 const (
-	firstRelease  = "0060e6d0"
-	secondRelease = "53427f55"
-	thirdRelease  = "a905abc0"
-	fourthRelease = "cf1cf5e1"
-	fifthRelease  = "3f5d3178"
-	sixthRelease  = "fe0a5f5f"
+	firstRelease   = "0060e6d0"
+	secondRelease  = "53427f55"
+	thirdRelease   = "a905abc0"
+	fourthRelease  = "cf1cf5e1"
+	fifthRelease   = "3f5d3178"
+	sixthRelease   = "fe0a5f5f"
+	seventhRelease = "2c46894a"
 )
 
 // findRelease returns a release's program in the folder that VIGIE_RELEASES names, and skips the test without that variable.
@@ -38,6 +39,12 @@ func findLastRelease(t *testing.T) string {
 		loudSkip(t, "needs the last release: make test-e2e SIZE=medium runs it")
 	}
 	return binary
+}
+
+// findSixthRelease is findLastRelease for the last release that cannot take mistakes back.
+func findSixthRelease(t *testing.T) string {
+	t.Helper()
+	return filepath.Join(filepath.Dir(findLastRelease(t)), "nodlib-"+sixthRelease)
 }
 
 // startRelease starts nodes of a release, which stop with the test.

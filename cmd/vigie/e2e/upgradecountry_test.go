@@ -30,11 +30,11 @@ type upgradeStep struct {
 	exporters []int
 }
 
-// TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last three releases.
+// TestE2EUpgradeCountry follows the upgrade guide in a country that works on one of the last four releases.
 func TestE2EUpgradeCountry(t *testing.T) {
 	testsize.Mark(t, testsize.Large)
 	t.Parallel()
-	for _, release := range []string{fourthRelease, fifthRelease, sixthRelease} {
+	for _, release := range []string{fourthRelease, fifthRelease, sixthRelease, seventhRelease} {
 		t.Run(release, func(t *testing.T) { upgradeCountry(t, release) })
 	}
 }
@@ -138,7 +138,7 @@ func (w *workingCountry) upgrade(steps []upgradeStep) {
 		w.makeCases([]upgradeStory{unreferredWarrant}, "dakar", "kidira"),
 		w.makeCases([]upgradeStory{foreignPrisoner}, "bamako"),
 	)
-	if w.release == sixthRelease {
+	if w.release == sixthRelease || w.release == seventhRelease {
 		lasting = append(lasting, w.makeCases([]upgradeStory{mistakenMerge}, "dakar", "kidira")...)
 	}
 	w.playCases("before all", lasting, (*upgradeCase).begin)
@@ -200,7 +200,7 @@ func (w *workingCountry) sendCouriers() (deliver func()) {
 
 // startCaseSystem has a case system send two warrants. The returned function is its next run, which changes one of them.
 func (w *workingCountry) startCaseSystem() (runAgain func()) {
-	if w.release != sixthRelease {
+	if w.release != sixthRelease && w.release != seventhRelease {
 		return func() {}
 	}
 	s := newCaseSystem(w.t, w.home)
