@@ -20,7 +20,7 @@ var allowedChange = regexp.MustCompile(`^- \./(` +
 
 var (
 	changedType = regexp.MustCompile(`: changed from (.*) to (.*)$`)
-	movedPrefix = regexp.MustCompile(`vigie/(api|cluster)/internal/\w+\.`)
+	movedPrefix = regexp.MustCompile(`vigie/((api|cluster)/internal/\w+|internal/backend)\.`)
 )
 
 // onlyMoved reports whether apidiff's line is about a type that moved and left an alias of the same name, which apidiff

@@ -38,21 +38,20 @@ var arrows = map[string][]string{
 
 // apiArrows lists, per package of api/internal, the others that it may import. No area imports another area.
 var apiArrows = map[string][]string{
-	"backend":   {},
 	"wire":      {},
 	"edition":   {},
 	"resend":    {},
 	"staff":     {},
 	"admission": {},
-	"request":   {"admission", "backend", "wire"},
-	"access":    {"backend", "wire", "request"},
-	"offices":   {"backend", "wire", "request"},
+	"request":   {"admission", "wire"},
+	"access":    {"wire", "request"},
+	"offices":   {"wire", "request"},
 	"accounts":  append([]string{"staff"}, apiShared...),
 	"search":    apiShared, "list": append([]string{"edition", "resend"}, apiShared...), "hits": apiShared,
 	"policy": apiShared, "partners": apiShared, "oversight": apiShared, "nodes": apiShared, "preview": apiShared,
 }
 
-var apiShared = []string{"backend", "wire", "request", "access", "offices"}
+var apiShared = []string{"wire", "request", "access", "offices"}
 
 // soleImporters says which folders alone may import a package, and why.
 var soleImporters = []struct {

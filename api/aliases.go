@@ -5,15 +5,15 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/accounts"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/search"
+	"vigie/internal/backend"
 	"vigie/watchlist/mrz"
 )
 
 // SignIn says how people sign in, besides with a login and a password.
 type SignIn = accounts.SignIn
 
-// The interfaces of Deps and the values that they exchange. "go doc vigie/api/internal/backend" describes each.
+// The interfaces of Deps and the values that they exchange. "go doc vigie/internal/backend" describes each.
 type (
 	AccountLister      = backend.AccountLister
 	AdjudicationReader = backend.AdjudicationReader
@@ -124,7 +124,7 @@ type (
 	Writer             = backend.Writer
 )
 
-// Further interfaces that the values in Deps may implement. Each turns a feature on.
+// Further interfaces that the values in Deps may implement. Each turns a feature on. fallbacks.go says what happens without it.
 type (
 	AddressChecker     = backend.AddressChecker
 	AddressLister      = backend.AddressLister

@@ -9,7 +9,7 @@ import (
 	"vigie/api/auth"
 )
 
-// Deps is what the API needs of the rest of the node. All are required and must
+// Deps is what the API needs of the rest of the node. Each is required unless its comment says otherwise, and must
 // be safe for concurrent use.
 type Deps struct {
 	Writer       Writer

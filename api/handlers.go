@@ -4,7 +4,6 @@ import (
 	"vigie/api/auth"
 	"vigie/api/internal/access"
 	"vigie/api/internal/accounts"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/hits"
 	"vigie/api/internal/list"
 	"vigie/api/internal/nodes"
@@ -49,7 +48,7 @@ type handlers struct {
 }
 
 // connect gives the middleware and each handler the dependencies that they need.
-func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipeline, *handlers, error) {
+func connect(d *completeDeps, opt *Options, validator *request.Validator) (*request.Pipeline, *handlers, error) {
 	metrics, err := request.NewMetrics(opt.Registry)
 	if err != nil {
 		return nil, nil, err
@@ -73,7 +72,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Budget: budget, Audit: audit, Authenticator: authenticator, Accounts: d.Accounts,
 		AccountList: d.AccountList, Passkeys: d.Passkeys, Cluster: d.Cluster, SignIn: opt.SignIn, SessionLife: opt.SessionLife,
 		Purpose: opt.Purpose, Reason: opt.Reason, ReceiptKeys: opt.ReceiptKeys, Passwords: opt.Passwords, PasswordSlots: opt.PasswordSlots,
-		Thefts: d.Thefts, Offices: directory, Activity: activity,
+		Thefts: d.Thefts, Offices: directory, Activity: activity, Factors: d.factors, Orders: d.orders,
 	}); err != nil {
 		return nil, nil, err
 	}
@@ -85,10 +84,8 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	}
 	h.Reader = newListReader(d, filter, receipts)
 	h.Reader.FindLogin = records.FindLogin
-	tasks, _ := d.Notes.(backend.OwnerTasks)
 	h.Overview = &hits.Overview{
-		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, Tasks: tasks,
-		History: h.Reader.Warrants.History,
+		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, History: d.Entries,
 	}
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
@@ -102,7 +99,7 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 		Releases: &hits.ReleaseSearcher{
-			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants,
+			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants, Registry: d.position,
 		},
 	}
 	h.policyHandler = &policy.Handler{
@@ -118,13 +115,13 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 		Env: env, Access: filter, Records: records, AuditReader: d.AuditReader, Evidence: d.Evidence, Cases: d.Cases,
 		Statistics: d.Statistics, Adjudications: d.Adjudications, Entries: d.Entries, Accounts: d.Accounts, AccountList: d.AccountList,
 		Cluster: d.Cluster, Activity: d.Activity, EdgePosts: d.EdgePosts, Texts: d.Texts, Tasks: h.ListTasks,
-		PartnerTasks: h.ListDecisionTasks,
+		PartnerTasks: h.ListDecisionTasks, IndexLog: indexLog,
 	}
 	h.nodesHandler = &nodes.Handler{
 		Env: env, Access: filter, Cluster: d.Cluster, ClusterAdmin: d.ClusterAdmin, Rotation: d.Rotation, Calibrations: d.Calibrations,
 		StoredPhotos: d.StoredPhotos, AlertCounts: d.AlertCounts, Cases: d.Cases, Entries: d.Entries, AccountList: d.AccountList,
 		Statistics: d.Statistics, SessionLife: opt.SessionLife, Calendar: d.Calendar, Thefts: d.Thefts, EdgePosts: d.EdgePosts,
-		Offices: directory, Recovery: findRecovery(d), AccessWarnings: h.ListAccessWarnings,
+		Offices: directory, Recovery: d.Losses, AccessWarnings: h.ListAccessWarnings,
 		Local: d.Local,
 	}
 	h.connectSummaries(d, filter)
@@ -138,58 +135,55 @@ func connect(d *Deps, opt *Options, validator *request.Validator) (*request.Pipe
 	return &request.Pipeline{Env: env, Audit: audit, Validator: validator, Guard: guard, MaxUploadBytes: opt.MaxUploadBytes}, h, nil
 }
 
-func (h *handlers) connectImports(d *Deps, filter *access.Filter) {
+func (h *handlers) connectImports(d *completeDeps, filter *access.Filter) {
 	env := filter.Env
-	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions}
+	senders := &list.Senders{Env: env, Access: filter, Notes: d.Editions, SharesBatchNames: d.sharesBatchNames}
 	h.Importer = &list.Importer{
 		Env: env, Access: filter, Reader: h.Reader, Editor: h.Editor, Entries: d.Entries, Blobs: d.Blobs, Holders: d.Holders,
 		Editions: d.Editions, Losses: d.Losses, Senders: senders,
 	}
-	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders}
+	h.Documents = &list.Documents{Env: env, Access: filter, Reports: d.Reports, Senders: senders, NeedsIDs: d.needsReportIDs}
 }
 
 // connectSummaries adds what draws on the handlers of several areas.
-func (h *handlers) connectSummaries(d *Deps, filter *access.Filter) {
+func (h *handlers) connectSummaries(d *completeDeps, filter *access.Filter) {
 	h.Editor.AddRemains = h.partnersHandler.AddRemains
 	h.Inventory = &oversight.Inventory{Access: filter, Accounts: d.AccountList, Partners: h.partnersHandler}
 	h.Estimator = &preview.Estimator{Env: filter.Env, FindStops: h.ListAffectedStops, Partners: d.Partners, Plans: &preview.Planner{
-		Access: filter, Reports: d.Reports, Eraser: d.Eraser, Forecasts: d.Forecasts,
+		Access: filter, Reports: d.Reports, Eraser: d.Eraser, ForecastUnder: d.forecastUnder,
 		RuleChanges: d.SearchRules.RuleChanges, ReadPolicy: h.ReadPolicy,
 		VisitSetChange: h.VisitSetChange, FindBatchToUndo: h.Importer.Senders.FindBatchToUndo,
 	}}
 	h.Estimator.Upkeep = &preview.UpkeepPlanner{
 		Consistency: d.Consistency, Calendar: d.Calendar, Decisions: d.Decisions, EdgePosts: d.EdgePosts, Losses: d.Losses, Webhooks: d.Webhooks,
+		Recipients: d.previewedLosses,
 	}
 }
 
-func newListReader(d *Deps, filter *access.Filter, receipts *access.Receipts) *list.Reader {
-	history, _ := d.Entries.(backend.ListHistory)
-	warrants := &list.Warrants{Env: filter.Env, Access: filter, Entries: d.Entries, Index: d.Warrants, Holders: d.Holders, History: history}
+func newListReader(d *completeDeps, filter *access.Filter, receipts *access.Receipts) *list.Reader {
+	warrants := &list.Warrants{Env: filter.Env, Access: filter, Entries: d.Entries, Index: d.Warrants, Holders: d.Holders, History: d.Entries}
 	r := &list.Reader{
 		Env: filter.Env, Access: filter, Receipts: receipts, Entries: d.Entries, Listing: d.Listing, Names: d.Names, Texts: d.Texts,
 		Families: d.Families, Forecasts: d.Forecasts, Blobs: d.Blobs, Disclosures: d.Disclosures, Cluster: d.Cluster, Warrants: warrants,
 	}
-	r.Changes = &list.ChangeFeed{Reader: r, History: history, Recovery: findRecovery(d), Eraser: d.Eraser, Adjudications: d.Adjudications}
+	r.Changes = &list.ChangeFeed{Reader: r, History: d.Entries, Recovery: d.Losses, Eraser: d.Eraser, Adjudications: d.Adjudications}
 	return r
 }
 
-func newRecords(d *Deps, env *request.Env) *access.Records {
+func newRecords(d *completeDeps, env *request.Env) *access.Records {
 	filter := &access.Filter{
 		Env: env, Services: d.Services, Cluster: d.Cluster, Entries: d.Entries, Provisional: d.Provisional, Notes: d.Notes, Local: d.Local,
 	}
-	adjudications := d.Adjudications
-	if d.Local != nil {
-		adjudications = localReader{AdjudicationReader: d.Adjudications, local: d.Local}
-	}
+	adjudications := localReader{AdjudicationReader: d.Adjudications, local: d.Local}
 	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
 	return &access.Records{
 		Decisions: d.Decisions,
 		Env:       env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Disclosures: d.Disclosures,
-		Accounts: d.Accounts, Thefts: d.Thefts, Recovery: findRecovery(d),
+		Accounts: d.Accounts, Thefts: d.Thefts, Recovery: d.Losses,
 	}
 }
 
-func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
+func newEnv(d *completeDeps, opt *Options, metrics *request.Metrics) *request.Env {
 	return &request.Env{
 		Writer: d.Writer, Consistency: d.Consistency, Logger: opt.Logger, Metrics: metrics, Now: opt.Now, NewID: opt.NewID, Post: opt.Post,
 		ReadTimeout: opt.ReadPatience, WriteTimeout: opt.WritePatience, AnswerTimeout: opt.AnswerTimeout,
@@ -200,16 +194,9 @@ func newEnv(d *Deps, opt *Options, metrics *request.Metrics) *request.Env {
 	}
 }
 
-// findRecovery returns nil if the node does not tell of restores.
-func findRecovery(d *Deps) backend.Recovery {
-	recovery, _ := d.Losses.(backend.Recovery)
-	return recovery
-}
-
-func newDirectory(d *Deps, env *request.Env) *offices.Directory {
-	served, _ := d.Thefts.(backend.ServedPosts)
+func newDirectory(d *completeDeps, env *request.Env) *offices.Directory {
 	return &offices.Directory{
-		Env: env, Accounts: d.AccountList, Cluster: d.Cluster, EdgePosts: d.EdgePosts, Services: d.Services, Served: served,
+		Env: env, Accounts: d.AccountList, Cluster: d.Cluster, EdgePosts: d.EdgePosts, Services: d.Services, Served: d.Thefts,
 	}
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"vigie/api/console"
+	"vigie/api/gen"
 	"vigie/api/internal/hits"
 	"vigie/api/internal/preview"
 	"vigie/api/internal/request"
@@ -47,13 +48,14 @@ func New(deps Deps, options Options) (*Server, error) {
 	if err != nil {
 		return nil, err
 	}
-	pipeline, handlers, err := connect(&deps, &opt, rules.validator)
+	pipeline, handlers, err := connect(complete(deps), &opt, rules.validator)
 	if err != nil {
 		return nil, err
 	}
 	pipeline.Operations = request.FitPhoto(rules.operations, opt.MaxPhotoBytes)
 	s := &Server{opt: opt, pipeline: pipeline, releases: handlers.hitsHandler.Releases}
-	e := s.newRouter(handlers)
+	operations := preview.Answers{StrictServerInterface: handlers, Estimator: handlers.Estimator}
+	e := s.newRouter(refuseUnsupported(operations, handlers, &deps))
 	if err := request.CheckRoutes(rules.operations, listRoutes(e)); err != nil {
 		return nil, err
 	}
@@ -83,7 +85,7 @@ func chooseIPExtractor(proxies []net.IP) echo.IPExtractor {
 }
 
 // newRouter builds the echo instance: the contract's routes behind all middleware, and the console.
-func (s *Server) newRouter(h *handlers) *echo.Echo {
+func (s *Server) newRouter(operations gen.StrictServerInterface) *echo.Echo {
 	e := echo.New()
 	e.HideBanner, e.HidePort = true, true
 	e.IPExtractor = chooseIPExtractor(s.opt.TrustedProxies)
@@ -91,7 +93,7 @@ func (s *Server) newRouter(h *handlers) *echo.Echo {
 		// The pipeline answers every error; nothing gets here but a broken connection.
 		s.opt.Logger.Debug("unanswered error", slog.String("type", fmt.Sprintf("%T", err)), slog.Bool("committed", ec.Response().Committed))
 	}
-	s.pipeline.Install(e, preview.Answers{StrictServerInterface: h, Estimator: h.Estimator})
+	s.pipeline.Install(e, operations)
 	e.GET("/metrics", echo.WrapHandler(promhttp.HandlerFor(s.opt.Registry, promhttp.HandlerOpts{})))
 	e.GET("/openapi.json", s.opt.Contract.serve)
 	pages := echo.WrapHandler(console.Handler())

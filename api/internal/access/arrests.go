@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -31,19 +30,9 @@ func (fl *Filter) markArrests(candidates []gen.Candidate) {
 
 // listArrests returns the arrests on an entry of which a reader is warned. A child who was given into care was not arrested.
 func (fl *Filter) listArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
-	arrests, err := fl.readArrests(entry)
+	arrests, err := fl.Local.Arrests(entry)
 	return slices.DeleteFunc(slices.Clone(arrests), func(x watchlist.Arrest) bool {
 		e, err := fl.Entries.Entry(entry)
 		return err == nil && e.Minor(x.At) && e.Action != watchlist.ActionArrest
 	}), err
-}
-
-func (fl *Filter) readArrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
-	if local, ok := fl.Local.(backend.ArrestLister); ok {
-		return local.Arrests(entry)
-	}
-	if fl.Notes == nil {
-		return nil, nil
-	}
-	return fl.Notes.Arrests(entry)
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

@@ -7,7 +7,6 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -27,11 +26,11 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 		}
 		return alert, err
 	})
-	if err == nil && alert.End.Kind == watchlist.EndExecuted && rs.Access.Notes != nil {
+	if err == nil && alert.End.Kind == watchlist.EndExecuted {
 		alert.Arrests, err = rs.Access.Notes.Arrests(alert.ID)
 	}
-	if feeds, ok := rs.Access.Notes.(backend.EndConfirmer); ok && err == nil {
-		err = alert.DoubtExpiry(feeds.IsEndUnconfirmed)
+	if err == nil {
+		err = alert.DoubtExpiry(rs.Access.Notes.IsEndUnconfirmed)
 	}
 	if alert.Ended != "" {
 		alert.DoubtEnd(a, !rs.Consistency.Stamp().Connected)
@@ -73,7 +72,7 @@ func (rs *Records) readAlert(id watchlist.EntryID) (lifecycle.Alert, error) {
 func (rs *Records) judgeMissing(id watchlist.EntryID, a *watchlist.Adjudication) (lifecycle.Alert, error) {
 	alert := lifecycle.Alert{ID: id, Ended: watchlist.EndingRemoved}
 	own, err := rs.Access.Cluster.Origin()
-	if err == nil && rs.Access.Notes != nil {
+	if err == nil {
 		alert.End, err = rs.Access.Notes.AlertEnd(id)
 	}
 	// An own entry that another node showed may be a provisional one there.

@@ -4,11 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
-	"vigie/internal/loss"
 	"vigie/watchlist"
 )
 
@@ -16,10 +14,10 @@ import (
 const maxSendDelay = 10 * time.Second
 
 // DecidesAlone reports whether verdicts and measures may take effect on this node before the cluster has them.
-func (rs *Records) DecidesAlone() bool { return rs.Local != nil && rs.Local.DecidesAlone() }
+func (rs *Records) DecidesAlone() bool { return rs.Local.DecidesAlone() }
 
 // IsEdgePost reports whether this node's records belong to a home cluster.
-func (rs *Records) IsEdgePost() bool { return rs.Local != nil && rs.Local.IsEdgePost() }
+func (rs *Records) IsEdgePost() bool { return rs.Local.IsEdgePost() }
 
 // IsCutOff reports whether the node has no link. A record that has been unsent since changedAt shows that before the stamp does.
 func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {
@@ -39,18 +37,10 @@ func (rs *Records) NoteDelay(next *lifecycle.Instruction, entry watchlist.EntryI
 
 // RequireAppointed refuses an account of an edge post that the home does not let decide.
 func (rs *Records) RequireAppointed(c *request.Call) error {
-	if rs.Local == nil || rs.Local.IsAppointed(c.Caller.ID) {
+	if rs.Local.IsAppointed(c.Caller.ID) {
 		return nil
 	}
 	var next lifecycle.Instruction
 	next.NoteNotAppointed()
 	return &request.Error{Code: "not_appointed", Advice: wire.AdviceOut(next.Notice)}
-}
-
-// ListLosses returns what damage may have cost this node lately, as far as its records say so.
-func (rs *Records) ListLosses() []loss.Loss {
-	if local, ok := rs.Local.(backend.LossLister); ok {
-		return local.ListLosses()
-	}
-	return nil
 }

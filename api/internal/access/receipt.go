@@ -19,9 +19,9 @@ type Receipts struct {
 	*request.Env
 	// Keys returns the cluster's keys for receipts, the newest first.
 	Keys func() ([][]byte, error)
-	// HasStops is Records.HasStops. It may be nil.
+	// HasStops is Records.HasStops.
 	HasStops func() bool
-	// KeepsResults reports whether records take the results of comparisons. It may be nil.
+	// KeepsResults reports whether records take the results of comparisons.
 	KeepsResults func() bool
 }
 
@@ -110,7 +110,7 @@ func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 
 // markAudience says of all that the second line has found whether officers may be shown it: no minor, and nothing of an investigation.
 func (rc *Receipts) markAudience(c *request.Call, r *receipt, l *watchlist.Lead) {
-	if !c.Caller.Role.SecondLine() || rc.HasStops == nil || !rc.HasStops() {
+	if !c.Caller.Role.SecondLine() || !rc.HasStops() {
 		return
 	}
 	for i := range r.Shown {
@@ -209,7 +209,7 @@ func (rc *Receipts) Sign(b []byte) (out [][]byte, err error) {
 func (rc *Receipts) Withhold(c *request.Call, l *watchlist.Lead) {
 	r := rc.newReceipt(c, l)
 	for _, x := range l.Withheld {
-		if !rc.keepsResults() {
+		if !rc.KeepsResults() {
 			x.Evidence = nil
 		}
 		e := r.makeEncounter(makeCandidateItem(x))

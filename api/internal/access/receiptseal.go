@@ -26,10 +26,8 @@ type receiptWithResults struct {
 	Results []watchlist.ComparisonResults `cbor:"2,keyasint"`
 }
 
-func (rc *Receipts) keepsResults() bool { return rc.KeepsResults != nil && rc.KeepsResults() }
-
 func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
-	if rc.keepsResults() {
+	if rc.KeepsResults() {
 		whole := receiptWithResults{Receipt: *r}
 		for _, item := range r.Shown {
 			whole.Results = append(whole.Results, item.results)

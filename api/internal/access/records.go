@@ -8,9 +8,9 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -24,20 +24,14 @@ type Records struct {
 	Reports       backend.ReportReader
 	Accounts      auth.Accounts
 	Disclosures   backend.Disclosures
-	// Thefts and Local may be nil.
-	Thefts backend.Thefts
-	Local  backend.LocalRecords
-	// Recovery may be nil.
-	Recovery backend.Recovery
-	// Decisions may be nil.
-	Decisions backend.PartnerDecisions
+	Thefts        backend.Thefts
+	Local         backend.CompleteLocal
+	Recovery      backend.Recovery
+	Decisions     backend.PartnerDecisions
 }
 
 // ReadLimits returns the country's limits on waiting and custody. A failure must not cost the reader his order.
 func (rs *Records) ReadLimits() watchlist.CustodyLimits {
-	if rs.Decisions == nil {
-		return watchlist.CustodyLimits{}
-	}
 	terms, err := rs.Decisions.PostTerms()
 	if err != nil {
 		rs.Logger.Warn("the limits on waiting and custody could not be read", "error", err)
@@ -70,9 +64,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
 	out.Overdue, out.Block = lifecycle.IsOverdue(&a, rs.ReadLimits(), rs.Now().UnixMilli()), string(a.Block)
 	out.PredatesRestore = rs.predatesRestore(&a)
-	if rs.Thefts != nil {
-		out.StolenMachine = rs.Thefts.FindStolenSender(&a)
-	}
+	out.StolenMachine = rs.Thefts.FindStolenSender(&a)
 	switch {
 	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
 		out.Document = rs.DescribeDocument(a.Encounter.Entry)
@@ -162,7 +154,7 @@ func (rs *Records) FindLogin(account string) string {
 		return key.Label
 	}
 	u, err := rs.Accounts.User(watchlist.UserID(account))
-	if err != nil && rs.Local != nil {
+	if err != nil {
 		return rs.Local.FindLogin(account)
 	}
 	return u.Login
@@ -195,7 +187,7 @@ func (rs *Records) Find(ctx context.Context, id string) (watchlist.Adjudication,
 
 // predatesRestore reports whether an undecided record is of a search before the last restore, which may have lost its decision.
 func (rs *Records) predatesRestore(a *watchlist.Adjudication) bool {
-	if rs.Recovery == nil || a.DecidedAt != 0 {
+	if a.DecidedAt != 0 {
 		return false
 	}
 	restored, err := rs.Recovery.RestoredAt()

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -16,17 +16,17 @@ var removedAdvice = gen.Advice{
 }
 
 // RequireList refuses at an edge post that its home has removed. Its list is empty, so it would let everybody pass.
-func RequireList(local backend.LocalRecords) error {
-	if post, ok := local.(backend.RemovalReader); ok && post.IsRemoved() {
+func RequireList(local backend.RemovalReader) error {
+	if local.IsRemoved() {
 		return &request.Error{Code: "post_removed", Advice: removedAdvice}
 	}
 	return nil
 }
 
-// ListedMatcher is a matcher that searches only while RequireList allows. Local may be nil.
+// ListedMatcher is a matcher that searches only while RequireList allows.
 type ListedMatcher struct {
 	backend.Matcher
-	Local backend.LocalRecords
+	Local backend.RemovalReader
 }
 
 // Match implements Matcher.

@@ -6,7 +6,6 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/lifecycle"
@@ -14,22 +13,13 @@ import (
 )
 
 // HasStops reports whether the cluster that stores this node's records takes findings on whole stops.
-func (rs *Records) HasStops() bool {
-	local, ok := rs.Local.(backend.StopSupport)
-	return ok && local.HasStops()
-}
+func (rs *Records) HasStops() bool { return rs.Local.HasStops() }
 
 // HasCustody reports whether that cluster also takes the details of measures.
-func (rs *Records) HasCustody() bool {
-	local, ok := rs.Local.(backend.CustodySupport)
-	return ok && local.HasCustody()
-}
+func (rs *Records) HasCustody() bool { return rs.Local.HasCustody() }
 
 // HasReversals reports whether that cluster also has the rules by which mistakes are taken back.
-func (rs *Records) HasReversals() bool {
-	local, ok := rs.Local.(backend.ReversalSupport)
-	return ok && local.HasReversals()
-}
+func (rs *Records) HasReversals() bool { return rs.Local.HasReversals() }
 
 // ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
 // mark the record, so it also works while the node is cut off and during an upgrade.

@@ -8,9 +8,9 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/stopview"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -21,16 +21,15 @@ type Filter struct {
 	*request.Env
 	Services    backend.Services
 	Cluster     backend.ClusterInfo
-	Entries     backend.EntryReader
+	Entries     backend.CompleteEntries
 	Provisional backend.Provisional
 	// Records, Reports, Accounts and EdgePosts tell what a record is about, and which service has stopped its traveller.
 	Records   backend.RecordReader
 	Reports   backend.ReportReader
 	Accounts  auth.Accounts
 	EdgePosts backend.EdgePosts
-	// Notes and Local may be nil.
-	Notes backend.AlertNotes
-	Local backend.LocalRecords
+	Notes     backend.CompleteNotes
+	Local     backend.CompleteLocal
 }
 
 // Owner returns the country and service that own the records which the caller writes.
@@ -336,19 +335,15 @@ type forecasts struct {
 	now      int64
 }
 
-// NewForecasts returns the forecasts for a reader. forecaster may be nil.
+// NewForecasts returns the forecasts for a reader.
 func NewForecasts(forecaster backend.AlertForecaster, reader Visibility, now time.Time) forecasts {
-	f := forecasts{reader: reader, now: now.UnixMilli()}
-	if forecaster != nil {
-		f.forecast = forecaster.ForecastAlerts()
-	}
-	return f
+	return forecasts{forecast: forecaster.ForecastAlerts(), reader: reader, now: now.UnixMilli()}
 }
 
 // ForEntry returns the zero value for an entry that has ended, and for one that the reader sees in part: the condition would tell
 // whether the entry has a date of birth, a photo or a document.
 func (f forecasts) ForEntry(e *watchlist.Entry) watchlist.AlertForecast {
-	if f.forecast == nil || e.Ended(f.now) || !f.reader.GroupsOf(e).Has(sharing.All) {
+	if e.Ended(f.now) || !f.reader.GroupsOf(e).Has(sharing.All) {
 		return watchlist.AlertForecast{}
 	}
 	return f.forecast(e)

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"vigie/api/auth"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

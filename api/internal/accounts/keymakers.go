@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -42,10 +41,9 @@ func (h *Handler) readKeyMakers() (*keyMakers, error) {
 	for _, u := range users {
 		m.byID[string(u.ID)] = maker{name: u.Login, isActive: u.Administers(), isPerson: true}
 	}
-	orders, hasHome := h.Accounts.(auth.HomeOrders)
 	for _, k := range keys {
 		hasExpired := k.ExpiresAt != 0 && k.ExpiresAt <= h.Now().UnixMilli()
-		isShutOut := hasHome && orders.IsShutOut(string(k.ID))
+		isShutOut := h.Orders.IsShutOut(string(k.ID))
 		m.byID[string(k.ID)] = maker{name: k.Label, isActive: !k.Revoked && !hasExpired && !isShutOut, madeBy: k.By, expiresAt: k.ExpiresAt}
 	}
 	return m, nil

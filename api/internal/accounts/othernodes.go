@@ -9,7 +9,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -17,7 +17,7 @@ import (
 // on, even if its removal has to wait.
 func (h *Handler) listOtherNodes(status *backend.ClusterStatus, clientIP string) ([]gen.OtherNode, error) {
 	excluded := []watchlist.NodeID{status.Node.ID}
-	if h.Thefts != nil && len(status.Members) > 1 {
+	if len(status.Members) > 1 {
 		cases, err := h.Thefts.ListThefts()
 		if err != nil {
 			return nil, err

@@ -7,7 +7,6 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
 )
@@ -18,17 +17,10 @@ var secondFactorElsewhere = gen.Advice{
 	Pt: "A sua função exige uma chave de acesso, que este nó não consegue verificar. Use outro nó e avise o administrador.",
 }
 
-func listTwoFactorRoles(accounts auth.Accounts) (ofMembers, ofHome []watchlist.Role, err error) {
-	if rules, ok := accounts.(backend.FactorRules); ok {
-		return rules.ListTwoFactorRoles()
-	}
-	return nil, nil, nil
-}
-
 // needsTwoFactors reports whether a role signs in with two factors, and says yes if the rule can't be read. An edge post without
 // passkeys does not follow its home, because its staff have no other node to turn to.
 func (h *Handler) needsTwoFactors(role watchlist.Role) bool {
-	ofMembers, ofHome, err := listTwoFactorRoles(h.Accounts)
+	ofMembers, ofHome, err := h.Factors.ListTwoFactorRoles()
 	if err != nil || slices.Contains(ofMembers, role) {
 		return true
 	}

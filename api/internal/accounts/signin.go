@@ -11,10 +11,10 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -32,8 +32,9 @@ type Config struct {
 	AccountList   backend.AccountLister
 	Passkeys      backend.PasskeyReader
 	Cluster       backend.ClusterInfo
-	// Thefts may be nil.
-	Thefts backend.Thefts
+	Factors       backend.FactorRules
+	Orders        auth.HomeOrders
+	Thefts        backend.Thefts
 
 	SignIn        SignIn
 	SessionLife   time.Duration
@@ -109,7 +110,7 @@ type signedInUser struct {
 // startSession starts a session. At a node that is cut off, the session is valid at that node only.
 func (h *Handler) startSession(ctx context.Context, u *signedInUser) (gen.Session, error) {
 	c := request.CallOf(ctx)
-	if h.Thefts != nil && h.Thefts.IsExpelled() {
+	if h.Thefts.IsExpelled() {
 		return gen.Session{}, request.Fail("machine_expelled")
 	}
 	token, err := auth.NewSessionToken()

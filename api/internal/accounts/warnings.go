@@ -42,7 +42,7 @@ func (h *Handler) ListAccessWarnings(reader watchlist.Principal) (warnings []gen
 		text.Fr, text.En, text.Pt = fmt.Sprintf(text.Fr, value), fmt.Sprintf(text.En, value), fmt.Sprintf(text.Pt, value)
 		warnings = append(warnings, text)
 	}
-	ofMembers, ofHome, err := listTwoFactorRoles(h.Accounts)
+	ofMembers, ofHome, err := h.Factors.ListTwoFactorRoles()
 	if err != nil {
 		return nil, err
 	}

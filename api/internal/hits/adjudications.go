@@ -7,9 +7,9 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -110,7 +110,7 @@ func (h *Handler) ListAdjudications(
 	}
 	c.SetStamp(h.Consistency.Stamp())
 	out := gen.AdjudicationList{Items: []gen.Adjudication{}, Next: p.Since}
-	out.Losses = wire.DeskLossesOut(h.Records.ListLosses(), c.Caller.Role)
+	out.Losses = wire.DeskLossesOut(h.Records.Local.ListLosses(), c.Caller.Role)
 	for _, a := range found {
 		if q.Newest { // A reader who follows the changes gets the result of the search as the next one.
 			h.Releases.SearchIfDue(ctx, &a)

@@ -128,7 +128,7 @@ func (h *Handler) weighPapers(
 	c *request.Call, record watchlist.Adjudication, a *watchlist.Attachment, out *gen.GetAttachment200JSONResponse,
 ) error {
 	v, err := h.Access.VisibilityOf(c)
-	if err != nil || h.Handovers == nil {
+	if err != nil {
 		return err
 	}
 	view := h.Records.AssembleView(c, v, h.Records.ReadStop(&record))
@@ -149,25 +149,29 @@ func hidesField(c *request.Call, a *watchlist.Adjudication, field string) bool {
 	return !isInLead || a.IsConcealed() || !lifecycle.AwaitsAccount(a, c.Caller.ID)
 }
 
+// FindRecordToCorrect returns a record if the caller may correct its traveller.
+func (h *Handler) FindRecordToCorrect(ctx context.Context, id string) (record watchlist.Adjudication, err error) {
+	c := request.CallOf(ctx)
+	c.Event.Subject = "adjudication:" + id
+	if c.Caller.Machine {
+		return record, request.FailDetail("people_only", "Only a person of the second line corrects a traveller: sign in with an account.")
+	}
+	if err := h.Records.RequireAppointed(c); err != nil {
+		return record, err
+	}
+	record, err = h.Records.FindLatest(ctx, id)
+	if err != nil {
+		return record, err
+	}
+	return record, h.Records.RequireWholeStop(c, &record)
+}
+
 // CorrectTraveller stores the second line's version of a referred traveller. The audit event gets nothing of the traveller.
 func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTravellerRequestObject) (gen.CorrectTravellerResponseObject, error) {
 	c := request.CallOf(ctx)
-	c.Event.Subject = "adjudication:" + req.Adjudication
-	if c.Caller.Machine {
-		return nil, request.FailDetail("people_only", "Only a person of the second line corrects a traveller: sign in with an account.")
-	}
-	if err := h.Records.RequireAppointed(c); err != nil {
-		return nil, err
-	}
-	record, err := h.Records.FindLatest(ctx, req.Adjudication)
+	record, err := h.FindRecordToCorrect(ctx, req.Adjudication)
 	if err != nil {
 		return nil, err
-	}
-	if err := h.Records.RequireWholeStop(c, &record); err != nil {
-		return nil, err
-	}
-	if h.Corrections == nil {
-		return nil, request.FailDetail("not_found", "This server keeps no corrections.")
 	}
 	c.Event.Query = record.Encounter.Query
 	c.RecordSubject(record.EntryID(), h.Records.IsAboutDocument(&record))

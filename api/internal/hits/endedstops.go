@@ -37,7 +37,7 @@ func (h *Overview) collectEnded(now int64) (ended []ownerStop, _ error) {
 		}
 	}
 	own, err := h.Access.Cluster.Origin()
-	if err != nil || h.History == nil {
+	if err != nil {
 		return ended, err
 	}
 	for r, err := range h.History.ReportsTo(own.Country) {

@@ -6,9 +6,9 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/internal/stopview"
 	"vigie/watchlist"
@@ -33,8 +33,6 @@ func (h *Handler) GetHandover(ctx context.Context, req gen.GetHandoverRequestObj
 	switch {
 	case err != nil:
 		return nil, err
-	case h.Handovers == nil:
-		return nil, request.FailDetail("not_found", "This server makes no handover pages.")
 	case h.Records.IsAboutDocument(&a):
 		return nil, request.FailDetail("bad_transition", access.AboutDocumentDetail)
 	case a.Status != watchlist.VerdictConfirmed && !wasHandedOver, a.IsConcealed() && !c.Caller.Role.SecondLine():
@@ -79,7 +77,7 @@ func (h *Handler) compareTraveller(c *request.Call, t *watchlist.Traveller, a *w
 		entry = lifecycle.DescribeCompared(a, alert)
 	}
 	entry, err := h.limitEntry(c, entry)
-	if entry == nil || h.Handovers == nil {
+	if entry == nil {
 		return nil, err
 	}
 	return wire.Map(h.Handovers.Compare(t, entry), func(f watchlist.FieldComparison) gen.FieldComparison {

@@ -13,22 +13,21 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
 
-// Overview shows owners what their entries do to travellers, here and in partner countries. Notes and Tasks may be nil.
+// Overview shows owners what their entries do to travellers, here and in partner countries.
 type Overview struct {
 	*request.Env
 	Access        *access.Filter
 	Records       *access.Records
 	Audit         *request.Recorder
 	Adjudications backend.AdjudicationReader
-	Notes         backend.AlertNotes
-	Tasks         backend.OwnerTasks
+	Notes         backend.CompleteNotes
 	History       backend.ListHistory
 }
 
@@ -41,9 +40,6 @@ func (h *Overview) ListClearances(ctx context.Context, req gen.ListClearancesReq
 	}
 	p.Limit = cmp.Or(p.Limit, math.MaxInt32)
 	out := gen.ListClearances200JSONResponse{Items: []gen.ListedClearance{}}
-	if h.Tasks == nil {
-		return out, nil
-	}
 	own, errOwn := h.selectClearances(v, &p, h.readOwnClearances(watchlist.EntryID(p.EntryId)))
 	reported, errReported := h.selectClearances(v, &p, h.readReportedClearances)
 	items := slices.Concat(own, reported)
@@ -90,7 +86,7 @@ type placedClearance struct {
 func (h *Overview) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
 	return func(yield func(placedClearance, error) bool) {
 		if entry == "" {
-			h.Tasks.NewestClearances()(func(x watchlist.Clearance, err error) bool { return yield(placedClearance{Clearance: x}, err) })
+			h.Notes.NewestClearances()(func(x watchlist.Clearance, err error) bool { return yield(placedClearance{Clearance: x}, err) })
 			return
 		}
 		list, err := h.Notes.Clearances(entry)
@@ -110,7 +106,7 @@ func (h *Overview) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedCl
 // readReportedClearances iterates over the clearances that partners have reported, the newest first.
 func (h *Overview) readReportedClearances(yield func(placedClearance, error) bool) {
 	own, errOrigin := h.Access.Cluster.Origin()
-	for r, err := range h.Tasks.ClearingReports() {
+	for r, err := range h.Notes.ClearingReports() {
 		if err = errors.Join(err, errOrigin); err == nil && r.ID.Origin() == own.Country {
 			continue
 		}

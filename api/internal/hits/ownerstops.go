@@ -131,10 +131,10 @@ func (h *Overview) findOwner(alert lifecycle.Alert) (watchlist.Origin, error) {
 		return alert.Entry.Origin, nil
 	}
 	owner, err := h.Access.Cluster.Origin()
-	if err != nil || h.Tasks == nil {
+	if err != nil {
 		return owner, err
 	}
-	service, err := h.Tasks.ErasedOwner(alert.ID)
+	service, err := h.Notes.ErasedOwner(alert.ID)
 	owner.Authority = cmp.Or(service, owner.Authority)
 	return owner, err
 }
@@ -145,10 +145,7 @@ func (h *Overview) findAlert(id watchlist.EntryID) lifecycle.Alert {
 }
 
 func (h *Overview) collectRelistings(now int64) ([]ownerStop, error) {
-	if h.Tasks == nil {
-		return nil, nil
-	}
-	notes, err := h.Tasks.Relistings(now)
+	notes, err := h.Notes.Relistings(now)
 	return wire.Map(notes, func(note lifecycle.RuledOut) ownerStop {
 		stop := newOwnerStop(watchlist.Arrest{Record: note.Record, Post: note.Post, At: note.At}, h.findAlert(note.Entry))
 		stop.Ticket, stop.Task = note.Ticket, true
@@ -160,10 +157,10 @@ func (h *Overview) collectRelistings(now int64) ([]ownerStop, error) {
 // listRecentReports returns the reports on which partners may still keep somebody.
 func (h *Overview) listRecentReports(now int64) (reports []watchlist.HitReport, _ error) {
 	own, err := h.Access.Cluster.Origin()
-	if err != nil || h.Tasks == nil {
+	if err != nil {
 		return nil, err
 	}
-	for r, err := range h.Tasks.StoppingReports() {
+	for r, err := range h.Notes.StoppingReports() {
 		if err != nil || now >= r.CreatedAt+watchlist.WatchHit {
 			return reports, err
 		}
@@ -176,11 +173,8 @@ func (h *Overview) listRecentReports(now int64) (reports []watchlist.HitReport, 
 
 // collectArrests returns the arrests whose alert may be in force, and all on an entry and on the alerts of some reports.
 func (h *Overview) collectArrests(entry watchlist.EntryID, reports []watchlist.HitReport) ([]watchlist.Arrest, error) {
-	if h.Tasks == nil {
-		return nil, nil
-	}
 	found := map[watchlist.AdjudicationID]watchlist.Arrest{}
-	for arrest, err := range h.Tasks.StandingArrests() {
+	for arrest, err := range h.Notes.StandingArrests() {
 		if err != nil {
 			return nil, err
 		}

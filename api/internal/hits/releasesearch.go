@@ -14,8 +14,8 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -34,8 +34,8 @@ type ReleaseSearcher struct {
 	Referrals backend.Referrals
 	Matcher   backend.Matcher
 	Audit     *request.Recorder
-	// Warrants may be nil; then only names and documents are searched.
-	Warrants backend.WarrantIndex
+	Registry  backend.PositionReader
+	Warrants  backend.WarrantIndex
 
 	running singleflight.Group
 	// searchedWith holds, by the id of a stop, the version of the list with which this node last searched it.
@@ -69,10 +69,7 @@ func (r *ReleaseSearcher) SearchIfDue(ctx context.Context, a *watchlist.Adjudica
 
 // readListVersion returns a number that changes when an entry is added or changed.
 func (r *ReleaseSearcher) readListVersion() uint64 {
-	if counter, ok := r.Records.Access.Entries.(backend.WriteCounter); ok {
-		return counter.CountEntryWrites()
-	}
-	return 0
+	return r.Records.Access.Entries.CountEntryWrites()
 }
 
 // readIfDue returns the refreshed stop of a record, and whether its traveller must be searched now.
@@ -169,11 +166,7 @@ func (r *ReleaseSearcher) isLeftToPost(stop lifecycle.Stop) bool {
 
 // awaitIndexes waits until the indexes have all that the registry has, since they follow it by a moment.
 func (r *ReleaseSearcher) awaitIndexes(ctx context.Context) error {
-	store, ok := r.Records.Access.Entries.(backend.PositionReader)
-	if !ok {
-		return nil
-	}
-	index, _, _ := store.Position()
+	index, _, _ := r.Registry.Position()
 	return r.Consistency.WaitIndex(ctx, index)
 }
 
@@ -204,9 +197,6 @@ func (x foundLead) makeEncounter(search watchlist.Encounter) (watchlist.Encounte
 // findOtherWarrants returns the warrants that the stop lacks for its listed persons. Each is as strong as the lead that it follows.
 func (r *ReleaseSearcher) findOtherWarrants(stop lifecycle.Stop) (candidateSet, error) {
 	found := candidateSet{}
-	if r.Warrants == nil {
-		return found, nil
-	}
 	for _, l := range stop.SortByAge().ListPursued() {
 		search := &l.Record.Encounter
 		for _, id := range r.Warrants.ListWarrants(l.FindPerson()) {

@@ -40,9 +40,7 @@ func (c *changeCursor) encode() string {
 // parseCursor reads the parameter since, and refuses a cursor after which something could be missed. now is the list's state.
 func (f *ChangeFeed) parseCursor(since string, owner watchlist.Origin, now listState) (c changeCursor, err error) {
 	start := changeCursor{Owner: request.HashStrings([]string{string(owner.Country), watchlist.OfficeKey(owner.Authority)})}
-	if f.Recovery != nil {
-		start.RestoredAt, err = f.Recovery.RestoredAt()
-	}
+	start.RestoredAt, err = f.Recovery.RestoredAt()
 	if err != nil || since == "start" {
 		return start, err
 	}

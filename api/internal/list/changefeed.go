@@ -9,14 +9,14 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/entryrow"
 	"vigie/watchlist"
 )
 
-// ChangeFeed tells a service what has become of its own entries since a cursor. History and Recovery may be nil.
+// ChangeFeed tells a service what has become of its own entries since a cursor.
 type ChangeFeed struct {
 	Reader   *Reader
 	History  backend.ListHistory
@@ -44,7 +44,7 @@ func (f *ChangeFeed) checkRequest(c *request.Call, p *gen.ListEntriesParams) err
 		return request.FailDetail("forbidden", "The changes of a list are for those who write it. Use a key with the role keeper.")
 	case *p != gen.ListEntriesParams{Since: p.Since, Limit: p.Limit, MinIndex: p.MinIndex, Consistency: p.Consistency}:
 		return request.FailDetail("invalid_request", "since: the changes take no filter, order or other cursor. Leave these out.")
-	case f.History == nil || f.Reader.Cluster.Status().Home != nil:
+	case f.Reader.Cluster.Status().Home != nil:
 		return request.Fail("at_home")
 	}
 	return nil
@@ -92,7 +92,7 @@ func (f *ChangeFeed) readState(ctx context.Context) (now listState, err error) {
 // listChanged returns, in order, the ids of all owners' entries that the reader may not have as they are.
 func (p *changePage) listChanged(ctx context.Context) ([]watchlist.EntryID, error) {
 	from, to := p.cursor.From, p.cursor.To
-	rows, err := p.Reader.listRows(ctx, entryrow.ByEnd)
+	rows, err := p.Reader.Listing.ListRows(ctx, entryrow.ByEnd)
 	if err != nil {
 		return nil, err
 	}

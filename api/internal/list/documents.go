@@ -7,9 +7,9 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -19,8 +19,10 @@ import (
 type Documents struct {
 	*request.Env
 	Access  *access.Filter
-	Reports backend.ReportReader
-	Senders *Senders
+	Reports backend.CompleteReports
+	// NeedsIDs is true if only its id tells that a line of a register was sent before.
+	NeedsIDs bool
+	Senders  *Senders
 }
 
 // reportOut converts a reported document as it stands at now.

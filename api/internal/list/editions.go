@@ -62,9 +62,6 @@ func (h *Importer) recognise(ctx context.Context, persons []listfile.Identity, n
 
 // markLostSources marks the entries that exist only as a post or a partner gave them back. No copy names an entry's list.
 func (h *Importer) markLostSources(live []*edition.Stored) error {
-	if h.Losses == nil {
-		return nil
-	}
 	returned, _, err := h.Losses.Returned("", math.MaxInt)
 	isReturned := map[watchlist.EntryID]bool{}
 	for _, r := range returned {

@@ -8,26 +8,26 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
 
-// Reader lists, finds and exports entries. Listing and Forecasts may be nil.
+// Reader lists, finds and exports entries.
 type Reader struct {
 	*request.Env
 	Access      *access.Filter
 	Receipts    *access.Receipts
 	Entries     backend.EntryReader
 	Warrants    *Warrants
-	Listing     backend.EntryFinder
+	Listing     backend.EntryTable
 	Names       backend.NameSearcher
 	Texts       backend.TextSearcher
 	Families    backend.NameFamilies
 	Forecasts   backend.AlertForecaster
-	Blobs       backend.Blobs
+	Blobs       backend.CompleteBlobs
 	Disclosures backend.Disclosures
 	Cluster     backend.ClusterInfo
 	Changes     *ChangeFeed
@@ -174,7 +174,7 @@ type listFilter struct {
 func (h *Reader) readPage(
 	after watchlist.EntryID, limit int, f listFilter, keep func(*watchlist.Entry) bool,
 ) (page []*watchlist.Entry, next watchlist.EntryID, err error) {
-	if h.Listing == nil || f == (listFilter{}) {
+	if f == (listFilter{}) {
 		return h.Entries.Entries(after, limit, keep)
 	}
 	hasKind, now := h.filterByKind(f.status, f.category), h.Now().UnixMilli()
@@ -182,7 +182,10 @@ func (h *Reader) readPage(
 		return hasKind(e) && (f.ending == 0 || e.EndsWithin(f.ending, now)) && (f.review == 0 || e.ReviewWithin(f.review, now))
 	}
 	for {
-		ids := h.Listing.Find(after, findBatch, mayPass)
+		ids, err := h.Listing.Find(after, findBatch, mayPass)
+		if err != nil {
+			return nil, "", err
+		}
 		for _, id := range ids {
 			if len(page) == limit {
 				return page, after, nil

@@ -111,7 +111,7 @@ func (s *entrySearch) add(id watchlist.EntryID, searched sharing.Groups, fields 
 	if _, isKnown := s.matched[id]; isKnown {
 		return nil
 	}
-	r, err := s.findRow(id)
+	r, err := s.Listing.FindRow(id)
 	if r != nil && s.viewKind(r).groups.Has(searched) {
 		s.rows = append(s.rows, r)
 		s.matched[id] = fields

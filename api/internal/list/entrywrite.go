@@ -12,15 +12,15 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/object"
 )
 
-// Editor creates, changes and erases entries and their faces. Distinctness may be nil.
+// Editor creates, changes and erases entries and their faces.
 type Editor struct {
 	*request.Env
 	Access       *access.Filter

@@ -10,15 +10,15 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/docnum"
 )
 
-// Importer reads list files and writes entries in batches that can be undone. Holders and Editions may be nil.
+// Importer reads list files and writes entries in batches that can be undone.
 type Importer struct {
 	*request.Env
 	Access   *access.Filter
@@ -27,7 +27,7 @@ type Importer struct {
 	Entries  backend.EntryReader
 	Blobs    backend.Blobs
 	Holders  backend.DocumentHolders
-	Editions backend.EditionNotes
+	Editions backend.CompleteEditions
 	Losses   backend.Losses
 	Senders  *Senders
 }
@@ -166,9 +166,6 @@ func (h *Importer) UndoImport(ctx context.Context, req gen.UndoImportRequestObje
 
 // hasSettingsOf reports whether a named list has its present settings from a batch.
 func (h *Importer) hasSettingsOf(batch watchlist.BatchID) (bool, error) {
-	if h.Editions == nil {
-		return false, nil
-	}
 	all, err := h.Editions.ListSources()
 	return slices.ContainsFunc(all, func(s watchlist.ListSource) bool { return s.Batch == batch }), err
 }
@@ -195,7 +192,7 @@ func measurePut(put *command.EntryPut, old *watchlist.Entry) (int, error) {
 func (h *Importer) findDuplicate(c *request.Call, e, old *watchlist.Entry) error {
 	now := h.Now().UnixMilli()
 	for i, d := range e.Documents {
-		if h.Holders == nil || old != nil && !old.Ended(now) && slices.ContainsFunc(old.Documents, d.Same) {
+		if old != nil && !old.Ended(now) && slices.ContainsFunc(old.Documents, d.Same) {
 			continue
 		}
 		for _, id := range h.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number)) {

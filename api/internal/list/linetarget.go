@@ -110,7 +110,7 @@ func (h *Importer) followHistory(t *lineTarget, l lineage) error {
 		}
 	}
 	for _, e := range l.entries {
-		sent, err := h.Senders.listSent(e.ID)
+		sent, err := h.Senders.Notes.SentVersions(e.ID)
 		if err != nil {
 			return err
 		}

@@ -26,7 +26,7 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 	if err != nil {
 		return own, err
 	}
-	allParts, err := h.listMergedParts("")
+	allParts, err := h.Editions.MergedParts("")
 	if err != nil {
 		return own, err
 	}
@@ -47,12 +47,9 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 		}
 	}
 	// The digests are read after the entries, so that an erasure in between hides nobody.
-	var erased []watchlist.TakenOff
-	var key []byte
-	if h.Editions != nil {
-		if erased, key, err = h.Editions.TakenOff(); err != nil {
-			return own, err
-		}
+	erased, key, err := h.Editions.TakenOff()
+	if err != nil {
+		return own, err
 	}
 	own.takenOff = takenoff.NewIndex(key, origin, list)
 	for _, x := range erased {
@@ -66,13 +63,6 @@ func (h *Importer) loadOwnList(ctx context.Context, list watchlist.Source) (own 
 		own.takenOff.Add(e.ID, takenoff.Digest(key, e, history, parts[e.ID]))
 	}
 	return own, nil
-}
-
-func (h *Importer) listMergedParts(into watchlist.EntryID) ([]watchlist.MergedPart, error) {
-	if h.Editions == nil {
-		return nil, nil
-	}
-	return h.Editions.MergedParts(into)
 }
 
 // recogniseForeign tells what the ids of another service's list do not: who was taken off, and which entries were merged.
@@ -121,7 +111,7 @@ func (h *Importer) keepMerged(line *gen.ImportLine, old, e *watchlist.Entry) (*w
 	if old == nil || !isRow || line.Revision > 0 {
 		return e, nil, nil
 	}
-	parts, err := h.listMergedParts(old.ID)
+	parts, err := h.Editions.MergedParts(old.ID)
 	rows := 0
 	if line.Update != nil {
 		rows = line.Update.MergedRows

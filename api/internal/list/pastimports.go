@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -22,12 +21,8 @@ const (
 // ListMyImports lists the caller's batches that can still be undone, the newest first.
 func (h *Importer) ListMyImports(ctx context.Context, _ gen.ListMyImportsRequestObject) (gen.ListMyImportsResponseObject, error) {
 	out := gen.ListMyImports200JSONResponse{Items: []gen.PastImport{}}
-	lister, ok := h.Editions.(backend.BatchLister)
-	if !ok {
-		return out, nil
-	}
 	_ = h.CatchUp(ctx) // A node that is cut off lists the batches that it knows.
-	batches, err := lister.Batches()
+	batches, err := h.Editions.Batches()
 	if err != nil {
 		return nil, err
 	}

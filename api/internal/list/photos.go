@@ -15,7 +15,6 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -96,10 +95,8 @@ func firstPhoto(e *watchlist.Entry) watchlist.BlobID {
 
 // readFirstPhoto prefers an edge post's small copy, which costs its link nothing.
 func (h *Reader) readFirstPhoto(ctx context.Context, e *watchlist.Entry) ([]byte, error) {
-	if copies, ok := h.Blobs.(backend.SmallCopies); ok {
-		if small := copies.ReadSmallCopy(e.ID, firstPhoto(e)); small != nil {
-			return small, nil
-		}
+	if small := h.Blobs.ReadSmallCopy(e.ID, firstPhoto(e)); small != nil {
+		return small, nil
 	}
 	return h.Blobs.Get(ctx, firstPhoto(e))
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
 	"vigie/watchlist"
@@ -97,8 +96,7 @@ func (w *registerWriter) prepareReport(ctx context.Context, line *gen.ReportImpo
 	}
 	b, err := command.Marshal(it.put)
 	// A line without an id is unchanged on a second try too, wherever documents are recognised.
-	_, isRecognised := w.Reports.(backend.ReportFinder)
-	it.size, it.named = len(b)+itemOverhead, line.Id != "" || isRecognised
+	it.size, it.named = len(b)+itemOverhead, line.Id != "" || !w.NeedsIDs
 	return it, err
 }
 

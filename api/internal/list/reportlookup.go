@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
 	"vigie/watchlist"
@@ -18,11 +17,7 @@ import (
 func (h *Documents) findReports(
 	ctx context.Context, r *watchlist.ReportedDocument, more []watchlist.ReportID,
 ) (reports []*watchlist.ReportedDocument, _ error) {
-	finder, ok := h.Reports.(backend.ReportFinder)
-	if !ok {
-		return nil, nil
-	}
-	ids, err := finder.FindReports(ctx, watchlist.Document{Type: r.Type, Number: r.Number, Issuer: r.Issuer})
+	ids, err := h.Reports.FindReports(ctx, watchlist.Document{Type: r.Type, Number: r.Number, Issuer: r.Issuer})
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +37,7 @@ func (h *Documents) findReports(
 
 // findLastSent returns what was last sent of a report, or the zero value.
 func (h *Documents) findLastSent(id watchlist.ReportID) (last watchlist.SentVersion, _ error) {
-	all, err := h.Senders.listSent(watchlist.EntryID(id))
+	all, err := h.Senders.Notes.SentVersions(watchlist.EntryID(id))
 	if len(all) > 0 {
 		last = all[len(all)-1]
 	}
@@ -51,12 +46,8 @@ func (h *Documents) findLastSent(id watchlist.ReportID) (last watchlist.SentVers
 
 // indexCorrected returns the corrected reports by the document that was last sent for them.
 func (h *Documents) indexCorrected() (map[string][]watchlist.ReportID, error) {
-	finder, ok := h.Reports.(backend.ReportFinder)
-	if !ok {
-		return nil, nil
-	}
 	corrected := map[string][]watchlist.ReportID{}
-	for _, id := range finder.ListCorrectedReports() {
+	for _, id := range h.Reports.ListCorrectedReports() {
 		last, err := h.findLastSent(id)
 		if err != nil {
 			return nil, err

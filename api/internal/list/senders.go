@@ -9,18 +9,20 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// Senders keeps the batches of the services apart, and remembers what they have sent. Notes may be nil.
+// Senders keeps the batches of the services apart, and remembers what they have sent.
 type Senders struct {
 	*request.Env
 	Access *access.Filter
-	Notes  backend.EditionNotes
+	Notes  backend.CompleteEditions
+	// SharesBatchNames is true if the batches of all services are stored under their names alone.
+	SharesBatchNames bool
 }
 
 // serviceMark stands between a batch's name and its service in the stored id. No client's name holds it.
@@ -37,12 +39,11 @@ func nameBatch(id watchlist.BatchID) string {
 func (s *Senders) resolveBatch(c *request.Call, prefix, name string, isUndo bool) (watchlist.BatchID, error) {
 	plain := watchlist.BatchID(name)
 	host, err := s.Access.Cluster.Origin()
-	lister, ok := s.Notes.(backend.BatchLister)
-	if err != nil || !ok || c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
+	if err != nil || s.SharesBatchNames || c.Caller.Authority == "" || watchlist.SameOffice(c.Caller.Authority, host.Authority) {
 		return plain, err
 	}
 	scoped := watchlist.BatchID(fmt.Sprintf("%s%s%.8x", name, serviceMark, sha256.Sum256([]byte(watchlist.OfficeKey(c.Caller.Authority)))))
-	batches, err := lister.Batches()
+	batches, err := s.Notes.Batches()
 	find := func(id watchlist.BatchID) int {
 		return slices.IndexFunc(batches, func(b watchlist.Batch) bool { return string(b.ID) == prefix+string(id) })
 	}
@@ -63,18 +64,8 @@ func (s *Senders) FindBatchToUndo(c *request.Call, name string, ofReports bool) 
 	return watchlist.BatchID(prefix) + id, err
 }
 
-func (s *Senders) listSent(item watchlist.EntryID) ([]watchlist.SentVersion, error) {
-	if reader, ok := s.Notes.(backend.SentReader); ok {
-		return reader.SentVersions(item)
-	}
-	return nil, nil
-}
-
 // storeSent stores versions in commands that fit the log. While an upgrade is unfinished, the history has to do.
 func (s *Senders) storeSent(ctx context.Context, versions []watchlist.SentVersion) error {
-	if _, ok := s.Notes.(backend.SentReader); !ok {
-		return nil
-	}
 	var items []*batchItem[watchlist.SentVersion]
 	for _, version := range versions {
 		b, err := command.Marshal(version)

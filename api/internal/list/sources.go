@@ -21,7 +21,7 @@ func (h *Importer) GetListSource(ctx context.Context, req gen.GetListSourceReque
 // loadSource returns the settings of one of the caller's lists, which may be empty, and the names of all that have settings.
 func (h *Importer) loadSource(ctx context.Context, name string) (settings listfile.SourceSettings, names []string, _ error) {
 	origin, err := h.Access.Owner(request.CallOf(ctx))
-	if err != nil || h.Editions == nil {
+	if err != nil {
 		return settings, nil, err
 	}
 	if name != "" {

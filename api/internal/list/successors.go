@@ -40,12 +40,9 @@ func (w *Warrants) traceLineage(id watchlist.EntryID) (l lineage, _ error) {
 			return l, err
 		}
 		var end watchlist.AlertEnd
-		switch {
-		case e != nil:
+		if e != nil {
 			l.entries, end = append(l.entries, e), e.End
-		case w.History == nil:
-			return l, nil
-		default:
+		} else {
 			if isErased, err := w.History.Erased(string(id)); !isErased {
 				return l, err
 			}
@@ -70,9 +67,7 @@ func (h *Editor) findSuccessor(ctx context.Context, id watchlist.EntryID, byName
 	}
 	newest := l.entries[len(l.entries)-1]
 	candidates := []watchlist.EntryID{newest.ID}
-	if h.Warrants.Index != nil {
-		candidates = append(candidates, h.Warrants.Index.ListWarrants(newest.PersonID())...)
-	}
+	candidates = append(candidates, h.Warrants.Index.ListWarrants(newest.PersonID())...)
 	candidates = append(candidates, h.listEnteredAnew(ctx, newest, byName)...)
 	others, err := h.Warrants.loadVisible(c, candidates)
 	for _, o := range others {
@@ -87,9 +82,7 @@ func (h *Editor) findSuccessor(ctx context.Context, id watchlist.EntryID, byName
 // listEnteredAnew returns the entries that somebody may have typed in for the person of an ended entry, without a link to it.
 func (h *Editor) listEnteredAnew(ctx context.Context, e *watchlist.Entry, byName bool) (ids []watchlist.EntryID) {
 	for _, d := range e.Documents {
-		if h.Warrants.Holders != nil {
-			ids = append(ids, h.Warrants.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))...)
-		}
+		ids = append(ids, h.Warrants.Holders.DocumentHolders(e.Origin.Country, docnum.Normalise(d.Number))...)
 	}
 	if !byName || len(e.Names) == 0 {
 		return ids

@@ -10,8 +10,8 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/internal/entryrow"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
@@ -147,26 +147,11 @@ func (h *Reader) listSorted(ctx context.Context, p *gen.ListEntriesParams) (gen.
 	if err != nil {
 		return gen.EntryList{}, err
 	}
-	rows, err := h.listRows(ctx, cmp.Or(t.getOrder(), entryrow.ByID))
+	rows, err := h.Listing.ListRows(ctx, cmp.Or(t.getOrder(), entryrow.ByID))
 	if err != nil {
 		return gen.EntryList{}, err
 	}
 	return t.makePage(ctx, rows)
-}
-
-// listRows returns the rows of all entries in an order. The slice is shared.
-func (h *Reader) listRows(ctx context.Context, order entryrow.Order) (rows []*entryrow.Row, _ error) {
-	if index, ok := h.Listing.(backend.EntryRows); ok {
-		return index.ListRows(order), nil
-	}
-	for e, err := range request.WalkEntries(ctx, h.Entries, nil) {
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, entryrow.New(e))
-	}
-	slices.SortFunc(rows, order.Compare)
-	return rows, nil
 }
 
 // countCurrent counts the caller's own entries that have not ended.
@@ -175,7 +160,7 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 	if err != nil {
 		return 0, err
 	}
-	rows, err := h.listRows(ctx, entryrow.ByEnd)
+	rows, err := h.Listing.ListRows(ctx, entryrow.ByEnd)
 	now := h.Now().UnixMilli()
 	for _, r := range rows {
 		kind := r.Kind.Value()
@@ -184,18 +169,6 @@ func (h *Reader) countCurrent(ctx context.Context) (count int, _ error) {
 		}
 	}
 	return count, err
-}
-
-// findRow returns the row of an entry, or nil.
-func (h *Reader) findRow(id watchlist.EntryID) (*entryrow.Row, error) {
-	if index, ok := h.Listing.(backend.EntryRows); ok {
-		return index.FindRow(id), nil
-	}
-	e, err := findEntry(h.Entries, id)
-	if e == nil {
-		return nil, err
-	}
-	return entryrow.New(e), nil
 }
 
 // findEntry returns an entry, or nil if there is none.

@@ -156,7 +156,7 @@ var additionWords = map[string]string{
 
 // warnOfIndistinct warns of an entry whose person could pass with a new passport, and says what to add.
 func (h *Editor) warnOfIndistinct(e *watchlist.Entry) []gen.Warning {
-	if h.Distinctness == nil || e.Ended(h.Now().UnixMilli()) || e.AlertsAnyway() {
+	if e.Ended(h.Now().UnixMilli()) || e.AlertsAnyway() {
 		return nil
 	}
 	words := wire.Map(h.Distinctness.ToAdd(e), func(m watchlist.Settle) string { return additionWords[m.Code] })

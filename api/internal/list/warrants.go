@@ -8,9 +8,9 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/docnum"
 	"vigie/watchlist/sharing"
@@ -19,7 +19,7 @@ import (
 // noPerson is the value of same_person_as that removes a link.
 const noPerson = "none"
 
-// Warrants reads and sets the links between the entries of one person. Index, Holders and History may be nil.
+// Warrants reads and sets the links between the entries of one person.
 type Warrants struct {
 	*request.Env
 	Access  *access.Filter
@@ -52,9 +52,6 @@ func (w *Warrants) loadVisible(c *request.Call, ids []watchlist.EntryID) (entrie
 
 // loadOthers returns the visible entries that are linked with an entry.
 func (w *Warrants) loadOthers(c *request.Call, e *watchlist.Entry) ([]*watchlist.Entry, error) {
-	if w.Index == nil {
-		return nil, nil
-	}
 	return w.loadVisible(c, slices.DeleteFunc(w.Index.ListWarrants(e.PersonID()), func(id watchlist.EntryID) bool { return id == e.ID }))
 }
 
@@ -138,7 +135,7 @@ func (w *Warrants) removeLink(e *watchlist.Entry) error {
 		return err
 	}
 	e.Person = ""
-	if w.Index == nil || !slices.ContainsFunc(w.Index.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
+	if !slices.ContainsFunc(w.Index.ListWarrants(e.ID), func(id watchlist.EntryID) bool { return id != e.ID }) {
 		return nil
 	}
 	id, err := w.NewID()
@@ -160,7 +157,7 @@ func (w *Warrants) findFormerPerson(e *watchlist.Entry) (watchlist.EntryID, erro
 	former := links[0]
 	// Any link but the first may be one that somebody has removed as wrong.
 	isPrevious := len(links) > 1 && links[len(links)-2] == former
-	if err != nil || !isPrevious || former == "" || e.Person == "" || w.Index == nil {
+	if err != nil || !isPrevious || former == "" || e.Person == "" {
 		return "", err
 	}
 	for _, id := range w.Index.ListWarrants(former) {
@@ -221,9 +218,6 @@ func (w *Warrants) hideLinks(v access.Visibility, entries iter.Seq2[*watchlist.E
 
 // warnOfHolders tells of the entries that have a document of a new entry: that an import links them, or that somebody may.
 func (w *Warrants) warnOfHolders(c *request.Call, e *watchlist.Entry, isImported bool) (out []gen.Warning, _ error) {
-	if w.Holders == nil {
-		return nil, nil
-	}
 	person, isLinked := e.PersonID(), e.Person != ""
 	seen := map[watchlist.EntryID]bool{e.ID: true}
 	for i, d := range e.Documents {

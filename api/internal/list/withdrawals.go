@@ -108,7 +108,7 @@ func (h *Importer) prepareWithdrawal(
 		return t.correctEnding(watchlist.EndKind(gone.Kind), reason, batch)
 	}
 	// A program that ends one of two duplicates still wants the person under the other.
-	if parts, err := h.listMergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
+	if parts, err := h.Editions.MergedParts(id); err != nil || (gone.Reference != "" && len(parts) > 0) {
 		it.result.Successor = string(id)
 		return it, cmp.Or(err, refuseStillListed(id))
 	}

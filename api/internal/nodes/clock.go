@@ -8,9 +8,9 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -22,7 +22,7 @@ func (h *Handler) GetClock(context.Context, gen.GetClockRequestObject) (gen.GetC
 
 func (h *Handler) describeClock(doubt watchlist.ClockDoubt) (out gen.Clock, err error) {
 	out = gen.Clock{NodeName: h.Cluster.Status().Node.Name, Now: h.Now().UTC(), ClockDoubt: wire.ClockDoubtOut(doubt)}
-	if h.Calendar != nil && doubt.Machine > doubt.Trusted {
+	if doubt.Machine > doubt.Trusted {
 		out.EntriesEnding, err = h.Calendar.CountEnding(doubt)
 	}
 	return out, err
@@ -39,7 +39,7 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 	request.CallOf(ctx).Event.Changes = []string{
 		"date=" + day.String(), "trusted_before=" + out.Now.Format(time.RFC3339), "entries_ending=" + strconv.Itoa(out.EntriesEnding),
 	}
-	if err == nil && h.Calendar != nil {
+	if err == nil {
 		err = h.Calendar.ConfirmDate(day)
 	}
 	switch doubt := h.Consistency.Stamp().Clock; {
@@ -63,9 +63,6 @@ func (h *Handler) ConfirmClock(ctx context.Context, req gen.ConfirmClockRequestO
 
 // listExpiries words what ends soon. Only those who manage keys learn their labels.
 func (h *Handler) listExpiries(who watchlist.Principal) []gen.Expiry {
-	if h.Calendar == nil {
-		return nil
-	}
 	return wire.MapOrNil(h.Calendar.ListExpiries(), func(e backend.Expiry) gen.Expiry {
 		if e.Kind == "api_key" && !auth.Allowed(who, auth.AccountsManage) {
 			e.Name = ""

@@ -24,7 +24,7 @@ func (h *Handler) ConfirmRestore(ctx context.Context, req gen.ConfirmRestoreRequ
 
 // listRecoveryTasks returns, for an administrator, what a loss has left to do.
 func (h *Handler) listRecoveryTasks(c *request.Call) ([]gen.TheftTask, error) {
-	if h.Recovery == nil || !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
 		return nil, nil
 	}
 	tasks, err := h.Recovery.ListRecoveryTasks()

@@ -9,41 +9,39 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/period"
 	"vigie/watchlist"
 )
 
-// Handler serves the status and the administration of the cluster. AlertCounts and Calendar may be nil.
+// Handler serves the status and the administration of the cluster.
 type Handler struct {
 	*request.Env
 	Access       *access.Filter
 	Offices      *offices.Directory
-	Cluster      backend.ClusterInfo
+	Cluster      backend.CompleteCluster
 	ClusterAdmin backend.ClusterAdmin
 	Rotation     backend.Rotation
 	Calibrations backend.Calibrations
 	StoredPhotos backend.StoredPhotos
 	AlertCounts  backend.AlertCounter
-	Calendar     backend.Calendar
+	Calendar     backend.CompleteCalendar
 	Cases        backend.CaseReader
 	Entries      backend.EntryReader
 	AccountList  backend.AccountLister
 	Statistics   backend.Statistician
-	EdgePosts    backend.EdgePosts
-	// Recovery and Thefts may be nil.
-	Recovery    backend.Recovery
-	Thefts      backend.Thefts
-	SessionLife time.Duration
+	EdgePosts    backend.CompleteEdgePosts
+	Recovery     backend.Recovery
+	Thefts       backend.CompleteThefts
+	SessionLife  time.Duration
 	// AccessWarnings says what a reader should know of second factors and keys.
 	AccessWarnings func(reader watchlist.Principal) ([]gen.Advice, error)
 
 	searched atomic.Bool // see hasSearched
-	// Local may be nil.
-	Local backend.LocalRecords
+	Local    backend.RemovalReader
 }
 
 // GetCluster returns the state of the cluster as this node sees it.
@@ -81,7 +79,7 @@ func (h *Handler) GetCluster(ctx context.Context, _ gen.GetClusterRequestObject)
 		return nil, err
 	}
 	var alerts gen.AlertCounts
-	if c := request.CallOf(ctx); h.AlertCounts != nil && auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+	if c := request.CallOf(ctx); auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
 		v, err := h.Access.VisibilityOf(c)
 		if err != nil {
 			return nil, err
@@ -128,7 +126,7 @@ func (h *Handler) summarisePosts(c *request.Call) (gen.PostSummary, error) {
 	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
 		return gen.PostSummary{}, nil
 	}
-	posts, err := backend.SurveyPosts(h.EdgePosts)
+	posts, err := h.EdgePosts.Survey()
 	return offices.PostSummaryOut(posts), err
 }
 
@@ -358,9 +356,6 @@ func sumCensus(c backend.AlertCensus, own watchlist.Country, reader access.Visib
 
 // CountAlerts counts the active entries by when they alert, now.
 func (h *Handler) CountAlerts(ctx context.Context, req gen.CountAlertsRequestObject) (gen.CountAlertsResponseObject, error) {
-	if h.AlertCounts == nil {
-		return nil, request.Fail("no_alert_counts")
-	}
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}

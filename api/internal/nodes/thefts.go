@@ -11,9 +11,9 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -24,9 +24,6 @@ const stepsTimeout = 15 * time.Second
 
 // ReportTheft reports a machine as stolen, and returns how far the follow-up is.
 func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObject) (gen.ReportTheftResponseObject, error) {
-	if h.Thefts == nil {
-		return nil, watchlist.ErrNotFound
-	}
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
@@ -62,11 +59,7 @@ func (h *Handler) ReportTheft(ctx context.Context, req gen.ReportTheftRequestObj
 
 // listChanges returns the changes that the thief may have made, with logins in place of the ids of accounts.
 func (h *Handler) listChanges(incident *watchlist.Case) ([]gen.TheftChange, error) {
-	lister, ok := h.Thefts.(backend.TheftChanges)
-	if !ok {
-		return nil, nil
-	}
-	changes, errChanges := lister.ListChanges(incident)
+	changes, errChanges := h.Thefts.ListChanges(incident)
 	users, errUsers := h.AccountList.Users()
 	logins := map[string]string{}
 	for _, u := range users {
@@ -160,7 +153,7 @@ func (h *Handler) findMachine(name string, isRemoved bool) (command.TheftReport,
 
 // listOpenThefts returns, for an administrator, the thefts that still have tasks.
 func (h *Handler) listOpenThefts(c *request.Call) (open []gen.Theft, _ error) {
-	if h.Thefts == nil || !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+	if !auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
 		return nil, nil
 	}
 	cases, err := h.Thefts.ListThefts()

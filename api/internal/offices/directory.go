@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -18,8 +18,7 @@ type Directory struct {
 	Cluster   backend.ClusterInfo
 	EdgePosts backend.EdgePosts
 	Services  backend.Services
-	// Served may be nil.
-	Served backend.ServedPosts
+	Served    backend.ServedPosts
 }
 
 // Known holds the names that are in use at one moment.
@@ -72,9 +71,6 @@ func (d *Directory) listMachinesPosts(edges []backend.EdgePostStatus) ([]string,
 	posts := []string{d.Post}
 	for _, edge := range edges {
 		posts = append(posts, edge.Name)
-	}
-	if d.Served == nil {
-		return posts, nil
 	}
 	served, err := d.Served.ListNodePosts()
 	return append(posts, served...), err

@@ -2,8 +2,8 @@ package offices
 
 import (
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -61,9 +61,9 @@ func PostSummaryOut(posts []backend.EdgePostStatus) gen.PostSummary {
 }
 
 // ListToCall returns those of the posts that need a call, and the partners that lack the withdrawal of a record, or any for "".
-func ListToCall(from backend.EdgePosts, posts []backend.EdgePostStatus, record string) ([]gen.PostToCall, error) {
+func ListToCall(from backend.PartnerSurveyor, posts []backend.EdgePostStatus, record string) ([]gen.PostToCall, error) {
 	out := postsToCallOut(posts)
-	partners, err := backend.ListLackingPartners(from, record)
+	partners, err := from.ListLackingPartners(record)
 	for _, p := range partners {
 		service, _ := watchlist.SplitCardName(p.Card.Name)
 		out = append(out, gen.PostToCall{

@@ -3,7 +3,7 @@ package offices
 import (
 	"testing"
 
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

@@ -15,9 +15,9 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -29,18 +29,20 @@ type Handler struct {
 	*request.Env
 	Access        *access.Filter
 	Records       *access.Records
-	AuditReader   backend.AuditReader
-	Evidence      backend.Evidence
+	AuditReader   backend.CompleteAuditReader
+	Evidence      backend.CompleteEvidence
 	Texts         backend.TextSearcher
 	Cases         backend.CaseReader
 	Statistics    backend.Statistician
-	Activity      backend.ActivityCounter // may be nil
-	EdgePosts     backend.EdgePosts
+	Activity      backend.ActivityCounter
+	EdgePosts     backend.CompleteEdgePosts
 	Adjudications backend.AdjudicationReader
 	Entries       backend.EntryReader
 	Accounts      auth.Accounts
 	AccountList   backend.AccountLister
 	Cluster       backend.ClusterInfo
+	// IndexLog returns what finds the events of an entry in this or a former log.
+	IndexLog func(backend.AuditReader) backend.IndexedLog
 	// Tasks returns the stops that wait for the caller's service.
 	Tasks func(*request.Call) (gen.StopList, error)
 	// PartnerTasks lists what waits for a decision on partners.
@@ -246,7 +248,7 @@ func (h *Handler) findPostAccount(account string) string {
 	if name == "" {
 		return ""
 	}
-	posts, _ := backend.SurveyPosts(h.EdgePosts) // Without the posts the account is refused as unknown.
+	posts, _ := h.EdgePosts.Survey() // Without the posts the account is refused as unknown.
 	for _, p := range posts {
 		for _, a := range p.Accounts {
 			isNamed := a.Login == login || a.ID == login

@@ -8,30 +8,16 @@ import (
 	"strings"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
-
-const (
-	// auditStride is how many events are read at once on the way back, auditReach how many of a log for one page when those about
-	// one entry are looked for.
-	auditStride = 1000
-	auditReach  = 50 * auditStride
-)
-
-func (h *Handler) listFormerLogs() ([]backend.FormerLog, error) {
-	if lister, ok := h.AuditReader.(backend.FormerLogLister); ok {
-		return lister.FormerLogs()
-	}
-	return nil, nil
-}
 
 // ListAudit reads this node's audit log and those that it keeps from before a restore, oldest first unless the newest are asked for.
 // A cursor holds the number of the last event read and, after an @, the former node whose log has it.
 func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject) (gen.ListAuditResponseObject, error) {
-	former, err := h.listFormerLogs()
+	former, err := h.AuditReader.FormerLogs()
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +50,7 @@ func (h *Handler) ListAudit(ctx context.Context, req gen.ListAuditRequestObject)
 	for _, l := range logs {
 		var events []watchlist.AuditEvent
 		if room := cmp.Or(req.Params.Limit, request.DefaultPage) - len(out.Items); newest {
-			events, last, err = readBackward(ctx, l.Reader, last, room, watchlist.EntryID(req.Params.Entry))
+			events, last, err = h.readBackward(ctx, l.Reader, last, room, watchlist.EntryID(req.Params.Entry))
 		} else {
 			events, last, err = readForward(l.Reader, last, room)
 		}
@@ -103,26 +89,21 @@ func readForward(log backend.AuditReader, after uint64, limit int) ([]watchlist.
 
 // readBackward returns at most limit events before the number before, or from the end if that is 0. With an entry it returns only
 // events about that entry. next is the number to go on before, or 0 at the beginning of the log.
-func readBackward(
+func (h *Handler) readBackward(
 	ctx context.Context, log backend.AuditReader, before uint64, limit int, about watchlist.EntryID,
 ) (out []watchlist.AuditEvent, next uint64, err error) {
 	if next = log.Count() + 1; before > 0 {
 		next = min(next, before)
 	}
-	if indexed, ok := log.(backend.IndexedLog); ok && about != "" {
-		out, err = indexed.ListEntryEvents(ctx, about, next-1, limit+1)
+	if about != "" {
+		out, err = h.IndexLog(log).ListEntryEvents(ctx, about, next-1, limit+1)
 		if err != nil || len(out) <= limit {
 			return out, 0, err
 		}
 		return out[:limit], out[limit].Seq + 1, nil
 	}
-	stop := next - min(next, auditReach)
-	for next > 1 && next > stop && len(out) < limit {
-		stride := limit
-		if about != "" {
-			stride = auditStride
-		}
-		from := next - min(next-1, uint64(stride))
+	for next > 1 && len(out) < limit {
+		from := next - min(next-1, uint64(limit))
 		events, err := log.Read(from, int(next-from))
 		if err != nil {
 			return out, 0, err
@@ -133,9 +114,7 @@ func readBackward(
 		for len(events) > 0 && len(out) < limit {
 			e := events[len(events)-1]
 			events, next = events[:len(events)-1], e.Seq
-			if about == "" || slices.Contains(e.Entries, about) {
-				out = append(out, e)
-			}
+			out = append(out, e)
 		}
 		if begins && len(events) == 0 {
 			next = 1
@@ -149,7 +128,7 @@ func readBackward(
 
 // verifyFormerLogs adds the logs from before a restore to the verification of this node's own log.
 func (h *Handler) verifyFormerLogs(out *gen.VerifyAudit200JSONResponse) error {
-	former, err := h.listFormerLogs()
+	former, err := h.AuditReader.FormerLogs()
 	if err != nil {
 		return err
 	}

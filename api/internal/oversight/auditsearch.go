@@ -10,9 +10,9 @@ import (
 	"unicode/utf8"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -30,10 +30,6 @@ const (
 func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObject) (gen.SearchAuditResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Reason = strings.TrimSpace(in.Reason)
-	trails, ok := h.Evidence.(backend.TrailReader)
-	if !ok {
-		return nil, errors.New("search the audit logs: the node's Evidence is no TrailReader")
-	}
 	d := backend.JournalDisclosure{From: in.Since, Until: in.Until, Account: in.Account, Post: in.Post}
 	sought := strings.TrimSpace(in.Entry)
 	if id := watchlist.EntryID(sought); id.Valid() {
@@ -53,7 +49,7 @@ func (h *Handler) SearchAudit(ctx context.Context, req gen.SearchAuditRequestObj
 		}
 		d.Entry = watchlist.EntryID(out.Entries[0].Id)
 	}
-	trail, err := request.RunJob(ctx, h.Scheduler, trails.ReadTrail, d)
+	trail, err := request.RunJob(ctx, h.Scheduler, h.Evidence.ReadTrail, d)
 	if err != nil {
 		return nil, err
 	}
@@ -93,14 +89,10 @@ func summariseTrail(trail *backend.Trail) (people []gen.AuditActor) {
 
 // nameActors adds the names of the accounts, keys and nodes that the events mention.
 func (h *Handler) nameActors(events []gen.AuditEvent) {
-	trails, ok := h.Evidence.(backend.TrailReader)
-	if !ok {
-		return
-	}
 	known := map[string]string{"": ""}
 	findName := func(id string) string {
 		if _, ok := known[id]; !ok {
-			known[id] = trails.NameActor(id)
+			known[id] = h.Evidence.NameActor(id)
 		}
 		return known[id]
 	}

@@ -4,17 +4,12 @@ import (
 	"net/url"
 	"strings"
 
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 )
 
 // announceGaps tells the caller and the audit log what a file for a court lacks.
 func (h *Handler) announceGaps(c *request.Call, file []byte) error {
-	reader, ok := h.Evidence.(backend.GapReader)
-	if !ok {
-		return nil
-	}
-	gaps, err := reader.ReadGaps(file)
+	gaps, err := h.Evidence.ReadGaps(file)
 	if err != nil || len(gaps) == 0 {
 		return err
 	}

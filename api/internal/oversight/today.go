@@ -11,9 +11,9 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -42,7 +42,7 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 	}
 	// An officer of any post can use any member, so what a member lacks may be missing from every post.
 	everywhere := slices.Clone(out.Missing)
-	posts, err := backend.SurveyPosts(h.EdgePosts)
+	posts, err := h.EdgePosts.Survey()
 	if err != nil {
 		return nil, err
 	}
@@ -84,9 +84,6 @@ func (h *Handler) GetToday(ctx context.Context, _ gen.GetTodayRequestObject) (ge
 
 // addSearches adds the members' searches to day, and returns the nodes whose searches are missing.
 func (h *Handler) addSearches(ctx context.Context, day *dayCounts, members map[watchlist.NodeID]string) ([]gen.MissingActivity, error) {
-	if h.Activity == nil {
-		return []gen.MissingActivity{{Name: h.Cluster.Status().Node.Name, Reason: "log_incomplete", Searches: true}}, nil
-	}
 	nodes, err := h.Activity.CountActivity(ctx, day.since.UnixMilli())
 	missing := []gen.MissingActivity{}
 	for _, n := range nodes {

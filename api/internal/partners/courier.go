@@ -9,7 +9,6 @@ import (
 	"io"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/watchlist"
@@ -51,10 +50,7 @@ func (h *Handler) writeFile(
 ) error {
 	to := watchlist.Country(req.Country)
 	order := watchlist.CourierOrder{From: uint64(req.Params.From), LostAfter: uint64(req.Params.LostAfter), IsFirst: req.Params.First}
-	if writer, ok := h.Partners.(backend.CourierWriter); ok {
-		return writer.WriteFile(ctx, to, order, announce, w)
-	}
-	return h.Partners.Export(to, order.From, order.LostAfter, w)
+	return h.Partners.WriteFile(ctx, to, order, announce, w)
 }
 
 // announceContents tells the caller and the audit log what a courier's file holds.

@@ -10,15 +10,15 @@ import (
 	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
 )
 
-// Decider serves this country's decisions on its partners' items and on hit reports. Decisions may be nil; then none is listed.
+// Decider serves this country's decisions on its partners' items and on hit reports.
 type Decider struct {
 	*request.Env
 	Records   *access.Records
@@ -95,9 +95,6 @@ func (h *Decider) ListPartnerDecisions(
 
 // listItems returns the unsent reports, the decisions, and up to maxPending waiting items of each partner, the most urgent first.
 func (h *Decider) listItems(maxPending int) (items []gen.PartnerItem, _ error) {
-	if h.Decisions == nil {
-		return nil, nil
-	}
 	decisions, err := h.Decisions.PartnerDecisions()
 	if err != nil {
 		return nil, err

@@ -36,7 +36,7 @@ var taskWords = map[string]gen.Advice{
 // ListDecisionTasks returns what an administrator has to look at.
 func (h *Decider) ListDecisionTasks() (tasks []gen.PartnerTask, _ error) {
 	items, err := h.listItems(0)
-	if err != nil || h.Decisions == nil {
+	if err != nil {
 		return nil, err
 	}
 	add := func(kind string, count int, more ...any) {

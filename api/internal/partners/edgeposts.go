@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -21,7 +21,7 @@ func (h *Handler) ListEdgePosts(ctx context.Context, req gen.ListEdgePostsReques
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := backend.SurveyPosts(h.EdgePosts)
+	all, err := h.EdgePosts.Survey()
 	return gen.ListEdgePosts200JSONResponse{Items: wire.Map(all, edgePostOut)}, err
 }
 

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -13,11 +12,7 @@ import (
 const maxRemainingHits = 100
 
 func (h *Handler) isErased(id watchlist.EntryID) bool {
-	history, ok := h.Entries.(backend.ListHistory)
-	if !ok {
-		return false
-	}
-	isErased, err := history.Erased(string(id))
+	isErased, err := h.Entries.Erased(string(id))
 	return err == nil && isErased
 }
 

@@ -4,15 +4,15 @@ import (
 	"context"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // prepareInvitation fills in the default addresses, and returns the machine that the invitation replaces, if any.
 func (h *Handler) prepareInvitation(ctx context.Context, in *gen.EdgePostInput) (former gen.EdgePost, err error) {
-	if lister, ok := h.EdgePosts.(backend.AddressLister); ok && len(in.Addresses) == 0 {
-		in.Addresses, err = lister.ListPostAddresses()
+	if len(in.Addresses) == 0 {
+		in.Addresses, err = h.EdgePosts.ListPostAddresses()
 	}
 	if err != nil {
 		return former, err

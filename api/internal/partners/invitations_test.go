@@ -3,7 +3,7 @@ package partners
 import (
 	"testing"
 
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

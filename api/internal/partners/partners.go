@@ -12,10 +12,10 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -25,13 +25,13 @@ type Handler struct {
 	*request.Env
 	Access        *access.Filter
 	Offices       *offices.Directory
-	Partners      backend.Partners
-	PartnerKeys   backend.PartnerKeys
+	Partners      backend.CompletePartners
+	PartnerKeys   backend.CompletePartnerKeys
 	Feeds         backend.PartnerFeeds
 	Disclosures   backend.Disclosures
-	Losses        backend.Losses
-	EdgePosts     backend.EdgePosts
-	Entries       backend.EntryReader
+	Losses        backend.CompleteLosses
+	EdgePosts     backend.CompleteEdgePosts
+	Entries       backend.CompleteEntries
 	Adjudications backend.AdjudicationReader
 	Cluster       backend.ClusterInfo
 }
@@ -96,16 +96,12 @@ func (h *Handler) ReplaceCountryKeys(
 ) (gen.ReplaceCountryKeysResponseObject, error) {
 	c := request.CallOf(ctx)
 	c.Event.Subject, c.Event.Reason = "country", req.Body.Reason
-	replacer, ok := h.PartnerKeys.(backend.KeyReplacer)
-	if !ok {
-		return nil, watchlist.ErrNotFound
-	}
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
 	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	index, err := replacer.ReplaceKeys(wctx, c.Caller.ID)
+	index, err := h.PartnerKeys.ReplaceKeys(wctx, c.Caller.ID)
 	if err != nil || index == 0 {
 		return nil, cmp.Or(err, watchlist.ErrNotFound)
 	}
@@ -130,7 +126,7 @@ func (h *Handler) ListPartners(ctx context.Context, req gen.ListPartnersRequestO
 	if err != nil {
 		return nil, err
 	}
-	lacking, err := backend.ListLackingPartners(h.EdgePosts, "")
+	lacking, err := h.EdgePosts.ListLackingPartners("")
 	if err != nil {
 		return nil, err
 	}
@@ -280,15 +276,11 @@ func (h *Handler) SetPartnerBodyVersion(
 // describePartners returns partners with their obstacles. The partners are examined at the same time.
 func (h *Handler) describePartners(ctx context.Context, all ...backend.PartnerStatus) ([]gen.Partner, error) {
 	out := wire.Map(all, h.partnerOut)
-	finder, ok := h.Partners.(backend.ObstacleFinder)
-	if !ok {
-		return out, nil
-	}
 	var searches errgroup.Group
 	for i, p := range all {
 		held, _ := h.findReceivedList(p.Card.Country)
 		searches.Go(func() error {
-			found, err := finder.Obstacles(ctx, p, held)
+			found, err := h.Partners.Obstacles(ctx, p, held)
 			out[i].Obstacles = wire.MapOrNil(found, obstacleOut)
 			return err
 		})

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/watchlist"
@@ -25,7 +24,7 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 	if err := h.PrepareRead(ctx, req.Params.Consistency != request.LocalRead, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	posts, err := backend.SurveyPosts(h.EdgePosts)
+	posts, err := h.EdgePosts.Survey()
 	if err != nil {
 		return nil, err
 	}
@@ -35,11 +34,7 @@ func (h *Handler) ListPostsToCall(ctx context.Context, req gen.ListPostsToCallRe
 
 // listPostsLacking lists the edge posts and partners that have not confirmed that an entry is off the list.
 func (h *Handler) listPostsLacking(id watchlist.EntryID) ([]gen.PostToCall, error) {
-	surveyor, ok := h.EdgePosts.(backend.PostSurveyor)
-	if !ok {
-		return nil, nil
-	}
-	posts, err := surveyor.ListLacking(string(id))
+	posts, err := h.EdgePosts.ListLacking(string(id))
 	if err != nil {
 		return nil, err
 	}

@@ -4,18 +4,14 @@ import (
 	"context"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist/command"
 )
 
 func (h *Handler) listUnsettled() ([]gen.UnsettledRecipient, error) {
-	lister, ok := h.Losses.(backend.UnsettledLister)
-	if !ok {
-		return nil, nil
-	}
-	all, err := lister.Unsettled()
+	all, err := h.Losses.Unsettled()
 	return wire.MapOrNil(all, func(r backend.UnsettledRecipient) gen.UnsettledRecipient {
 		return gen.UnsettledRecipient{
 			Recipient: r.Recipient, Cause: r.Cause, HeldBack: r.HeldBack, LostAfter: int64(r.LostAfter),

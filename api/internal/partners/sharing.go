@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"

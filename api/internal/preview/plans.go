@@ -7,8 +7,8 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -21,12 +21,13 @@ type plan func(context.Context, *tally) error
 
 // Planner makes the plans of changes to the list, and of removals.
 type Planner struct {
-	Access      *access.Filter
-	Reports     backend.ReportReader
-	Eraser      backend.Eraser
-	Forecasts   backend.AlertForecaster
-	RuleChanges func() ([]watchlist.RuleChange, error)
-	ReadPolicy  func(context.Context, *gen.SharingPolicy) (sharing.Policy, error)
+	Access  *access.Filter
+	Reports backend.ReportReader
+	Eraser  backend.CompleteEraser
+	// ForecastUnder returns a function that says when an entry would alert under the given rules.
+	ForecastUnder func(watchlist.SearchRules) (func(*watchlist.Entry) watchlist.AlertForecast, error)
+	RuleChanges   func() ([]watchlist.RuleChange, error)
+	ReadPolicy    func(context.Context, *gen.SharingPolicy) (sharing.Policy, error)
 	// VisitSetChange shows what one page of a change of many entries would write, and returns where the next page begins.
 	VisitSetChange func(*request.Call, *gen.SetChange, func(before, after *watchlist.Entry)) (string, error)
 	// FindBatchToUndo returns the stored id of the caller's batch of a name.
@@ -145,11 +146,11 @@ func (p *Planner) planRules(number int64, next watchlist.SearchRules) plan {
 		if next.TargetFPIR <= 0 || (next.TargetFPIR >= inForce.TargetFPIR && !endsMinors) {
 			return nil
 		}
-		forecasts, ok := p.Forecasts.(backend.RulesForecaster)
-		if !ok {
-			return errors.ErrUnsupported
+		before, errBefore := p.ForecastUnder(inForce)
+		after, errAfter := p.ForecastUnder(next)
+		if err := errors.Join(errBefore, errAfter); err != nil {
+			return err
 		}
-		before, after := forecasts.ForecastAlertsUnder(inForce), forecasts.ForecastAlertsUnder(next)
 		for e, err := range request.WalkEntries(ctx, p.Access.Entries, t.isActive) {
 			if err != nil {
 				return err
@@ -185,10 +186,6 @@ func (p *Planner) planSetChange(in gen.SetChange, isWhole bool) plan {
 
 func (p *Planner) planUndo(name string, ofReports bool) plan {
 	return func(ctx context.Context, t *tally) error {
-		undos, ok := p.Access.Entries.(backend.UndoReader)
-		if !ok {
-			return errors.ErrUnsupported
-		}
 		c := request.CallOf(ctx)
 		caller, errCaller := p.Access.Owner(c)
 		batch, errBatch := p.FindBatchToUndo(c, name, ofReports)
@@ -196,7 +193,7 @@ func (p *Planner) planUndo(name string, ofReports bool) plan {
 			return err
 		}
 		if ofReports {
-			return undos.VisitReportUndos(batch, func(id watchlist.ReportID, revision uint64, prior *watchlist.ReportedDocument) error {
+			return p.Access.Entries.VisitReportUndos(batch, func(id watchlist.ReportID, revision uint64, prior *watchlist.ReportedDocument) error {
 				r, err := p.Reports.Report(id)
 				if err == nil && r.Revision == revision && p.Access.SameOwner(r.Origin, caller) {
 					t.compareReports(r, prior)
@@ -204,7 +201,7 @@ func (p *Planner) planUndo(name string, ofReports bool) plan {
 				return errors.Join(dropNotFound(err), ctx.Err())
 			})
 		}
-		return undos.VisitUndos(batch, func(id watchlist.EntryID, revision uint64, prior *watchlist.Entry) error {
+		return p.Access.Entries.VisitUndos(batch, func(id watchlist.EntryID, revision uint64, prior *watchlist.Entry) error {
 			e, err := p.Access.Entries.Entry(id)
 			if err == nil && e.Revision == revision && p.Access.SameOwner(e.Origin, caller) {
 				t.compareEntries(e, prior)
@@ -241,14 +238,10 @@ func (p *Planner) planErasure(ids []string) plan {
 }
 
 func (p *Planner) countDue(t *tally) error {
-	lister, ok := p.Eraser.(backend.DueLister)
-	if !ok {
-		return errors.ErrUnsupported
-	}
 	if p.Access.Cluster.Status().Settings.Ended == 0 {
 		return nil
 	}
-	due, err := lister.ListDue()
+	due, err := p.Eraser.ListDue()
 	for _, id := range due.Entries {
 		t.countGone(erased, id, "")
 	}

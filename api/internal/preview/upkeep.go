@@ -6,20 +6,21 @@ import (
 	"slices"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
 // errUnanswered means that a partner has not said yet what it holds, so that nobody knows what it would lose.
 var errUnanswered = errors.New("the partner has not answered since the loss")
 
-// UpkeepPlanner makes the plans of changes to a cluster's keys, feeds, clock and outboxes. Calendar and Decisions may be nil.
+// UpkeepPlanner makes the plans of changes to a cluster's keys, feeds, clock and outboxes.
 type UpkeepPlanner struct {
 	Consistency backend.Consistency
 	Calendar    backend.Calendar
 	Decisions   backend.PartnerDecisions
 	EdgePosts   backend.EdgePosts
 	Losses      backend.Losses
+	Recipients  backend.UnsettledLister
 	Webhooks    backend.Webhooks
 }
 
@@ -43,7 +44,7 @@ func countEpoch(_ context.Context, t *tally) error {
 
 func (p *UpkeepPlanner) countClockConfirmation(_ context.Context, t *tally) error {
 	doubt := p.Consistency.Stamp().Clock
-	if p.Calendar == nil || doubt.Machine <= doubt.Trusted {
+	if doubt.Machine <= doubt.Trusted {
 		return nil
 	}
 	ending, err := p.Calendar.CountEnding(doubt)
@@ -66,11 +67,7 @@ func (p *UpkeepPlanner) planWebhookClearing(name string) plan {
 // planResumption counts what a partner holds, and would not get from the list as it is after a loss.
 func (p *UpkeepPlanner) planResumption(recipient string) plan {
 	return func(ctx context.Context, t *tally) error {
-		lister, ok := p.Losses.(backend.UnsettledLister)
-		if !ok {
-			return errors.ErrUnsupported
-		}
-		all, err := lister.Unsettled()
+		all, err := p.Recipients.Unsettled()
 		i := slices.IndexFunc(all, func(r backend.UnsettledRecipient) bool { return r.Recipient == recipient && r.HeldBack })
 		if i < 0 {
 			return err
@@ -110,9 +107,6 @@ func (p *UpkeepPlanner) listLeaving(ctx context.Context, recipient string) (ids 
 // planReports counts the hit reports that a decision lets out.
 func (p *UpkeepPlanner) planReports(in gen.PartnerDecisionInput) plan {
 	return func(_ context.Context, t *tally) error {
-		if p.Decisions == nil {
-			return nil
-		}
 		decision := watchlist.DecisionKind(in.Decision)
 		unsent, err := p.Decisions.UnsentReports()
 		for _, r := range unsent {

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

@@ -8,7 +8,7 @@ import (
 	"encoding/json"
 	"iter"
 
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

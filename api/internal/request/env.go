@@ -16,7 +16,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )

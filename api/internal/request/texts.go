@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"vigie/api/internal/backend"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 

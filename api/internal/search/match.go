@@ -10,15 +10,15 @@ import (
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
-// Handler serves searches and the reading of documents. Pages and Forecasts may be nil.
+// Handler serves searches and the reading of documents.
 type Handler struct {
 	*request.Env
 	Access    *access.Filter
@@ -26,7 +26,7 @@ type Handler struct {
 	Audit     *request.Recorder
 	Photos    *request.Photos
 	Matcher   backend.Matcher
-	Enroller  backend.Enroller
+	Enroller  backend.CompleteEnroller
 	Entries   backend.EntryReader
 	Families  backend.NameFamilies
 	Cases     backend.CaseReader

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"vigie/api/gen"
-	"vigie/api/internal/backend"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/mrz"
 )
@@ -44,9 +44,6 @@ func (h *Handler) ScanMrz(ctx context.Context, req gen.ScanMrzRequestObject) (ge
 
 // usePageReader runs read when it is the caller's turn among the photos.
 func (h *Handler) usePageReader(ctx context.Context, read func(backend.PageReader) error) error {
-	if h.Pages == nil {
-		return request.Fail(watchlist.FaceEngineAbsent)
-	}
 	return h.Scheduler.Run(ctx, request.PhotoReadings, func() error { return read(h.Pages) })
 }
 
@@ -130,10 +127,7 @@ func (h *Handler) JudgePhoto(ctx context.Context, req gen.JudgePhotoRequestObjec
 	if err := h.Photos.CheckSize(in.Photo.Image, "/photo/image"); err != nil {
 		return nil, err
 	}
-	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe")}
-	if engine, ok := h.Enroller.(backend.DetectorNamer); ok {
-		out.Detector = engine.Detector()
-	}
+	out := gen.PhotoVerdict{Accepted: true, Code: "ok", Use: cmp.Or(req.Params.Use, "probe"), Detector: h.Enroller.Detector()}
 	var sample watchlist.FaceSample
 	err := h.Scheduler.Run(ctx, request.PhotoReadings, func() (err error) {
 		sample, err = h.Enroller.Judge(ctx, watchlist.Photo{Bytes: in.Photo.Image, Face: wire.BoxIn(in.Photo.Face)}, out.Use == "reference")

@@ -22,6 +22,7 @@ import (
 	"vigie/cmd/internal/hint"
 	"vigie/cmd/internal/passwordcost"
 	"vigie/internal/address"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 )
 
@@ -88,6 +89,9 @@ func (s *server) DescribeMissingAddress() watchlist.Advice {
 }
 
 // apiDeps connects the API to the node, the indexes and the adapters, and registers the adapters' metrics.
+//
+// The API would replace an extension that a dependency lacks by a fallback, in silence. The conversions to the complete
+// interfaces make that an error of compilation.
 func (s *server) apiDeps() api.Deps {
 	node, reg := s.node, s.node.Registry()
 	calibrations := galleries.Reports{Set: s.galleries, TargetFPIR: s.policy.targetFPIR}
@@ -101,6 +105,13 @@ func (s *server) apiDeps() api.Deps {
 	calendar.registerMetrics(s.metrics)
 	evidence := evidenceAdapter{node, calibrations, s.names.index.Table}
 	ordered := postAdapter{reg, node.Home}
+	var (
+		_ auth.HomeOrders         = ordered
+		_ backend.FactorRules     = ordered
+		_ backend.PositionReader  = reg
+		_ backend.EntryRows       = &s.listing
+		_ backend.RulesForecaster = s.galleries.First
+	)
 	return api.Deps{
 		Writer:       node,
 		Consistency:  node,
@@ -109,19 +120,19 @@ func (s *server) apiDeps() api.Deps {
 		Holders:      node,
 		Referrals:    node,
 		Corrections:  node,
-		Local:        node.LocalRecords(),
+		Local:        backend.CompleteLocal(node.LocalRecords()),
 
-		Entries:       reg,
+		Entries:       backend.CompleteEntries(reg),
 		Warrants:      &s.listing,
 		Listing:       &s.listing,
-		Reports:       findableReports{reg, s.documents},
+		Reports:       backend.CompleteReports(findableReports{reg, s.documents}),
 		Accounts:      ordered,
 		AccountList:   ordered,
 		Passkeys:      reg,
 		Adjudications: reg,
-		Editions:      reg,
+		Editions:      backend.CompleteEditions(reg),
 		Decisions:     reg,
-		Notes:         reg,
+		Notes:         backend.CompleteNotes(reg),
 		Cases:         ordered,
 		SearchRules:   reg,
 
@@ -131,7 +142,7 @@ func (s *server) apiDeps() api.Deps {
 		AlertCounts:  alerts,
 		Faces:        s.galleries,
 		Calibrations: calibrations,
-		Enroller:     s.faces,
+		Enroller:     backend.CompleteEnroller(s.faces),
 		Pages:        s.faces,
 		StoredPhotos: storedPhotosAdapter{&s.examiner, s.reencoder},
 		Names:        s.names.index,
@@ -139,26 +150,26 @@ func (s *server) apiDeps() api.Deps {
 		Texts:        s.texts,
 
 		Auditor:     s.auditor,
-		AuditReader: formerLogAdapter{newAuditAdapter(node), node},
-		Evidence:    evidence,
+		AuditReader: backend.CompleteAuditReader(formerLogAdapter{newAuditAdapter(node), node}),
+		Evidence:    backend.CompleteEvidence(evidence),
 		Handovers:   handoverAdapter{evidence, s.faces},
 		Statistics:  statisticsAdapter{node},
 		Activity:    statisticsAdapter{node},
-		Blobs:       photoAdapter{node.Blobs(), node},
+		Blobs:       backend.CompleteBlobs(photoAdapter{node.Blobs(), node}),
 		Provisional: provisionalAdapter{node.Provisional(), node.Blobs()},
-		Eraser:      eraseAdapter{node},
-		Thefts:      s.thefts,
-		Calendar:    calendar,
+		Eraser:      backend.CompleteEraser(eraseAdapter{node}),
+		Thefts:      backend.CompleteThefts(s.thefts),
+		Calendar:    backend.CompleteCalendar(calendar),
 		Rotation:    rotationAdapter{node},
 		Webhooks:    webhookAdapter{reg},
-		Cluster:     &statusAdapter{server: s, deadlines: deadlines, keyFilesWarning: s.warnOfKeyFiles()},
+		Cluster:     backend.CompleteCluster(&statusAdapter{server: s, deadlines: deadlines, keyFilesWarning: s.warnOfKeyFiles()}),
 
-		Partners:    partners,
-		PartnerKeys: partners,
-		Losses:      partners,
+		Partners:    backend.CompletePartners(partners),
+		PartnerKeys: backend.CompletePartnerKeys(partners),
+		Losses:      backend.CompleteLosses(partners),
 		Disclosures: partners,
 		Feeds:       courierAdapter{node, s.partners},
-		EdgePosts:   edgeAdapter{reg, s.partners, node, s.newSurveyor()},
+		EdgePosts:   backend.CompleteEdgePosts(edgeAdapter{reg, s.partners, node, s.newSurveyor()}),
 	}
 }
 

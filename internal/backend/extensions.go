@@ -8,8 +8,7 @@ import (
 	"vigie/watchlist/command"
 )
 
-// A released interface cannot gain a method, so the API finds later methods by type assertion. A backend that lacks one loses
-// the feature in silence. cmd/internal/server/extensions.go therefore has the compiler check that the node implements them all.
+// A released interface cannot gain a method, so later methods form extensions. complete.go joins each interface with its own.
 
 // ArrestLister knows the arrests that have not left this node yet. Deps.Local may implement it.
 type ArrestLister interface {

@@ -27,14 +27,6 @@ type PostSurveyor interface {
 	ListLacking(record string) ([]EdgePostStatus, error)
 }
 
-// SurveyPosts returns the survey of the posts, or their plain list if there is no PostSurveyor.
-func SurveyPosts(posts EdgePosts) ([]EdgePostStatus, error) {
-	if s, ok := posts.(PostSurveyor); ok {
-		return s.Survey()
-	}
-	return posts.EdgePosts()
-}
-
 // PartnerToCall is a partner that has not confirmed a withdrawal.
 type PartnerToCall struct {
 	watchlist.Partner
@@ -47,12 +39,4 @@ type PartnerToCall struct {
 type PartnerSurveyor interface {
 	// ListLackingPartners lists the partners that have not confirmed that a record is off the list, or any record for "".
 	ListLackingPartners(record string) ([]PartnerToCall, error)
-}
-
-// ListLackingPartners asks a PartnerSurveyor, if there is one.
-func ListLackingPartners(posts EdgePosts, record string) ([]PartnerToCall, error) {
-	if s, ok := posts.(PartnerSurveyor); ok {
-		return s.ListLackingPartners(record)
-	}
-	return nil, nil
 }
