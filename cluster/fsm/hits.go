@@ -12,9 +12,6 @@ import (
 // milliseconds.
 const day int64 = 24 * 3600 * 1000
 
-// placedReportsReader is the feature level from which a partner's report gets a place in the order that webhooks follow.
-const placedReportsReader uint16 = 9
-
 // reportHit tells the owner of an entry what became of it here: each decision,
 // that one is open again, and what followed. Hit reports are about entries, so none is made on a document.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
@@ -153,7 +150,7 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 			return s.tx.PutHitReport(old)
 		}
 		h.To, h.CreatedAt = own, s.now
-		if s.reader >= placedReportsReader {
+		if s.reader >= command.ListsReader {
 			s.placed++
 			h.Index, h.Place = s.index, s.placed
 		}

@@ -2,10 +2,6 @@ package command
 
 import "vigie/watchlist"
 
-// StopsReader is the feature level from which an order is for a stop, a person can have several warrants, and an ending can be
-// corrected.
-const StopsReader uint16 = 11
-
 // Adjudicate adds findings to the adjudications of candidates. Without a Node there is
 // one, of a person at work, whose result is the command's. With one, they are what the
 // node's audit log holds and the cluster has not got yet: each stands alone, and Seq is

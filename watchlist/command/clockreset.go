@@ -1,8 +1,5 @@
 package command
 
-// ClockResetReader is the feature level from which the cluster's time can be set back.
-const ClockResetReader uint16 = 9
-
 // ClockReset sets the cluster's time back after a wrong clock has carried it ahead. No other command lets that time fall. The result
 // is Conflict if the leader's clock is still ahead.
 type ClockReset struct {

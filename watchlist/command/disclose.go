@@ -26,9 +26,5 @@ type ReceivedDisclosures struct {
 	List []byte `cbor:"3,keyasint"`
 }
 
-// ServicesReader is the reader version from which on accounts belong to services, rules
-// stand between these, and groups of fields are disclosed.
-const ServicesReader uint16 = 4
-
 // limits reports whether a policy has rules between services.
 func (c SharingPut) limits() bool { return c.Policy.Between() != nil }

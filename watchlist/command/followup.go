@@ -11,6 +11,3 @@ type FollowUpAdd struct {
 	// Details needs CustodyReader.
 	Details watchlist.MeasureDetails `cbor:"4,keyasint,omitzero"`
 }
-
-// CustodyReader is the feature level from which a measure has details and can be reviewed, and a record says if it is an exercise.
-const CustodyReader uint16 = 12

@@ -16,9 +16,6 @@ type Group struct {
 	Decoded []Envelope `cbor:"-"`
 }
 
-// GroupReader is the reader version that brought Group.
-const GroupReader uint16 = 2
-
 const (
 	// MaxGrouped is the most bytes that the commands of a Group have together, with
 	// GroupOverhead for each: what is left of MaxEncoded is the envelope's.

@@ -2,10 +2,6 @@ package command
 
 import "vigie/watchlist"
 
-// LifecycleReader is the feature level from which endings have a kind, verdicts and clearances hold for the identity that was
-// compared, and entries can be merged.
-const LifecycleReader uint16 = 10
-
 // OpMerge is the operation that an EntryMerge leaves in the history of both entries.
 const OpMerge Op = "merge"
 

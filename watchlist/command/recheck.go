@@ -2,10 +2,6 @@ package command
 
 import "vigie/watchlist"
 
-// EndingsReader is the feature level from which verdicts and measures are checked against the entry as it is now, and the second
-// line can agree with an officer's dismissal.
-const EndingsReader uint16 = 9
-
 // Recheck brings records up to date with their entries. The state machine checks each entry itself, by the stamped time.
 type Recheck struct {
 	Records []watchlist.AdjudicationID `cbor:"1,keyasint"`

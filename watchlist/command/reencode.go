@@ -2,9 +2,6 @@ package command
 
 import "vigie/watchlist"
 
-// ReencodeReader is the reader version from which on stored photos are re-encoded.
-const ReencodeReader uint16 = 8
-
 // Reencode adds a second encoder's values to the templates of stored photos, or replaces those of another second encoder.
 // It is nobody's change of an entry: revision, dates and history stay, and so do the first encoder's values. Each item
 // stands alone and has its own result.

@@ -49,10 +49,6 @@ func (c *TakeBack) hasRecoveryFields() bool {
 	return len(c.Absent)+len(c.Doubted)+len(c.Unread)+len(c.Held) > 0 || c.AsOf != 0 || c.PolicyLost
 }
 
-// RecoveryReader is the feature level from which all copies of a lost record are merged, a partner's feed is held back after a
-// loss, and the cluster remembers the audit logs of its former members.
-const RecoveryReader uint16 = 9
-
 // FeedResume is a person's decision to serve a recipient the list as it is now, whatever the recipient held before a loss.
 type FeedResume struct {
 	// To is a country code, or post/NAME.

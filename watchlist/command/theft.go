@@ -2,9 +2,6 @@ package command
 
 import "vigie/watchlist"
 
-// TheftsReader is the feature level from which the cluster follows up a stolen machine, and a session names its node.
-const TheftsReader uint16 = 9
-
 // TheftReport opens the incident of a stolen machine, and shuts out an edge post at once. While that incident has open tasks,
 // another report only sets Since. The result names the case.
 type TheftReport struct {

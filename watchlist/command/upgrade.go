@@ -156,69 +156,6 @@ func since(has bool, version uint16) uint16 {
 	return 1
 }
 
-// RulesReader is the reader version from which on entries are held to the rules on
-// extensions and duplicates (L14, L27): before, some member would apply them otherwise.
-const RulesReader uint16 = 3
-
-// RecordsReader is the reader version from which on entries are kept as they stood when
-// they came up, and verdicts stay counted when their records are deleted.
-const RecordsReader uint16 = 3
-
-// FeedsReader is the reader version from which on a feed is served once its whole list is
-// in it, and what proves a partner's records is kept.
-const FeedsReader uint16 = 4
-
-// PhotosReader is the reader version from which on photos come back after a loss, and feeds
-// forget what their recipients have.
-const PhotosReader uint16 = 5
-
-// GuardsReader is the reader version from which on the state machine itself holds changes of
-// accounts, keys and their maker, calibrations and the action of a record to what people
-// rely on: before, some member would apply them otherwise.
-const GuardsReader uint16 = 4
-
-const (
-	// UndoReader is the reader version from which on undoing an import leaves nobody on an
-	// owner's list twice.
-	UndoReader uint16 = 4
-	// WitnessReader is the one from which on a node's audit log counts again after it was
-	// changed, also when its first events had been dropped for their age by then, and an
-	// incident that a node opens although its clock is ahead.
-	WitnessReader uint16 = 4
-	// OrdersReader is the one from which on an edge post keeps what its home says of face
-	// search apart from its own switch.
-	OrdersReader uint16 = 4
-	// ChangesReader is the one from which on changes of entries are kept with the values
-	// before.
-	ChangesReader uint16 = 4
-)
-
-// AccessReader is the reader version from which on accounts have passkeys, or come from an
-// identity provider, and from which on the cluster key is replaced.
-const AccessReader uint16 = 4
-
-// RoundsReader is the reader version from which on a verdict that a cut-off post kept from
-// before the record was opened again is late.
-const RoundsReader uint16 = 5
-
-// CreationsReader is the reader version from which on an entry tells itself who created it, and
-// an import remembers what it created in one record for each of its commands.
-const CreationsReader uint16 = 6
-
-// DetailsReader is the reader version from which on entries have parents, warnings, a contact
-// and an alert override, and feeds carry them.
-const DetailsReader uint16 = 8
-
-// LiftReader is the reader version from which on an administrator can lift the stop of an account.
-const LiftReader uint16 = 8
-
-// ReferralsReader is the reader version from which on referrals have attachments, hits record what
-// followed, and a record tells that it is about a reported document.
-const ReferralsReader uint16 = 8
-
-// ExportsReader is the reader version from which on a case can be the notice of an export.
-const ExportsReader uint16 = 8
-
 // entryReader is the oldest reader version that knows the newest fields that an entry uses.
 func entryReader(e *watchlist.Entry) uint16 {
 	if e.Corrected.IsKnown() {
@@ -239,14 +176,6 @@ func entryReader(e *watchlist.Entry) uint16 {
 	return since(e.HasDetails() || e.AlertOverride != nil || e.Source != watchlist.Source{}, DetailsReader)
 }
 
-// ListsReader is the feature level from which an entry can belong to an office's list, which older nodes would take for a public
-// one, and from which entries, sharing policies and feeds have objects.
-const ListsReader uint16 = 9
-
-// TermsReader is the reader version from which on the terms of an entry can change without the rest of it, and short
-// reasons are measured in characters, as the API does, and not in bytes.
-const TermsReader uint16 = 8
-
 func (p *EntryPut) reader() uint16 {
 	if p.TermsOnly {
 		return max(TermsReader, since(p.Entry.End != watchlist.AlertEnd{}, LifecycleReader))
@@ -262,28 +191,3 @@ func (p *EntryPut) reader() uint16 {
 	}
 	return 1
 }
-
-// AuthorityReader is the reader version from which on nodes replace their TLS keys, and the
-// cluster its authority.
-const AuthorityReader uint16 = 5
-
-// EpochsReader is the reader version from which on an epoch of the feeds may have any number
-// that is higher than those before it.
-const EpochsReader uint16 = 7
-
-// ChronologyReader is the feature level from which measures and dismissals count in the order in which they happened, and from which
-// the copies of an audit log carry and mend its gaps.
-const ChronologyReader uint16 = 12
-
-// RoutesReader is the feature level from which partners have the safeguards of edge posts, and a pairing can end and begin again.
-const RoutesReader uint16 = 12
-
-// KeepersReader is the feature level from which there are list keepers, and entries have the references of a program.
-const KeepersReader uint16 = 12
-
-// PostSetupReader is the feature level from which a home records how its edge posts are set up.
-const PostSetupReader uint16 = 12
-
-// ReversalsReader is the feature level from which stops and merged entries can be split, the owner says which revision corrected an
-// identity, and one person's word against another's is reviewed.
-const ReversalsReader uint16 = 13

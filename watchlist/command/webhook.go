@@ -49,9 +49,6 @@ type WebhookClear struct {
 	Name string `cbor:"1,keyasint"`
 }
 
-// WebhooksReader is the reader version from which on messages are set aside, and a replaced secret goes on signing.
-const WebhooksReader uint16 = 8
-
 // reader returns the oldest reader version that knows the fields that the command uses.
 func (c WebhooksTaken) reader() uint16 {
 	return since(slices.ContainsFunc(c.Webhooks, func(x WebhookTaken) bool { return x.Refusals != nil }), WebhooksReader)
