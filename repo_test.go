@@ -227,9 +227,6 @@ func TestSoleImporters(t *testing.T) {
 
 func checkArrow(t *testing.T, s source, p string) {
 	t.Helper()
-	if p == module+"/internal/damage" {
-		return // It imports nothing of this module, and both the readers of files and the API need it.
-	}
 	rest, ours := strings.CutPrefix(p, module+"/")
 	if ours && rest == "cluster" && under(s.dir, "cluster/internal") {
 		t.Errorf("%s imports %s: the parts of a node never see the Node", s.file, p)

@@ -9,17 +9,14 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
+
+	"vigie/watchlist/cell"
 )
 
 func isLost(r rune) bool { return r == '?' || r == utf8.RuneError }
 
-// HasLostLetters reports whether a name has a question mark in the place of a letter. One that ends a word may be a clerk's doubt,
-// and counts all the same.
-func HasLostLetters(name string) bool {
-	return slices.ContainsFunc(strings.Fields(name), func(word string) bool {
-		return strings.ContainsFunc(word, isLost) && strings.ContainsFunc(word, unicode.IsLetter)
-	})
-}
+// HasLostLetters is cell.HasLostLetters, which the readers of files need too.
+func HasLostLetters(name string) bool { return cell.HasLostLetters(name) }
 
 // IsMisencoded reports whether text is sound with its rarer letters lost, or with its UTF-8 read as Windows-1252.
 func IsMisencoded(text, sound string) bool {

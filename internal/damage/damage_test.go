@@ -33,7 +33,4 @@ func TestDamagedForms(t *testing.T) {
 			t.Errorf("%q for %q: %v", c.text, c.sound, got)
 		}
 	}
-	if !HasLostLetters("Ali ?aa?a") || HasLostLetters("? Diop") {
-		t.Error("lost letters are mistaken")
-	}
 }

@@ -39,6 +39,14 @@ var (
 // DoubtNamePart is the warning for a surname or given name that EmptyName leaves out.
 var DoubtNamePart = &Error{"name_part_missing", "this part of the name is given as unknown, and left out"}
 
+// HasLostLetters reports whether a name has a question mark or U+FFFD in the place of a letter, as after it was saved in a poor
+// encoding. A question mark that ends a word may be a clerk's doubt, and counts all the same.
+func HasLostLetters(name string) bool {
+	return slices.ContainsFunc(strings.Fields(name), func(word string) bool {
+		return strings.ContainsAny(word, "?\uFFFD") && strings.ContainsFunc(word, unicode.IsLetter)
+	})
+}
+
 // otherName is a name that a cell gives beside its main one.
 type otherName struct {
 	text string

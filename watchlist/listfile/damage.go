@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"vigie/internal/damage"
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/internal/lazyregexp"
 )
 
@@ -56,7 +56,7 @@ func Doubts(list []*Record) (out []Problem) {
 
 // reviewLetters asks about a person whose name has lost letters, and who would not be found by it.
 func (l *List) reviewLetters(s *Step) {
-	if l.foreign == nil && slices.ContainsFunc(s.Person.Names, func(n watchlist.Name) bool { return damage.HasLostLetters(n.Full) }) {
+	if l.foreign == nil && slices.ContainsFunc(s.Person.Names, func(n watchlist.Name) bool { return cell.HasLostLetters(n.Full) }) {
 		l.askOfPerson(s, "letters_lost", "a name has lost letters, so a search may miss it: save the original list as xlsx", false)
 	}
 }
