@@ -256,6 +256,7 @@ func writeEntry(w *cli.Printer, e *client.Entry) {
 	w.Field("legal basis", e.LegalBasis)
 	w.Field("offence", e.Offence)
 	w.Field("case", e.CaseReference)
+	w.OptionalField("releasable to", strings.Join(e.ReleasableTo, " "))
 	if e.Source.Id != "" {
 		w.Field("imported from", string(e.Source.Format)+" "+e.Source.Id)
 	}
@@ -340,6 +341,8 @@ func writeDisclosed(w *cli.Printer, list []client.DisclosedPart) {
 		}
 		w.OptionalField("  father", e.Parents.Father)
 		w.OptionalField("  mother", e.Parents.Mother)
+		w.OptionalField("  sex", string(e.Sex))
+		w.OptionalField("  nationality", strings.Join(e.Nationalities, " "))
 		w.OptionalField("  offence", e.Offence)
 		w.OptionalField("  case", e.CaseReference)
 		w.OptionalField("  legal basis", e.LegalBasis)
