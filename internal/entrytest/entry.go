@@ -40,6 +40,11 @@ func MakeFull(t testing.TB) *watchlist.Entry {
 // CheckCarried checks that got has the values of MakeFull in all fields but those named in lost.
 func CheckCarried(t testing.TB, way string, got *watchlist.Entry, lost []string) {
 	t.Helper()
+	for _, name := range lost {
+		if _, exists := reflect.TypeFor[watchlist.Entry]().FieldByName(name); !exists {
+			t.Errorf("%s leaves out Entry.%s, which does not exist", way, name)
+		}
+	}
 	for f, want := range reflect.ValueOf(*MakeFull(t)).Fields() {
 		isCarried := reflect.DeepEqual(reflect.ValueOf(*got).FieldByIndex(f.Index).Interface(), want.Interface())
 		if isCarried == slices.Contains(lost, f.Name) {
