@@ -226,8 +226,9 @@ var/npm-oracle/mrz/package.json:
 demo: build models demo-faces ## a border post and its neighbour on this machine, with their consoles, until Ctrl-C
 	bin/vigie demo $(DEMO)
 
-generate: ## code made from api/openapi.yaml, and the assembly of the face search
+generate: ## code made from api/openapi.yaml, the assembly of the face search, and the index of packages
 	$(GO) generate ./api/... ./index/face/kernel/...
+	$(GO) test . -run TestPackageIndex -write-reference
 
 fmt: ## gofumpt
 	$(GOFUMPT) -w $$(git ls-files '*.go' | grep -v '\.gen\.go$$')
