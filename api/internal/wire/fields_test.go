@@ -57,8 +57,9 @@ func TestEveryEntryFieldHasItsPlaceInTheWholeEntry(t *testing.T) {
 func TestEveryEntryFieldHasItsPlaceInASummary(t *testing.T) {
 	view := func(e *watchlist.Entry) any { return SummaryOut(e, beforeAll) }
 	entrytest.CheckShown(t, "a row of the list", view, entrytest.LeftOut{
-		"a row only helps to find the entry, which is then opened": `Sex Nationalities Documents Parents Objects Facts Assessments LegalBasis
-			Offence Issued ReleasableTo Caveats Warnings Contact CreatedAt WithdrawnReason End Distinct AlertOverride Source Person References`,
+		"a row only helps to find the entry, which is then opened": `Sex Nationalities Documents Parents Objects Facts Assessments
+			LegalBasis Offence Issued ReleasableTo Caveats Warnings Contact CreatedAt WithdrawnReason End Distinct AlertOverride
+			Source Person References`,
 		"only the state machine reads them": "Creation Corrected",
 	})
 }

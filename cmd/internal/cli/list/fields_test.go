@@ -75,8 +75,8 @@ func TestEveryEntryFieldHasItsPlaceInADisclosure(t *testing.T) {
 	entrytest.CheckShown(t, "writeDisclosed", view, entrytest.LeftOut{
 		"they come with every entry, and stand above the disclosure": `ID Origin Category Action Status Revision Issued ReviewBy ExpiresAt
 			Caveats Specimen Warnings Contact AlertOverride Person CreatedAt UpdatedAt`,
-		"they can't be disclosed for one entry": "Objects",
-		"they stay with the owner":              "ReleasableTo WithdrawnReason End Extensions Distinct Creation Source References Corrected",
+		"no disclosure can have them": "Objects",
+		"the owner keeps them":        "ReleasableTo WithdrawnReason End Extensions Distinct Creation Source References Corrected",
 	})
 }
 
@@ -84,7 +84,7 @@ func TestEveryEntryFieldHasItsPlaceInAnImportsPlan(t *testing.T) {
 	view := func(e *watchlist.Entry) any { return describePerson(e) }
 	entrytest.CheckShown(t, "describePerson", view, entrytest.LeftOut{
 		"the line only says who the person is": `ID Origin Category Action Status Revision Faces Facts Assessments LegalBasis Offence
-			CaseReference Issued ReviewBy ExpiresAt ReleasableTo Caveats Specimen CreatedAt UpdatedAt WithdrawnReason End Extensions Distinct
-			Creation Warnings Contact AlertOverride Source Person References Corrected`,
+			CaseReference Issued ReviewBy ExpiresAt ReleasableTo Caveats Specimen CreatedAt UpdatedAt WithdrawnReason End Extensions
+			Distinct Creation Warnings Contact AlertOverride Source Person References Corrected`,
 	})
 }
