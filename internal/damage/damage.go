@@ -9,14 +9,9 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
-
-	"vigie/watchlist/cell"
 )
 
 func isLost(r rune) bool { return r == '?' || r == utf8.RuneError }
-
-// HasLostLetters is cell.HasLostLetters, which the readers of files need too.
-func HasLostLetters(name string) bool { return cell.HasLostLetters(name) }
 
 // IsMisencoded reports whether text is sound with its rarer letters lost, or with its UTF-8 read as Windows-1252.
 func IsMisencoded(text, sound string) bool {

@@ -9,8 +9,8 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/resend"
 	"vigie/api/internal/wire"
-	"vigie/internal/damage"
 	"vigie/watchlist"
+	"vigie/watchlist/cell"
 	"vigie/watchlist/listfile"
 )
 
@@ -127,7 +127,7 @@ func (t *lineTarget) mergeSheet(line *gen.ImportLine) (*watchlist.Entry, []gen.W
 		return nil, nil, err
 	}
 	for _, name := range sent.Names {
-		if damage.HasLostLetters(name.Full) && !slices.Contains(exported.Names, name) {
+		if cell.HasLostLetters(name.Full) && !slices.Contains(exported.Names, name) {
 			return nil, nil, request.FailField("invalid", "/names", "letters_lost", "a name has lost letters: type it again, and save as xlsx")
 		}
 	}
