@@ -60,7 +60,7 @@ var problemKinds = map[string]problemKind{
 		"Add one in the web console.", 0},
 	"cross_origin": {403, "Cross-origin request refused", "A request with the session cookie must come " +
 		"from this node's own pages.", 0},
-	"people_only": {403, "For people only", "An API key has no session and no password.", 0},
+	"people_only": {403, "For people only", "Only a person may do this, not an API key: sign in with an account.", 0},
 	"same_person": {403, "Another person must agree", "Whoever proposed a change can't accept it. " +
 		"Refusing it takes it back.", 0},
 	"foreign_origin": {403, "Another authority owns the item", "Only its origin changes it.", 0},
@@ -495,8 +495,6 @@ func FailWithAdvice(code string) *Error {
 		e.Advice = wire.AdviceOut(a)
 	}
 	switch code {
-	case "people_only":
-		e.Detail = "Only a person may do this, not an API key: sign in with an account."
 	case "same_person":
 		e.Detail = "You have confirmed already: another person must do so too."
 	case "bad_transition":
