@@ -10,6 +10,7 @@ import (
 
 	"vigie/api/auth"
 	"vigie/api/internal/request"
+	"vigie/internal/apisweep"
 	"vigie/watchlist"
 )
 
@@ -32,24 +33,16 @@ func FuzzRequests(f *testing.F) {
 		f.Fatal(err)
 	}
 	w.keys[admin.ID] = watchlist.APIKey{ID: admin.ID, SecretHash: admin.Hash(), Role: watchlist.RoleAdministrator}
-	f.Add(0, 0, "x", "limit=1", `{"purpose":"test","reason":"abc"}`)
-	f.Add(1, 2, "", "", "--x\r\nContent-Disposition: form-data; name=\"probe\"\r\nContent-Type: application/json\r\n\r\n{\"purpose\":\"test\",\"reason\":\"abc\"}\r\n--x--")
-	f.Add(2, 1, "SEN-0192f0c1-3333-7abc-8def-0123456789ab", "min_index=1&consistency=local", `{"status":"active"}`)
-	for key, body := range map[string]string{
-		"PUT /v1/calibration":                           `{"file":"djI=","previous":"v1","reason":"on more people","dry_run":true}`,
-		"POST /v1/entries/:entry/impact":                `{"purpose":"test","reason":"abc","travellers_per_day":10}`,
-		"POST /v1/name-families/changes":                `{"kind":"extend","family":"Diallo","spellings":["Djaloo","ߖߊ"],"source":"civil register","justification":"both sides of the border","dry_run":true}`,
-		"POST /v1/name-families/changes/:change/review": `{"accept":true,"reason":"seen in the register","revision":0}`,
-		"POST /v1/faces/quality":                        `{"photo":{"image":"AAAA"}}`,
-		"POST /v1/audit/replays":                        `{"purpose":"test","reason":"abc","as_of_index":1,"calibration":"v1","photos":[{"image":"AAAA","source":"live"}]}`,
-		"POST /v1/entries/search":                       `{"purpose":"test","reason":"abc","text":"name:diallo \"faux passeport\" gao* -visa"}`,
-		"POST /v1/match":                                `{"purpose":"test","reason":"abc","photos":[{"image":"AAAA","source":"live"},{"image":"AAAA","source":"document"}]}`,
-	} {
-		op := slices.Index(keys, key)
-		if op < 0 {
-			f.Fatalf("no operation %s", key)
+	for i, seed := range apisweep.ListSeeds() {
+		op := i
+		if seed.Operation != "" {
+			op = slices.IndexFunc(keys, func(key string) bool { return s.pipeline.Operations[key].ID == seed.Operation })
 		}
-		f.Add(op, 0, "SEN-0192f0c1-3333-7abc-8def-0123456789ab", "", body)
+		kind := slices.Index(kinds, seed.Media)
+		if op < 0 || kind < 0 {
+			f.Fatalf("seed %d has an unknown operation or media type", i)
+		}
+		f.Add(op, kind, seed.ID, seed.Query, seed.Body)
 	}
 	f.Fuzz(func(t *testing.T, op, kind int, id, query, body string) {
 		method, path, _ := strings.Cut(keys[uint(op)%uint(len(keys))], " ")
@@ -63,7 +56,7 @@ func FuzzRequests(f *testing.F) {
 		req.Header.Set("Authorization", "Bearer "+admin.String())
 		rec := httptest.NewRecorder()
 		s.Handler().ServeHTTP(rec, req)
-		if rec.Code >= 500 && rec.Code != 503 {
+		if apisweep.IsFault(rec.Code) {
 			t.Errorf("%s %s: %d %s", method, req.URL, rec.Code, rec.Body)
 		}
 	})
