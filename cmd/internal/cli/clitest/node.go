@@ -26,6 +26,8 @@ type Node struct {
 	API *client.Client
 	// PartnerAddr is where the node serves partners and edge posts. An edge post has none.
 	PartnerAddr string
+	// DebugLog holds the log of a node with the setting log.level=debug. Other nodes write theirs to standard error.
+	DebugLog Log
 }
 
 // StartNode runs a node on loopback until the test ends, and waits until it has all features. Each setting is KEY=VALUE.
@@ -77,7 +79,7 @@ func startNode(t testing.TB, args, settings []string) *Node {
 	n.API, err = cli.NewClient(link, timeout, 0)
 	must(t, err)
 
-	serve(t, configFile)
+	n.serve(t, configFile)
 	Await(t, "the node has all features", func() bool {
 		if cli.Check(n.API.GetReady(t.Context())) != nil {
 			return false
@@ -89,14 +91,18 @@ func startNode(t testing.TB, args, settings []string) *Node {
 }
 
 // serve runs a node in the background until the test ends.
-func serve(t testing.TB, configFile string) {
+func (n *Node) serve(t testing.TB, configFile string) {
 	conf, err := config.Load(configFile)
 	must(t, err)
+	logger := conf.Log.Logger(os.Stderr)
+	if conf.Log.Level == "debug" {
+		logger = conf.Log.Logger(&n.DebugLog)
+	}
 	stopped := make(chan struct{})
 	t.Cleanup(func() { <-stopped })
 	go func() {
 		defer close(stopped)
-		if err := server.Run(t.Context(), conf, "test", conf.Log.Logger(os.Stderr)); err != nil {
+		if err := server.Run(t.Context(), conf, "test", logger); err != nil {
 			t.Errorf("the node has ended: %v", err)
 		}
 	}()

@@ -24,6 +24,8 @@ const (
 	GuideShare = "identity,documents,templates,reports"
 	// PostName is the name of the edge post.
 	PostName = "kidira"
+	// Password is that of every account that AddAccount creates.
+	Password = "another long sentence"
 )
 
 // Region is Senegal's home with one edge post, and Mali as its partner.
@@ -113,7 +115,7 @@ func (r *Region) AddAccount(site *Site, login, role string, flags ...string) *Ac
 
 	contextFile := filepath.Join(r.t.TempDir(), "context.json")
 	user := r.newUser(contextFile)
-	user.Input = created.Password + "\nanother long sentence\n"
+	user.Input = created.Password + "\n" + Password + "\n"
 	user.OK("login", login, "--server", site.URL, "--ca", site.CAFile)
 	user.Input = ""
 	link, err := cli.ReadContext(contextFile)
