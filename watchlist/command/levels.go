@@ -142,3 +142,9 @@ const (
 	// identity, and one person's word against another's is reviewed.
 	ReversalsReader uint16 = 13
 )
+
+// Feature level 14.
+const (
+	// RestoresReader is the feature level from which a restore undoes nobody's decision in silence.
+	RestoresReader uint16 = 14
+)
