@@ -19,6 +19,8 @@ type Limits struct {
 	Skew int64
 	// SetBack lets a checkpoint of a higher index be issued before a head whose time has not come yet: the origin's time was set right.
 	SetBack bool
+	// AnyFork lets a new epoch replace the leaves that were taken over, even if its fork claims to keep as many.
+	AnyFork bool
 }
 
 // DefaultLimits are a million leaves, a million records and one day.
@@ -63,7 +65,7 @@ func (r Ratchet) AcceptCheckpoint(b []byte, proof [][]byte, clock Clock, lim Lim
 	if !hashesValid(proof) {
 		return r, "", reject(Malformed, "proof")
 	}
-	news, err := r.follow(c, proof)
+	news, err := r.follow(c, proof, lim)
 	if err != nil {
 		return r, "", err
 	}
@@ -130,7 +132,7 @@ func sameFork(a, b *Fork) bool {
 }
 
 // follow checks that c continues what was accepted.
-func (r Ratchet) follow(c Checkpoint, proof [][]byte) (News, error) {
+func (r Ratchet) follow(c Checkpoint, proof [][]byte, lim Limits) (News, error) {
 	h, ok := r.head()
 	if ok && c.Epoch == h.Epoch {
 		if !consistent(h.Size, c.Size, proof, h.Root, c.Root) {
@@ -145,7 +147,7 @@ func (r Ratchet) follow(c Checkpoint, proof [][]byte) (News, error) {
 		return Leaves, nil
 	}
 	if c.Epoch > r.Epoch && r.Epoch > 0 {
-		return r.followEpoch(c, proof)
+		return r.followEpoch(c, proof, lim)
 	}
 	if !consistent(r.Size, c.Size, proof, r.Root, c.Root) {
 		return "", reject(Inconsistent, "")
@@ -156,7 +158,7 @@ func (r Ratchet) follow(c Checkpoint, proof [][]byte) (News, error) {
 // followEpoch judges the first checkpoint of a new epoch. If it begins with all that
 // was taken over, nothing was lost. Otherwise it must own to the cut: its fork lies
 // before what was taken over.
-func (r Ratchet) followEpoch(c Checkpoint, proof [][]byte) (News, error) {
+func (r Ratchet) followEpoch(c Checkpoint, proof [][]byte, lim Limits) (News, error) {
 	if consistent(r.Size, c.Size, proof, r.Root, c.Root) {
 		return NewEpoch, nil
 	}
@@ -165,6 +167,9 @@ func (r Ratchet) followEpoch(c Checkpoint, proof [][]byte) (News, error) {
 	}
 	if c.Fork.Epoch > r.Epoch {
 		// Epochs were missed in between; what they cut can't be told from here.
+		return Cut, nil
+	}
+	if lim.AnyFork {
 		return Cut, nil
 	}
 	return "", reject(Inconsistent, "fork")

@@ -26,7 +26,7 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 	if err == nil && !h.Removed && feed.ID(h.Feed).Origin() == origin {
 		return Pins{
 			Proofs: proofs, Bodies: BodyVersion(reader), Origin: origin, Own: origin, Feed: h.Feed, Recipient: h.Recipient, Quota: homeQuota,
-			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}}, setBack: setBack,
+			Country: feed.Country{Threshold: 1, Keys: []string{h.Key}}, setBack: setBack, beginsAgain: reader >= command.RestoresReader,
 		}, nil
 	} else if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
 		return Pins{}, err

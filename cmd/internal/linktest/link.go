@@ -27,6 +27,9 @@ type Link struct {
 	freeAt time.Time
 	// breaksLeft breaks are to come, breakEvery bytes apart. The next is due when downward reaches breakAt.
 	breaksLeft, breakEvery, breakAt int
+	// cutAt is the count of downward bytes at which the link is cut, or 0. With isLast it is cut once the next connection has begun.
+	cutAt  int
+	isLast bool
 }
 
 type byteCounter struct{ atomic.Int64 }
@@ -83,6 +86,7 @@ func (l *Link) LeadTo(target string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.target = target
+	l.cutAt = 0
 	l.closeConnections()
 }
 
@@ -99,6 +103,29 @@ func (l *Link) Slow(rate, breaks, every int) {
 	defer l.mu.Unlock()
 	l.rate = rate
 	l.breaksLeft, l.breakEvery, l.breakAt = breaks, every, l.downward+every
+}
+
+// LeadOnceTo passes one connection to a target, and closes all later ones at once.
+func (l *Link) LeadOnceTo(target string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.target = target
+	l.isLast = true
+}
+
+// LeadAwhileTo passes connections to a target, and cuts the link before so many more bytes have come from it.
+func (l *Link) LeadAwhileTo(target string, bytes int) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.target = target
+	l.cutAt = l.downward + bytes
+}
+
+// IsCut reports whether the link leads nowhere.
+func (l *Link) IsCut() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.target == ""
 }
 
 // CountUpward returns the bytes that went to the target.
@@ -136,6 +163,9 @@ func (l *Link) relayConnection(near net.Conn) {
 	// The connection is known before the dial, so that a cut during the dial closes it too.
 	l.mu.Lock()
 	target := l.target
+	if l.isLast {
+		l.target, l.isLast = "", false
+	}
 	l.conns[near] = true
 	l.mu.Unlock()
 	far, err := net.Dial("tcp", target)
@@ -172,6 +202,11 @@ func (l *Link) admitBytes(n int) (delay time.Duration, isBroken bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.downward += n
+	if l.cutAt > 0 && l.downward >= l.cutAt {
+		l.target = ""
+		l.closeConnections()
+		return 0, true
+	}
 	if l.breaksLeft > 0 && l.downward >= l.breakAt {
 		l.breaksLeft--
 		l.breaks++
