@@ -12165,6 +12165,12 @@ components:
         condition: {type: string, description: '`trouble`, `unknown` if it has not reported enough, or `ok`. Absent for a removed post.'}
         problems: {type: array, x-go-type-skip-optional-pointer: false, items: {$ref: '#/components/schemas/PostProblem'}}
         report: {$ref: '#/components/schemas/PostReport'}
+        home_addresses:
+          type: string
+          description: |
+            Whether the post had the addresses of this country's card at its last contact: `known`, `missing`, or `unknown` if it or a node
+            of the home runs an older version. Absent if the card has no addresses, or the post is not in service.
+        missing_addresses: {type: array, x-go-type-skip-optional-pointer: false, items: {type: string}, description: 'Those that it lacked.'}
         deciders: {type: integer, x-go-type-skip-optional-pointer: false, description: 'The accounts that can decide there. Absent if it has reported no accounts.'}
         accounts:
           type: array

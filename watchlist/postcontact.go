@@ -32,6 +32,9 @@ type PostContact struct {
 	ClockAhead int64 `cbor:"12,keyasint,omitempty"`
 	// UnsentSince is since when the post has had unsent findings at every request, or 0.
 	UnsentSince int64 `cbor:"13,keyasint,omitempty"`
+	// HomeAddresses holds the digests of the addresses at which the post looks for its home, or "" if it has not said.
+	// It needs feature level 14.
+	HomeAddresses string `cbor:"14,keyasint,omitempty"`
 }
 
 // HasState reports whether the post has described its machine. Posts of older releases do not.

@@ -4373,6 +4373,10 @@ type EdgePost struct {
 	// Deciders The accounts that can decide there. Absent if it has reported no accounts.
 	Deciders *int `json:"deciders,omitempty"`
 
+	// HomeAddresses Whether the post had the addresses of this country's card at its last contact: `known`, `missing`, or `unknown` if it or a node
+	// of the home runs an older version. Absent if the card has no addresses, or the post is not in service.
+	HomeAddresses string `json:"home_addresses,omitempty,omitzero"`
+
 	// InQuarantine It refused the list at its last contact, so `records` and `verified_size` do not say what it holds.
 	InQuarantine bool `json:"in_quarantine,omitempty,omitzero"`
 
@@ -4387,10 +4391,13 @@ type EdgePost struct {
 	LateFindings int `json:"late_findings,omitempty,omitzero"`
 
 	// ListCurrentAt When it last had the whole list.
-	ListCurrentAt time.Time      `json:"list_current_at,omitempty,omitzero"`
-	Name          string         `json:"name"`
-	Phone         string         `json:"phone,omitempty,omitzero"`
-	Problems      *[]PostProblem `json:"problems,omitempty"`
+	ListCurrentAt time.Time `json:"list_current_at,omitempty,omitzero"`
+
+	// MissingAddresses Those that it lacked.
+	MissingAddresses *[]string      `json:"missing_addresses,omitempty"`
+	Name             string         `json:"name"`
+	Phone            string         `json:"phone,omitempty,omitzero"`
+	Problems         *[]PostProblem `json:"problems,omitempty"`
 
 	// Records Entries and reported documents that it is shown, less those that it says it lacks.
 	Records   int64     `json:"records"`

@@ -45,6 +45,15 @@ func (f *follower) change(ctx context.Context, what func(*watchlist.Home)) error
 	return err
 }
 
+// describeAddresses says in a request for news at which addresses this post looks for its home.
+func (f *follower) describeAddresses() string {
+	home, err := f.in.c.Registry().Home()
+	if err != nil {
+		return ""
+	}
+	return "&dials=" + homeaddress.ListDigests(home.Addresses)
+}
+
 // learnAddresses adds the addresses that the home announces. After a failure the next answer brings them again.
 func (f *follower) learnAddresses(ctx context.Context, header string) {
 	if header == "" {

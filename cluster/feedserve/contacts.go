@@ -9,6 +9,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"vigie/cluster/feed"
+	"vigie/cluster/internal/homeaddress"
 	"vigie/cluster/internal/wait"
 	"vigie/cluster/registry"
 	"vigie/watchlist"
@@ -72,6 +73,7 @@ func readContact(r *request, f *registry.Feed, last watchlist.PostContact, hasOt
 	if !c.Supersedes(last, c.At) {
 		c.At = last.At + 1 // The clock of the node that was asked before is a little ahead.
 	}
+	c.HomeAddresses = homeaddress.ReadDigests(r.q.Get("dials"))
 	c.RefusesFeed = r.q.Has("quarantine") || hasOtherHistory
 	switch {
 	case r.q.Has("held") && !c.RefusesFeed:
@@ -140,6 +142,11 @@ func (s *Server) LastContact(post *watchlist.EdgePost) watchlist.PostContact {
 		return c
 	}
 	return post.Contact
+}
+
+// ListMissingAddresses returns those of a home's addresses that a post did not have at a contact.
+func ListMissingAddresses(addresses []string, c watchlist.PostContact) []string {
+	return homeaddress.ListMissing(addresses, c.HomeAddresses)
 }
 
 // ListContacts returns this node's contacts that are not recorded yet. Below the feature level that records them, it returns none.

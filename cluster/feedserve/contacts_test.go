@@ -76,3 +76,19 @@ func TestASetupIsAskedForOnceItCanBeRecorded(t *testing.T) {
 		}
 	}
 }
+
+func TestAddressesAreRecordedOnceEveryMemberReadsThem(t *testing.T) {
+	whole := askAt(watchlist.PostContact{}, 1000, "dials=1z141z3.k2")
+	for level, want := range map[uint16]string{command.ReversalsReader: "", command.RestoresReader: "1z141z3.k2"} {
+		fitted := fitToLevel(whole, level)
+		tick := command.New(Actor, command.FeedTick{Contacts: &[]watchlist.PostContact{fitted}})
+		if fitted.HomeAddresses != want || (tick.MinReader == command.RestoresReader) != (want != "") {
+			t.Errorf("at level %d: %q, which needs level %d", level, fitted.HomeAddresses, tick.MinReader)
+		}
+	}
+	for _, text := range []string{"k2.<b>.k3", strings.Repeat("k2.", 30)} {
+		if c := askAt(watchlist.PostContact{}, 1000, "dials="+text); c.HomeAddresses != "" {
+			t.Errorf("%q is taken for digests", text)
+		}
+	}
+}

@@ -135,10 +135,19 @@ func (s *Server) tellTime(h http.Header) {
 
 // tellAddresses tells an edge post where its home listens, unless heard is the digest of that.
 func (s *Server) tellAddresses(h http.Header, heard string) {
-	border, err := s.cfg.Registry.Border()
-	if header := strings.Join(border.Addresses, " "); err == nil && homeaddress.Digest(header) != heard {
+	if header := s.findNewAddresses(heard); header != "" {
 		h.Set(homeaddress.Header, header)
 	}
+}
+
+// findNewAddresses returns the header with this cluster's addresses, or "" if it has none or heard is its digest.
+func (s *Server) findNewAddresses(heard string) string {
+	border, err := s.cfg.Registry.Border()
+	header := strings.Join(border.Addresses, " ")
+	if err != nil || homeaddress.Digest(header) == heard {
+		return ""
+	}
+	return header
 }
 
 // serve answers one request.
@@ -342,8 +351,10 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 		return err
 	}
 	r.wantsState = r.post != nil && s.noteContact(ctx, r)
-	if r.wantsState {
-		patience = min(patience, time.Second)
+	hasMoved := func() bool { return r.post != nil && r.q.Has("homes") && s.findNewAddresses(r.q.Get("homes")) != "" }
+	hadMoved := hasMoved()
+	if r.wantsState || hadMoved {
+		patience = min(patience, time.Second) // A post that cannot store the answer must not ask without a pause.
 	}
 	if f, err := s.head(r.to); err == nil {
 		s.shareLog(ctx, r, &f)
@@ -377,6 +388,9 @@ func (s *Server) wait(ctx context.Context, r *request) error {
 			return nil
 		}
 		if r.post != nil && r.q.Has("notes") && r.q.Get("notes") != s.markNotes() {
+			return nil
+		}
+		if !hadMoved && hasMoved() {
 			return nil
 		}
 		if err := s.cfg.Wait(patient, index+1); err != nil {

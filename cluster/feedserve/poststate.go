@@ -47,6 +47,9 @@ func readPostState(query url.Values, last watchlist.PostContact) (state watchlis
 // fitToLevel leaves out of a contact what the cluster can't record yet. Once it can, a state that was cut short counts as unknown,
 // so the post is asked for it again.
 func fitToLevel(c watchlist.PostContact, level uint16) watchlist.PostContact {
+	if level < command.RestoresReader {
+		c.HomeAddresses = ""
+	}
 	if level < command.PostSetupReader {
 		c.State.Setup = watchlist.PostSetup{}
 		return c

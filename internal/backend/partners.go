@@ -200,6 +200,9 @@ type EdgePostStatus struct {
 	CutOff   bool
 	// Unheard tells that no recent contact is known.
 	Unheard bool
+	// HomeAddresses and MissingAddresses are as in the contract.
+	HomeAddresses    string
+	MissingAddresses []string
 }
 
 // HomeStatus is the cluster that an edge post follows.

@@ -102,6 +102,9 @@ func samples() map[string]command.Envelope {
 		Feed: "SEN/post/kidira/0123456789abcdef", At: 9, Epoch: 1, Size: 4, Held: 3, CurrentAt: 8, StateMark: 7, ClockAhead: -2,
 		State: watchlist.PostState{Release: "1.2.0", Model: "m", Calibration: "c", Disk: "ok", DiskFreePercent: 40, Unsent: 1},
 	}}}
+	bodies["feed_tick_addresses"] = command.FeedTick{Contacts: &[]watchlist.PostContact{{
+		Feed: "SEN/post/kidira/0123456789abcdef", At: 9, HomeAddresses: "1z141z3.k2",
+	}}}
 	bodies["edge_post_late"] = command.EdgePostLate{Feed: "SEN/post/kidira/0123456789abcdef", Findings: 2}
 	bodies["follow_up_add"] = command.FollowUpAdd{
 		Adjudication: "SEN-0192f0c1-6666-8abc-8def-0123456789ab", Measure: watchlist.MeasureHandedOver,

@@ -141,7 +141,9 @@ func contactsReader(contacts *[]watchlist.PostContact) uint16 {
 		return 1
 	}
 	hasSetup := func(c watchlist.PostContact) bool { return c.State.Setup != watchlist.PostSetup{} }
-	return max(StopsReader, since(slices.ContainsFunc(*contacts, hasSetup), PostSetupReader))
+	hasAddresses := func(c watchlist.PostContact) bool { return c.HomeAddresses != "" }
+	return max(StopsReader, since(slices.ContainsFunc(*contacts, hasSetup), PostSetupReader),
+		since(slices.ContainsFunc(*contacts, hasAddresses), RestoresReader))
 }
 
 func sessionReader(s *watchlist.Session) uint16 {

@@ -17,6 +17,32 @@ func Digest(header string) string {
 	return strconv.FormatUint(uint64(crc32.ChecksumIEEE([]byte(header))), 36)
 }
 
+// maxDigests bounds a result of ListDigests: a post has at most eight addresses, and a digest at most seven characters.
+const maxDigests = 8 * 8
+
+// ListDigests returns the short form in which a post tells its home which addresses it has.
+func ListDigests(addresses []string) string {
+	digests := make([]string, len(addresses))
+	for i, address := range addresses {
+		digests[i] = Digest(address)
+	}
+	return strings.Join(digests, ".")
+}
+
+// ReadDigests returns what a post has sent if it can be a result of ListDigests, and otherwise "".
+func ReadDigests(text string) string {
+	if len(text) > maxDigests || strings.Trim(text, "0123456789abcdefghijklmnopqrstuvwxyz.") != "" {
+		return ""
+	}
+	return text
+}
+
+// ListMissing returns those of the home's addresses that are not among a post's digests.
+func ListMissing(addresses []string, digests string) []string {
+	known := strings.Split(digests, ".")
+	return slices.DeleteFunc(slices.Clone(addresses), func(address string) bool { return slices.Contains(known, Digest(address)) })
+}
+
 // Merge returns a post's addresses with the new ones of a header after them. If they are too many, those go that the home no longer names.
 // A post that has none of the announced addresses reaches its home over another network, and takes nothing.
 func Merge(own []string, header string) []string {

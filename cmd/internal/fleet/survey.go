@@ -58,13 +58,18 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 	level, errLevel := s.Registry.Reader()
 	posts, errPosts := s.Registry.EdgePosts()
 	roles, errRoles := s.Registry.TwoFactorRoles()
-	if err := errors.Join(errLevel, errPosts, errRoles); err != nil {
+	border, errBorder := s.Registry.Border()
+	if errors.Is(errBorder, watchlist.ErrNotFound) {
+		errBorder = nil
+	}
+	if err := errors.Join(errLevel, errPosts, errRoles, errBorder); err != nil {
 		return nil, err
 	}
 	out := make([]api.EdgePostStatus, len(posts))
 	for i := range posts {
 		out[i].EdgePost = posts[i]
 		out[i].Contact = s.LastContact(&posts[i])
+		compareAddresses(&out[i], border.Addresses)
 	}
 	now := s.Now()
 	home := standard{state: s.DescribeHome(), twoFactors: roles}
@@ -92,6 +97,23 @@ func (s *Surveyor) readPosts(findWithdrawal withdrawalFinder) (_ []api.EdgePostS
 		judgePost(p, home, now, level >= command.StopsReader)
 	}
 	return out, nil
+}
+
+// compareAddresses says whether a post in service has the addresses on its home's card. To lack one is no trouble, since a post may
+// reach its home over another network.
+func compareAddresses(p *api.EdgePostStatus, addresses []string) {
+	if p.JoinedAt == 0 || p.RemovedAt > 0 || len(addresses) == 0 {
+		return
+	}
+	if p.Contact.HomeAddresses == "" {
+		p.HomeAddresses = "unknown"
+		return
+	}
+	p.HomeAddresses = "known"
+	if missing := feedserve.ListMissingAddresses(addresses, p.Contact); len(missing) > 0 {
+		p.HomeAddresses = "missing"
+		p.MissingAddresses = missing
+	}
 }
 
 // addProgress says how far a post has got in its feed. Each record that it lacks is a step that it has to fetch again.

@@ -53,6 +53,7 @@ func writePosts(w io.Writer, posts []client.EdgePost) {
 		cli.Lines(w, cli.DescribePostProblems(p)...)
 	}
 	writePostModels(w, posts)
+	writeHomeAddresses(w, posts)
 	isRemoved := func(p client.EdgePost) bool { return p.State == "removed" }
 	present := slices.DeleteFunc(slices.Clone(posts), isRemoved)
 	if len(present) <= maxPostsInFull || cli.IsPiped(w) {
@@ -135,6 +136,24 @@ func writePostModels(w io.Writer, posts []client.EdgePost) {
 	}
 	for _, models := range slices.Sorted(maps.Keys(users)) {
 		cli.Rowf(w, "Face model %s: %s.", models, strings.Join(users[models], ", "))
+	}
+}
+
+// writeHomeAddresses says which posts have learnt the addresses on the home's card.
+func writeHomeAddresses(w io.Writer, posts []client.EdgePost) {
+	names := map[string][]string{}
+	for _, p := range posts {
+		names[p.HomeAddresses] = append(names[p.HomeAddresses], p.Name)
+		if p.MissingAddresses != nil {
+			cli.Rowf(w, "%s HAS NOT LEARNT %s. Keep its old address working, or run 'vigie cluster post home' there.",
+				p.Name, strings.Join(*p.MissingAddresses, ", "))
+		}
+	}
+	if unknown := names["unknown"]; len(unknown) > 0 {
+		cli.Rowf(w, "The home's addresses are unknown for %s: read them in 'vigie status' there.", strings.Join(unknown, ", "))
+	}
+	if known := names["known"]; len(known) > 0 {
+		cli.Rowf(w, "All addresses of the home are known at %s.", strings.Join(known, ", "))
 	}
 }
 

@@ -95,7 +95,8 @@ func countrySetupCmd(env *cli.Env) *cobra.Command {
 		Use: "setup", Short: "Create this cluster's keys for partners, or change its card", Args: cli.NoArgs,
 		Long: `The first time, give the public parts of the offline keys with --country-key. Later, use the
 command to change the name and the addresses. --new-key creates another online key, which
-the offline keys must then certify. After a change of address, send the partners a new card.`,
+the offline keys must then certify. After a change of address, send the partners a new card.
+To move, first give the old and the new address: edge posts then learn the new one.`,
 		Example: "  vigie country setup --name 'Police nationale, DPAF' --address sn1.example:8445 --country-key senegal-1.key.pub",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			for _, f := range keys {
@@ -105,8 +106,12 @@ the offline keys must then certify. After a change of address, send the partners
 				}
 				in.CountryKeys = append(in.CountryKeys, strings.TrimSpace(string(b)))
 			}
-			err := cli.Check(env.Client().SetUpCountry(cmd.Context(), &client.SetUpCountryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
-			return env.Confirm(err, "set up; next: vigie country request FILE")
+			before, err := cli.Answer[client.CountryStatus](env.Client().GetCountry(cmd.Context(), &client.GetCountryParams{}))
+			if err != nil {
+				return err
+			}
+			err = cli.Check(env.Client().SetUpCountry(cmd.Context(), &client.SetUpCountryParams{IdempotencyKey: cli.IdempotencyKey()}, in))
+			return env.Confirm(err, "%s", describeSetup(before, in))
 		},
 	}
 	f := cmd.Flags()
@@ -119,6 +124,24 @@ the offline keys must then certify. After a change of address, send the partners
 	f.BoolVar(&in.NewKey, "new-key", false, "create another online key")
 	cli.RequireFlags(cmd, "give --name, the service as partners shall know it", "name")
 	return cmd
+}
+
+// describeSetup says what follows a setup. The offline keys certify keys, and neither the name nor the addresses.
+func describeSetup(before *client.CountryStatus, in client.CountryInput) string {
+	next := "set up; next: vigie partner card FILE, and send the card to each partner"
+	if !before.Certified || before.KeysUnsigned || in.NewKey || in.KeysLost {
+		next = "set up; next: vigie country request FILE"
+	}
+	isOld := func(address string) bool { return slices.Contains(before.Addresses, address) }
+	added := slices.DeleteFunc(slices.Clone(in.Addresses), isOld)
+	if len(added) == 0 || len(before.Addresses) == 0 {
+		return next
+	}
+	if len(added) == len(in.Addresses) {
+		return next + ". Edge posts learn a new address only beside one that they have. If the old one still works, " +
+			"run this again with both. Otherwise run 'vigie cluster post home ADDRESS' at each post."
+	}
+	return next + ". Give up an old address only once 'vigie cluster post list' shows that every edge post has the new ones."
 }
 
 func fetchCountryStatus(env *cli.Env, cmd *cobra.Command) (*client.CountryStatus, error) {

@@ -92,6 +92,11 @@
           {#each describeProblems(p) as { text, note } (text)}
             <span class="note">{text}. {p.condition === 'trouble' ? '' : note}</span>
           {/each}
+          {#if p.home_addresses === 'missing'}
+            <span class="note warn">▲ {fleet('fleet.homes.missing', { addresses: (p.missing_addresses ?? []).join(', ') })}</span>
+          {:else if p.home_addresses}
+            <span class="note">{fleet(p.home_addresses === 'known' ? 'fleet.homes.known' : 'fleet.homes.unknown')}</span>
+          {/if}
         </td>
         <PostFigures post={p} />
       {/snippet}

@@ -1,0 +1,56 @@
+//go:build e2e
+
+package e2e
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"vigie/cmd/internal/linktest"
+)
+
+// TestE2EHomeShowsWhoLearntItsAddress moves a home while one post is linked and another is cut off.
+func TestE2EHomeShowsWhoLearntItsAddress(t *testing.T) {
+	t.Parallel()
+	o := newOutpost(t)
+	countrySetup(t, o.home)
+	o.join()
+	away := newPostWithoutList(o, "fongolembi", "")
+	away.link.LeadTo(o.served)
+	must(t, away.post.Restart(t.Context(), 0))
+	setUp := []string{"country", "setup", "--name", "DPAF", "--address", o.link.Addr(), "--address", away.link.Addr()}
+	o.homeV.has(o.homeV.ok(setUp...), "vigie cluster post home ADDRESS")
+	o.untilSays(o.homeV, "All addresses of the home are known at fongolembi, kidira", "cluster", "post", "list")
+	must(t, away.post.Stop(0))
+
+	moved := linktest.New(t)
+	moved.LeadTo(o.served)
+	said := o.homeV.ok(append(setUp, "--address", moved.Addr())...)
+	o.homeV.has(said, "vigie partner card", "vigie cluster post list")
+	o.homeV.lacks(said, "country request")
+	o.homeV.lacks(said, "↵")
+	// Without being woken, the post would wait for 50 seconds.
+	until(t, 30*time.Second, "the linked post has not learnt the address", func() bool {
+		return strings.Contains(o.homeV.ok("cluster", "post", "list"), "are known at kidira.")
+	})
+	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "fongolembi HAS NOT LEARNT "+moved.Addr()+".")
+	o.homeV.has(o.homeV.ok("cluster", "post", "list", "fongolembi", "--json"), `"home_addresses": "missing"`, moved.Addr())
+	o.postV.has(o.postV.ok("status"), moved.Addr())
+	o.homeV.has(o.homeV.ok(append(setUp, "--new-key")...), "vigie country request FILE")
+}
+
+// TestE2EReleasedPostLearnsAnAddressUnseen has a post on the last release, which cannot say what it has learnt.
+func TestE2EReleasedPostLearnsAnAddressUnseen(t *testing.T) {
+	t.Parallel()
+	released := findLastRelease(t)
+	o := newOutpost(t)
+	countrySetup(t, o.home)
+	p := newPostWithoutList(o, "kidira", released)
+	p.link.LeadTo(o.served)
+	must(t, p.post.Restart(t.Context(), 0))
+	p.untilSays(p.postV, "linked to the home cluster", "status")
+	o.homeV.ok("country", "setup", "--name", "DPAF", "--address", p.link.Addr(), "--address", o.served)
+	p.untilSays(p.postV, o.served, "status")
+	o.homeV.has(o.homeV.ok("cluster", "post", "list"), "The home's addresses are unknown for kidira")
+}
