@@ -25,24 +25,25 @@ import (
 // completeDeps is Deps with nothing missing. Each of its own fields hides the field of Deps that has the same name.
 type completeDeps struct {
 	Deps
-	Entries     backend.CompleteEntries
-	Listing     backend.EntryTable
-	Reports     backend.CompleteReports
-	Enroller    backend.CompleteEnroller
-	Blobs       backend.CompleteBlobs
-	Eraser      backend.CompleteEraser
-	AuditReader backend.CompleteAuditReader
-	Evidence    backend.CompleteEvidence
-	Cluster     backend.CompleteCluster
-	Partners    backend.CompletePartners
-	PartnerKeys backend.CompletePartnerKeys
-	Losses      backend.CompleteLosses
-	EdgePosts   backend.CompleteEdgePosts
-	Calendar    backend.CompleteCalendar
-	Thefts      backend.CompleteThefts
-	Notes       backend.CompleteNotes
-	Editions    backend.CompleteEditions
-	Local       backend.CompleteLocal
+	Entries      backend.CompleteEntries
+	Listing      backend.EntryTable
+	Reports      backend.CompleteReports
+	Enroller     backend.CompleteEnroller
+	Blobs        backend.CompleteBlobs
+	Eraser       backend.CompleteEraser
+	AuditReader  backend.CompleteAuditReader
+	Evidence     backend.CompleteEvidence
+	Cluster      backend.CompleteCluster
+	ClusterAdmin backend.CompleteClusterAdmin
+	Partners     backend.CompletePartners
+	PartnerKeys  backend.CompletePartnerKeys
+	Losses       backend.CompleteLosses
+	EdgePosts    backend.CompleteEdgePosts
+	Calendar     backend.CompleteCalendar
+	Thefts       backend.CompleteThefts
+	Notes        backend.CompleteNotes
+	Editions     backend.CompleteEditions
+	Local        backend.CompleteLocal
 
 	factors  backend.FactorRules
 	orders   auth.HomeOrders
@@ -161,6 +162,10 @@ func (c *completeDeps) completeRegion(d *Deps) {
 		ClusterInfo
 		AddressChecker
 	}{d.Cluster, pick[AddressChecker](d.Cluster, nothing{})}
+	c.ClusterAdmin = struct {
+		ClusterAdmin
+		backend.RemovalPreparer
+	}{d.ClusterAdmin, pick[backend.RemovalPreparer](d.ClusterAdmin, nothing{})}
 	c.Partners = struct {
 		partnerLister
 		CourierWriter
@@ -538,4 +543,8 @@ func (s scannedLog) ListEntryEvents(ctx context.Context, id watchlist.EntryID, l
 		last -= count
 	}
 	return found[:min(len(found), limit)], nil
+}
+
+func (nothing) PrepareRemoval(context.Context, watchlist.NodeID) (func(context.Context) watchlist.TravellerErasure, error) {
+	return func(context.Context) watchlist.TravellerErasure { return watchlist.TravellersUnconfirmed }, nil
 }

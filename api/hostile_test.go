@@ -248,7 +248,7 @@ func TestAuditNamesTheSubject(t *testing.T) {
 	r.want(204, ask{method: "DELETE", path: "/v1/keys/0000000000000001", role: admin})
 	check("0000000000000001", "revoked")
 	r.want(204, ask{method: "DELETE", path: "/v1/cluster/members/0192f0c1-4444-7abc-8def-0123456789ab", role: admin})
-	check("0192f0c1-4444-7abc-8def-0123456789ab")
+	check("0192f0c1-4444-7abc-8def-0123456789ab", "travellers=unconfirmed")
 	page := r.want(200, ask{method: "GET", path: "/v1/audit", role: watchlist.RoleAuditor}).Body.String()
 	if !strings.Contains(page, `"subject":"`+string(id)+`"`) || !strings.Contains(page, `"role=administrator"`) {
 		t.Errorf("the log doesn't show it: %s", page)

@@ -3616,7 +3616,10 @@ paths:
       operationId: removeMember
       tags: [cluster]
       summary: Remove a node
-      description: The node loses its vote and its certificate is refused from then on. Keep its disk, which alone has its audit log.
+      description: |
+        The node loses its vote and its certificate is refused from then on. If it answers, it first gives a voter the travellers that it
+        alone holds, and then erases its copies; `handing_over` asks for another try while that lasts. Its last audit events may be only
+        on its disk.
       x-permission: cluster.manage
       x-audit: cluster
       x-change: previewed
@@ -3626,6 +3629,12 @@ paths:
         '204':
           description: Removed.
           headers:
+            X-Vigie-Travellers:
+              description: |
+                What became of the node's copies of travellers. `erased`. `kept`: it hides some that it could not hand over or erase.
+                `unconfirmed`: it did not answer or runs an older version, so the cluster lacks the travellers that it alone holds. Start
+                it with its link, on this version, and it erases the others.
+              schema: {type: string}
             X-Trace-Id: {$ref: '#/components/headers/TraceId'}
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthorized'}

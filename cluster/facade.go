@@ -285,6 +285,13 @@ func (n *Node) Remove(ctx context.Context, id watchlist.NodeID) error {
 	return n.members.Remove(ctx, id)
 }
 
+// PrepareRemoval has a member hand its travellers over before Remove; see [referral.Removals.Prepare].
+func (n *Node) PrepareRemoval(
+	ctx context.Context, id watchlist.NodeID,
+) (awaitErasure func(context.Context) watchlist.TravellerErasure, _ error) {
+	return n.removals.Prepare(ctx, id)
+}
+
 // TransferLeadership makes the voter to the leader, or any other voter for ""; see [membership.Service.TransferLeadership].
 func (n *Node) TransferLeadership(ctx context.Context, to watchlist.NodeID) error {
 	return n.members.TransferLeadership(ctx, to)

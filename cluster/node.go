@@ -65,6 +65,7 @@ type Node struct {
 	retention *retention.Service
 	rotation  *rotation.Service
 	referrals *referral.Service
+	removals  *referral.Removals
 	records   *localrecords.View
 
 	quarantine *repair.Quarantine
@@ -169,6 +170,7 @@ func Open(ctx context.Context, cfg Config, indexes []fsm.Index) (node *Node, err
 	if err := n.wireReferrals(control); err != nil {
 		return nil, err
 	}
+	n.wireRemovals(control, join)
 	n.wireRotation(control, join)
 	n.net.Serve()
 	if err := n.register(); err != nil {
@@ -195,6 +197,7 @@ func (n *Node) startLoops(life context.Context) {
 	n.background(life, "partners", n.upstream.Run)
 	n.background(life, "erasing", n.retention.Run)
 	n.background(life, "attachments", n.referrals.Run)
+	n.background(life, "removal", n.removals.Run)
 	n.background(life, "record copies", n.records.Follower.Run)
 	n.background(life, "ended entries", n.newRecordWatcher().Run)
 	n.background(life, "audit copies", n.trails.Run)

@@ -272,6 +272,21 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	return nil
 }
 
+func (n *Node) wireRemovals(control, join *http.ServeMux) {
+	n.removals = &referral.Removals{
+		Service:      n.referrals,
+		Self:         n.id.Node,
+		FormerLogs:   n.rep.Registry.FormerLogs,
+		Connected:    n.connected,
+		Linearizable: n.Linearizable,
+		ElectionWait: n.electionWait(),
+	}
+	if n.tls != nil {
+		n.removals.PinnedClient = n.tls.PinnedClient
+	}
+	n.removals.Register(control, join)
+}
+
 func (n *Node) newRecordWatcher() *referral.Watcher {
 	return &referral.Watcher{Log: n.log, Registry: n.rep.Registry, Leads: n.leads, Propose: n.Propose, Now: n.Now}
 }

@@ -297,6 +297,9 @@ func (n *Node) Status() Status {
 	if n.members.IsShutOut() {
 		s.Quorum.Advice = membership.ShutOutAdvice
 	}
+	if advice := n.removals.Advise(); advice != "" {
+		s.Quorum.Advice = strings.TrimSuffix(advice+"; "+s.Quorum.Advice, "; ")
+	}
 	return s
 }
 

@@ -12330,7 +12330,9 @@ type ClientInterface interface {
 
 	// RemoveMember Remove a node
 	//
-	// The node loses its vote and its certificate is refused from then on. Keep its disk, which alone has its audit log.
+	// The node loses its vote and its certificate is refused from then on. If it answers, it first gives a voter the travellers that it
+	// alone holds, and then erases its copies; `handing_over` asks for another try while that lasts. Its last audit events may be only
+	// on its disk.
 	//
 	// Corresponds with DELETE /v1/cluster/members/{member} (the `RemoveMember` operationId).
 	RemoveMember(ctx context.Context, member MemberId, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -16248,7 +16250,9 @@ func (c *Raw) RotateDataKey(ctx context.Context, body RotateDataKeyJSONRequestBo
 
 // RemoveMember Remove a node
 //
-// The node loses its vote and its certificate is refused from then on. Keep its disk, which alone has its audit log.
+// The node loses its vote and its certificate is refused from then on. If it answers, it first gives a voter the travellers that it
+// alone holds, and then erases its copies; `handing_over` asks for another try while that lasts. Its last audit events may be only
+// on its disk.
 //
 // Corresponds with DELETE /v1/cluster/members/{member} (the `RemoveMember` operationId).
 func (c *Raw) RemoveMember(ctx context.Context, member MemberId, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -31276,7 +31280,9 @@ type ClientWithResponsesInterface interface {
 
 	// RemoveMemberWithResponse Remove a node
 	//
-	// The node loses its vote and its certificate is refused from then on. Keep its disk, which alone has its audit log.
+	// The node loses its vote and its certificate is refused from then on. If it answers, it first gives a voter the travellers that it
+	// alone holds, and then erases its copies; `handing_over` asks for another try while that lasts. Its last audit events may be only
+	// on its disk.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -42268,7 +42274,9 @@ func (c *ClientWithResponses) RotateDataKeyWithResponse(ctx context.Context, bod
 
 // RemoveMemberWithResponse Remove a node
 //
-// The node loses its vote and its certificate is refused from then on. Keep its disk, which alone has its audit log.
+// The node loses its vote and its certificate is refused from then on. If it answers, it first gives a voter the travellers that it
+// alone holds, and then erases its copies; `handing_over` asks for another try while that lasts. Its last audit events may be only
+// on its disk.
 //
 // Returns a wrapper object for the known response body format(s).
 //

@@ -62,6 +62,12 @@ type CompleteCluster interface {
 	AddressChecker
 }
 
+// CompleteClusterAdmin is Deps.ClusterAdmin with its extensions.
+type CompleteClusterAdmin interface {
+	ClusterAdmin
+	RemovalPreparer
+}
+
 // CompletePartners is Deps.Partners with its extensions.
 type CompletePartners interface {
 	Partners

@@ -50,6 +50,12 @@ type ClusterAdmin interface {
 	TransferLeadership(ctx context.Context, to watchlist.NodeID) error
 }
 
+// RemovalPreparer extends ClusterAdmin.
+type RemovalPreparer interface {
+	// PrepareRemoval has a member hand over the travellers that it alone holds. After Remove, awaitErasure says what became of its copies.
+	PrepareRemoval(ctx context.Context, id watchlist.NodeID) (awaitErasure func(context.Context) watchlist.TravellerErasure, _ error)
+}
+
 // ClusterStatus is the cluster as one node sees it.
 type ClusterStatus struct {
 	Node watchlist.Member

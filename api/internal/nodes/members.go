@@ -119,15 +119,26 @@ func (h *Handler) CreateJoinToken(ctx context.Context, req gen.CreateJoinTokenRe
 	return gen.CreateJoinToken201JSONResponse{Token: token, Role: req.Body.Role, ExpiresAt: wire.TimeAt(h.Now().Add(ttl).UnixMilli())}, nil
 }
 
-// RemoveMember takes a node out of the cluster.
+// RemoveMember takes a node out of the cluster, and says whether it has erased its copies of travellers.
 func (h *Handler) RemoveMember(ctx context.Context, req gen.RemoveMemberRequestObject) (gen.RemoveMemberResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = req.Member
 	if !h.hasOtherVoter(watchlist.NodeID(req.Member)) {
 		return nil, request.Fail("no_other_voter")
 	}
+	awaitErasure, err := h.ClusterAdmin.PrepareRemoval(ctx, watchlist.NodeID(req.Member))
+	if err != nil {
+		return nil, err
+	}
 	wctx, cancel := h.WriteContext(ctx)
 	defer cancel()
-	return gen.RemoveMember204Response{}, h.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member))
+	if err := h.ClusterAdmin.Remove(wctx, watchlist.NodeID(req.Member)); err != nil {
+		return nil, err
+	}
+	c := request.CallOf(ctx)
+	erasure := string(awaitErasure(ctx))
+	c.Event.Changes = []string{"travellers=" + erasure}
+	c.Headers["X-Vigie-Travellers"] = erasure
+	return gen.RemoveMember204Response{}, nil
 }
 
 // PromoteMember makes a nonvoter a voter.

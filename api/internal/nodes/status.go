@@ -23,7 +23,7 @@ type Handler struct {
 	Access       *access.Filter
 	Offices      *offices.Directory
 	Cluster      backend.CompleteCluster
-	ClusterAdmin backend.ClusterAdmin
+	ClusterAdmin backend.CompleteClusterAdmin
 	Rotation     backend.Rotation
 	Calibrations backend.Calibrations
 	StoredPhotos backend.StoredPhotos

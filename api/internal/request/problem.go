@@ -201,6 +201,8 @@ var problemKinds = map[string]problemKind{
 		"shows how far it is. Search by name meanwhile (q), or ask another node.", 5 * time.Second},
 	"audit_unavailable": {503, "Audit unavailable", "The audit log can't be written, so nothing is answered.", 10 * time.Second},
 
+	"handing_over": {503, "The node is handing over", "The node is still sending the travellers that it alone holds, and was not " +
+		"removed. Try again in a minute. To remove it without them, stop it first.", time.Minute},
 	"member_away": {503, "A node is away", "Too few of the nodes answer that this needs; nothing was changed. " +
 		"GET /v1/cluster shows which are away.", 5 * time.Second},
 	"leader_stays": {503, "Leadership stays where it is", "The voter that was to lead does not answer, " +
@@ -227,6 +229,7 @@ var sentinels = []struct {
 	// These come first, so that another error which is joined to them does not hide them.
 	{watchlist.ErrOutcomeUnknown, "outcome_unknown"},
 	{watchlist.ErrNotReplicated, "file_not_taken"},
+	{watchlist.ErrHandingOver, "handing_over"},
 	{watchlist.ErrMemberAway, "member_away"},
 	{watchlist.ErrNotFound, "not_found"},
 	{watchlist.ErrNoLeader, "no_leader"},

@@ -8,5 +8,5 @@
 //
 // All referred records of a stop show the file, and it stays as long as one of them needs it.
 // Each node applies that rule to its own files by its own
-// clock, so a node that is cut off erases them after 72 hours too.
+// clock, so a node that is cut off erases them after 72 hours too. Removals takes the files off a node that leaves the cluster.
 package referral

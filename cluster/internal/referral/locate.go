@@ -109,6 +109,9 @@ func addPart(a, part *watchlist.Attachment) (changed bool) {
 
 // locate looks for the attachments of a record's stop on this node, and then on the others.
 func (s *Service) locate(ctx context.Context, record *watchlist.Adjudication) (location, error) {
+	if s.Store.isRemoved() {
+		return location{state: watchlist.AttachmentUnreachable}, nil // Its records are old: the traveller may have been ruled out since.
+	}
 	st, err := s.readStop(new(*record)) // A request to another member may outlast this call.
 	if err != nil {
 		return location{}, err

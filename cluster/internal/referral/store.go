@@ -70,7 +70,15 @@ type Store struct {
 	corrected []watchlist.AdjudicationID
 	// versions spares readVersion the reading of files that have not changed.
 	versions map[watchlist.AdjudicationID]version
+	// removed tells that this node knows of its removal from the cluster. It is guarded by mu, and lasts as the file removedMark.
+	removed bool
 }
+
+// removedMark is the name of an empty file beside the attachments.
+const removedMark = "removed"
+
+// errRemoved refuses an attachment at a removed node, where nobody could look at it.
+var errRemoved = fmt.Errorf("this node was removed from the cluster: %w", watchlist.ErrNoLeader)
 
 // OpenStore lists the attachments in dir, which need not exist, and erases what a crash left half-written.
 func OpenStore(dir string, sealer Sealer) (*Store, error) { return openStore(dir, sealer, shred) }
@@ -86,6 +94,8 @@ func openStore(dir string, sealer Sealer, eraseLeftover func(path string) error)
 		if f, ok := parseName(item.Name()); ok {
 			s.files[f.record] = f
 			s.corrected = append(s.corrected, f.record)
+		} else if item.Name() == removedMark {
+			s.removed = true
 		} else if strings.HasPrefix(item.Name(), ".") && item.Type().IsRegular() { // a temporary file of durable.WriteFile
 			if err := eraseLeftover(filepath.Join(dir, item.Name())); err != nil {
 				return nil, fmt.Errorf("erasing a half-written attachment: %w", err)
@@ -142,7 +152,41 @@ func (s *Store) takeCorrected() []watchlist.AdjudicationID {
 	return ids
 }
 
+func (s *Store) isRemoved() bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.removed
+}
+
+// markRemoved notes that this node was removed. The store takes no attachment from then on, even if the note can't be written.
+func (s *Store) markRemoved() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.removed = true
+	path := filepath.Join(s.dir, removedMark)
+	if _, err := os.Stat(path); err == nil {
+		return nil
+	}
+	if err := os.MkdirAll(s.dir, 0o700); err != nil {
+		return fmt.Errorf("noting the removal: %w", err)
+	}
+	return durable.WriteFile(path, nil, 0o600)
+}
+
+func (s *Store) unmarkRemoved() error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if err := os.Remove(filepath.Join(s.dir, removedMark)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("deleting the note of a removal: %w", err)
+	}
+	s.removed = false
+	return nil
+}
+
 func (s *Store) add(a *watchlist.Attachment) error {
+	if s.removed {
+		return errRemoved
+	}
 	if a.Correction != nil {
 		s.corrected = append(s.corrected, a.Record)
 	}
@@ -207,6 +251,12 @@ func (s *Store) get(id watchlist.AdjudicationID) (*watchlist.Attachment, error) 
 type version struct {
 	HasTraveller bool  `cbor:"1,keyasint,omitempty"`
 	CorrectedAt  int64 `cbor:"2,keyasint,omitempty"`
+}
+
+// covers reports whether a file of version v has all that one of the other version has.
+func (v version) covers(other version) bool {
+	hasTraveller := v.HasTraveller || !other.HasTraveller
+	return hasTraveller && v.CorrectedAt >= other.CorrectedAt
 }
 
 // readVersion returns the version of a record's attachment. A damaged file counts as none, so that a copy replaces it.

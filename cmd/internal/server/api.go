@@ -115,7 +115,7 @@ func (s *server) apiDeps() api.Deps {
 	return api.Deps{
 		Writer:       node,
 		Consistency:  node,
-		ClusterAdmin: node,
+		ClusterAdmin: backend.CompleteClusterAdmin(node),
 		Services:     node,
 		Holders:      node,
 		Referrals:    node,

@@ -12,6 +12,7 @@ import (
 	"vigie/cmd/internal/cli"
 	"vigie/cmd/internal/config"
 	"vigie/cmd/internal/hint"
+	"vigie/watchlist"
 )
 
 // ClusterCmd returns the command 'vigie cluster'.
@@ -54,10 +55,12 @@ do if they will never return.`,
 	}
 	remove := &cobra.Command{
 		Use: "remove NODE", Short: "Remove a node from the cluster permanently", Args: cli.ExactArgs(1, "the name or id of a node"),
-		Long: `The node loses its vote, and its certificate is refused from then on. Its searches and
-decisions stay in the voters' copies of its audit log. If the node was cut off, or ran an
-older version, keep its disk and key too. To return, the machine must join as a new node,
-with an empty data folder.`,
+		Long: `The node loses its vote, and its certificate is refused from then on. Remove it while it
+runs, if you can: it then hands over the travellers that it alone holds, and erases its copies
+of all travellers. Otherwise the cluster loses the photo and papers of those who wait there.
+Its searches and decisions stay in the voters' copies of its audit log. If the node was cut off,
+or ran an older version, lock its disk and key away. To return, the machine must join as a new
+node, with an empty data folder.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, id, err := findMember(cmd.Context(), env, args[0])
 			if err != nil {
@@ -66,9 +69,12 @@ with an empty data folder.`,
 			if goOn, err := preview.Confirm(cmd.Context(), env, client.PlannedChange{RemoveMember: id}); !goOn {
 				return err
 			}
-			err = cli.Check(c.RemoveMember(cmd.Context(), id))
-			return env.Confirm(err, "%s is out of the cluster. Stop it, and keep its disk: the voters may lack its "+
-				"last audit events.", args[0])
+			response, err := c.RemoveMember(cmd.Context(), id)
+			if err := cli.Check(response, err); err != nil {
+				return err
+			}
+			erasure := watchlist.TravellerErasure(response.Header.Get("X-Vigie-Travellers"))
+			return env.Say("%s is out of the cluster. %s", args[0], describeErasure(erasure))
 		},
 	}
 	preview.AddFlags(remove)
@@ -206,4 +212,20 @@ func retentionFlags(s *client.Settings) string {
 		}
 	}
 	return text
+}
+
+// describeErasure says what became of a removed node's copies of travellers, and what to do with the machine.
+func describeErasure(erasure watchlist.TravellerErasure) string {
+	const lockAway = "stop it and lock its disk away: it holds the list, and the voters may lack its last audit events."
+	switch erasure {
+	case watchlist.TravellersErased:
+		return "It has erased its copies of travellers, and the cluster has those that it needs. Now " + lockAway
+	case watchlist.TravellersKept:
+		return "It STILL HOLDS TRAVELLERS that it could not hand over or erase, and shows them to nobody. " +
+			"Have the second line enter again those who wait. Leave it running and linked while 'vigie status' there counts any. " +
+			"Then " + lockAway
+	}
+	return "Its copies of travellers are NOT KNOWN TO BE ERASED: it did not answer, or runs an older version. " +
+		"The cluster lacks those that it alone holds: have the second line enter again those who wait. " +
+		"Start it with its link, on this version, until its log says travellers_erased. Then, or if it cannot start, " + lockAway
 }
