@@ -7,7 +7,7 @@ const pause = 1_000
 const tries = 3
 const election = 20_000
 /** The refusals that may pass in a moment, and come before anything is done. */
-const undone = ['no_leader', 'leader_stays', 'member_away']
+const undone = ['no_leader', 'leader_stays', 'member_away', 'handing_over']
 
 const under = new Set<Sending>()
 

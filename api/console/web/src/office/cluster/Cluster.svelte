@@ -21,6 +21,8 @@
   import PostTrouble from './PostTrouble.svelte'
   import Safety from './Safety.svelte'
   import Recovery from './Recovery.svelte'
+  import type { Removal } from './removal'
+  import Removed from './Removed.svelte'
   import Stolen from './Stolen.svelte'
   import Thefts from './Thefts.svelte'
   import Token from './Token.svelte'
@@ -35,6 +37,7 @@
     return () => clearInterval(timer)
   })
 
+  let removals = $state<Removal[]>([])
   const old = (m: Schemas['Member']) => (m.list_age_ms ?? 0) > maxListAge
   const role = (c: Status, m: Schemas['Member']) => t(m.id === c.leader ? 'node.leader' : m.voting ? 'node.voter' : m.role === 'voter' ? 'node.joining' : 'node.nonvoter')
   const disk = (m: Schemas['Member']) => (m.disk ? t(`disk.${m.disk}`) : '–')
@@ -74,12 +77,13 @@
           <td class:bad={m.disk && m.disk !== 'healthy'}>{disk(m)}{#if m.provisional}<span class="note">{t('node.provisional', { n: m.provisional })}</span>{/if}</td>
           <td class="act">
             {#if session.may('cluster.manage')}
-              <Member {m} leads={m.id === c.leader} changed={() => cluster.look()} />
+              <Member {m} leads={m.id === c.leader} changed={() => cluster.look()} removed={(removal) => removals.push(removal)} />
               {#if m.id !== c.node.id}<Stolen name={m.name} machine={m.id} kind="node" changed={() => cluster.look()} />{/if}
             {/if}
           </td>
         {/snippet}
       </Table>
+      {#each removals as removal (removal)}<Removed {removal} />{/each}
       {#if session.may('cluster.manage')}<Token />{/if}
 
       <div class="halves">

@@ -4,9 +4,11 @@
   import Ask from '../parts/Ask.svelte'
   import { Sending } from '../send.svelte'
   import { t } from '../words'
+  import { readErasure, type Removal } from './removal'
 
   /** What can be done with one node. */
-  let { m, leads, changed }: { m: Schemas['Member']; leads: boolean; changed: () => Promise<void> } = $props()
+  type Props = { m: Schemas['Member']; leads: boolean; changed: () => Promise<void>; removed: (removal: Removal) => void }
+  let { m, leads, changed, removed }: Props = $props()
   type Step = 'lead' | 'promote' | 'remove'
   let step = $state<Step | null>(null)
   const sending = new Sending()
@@ -15,7 +17,13 @@
   const calls: Record<Step, (signal: AbortSignal) => Promise<unknown>> = {
     lead: (signal) => answer(api.POST('/v1/cluster/transfer', { params: { query: { to: m.id } }, signal })),
     promote: (signal) => answer(api.POST('/v1/cluster/members/{member}/promote', { params: { path }, signal })),
-    remove: (signal) => answer(api.DELETE('/v1/cluster/members/{member}', { params: { path }, signal })),
+    remove,
+  }
+  async function remove(signal: AbortSignal) {
+    const name = m.name // The row may be gone by the time of the answer.
+    const call = api.DELETE('/v1/cluster/members/{member}', { params: { path }, signal })
+    await answer(call)
+    removed({ name, erasure: readErasure((await call).response) })
   }
   async function act() {
     const got = await sending.run([step, m.id], async (_, signal) => (await calls[step!](signal)) ?? true)

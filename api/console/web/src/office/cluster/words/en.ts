@@ -11,6 +11,17 @@ export default {
   'fleet.unknown': 'Not known',
   'fleet.phone': 'Phone',
   'fleet.phone.of': 'Phone of {name}',
+  'removed.erased': '{name} is removed, and has erased its copies of travellers.',
+  'removed.kept':
+    '{name} is removed, but still holds travellers that it could not hand over or erase. It shows them to nobody. Have the second ' +
+    'line enter again those who wait. Leave it running and linked while “vigie status” there counts any.',
+  'removed.unconfirmed':
+    '{name} is removed, but has not confirmed that it erased its copies of travellers. Have the second line enter again those who ' +
+    'wait there. Start it with its link, on this version, until its log says travellers_erased.',
+  'removed.disk': 'Then shut it down and lock its disk away: it holds the list, and perhaps the only copy of its last audit events.',
+  'fleet.homes.known': 'Has all addresses of the home',
+  'fleet.homes.missing': 'Has not learnt {addresses}',
+  'fleet.homes.unknown': 'Addresses of the home: not reported',
   'fleet.uses': '{name} compares faces with {models}, calibration {calibration}.',
   'fleet.lacks_withdrawal': '{name} may still stop somebody who is off the list',
   'fleet.lacks_withdrawal.fix': 'Have it check every lead with the centre before any measure.',

@@ -11,6 +11,17 @@ export default {
   'fleet.unknown': 'État inconnu',
   'fleet.phone': 'Téléphone',
   'fleet.phone.of': 'Téléphone de {name}',
+  'removed.erased': '{name} est exclu et a effacé ses copies des voyageurs.',
+  'removed.kept':
+    '{name} est exclu, mais détient encore des voyageurs qu’il n’a pu remettre ou effacer. Il ne les montre à personne. Faites ' +
+    'ressaisir en seconde ligne ceux qui attendent. Laissez-le en marche et relié tant que « vigie status » y en compte.',
+  'removed.unconfirmed':
+    '{name} est exclu, mais n’a pas confirmé l’effacement de ses copies des voyageurs. Faites ressaisir en seconde ligne ceux qui y ' +
+    'attendent. Démarrez-le avec sa liaison, dans cette version, jusqu’à ce que son journal indique travellers_erased.',
+  'removed.disk': 'Ensuite, arrêtez-le et mettez son disque sous clé : il a la liste, et peut-être l’unique copie de la fin du journal.',
+  'fleet.homes.known': 'A toutes les adresses du centre',
+  'fleet.homes.missing': 'N’a pas appris {addresses}',
+  'fleet.homes.unknown': 'Adresses du centre : non communiquées',
   'fleet.uses': '{name} compare les visages avec {models}, étalonnage {calibration}.',
   'fleet.lacks_withdrawal': '{name} peut encore retenir une personne retirée de la liste',
   'fleet.lacks_withdrawal.fix': 'Demandez-lui de vérifier chaque piste auprès du centre avant toute mesure.',

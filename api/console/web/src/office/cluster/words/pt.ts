@@ -11,6 +11,17 @@ export default {
   'fleet.unknown': 'Estado desconhecido',
   'fleet.phone': 'Telefone',
   'fleet.phone.of': 'Telefone de {name}',
+  'removed.erased': '{name} foi removido e apagou as suas cópias dos viajantes.',
+  'removed.kept':
+    '{name} foi removido, mas ainda tem viajantes que não conseguiu entregar ou apagar. Não os mostra a ninguém. Peça à segunda ' +
+    'linha que registe de novo quem espera. Deixe-o a funcionar e com ligação enquanto «vigie status» lá contar algum.',
+  'removed.unconfirmed':
+    '{name} foi removido, mas não confirmou que apagou as suas cópias dos viajantes. Peça à segunda linha que registe de novo quem ' +
+    'lá espera. Inicie-o com ligação, nesta versão, até o seu registo indicar travellers_erased.',
+  'removed.disk': 'Depois desligue-o e guarde o disco à chave: tem a lista e talvez a única cópia do fim do seu registo.',
+  'fleet.homes.known': 'Tem todos os endereços do centro',
+  'fleet.homes.missing': 'Não recebeu {addresses}',
+  'fleet.homes.unknown': 'Endereços do centro: não comunicados',
   'fleet.uses': '{name} compara rostos com {models}, calibração {calibration}.',
   'fleet.lacks_withdrawal': '{name} ainda pode reter alguém que saiu da lista',
   'fleet.lacks_withdrawal.fix': 'Peça-lhe que confirme cada pista com o centro antes de qualquer medida.',

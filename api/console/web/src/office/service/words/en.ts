@@ -57,8 +57,8 @@ const en: Words = {
   'node.remove': 'Remove',
   'node.remove.of': 'Remove {name}',
   'node.remove.help':
-    'The cluster will reject this node from now on. Shut it down and keep its disk, which has the only copy of its log. Do not ' +
-    'remove a post that is only cut off: it will catch up.',
+    'Remove it while it runs, if you can: it then hands over the travellers that it alone holds, and erases its copies. Otherwise ' +
+    'the photo and papers of those who wait there are lost. Do not remove a node that is only cut off: it will catch up.',
   'node.add': 'Add a node',
   'node.add.go': 'Create a token',
   'node.add.hint': 'Choose non-voter for a post with a poor link.',
@@ -180,6 +180,7 @@ const en: Words = {
   'fault.last_administrator': 'This is the last administrator: create another one first.',
   'fault.no_other_voter': 'Add another voting node first.',
   'fault.leader_stays': 'That node is not responding, or did not take over in time. Nothing was changed.',
+  'fault.handing_over': 'The node is still sending its travellers, and was not removed. Try again in a minute.',
   'fault.member_away': 'Too few nodes are online to do that. Nothing was changed.',
 
   'close': 'Close',

@@ -58,7 +58,9 @@ const fr = {
   'node.promote.help': 'Seulement pour un serveur dont la liaison est bonne : chaque écriture attend les votants.',
   'node.remove': 'Exclure',
   'node.remove.of': 'Exclure {name}',
-  'node.remove.help': 'Il sera refusé désormais. Arrêtez-le et gardez son disque : son journal n’est nulle part ailleurs. Un poste seulement coupé n’a pas à être exclu : il se remettra à jour.',
+  'node.remove.help':
+    'Excluez-le en marche, si possible : il remet alors les voyageurs qu’il est seul à détenir, puis efface ses copies. Sinon, la ' +
+    'photo et les papiers de ceux qui y attendent sont perdus. Un serveur seulement coupé n’a pas à être exclu : il se remettra à jour.',
   'node.add': 'Ajouter un serveur',
   'node.add.go': 'Donner un jeton',
   'node.add.hint': 'Un poste à liaison lente suit.',
@@ -177,6 +179,7 @@ const fr = {
   'fault.last_administrator': 'C’est le dernier administrateur : créez-en un autre d’abord.',
   'fault.no_other_voter': 'Il faut d’abord un autre serveur votant.',
   'fault.leader_stays': 'Ce serveur ne répond pas, ou n’a pas pris la direction à temps : rien n’a été changé.',
+  'fault.handing_over': 'Le serveur envoie encore ses voyageurs et n’a pas été exclu. Réessayez dans une minute.',
   'fault.member_away': 'Trop peu de serveurs répondent pour cela : rien n’a été changé.',
 
   'close': 'Fermer',

@@ -57,8 +57,8 @@ const pt: Words = {
   'node.remove': 'Remover',
   'node.remove.of': 'Remover {name}',
   'node.remove.help':
-    'Este nó passa a ser recusado. Desligue-o e guarde o disco, que tem a única cópia do seu registo. Não remova um posto que ' +
-    'está apenas sem ligação: voltará a atualizar-se.',
+    'Remova-o enquanto funciona, se puder: entrega então os viajantes que só ele tem e apaga as suas cópias. Caso contrário, perdem-se ' +
+    'a fotografia e os documentos de quem lá espera. Não remova um nó que está apenas sem ligação: voltará a atualizar-se.',
   'node.add': 'Adicionar um nó',
   'node.add.go': 'Criar um código',
   'node.add.hint': 'Escolha «Não votante» para um posto com ligação fraca.',
@@ -180,6 +180,7 @@ const pt: Words = {
   'fault.last_administrator': 'É o último administrador: crie outro primeiro.',
   'fault.no_other_voter': 'É preciso primeiro outro nó votante.',
   'fault.leader_stays': 'Esse nó não responde ou não assumiu a liderança a tempo. Nada foi alterado.',
+  'fault.handing_over': 'O nó ainda está a enviar os seus viajantes e não foi removido. Tente de novo dentro de um minuto.',
   'fault.member_away': 'Não há nós ligados suficientes para esta operação. Nada foi alterado.',
 
   'close': 'Fechar',
