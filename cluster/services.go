@@ -158,22 +158,23 @@ func (n *Node) wireEvidence(control *http.ServeMux) {
 
 func (n *Node) wireUpstream(control *http.ServeMux) {
 	n.upstream = &upstream.Service{
-		Self:       n.id.Node,
-		Country:    n.id.Setup.Origin.Country,
-		Log:        n.log,
-		Dir:        n.dir,
-		Replica:    n.rep,
-		Blobs:      n.blobs,
-		Net:        n.net,
-		Cluster:    feeds{n},
-		Others:     n.directory.Others,
-		Reachable:  func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
-		Leads:      func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() },
-		Wall:       n.clock.EstimateTime,
-		Now:        n.Now,
-		Uptime:     n.cfg.uptime,
-		OnHomeTime: n.clock.HearHome,
-		Clock:      n.clock.Trusted(),
+		BeforeHandIn: func(ctx context.Context) { n.records.Follower.ReturnFirst(ctx) },
+		Self:         n.id.Node,
+		Country:      n.id.Setup.Origin.Country,
+		Log:          n.log,
+		Dir:          n.dir,
+		Replica:      n.rep,
+		Blobs:        n.blobs,
+		Net:          n.net,
+		Cluster:      feeds{n},
+		Others:       n.directory.Others,
+		Reachable:    func(id watchlist.NodeID) bool { return n.progress.get(id).ok },
+		Leads:        func() bool { return n.leads() && n.barrier.Load() == n.rep.Raft.CurrentTerm() },
+		Wall:         n.clock.EstimateTime,
+		Now:          n.Now,
+		Uptime:       n.cfg.uptime,
+		OnHomeTime:   n.clock.HearHome,
+		Clock:        n.clock.Trusted(),
 	}
 	n.upstream.KeepsCopies = !n.cfg.NoPhotoCopies
 	n.upstream.PhotoCopies = &photocopies.Keeper{
@@ -245,6 +246,7 @@ func (n *Node) wireReferrals(control *http.ServeMux) error {
 	}
 	n.records = localrecords.NewView(local)
 	n.records.Follower = &localrecords.Follower{Config: local, Announced: n.upstream.Puller().RecordsMark, Fetch: n.upstream.AskRecords}
+	n.records.Follower.Return = n.upstream.ReturnCopies
 	n.referrals = &referral.Service{
 		Log:        n.log,
 		Store:      store,

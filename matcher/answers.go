@@ -64,10 +64,10 @@ func (q *query) cannotAnswer(code string) bool { return slices.Contains(q.probe.
 func (q *query) isUnsettled(c *scored) bool {
 	// Other parents answer for a namesake. The holder of a cleared document is asked for a photo in place of a referral,
 	// and no word replaces that photo.
-	if c.Cleared == nil && hasOtherParents(c.Evidence) {
+	if !c.isCleared() && hasOtherParents(c.Evidence) {
 		return false
 	}
-	if c.Cleared == nil && (c.lacksOneParent || c.hasRoom) {
+	if !c.isCleared() && (c.lacksOneParent || c.hasRoom) {
 		return true
 	}
 	return slices.ContainsFunc(c.questions, func(code string) bool { return q.cannotAnswer(code) && !slices.Contains(paperQuestions, code) })

@@ -42,7 +42,7 @@ func (q *query) clear(ctx context.Context, list []*scored) ([]*scored, error) {
 	kept := list[:0]
 	for i, c := range list {
 		c.Cleared = pickClearance(known[i], c.Entry, documents, q.load.now)
-		if c.Cleared == nil {
+		if !c.isCleared() {
 			kept = append(kept, c)
 			continue
 		}
@@ -68,6 +68,9 @@ func (q *query) clear(ctx context.Context, list []*scored) ([]*scored, error) {
 	}
 	return kept, nil
 }
+
+// isCleared reports whether the traveller has a clearance that counts. One that a restore has brought back is only shown.
+func (c *scored) isCleared() bool { return c.Cleared != nil && !c.Cleared.Unconfirmed }
 
 // clearanceHolds reports whether the faces agree that a cleared traveller is not the entry's person. Where the wanted
 // person uses the traveller's identity, papers prove nothing, and it takes a face that is clearly another's.
@@ -103,6 +106,9 @@ func pickClearance(known []watchlist.Clearance, e *watchlist.Entry, documents []
 	for i := range known {
 		k := &known[i]
 		goesFirst := best == nil || (k.Misused && !best.Misused) || (k.Misused == best.Misused && k.At > best.At)
+		if best != nil && k.Unconfirmed != best.Unconfirmed {
+			goesFirst = best.Unconfirmed
+		}
 		if goesFirst && lifecycle.Clears(k, e, documents, findListed(documents, e), now) {
 			best = k
 		}

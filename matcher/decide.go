@@ -97,7 +97,7 @@ func (q *query) decide(list []*scored) {
 	var visible, hidden []*scored
 	for _, c := range list {
 		if q.hidden(c.Entry) {
-			c.Unsettled = c.hasRoom && c.Cleared == nil
+			c.Unsettled = c.hasRoom && !c.isCleared()
 			hidden = append(hidden, c)
 			continue
 		}

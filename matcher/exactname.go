@@ -46,7 +46,7 @@ func (q *query) cueCommonName(list []*scored) {
 	if q.probe.FirstLine || q.lead.Outcome != watchlist.OutcomeNone {
 		return
 	}
-	at := slices.IndexFunc(list, func(c *scored) bool { return c.Cleared == nil && isExactNamesake(c) })
+	at := slices.IndexFunc(list, func(c *scored) bool { return !c.isCleared() && isExactNamesake(c) })
 	if at >= 0 {
 		q.cue(watchlist.Cue{Code: CueCommonName, Entry: list[at].Entry.ID, Reason: "Ce nom est sur la liste, mais trop de gens le portent " +
 			"pour qu'il donne une piste : la fiche a besoin d'une date de naissance complète, d'une photo ou des parents."})

@@ -232,6 +232,8 @@ type Adjudication struct {
 	Block Block `json:"block,omitempty" cbor:"50,keyasint,omitempty"`
 	// AttachedSteps is the number of Steps that the hit had when a node last vouched that it holds its traveller, or 0.
 	AttachedSteps int `json:"-" cbor:"51,keyasint,omitempty"`
+	// Gap is set if the cluster has gone back to a state in which the record may have lacked decisions.
+	Gap HistoryGap `json:"-" cbor:"52,keyasint,omitzero"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

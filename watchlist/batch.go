@@ -15,6 +15,8 @@ type Batch struct {
 	Changed uint64 `json:"changed" cbor:"7,keyasint"`
 	Refused uint64 `json:"refused" cbor:"8,keyasint"`
 	Undone  uint64 `json:"undone" cbor:"9,keyasint"`
+	// Ended counts the entries that the import has withdrawn, from feature level 14 on.
+	Ended uint64 `json:"-" cbor:"11,keyasint,omitempty"`
 	// UndoUntil is when the earlier versions are forgotten.
 	UndoUntil int64 `json:"undo_until" cbor:"10,keyasint"`
 }

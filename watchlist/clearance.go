@@ -44,6 +44,8 @@ type Clearance struct {
 	Until   int64  `json:"until" cbor:"9,keyasint"`
 	// ByOwner tells that an administrator of the service that owns the entry decided. Only the state machine sets it.
 	ByOwner bool `json:"by_owner,omitempty" cbor:"10,keyasint,omitempty"`
+	// Unconfirmed tells that the clearance has come back with a restore, which may have lost its revocation. It hides no lead.
+	Unconfirmed bool `json:"unconfirmed,omitempty" cbor:"11,keyasint,omitempty"`
 }
 
 // MarkDocument is HMAC-SHA256 under the salt over the entry's id and the number as
@@ -97,6 +99,11 @@ func (c *Clearance) Notice() Advice {
 			fmt.Sprintf("Misused identity, found on %s: the wanted person uses this traveller's name or document. Compare the face with the entry's photo.", day(c.At)),
 			fmt.Sprintf("Identidade usurpada, verificado em %s: a pessoa procurada usa o nome ou o documento deste viajante. Compare o rosto com a foto do registo.", day(c.At)),
 		}
+	}
+	if c.Unconfirmed {
+		a.French += " Le centre a été restauré depuis, et cette décision a pu être retirée : envoyez le voyageur en deuxième ligne."
+		a.English += " The centre was restored since, and this clearance may have been revoked: refer the traveller to the second line."
+		a.Portuguese += " O centro foi restaurado desde então, e esta decisão pode ter sido retirada: envie o viajante à segunda linha."
 	}
 	return a
 }

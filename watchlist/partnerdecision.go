@@ -112,4 +112,6 @@ type CustodyLimits struct {
 type PostTerms struct {
 	Paused []Country     `cbor:"1,keyasint,omitempty"`
 	Limits CustodyLimits `cbor:"2,keyasint,omitzero"`
+	// RestoredTo is the time of the state to which the cluster has gone back, until an administrator has confirmed that restore.
+	RestoredTo int64 `cbor:"3,keyasint,omitempty"`
 }

@@ -14,6 +14,10 @@ type PostNote struct {
 	Family *FamilyChange `cbor:"3,keyasint,omitempty"`
 	Decoy  EntryID       `cbor:"4,keyasint,omitempty"`
 	Terms  *PostTerms    `cbor:"5,keyasint,omitempty"`
+	// Decision is one of the journal.
+	Decision *Decision `cbor:"6,keyasint,omitempty"`
+	// Unconfirmed takes the place of Clearance for an unconfirmed one. A post before feature level 14 would let its holder pass.
+	Unconfirmed *Clearance `cbor:"7,keyasint,omitempty"`
 }
 
 // Key names the note among all others, or is "" for a kind that this release does not know. Families sort by their numbers.
@@ -21,6 +25,10 @@ func (n PostNote) Key() string {
 	switch {
 	case n.Clearance != nil:
 		return fmt.Sprintf("clearance/%s/%s", n.Clearance.Entry, n.Clearance.Adjudication)
+	case n.Unconfirmed != nil:
+		return PostNote{Clearance: n.Unconfirmed}.Key()
+	case n.Decision != nil:
+		return "decision/" + n.Decision.Key()
 	case n.Arrest != nil:
 		return fmt.Sprintf("arrest/%s/%s", n.Arrest.Entry, n.Arrest.Record)
 	case n.Family != nil:

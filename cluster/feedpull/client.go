@@ -246,7 +246,7 @@ func refusal(resp *http.Response) error {
 	e := &statusError{status: resp.StatusCode, isStolen: word == "removed_stolen"}
 	for _, known := range []string{
 		"no_feed", "behind", "other_epoch", "moved_on", "bad_request", "not_certified", "removed", "no_file", "hand_in", "forgotten",
-		"clock_ahead", "retired_key",
+		"clock_ahead", "retired_key", "return_due",
 	} {
 		if strings.HasPrefix(word, known) {
 			e.word = known // what else a partner writes does not go into the log

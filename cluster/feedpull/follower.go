@@ -55,6 +55,8 @@ type follower struct {
 	trail *trail.Uplink
 	// records holds the mark that the home last gave to this edge post's records.
 	records *atomic.Pointer[feedserve.RecordsMark]
+	// beforeHandIn is Options.BeforeHandIn for a home, and otherwise nil.
+	beforeHandIn func(context.Context)
 	// news is where the rest of this edge post learns what the home has announced.
 	news *homeNews
 	// obeyAt is when orders of the home are looked at again that could not be followed.

@@ -43,6 +43,9 @@ func (f *follower) offers(k *kept) string {
 // handIn gives the origin what it has lost of its own feed. An origin that refuses it is
 // followed as any other.
 func (f *follower) handIn(ctx context.Context, k *kept) error {
+	if f.beforeHandIn != nil {
+		f.beforeHandIn(ctx)
+	}
 	a, err := f.get(ctx, maxSmall, "remains")
 	if err != nil {
 		return err

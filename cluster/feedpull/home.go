@@ -339,8 +339,11 @@ func Tell(ctx context.Context, h *watchlist.Home, a command.Adjudicate, opt Opti
 	defer c.close()
 	var r command.Result
 	for range h.Addresses {
-		if r, err = c.send(ctx, "findings", a); err == nil {
+		if r, err = c.send(ctx, "findings?"+feedserve.ReturnsParameter, a); err == nil {
 			return r, nil
+		}
+		if saidWord(err, "return_due") {
+			return r, feedserve.ErrReturnDue
 		}
 		if saidWord(err, "removed") {
 			return r, fmt.Errorf("%w: %w", watchlist.ErrNotFound, err)

@@ -65,7 +65,7 @@ func (p *Puller) ReportIncidents(ctx context.Context, h *watchlist.Home, inciden
 
 // AskNotes asks an edge post's home for the notes in which the two differ.
 func (p *Puller) AskNotes(ctx context.Context, h *watchlist.Home, q feedserve.NotesQuery) (page feedserve.NotesPage, err error) {
-	b, err := postHome(ctx, p.preferLinked(*h), "notes", q, p.opt)
+	b, err := postHome(ctx, p.preferLinked(*h), "notes?"+feedserve.ReturnsParameter, q, p.opt)
 	if err != nil {
 		return page, err
 	}

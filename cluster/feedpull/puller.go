@@ -61,6 +61,8 @@ type Options struct {
 	State func() (state watchlist.PostState, isKnown bool)
 	// Trail, if set, has the audit events that this edge post owes its home.
 	Trail *trail.Uplink
+	// BeforeHandIn, if set, is called when this edge post's home has lost the end of its feed, before the home gets it back.
+	BeforeHandIn func(context.Context)
 	// Witness is how often partners are asked what they show to all (0: ten minutes).
 	Witness time.Duration
 }
@@ -276,6 +278,7 @@ func (p *Puller) follower(x watchlist.Partner, log *slog.Logger) (*follower, err
 	case err == nil && x.Card.SPKI == h.SPKI:
 		f.home, f.poll, f.linked, f.record, f.homeTime = true, homePoll, &p.linked, &p.record, p.opt.HomeTime
 		f.records, f.news = &p.records, &p.news
+		f.beforeHandIn = p.opt.BeforeHandIn
 		f.state, f.trail = p.opt.State, p.opt.Trail
 		f.c, err = homeClient(&h, &p.opt)
 		return f, err

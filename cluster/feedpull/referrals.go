@@ -37,7 +37,7 @@ func (p *Puller) RecordsMark() feedserve.RecordsMark { return *p.records.Load() 
 
 // AskRecords asks an edge post's home for the post's records.
 func AskRecords(ctx context.Context, h *watchlist.Home, q feedserve.RecordsQuery, opt Options) (page feedserve.RecordsPage, err error) {
-	b, err := postHome(ctx, h, "records", q, opt)
+	b, err := postHome(ctx, h, "records?"+feedserve.ReturnsParameter, q, opt)
 	if err != nil {
 		return page, err
 	}
@@ -46,6 +46,15 @@ func AskRecords(ctx context.Context, h *watchlist.Home, q feedserve.RecordsQuery
 		return page, fmt.Errorf("read the home's records: %w", err)
 	}
 	return page, nil
+}
+
+// ReturnCopies hands one part of an edge post's copies to its restored home. The error may wrap feedserve.ErrRefused.
+func (p *Puller) ReturnCopies(ctx context.Context, h *watchlist.Home, part command.PostReturn) error {
+	_, err := postHome(ctx, p.preferLinked(*h), "return", part, p.opt)
+	if saidWord(err, "bad_request") {
+		return errors.Join(feedserve.ErrRefused, err)
+	}
+	return err
 }
 
 // postHome posts a value as CBOR to each address of the home in turn, and returns the first good answer.
@@ -65,6 +74,9 @@ func postHome(ctx context.Context, h *watchlist.Home, path string, v any, opt Op
 		b, err := c.ask(ctx, http.MethodPost, path, body, maxResult)
 		if err == nil {
 			return b, nil
+		}
+		if saidWord(err, "return_due") {
+			return nil, feedserve.ErrReturnDue
 		}
 		errs = append(errs, err)
 		c.next()

@@ -124,7 +124,7 @@ func (s *Server) serveJoin(w http.ResponseWriter, req *http.Request) {
 func (s *Server) serveFindings(w http.ResponseWriter, req *http.Request) {
 	var in command.Adjudicate
 	g, ok := s.received(w, req, &in, true)
-	if !ok {
+	if !ok || s.refuseUntilReturned(w, req, g) {
 		return
 	}
 	in.Node, in.Seq = watchlist.NodeID(g.to), 0

@@ -95,6 +95,7 @@ func (s *Server) handler() http.Handler {
 	mux.HandleFunc("POST /feed/1/join", s.serveJoin)
 	mux.HandleFunc("POST /feed/1/findings", s.serveFindings)
 	mux.HandleFunc("POST /feed/1/records", s.serveRecords)
+	mux.HandleFunc("POST /feed/1/return", s.serveReturn)
 	mux.HandleFunc("POST /feed/1/accounts", s.serveAccounts)
 	mux.HandleFunc("POST /feed/1/staff", s.serveStaff)
 	mux.HandleFunc("POST /feed/1/incidents", s.serveIncidents)

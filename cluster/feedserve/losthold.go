@@ -36,7 +36,9 @@ func (s *Server) noteNothingHeld(ctx context.Context, f *registry.Feed, epoch, f
 		return
 	}
 	servedBefore := epoch == f.Epoch && f.ID.Post() == "" // An earlier release held nothing back.
-	if !servedBefore && from > 0 && (epoch != f.Fork.Epoch || from > f.Fork.Size) {
+	// A recipient in an epoch before the fork has had nothing since, as when it still waited for a certificate after an earlier loss.
+	holdsNothingLost := from == 0 || epoch < f.Fork.Epoch || (epoch == f.Fork.Epoch && from <= f.Fork.Size)
+	if !servedBefore && !holdsNothingLost {
 		return
 	}
 	list, err := s.answerUnchanged(f, !servedBefore && from > 0)

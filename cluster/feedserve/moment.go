@@ -40,6 +40,7 @@ var (
 	errNoFile       = &problem{404, "no_file"}
 	errNotCertified = &problem{503, "not_certified"}
 	errUnfinished   = &problem{503, "busy"}
+	errReturnDue    = &problem{409, "return_due"}
 	errHandIn       = &problem{409, "hand_in"}
 	errClockAhead   = &problem{409, "clock_ahead"}
 	errForgotten    = &problem{410, "forgotten"}

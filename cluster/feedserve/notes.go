@@ -1,6 +1,7 @@
 package feedserve
 
 import (
+	"errors"
 	"net/http"
 	"strconv"
 
@@ -24,6 +25,8 @@ type NotesPage struct {
 	Groups []uint8              `cbor:"2,keyasint,omitempty"`
 	Notes  []watchlist.PostNote `cbor:"3,keyasint,omitempty"`
 	Next   uint8                `cbor:"4,keyasint,omitempty"`
+	// IsUnconfirmed tells that the notes lack what the post has returned to its restored home.
+	IsUnconfirmed bool `cbor:"5,keyasint,omitempty"`
 }
 
 // MarkNotes returns the text that tells these notes from others.
@@ -42,15 +45,20 @@ func (s *Server) markNotes() string {
 // serveNotes sends an edge post the clearances, arrests, spelling families and decoys in which it differs from its home.
 func (s *Server) serveNotes(w http.ResponseWriter, req *http.Request) {
 	var q NotesQuery
-	if _, ok := s.received(w, req, &q, true); !ok {
+	g, ok := s.received(w, req, &q, true)
+	if !ok || s.refuseUntilReturned(w, req, g) {
 		return
 	}
 	s.toPost(w, req, func() ([]byte, error) {
-		notes, err := s.cfg.Registry.PostNotes()
-		if err != nil {
+		// The feed is read first. If it is confirmed by then, the notes have what the post has returned.
+		f, errFeed := s.head(g.to)
+		notes, errNotes := s.cfg.Registry.PostNotes()
+		if err := errors.Join(errFeed, errNotes); err != nil {
 			return nil, err
 		}
-		return command.Marshal(q.Answer(notes))
+		page := q.Answer(notes)
+		page.IsUnconfirmed = f.UnconfirmedAt != 0
+		return command.Marshal(page)
 	})
 }
 

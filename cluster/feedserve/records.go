@@ -131,7 +131,7 @@ func (s *Server) markRecords(post *watchlist.EdgePost, epoch uint64) string {
 func (s *Server) serveRecords(w http.ResponseWriter, req *http.Request) {
 	var q RecordsQuery
 	g, ok := s.received(w, req, &q, true)
-	if !ok {
+	if !ok || s.refuseUntilReturned(w, req, g) {
 		return
 	}
 	ctx, cancel := context.WithTimeout(req.Context(), recordsWait)

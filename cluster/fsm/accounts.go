@@ -98,6 +98,11 @@ func (s *step) userPut(u watchlist.User, create bool) (command.Result, error) {
 	if err != nil || result.Code != command.OK {
 		return result, err
 	}
+	if found && u.Disabled != old.Disabled {
+		if err := s.journal(watchlist.Decision{Topic: watchlist.TopicAccount, Subject: string(u.ID), Revokes: u.Disabled}); err != nil {
+			return result, err
+		}
+	}
 	return result, s.trackStaff(&u, &old)
 }
 

@@ -106,6 +106,7 @@ func (s *step) storeAdjudication(a *watchlist.Adjudication) (command.Result, err
 	if err := s.reportHit(a); err != nil {
 		return command.Result{}, err
 	}
+	a.Gap.IsUnannounced = isHeldBack(a)
 	if err := s.keepExhibit(a); err != nil {
 		return command.Result{}, err
 	}
@@ -121,7 +122,7 @@ func (s *step) placeAdjudication(a *watchlist.Adjudication) error {
 
 // updateDependents renews the arrest, the siblings and the term of the extract of a record that is about to be stored.
 func (s *step) updateDependents(a *watchlist.Adjudication) error {
-	if !s.hasLifecycle() {
+	if !s.hasLifecycle() || isHeldBack(a) {
 		return nil
 	}
 	old, found, err := optional(s.tx.Adjudication(a.ID))
@@ -177,6 +178,9 @@ func (s *step) adjudication(e *watchlist.Encounter) (a watchlist.Adjudication, f
 	}
 	if err == nil && s.reader >= command.StopsReader {
 		a.Service, err = s.findSearchingService(e.By)
+	}
+	if err == nil {
+		a.Gap, err = s.findGapOf(e)
 	}
 	return a, false, err
 }

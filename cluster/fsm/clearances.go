@@ -24,6 +24,8 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 	switch {
 	case !role.SecondLine():
 		return refused(command.PeopleOnly)
+	case !found && len(c.Marks) == 0 && s.hasRestores():
+		return s.revokeWithoutRecord(c)
 	case !found:
 		return refused(command.NotFound)
 	}
@@ -41,9 +43,9 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 				return command.Result{}, err
 			}
 		}
-		return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.dropClearance(old)
+		return s.revoke(old)
 	}
-	c.Entry, c.By, c.At = entry, s.env.Actor, s.now
+	c.Entry, c.By, c.At, c.Unconfirmed = entry, s.env.Actor, s.now, false
 	if a.Status != watchlist.VerdictNotSamePerson || a.Document {
 		return refused(command.BadTransition)
 	}
@@ -64,7 +66,30 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 	if err := s.tx.PutClearance(c); err != nil {
 		return command.Result{}, err
 	}
+	if err := s.journalClearance(&c, false); err != nil {
+		return command.Result{}, err
+	}
 	return command.Result{Code: command.OK, Entry: entry, Adjudication: a.ID}, s.reportClearance(a.ID)
+}
+
+// revoke ends a clearance at a person's word.
+func (s *step) revoke(c watchlist.Clearance) (command.Result, error) {
+	if err := s.journalClearance(&c, true); err != nil {
+		return command.Result{}, err
+	}
+	return command.Result{Code: command.OK, Entry: c.Entry, Adjudication: c.Adjudication}, s.dropClearance(c)
+}
+
+// revokeWithoutRecord revokes a clearance that a post has returned, and whose record a restore has lost.
+func (s *step) revokeWithoutRecord(c watchlist.Clearance) (command.Result, error) {
+	if !c.Entry.Valid() {
+		return refused(command.NotFound)
+	}
+	old, err := s.tx.Clearance(c.Entry, c.Adjudication)
+	if err != nil {
+		return refuseMissing(err)
+	}
+	return s.revoke(old)
 }
 
 // noteRevocation notes that somebody has revoked the clearance that another person gave on a record.
@@ -198,6 +223,9 @@ func (s *step) unclear(a *watchlist.Adjudication, entry watchlist.EntryID) error
 	}
 	c, err := s.tx.Clearance(entry, a.ID)
 	if found, err := exists(err); !found || err != nil {
+		return err
+	}
+	if err := s.journalClearance(&c, true); err != nil {
 		return err
 	}
 	return s.tx.DropClearance(c)

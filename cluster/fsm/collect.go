@@ -69,6 +69,11 @@ func (s *step) expire(d registry.Due) (later int64, done bool, err error) {
 		return 0, true, s.expireAccount(watchlist.UserID(d.Key))
 	case registry.DueTakenOff:
 		return 0, true, s.tx.DropTakenOff(watchlist.EntryID(d.Key))
+	case registry.DueJournal:
+		return 0, true, s.expireJournaled(string(d.Key))
+	case registry.DueReturned:
+		later, err = s.expireReturned(d.Key)
+		return later, true, err
 	case registry.DueKey:
 		return 0, true, s.expireKey(watchlist.KeyID(d.Key))
 	}

@@ -79,7 +79,7 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.SentPut:
 		return s.putSent(body)
 	case command.PartnerDecide:
-		return s.decideOnPartner(body)
+		return s.applyPartnerDecide(body)
 	case command.PartnerDrop:
 		return s.partnerDrop(body)
 	case command.FeedRekey:
@@ -156,7 +156,9 @@ func (s *step) dispatch() (command.Result, error) {
 	case command.StateRestored:
 		return s.noteRestored(body)
 	case command.RestoreConfirm:
-		return s.confirmRestored(body.Post)
+		return s.confirmRestored(body)
+	case command.PostReturn:
+		return s.takePostReturn(&body)
 	case command.LogsLost:
 		return command.Result{Code: command.OK}, s.tx.AddFormerLogs(body.Logs...)
 	case command.TakeBack:

@@ -135,6 +135,9 @@ func (s *step) edgePostDrop(name string) (command.Result, error) {
 	}
 	s.endFeeds(func(f *outFeed) bool { return string(f.ID) == p.Feed })
 	p.RemovedAt, p.Recipient, p.Successor = s.now, nil, nil
+	if err := s.leaveReturned(p.Feed); err != nil {
+		return command.Result{}, err
+	}
 	return command.Result{Code: command.OK, More: true}, s.tx.PutEdgePost(p)
 }
 

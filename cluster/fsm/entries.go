@@ -80,6 +80,9 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if err := s.writeEntry(e); err != nil {
 		return command.Result{}, err
 	}
+	if err := s.journalEnding(e, batch); err != nil {
+		return command.Result{}, err
+	}
 	// A look at the tasks for each row would hold an import up.
 	if batch == nil || s.hasReversals() && s.correctsEnding(p, old) {
 		err = s.settleRelistings(e, old)

@@ -15,6 +15,9 @@ func (s *step) keepChange(op string, e, old *watchlist.Entry, reason string, bat
 	if s.reader < command.ChangesReader {
 		return nil // some member would not
 	}
+	if err := s.forgetEnding(e, old); err != nil {
+		return err
+	}
 	e.Corrected = watchlist.Corrected{}
 	if old != nil && s.hasReversals() {
 		if err := lifecycle.StampCorrected(e, old, s.tx.EntryChanges); err != nil {

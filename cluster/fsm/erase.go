@@ -134,6 +134,9 @@ func (s *step) refuseErasure(found bool, id string, ended func() bool) command.C
 
 func (s *step) note(e watchlist.Erasure) error {
 	e.At, e.Index, e.By = s.now, s.index, s.env.Actor
+	if err := s.journalErasure(e.Record); err != nil {
+		return err
+	}
 	return s.tx.PutErasure(e)
 }
 

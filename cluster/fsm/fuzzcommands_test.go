@@ -291,8 +291,35 @@ func (z *fuzzer) fitFeedSample(sample command.Body) command.Body {
 		return c
 	case command.StateRestored:
 		return pick(z.r, c, command.StateRestored{})
+	case command.PostReturn:
+		return z.makeReturn(c)
 	}
 	return sample
+}
+
+// makeReturn has the post return its records, each with one more verdict, and a decision on each topic.
+func (z *fuzzer) makeReturn(c command.PostReturn) command.PostReturn {
+	z.send("node", command.StateRestored{From: start})
+	c.Feed, c.Decisions = toPost, nil
+	c.Records, _ = z.reg.Adjudications(watchlist.AdjudicationQuery{Desk: watchlist.Desk{EdgePost: "kidira"}, Limit: 4})
+	for i := range c.Records {
+		step := *z.makeVerdict().Step
+		c.Records[i].Steps, c.Records[i].Status = append(c.Records[i].Steps, step), step.Verdict
+	}
+	own, foreign := entryID(z.r.IntN(3)), feedtest.Person("MLI", 0).ID
+	for _, d := range []watchlist.Decision{
+		{Topic: watchlist.TopicClearance, Subject: string(recall[watchlist.AdjudicationID](z.values)), Entry: own},
+		{Topic: watchlist.TopicEnding, Subject: string(own), Entry: own, End: watchlist.AlertEnd{Kind: watchlist.EndLifted}},
+		{Topic: watchlist.TopicErasure, Subject: string(own), Entry: own},
+		{Topic: watchlist.TopicPartner, Subject: string(foreign), Entry: foreign, Kind: watchlist.DecisionRefuse, Reference: "14"},
+		{Topic: watchlist.TopicAccount, Subject: "s2"},
+	} {
+		d.By, d.At, d.Revokes = "admin", z.now, z.r.IntN(2) == 0
+		if z.r.IntN(2) == 0 {
+			c.Decisions = append(c.Decisions, watchlist.ReturnedDecision{Decision: d})
+		}
+	}
+	return c
 }
 
 func (z *fuzzer) makeNextKeys(id string) command.FeedKeys {

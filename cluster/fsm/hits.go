@@ -16,7 +16,7 @@ const day int64 = 24 * 3600 * 1000
 // that one is open again, and what followed. Hit reports are about entries, so none is made on a document.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
 	to := a.Encounter.Entry.Origin()
-	if len(a.Steps) == 0 || a.Document {
+	if len(a.Steps) == 0 || a.Document || isHeldBack(a) {
 		return nil
 	}
 	if to == s.setup.origin.Country {
@@ -43,6 +43,9 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	}
 	if err := s.addOutcome(&h, a); err != nil {
 		return err
+	}
+	if found && a.Gap.State == watchlist.GapUnconfirmed && old.At >= h.At {
+		return nil // The owner may know more than the record.
 	}
 	isSameOutcome := old.HasSameOutcome(&h) && old.Entry == h.Entry
 	switch {

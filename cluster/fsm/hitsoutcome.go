@@ -58,7 +58,7 @@ func (s *step) revokeClearance(report *watchlist.HitReport) error {
 	}
 	c, found, err := optional(s.tx.Clearance(entry, report.ID))
 	if err == nil && found {
-		err = s.dropClearance(c)
+		_, err = s.revoke(c)
 	}
 	if err == nil && found && hasRecord {
 		err = s.noteRevocation(&a)

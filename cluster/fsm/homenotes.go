@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
 
 	"vigie/cluster/registry"
@@ -30,6 +31,10 @@ func (s *step) dropHomeNote(n watchlist.PostNote) error {
 	switch {
 	case n.Clearance != nil:
 		return s.tx.DropClearance(*n.Clearance)
+	case n.Unconfirmed != nil:
+		return s.tx.DropClearance(*n.Unconfirmed)
+	case n.Decision != nil:
+		return s.tx.DropJournaled(n.Decision.Key())
 	case n.Arrest != nil:
 		return s.tx.DropArrest(n.Arrest.Entry, n.Arrest.Record)
 	case n.Terms != nil:
@@ -41,7 +46,7 @@ func (s *step) dropHomeNote(n watchlist.PostNote) error {
 }
 
 func (s *step) putHomeNote(n watchlist.PostNote) error {
-	switch c := n.Clearance; {
+	switch c := cmp.Or(n.Clearance, n.Unconfirmed); {
 	case len(n.Key()) > watchlist.MaxShort:
 		return nil // No ids are so long, and the registry bounds its keys.
 	case c != nil && c.Until > s.now:
@@ -51,6 +56,8 @@ func (s *step) putHomeNote(n watchlist.PostNote) error {
 		return s.tx.PutClearance(*c)
 	case c != nil:
 		return s.tx.DropClearance(*c)
+	case n.Decision != nil:
+		return s.tx.PutJournaled(*n.Decision)
 	case n.Arrest != nil:
 		return s.tx.PutArrest(*n.Arrest)
 	case n.Family != nil:

@@ -44,6 +44,11 @@ func (s *step) apiKeyPut(k watchlist.APIKey) (command.Result, error) {
 			}
 		}
 	}
+	if k.Revoked && !old.Revoked {
+		if err := s.journal(watchlist.Decision{Topic: watchlist.TopicKey, Subject: string(k.ID), Revokes: true}); err != nil {
+			return command.Result{}, err
+		}
+	}
 	return command.Result{Code: command.OK}, s.tx.PutAPIKey(k)
 }
 

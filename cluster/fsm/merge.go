@@ -83,6 +83,9 @@ func (s *step) writeMerged(e, old *watchlist.Entry, reason string) error {
 	if err := s.keepChange(string(command.OpMerge), e, old, reason, ""); err != nil {
 		return err
 	}
+	if err := s.journalEnding(e, nil); err != nil {
+		return err
+	}
 	return s.writeEntry(e)
 }
 

@@ -160,7 +160,7 @@ func (s *step) borderEpoch(c command.BorderEpoch) (command.Result, error) {
 		if f.Ended {
 			continue
 		}
-		if s.reader >= command.RecoveryReader && f.IsHeldBack() {
+		if s.keepsFork(f) {
 			f.Epoch = max(f.Epoch+1, c.To)
 		} else if err := f.OpenEpoch(max(f.Epoch+1, c.To)); err != nil {
 			return command.Result{}, err
@@ -171,6 +171,14 @@ func (s *step) borderEpoch(c command.BorderEpoch) (command.Result, error) {
 		err = s.tx.PutBorder(b)
 	}
 	return command.Result{Code: command.OK, Revision: b.Epoch}, err
+}
+
+// keepsFork is registry.Feed.KeepsFork as far as the feature level has it.
+func (s *step) keepsFork(f *outFeed) bool {
+	if s.hasRestores() {
+		return f.KeepsFork()
+	}
+	return s.reader >= command.RecoveryReader && f.IsHeldBack()
 }
 
 // sharingPut puts a sharing policy in force and has every feed look at all records

@@ -178,6 +178,10 @@ func (s *step) publishTo(f *outFeed, r record) (bool, error) {
 	if r.hit != nil && r.hit.To != f.Country {
 		return false, nil
 	}
+	r, err := s.hideRefused(f, r)
+	if err != nil {
+		return false, err
+	}
 	old, at, known, err := s.lastLeaf(f, r.id())
 	if err != nil {
 		return false, err

@@ -8,6 +8,14 @@ import (
 	"vigie/watchlist/command"
 )
 
+func (s *step) applyPartnerDecide(c command.PartnerDecide) (command.Result, error) {
+	result, err := s.decideOnPartner(c)
+	if err != nil || result.Code != command.OK {
+		return result, err
+	}
+	return result, s.journalPartnerDecision(c, result.Entry)
+}
+
 // decideOnPartner records an administrator's decision. Repeating the one that stands changes nothing.
 func (s *step) decideOnPartner(c command.PartnerDecide) (command.Result, error) {
 	switch {

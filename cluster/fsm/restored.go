@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"cmp"
+	"errors"
 	"slices"
 
 	"vigie/cluster/feed"
@@ -27,7 +29,55 @@ func (s *step) noteRestored(c command.StateRestored) (command.Result, error) {
 	if err := s.endInvitations(); err != nil {
 		return command.Result{}, err
 	}
+	if s.hasRestores() {
+		if err := s.doubtDecisions(min(c.From, s.now)); err != nil {
+			return command.Result{}, err
+		}
+	}
 	return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
+}
+
+// doubtDecisions marks all that a person may have decided otherwise since a time, and asks the edge posts for what they know of it.
+func (s *step) doubtDecisions(from int64) error {
+	if from == 0 {
+		from = s.estimateLastCommonTime()
+	}
+	for _, f := range s.feeds {
+		if f.ID.Post() != "" && !f.Ended {
+			f.OwesSince, f.changed = min(cmp.Or(f.OwesSince, from), from), true
+		}
+	}
+	clearances, errClearances := s.tx.Clearances("")
+	terms, errTerms := s.tx.PostTerms()
+	if err := errors.Join(errClearances, errTerms); err != nil {
+		return err
+	}
+	for _, c := range clearances {
+		c.Unconfirmed = true
+		if err := s.tx.PutClearance(c); err != nil {
+			return err
+		}
+	}
+	terms.RestoredTo = min(cmp.Or(terms.RestoredTo, from), from)
+	if err := s.putPostTerms(terms); err != nil {
+		return err
+	}
+	return s.markGaps(from)
+}
+
+// estimateLastCommonTime returns a time no later than the snapshot to which a node was put back: that of the last leaf which a feed
+// has in common with its recipient. Without such a leaf it goes back as far as edge posts remember.
+func (s *step) estimateLastCommonTime() int64 {
+	var last int64
+	for _, f := range s.feeds {
+		if f.Ended || f.Fork == nil || f.Fork.Size == 0 {
+			continue
+		}
+		if kept, err := s.tx.FeedLeaf(&f.Feed, f.Fork.Size-1); err == nil && kept.Leaf != nil {
+			last = max(last, kept.Leaf.Time)
+		}
+	}
+	return cmp.Or(min(last, s.now), max(s.now-watchlist.KeepJournal, 1))
 }
 
 // forkFeeds leaves the feeds as if a backup had been restored when the node was put back to its snapshot.
@@ -50,35 +100,84 @@ func (s *step) forkFeeds(c *command.Rollback) (command.Result, error) {
 		return r, err
 	}
 	for _, fork := range c.Forks {
-		if f := s.findFeed(fork.Feed); f != nil && !f.IsHeldBack() {
+		if f := s.findFeed(fork.Feed); f != nil && !s.keepsFork(f) {
 			f.Fork = &feed.Fork{Epoch: f.Fork.Epoch, Size: fork.Size, Root: fork.Root}
 		}
 	}
 	return s.feedsLost()
 }
 
-// confirmRestored gives an edge post the whole list again. Without a post, it notes that everybody else was checked.
-func (s *step) confirmRestored(post string) (command.Result, error) {
+// confirmRestored takes a person's word on an edge post, on the clearances, or on everybody and everything else.
+func (s *step) confirmRestored(c command.RestoreConfirm) (command.Result, error) {
 	restoration, err := s.tx.Restoration()
+	switch {
+	case err != nil:
+		return command.Result{}, err
+	case restoration.At == 0:
+		return invalid("", "not_allowed", "this cluster was not restored, so there is nothing to confirm; a post is confirmed at its home")
+	case c.Post != "" && c.Clearances:
+		return invalid("/clearances", "not_allowed", "confirm the post first, and then the clearances by themselves")
+	case c.Post != "":
+		return s.confirmPost(c.Post)
+	case c.Clearances:
+		return s.confirmClearances()
+	}
+	terms, err := s.tx.PostTerms()
+	if err == nil && terms.RestoredTo != 0 {
+		terms.RestoredTo = 0
+		err = s.putPostTerms(terms)
+	}
 	if err != nil {
 		return command.Result{}, err
 	}
-	if restoration.At == 0 {
-		return invalid("", "not_allowed", "this cluster was not restored, so there is nothing to confirm; a post is confirmed at its home")
-	}
-	if post == "" {
-		restoration.Confirmed = true
-		return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
-	}
-	at := slices.IndexFunc(s.feeds, func(f *outFeed) bool { return f.ID.Post() == post && !f.Ended })
-	if at < 0 {
+	restoration.Confirmed = true
+	return command.Result{Code: command.OK}, s.tx.PutRestoration(restoration)
+}
+
+// confirmPost gives an edge post the whole list again, and lets what it has returned count everywhere.
+func (s *step) confirmPost(post string) (command.Result, error) {
+	f := s.findPostFeed(post)
+	if f == nil {
 		return invalid("/post", "unknown_value", "no edge post of this name is served: see 'vigie cluster post list'")
 	}
-	if f := s.feeds[at]; f.UnconfirmedAt != 0 {
-		f.UnconfirmedAt = 0
-		f.walkAgain()
+	if f.UnconfirmedAt == 0 {
+		return command.Result{Code: command.OK}, nil
 	}
-	return command.Result{Code: command.OK}, nil
+	f.UnconfirmedAt = 0
+	f.walkAgain()
+	if !s.hasRestores() {
+		return command.Result{Code: command.OK}, nil
+	}
+	// A refusal comes first, so that no report of the post's records leaves against it.
+	result, err := s.repeatReturned()
+	if err != nil {
+		return result, err
+	}
+	return result, s.confirmCopies(post)
+}
+
+// confirmClearances confirms the restored clearances that no edge post disputes. The result's Revision counts them.
+func (s *step) confirmClearances() (command.Result, error) {
+	done := command.Result{Code: command.OK}
+	clearances, err := s.tx.Clearances("")
+	if err != nil {
+		return done, err
+	}
+	for _, c := range clearances {
+		isDisputed, err := s.tx.IsClearanceDisputed(&c)
+		if err != nil {
+			return done, err
+		}
+		if !c.Unconfirmed || isDisputed {
+			continue
+		}
+		c.Unconfirmed = false
+		done.Revision++
+		if err := s.tx.PutClearance(c); err != nil {
+			return done, err
+		}
+	}
+	return done, nil
 }
 
 // isWithheld reports whether a record that a feed has never shown must wait until its edge post is confirmed. The post keeps what it

@@ -22,7 +22,7 @@ func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
 	if !lifecycle.IsRuledOut(a) {
 		return nil
 	}
-	old, _, err := optional(s.tx.Adjudication(a.ID))
+	old, err := s.readAnnounced(a.ID)
 	if err != nil || lifecycle.IsRuledOut(&old) {
 		return err
 	}
@@ -52,7 +52,7 @@ func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 
 // noteFreeHere notes that the person of a hit is free. It does so once, so that a task that the owner has settled does not return.
 func (s *step) noteFreeHere(a *watchlist.Adjudication) error {
-	old, _, err := optional(s.tx.Adjudication(a.ID))
+	old, err := s.readAnnounced(a.ID)
 	if err != nil || (lifecycle.IsFreeAgain(&old) && old.HasEscaped() == a.HasEscaped()) {
 		return err
 	}

@@ -208,7 +208,11 @@ func (s *step) screenAgain(id watchlist.EntryID) error {
 
 // followTerms acts on the terms of the policy in force, which has replaced old.
 func (s *step) followTerms(old *sharing.Policy) (isLeft bool, _ error) {
-	forPosts := watchlist.PostTerms{Limits: s.policy.Limits}
+	was, err := s.tx.PostTerms()
+	if err != nil {
+		return false, err
+	}
+	forPosts := watchlist.PostTerms{Limits: s.policy.Limits, RestoredTo: was.RestoredTo}
 	for _, t := range s.policy.Terms {
 		if t.Paused {
 			forPosts.Paused = append(forPosts.Paused, t.Partner)

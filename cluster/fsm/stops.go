@@ -67,6 +67,9 @@ func (s *step) takeFinding(a *watchlist.Adjudication, f *watchlist.Finding) (com
 	if s.reader < command.ChronologyReader {
 		take = stop.Take
 	}
+	if at, isPersons := dateFinding(f); isPersons {
+		stop.PrepareGap(at, f.Basis == nil && f.Step != nil && !f.Step.Kept)
+	}
 	if refusal := take(f, s.now); refusal != "" {
 		return refuseVerdict(refusal)
 	}
@@ -80,7 +83,22 @@ func (s *step) takeFinding(a *watchlist.Adjudication, f *watchlist.Finding) (com
 	if err != nil {
 		return result, err
 	}
-	return result, s.storeChanged(stop[1:])
+	if err := s.storeChanged(stop[1:]); err != nil || a.Gap.State != watchlist.GapUnconfirmed {
+		return result, err
+	}
+	// A finding from the lost time does not show that it was the last one.
+	return result, s.suspendStop(a.ID)
+}
+
+// dateFinding returns when a person gave the verdict or the measure of a finding. It reports false for a finding without either.
+func dateFinding(f *watchlist.Finding) (at int64, isPersons bool) {
+	switch {
+	case f.Measure != nil:
+		return f.Measure.At, true
+	case f.Step != nil:
+		return f.Step.At, !f.IsOtherLead
+	}
+	return 0, false
 }
 
 // takeMeasure adds a measure to the stop of a record.
@@ -93,6 +111,7 @@ func (s *step) takeMeasure(a *watchlist.Adjudication, f watchlist.FollowUp) (com
 	if lifecycle.CheckMeasure(a, stop[0].Alert, f) != "" {
 		return command.Result{Code: command.BadTransition, Reason: string(a.Ended)}, nil
 	}
+	stop.PrepareGap(f.At, true)
 	if !stop.TakeMeasure(f) || planted.Alive(planted.LostMeasure) {
 		return s.adjudicated(a, true), nil
 	}

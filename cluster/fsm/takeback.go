@@ -91,7 +91,8 @@ func (s *step) takeBack(c *command.TakeBack) (command.Result, error) {
 		s.open(f) // The post keeps the partners' records that it held by then.
 	}
 	f.Lost, f.changed = &lost, true
-	return out, nil
+	_, err := s.repeatReturned()
+	return out, err
 }
 
 // entryBack takes one entry back, as it was signed. Groups that the recipient never saw

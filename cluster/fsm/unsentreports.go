@@ -18,9 +18,13 @@ func (s *step) submitHit(h watchlist.HitReport) error {
 	if err != nil {
 		return err
 	}
+	mayBeRefused, err := s.findWaitingRefusal(h.Entry, "")
+	if err != nil {
+		return err
+	}
 	terms := s.inForce().FindTerms(h.To)
 	unsent.NeedsApproval = unsent.NeedsApproval || terms.Bureau != ""
-	if !unsent.NeedsApproval && !terms.Paused && end.Block == "" {
+	if !unsent.NeedsApproval && !terms.Paused && end.Block == "" && !mayBeRefused {
 		return s.sendHit(h)
 	}
 	was := &unsent.Report

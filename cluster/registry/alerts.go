@@ -68,6 +68,9 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 			alert.Report = nil
 		}
 		alert.End, err = v.AlertEnd(id)
+		if alert.Ended == "" && alert.End.Kind != "" {
+			alert.Ended = watchlist.EndingRemoved // The entry was listed and ended in a time that a restore has lost.
+		}
 		return alert, err
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {

@@ -33,7 +33,7 @@ type bucket struct {
 // BucketEntries names the bucket of the watchlist entries in a Record.
 const BucketEntries = "entries"
 
-// The buckets. Only ids of entries, reports, adjudications, cases and nodes, times, raft indexes and
+// The buckets. Only ids of entries, reports, adjudications, cases, nodes and closed accounts, times, raft indexes and
 // numbers of decisions and of changes to the table of spelling families stand in the clear.
 var (
 	bucketEntries  = bucket{name: BucketEntries}
@@ -128,6 +128,9 @@ var (
 	bucketSentVersions     = bucket{name: "sent_versions", since: 23}
 	bucketPartnerStates    = bucket{name: "partner_states", since: 23}
 	bucketPostTerms        = bucket{name: "post_terms", note: true, since: 23}
+	// The last decisions of people, and those that edge posts have returned after a restore.
+	bucketJournal           = bucket{name: "journal", note: true, since: 24}
+	bucketReturnedDecisions = bucket{name: "returned_decisions", since: 24}
 	// The posts that each node serves.
 	bucketNodePosts = bucket{name: "node_posts", since: 20}
 )
@@ -147,7 +150,7 @@ func buckets() []bucket {
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
 		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
 		bucketRuledOut, bucketPartnerDecisions, bucketScreenedCopies, bucketUnsentReports, bucketPartnerStates, bucketPostTerms,
-		bucketSentVersions,
+		bucketSentVersions, bucketJournal, bucketReturnedDecisions,
 	}
 }
 

@@ -77,6 +77,9 @@ var decoders = map[string]decoder{
 	bucketUnsentReports.name:    keyedBy(func(x watchlist.UnsentReport) []byte { return []byte(x.Report.ID) }),
 	bucketPartnerStates.name:    keyedBy(func(x watchlist.PartnerState) []byte { return []byte(x.Country) }),
 	bucketPostTerms.name:        keyedBy(func(watchlist.PostTerms) []byte { return postTermsKey }),
+
+	bucketJournal.name:           keyedBy(func(x watchlist.Decision) []byte { return []byte(x.Key()) }),
+	bucketReturnedDecisions.name: keyedBy(ReturnedKey),
 }
 
 // decode is the decoder of every bucket. Where a value does not tell its key, it checks the form of both.

@@ -59,6 +59,8 @@ type Feed struct {
 	// UnconfirmedAt is the stamped time of the restore since which an edge post gets no new records. It is 0 once a person has confirmed
 	// the post.
 	UnconfirmedAt int64 `cbor:"33,keyasint,omitempty"`
+	// OwesSince is the time from which an edge post has still to return what this cluster has lost, or 0.
+	OwesSince int64 `cbor:"40,keyasint,omitempty"`
 	// BodiesFell tells that the last change of Bodies was to a lower version. It is kept from feature level 11 on.
 	BodiesFell bool `cbor:"37,keyasint,omitempty"`
 	// Log has the leaves. Entered is how many it had when this feed came to it: they withdraw nothing that the recipient holds.

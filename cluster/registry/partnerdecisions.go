@@ -162,14 +162,17 @@ func (t *Tx) UpdatePartnerState(c watchlist.Country, change func(*watchlist.Part
 
 // PostTerms returns the terms of this cluster's policy, or of its home's.
 func (s *Store) PostTerms() (watchlist.PostTerms, error) {
-	return read(s, func(v *View) (watchlist.PostTerms, error) {
-		return getOr(v, bucketPostTerms, postTermsKey, watchlist.PostTerms{})
-	})
+	return read(s, (*View).PostTerms)
+}
+
+// PostTerms is Store.PostTerms within a view.
+func (v *View) PostTerms() (watchlist.PostTerms, error) {
+	return getOr(v, bucketPostTerms, postTermsKey, watchlist.PostTerms{})
 }
 
 // PutPostTerms stores the terms, or deletes them if they say nothing.
 func (t *Tx) PutPostTerms(terms watchlist.PostTerms) error {
-	if len(terms.Paused) == 0 && terms.Limits == (watchlist.CustodyLimits{}) {
+	if len(terms.Paused) == 0 && terms.Limits == (watchlist.CustodyLimits{}) && terms.RestoredTo == 0 {
 		return t.dropAny(bucketPostTerms, postTermsKey)
 	}
 	return t.putAs(bucketPostTerms, postTermsKey, terms)

@@ -70,7 +70,7 @@ func groupNotes(list []watchlist.PostNote) (*PostNotes, error) {
 	return notes, nil
 }
 
-// listPostNotes leaves out who decided and why: a search does not need it, and a post may be stolen.
+// listPostNotes leaves out the reasons of decisions: a search does not need them, and a post may be stolen.
 func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	_, err := v.Home()
 	isPost := err == nil
@@ -82,13 +82,21 @@ func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	arrests, arrestsErr := allAs[watchlist.Arrest](v, bucketArrests)
 	decoys, decoysErr := allAs[watchlist.Canary](v, bucketCanaries)
 	terms, termsErr := allAs[watchlist.PostTerms](v, bucketPostTerms)
-	if err := errors.Join(familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr); err != nil {
+	journal, journalErr := allAs[watchlist.Decision](v, bucketJournal)
+	if err := errors.Join(familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr, journalErr); err != nil {
 		return nil, err
 	}
 	notes := listFamilyNotes(families, isPost)
 	for _, c := range clearances {
 		c.By, c.Reason = watchlist.ByHome, ""
-		notes = append(notes, watchlist.PostNote{Clearance: &c})
+		if c.Unconfirmed {
+			notes = append(notes, watchlist.PostNote{Unconfirmed: &c})
+		} else {
+			notes = append(notes, watchlist.PostNote{Clearance: &c})
+		}
+	}
+	for _, d := range journal {
+		notes = append(notes, watchlist.PostNote{Decision: &d})
 	}
 	for _, a := range arrests {
 		notes = append(notes, watchlist.PostNote{Arrest: &a})

@@ -281,6 +281,10 @@ func (v *View) Clock() (int64, error) {
 	if err != nil || !ok {
 		return 0, err
 	}
+	return decodeClock(r)
+}
+
+func decodeClock(r Record) (int64, error) {
 	if len(r.Value) != 8 {
 		return 0, corrupt(bucketCluster, errors.New("malformed clock"))
 	}

@@ -28,9 +28,9 @@ func Rebase(r Record, setup command.ClusterSetup, now int64) (out Record, keep b
 		r.Value, err = again(r.Value, func(b *watchlist.Border) error { b.Epoch = feed.NextEpoch(b.Epoch, now); return nil })
 	case bucketFeeds.name:
 		r.Value, err = again(r.Value, func(f *Feed) error {
-			if f.IsHeldBack() {
+			if f.KeepsFork() {
 				f.Epoch = feed.NextEpoch(f.Epoch, now)
-				f.Lost.Size, f.Lost.At = 0, 0 // The partner may have been served since the backup.
+				f.Lost.Size, f.Lost.At = 0, 0 // The recipient may have been served since the backup.
 				return nil
 			}
 			f.Lost = &FeedLoss{Policy: f.Policy}
@@ -66,10 +66,11 @@ func (f *Feed) OpenEpoch(epoch uint64) error {
 	return nil
 }
 
-// Roll gathers the members and the feature level of a cluster from its records.
+// Roll gathers the members, the feature level and the stamped time of a cluster from its records.
 type Roll struct {
 	Members []watchlist.Member
 	Reader  uint16
+	Clock   int64
 }
 
 // Note looks at one record.
@@ -81,6 +82,8 @@ func (c *Roll) Note(r Record) (err error) {
 		c.Members = append(c.Members, m)
 	case r.Bucket == bucketCluster.name && bytes.Equal(r.Key, keyReader):
 		c.Reader, err = decodeAs[uint16](bucketCluster, r)
+	case r.Bucket == bucketCluster.name && bytes.Equal(r.Key, keyClock):
+		c.Clock, err = decodeClock(r)
 	}
 	return err
 }

@@ -98,6 +98,9 @@ const (
 	DueKey     = "apikeys"
 	// DueTakenOff lines name the digests of erased entries.
 	DueTakenOff = "taken_off"
+	// DueJournal lines name decisions of the journal, and DueReturned lines those that edge posts have returned.
+	DueJournal  = "journal"
+	DueReturned = "returned_decisions"
 )
 
 func idemKey(actor, key string) []byte { return append(prefixed([]byte(actor)), key...) }

@@ -116,6 +116,9 @@ func (v *View) unchanged(r *Returned) (bool, error) {
 		if e, err = v.Entry(r.Entry); err == nil {
 			revision = e.Revision
 		}
+		if err == nil && e.Status == watchlist.StatusWithdrawn {
+			return false, nil // A post has returned the ending, so nothing is left to decide.
+		}
 	}
 	if errors.Is(err, watchlist.ErrNotFound) {
 		err = nil
@@ -137,6 +140,8 @@ func (t *Tx) PutReturned(r Returned) error {
 // DropReturned forgets what was told of a record; there may be nothing to forget.
 func (t *Tx) DropReturned(id watchlist.EntryID) error { return t.dropAny(bucketReturned, []byte(id)) }
 
-// IsHeldBack reports whether the feed goes to a partner with which a loss is not settled. Such a partner has not seen the present
-// epoch, so a further epoch keeps Fork, and the partner can still give back what it holds.
+// IsHeldBack reports whether the feed goes to a partner with which a loss is not settled. Such a partner has not seen the present epoch.
 func (f *Feed) IsHeldBack() bool { return f.ID.Post() == "" && f.Unsettled() != "" }
+
+// KeepsFork reports whether a further epoch keeps Fork, so that the recipient can still give back what it holds of an earlier loss.
+func (f *Feed) KeepsFork() bool { return f.IsHeldBack() || f.Unsettled() == lossUnanswered }

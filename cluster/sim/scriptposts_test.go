@@ -26,6 +26,9 @@ func playPosts(s *script) {
 	s.uniteLogs()
 	s.send(admin, command.FeedTrim{Feed: kidira.Feed}, isTrimNoted(kidira.Feed, true))
 	s.send(admin, command.StateRestored{}, hasLogs(2), isWithheld(kidira.Feed, true))
+	owesCopies := newFact("debt", readFeed, kidira.Feed, false, func(f *registry.Feed) any { return f.OwesSince != 0 })
+	s.send(admin, command.PostReturn{Feed: kidira.Feed, IsLast: true}, owesCopies)
+	delete(s.facts, owesCopies.name) // The feed ends later.
 	s.send(admin, command.RestoreConfirm{Post: kidira.Name}, isWithheld(kidira.Feed, false))
 
 	phone := command.EdgePostPhone{Name: diama.Name, Phone: "+221 33 000 00 00"}

@@ -15,6 +15,8 @@ func advise(state State, a *watchlist.Adjudication, alert Alert) watchlist.Advic
 	switch {
 	case state == Voided && a.Conflict == watchlist.ConflictDecided:
 		return disputedAdvice
+	case state == Voided && IsSuspended(a):
+		return suspendedAdvice
 	case state == Voided && a.Document:
 		return voidedDocumentAdvice
 	case state == Voided:
@@ -77,7 +79,7 @@ func adviseToCall(a *watchlist.Adjudication) watchlist.Advice {
 	if a.EndKind == watchlist.EndExecuted {
 		advice = joinAdvice(advice, otherArrestAdvice)
 	}
-	if a.Status == watchlist.VerdictPossible && a.VoidedAt != 0 && a.Conflict != watchlist.ConflictDecided {
+	if a.Status == watchlist.VerdictPossible && a.VoidedAt != 0 && a.Conflict != watchlist.ConflictDecided && !IsSuspended(a) {
 		advice = joinAdvice(advice, identityChangedAdvice)
 	}
 	if a.Local.EndInDoubt {

@@ -87,6 +87,8 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 	doubt, isInDoubt := adviseOnDoubt(alert)
 	isOpen := a.Ended == "" && a.Status == watchlist.VerdictPossible && state != HandedOver
 	switch {
+	case RestsOnPost(a) && (state == Hit || state == Executed || state == Ended):
+		next.Order, next.Advice = OrderCheckValidity, callPostAdvice
 	case state == Ended && AwaitsSearch(a):
 		next.Order, next.Advice = OrderCheckValidity, joinAdvice(findCause(a), searchAgainAdvice)
 	case state == Ended && isWantedAgain(a, alert):
@@ -109,7 +111,7 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 	if next.Advice == watchlist.NextStep(watchlist.VerdictPossible, false, false) && !mayBeDangerous(a, alert) {
 		next.Advice = noSuspectAdvice
 	}
-	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert))
+	next.Notice = joinAdvice(conflictWords[a.Conflict], findNotice(next.Order, a, alert), describeGapAtDesk(a))
 	if next.Order == OrderCallOwner && a.Block != "" {
 		next.Title = callHomeTitle
 	}

@@ -146,6 +146,9 @@ func voidConfirmations(a *watchlist.Adjudication, now int64) {
 	a.Status, a.DecidedAt, a.Awaits = watchlist.VerdictPossible, 0, false
 	a.VoidedAt = now
 	a.OverruledBy = ""
+	if a.Gap.State == watchlist.GapDecided {
+		a.Gap.Suspended = watchlist.SuspendedHit{} // The gap is no longer why the record is void.
+	}
 }
 
 // noteEnding notes that the alert has ended, that its owner has corrected the kind, or that it is in force again.

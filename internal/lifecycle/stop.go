@@ -23,7 +23,7 @@ func (l *Lead) IsNews() bool { return Summarise(l.Record) != Summarise(&l.asRead
 func (l *Lead) HasChanged() bool {
 	a, old := l.Record, &l.asRead
 	return l.IsNews() || a.Compared != old.Compared || a.Stop != old.Stop || a.OtherLead != old.OtherLead ||
-		a.ComparedDocument != old.ComparedDocument || a.Reversible != old.Reversible ||
+		a.ComparedDocument != old.ComparedDocument || a.Reversible != old.Reversible || a.Gap != old.Gap ||
 		a.EndUnclear != old.EndUnclear || a.NoticeAt != old.NoticeAt || a.VoidedAt != old.VoidedAt || !slices.Equal(a.Siblings, old.Siblings)
 }
 

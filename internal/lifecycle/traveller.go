@@ -37,6 +37,9 @@ const undoReleaseFor int64 = 10 * 60 * 1000
 // KeepAttachmentUntil returns when a record must drop its traveller's attachment. An ending may be a mistake, so a traveller who was
 // waiting keeps his papers until he has left, though never longer than if he still waited.
 func KeepAttachmentUntil(a *watchlist.Adjudication) int64 {
+	if RestsOnPost(a) {
+		return a.KeepUntil() // A post's word erases no evidence.
+	}
 	if !isUndecided(a) || a.HadCustody() {
 		return a.AttachmentUntil()
 	}

@@ -119,6 +119,7 @@ const (
 	KindHomeStaff          Kind = 181
 	KindPartnerDecide      Kind = 190
 	KindSentPut            Kind = 191
+	KindPostReturn         Kind = 192
 )
 
 // Op says what an EntryPut does, for the audit and for the precondition.

@@ -137,6 +137,21 @@ func samples() map[string]command.Envelope {
 		Feed: "f", IfEpoch: 1, Epoch: 2, Forks: []command.FeedFork{{Feed: "f", Size: 3, Root: []byte{4}}},
 	}}
 	bodies["restore_confirm"] = command.RestoreConfirm{Post: "kidira"}
+	bodies["state_restored_from"] = command.StateRestored{From: 5}
+	bodies["restore_confirm_clearances"] = command.RestoreConfirm{Clearances: true}
+	const record = "SEN-0192f0c1-0000-8000-8000-000000000003"
+	decided := watchlist.Decision{Topic: watchlist.TopicClearance, Subject: record, Entry: e.ID, By: "u1", At: 6, Revokes: true}
+	gap := watchlist.HistoryGap{From: 1, Until: 2, State: watchlist.GapReturned, Post: "kidira"}
+	gap.Suspended.Steps = 3
+	bodies["post_return"] = command.PostReturn{
+		Feed: "f", Records: []watchlist.Adjudication{{ID: record, Gap: gap}}, Decisions: []watchlist.ReturnedDecision{{Decision: decided}},
+		IsLast: true, Clearances: &[]uint32{7},
+	}
+	bodies["home_notes_journal"] = command.HomeNotes{Put: []watchlist.PostNote{
+		{Decision: &decided},
+		{Unconfirmed: &watchlist.Clearance{Entry: e.ID, Unconfirmed: true}},
+		{Terms: &watchlist.PostTerms{RestoredTo: 8}},
+	}}
 	bodies["feeds_lost"] = command.FeedsLost{}
 	bodies["take_back"] = command.TakeBack{
 		Feed: "SEN/partner/MLI/0123456789abcdef", Entries: []command.ReturnedEntry{{Entry: e, Groups: 3}}, Ended: []watchlist.EntryID{e.ID}, Unclear: 4, Size: 5,

@@ -108,6 +108,7 @@ var kinds = map[Kind]kindInfo{
 	KindHomeNotes:           {decodeAs[HomeNotes], LifecycleReader},
 	KindSentPut:             {decodeAs[SentPut], ReversalsReader},
 	KindPartnerDecide:       {decodeAs[PartnerDecide], ReversalsReader},
+	KindPostReturn:          {decodeAs[PostReturn], RestoresReader},
 }
 
 // The Kind methods implement Body. They stand in the order of the table.

@@ -143,8 +143,8 @@ const (
 	ReversalsReader uint16 = 13
 )
 
-// Feature level 14.
+// Feature level 14, release 1.5.0.
 const (
-	// RestoresReader is the feature level from which a restore undoes nobody's decision in silence.
+	// RestoresReader is the feature level from which a restore marks the decisions that it may have lost, and edge posts return them.
 	RestoresReader uint16 = 14
 )

@@ -4,6 +4,8 @@ package command
 type StateRestored struct {
 	// Rollback is nil after the restore of a backup, whose feeds are in a new epoch already.
 	Rollback *Rollback `cbor:"1,keyasint,omitempty"`
+	// From is the stamped time of the state that is left, or 0 if that is not known. It needs RestoresReader.
+	From int64 `cbor:"2,keyasint,omitempty"`
 }
 
 // Rollback says where the feeds of a node that was put back to a snapshot have left their earlier history. Whoever proposes it has
@@ -27,4 +29,6 @@ type FeedFork struct {
 type RestoreConfirm struct {
 	// Post names an edge post. Without one, the accounts, API keys and partners are meant.
 	Post string `cbor:"1,keyasint,omitempty"`
+	// Clearances means the restored clearances instead, as far as no edge post disputes them. It needs RestoresReader.
+	Clearances bool `cbor:"2,keyasint,omitempty"`
 }

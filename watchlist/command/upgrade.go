@@ -16,7 +16,7 @@ type ReaderPut struct {
 
 // minReader is the oldest reader version that can apply a body.
 func minReader(b Body) uint16 {
-	return max(kinds[b.Kind()].reader, fieldsReader(b), since(needsReversals(b), ReversalsReader))
+	return max(kinds[b.Kind()].reader, fieldsReader(b), since(needsReversals(b), ReversalsReader), since(needsRestores(b), RestoresReader))
 }
 
 // fieldsReader is the oldest reader version that knows every field that a body uses. It has a case
@@ -132,6 +132,24 @@ func needsReversals(b Body) bool {
 		return slices.ContainsFunc(v.Items, func(x ReportItem) bool { return x.Report.Corrected != 0 })
 	case TakeBack:
 		return slices.ContainsFunc(v.Reports, func(r watchlist.ReportedDocument) bool { return r.Corrected != 0 })
+	}
+	return false
+}
+
+// needsRestores reports whether a body has a field of RestoresReader.
+func needsRestores(b Body) bool {
+	switch v := b.(type) {
+	case StateRestored:
+		return v.From != 0
+	case RestoreConfirm:
+		return v.Clearances
+	case Clear:
+		return v.Clearance.Unconfirmed
+	case HomeNotes:
+		return slices.ContainsFunc(slices.Concat(v.Drop, v.Put), func(n watchlist.PostNote) bool {
+			hasNewField := (n.Terms != nil && n.Terms.RestoredTo != 0) || (n.Clearance != nil && n.Clearance.Unconfirmed)
+			return hasNewField || n.Decision != nil || n.Unconfirmed != nil
+		})
 	}
 	return false
 }

@@ -31,6 +31,8 @@ type Follower struct {
 	Announced func() feedserve.RecordsMark
 	// Fetch asks the home. It fails with watchlist.ErrNoLeader, at no cost, while the link is down.
 	Fetch func(context.Context, feedserve.RecordsQuery) (feedserve.RecordsPage, error)
+	// Return hands one part of the copies to a home that has gone back in time.
+	Return func(context.Context, command.PostReturn) error
 
 	fetching sync.Mutex
 }
@@ -88,6 +90,12 @@ func (f *Follower) CatchUp(ctx context.Context, minIndex uint64) error {
 		query := feedserve.RecordsQuery{Epoch: have.Epoch, After: have.After, MinIndex: minIndex}
 		query.WantsNames = have.HomeLevel >= command.StopsReader
 		page, err := f.Fetch(ctx, query)
+		if errors.Is(err, feedserve.ErrReturnDue) {
+			// The home's records would replace copies that may know more.
+			if err = f.returnCopies(ctx); err == nil {
+				page, err = f.Fetch(ctx, query)
+			}
+		}
 		if err != nil {
 			return err
 		}

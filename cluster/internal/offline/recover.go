@@ -21,6 +21,7 @@ import (
 	"vigie/cluster/internal/datadir"
 	"vigie/cluster/internal/repair"
 	"vigie/cluster/internal/replica"
+	"vigie/cluster/registry"
 	"vigie/internal/durable"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -290,6 +291,10 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 	if err != nil {
 		return 0, "", fmt.Errorf("reading this node's record: %w", err)
 	}
+	left, err := rep.Registry.Clock()
+	if err != nil {
+		return 0, "", fmt.Errorf("reading the time of the last write: %w", err)
+	}
 	self.Role = watchlist.NodeVoter
 	envs := []command.Envelope{command.New(replica.NodeActor, command.MemberPut{Member: self})}
 	for _, m := range r.Plan.Members {
@@ -314,7 +319,11 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 			envs = append(envs, command.New(replica.NodeActor, command.FeedsLost{}))
 		}
 	}
-	for _, env := range envs {
+	restored, err := r.listRestoreCommands(rep.Registry, left)
+	if err != nil {
+		return 0, "", err
+	}
+	for _, env := range append(envs, restored...) {
 		res, err := p.Apply(ctx, env, nil)
 		if err != nil {
 			return 0, "", fmt.Errorf("rewriting the members: %w", err)
@@ -326,6 +335,30 @@ func (r *recovery) forget(ctx context.Context, dir datadir.Layout, cfg *Config, 
 	}
 	index, _, hash = rep.Registry.Position()
 	return index, hash, nil
+}
+
+// listRestoreCommands returns the commands by which a recovery counts as a restore: the lost voters may have taken writes after the
+// time left. A member that stays may run an older release, so only a node that stays alone raises the feature level for them.
+func (r *recovery) listRestoreCommands(reg *registry.Store, left int64) (out []command.Envelope, _ error) {
+	if _, err := reg.Home(); !errors.Is(err, watchlist.ErrNotFound) {
+		return nil, err // An edge post's decisions are kept at its home.
+	}
+	level, err := reg.Reader()
+	if err != nil {
+		return nil, fmt.Errorf("reading what members understand: %w", err)
+	}
+	staying := slices.DeleteFunc(slices.Clone(r.Plan.Members), func(m RecoverMember) bool { return !m.Stays })
+	if level < command.RestoresReader && len(staying) == 0 {
+		level = command.RestoresReader
+		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: level}))
+	}
+	switch {
+	case level >= command.RestoresReader:
+		out = append(out, command.New(replica.NodeActor, command.StateRestored{From: left}))
+	case level >= command.LifecycleReader:
+		out = append(out, command.New(replica.NodeActor, command.StateRestored{}))
+	}
+	return out, nil
 }
 
 func openAudit(dir datadir.Layout, cfg *Config, id *datadir.Identity) (*audit.Log, error) {

@@ -66,6 +66,8 @@ type RecoverPlan struct {
 	// Epoch is the one that the feeds to partner countries begin, 0 without partners:
 	// they may hold steps that only the lost nodes had.
 	Epoch uint64 `json:"feed_epoch,omitempty"`
+	// IsEdgePost tells that the cluster has a home, which keeps the decisions of its people.
+	IsEdgePost bool `json:"edge_post,omitempty"`
 }
 
 // Words is the sentence that confirms the plan. It changes when the plan does.
@@ -115,6 +117,8 @@ func (p *planner) plan(ctx context.Context, dir datadir.Layout, cfg *Config) (*R
 	if out.Epoch, err = nextEpoch(p.Registry, cfg.Now()); err != nil {
 		return nil, fmt.Errorf("reading what partners are told: %w", err)
 	}
+	_, err = p.Registry.Home()
+	out.IsEdgePost = err == nil
 	return out, nil
 }
 

@@ -272,15 +272,15 @@ func (c *lostCluster) Records(add func(registry.Record) error) (registry.State, 
 // listCommands returns the commands that record the restore and the lost audit logs. They raise the feature level first, which the only
 // member would do soon anyway, so that no partner is served before by the rules of an older release.
 func (c *lostCluster) listCommands(backup, now time.Time) (out []command.Envelope) {
-	if c.Reader < command.LifecycleReader {
-		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: command.LifecycleReader}))
+	if c.Reader < command.RestoresReader {
+		out = append(out, command.New(replica.NodeActor, command.ReaderPut{Version: command.RestoresReader}))
 	}
 	logs := []command.FormerLog{}
 	for _, m := range c.Members {
 		logs = append(logs, command.FormerLog{Node: m.ID, Name: m.Name, Backup: backup.UnixMilli(), Until: now.UnixMilli()})
 	}
 	return append(out, command.New(replica.NodeActor, command.LogsLost{Logs: logs}),
-		command.New(replica.NodeActor, command.StateRestored{}))
+		command.New(replica.NodeActor, command.StateRestored{From: c.Clock}))
 }
 
 // restoreCopies moves a backup's copies of other machines' logs to their place, under the new node's key.

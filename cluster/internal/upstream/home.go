@@ -72,6 +72,15 @@ func (s *Service) AskRecords(ctx context.Context, q feedserve.RecordsQuery) (fee
 	return feedpull.AskRecords(ctx, h, q, feedpull.Options{Logger: s.Log})
 }
 
+// ReturnCopies hands one part of this edge post's copies to its restored home.
+func (s *Service) ReturnCopies(ctx context.Context, part command.PostReturn) error {
+	h := s.home()
+	if h == nil || h.Removed {
+		return watchlist.ErrNoLeader
+	}
+	return s.puller.ReturnCopies(ctx, h, part)
+}
+
 // AskCorrection asks this edge post's home for its correction of a traveller. The error is watchlist.ErrNoLeader while the link is down.
 func (s *Service) AskCorrection(ctx context.Context, record watchlist.AdjudicationID) (feedserve.HomeCorrection, error) {
 	h := s.home()

@@ -1,6 +1,7 @@
 package upstream
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"reflect"
@@ -19,6 +20,8 @@ type noteCopier struct {
 	// home and own are the marks that were last compared. If that changed nothing, as when a clearance has ended by this post's clock
 	// alone, the home is not asked again until one of them changes.
 	home, own string
+	// unconfirmedAt is that of the home's record at the last look. A post keeps notes of its own only until it is confirmed.
+	unconfirmedAt int64
 }
 
 func (c *noteCopier) update(ctx context.Context, h *watchlist.Home) error {
@@ -28,6 +31,9 @@ func (c *noteCopier) update(ctx context.Context, h *watchlist.Home) error {
 	}
 	if h.Removed {
 		return c.apply(ctx, command.HomeNotes{Drop: slices.Concat(held.Groups[:]...)})
+	}
+	if h.UnconfirmedAt != c.unconfirmedAt {
+		c.home, c.own, c.unconfirmedAt = "", "", h.UnconfirmedAt
 	}
 	puller := c.s.puller
 	home, own := puller.HomeNews().Notes, feedserve.MarkNotes(held)
@@ -66,6 +72,7 @@ func fetchNotes(
 ) (change command.HomeNotes, mark string, err error) {
 	q := feedserve.NotesQuery{Sums: held.Sums}
 	stale := map[string]watchlist.PostNote{}
+	isUnconfirmed := false
 	for isLast := false; !isLast; {
 		page, err := ask(q)
 		if err != nil {
@@ -85,15 +92,61 @@ func fetchNotes(
 			}
 			delete(stale, n.Key())
 		}
+		isUnconfirmed = isUnconfirmed || page.IsUnconfirmed
 		isLast = page.Next <= q.From
 		q.From = page.Next
 	}
 	for _, n := range stale {
 		change.Drop = append(change.Drop, n)
 	}
+	if isUnconfirmed {
+		change = keepLostDecisions(change, held)
+	}
 	// A family comes before the spellings that join it.
 	slices.SortFunc(change.Put, func(a, b watchlist.PostNote) int { return strings.Compare(a.Key(), b.Key()) })
 	return change, mark, nil
+}
+
+// keepLostDecisions keeps a restored home from undoing at this post the decisions that the home has lost. A clearance that was
+// given in the lost time stays as an unconfirmed one.
+func keepLostDecisions(change command.HomeNotes, held *registry.PostNotes) (kept command.HomeNotes) {
+	own, lost := map[string]*watchlist.Decision{}, map[string]*watchlist.Decision{}
+	for _, n := range slices.Concat(held.Groups[:]...) {
+		if n.Decision != nil {
+			own[n.Key()] = n.Decision
+		}
+	}
+	for _, n := range change.Drop {
+		if n.Decision != nil {
+			lost[n.Key()] = n.Decision
+		}
+	}
+	for _, n := range change.Put {
+		if d := own[n.Key()]; d != nil && d.At > n.Decision.At {
+			lost[n.Key()] = d
+		}
+	}
+	findLost := func(n watchlist.PostNote) *watchlist.Decision {
+		if c := cmp.Or(n.Clearance, n.Unconfirmed); c != nil {
+			n = watchlist.PostNote{Decision: &watchlist.Decision{Topic: watchlist.TopicClearance, Subject: string(c.Adjudication)}}
+		}
+		return lost[n.Key()]
+	}
+	for _, n := range change.Put {
+		if d := findLost(n); d == nil || (n.Decision == nil && !d.Revokes) {
+			kept.Put = append(kept.Put, n)
+		}
+	}
+	for _, n := range change.Drop {
+		if findLost(n) == nil {
+			kept.Drop = append(kept.Drop, n)
+		} else if n.Clearance != nil {
+			unconfirmed := *n.Clearance
+			unconfirmed.Unconfirmed = true
+			kept.Put = append(kept.Put, watchlist.PostNote{Unconfirmed: &unconfirmed})
+		}
+	}
+	return kept
 }
 
 // apply stores a change in as many commands as it takes. Revocations come first.

@@ -2,9 +2,11 @@ package upstream
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
+	"vigie/cluster/feedserve"
 	"vigie/cluster/internal/replica"
 	"vigie/cluster/internal/wait"
 	"vigie/watchlist"
@@ -32,7 +34,7 @@ func (s *Service) repeatAtPost(ctx context.Context, name string, task func(conte
 		if err == nil && level >= command.LifecycleReader {
 			err = task(ctx, h)
 		}
-		if err == nil || ctx.Err() != nil {
+		if err == nil || errors.Is(err, feedserve.ErrReturnDue) || ctx.Err() != nil {
 			pause = taskEvery
 			continue
 		}

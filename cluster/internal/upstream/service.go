@@ -45,6 +45,8 @@ type Service struct {
 	// PhotoCopies has an edge post's small copies of the listed photos, if KeepsCopies is set.
 	PhotoCopies *photocopies.Keeper
 	KeepsCopies bool
+	// BeforeHandIn is as in feedpull.Options.
+	BeforeHandIn func(context.Context)
 	// Trail sends an edge post's audit log home. It must be initialised before Run.
 	Trail trail.Uplink
 
@@ -60,6 +62,7 @@ type Service struct {
 func (s *Service) Init() {
 	s.puller = feedpull.New(s.Cluster, feedpull.Options{
 		Logger: s.Log, Actor: replica.NodeActor, Photo: s.HeldPhoto, HomeTime: s.hearHome, State: s.describePost, Trail: &s.Trail,
+		BeforeHandIn: s.BeforeHandIn,
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"vigie/cluster"
 	"vigie/cluster/audit"
+	"vigie/cluster/feedserve"
 	"vigie/internal/loss"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
@@ -234,6 +235,8 @@ func homeBackoff(last time.Duration, removed bool, err error) time.Duration {
 	case removed:
 		return time.Minute
 	case errors.Is(err, watchlist.ErrNoLeader): // There is no link, so nothing was sent.
+		return interval
+	case errors.Is(err, feedserve.ErrReturnDue): // The post is returning its copies.
 		return interval
 	}
 	return min(2*last, time.Minute)
