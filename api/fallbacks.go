@@ -178,8 +178,14 @@ func (c *completeDeps) completeRegion(d *Deps) {
 	c.Losses = struct {
 		Losses
 		Recovery
+		backend.RestoreReview
 		UnsettledLister
-	}{d.Losses, pick[Recovery](d.Losses, nothing{}), pick[UnsettledLister](d.Losses, nothing{})}
+	}{
+		d.Losses,
+		pick[Recovery](d.Losses, nothing{}),
+		pick[backend.RestoreReview](d.Losses, nothing{}),
+		pick[UnsettledLister](d.Losses, nothing{}),
+	}
 	c.previewedLosses = pick[UnsettledLister](d.Losses, unknown{})
 	c.EdgePosts = struct {
 		postLister
@@ -367,6 +373,11 @@ func (nothing) ListRecoveryTasks() ([]watchlist.Task, error)           { return 
 func (nothing) Unsettled() ([]UnsettledRecipient, error)               { return nil, nil }
 func (nothing) ListPostAddresses() ([]string, error)                   { return nil, nil }
 func (nothing) ListLackingPartners(string) ([]PartnerToCall, error)    { return nil, nil }
+
+func (nothing) ListDifferences() ([]backend.Difference, error) { return nil, nil }
+func (nothing) AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error) {
+	return watchlist.Advice{}, nil
+}
 
 func (nothing) PendingCopies(watchlist.Country, int) ([]watchlist.ScreenedCopy, error) {
 	return nil, nil

@@ -109,6 +109,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	h.partnersHandler = &partners.Handler{
 		Env: env, Access: filter, Partners: d.Partners, PartnerKeys: d.PartnerKeys, Feeds: d.Feeds, Disclosures: d.Disclosures,
 		Offices: directory, Losses: d.Losses, EdgePosts: d.EdgePosts, Entries: d.Entries, Adjudications: d.Adjudications, Cluster: d.Cluster,
+		Differences: &partners.DifferenceLister{Records: records, Restores: d.Losses, Warrants: d.Warrants},
 	}
 	h.Decider = &partners.Decider{Env: env, Records: records, Decisions: d.Decisions}
 	h.oversightHandler = &oversight.Handler{
@@ -176,6 +177,7 @@ func newRecords(d *completeDeps, env *request.Env) *access.Records {
 	}
 	adjudications := localReader{AdjudicationReader: d.Adjudications, local: d.Local}
 	filter.Records, filter.Reports, filter.Accounts, filter.EdgePosts = adjudications, d.Reports, d.Accounts, d.EdgePosts
+	filter.Restores = d.Losses
 	return &access.Records{
 		Decisions: d.Decisions,
 		Env:       env, Access: filter, Adjudications: adjudications, Local: d.Local, Reports: d.Reports, Disclosures: d.Disclosures,

@@ -4672,11 +4672,13 @@ paths:
     post:
       operationId: confirmRestore
       tags: [cluster]
-      summary: Confirm an edge post, or the accounts and keys, after a restore
+      summary: Confirm an edge post, the clearances, or the accounts and keys, after a restore
       description: |
         A backup or a snapshot brings back access that was removed after it was made. With `post`,
-        that edge post gets new items again. Without `post`, the accounts, API keys and partners
-        leave the cluster's `recovery_tasks`.
+        that edge post gets new items again, and the decisions that it has returned count everywhere.
+        With `clearances`, the restored clearances that no post disputes let their holders pass again.
+        With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+        leads no longer tell of the restore.
       x-permission: cluster.manage
       x-audit: policy
       x-change: undone by removeEdgePost
@@ -4768,9 +4770,9 @@ paths:
       description: |
         After a restore or a recovery, partners and edge posts send back the lost changes that this
         country had signed. This operation lists the returned items that nobody has changed since.
-        Check each item.
+        Check each item. An administrator also gets the decisions of people that differ, by person.
       x-permission: entries.write
-      x-audit: none
+      x-audit: read
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -8620,6 +8622,7 @@ components:
         status: {$ref: '#/components/schemas/Verdict'}
         stolen_machine: {type: string, description: 'The thief of this machine may have made the record, or a verdict in it.'}
         predates_restore: {type: boolean, description: 'The record is undecided and of a search before the last restore, which may have lost its decision.'}
+        history_gap: {$ref: '#/components/schemas/HistoryGap'}
         awaits: {type: boolean, description: 'Somebody has confirmed; another person must.'}
         discreet: {type: boolean, description: 'The first line was not shown the candidate.'}
         query_id: {type: string, description: 'Of the search; its audit event is on `node`.'}
@@ -8757,7 +8760,7 @@ components:
           type: string
           description: |
             `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
-            `awaits_review`, `own_national` or `overdue`. Kinds may be added.
+            `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`. Kinds may be added.
         text: {$ref: '#/components/schemas/Advice'}
     StopWarrant:
       type: object
@@ -8931,6 +8934,7 @@ components:
         by: {type: string, description: 'The login or id of the account that gave it, or a partner''s pseudonym.'}
         reason: {type: string}
         misused_identity: {type: boolean}
+        unconfirmed: {$ref: '#/components/schemas/UnconfirmedClearance'}
         barred: {type: boolean, description: 'It has no effect, because the entry lists one of its documents.'}
     ClearanceList:
       type: object
@@ -9265,6 +9269,7 @@ components:
       required: [reason]
       properties:
         post: {type: string, minLength: 1, maxLength: 64}
+        clearances: {type: boolean, description: 'Confirm the restored clearances that no edge post disputes. Not with `post`.'}
         reason: {type: string, minLength: 1, maxLength: 200}
     TheftTask:
       description: Something that a person must still do.
@@ -9320,6 +9325,7 @@ components:
         reason: {type: string}
         misused_identity: {type: boolean}
         documents: {type: integer, description: 'How many documents are known, as hashes.'}
+        unconfirmed: {$ref: '#/components/schemas/UnconfirmedClearance'}
         barred: {type: boolean, description: 'It has no effect, because the entry lists one of its documents.'}
     Cleared:
       description: |
@@ -9332,7 +9338,11 @@ components:
         at: {type: string, format: date-time}
         until: {type: string, format: date-time}
         misused_identity: {type: boolean}
+        unconfirmed: {$ref: '#/components/schemas/UnconfirmedClearance'}
         advice: {$ref: '#/components/schemas/Advice'}
+    UnconfirmedClearance:
+      type: boolean
+      description: A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
     HitReport:
       type: object
       additionalProperties: false
@@ -9845,6 +9855,9 @@ components:
           only with `need_more`, `not_checked` or `unsettled`, and in the wide list of `second_line_check` and `investigation`.'}
         may_have_expired: {$ref: '#/components/schemas/MayHaveExpired'}
         arrest: {$ref: '#/components/schemas/Arrest'}
+        restored:
+          description: The centre has gone back to an earlier state, so the alert may have been ended or refused. Show this advice.
+          allOf: [{$ref: '#/components/schemas/Advice'}]
         unsettled:
           type: boolean
           description: |
@@ -10712,7 +10725,53 @@ components:
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ReturnedRecord'}}
         unsettled: {type: array, description: 'Who has not answered yet, or waits for a decision.', items: {$ref: '#/components/schemas/UnsettledRecipient'}}
+        differences:
+          type: array
+          maxItems: 1000
+          description: 'For administrators, on the first page: on whom people may have decided otherwise, the most urgent first.'
+          items: {$ref: '#/components/schemas/DifferingPerson'}
+        more_differences: {type: integer, description: 'How many less urgent persons are left out.'}
         next: {type: string, description: 'Cursor of the next page; absent at the end.'}
+    DifferingPerson:
+      description: A listed person with all his warrants, a reported document, an account or an API key.
+      type: object
+      additionalProperties: false
+      required: [urgent, differences]
+      properties:
+        name: {type: string, description: 'The listed name, the login or the key''s label. Absent if it is gone, or hidden from the reader.'}
+        urgent: {type: boolean, description: 'Somebody may be held or let go wrongly until a person acts.'}
+        differences: {type: array, items: {$ref: '#/components/schemas/Difference'}}
+    Difference:
+      type: object
+      additionalProperties: false
+      required: [topic, state, text]
+      properties:
+        topic: {type: string, description: '`stop`, `clearance`, `partner`, `ending`, `erasure`, `account` or `key`. Topics may be added.'}
+        state:
+          type: string
+          description: |
+            `unconfirmed`: no copy vouches for what the centre has. `waits`: an unconfirmed post has returned a decision. `applied`: that
+            decision is in force again. `overtaken`: somebody has decided since. `left`: a person must settle it.
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        record: {type: string, description: 'The adjudication of a stop or a clearance.'}
+        post: {type: string, description: 'The post that has the traveller, or that has returned the decision.'}
+        by: {type: string, description: 'The login or id of whoever decided.'}
+        at: {type: string, format: date-time, description: 'When it was decided.'}
+        text: {$ref: '#/components/schemas/Advice'}
+    HistoryGap:
+      description: The centre was restored or recovered, and what was decided on the record between the two times may be missing.
+      type: object
+      additionalProperties: false
+      required: [from, until, state]
+      properties:
+        from: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        state:
+          type: string
+          description: |
+            `unconfirmed`: no copy vouches for the last step. `returned`: `post` has returned its copy, and is not confirmed yet.
+            `confirmed`: that post is confirmed. `decided`: a person has acted on the record since.
+        post: {type: string}
     PartnerPreview:
       type: object
       additionalProperties: false

@@ -2797,7 +2797,10 @@ type Adjudication struct {
 
 	// FollowUps What was done after the hit, oldest first.
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
-	Id        EntryId    `json:"id"`
+
+	// HistoryGap The centre was restored or recovered, and what was decided on the record between the two times may be missing.
+	HistoryGap HistoryGap `json:"history_gap,omitempty,omitzero"`
+	Id         EntryId    `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
 	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
@@ -3522,9 +3525,12 @@ type Candidate struct {
 	Prior float64 `json:"prior,omitempty,omitzero"`
 
 	// Provisional True for an entry that matches on this node alone and that nobody else has seen yet. Absent otherwise.
-	Provisional bool  `json:"provisional,omitempty,omitzero"`
-	Rank        int   `json:"rank"`
-	Revision    int64 `json:"revision"`
+	Provisional bool `json:"provisional,omitempty,omitzero"`
+	Rank        int  `json:"rank"`
+
+	// Restored The centre has gone back to an earlier state, so the alert may have been ended or refused. Show this advice.
+	Restored Advice `json:"restored,omitempty,omitzero"`
+	Revision int64  `json:"revision"`
 
 	// Specimen Demonstration data.
 	Specimen bool        `json:"specimen"`
@@ -3691,10 +3697,13 @@ type Clearance struct {
 	By string `json:"by"`
 
 	// Documents How many documents are known, as hashes.
-	Documents       int       `json:"documents"`
-	MisusedIdentity bool      `json:"misused_identity"`
-	Reason          string    `json:"reason"`
-	Until           time.Time `json:"until"`
+	Documents       int    `json:"documents"`
+	MisusedIdentity bool   `json:"misused_identity"`
+	Reason          string `json:"reason"`
+
+	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
+	Until       time.Time            `json:"until"`
 }
 
 // ClearanceInput defines model for ClearanceInput.
@@ -3743,7 +3752,10 @@ type Cleared struct {
 	Advice          Advice    `json:"advice"`
 	At              time.Time `json:"at"`
 	MisusedIdentity bool      `json:"misused_identity"`
-	Until           time.Time `json:"until"`
+
+	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
+	Until       time.Time            `json:"until"`
 }
 
 // Clock defines model for Clock.
@@ -4232,6 +4244,43 @@ type DetPoint struct {
 
 	// Fnmr The share of mates that it misses.
 	Fnmr float64 `json:"fnmr"`
+}
+
+// Difference defines model for Difference.
+type Difference struct {
+	// At When it was decided.
+	At time.Time `json:"at,omitempty,omitzero"`
+
+	// By The login or id of whoever decided.
+	By      string  `json:"by,omitempty,omitzero"`
+	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
+
+	// Post The post that has the traveller, or that has returned the decision.
+	Post string `json:"post,omitempty,omitzero"`
+
+	// Record The adjudication of a stop or a clearance.
+	Record string `json:"record,omitempty,omitzero"`
+
+	// State `unconfirmed`: no copy vouches for what the centre has. `waits`: an unconfirmed post has returned a decision. `applied`: that
+	// decision is in force again. `overtaken`: somebody has decided since. `left`: a person must settle it.
+	State string `json:"state"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+
+	// Topic `stop`, `clearance`, `partner`, `ending`, `erasure`, `account` or `key`. Topics may be added.
+	Topic string `json:"topic"`
+}
+
+// DifferingPerson A listed person with all his warrants, a reported document, an account or an API key.
+type DifferingPerson struct {
+	Differences []Difference `json:"differences"`
+
+	// Name The listed name, the login or the key's label. Absent if it is gone, or hidden from the reader.
+	Name string `json:"name,omitempty,omitzero"`
+
+	// Urgent Somebody may be held or let go wrongly until a person acts.
+	Urgent bool `json:"urgent"`
 }
 
 // DisclosedPart A group of fields that the partner country which owns the entry has disclosed of it. The
@@ -5629,6 +5678,17 @@ type Health struct {
 // HealthStatus defines model for Health.Status.
 type HealthStatus string
 
+// HistoryGap The centre was restored or recovered, and what was decided on the record between the two times may be missing.
+type HistoryGap struct {
+	From time.Time `json:"from"`
+	Post string    `json:"post,omitempty,omitzero"`
+
+	// State `unconfirmed`: no copy vouches for the last step. `returned`: `post` has returned its copy, and is not confirmed yet.
+	// `confirmed`: that post is confirmed. `decided`: a person has acted on the record since.
+	State string    `json:"state"`
+	Until time.Time `json:"until"`
+}
+
 // HitReport defines model for HitReport.
 type HitReport struct {
 	AnsweredAt time.Time `json:"answered_at,omitempty,omitzero"`
@@ -6470,10 +6530,13 @@ type ListedClearance struct {
 	MisusedIdentity bool    `json:"misused_identity,omitempty,omitzero"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Partner Country   `json:"partner,omitempty,omitzero"`
-	Post    string    `json:"post,omitempty,omitzero"`
-	Reason  string    `json:"reason,omitempty,omitzero"`
-	Until   time.Time `json:"until"`
+	Partner Country `json:"partner,omitempty,omitzero"`
+	Post    string  `json:"post,omitempty,omitzero"`
+	Reason  string  `json:"reason,omitempty,omitzero"`
+
+	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
+	Until       time.Time            `json:"until"`
 }
 
 // ListedPerson defines model for ListedPerson.
@@ -8613,13 +8676,20 @@ type ReportWritten struct {
 
 // RestoreConfirmation defines model for RestoreConfirmation.
 type RestoreConfirmation struct {
-	Post   string `json:"post,omitempty,omitzero"`
-	Reason string `json:"reason"`
+	// Clearances Confirm the restored clearances that no edge post disputes. Not with `post`.
+	Clearances bool   `json:"clearances,omitempty,omitzero"`
+	Post       string `json:"post,omitempty,omitzero"`
+	Reason     string `json:"reason"`
 }
 
 // ReturnedList defines model for ReturnedList.
 type ReturnedList struct {
-	Items []ReturnedRecord `json:"items"`
+	// Differences For administrators, on the first page: on whom people may have decided otherwise, the most urgent first.
+	Differences []DifferingPerson `json:"differences,omitempty,omitzero"`
+	Items       []ReturnedRecord  `json:"items"`
+
+	// MoreDifferences How many less urgent persons are left out.
+	MoreDifferences int `json:"more_differences,omitempty,omitzero"`
 
 	// Next Cursor of the next page; absent at the end.
 	Next string `json:"next,omitempty,omitzero"`
@@ -9320,7 +9390,7 @@ type StopView struct {
 // StopWarning defines model for StopWarning.
 type StopWarning struct {
 	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
-	// `awaits_review`, `own_national` or `overdue`. Kinds may be added.
+	// `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`. Kinds may be added.
 	Kind string `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.
@@ -9636,6 +9706,9 @@ type TypedValues struct {
 	DateOrder DateOrder    `json:"date_order,omitempty,omitzero"`
 	Values    []TypedValue `json:"values"`
 }
+
+// UnconfirmedClearance A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+type UnconfirmedClearance = bool
 
 // UndoReport defines model for UndoReport.
 type UndoReport struct {
@@ -12237,22 +12310,26 @@ type ClientInterface interface {
 	// Corresponds with GET /v1/cluster (the `GetCluster` operationId).
 	GetCluster(ctx context.Context, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ConfirmRestoreWithBody Confirm an edge post, or the accounts and keys, after a restore
+	// ConfirmRestoreWithBody Confirm an edge post, the clearances, or the accounts and keys, after a restore
 	//
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
-	// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-	// leave the cluster's `recovery_tasks`.
+	// that edge post gets new items again, and the decisions that it has returned count everywhere.
+	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+	// leads no longer tell of the restore.
 	//
 	// Takes any type of body and a specified content type.
 	//
 	// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
 	ConfirmRestoreWithBody(ctx context.Context, params *ConfirmRestoreParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*http.Response, error)
 
-	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+	// ConfirmRestore Confirm an edge post, the clearances, or the accounts and keys, after a restore
 	//
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
-	// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-	// leave the cluster's `recovery_tasks`.
+	// that edge post gets new items again, and the decisions that it has returned count everywhere.
+	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+	// leads no longer tell of the restore.
 	//
 	// Takes a body of the `application/json` content type.
 	//
@@ -12515,7 +12592,7 @@ type ClientInterface interface {
 	//
 	// After a restore or a recovery, partners and edge posts send back the lost changes that this
 	// country had signed. This operation lists the returned items that nobody has changed since.
-	// Check each item.
+	// Check each item. An administrator also gets the decisions of people that differ, by person.
 	//
 	// Corresponds with GET /v1/country/returned (the `ListReturned` operationId).
 	ListReturned(ctx context.Context, params *ListReturnedParams, reqEditors ...RequestEditorFn) (*http.Response, error)
@@ -16087,11 +16164,13 @@ func (c *Raw) GetCluster(ctx context.Context, reqEditors ...RequestEditorFn) (*h
 	return c.Client.Do(req)
 }
 
-// ConfirmRestoreWithBody Confirm an edge post, or the accounts and keys, after a restore
+// ConfirmRestoreWithBody Confirm an edge post, the clearances, or the accounts and keys, after a restore
 //
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
-// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-// leave the cluster's `recovery_tasks`.
+// that edge post gets new items again, and the decisions that it has returned count everywhere.
+// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+// leads no longer tell of the restore.
 //
 // Takes any type of body and a specified content type.
 //
@@ -16108,11 +16187,13 @@ func (c *Raw) ConfirmRestoreWithBody(ctx context.Context, params *ConfirmRestore
 	return c.Client.Do(req)
 }
 
-// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+// ConfirmRestore Confirm an edge post, the clearances, or the accounts and keys, after a restore
 //
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
-// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-// leave the cluster's `recovery_tasks`.
+// that edge post gets new items again, and the decisions that it has returned count everywhere.
+// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+// leads no longer tell of the restore.
 //
 // Takes a body of the `application/json` content type.
 //
@@ -16615,7 +16696,7 @@ func (c *Raw) ResumeFeed(ctx context.Context, params *ResumeFeedParams, body Res
 //
 // After a restore or a recovery, partners and edge posts send back the lost changes that this
 // country had signed. This operation lists the returned items that nobody has changed since.
-// Check each item.
+// Check each item. An administrator also gets the decisions of people that differ, by person.
 //
 // Corresponds with GET /v1/country/returned (the `ListReturned` operationId).
 func (c *Raw) ListReturned(ctx context.Context, params *ListReturnedParams, reqEditors ...RequestEditorFn) (*http.Response, error) {
@@ -31185,22 +31266,26 @@ type ClientWithResponsesInterface interface {
 	// Corresponds with GET /v1/cluster (the `GetCluster` operationId).
 	GetClusterWithResponse(ctx context.Context, reqEditors ...RequestEditorFn) (*GetClusterResponse, error)
 
-	// ConfirmRestoreWithBodyWithResponse Confirm an edge post, or the accounts and keys, after a restore
+	// ConfirmRestoreWithBodyWithResponse Confirm an edge post, the clearances, or the accounts and keys, after a restore
 	//
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
-	// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-	// leave the cluster's `recovery_tasks`.
+	// that edge post gets new items again, and the decisions that it has returned count everywhere.
+	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+	// leads no longer tell of the restore.
 	//
 	// Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 	//
 	// Corresponds with POST /v1/cluster/confirmations (the `ConfirmRestore` operationId).
 	ConfirmRestoreWithBodyWithResponse(ctx context.Context, params *ConfirmRestoreParams, contentType string, body io.Reader, reqEditors ...RequestEditorFn) (*ConfirmRestoreResponse, error)
 
-	// ConfirmRestoreWithResponse Confirm an edge post, or the accounts and keys, after a restore
+	// ConfirmRestoreWithResponse Confirm an edge post, the clearances, or the accounts and keys, after a restore
 	//
 	// A backup or a snapshot brings back access that was removed after it was made. With `post`,
-	// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-	// leave the cluster's `recovery_tasks`.
+	// that edge post gets new items again, and the decisions that it has returned count everywhere.
+	// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+	// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+	// leads no longer tell of the restore.
 	//
 	// Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 	//
@@ -31473,7 +31558,7 @@ type ClientWithResponsesInterface interface {
 	//
 	// After a restore or a recovery, partners and edge posts send back the lost changes that this
 	// country had signed. This operation lists the returned items that nobody has changed since.
-	// Check each item.
+	// Check each item. An administrator also gets the decisions of people that differ, by person.
 	//
 	// Returns a wrapper object for the known response body format(s).
 	//
@@ -42137,11 +42222,13 @@ func (c *ClientWithResponses) GetClusterWithResponse(ctx context.Context, reqEdi
 	return ParseGetClusterResponse(rsp)
 }
 
-// ConfirmRestoreWithBodyWithResponse Confirm an edge post, or the accounts and keys, after a restore
+// ConfirmRestoreWithBodyWithResponse Confirm an edge post, the clearances, or the accounts and keys, after a restore
 //
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
-// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-// leave the cluster's `recovery_tasks`.
+// that edge post gets new items again, and the decisions that it has returned count everywhere.
+// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+// leads no longer tell of the restore.
 //
 // Takes any type of body and a specified content type, and returns a wrapper object for the known response body format(s).
 //
@@ -42154,11 +42241,13 @@ func (c *ClientWithResponses) ConfirmRestoreWithBodyWithResponse(ctx context.Con
 	return ParseConfirmRestoreResponse(rsp)
 }
 
-// ConfirmRestoreWithResponse Confirm an edge post, or the accounts and keys, after a restore
+// ConfirmRestoreWithResponse Confirm an edge post, the clearances, or the accounts and keys, after a restore
 //
 // A backup or a snapshot brings back access that was removed after it was made. With `post`,
-// that edge post gets new items again. Without `post`, the accounts, API keys and partners
-// leave the cluster's `recovery_tasks`.
+// that edge post gets new items again, and the decisions that it has returned count everywhere.
+// With `clearances`, the restored clearances that no post disputes let their holders pass again.
+// With neither, the accounts, API keys and partners leave the cluster's `recovery_tasks`, and
+// leads no longer tell of the restore.
 //
 // Takes a body of the `application/json` content type, and returns a wrapper object for the known response body format(s).
 //
@@ -42575,7 +42664,7 @@ func (c *ClientWithResponses) ResumeFeedWithResponse(ctx context.Context, params
 //
 // After a restore or a recovery, partners and edge posts send back the lost changes that this
 // country had signed. This operation lists the returned items that nobody has changed since.
-// Check each item.
+// Check each item. An administrator also gets the decisions of people that differ, by person.
 //
 // Returns a wrapper object for the known response body format(s).
 //

@@ -2798,7 +2798,10 @@ type Adjudication struct {
 
 	// FollowUps What was done after the hit, oldest first.
 	FollowUps []FollowUp `json:"follow_ups,omitempty,omitzero"`
-	Id        EntryId    `json:"id"`
+
+	// HistoryGap The centre was restored or recovered, and what was decided on the record between the two times may be missing.
+	HistoryGap HistoryGap `json:"history_gap,omitempty,omitzero"`
+	Id         EntryId    `json:"id"`
 
 	// Instruction What to do about a record now. Act on `order` alone, and show `notice`, which tells of a cut link or a conflict.
 	// The fields after `advice` come with an `Adjudication`. A `Referral` has those on measures and the handover page.
@@ -3523,9 +3526,12 @@ type Candidate struct {
 	Prior float64 `json:"prior,omitempty,omitzero"`
 
 	// Provisional True for an entry that matches on this node alone and that nobody else has seen yet. Absent otherwise.
-	Provisional bool  `json:"provisional,omitempty,omitzero"`
-	Rank        int   `json:"rank"`
-	Revision    int64 `json:"revision"`
+	Provisional bool `json:"provisional,omitempty,omitzero"`
+	Rank        int  `json:"rank"`
+
+	// Restored The centre has gone back to an earlier state, so the alert may have been ended or refused. Show this advice.
+	Restored Advice `json:"restored,omitempty,omitzero"`
+	Revision int64  `json:"revision"`
 
 	// Specimen Demonstration data.
 	Specimen bool        `json:"specimen"`
@@ -3692,10 +3698,13 @@ type Clearance struct {
 	By string `json:"by"`
 
 	// Documents How many documents are known, as hashes.
-	Documents       int       `json:"documents"`
-	MisusedIdentity bool      `json:"misused_identity"`
-	Reason          string    `json:"reason"`
-	Until           time.Time `json:"until"`
+	Documents       int    `json:"documents"`
+	MisusedIdentity bool   `json:"misused_identity"`
+	Reason          string `json:"reason"`
+
+	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
+	Until       time.Time            `json:"until"`
 }
 
 // ClearanceInput defines model for ClearanceInput.
@@ -3744,7 +3753,10 @@ type Cleared struct {
 	Advice          Advice    `json:"advice"`
 	At              time.Time `json:"at"`
 	MisusedIdentity bool      `json:"misused_identity"`
-	Until           time.Time `json:"until"`
+
+	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
+	Until       time.Time            `json:"until"`
 }
 
 // Clock defines model for Clock.
@@ -4233,6 +4245,43 @@ type DetPoint struct {
 
 	// Fnmr The share of mates that it misses.
 	Fnmr float64 `json:"fnmr"`
+}
+
+// Difference defines model for Difference.
+type Difference struct {
+	// At When it was decided.
+	At time.Time `json:"at,omitempty,omitzero"`
+
+	// By The login or id of whoever decided.
+	By      string  `json:"by,omitempty,omitzero"`
+	EntryId EntryId `json:"entry_id,omitempty,omitzero"`
+
+	// Post The post that has the traveller, or that has returned the decision.
+	Post string `json:"post,omitempty,omitzero"`
+
+	// Record The adjudication of a stop or a clearance.
+	Record string `json:"record,omitempty,omitzero"`
+
+	// State `unconfirmed`: no copy vouches for what the centre has. `waits`: an unconfirmed post has returned a decision. `applied`: that
+	// decision is in force again. `overtaken`: somebody has decided since. `left`: a person must settle it.
+	State string `json:"state"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+
+	// Topic `stop`, `clearance`, `partner`, `ending`, `erasure`, `account` or `key`. Topics may be added.
+	Topic string `json:"topic"`
+}
+
+// DifferingPerson A listed person with all his warrants, a reported document, an account or an API key.
+type DifferingPerson struct {
+	Differences []Difference `json:"differences"`
+
+	// Name The listed name, the login or the key's label. Absent if it is gone, or hidden from the reader.
+	Name string `json:"name,omitempty,omitzero"`
+
+	// Urgent Somebody may be held or let go wrongly until a person acts.
+	Urgent bool `json:"urgent"`
 }
 
 // DisclosedPart A group of fields that the partner country which owns the entry has disclosed of it. The
@@ -5630,6 +5679,17 @@ type Health struct {
 // HealthStatus defines model for Health.Status.
 type HealthStatus string
 
+// HistoryGap The centre was restored or recovered, and what was decided on the record between the two times may be missing.
+type HistoryGap struct {
+	From time.Time `json:"from"`
+	Post string    `json:"post,omitempty,omitzero"`
+
+	// State `unconfirmed`: no copy vouches for the last step. `returned`: `post` has returned its copy, and is not confirmed yet.
+	// `confirmed`: that post is confirmed. `decided`: a person has acted on the record since.
+	State string    `json:"state"`
+	Until time.Time `json:"until"`
+}
+
 // HitReport defines model for HitReport.
 type HitReport struct {
 	AnsweredAt time.Time `json:"answered_at,omitempty,omitzero"`
@@ -6471,10 +6531,13 @@ type ListedClearance struct {
 	MisusedIdentity bool    `json:"misused_identity,omitempty,omitzero"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Partner Country   `json:"partner,omitempty,omitzero"`
-	Post    string    `json:"post,omitempty,omitzero"`
-	Reason  string    `json:"reason,omitempty,omitzero"`
-	Until   time.Time `json:"until"`
+	Partner Country `json:"partner,omitempty,omitzero"`
+	Post    string  `json:"post,omitempty,omitzero"`
+	Reason  string  `json:"reason,omitempty,omitzero"`
+
+	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
+	Until       time.Time            `json:"until"`
 }
 
 // ListedPerson defines model for ListedPerson.
@@ -8614,13 +8677,20 @@ type ReportWritten struct {
 
 // RestoreConfirmation defines model for RestoreConfirmation.
 type RestoreConfirmation struct {
-	Post   string `json:"post,omitempty,omitzero"`
-	Reason string `json:"reason"`
+	// Clearances Confirm the restored clearances that no edge post disputes. Not with `post`.
+	Clearances bool   `json:"clearances,omitempty,omitzero"`
+	Post       string `json:"post,omitempty,omitzero"`
+	Reason     string `json:"reason"`
 }
 
 // ReturnedList defines model for ReturnedList.
 type ReturnedList struct {
-	Items []ReturnedRecord `json:"items"`
+	// Differences For administrators, on the first page: on whom people may have decided otherwise, the most urgent first.
+	Differences []DifferingPerson `json:"differences,omitempty,omitzero"`
+	Items       []ReturnedRecord  `json:"items"`
+
+	// MoreDifferences How many less urgent persons are left out.
+	MoreDifferences int `json:"more_differences,omitempty,omitzero"`
 
 	// Next Cursor of the next page; absent at the end.
 	Next string `json:"next,omitempty,omitzero"`
@@ -9321,7 +9391,7 @@ type StopView struct {
 // StopWarning defines model for StopWarning.
 type StopWarning struct {
 	// Kind `specimen`, `armed`, `violent`, `escape_risk`, `minor`, `stolen_document`, `reported_document`, `caveat`, `already_arrested`,
-	// `awaits_review`, `own_national` or `overdue`. Kinds may be added.
+	// `awaits_review`, `own_national` or `overdue`; papers also have `history_gap`. Kinds may be added.
 	Kind string `json:"kind"`
 
 	// Text One short instruction for whoever takes the photo or reads the document.
@@ -9637,6 +9707,9 @@ type TypedValues struct {
 	DateOrder DateOrder    `json:"date_order,omitempty,omitzero"`
 	Values    []TypedValue `json:"values"`
 }
+
+// UnconfirmedClearance A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
+type UnconfirmedClearance = bool
 
 // UndoReport defines model for UndoReport.
 type UndoReport struct {
@@ -11580,7 +11653,7 @@ type ServerInterface interface {
 	// GetCluster Read the state of the cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx echo.Context) error
-	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+	// ConfirmRestore Confirm an edge post, the clearances, or the accounts and keys, after a restore
 	// (POST /v1/cluster/confirmations)
 	ConfirmRestore(ctx echo.Context, params ConfirmRestoreParams) error
 	// MoveHome Give an edge post the new addresses of its home cluster
@@ -20868,7 +20941,7 @@ type StrictServerInterface interface {
 	// GetCluster Read the state of the cluster as this node sees it
 	// (GET /v1/cluster)
 	GetCluster(ctx context.Context, request GetClusterRequestObject) (GetClusterResponseObject, error)
-	// ConfirmRestore Confirm an edge post, or the accounts and keys, after a restore
+	// ConfirmRestore Confirm an edge post, the clearances, or the accounts and keys, after a restore
 	// (POST /v1/cluster/confirmations)
 	ConfirmRestore(ctx context.Context, request ConfirmRestoreRequestObject) (ConfirmRestoreResponseObject, error)
 	// MoveHome Give an edge post the new addresses of its home cluster

@@ -85,6 +85,7 @@ type CompletePartnerKeys interface {
 type CompleteLosses interface {
 	Losses
 	Recovery
+	RestoreReview
 	UnsettledLister
 }
 

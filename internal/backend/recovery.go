@@ -16,6 +16,26 @@ type Recovery interface {
 	ListRecoveryTasks() ([]watchlist.Task, error)
 }
 
+// RestoreReview knows what people may have decided otherwise than a restored cluster has it. A Losses may implement it.
+type RestoreReview interface {
+	// AdviseOnRestore returns what the reader of a lead on an entry or a reported document must know of a restore, or the zero value.
+	AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error)
+	// ListDifferences returns the most urgent first.
+	ListDifferences() ([]Difference, error)
+}
+
+// Difference is as in the contract. It concerns an Entry, or else an Account, which may be an API key.
+type Difference struct {
+	Topic, State string
+	IsUrgent     bool
+	Entry        watchlist.EntryID
+	Account      string
+	Record       watchlist.AdjudicationID
+	Post, By     string
+	At           int64
+	Text         watchlist.Advice
+}
+
 // UnsettledRecipient is as in the contract.
 type UnsettledRecipient struct {
 	Recipient, Cause string

@@ -26,6 +26,8 @@ type Lead struct {
 	IsMinor bool
 	// IsOverdue tells that the record has kept its traveller for longer than the country's limit.
 	IsOverdue bool
+	// IsOnPaper tells that the lead is printed, without the instruction that a screen shows beside it.
+	IsOnPaper bool
 
 	shownNationality watchlist.Country
 }

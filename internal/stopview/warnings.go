@@ -34,6 +34,7 @@ var rules = []rule{
 	{"awaits_review", warnOfUnreviewed},
 	{"own_national", warnOfNational},
 	{"overdue", warnOfDelay},
+	{"history_gap", warnOfGap},
 }
 
 func listWarnings(leads []Lead) (warnings []Warning) {
@@ -195,6 +196,14 @@ func warnOfDelay(l *Lead, _ []Lead) []watchlist.Advice {
 		return nil
 	}
 	return say("Au poste au-delà du délai fixé", "At the post for longer than the set time", "No posto para além do prazo fixado")
+}
+
+// warnOfGap says on paper what the instruction's notice says on a screen.
+func warnOfGap(l *Lead, _ []Lead) []watchlist.Advice {
+	if !l.IsOnPaper || l.Record.Gap.Until == 0 {
+		return nil
+	}
+	return []watchlist.Advice{lifecycle.DescribeGap(l.Record.Gap)}
 }
 
 // ListWarningsWith returns the view's warnings, with those that follow from an attachment, which may be nil.

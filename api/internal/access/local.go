@@ -25,7 +25,8 @@ func (rs *Records) IsCutOff(isUnsent bool, changedAt int64) bool {
 	return isOverdue || !rs.Consistency.Stamp().Connected
 }
 
-// NoteDelay has an instruction say that the alert may have ended unheard: this node is cut off, or its owner's list is late.
+// NoteDelay has an instruction say that the alert may have ended unheard: this node is cut off, its owner's list is late, or the
+// centre has gone back to an earlier state.
 func (rs *Records) NoteDelay(next *lifecycle.Instruction, entry watchlist.EntryID, isCutOff bool) {
 	isLate := func(p watchlist.PartnerAge) bool { return p.Origin == entry.Origin() && (p.Late || p.Quarantine != "") }
 	if isCutOff {
@@ -33,6 +34,7 @@ func (rs *Records) NoteDelay(next *lifecycle.Instruction, entry watchlist.EntryI
 	} else if slices.ContainsFunc(rs.Consistency.Stamp().Partners, isLate) {
 		next.NoteLateList()
 	}
+	next.NoteRestore(rs.Access.adviseOnRestore(entry))
 }
 
 // RequireAppointed refuses an account of an edge post that the home does not let decide.

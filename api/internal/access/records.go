@@ -63,7 +63,7 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
 	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
 	out.Overdue, out.Block = lifecycle.IsOverdue(&a, rs.ReadLimits(), rs.Now().UnixMilli()), string(a.Block)
-	out.PredatesRestore = rs.predatesRestore(&a)
+	out.PredatesRestore, out.HistoryGap = rs.predatesRestore(&a), describeGap(a.Gap)
 	out.StolenMachine = rs.Thefts.FindStolenSender(&a)
 	switch {
 	case isDocument && auth.Allowed(c.Caller.Principal, auth.DocumentsRead):
@@ -176,20 +176,11 @@ func (rs *Records) FindLatest(ctx context.Context, id string) (watchlist.Adjudic
 func (rs *Records) Find(ctx context.Context, id string) (watchlist.Adjudication, error) {
 	a, err := rs.Adjudications.Adjudication(watchlist.AdjudicationID(id))
 	if err != nil {
-		return a, err
+		return a, rs.explainMissing(err)
 	}
 	v, err := rs.Access.VisibilityOf(request.CallOf(ctx))
 	if err == nil && rs.Access.HidesRecord(v, &a) {
-		return watchlist.Adjudication{}, watchlist.ErrNotFound
+		return watchlist.Adjudication{}, rs.explainMissing(watchlist.ErrNotFound)
 	}
 	return a, err
-}
-
-// predatesRestore reports whether an undecided record is of a search before the last restore, which may have lost its decision.
-func (rs *Records) predatesRestore(a *watchlist.Adjudication) bool {
-	if a.DecidedAt != 0 {
-		return false
-	}
-	restored, err := rs.Recovery.RestoredAt()
-	return err == nil && a.Encounter.At < restored
 }

@@ -92,6 +92,7 @@ func (rs *Records) ViewOnPaper(c *request.Call, stop lifecycle.Stop, admits func
 			evidenceOnly = append(evidenceOnly, lead)
 			continue
 		}
+		lead.IsOnPaper = true
 		lifecycle.NoteLastWord(&lead.Record, l.Alert, rs.Now().UnixMilli())
 		leads = append(leads, lead)
 	}

@@ -30,6 +30,7 @@ type Filter struct {
 	EdgePosts backend.EdgePosts
 	Notes     backend.CompleteNotes
 	Local     backend.CompleteLocal
+	Restores  backend.RestoreReview
 }
 
 // Owner returns the country and service that own the records which the caller writes.
@@ -252,6 +253,7 @@ func (fl *Filter) LimitLead(c *request.Call, v Visibility, lead *watchlist.Lead,
 	}
 	fl.markMayHaveExpired(&out, lead)
 	fl.markArrests(out.Candidates)
+	fl.markRestored(&out, lead)
 	return out
 }
 

@@ -81,6 +81,9 @@ func (h *Handler) WithdrawClearance(
 	if errors.Is(err, watchlist.ErrNotFound) && h.Records.IsEdgePost() {
 		return nil, request.FailDetail("at_home", "This post has only its own records of the last 30 days: revoke other clearances at home.")
 	}
+	if errors.Is(err, watchlist.ErrNotFound) {
+		return h.withdrawWithoutRecord(ctx, i, req, err)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -89,6 +92,37 @@ func (h *Handler) WithdrawClearance(
 	}
 	out, err := h.putClearance(ctx, req.Adjudication, i, watchlist.Clearance{Adjudication: a.ID, Reason: strings.TrimSpace(in.Reason)})
 	return gen.WithdrawClearance200JSONResponse(out), err
+}
+
+// withdrawWithoutRecord revokes a clearance that an edge post has returned, and whose record a restore has lost. If there is no such
+// clearance that the caller may see, the error is notFound.
+func (h *Handler) withdrawWithoutRecord(
+	ctx context.Context, i request.Idempotency, req gen.WithdrawClearanceRequestObject, notFound error,
+) (gen.WithdrawClearanceResponseObject, error) {
+	c, id := request.CallOf(ctx), watchlist.AdjudicationID(req.Adjudication)
+	if _, err := h.Adjudications.Adjudication(id); err == nil {
+		return nil, notFound // The record is hidden from the caller.
+	}
+	for x, err := range h.Access.Notes.NewestClearances() {
+		if err != nil {
+			return nil, err
+		}
+		if x.Adjudication != id {
+			continue
+		}
+		e, err := h.Access.FindEntry(x.Entry)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := h.Access.RequireVisible(c, e, access.GroupsToClear); err != nil {
+			return nil, err
+		}
+		c.Event.Entries = []watchlist.EntryID{x.Entry}
+		revoked := watchlist.Clearance{Adjudication: id, Entry: x.Entry, Reason: strings.TrimSpace(req.Body.Reason)}
+		out, err := h.putClearance(ctx, req.Adjudication, i, revoked)
+		return gen.WithdrawClearance200JSONResponse(out), err
+	}
+	return nil, notFound
 }
 
 // requireClearance refuses a record's clearance to a service that has not stopped the traveller and could not have given it.
@@ -164,7 +198,7 @@ func (h *Handler) findClearance(a *watchlist.Adjudication) (gen.Clearance, error
 			e := h.Records.FindAlert(a).Entry
 			return gen.Clearance{
 				At: wire.TimeAt(c.At), Until: wire.TimeAt(c.Until), By: c.By,
-				Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks),
+				Reason: c.Reason, MisusedIdentity: c.Misused, Documents: len(c.Marks), Unconfirmed: c.Unconfirmed,
 				Barred: e != nil && lifecycle.IsBarred(&c, e, h.Now().UnixMilli()),
 			}, nil
 		}

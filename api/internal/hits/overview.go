@@ -150,7 +150,7 @@ func (h *Overview) describeClearance(v access.Visibility, x *placedClearance, e 
 	item := gen.ListedClearance{
 		Id: string(x.Adjudication), EntryId: string(e.ID), EntryName: access.VisibleName(v, e), Post: x.post,
 		At: wire.TimeAt(x.At), Until: wire.TimeAt(x.Until), By: cmp.Or(h.Records.FindLogin(x.By), x.By), Reason: x.Reason,
-		MisusedIdentity: x.Misused, Barred: lifecycle.IsBarred(&x.Clearance, e, h.Now().UnixMilli()),
+		MisusedIdentity: x.Misused, Unconfirmed: x.Unconfirmed, Barred: lifecycle.IsBarred(&x.Clearance, e, h.Now().UnixMilli()),
 	}
 	if len(x.Marks) == 0 {
 		item.Partner = string(x.Adjudication.Origin())

@@ -2,6 +2,7 @@ package nodes
 
 import (
 	"context"
+	"strconv"
 
 	"vigie/api/auth"
 	"vigie/api/gen"
@@ -11,14 +12,18 @@ import (
 	"vigie/watchlist/command"
 )
 
-// ConfirmRestore records that a post, or everybody else whom a restore brought back, may stay.
+// ConfirmRestore records that a post, the clearances, or everybody else whom a restore brought back, may stay.
 func (h *Handler) ConfirmRestore(ctx context.Context, req gen.ConfirmRestoreRequestObject) (gen.ConfirmRestoreResponseObject, error) {
 	c, in := request.CallOf(ctx), req.Body
 	c.Event.Subject, c.Event.Reason = "accounts", in.Reason
 	if in.Post != "" {
 		c.Event.Subject = "edge-post:" + in.Post
 	}
-	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), command.RestoreConfirm{Post: in.Post})
+	confirm := command.RestoreConfirm{Post: in.Post, Clearances: in.Clearances}
+	r, err := h.Propose(ctx, request.NewIdempotency(req.Params.IdempotencyKey, "", in), confirm)
+	if in.Clearances {
+		c.Event.Subject, c.Event.Changes = "clearances", []string{"confirmed=" + strconv.FormatUint(r.Revision, 10)}
+	}
 	return gen.ConfirmRestore200JSONResponse(wire.WrittenOut(r)), err
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"strings"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/offices"
 	"vigie/api/internal/request"
@@ -107,6 +108,14 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 		return x
 	})}
 	out.Next = cur.Next(next)
-	out.Unsettled, err = h.listUnsettled()
+	if out.Unsettled, err = h.listUnsettled(); err != nil {
+		return nil, err
+	}
+	if c := request.CallOf(ctx); cur.After == "" && auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
+		out.Differences, out.MoreDifferences, err = h.Differences.List(c)
+	}
+	if len(out.Differences) == 0 && err == nil {
+		request.CallOf(ctx).Event.Kind = "" // Nobody is named.
+	}
 	return out, err
 }

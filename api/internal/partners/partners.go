@@ -34,6 +34,7 @@ type Handler struct {
 	Entries       backend.CompleteEntries
 	Adjudications backend.AdjudicationReader
 	Cluster       backend.ClusterInfo
+	Differences   *DifferenceLister
 }
 
 // GetCountry returns this country's federation identity.

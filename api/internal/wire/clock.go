@@ -21,8 +21,15 @@ func ClockDoubtOut(d watchlist.ClockDoubt) *gen.ClockDoubt {
 
 // PrefixMayHaveExpired puts the advice to check with the owner before another advice.
 func PrefixMayHaveExpired(a gen.Advice) gen.Advice {
-	check := watchlist.MayHaveExpiredAdvice()
-	return gen.Advice{Fr: check.French + " " + a.Fr, En: check.English + " " + a.En, Pt: check.Portuguese + " " + a.Pt}
+	return PrefixAdvice(watchlist.MayHaveExpiredAdvice(), a)
+}
+
+// PrefixAdvice puts an advice, which may be zero, before another.
+func PrefixAdvice(first watchlist.Advice, a gen.Advice) gen.Advice {
+	if first == (watchlist.Advice{}) {
+		return a
+	}
+	return gen.Advice{Fr: first.French + " " + a.Fr, En: first.English + " " + a.En, Pt: first.Portuguese + " " + a.Pt}
 }
 
 // expiryWords has a sentence and a remedy for each kind of expiry. The name and the date take the place of %s. It is only read.

@@ -236,7 +236,9 @@ func clearedOut(c *watchlist.Clearance) gen.Cleared {
 	if c == nil {
 		return gen.Cleared{}
 	}
-	return gen.Cleared{At: TimeAt(c.At), Until: TimeAt(c.Until), MisusedIdentity: c.Misused, Advice: AdviceOut(c.Notice())}
+	return gen.Cleared{
+		At: TimeAt(c.At), Until: TimeAt(c.Until), MisusedIdentity: c.Misused, Unconfirmed: c.Unconfirmed, Advice: AdviceOut(c.Notice()),
+	}
 }
 
 // clearedLineOut is like clearedOut, for a lead that does not show the entry.

@@ -265,8 +265,8 @@ func (p *Printer) writeCandidateNotes(c client.Candidate) {
 	if c.Threshold == client.CandidateThresholdBelow {
 		p.writeDetail("below the threshold")
 	}
-	for _, notice := range []string{p.Advice(c.Limited.Notice), p.Advice(c.Cleared.Advice), p.Advice(c.Arrest.Notice)} {
-		if notice != "" {
+	for _, advice := range []client.Advice{c.Limited.Notice, c.Cleared.Advice, c.Arrest.Notice, c.Restored} {
+		if notice := p.Advice(advice); notice != "" {
 			p.writeDetail("%s", notice)
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"vigie/api"
 	"vigie/cluster"
 	"vigie/cluster/registry"
+	"vigie/cmd/internal/differences"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 	"vigie/watchlist/sharing"
@@ -112,4 +114,29 @@ func (a partnerAdapter) checkHeldBack(o *obstacles) error {
 		o.add("held_back")
 	}
 	return err
+}
+
+// AdviseOnRestore implements backend.RestoreReview.
+func (a partnerAdapter) AdviseOnRestore(entry watchlist.EntryID) (_ watchlist.Advice, err error) {
+	v, err := a.reg.View()
+	if err != nil {
+		return watchlist.Advice{}, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	return differences.AdviseOnEntry(v, entry)
+}
+
+// ListDifferences implements backend.RestoreReview.
+func (a partnerAdapter) ListDifferences() ([]backend.Difference, error) {
+	review, err := a.readReview()
+	return review.Differences, err
+}
+
+func (a partnerAdapter) readReview() (_ differences.Review, err error) {
+	v, err := a.reg.View()
+	if err != nil {
+		return differences.Review{}, err
+	}
+	defer func() { err = errors.Join(err, v.Close()) }()
+	return differences.Read(v, a.now().UnixMilli())
 }

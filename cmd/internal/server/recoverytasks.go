@@ -3,6 +3,8 @@ package server
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 
 	"vigie/cluster/registry"
@@ -13,12 +15,17 @@ import (
 var recoveryInstructions = map[string]string{
 	"went_back": "THIS NODE HAS GONE BACK IN TIME, as to a snapshot of its disk: SUBJECT had a later list that it had signed. If " +
 		"nobody put it back, its keys are stolen: see 'vigie country --help'.",
-	"accounts": "These accounts can sign in, with their earlier passwords. Disable again those that were shut out since: SUBJECT.",
-	"keys":     "These API keys are not revoked. Revoke again those that were revoked since: SUBJECT.",
-	"partners": "These countries are partners. Remove again those that were removed since: SUBJECT.",
-	"confirm": "Repeat later refusals and terms for partners: without them, a refused person is stopped and reported again. " +
-		"Repeat later erasures and reports of stolen nodes, and read 'vigie country returned'. " +
-		"Then run 'vigie cluster confirm --reason TEXT', and make a backup.",
+	"accounts":    "These accounts can sign in, with their earlier passwords. Disable again those that were shut out since: SUBJECT.",
+	"keys":        "These API keys are not revoked. Revoke again those that were revoked since: SUBJECT.",
+	"partners":    "These countries are partners. Remove again those that were removed since: SUBJECT.",
+	"differences": "URGENT differences: SUBJECT. Somebody may be held or let go wrongly: read 'vigie country returned'.",
+	"clearances": "Restored clearances that let nobody pass yet, and that no post disputes: SUBJECT. Have those revoked again that " +
+		"were revoked since ('vigie hit clearances'), then run 'vigie cluster confirm --clearances --reason TEXT'.",
+	"clearances_early": "The restored clearances let nobody pass yet. These posts have not said which were revoked since: SUBJECT. " +
+		"Wait for them, or check 'vigie hit clearances' yourself. Then run 'vigie cluster confirm --clearances --reason TEXT'.",
+	"confirm": "Read 'vigie country returned', and repeat what no post has returned: refusals, terms for partners, endings, erasures " +
+		"and reports of stolen nodes. Ask this cluster's own desks whom they hold. Until you run 'vigie cluster confirm --reason TEXT', " +
+		"every lead says to call the centre. Then make a backup.",
 	"post_unconfirmed": "Post SUBJECT gets withdrawals but NO NEW ENTRIES. If it is still in your hands: " +
 		"'vigie cluster confirm --post SUBJECT --reason TEXT'. If not: 'vigie cluster stolen SUBJECT'.",
 	"post_silent": "Post SUBJECT has not given back what it holds. If this cluster has a new address, run " +
@@ -45,15 +52,17 @@ func (a partnerAdapter) RestoredAt() (int64, error) {
 
 // ListRecoveryTasks returns what people must do since a restore, a rollback or a recovery, and about posts that refuse the list.
 func (a partnerAdapter) ListRecoveryTasks() ([]watchlist.Task, error) {
-	tasks, errReview := a.listReviewTasks()
+	urgent, clearances, errDifferences := a.listDifferenceTasks()
+	review, errReview := a.listReviewTasks()
 	feeds, errFeeds := a.reg.Feeds()
 	border, errBorder := a.reg.Border()
 	if errors.Is(errBorder, watchlist.ErrNotFound) {
 		errBorder = nil
 	}
-	if err := errors.Join(errReview, errFeeds, errBorder); err != nil {
+	if err := errors.Join(errDifferences, errReview, errFeeds, errBorder); err != nil {
 		return nil, fmt.Errorf("list the tasks after a loss: %w", err)
 	}
+	tasks := slices.Concat(urgent, review)
 	for _, f := range feeds {
 		switch {
 		case f.Ended:
@@ -63,7 +72,29 @@ func (a partnerAdapter) ListRecoveryTasks() ([]watchlist.Task, error) {
 			tasks = append(tasks, listPartnerTasks(&f, border)...)
 		}
 	}
-	return tasks, nil
+	return append(tasks, clearances...), nil
+}
+
+// listDifferenceTasks returns the task that leads to urgent differences, and that of the clearances. Each list has at most one.
+func (a partnerAdapter) listDifferenceTasks() (urgent, clearances []watchlist.Task, _ error) {
+	review, err := a.readReview()
+	count := 0
+	for _, d := range review.Differences {
+		if d.IsUrgent {
+			count++
+		}
+	}
+	if count > 0 && review.IsOpen {
+		urgent = append(urgent, makeRecoveryTask("differences", strconv.Itoa(count)))
+	}
+	switch {
+	case review.AgreedClearances == 0:
+	case len(review.OwingPosts) > 0:
+		clearances = append(clearances, makeRecoveryTask("clearances_early", review.OwingPosts...))
+	default:
+		clearances = append(clearances, makeRecoveryTask("clearances", strconv.Itoa(review.AgreedClearances)))
+	}
+	return urgent, clearances, err
 }
 
 // listReviewTasks names who has access by the earlier state, until somebody has confirmed them.

@@ -89,7 +89,8 @@ func TestE2ERecover(t *testing.T) {
 	if rep.Done || len(stays) != 3 || !stays[c.Name(other)] || stays["node3"] || stays["node4"] {
 		t.Errorf("%+v", rep)
 	}
-	v.has(v.ok(args...), "Nothing was changed", "--confirm '"+rep.Confirm+"'", "node3", "does not answer")
+	v.has(v.ok(args...), "Nothing was changed", "--confirm '"+rep.Confirm+"'", "node3", "does not answer",
+		"No clearance lets its holder pass", "have access again")
 	v.fails(exitUsage, "--reason is required", append(args, "--confirm", rep.Confirm)...)
 	v.fails(exitFailure, rep.Confirm, append(args, "--reason", "x", "--confirm", "yes")...)
 	v.has(v.ok(append(args, "--reason", "the hall burnt down", "--confirm", rep.Confirm)...), "Recovered", "vigie serve")
@@ -118,6 +119,7 @@ func TestE2ERecover(t *testing.T) {
 	if err != nil || len(st.Members) != 2 {
 		t.Errorf("%+v %v", st, err)
 	}
+	v.has(v.ok("status", "--server", c.URL(self)), "RECOVERY. Still to do", "These API keys are not revoked", "vigie cluster confirm")
 	v.has(v.ok("audit", "list", "--newest", "--json", "--server", c.URL(self)), "recoverCluster", "the hall burnt down")
 	v.has(v.ok("audit", "list", "--server", c.URL(self)), "MISSING of the log of node3", "MISSING of the log of node4")
 }

@@ -1,5 +1,5 @@
-// A home is put back to a snapshot, and its administrator confirms who stays.
-// size: large
+// A home is put back to a snapshot, and its administrator reads what differs and confirms who stays.
+// size: medium
 import assert from 'node:assert/strict'
 import { existsSync } from 'node:fs'
 import { cp, rename, rm } from 'node:fs/promises'
@@ -14,9 +14,14 @@ const press = (page, name) => page.getByRole('button', { name, exact: true }).cl
 
 async function putBack(home, post) {
   const [data, snapshot] = ['data', 'snapshot'].map((folder) => join(home.dir, home.nodes[0].name, folder))
+  const lifted = await home.entry({ names: [{ kind: 'primary', full: 'Lassana CAMARA' }] })
+  await home.user('awa.ndiaye')
+  await post.waitFor(0, () => post.vigie('entry', 'get', lifted.id))
   await home.stop(0)
   await cp(data, snapshot, { recursive: true })
   await home.run(0)
+  await home.vigie('user', 'disable', 'awa.ndiaye')
+  await home.vigie('entry', 'withdraw', lifted.id, '--kind', 'lifted', '--reason', 'Mandat levé')
   const { id } = await home.entry({ names: [{ kind: 'primary', full: 'Oumar BALDÉ' }] })
   await post.waitFor(0, () => post.vigie('entry', 'get', id))
   await home.stop(0)
@@ -48,6 +53,15 @@ test('a post and the accounts are confirmed after a snapshot', { skip: missing &
   await accessible(page, 'recovery')
   await fits(page, 'recovery')
   await shot(page, 'recovery')
+
+  await tasks.getByRole('link', { name: 'Voir les écarts' }).first().click()
+  const differences = page.getByRole('region', { name: 'Après la restauration' })
+  await differences.getByRole('article').filter({ hasText: 'Lassana CAMARA' }).getByText('La fiche a été levée').waitFor()
+  await differences.getByRole('article').filter({ hasText: 'awa.ndiaye' }).getByText('Le compte a été désactivé').waitFor()
+  await accessible(page, 'differences')
+  await fits(page, 'differences')
+  await shot(page, 'differences')
+  await page.goBack()
   for (const name of ['Confirmer kidira', 'Confirmer']) {
     await press(tasks, name)
     await page.getByRole('dialog').getByRole('textbox').fill('vérifié par téléphone')

@@ -126,10 +126,15 @@ func writeRecovery(w io.Writer, rep *recoverReport, config string) {
 			"they get nothing new until the offline key has signed for it: 'vigie country request', 'sign', 'install'")
 		cli.Row(w, "", "what they hold of the lost end comes back, photos included: 'vigie country returned'")
 	}
+	if !rep.IsEdgePost {
+		writeLostDecisions(w)
+		cli.Row(w, "  Accounts, keys, partners and posts that were shut out after this node's last write have access again.")
+	}
 	cli.Row(w, "")
 	if rep.Done {
 		cli.Row(w, "Recovered. Next:")
 		cli.Row(w, "  vigie serve --config "+config)
+		cli.Row(w, "  vigie status", "what to check and confirm; until then, edge posts get no new entries")
 		cli.Row(w, "  vigie token create", "to add nodes; the forgotten ones join with an empty data folder: keep what it held, it is evidence")
 		return
 	}

@@ -179,6 +179,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	writeEncoders(w, out.faces)
 	writeAccessFiles(w, out.CAFile, "give it to clients: the old one is not trusted any more", out.CAFingerprint, out.ContextFile)
 	writeAdmitted(w, out.Admitted)
+	writeLostDecisions(w)
 	cli.Row(w, "")
 	cli.Row(w, "Next:")
 	if out.created {
@@ -188,7 +189,7 @@ func writeRestore(w io.Writer, out *restoreOutput) {
 	cli.Row(w, "  vigie status"+out.contextFlag, "what to check and confirm; until then, edge posts get no new entries")
 	cli.Row(w, "  vigie token create"+out.contextFlag, "to add further nodes: vigie join --token …")
 	cli.Row(w, "  vigie country returned"+out.contextFlag,
-		"what partner countries and edge posts give back, once they come: entries and photos written after the backup")
+		"what differs, by person, and what partners and edge posts give back once they come")
 }
 
 // writeAdmitted lists who has access again.
@@ -199,4 +200,13 @@ func writeAdmitted(w io.Writer, a *registry.Admitted) {
 	cli.Row(w, "  partners", cli.Dash(strings.Join(a.Partners, ", ")))
 	cli.Row(w, "  accounts", cli.Dash(strings.Join(a.Accounts, ", ")))
 	cli.Row(w, "  API keys", cli.Dash(strings.Join(a.Keys, ", ")))
+}
+
+// writeLostDecisions says what a restore and a recovery both do to the decisions of people.
+func writeLostDecisions(w io.Writer) {
+	cli.Row(w, "")
+	cli.Row(w, "Later verdicts, measures, clearances, refusals, endings, erasures and disabled accounts are lost here:")
+	cli.Row(w, "  Edge posts return those that they know. They count everywhere once you confirm the post.")
+	cli.Row(w, "  A traveller who waits or is held is compared again, unless a post vouches for his record.")
+	cli.Row(w, "  No clearance lets its holder pass until you confirm the clearances.")
 }

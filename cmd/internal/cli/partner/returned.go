@@ -1,6 +1,7 @@
 package partner
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -14,7 +15,7 @@ import (
 func countryReturnedCmd(env *cli.Env) *cobra.Command {
 	params := &client.ListReturnedParams{}
 	cmd := &cobra.Command{
-		Use: "returned", Short: "List the items that partners and posts sent back after a loss of data", Args: cli.NoArgs,
+		Use: "returned", Short: "List what differs after a loss of data, and what was sent back", Args: cli.NoArgs,
 		Long: `After 'vigie restore' or 'vigie recover', partners and edge posts send back the lost changes
 at their next contact. The entries return to the list as this country had signed them.
 Fields that nobody had received are as in the backup, or empty. The command names these
@@ -23,13 +24,18 @@ and the missing photos are counted. Entries that had been removed from a partner
 suspended: withdraw them, or activate them again. An item leaves this list when somebody
 changes it.
 
-The output starts with the partners and posts that have not answered. Such a partner keeps
-its copy and gets nothing new. The same applies to a partner whose sharing policy was lost.
-See 'vigie country resume'.`,
+For an administrator, the output starts with the persons on whom somebody may have decided
+otherwise, the most urgent first: travellers who wait or are held, clearances, refusals,
+endings, erasures and accounts. Each line says what to do.
+
+Then come the partners and posts that have not answered. Such a partner keeps its copy and
+gets nothing new. The same applies to a partner whose sharing policy was lost. See
+'vigie country resume'.`,
 		Example: "  vigie country returned",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			reply := cli.Receive[client.ReturnedList](env.Client().ListReturned(cmd.Context(), params))
 			return reply.Emit(env, func(w io.Writer, page *client.ReturnedList) {
+				writeDifferences(w, page)
 				for _, u := range page.Unsettled {
 					writeUnsettled(w, &u)
 				}
@@ -43,6 +49,44 @@ See 'vigie country resume'.`,
 	}
 	cli.AddPageFlags(cmd, &params.Limit, &params.Cursor, "maximum number of items")
 	return cmd
+}
+
+// writeDifferences writes each person with what differs about him.
+func writeDifferences(w io.Writer, page *client.ReturnedList) {
+	for _, person := range page.Differences {
+		title := cmp.Or(person.Name, person.Differences[0].EntryId)
+		if person.Urgent {
+			title = "URGENT: " + title
+		}
+		cli.Row(w, title)
+		for _, d := range person.Differences {
+			cli.Row(w, "  "+d.Text.En)
+			cli.Row(w, "    "+describeSource(&d))
+		}
+	}
+	if page.MoreDifferences > 0 {
+		cli.Rowf(w, "Less urgent persons who are not shown: %d.", page.MoreDifferences)
+	}
+	if len(page.Differences) > 0 {
+		cli.Row(w, "")
+	}
+}
+
+// describeSource says who has decided, when and where, and which record to open.
+func describeSource(d *client.Difference) string {
+	var parts []string
+	if !d.At.IsZero() {
+		parts = append(parts, cli.FormatTime(d.At))
+	}
+	for _, field := range [][2]string{{"by", d.By}, {"post", d.Post}, {"record", d.Record}} {
+		if field[1] != "" {
+			parts = append(parts, field[0]+" "+field[1])
+		}
+	}
+	if d.Record == "" && d.EntryId != "" {
+		parts = append(parts, "item "+d.EntryId)
+	}
+	return strings.Join(parts, ", ")
 }
 
 func describeReturned(r *client.ReturnedRecord) string {

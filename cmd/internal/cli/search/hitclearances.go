@@ -31,6 +31,8 @@ func writeClearances(w *cli.Printer, list *client.ClearanceList) {
 		status := w.Text("ruled out")
 		if c.Barred {
 			status = w.Text("no effect: the entry lists the document")
+		} else if c.Unconfirmed {
+			status = w.Text("no effect yet: unconfirmed since a restore")
 		} else if c.MisusedIdentity {
 			status = w.Text("victim of a misused identity")
 		}

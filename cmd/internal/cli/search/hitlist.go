@@ -89,6 +89,8 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 	}
 	if a.PredatesRestore {
 		out += l.Text(", FROM BEFORE A RESTORE: may be decided already")
+	} else if a.HistoryGap.State != "" {
+		out += l.Text(", GAP IN ITS HISTORY")
 	}
 	if a.Conflict != "" {
 		out += l.Text(", CONFLICT")
@@ -243,6 +245,9 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 		what := w.Text("ruled out")
 		if c.MisusedIdentity {
 			what = w.Text("victim of a misused identity")
+		}
+		if c.Unconfirmed {
+			what = w.Text("no effect yet: unconfirmed since a restore")
 		}
 		w.Fieldf("traveller", "%s, known by %d documents until %s, by %s: %s", what, c.Documents, cli.FormatTime(c.Until), c.By, c.Reason)
 	}

@@ -40,7 +40,8 @@
   const faces = $derived([c, ...linked]
     .flatMap(({ entry_id, faces }) => faces.map((face_id) => ({ entry_id, face_id })))
     .sort((a, b) => Number(b.face_id === compared) - Number(a.face_id === compared)))
-  const notices = $derived(new Set([c, ...linked].flatMap((one) => [one.limited?.notice ?? [], one.cleared?.advice ?? []])
+  const notices = $derived(new Set([c, ...linked]
+    .flatMap((one) => [one.limited?.notice ?? [], one.cleared?.advice ?? [], one.restored ?? []])
     .flat().map(advice)))
 </script>
 

@@ -31,6 +31,7 @@
     <p class="fine"><span aria-hidden="true">✓</span> {t(known.misused_identity ? 'clear.known.misused' : 'clear.known', { n: known.documents, time: moment(known.until) })}</p>
     <p class="hint">« {known.reason} »</p>
     {#if known.barred}<p class="problem">{t('clear.barred')}</p>{/if}
+    {#if known.unconfirmed}<p class="problem">{t('clear.unconfirmed')}</p>{/if}
   {:else}
     <p>{t('clear.why')}</p>
   {/if}

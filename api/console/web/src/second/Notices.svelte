@@ -53,7 +53,7 @@
 {#if ending && (!order || isLedByOther)}<p class="problem"><span aria-hidden="true">▲</span> {t(`ending.${ending}`)}</p>{/if}
 {#if notice}<p class="problem" role="alert"><span aria-hidden="true">▲</span> {advice(notice)}</p>{/if}
 {#if record.merged_from}<p class="hint">{t('record.merged')}</p>{/if}
-{#if record.predates_restore}<p class="problem"><span aria-hidden="true">▲</span> {t('record.restored')}</p>{/if}
+{#if record.predates_restore && !record.history_gap}<p class="problem"><span aria-hidden="true">▲</span> {t('record.restored')}</p>{/if}
 {#if record.stolen_machine}
   <p class="problem" role="alert"><span aria-hidden="true">▲</span> {t('record.stolen', { name: record.stolen_machine })}</p>
 {/if}

@@ -42,7 +42,7 @@
     now?.may_have_expired && t('card.doubt'),
     a.discreet && !a.minor && t('queue.discreet'),
     a.stolen_machine && t('record.stolen', { name: a.stolen_machine }),
-    a.predates_restore && t('record.restored'),
+    a.predates_restore ? t('record.restored') : a.history_gap && t('record.gap'),
     a.attention === 'dismissed' && t(a.overruled ? 'attention.overruled' : 'attention.dismissed'),
     a.instruction?.order === 'act' && group !== 'held' && !a.follow_ups?.length && t('follow.missing'),
     ...(waits ? [now?.changed && t('queue.changed'), now?.unknown && t('queue.unknown')] : []),

@@ -1,6 +1,7 @@
 <!-- What people must still do after a restore, a snapshot or a recovery. -->
 <script lang="ts">
   import { answer, api, type Schemas } from '../../api'
+  import { to } from '../../route.svelte'
   import Ask from '../parts/Ask.svelte'
   import Input from '../parts/Input.svelte'
   import { Sending } from '../send.svelte'
@@ -11,7 +12,7 @@
   let { tasks = [], changed }: { tasks?: Task[]; changed: () => unknown } = $props()
   const codes = [
     'went_back', 'accounts', 'keys', 'partners', 'confirm', 'post_unconfirmed', 'post_silent', 'post_quarantine', 'partner_silent',
-    'partner_held', 'unsigned',
+    'partner_held', 'unsigned', 'differences', 'clearances', 'clearances_early',
   ] as const
   const sending = new Sending()
   let confirming = $state<Task | null>(null)
@@ -22,8 +23,15 @@
     return known ? t(`recovery.${known}`, { subject }) : detail
   }
 
+  /** Returns what a task asks to confirm, or nothing for a task that has no button. */
+  function findConfirmation({ code, subject }: Task): Omit<Schemas['RestoreConfirmation'], 'reason'> | undefined {
+    if (code === 'post_unconfirmed') return { post: subject }
+    if (code === 'clearances' || code === 'clearances_early') return { clearances: true }
+    return code === 'confirm' ? {} : undefined
+  }
+
   async function confirmTask() {
-    const body = confirming?.subject ? { post: confirming.subject, reason } : { reason }
+    const body = { ...(confirming && findConfirmation(confirming)), reason }
     const got = await sending.run(body, (key, signal) =>
       answer(api.POST('/v1/cluster/confirmations', { params: { header: { 'Idempotency-Key': key } }, body, signal })),
     )
@@ -37,10 +45,12 @@
     <h2 id="recovery"><span aria-hidden="true">▲</span> {t('recovery.title')}</h2>
     <ol>
       {#each tasks as task, i (i)}
+        {@const confirmation = findConfirmation(task)}
         <li>
           {describeTask(task)}
-          {#if task.code === 'confirm' || task.code === 'post_unconfirmed'}
-            <button type="button" onclick={() => (confirming = task)}>{t('recovery.go')} {task.subject}</button>
+          {#if task.code === 'differences' || task.code === 'confirm'}<a href={to('partners')}>{t('recovery.see')}</a>{/if}
+          {#if confirmation}
+            <button type="button" onclick={() => (confirming = task)}>{t('recovery.go')} {confirmation.post}</button>
           {/if}
         </li>
       {/each}

@@ -39,6 +39,7 @@
               {#if one.reason}<p class="hint"><bdi>{one.reason}</bdi></p>{/if}
               {#if one.misused_identity}<p class="mark">{second('clear.misused')}</p>{/if}
               {#if one.barred}<p class="mark">{second('clear.barred')}</p>{/if}
+              {#if one.unconfirmed}<p class="mark">{second('clear.unconfirmed')}</p>{/if}
             </div>
             {#if revoked.includes(one.id)}
               <p class="fine" role="status">✓ {t(one.partner ? 'cleared.asked' : 'cleared.revoked')}</p>

@@ -60,6 +60,7 @@
   {#if keepsList}<p class="problem" role="alert">▲ {own('former.kept', { name: country(keepsList) })}</p>{/if}
   <Shown of={partners}>
     {#snippet children(l)}
+      <Returned partners={l.items} changed={() => partners.look()} />
       <Table label={t('partners.title')} heads={[t('partner.country'), t('partner.sees'), t('partner.asked'), t('partner.gives'), t('node.age'), t('actions')]} rows={l.items} key={(p) => p.country} none={t('partners.none')}>
         {#snippet row(p)}
           <th scope="row">{country(p.country)}<span class="note"><bdi>{p.name}</bdi></span>{#if trouble(p)}<span class="warn">▲ {trouble(p)}</span>{/if}</th>
@@ -78,7 +79,6 @@
       {#if l.items.length}<Displaced counts={cluster.value?.alerts} />{/if}
       <Decisions bind:this={decisions} />
       <Obstacles partners={l.items} />
-      <Returned partners={l.items} changed={() => partners.look()} />
       <Policy bind:this={policy} partners={l.items.map((p) => p.country)} changed={refresh} />
       {#if l.items.length}<Courier partners={l.items} done={refresh} />{/if}
     {/snippet}

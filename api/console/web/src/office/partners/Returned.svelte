@@ -11,9 +11,10 @@
   import { Reading } from '../read.svelte'
   import { Sending } from '../send.svelte'
   import { t as office } from '../words'
+  import Differences from './Differences.svelte'
   import { t } from './words'
 
-  /** What partners and posts gave back after a restore or a recovery, and who has not answered yet. */
+  /** What differs after a restore or a recovery, what partners and posts gave back, and who has not answered yet. */
   let { partners, changed }: { partners: Schemas['Partner'][]; changed: () => Promise<void> } = $props()
   const returned = new Reading<Schemas['ReturnedList']>(() => answer(api.GET('/v1/country/returned')))
   const more = new Sending()
@@ -44,7 +45,7 @@
   async function readMore(from: Schemas['ReturnedList']) {
     const query = { cursor: from.next ?? '' }
     const got = await more.run(query, (_, signal) => answer(api.GET('/v1/country/returned', { params: { query }, signal })))
-    if (got) returned.value = { ...got, items: [...from.items, ...got.items] }
+    if (got) returned.value = { ...from, next: got.next, items: [...from.items, ...got.items] }
   }
 
   async function resumeFeed() {
@@ -57,11 +58,12 @@
   }
 </script>
 
-{#if returned.value && (returned.value.items.length || returned.value.unsettled)}
+{#if returned.value && (returned.value.items.length || returned.value.unsettled || returned.value.differences)}
   {@const list = returned.value}
   {@const heads = [t('returned.record'), t('returned.from'), t('returned.todo')]}
   <section class="panel" aria-labelledby="returned">
     <h2 id="returned">{t('returned.title')}</h2>
+    <Differences persons={list.differences} more={list.more_differences} />
     {#each list.unsettled ?? [] as u (u.recipient)}
       {@const name = nameOf(u.recipient)}
       {#if u.cause === 'no_answer'}<p class="warn">▲ {t('returned.no_answer', { name })}</p>{/if}

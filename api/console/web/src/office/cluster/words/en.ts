@@ -86,8 +86,14 @@ export default {
   'recovery.keys': 'Revoke again those of these API keys that had been revoked: {subject}.',
   'recovery.partners': 'Remove again those of these partners that had been removed: {subject}.',
   'recovery.confirm':
-    'Repeat lost refusals and terms: without them, a refused person is stopped and reported again. Repeat lost erasures and reports of ' +
-    'thefts. Then confirm the accounts, keys and partners, and make a backup.',
+    'Read what differs, and repeat what no post has returned: refusals, terms, endings, erasures and reports of thefts. Ask the ' +
+    'centre’s own desks whom they hold. Then confirm, so that leads no longer say to call the centre, and make a backup.',
+  'recovery.differences': 'Urgent differences: {subject}. Somebody may be held or let go wrongly.',
+  'recovery.see': 'See what differs',
+  'recovery.clearances':
+    'Restored clearances that no post disputes: {subject}. They let nobody pass until you confirm them.',
+  'recovery.clearances_early':
+    'Restored clearances let nobody pass until you confirm them. These posts have not said which were revoked: {subject}.',
   'recovery.post_unconfirmed':
     'Post {subject} gets withdrawals but no new entries. Confirm it if it is still in your hands, or report its theft.',
   'recovery.post_silent': 'Post {subject} has not answered. If your address is new, run “vigie cluster post home” there.',

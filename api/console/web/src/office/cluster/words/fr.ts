@@ -87,8 +87,14 @@ export default {
   'recovery.keys': 'Parmi ces clés d’API, révoquez celles qui l’avaient été : {subject}.',
   'recovery.partners': 'Parmi ces partenaires, retirez ceux qui l’avaient été : {subject}.',
   'recovery.confirm':
-    'Refaites les refus et conditions perdus : sans eux, la personne d’une fiche refusée est de nouveau retenue et signalée. Refaites ' +
-    'les effacements et déclarations de vol perdus. Confirmez ensuite comptes, clés et partenaires, puis sauvegardez.',
+    'Lisez les écarts, et refaites ce qu’aucun poste n’a rendu : refus, conditions, levées, effacements et déclarations de vol. ' +
+    'Demandez aux guichets du centre qui ils retiennent. Confirmez, pour que les pistes ne disent plus d’appeler, puis sauvegardez.',
+  'recovery.differences': 'Écarts urgents : {subject}. Quelqu’un est peut-être retenu ou relâché à tort.',
+  'recovery.see': 'Voir les écarts',
+  'recovery.clearances':
+    'Voyageurs reconnus comme une autre personne, sans objection des postes : {subject}. Ils sont signalés jusqu’à votre confirmation.',
+  'recovery.clearances_early':
+    'Les voyageurs reconnus comme une autre personne sont signalés jusqu’à votre confirmation. Postes sans réponse : {subject}.',
   'recovery.post_unconfirmed':
     'Le poste {subject} reçoit les retraits, mais aucune nouvelle fiche. Confirmez-le s’il est entre vos mains, ou déclarez son vol.',
   'recovery.post_silent': 'Le poste {subject} n’a pas répondu. Si votre adresse a changé, lancez-y « vigie cluster post home ».',

@@ -86,8 +86,14 @@ export default {
   'recovery.keys': 'Destas chaves de API, revogue as que tinham sido revogadas: {subject}.',
   'recovery.partners': 'Destes parceiros, retire os que tinham sido retirados: {subject}.',
   'recovery.confirm':
-    'Repita as recusas e condições perdidas: sem elas, a pessoa de uma ficha recusada volta a ser retida e comunicada. Repita os ' +
-    'apagamentos e as participações de roubo perdidos. Confirme contas, chaves e parceiros e faça uma cópia.',
+    'Leia as diferenças e repita o que nenhum posto devolveu: recusas, condições, levantamentos, apagamentos e roubos. Pergunte ' +
+    'aos balcões do centro quem retêm. Confirme, para que as pistas deixem de mandar ligar ao centro, e faça uma cópia.',
+  'recovery.differences': 'Diferenças urgentes: {subject}. Alguém pode estar retido ou ser libertado por engano.',
+  'recovery.see': 'Ver as diferenças',
+  'recovery.clearances':
+    'Viajantes reconhecidos como outra pessoa, sem objeção dos postos: {subject}. São assinalados até à sua confirmação.',
+  'recovery.clearances_early':
+    'Os viajantes reconhecidos como outra pessoa são assinalados até à sua confirmação. Postos sem resposta: {subject}.',
   'recovery.post_unconfirmed':
     'O posto {subject} recebe as retiradas, mas nenhuma ficha nova. Confirme-o se está nas suas mãos, ou participe o roubo.',
   'recovery.post_silent': 'O posto {subject} não respondeu. Se o seu endereço mudou, execute lá «vigie cluster post home».',

@@ -1,5 +1,9 @@
 export default {
   'obstacle.held_back': 'Paused since the restore: see “After the restore”.',
+  'differences.urgent': 'Urgent',
+  'differences.open': 'Open the record',
+  'differences.more': 'Less urgent persons who are not shown: {n}.',
+  'differences.post': 'post {post}',
   'returned.title': 'After the restore',
   'returned.no_answer': '{name}: no answer yet about what it holds.',
   'returned.policy_lost': '{name}: the last sharing rules are lost. Set them again, then resume.',

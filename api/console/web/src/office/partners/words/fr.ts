@@ -1,5 +1,9 @@
 export default {
   'obstacle.held_back': 'Envois en pause depuis la restauration : voir « Après la restauration ».',
+  'differences.urgent': 'Urgent',
+  'differences.open': 'Ouvrir le dossier',
+  'differences.more': 'Personnes moins urgentes non affichées : {n}.',
+  'differences.post': 'poste {post}',
   'returned.title': 'Après la restauration',
   'returned.no_answer': '{name} : pas encore de réponse sur ce qui y est détenu.',
   'returned.policy_lost': '{name} : les dernières règles de partage sont perdues. Rétablissez-les, puis reprenez les envois.',

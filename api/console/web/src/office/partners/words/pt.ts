@@ -1,5 +1,9 @@
 export default {
   'obstacle.held_back': 'Envios em pausa desde o restauro: ver «Depois do restauro».',
+  'differences.urgent': 'Urgente',
+  'differences.open': 'Abrir o caso',
+  'differences.more': 'Pessoas menos urgentes não mostradas: {n}.',
+  'differences.post': 'posto {post}',
   'returned.title': 'Depois do restauro',
   'returned.no_answer': '{name}: ainda sem resposta sobre o que detém.',
   'returned.policy_lost': '{name}: as últimas regras de partilha perderam-se. Reponha-as e retome os envios.',
