@@ -1,6 +1,7 @@
 package clitest
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
@@ -28,6 +29,11 @@ type Node struct {
 	PartnerAddr string
 	// DebugLog holds the log of a node with the setting log.level=debug. Other nodes write theirs to standard error.
 	DebugLog Log
+
+	t                   testing.TB
+	configFile, dataDir string
+	// stop ends the running node and waits for that.
+	stop func()
 }
 
 // StartNode runs a node on loopback until the test ends, and waits until it has all features. Each setting is KEY=VALUE.
@@ -63,35 +69,44 @@ func startNode(t testing.TB, args, settings []string) *Node {
 	t.Helper()
 	passwordcost.LowerForTests()
 	dir, apiAddr := t.TempDir(), reserveAddr(t)
-	configFile := filepath.Join(dir, "vigie.yaml")
+	configFile, dataDir := filepath.Join(dir, "vigie.yaml"), filepath.Join(dir, "data")
 	args = append(args,
-		"--config", configFile, "--data-dir", filepath.Join(dir, "data"), "--name", "node1", "--authority", "DPAF",
+		"--config", configFile, "--data-dir", dataDir, "--name", "node1", "--authority", "DPAF",
 		"--api", apiAddr, "--cluster", reserveAddr(t),
 		"--set", "faces.engine=off", "--set", "faces.second.recipe=", "--set", "log.level=error",
 	)
 	for _, setting := range settings {
 		args = append(args, "--set", setting)
 	}
-	n := &Node{URL: "https://" + apiAddr}
+	n := &Node{URL: "https://" + apiAddr, t: t, configFile: configFile, dataDir: dataDir, stop: func() {}}
 	NewUser(t, node.InitCmd, node.JoinCmd).Decode(&n.Admin, args...)
+	t.Cleanup(func() { n.stop() })
+	n.start()
+	return n
+}
+
+// start runs the node, and waits until it has all features.
+func (n *Node) start() {
+	t := n.t
+	t.Helper()
+	n.stop = n.serve(n.configFile)
 	link, err := cli.ReadContext(n.ContextFile)
 	must(t, err)
 	n.API, err = cli.NewClient(link, timeout, 0)
 	must(t, err)
 
-	n.serve(t, configFile)
-	Await(t, "the node has all features", func() bool {
+	n.await("the node has all features", func() bool {
 		if cli.Check(n.API.GetReady(t.Context())) != nil {
 			return false
 		}
 		status, err := client.Answer[struct{ Reader uint16 }](n.API.GetCluster(t.Context()))
 		return err == nil && status.Reader == command.Reader
 	})
-	return n
 }
 
-// serve runs a node in the background until the test ends.
-func (n *Node) serve(t testing.TB, configFile string) {
+// serve runs a node in the background until the test ends or stop is called.
+func (n *Node) serve(configFile string) (stop func()) {
+	t := n.t
 	conf, err := config.Load(configFile)
 	must(t, err)
 	logger := conf.Log.Logger(os.Stderr)
@@ -99,20 +114,36 @@ func (n *Node) serve(t testing.TB, configFile string) {
 		logger = conf.Log.Logger(&n.DebugLog)
 	}
 	stopped := make(chan struct{})
-	t.Cleanup(func() { <-stopped })
+	ctx, cancel := context.WithCancel(t.Context())
 	go func() {
 		defer close(stopped)
-		if err := server.Run(t.Context(), conf, "test", logger); err != nil {
+		if err := server.Run(ctx, conf, "test", logger); err != nil {
 			t.Errorf("the node has ended: %v", err)
 		}
 	}()
+	return func() {
+		cancel()
+		<-stopped
+	}
 }
 
 // Await waits until isDone reports true. It gives up if the test has failed.
 func Await(t testing.TB, what string, isDone func() bool) {
 	t.Helper()
+	awaitUnless(t, what, isDone, t.Failed)
+}
+
+// await is Await that overlooks earlier failures, because subtests share a node and each of them may restart it.
+func (n *Node) await(what string, isDone func() bool) {
+	n.t.Helper()
+	hadFailed := n.t.Failed()
+	awaitUnless(n.t, what, isDone, func() bool { return n.t.Failed() && !hadFailed })
+}
+
+func awaitUnless(t testing.TB, what string, isDone, isHopeless func() bool) {
+	t.Helper()
 	for deadline := time.Now().Add(timeout); !isDone(); time.Sleep(20 * time.Millisecond) {
-		if t.Failed() || time.Now().After(deadline) {
+		if isHopeless() || time.Now().After(deadline) {
 			t.Fatalf("waited in vain until %s", what)
 		}
 	}

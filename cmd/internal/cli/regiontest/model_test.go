@@ -40,15 +40,21 @@ const (
 	arrested
 	ruledOut
 	released
+	// ruledOutInCustody is a prisoner who has been ruled out, and is not released yet.
+	ruledOutInCustody
 )
 
-func (s stage) isAtPost() bool { return s == waiting || s == confirmed || s == arrested }
+func (s stage) isAtPost() bool {
+	return s == waiting || s == confirmed || s == arrested || s == ruledOutInCustody
+}
 
 // truth is the state of a story. inForce is by warrant, and so is atDesk, which lags behind while the link is cut.
 type truth struct {
 	stages          [3]stage
 	inForce, atDesk [3]bool
 	hasAlias, isCut bool
+	// history is used only by the stories with a loss.
+	history
 }
 
 func newTruth() truth {
@@ -71,7 +77,7 @@ func (w *truth) findRightOrder(person int) string {
 	switch at := w.stages[person]; {
 	case !at.isAtPost():
 		return "none"
-	case !w.isSought(person):
+	case !w.isSought(person) || at == ruledOutInCustody:
 		return "release"
 	case at == waiting:
 		return "decide"
@@ -99,6 +105,8 @@ func (w *truth) listBlockedOrders(person, refused int) []string {
 type stepKind struct {
 	name     string
 	subjects []string
+	// weight is how often a story with a loss draws the step.
+	weight int
 	// apply changes the truth, or reports false if the step makes no sense now.
 	apply func(w *truth, subject int) bool
 	// play takes the step through the API.
@@ -156,9 +164,7 @@ var stepKinds = []stepKind{
 	{name: "refer", subjects: personNames, play: (*player).referTraveller, apply: refer},
 	{name: "confirm", subjects: personNames, play: (*player).confirmTraveller, apply: confirm},
 	{name: "rule out", subjects: personNames, play: (*player).ruleOutTraveller, apply: ruleOut},
-	{name: "arrest", subjects: personNames, play: (*player).arrestTraveller, apply: func(w *truth, person int) bool {
-		return w.moveIf(w.isSought(person), person, confirmed, arrested)
-	}},
+	{name: "arrest", subjects: personNames, play: (*player).arrestTraveller, apply: arrest},
 	{name: "release", subjects: personNames, play: (*player).releaseTraveller, apply: func(w *truth, person int) bool {
 		return w.moveIf(w.stages[person].isAtPost() && !w.isSought(person), person, w.stages[person], released)
 	}},
@@ -192,9 +198,7 @@ var stepKinds = []stepKind{
 		return !w.isCut && w.inForce[warrant]
 	}},
 	{name: "pause and resume", subjects: []string{"partner"}, play: (*player).pauseAndResume, apply: isLinked},
-	{name: "arrest with approval", subjects: personNames, play: (*player).arrestWithApproval, apply: func(w *truth, person int) bool {
-		return w.moveIf(w.isSought(person), person, confirmed, arrested)
-	}},
+	{name: "arrest with approval", subjects: personNames, play: (*player).arrestWithApproval, apply: arrest},
 	{name: "list by phone and discard", subjects: warrantNames, play: (*player).listByPhone, apply: func(w *truth, warrant int) bool {
 		return !w.isCut && w.inForce[warrant]
 	}},
@@ -250,6 +254,7 @@ func (w *truth) takeStep(s step) bool {
 	if !w.isCut {
 		w.atDesk = w.inForce
 	}
+	w.spreadDecisions()
 	return true
 }
 
@@ -272,10 +277,10 @@ func drawStory(random *rand.Rand, length int, isDrawn func(*stepKind) bool) (sto
 }
 
 // shrinkStory leaves out each step without which the story still makes sense and fails.
-func shrinkStory(story []step, fails func([]step) bool) []step {
+func shrinkStory(start truth, story []step, fails func([]step) bool) []step {
 	for i := len(story) - 1; i >= 0; i-- {
 		shorter := slices.Concat(story[:i], story[i+1:])
-		w := newTruth()
+		w := start
 		makesSense := !slices.ContainsFunc(shorter, func(s step) bool { return !w.takeStep(s) })
 		if makesSense && fails(shorter) {
 			story = shorter

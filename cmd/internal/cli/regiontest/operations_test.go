@@ -17,14 +17,14 @@ var unplayed = map[string]string{
 	"It changes what later searches find, and no lead that a stop has.": `decideAlertOverride requestReencoding switchFaceSearch
 		proposeSearchRules reviewSearchRules adoptCalibration proposeFamilyChange reviewFamilyChange markCanary`,
 	"It changes keys, addresses, versions or members, and no entry or record.": `createJoinToken promoteMember rotateDataKey
-		transferLeadership moveHome inviteEdgePost updateEdgePost setUpCountry certifyCountry replaceCountryKeys setPartnerBodyVersion
+		transferLeadership moveHome inviteEdgePost updateEdgePost setUpCountry replaceCountryKeys setPartnerBodyVersion
 		rotatePartner`,
 	"It writes only notes, cases or subscriptions, which no order depends on.": `rememberListSource acknowledgeHitReport openIncident
 		addIncidentStep openSubjectRequest addSubjectRequestStep setWebhook removeWebhook rotateWebhookSecret clearWebhook testWebhook`,
 	"It only reads, and is audited as an export.": `exportList exportDossier exportAudit`,
 	// These two groups can touch a stop. The end-to-end tests have them.
-	"It is about a machine that is lost, restored or has the wrong date.": `reportTheft removeMember removeEdgePost openEpoch confirmRestore
-		resumeFeed confirmClock`,
+	"It is about a machine that is stolen, removed or has the wrong date.": `reportTheft removeMember removeEdgePost openEpoch
+		confirmClock`,
 	"It needs what the region lacks: a face engine, or a voter without a quorum.": `repairFace acceptProvisional`,
 }
 

@@ -21,6 +21,7 @@ type desk struct {
 	region                                 *Region
 	isAbroad                               bool
 	operations                             *operationCounter
+	lossDesk
 }
 
 // player takes the steps of one story through the API. It panics with a fault when Vigie breaks a rule.
@@ -39,6 +40,12 @@ type player struct {
 	referrals [3]object
 	// isListed tells of every entry of the story whether it is active at its owner's.
 	isListed map[string]bool
+	// copies holds the saved states that the story goes back to, and leaver is the login of the account that it disables.
+	copies [2]savedCopy
+	leaver string
+	// before is the truth before the present step, and ahead holds the steps that are still to come.
+	before truth
+	ahead  []step
 }
 
 type fault string
@@ -95,7 +102,7 @@ func try[T any](p *player, who *Account, method, path string, body any) (*T, err
 	if method == http.MethodPatch {
 		req.Header.Set("Content-Type", "application/merge-patch+json")
 	}
-	if parts := strings.Split(path, "/"); method != "GET" && len(parts) > 1 && strings.HasPrefix(parts[1], "SEN-") {
+	if parts := strings.Split(path, "/"); method != "GET" && len(parts) > 1 && isRecordID(parts[1]) {
 		if parts[0] == "entries" || parts[0] == "documents" {
 			req.Header.Set("If-Match", fmt.Sprintf(`"%v"`, (*send[object](p, who, "GET", parts[0]+"/"+parts[1], nil))["revision"]))
 		}
@@ -107,6 +114,10 @@ func try[T any](p *player, who *Account, method, path string, body any) (*T, err
 		}
 	}
 	return client.Answer[T](who.API.Client.Do(req))
+}
+
+func isRecordID(id string) bool {
+	return strings.HasPrefix(id, "SEN-") || strings.HasPrefix(id, "MLI-")
 }
 
 // await waits until findFault finds none.

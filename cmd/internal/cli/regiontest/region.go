@@ -45,12 +45,18 @@ type Region struct {
 type Site struct {
 	*clitest.Node
 	Operator *Account
+
+	// keyFile is the country's offline key. staff are the accounts that AddAccount has signed in here.
+	keyFile string
+	staff   []*Account
 }
 
 // Account acts at one node, by commands or through the API.
 type Account struct {
 	*clitest.User
 	API *client.Client
+
+	login string
 }
 
 // Start runs the region until the test ends. Each country shares the groups in share, as for 'partner add --share'. Each setting is
@@ -91,8 +97,9 @@ func newUserCommand(env *cli.Env) *cobra.Command {
 func (r *Region) makeCard(site *Site) []string {
 	card := filepath.Join(r.t.TempDir(), "country.card")
 	address := r.PartnerLink.addRelay(r.t, site.PartnerAddr)
+	site.keyFile = card + ".key"
 	var made struct{ Fingerprint string }
-	site.Operator.Decode(&made, "partner", "init", card, "--name", "DPAF", "--key", card+".key", "--address", address)
+	site.Operator.Decode(&made, "partner", "init", card, "--name", "DPAF", "--key", site.keyFile, "--address", address)
 	return []string{"partner", "add", card, "--fingerprint", made.Fingerprint}
 }
 
@@ -113,10 +120,19 @@ func (r *Region) AddAccount(site *Site, login, role string, flags ...string) *Ac
 		return strings.Contains(site.Operator.OK("user", "list", "--json"), `"`+login+`"`)
 	})
 
+	account := &Account{login: login}
+	r.signIn(site, account, created.Password+"\n"+Password)
+	site.staff = append(site.staff, account)
+	return account
+}
+
+// signIn gives an account a new session at a site. input holds the passwords that the command asks for.
+func (r *Region) signIn(site *Site, account *Account, input string) {
+	r.t.Helper()
 	contextFile := filepath.Join(r.t.TempDir(), "context.json")
 	user := r.newUser(contextFile)
-	user.Input = created.Password + "\n" + Password + "\n"
-	user.OK("login", login, "--server", site.URL, "--ca", site.CAFile)
+	user.Input = input + "\n"
+	user.OK("login", account.login, "--server", site.URL, "--ca", site.CAFile)
 	user.Input = ""
 	link, err := cli.ReadContext(contextFile)
 	if err != nil {
@@ -126,5 +142,5 @@ func (r *Region) AddAccount(site *Site, login, role string, flags ...string) *Ac
 	if err != nil {
 		r.t.Fatal(err)
 	}
-	return &Account{User: user, API: api}
+	account.User, account.API = user, api
 }

@@ -17,6 +17,8 @@ var (
 	storyCount    = flag.Uint64("stories", 2, "how many stories to play on each route")
 	firstSeed     = flag.Uint64("seed", 0, "the seed of the first story")
 	playTime      = flag.Duration("play", 0, "how long to go on with further stories")
+	onlyLosses    = flag.Bool("losses", false, "play only the stories with a restore or a recovery, which have the odd seeds")
+	shrinks       = flag.Bool("shrink", true, "look for the shortest part of a failed story that fails too")
 	settleTimeout = flag.Duration("settle", time.Minute, "how long a desk may differ from the truth")
 )
 
@@ -46,7 +48,8 @@ var writtenStories = []string{
 }
 
 // TestStoriesKeepTheRules lets users act, err and correct themselves at a voter, a post and a partner. After each step, every
-// traveller must have the order and the papers that model_test.go gives him.
+// traveller must have the order and the papers that model_test.go gives him. In some stories a home goes back in time, and the rule of
+// lossmodel_test.go holds.
 func TestStoriesKeepTheRules(t *testing.T) {
 	testsize.Mark(t, testsize.Medium)
 	for number, route := range []string{"voter", "post", "partner", "partner with photos"} {
@@ -57,17 +60,33 @@ func TestStoriesKeepTheRules(t *testing.T) {
 			counts := map[string]int{}
 			played := 0
 			for i, text := range writtenStories {
+				if *onlyLosses {
+					break
+				}
 				t.Run(fmt.Sprint("written ", i), func(t *testing.T) {
-					d.checkStory(t, names, d.readStory(t, text), counts)
+					d.checkStory(t, names, newTruth(), d.readStory(t, newTruth(), stepKinds, text), counts)
 					played++
 				})
 			}
-			if played == len(writtenStories) && !t.Failed() {
+			start := newLossTruth(d.setting)
+			for i, text := range writtenLosses[d.setting] {
+				t.Run(fmt.Sprint("loss ", i), func(t *testing.T) {
+					d.checkStory(t, names, start, d.readStory(t, start, lossKinds, text), counts)
+					played++
+				})
+			}
+			if played == len(writtenStories)+len(writtenLosses[d.setting]) && !t.Failed() {
 				d.operations.checkAllCalled(t)
 			}
 			for seed, begin := *firstSeed, time.Now(); seed < *firstSeed+*storyCount || time.Since(begin) < *playTime; seed++ {
-				story := drawStory(rand.New(rand.NewPCG(seed, uint64(number))), storyLength, d.canPlay)
-				t.Run(fmt.Sprint(seed), func(t *testing.T) { d.checkStory(t, names, story, counts) })
+				random := rand.New(rand.NewPCG(seed, uint64(number)))
+				if seed%2 == 1 {
+					story := drawLossStory(random, start)
+					t.Run(fmt.Sprint(seed), func(t *testing.T) { d.checkStory(t, names, start, story, counts) })
+				} else if !*onlyLosses {
+					story := drawStory(random, storyLength, d.canPlay)
+					t.Run(fmt.Sprint(seed), func(t *testing.T) { d.checkStory(t, names, newTruth(), story, counts) })
+				}
 			}
 			t.Log("accepted steps:", counts)
 		})
@@ -76,11 +95,10 @@ func TestStoriesKeepTheRules(t *testing.T) {
 
 func (d *desk) canPlay(kind *stepKind) bool { return d.link != nil || kind.name != "switch" }
 
-func (d *desk) readStory(t *testing.T, text string) (story []step) {
-	w := newTruth()
+func (d *desk) readStory(t *testing.T, w truth, kinds []stepKind, text string) (story []step) {
 	for words := range strings.SplitSeq(text, ";") {
 		name, subject, _ := strings.Cut(strings.TrimSpace(words), " the ")
-		kind := &stepKinds[slices.IndexFunc(stepKinds, func(k stepKind) bool { return k.name == name })]
+		kind := &kinds[slices.IndexFunc(kinds, func(k stepKind) bool { return k.name == name && slices.Contains(k.subjects, subject) })]
 		next := step{kind, slices.Index(kind.subjects, subject)}
 		if !w.takeStep(next) {
 			t.Fatalf("%q makes no sense there", words)
@@ -93,14 +111,15 @@ func (d *desk) readStory(t *testing.T, text string) (story []step) {
 }
 
 func openDesk(t *testing.T, route string) *desk {
-	share := GuideShare
+	share, setting := GuideShare, lossSettings[route]
 	route, sharesPhotos := strings.CutSuffix(route, " with photos")
 	if sharesPhotos {
 		share += ",photo"
 	}
-	r := Start(t, share)
+	// The stories with a loss search for the same people after every step, which must not be taken for browsing.
+	r := Start(t, share, "watch.same_entry_per_day=100000", "watch.searches_per_day=1000000")
 	site := map[string]*Site{"voter": r.Home, "post": r.Post, "partner": r.Partner}[route]
-	return &desk{
+	d := &desk{
 		region:     r,
 		isAbroad:   site == r.Partner,
 		operations: newOperationCounter(t),
@@ -110,11 +129,13 @@ func openDesk(t *testing.T, route string) *desk {
 		supervisor: r.AddAccount(site, "second.line", "supervisor"),
 		colleague:  r.AddAccount(site, "night.shift", "supervisor"),
 	}
+	d.prepareLosses(setting)
+	return d
 }
 
 // checkStory plays a story and counts its steps by kind. If it fails, the test reports the shortest part that does.
-func (d *desk) checkStory(t *testing.T, names *rand.Rand, story []step, counts map[string]int) {
-	passed, found := d.playStory(t, names, story)
+func (d *desk) checkStory(t *testing.T, names *rand.Rand, start truth, story []step, counts map[string]int) {
+	passed, found := d.playStory(t, names, start, story)
 	for _, s := range story[:passed] {
 		counts[s.kind.name]++
 	}
@@ -122,8 +143,16 @@ func (d *desk) checkStory(t *testing.T, names *rand.Rand, story []step, counts m
 		return
 	}
 	t.Logf("step %d of %q: %s", passed+1, story, found)
-	story = shrinkStory(story[:min(passed+1, len(story))], func(shorter []step) bool {
-		_, again := d.playStory(t, names, shorter)
+	if !*shrinks {
+		t.FailNow()
+	}
+	firstLine, _, _ := strings.Cut(string(found), "\n")
+	story = shrinkStory(start, story[:min(passed+1, len(story))], func(shorter []step) bool {
+		_, again := d.playStory(t, names, start, shorter)
+		// A loss can break several rules at once. The shorter story must still break the first.
+		if start.setting != noLoss && !strings.Contains(string(again), firstLine) {
+			return false
+		}
 		found = cmp.Or(again, found)
 		return again != ""
 	})
@@ -131,11 +160,14 @@ func (d *desk) checkStory(t *testing.T, names *rand.Rand, story []step, counts m
 }
 
 // playStory returns how many steps have passed, and the fault of the next.
-func (d *desk) playStory(t *testing.T, names *rand.Rand, story []step) (passed int, found fault) {
-	p := &player{desk: d, t: t, truth: newTruth(), random: names, began: time.Now(), isListed: map[string]bool{}}
+func (d *desk) playStory(t *testing.T, names *rand.Rand, start truth, story []step) (passed int, found fault) {
+	p := &player{desk: d, t: t, truth: start, random: names, began: time.Now(), isListed: map[string]bool{}}
 	defer func() {
 		if p.truth.isCut {
 			d.link.Mend()
+		}
+		if p.truth.losses > 0 {
+			d.reopenRegion(t)
 		}
 		switch cause := recover().(type) {
 		case nil:
@@ -147,6 +179,10 @@ func (d *desk) playStory(t *testing.T, names *rand.Rand, story []step) (passed i
 	}()
 	for warrant := range p.identities {
 		p.identities[warrant] = drawIdentity(names)
+	}
+	if start.setting != noLoss {
+		p.playLossStory(story, &passed)
+		return passed, ""
 	}
 	p.listWarrant(firstWarrant)
 	p.listWarrant(cousinsWarrant)
