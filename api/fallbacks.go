@@ -182,8 +182,8 @@ func (c *completeDeps) completeRegion(d *Deps) {
 		UnsettledLister
 	}{
 		d.Losses,
-		pick[Recovery](d.Losses, nothing{}),
-		pick[backend.RestoreReview](d.Losses, nothing{}),
+		pick[Recovery](d.Losses, neverRestored{}),
+		pick[backend.RestoreReview](d.Losses, neverRestored{}),
 		pick[UnsettledLister](d.Losses, nothing{}),
 	}
 	c.previewedLosses = pick[UnsettledLister](d.Losses, unknown{})
@@ -368,16 +368,9 @@ func (nothing) PartnerStates() ([]watchlist.PartnerState, error)       { return 
 func (nothing) UnsentReports() ([]watchlist.UnsentReport, error)       { return nil, nil }
 func (nothing) PostTerms() (watchlist.PostTerms, error)                { return watchlist.PostTerms{}, nil }
 func (nothing) ReplaceKeys(context.Context, string) (uint64, error)    { return 0, nil }
-func (nothing) RestoredAt() (int64, error)                             { return 0, nil }
-func (nothing) ListRecoveryTasks() ([]watchlist.Task, error)           { return nil, nil }
 func (nothing) Unsettled() ([]UnsettledRecipient, error)               { return nil, nil }
 func (nothing) ListPostAddresses() ([]string, error)                   { return nil, nil }
 func (nothing) ListLackingPartners(string) ([]PartnerToCall, error)    { return nil, nil }
-
-func (nothing) ListDifferences() ([]backend.Difference, error) { return nil, nil }
-func (nothing) AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error) {
-	return watchlist.Advice{}, nil
-}
 
 func (nothing) PendingCopies(watchlist.Country, int) ([]watchlist.ScreenedCopy, error) {
 	return nil, nil
@@ -410,6 +403,17 @@ func (nothing) IsShutOut(string) bool                                         { 
 
 func (nothing) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
 	return nil, nil, nil
+}
+
+// neverRestored stands in for a backend that cannot go back in time.
+type neverRestored struct{}
+
+func (neverRestored) RestoredAt() (int64, error)                     { return 0, nil }
+func (neverRestored) ListRecoveryTasks() ([]watchlist.Task, error)   { return nil, nil }
+func (neverRestored) ListDifferences() ([]backend.Difference, error) { return nil, nil }
+
+func (neverRestored) AdviseOnRestore(watchlist.EntryID) (watchlist.Advice, error) {
+	return watchlist.Advice{}, nil
 }
 
 // unknown stands in for the parts of which an empty answer would be a wrong one. Its questions fail with errors.ErrUnsupported.

@@ -38,6 +38,7 @@ type handlers struct {
 	*list.Documents
 	*hitsHandler
 	*hits.Overview
+	*hits.WebhookEditor
 	*policyHandler
 	*partnersHandler
 	*partners.Decider
@@ -96,12 +97,13 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	h.connectImports(d, filter)
 	h.hitsHandler = &hits.Handler{
 		Env: env, Access: filter, Records: records, Receipts: receipts, Audit: audit, Adjudications: adjudications,
-		Referrals: d.Referrals, Webhooks: d.Webhooks, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
+		Referrals: d.Referrals, AuditReader: d.AuditReader, Cluster: d.Cluster, StreamLife: opt.StreamLife,
 		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Handovers: d.Handovers, Corrections: d.Corrections,
 		Releases: &hits.ReleaseSearcher{
 			Env: env, Records: records, Referrals: d.Referrals, Matcher: d.Matcher, Audit: audit, Warrants: d.Warrants, Registry: d.position,
 		},
 	}
+	h.WebhookEditor = &hits.WebhookEditor{Env: env, Store: d.Webhooks}
 	h.policyHandler = &policy.Handler{
 		Env: env, Calibrations: d.Calibrations, Families: d.Families, SearchRules: d.SearchRules, Blobs: d.Blobs, Cluster: d.Cluster,
 		TargetFPIR: opt.TargetFPIR,
@@ -109,7 +111,7 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	h.partnersHandler = &partners.Handler{
 		Env: env, Access: filter, Partners: d.Partners, PartnerKeys: d.PartnerKeys, Feeds: d.Feeds, Disclosures: d.Disclosures,
 		Offices: directory, Losses: d.Losses, EdgePosts: d.EdgePosts, Entries: d.Entries, Adjudications: d.Adjudications, Cluster: d.Cluster,
-		Differences: &partners.DifferenceLister{Records: records, Restores: d.Losses, Warrants: d.Warrants},
+		Differences: &partners.DifferenceLister{Records: records, Restores: d.Losses},
 	}
 	h.Decider = &partners.Decider{Env: env, Records: records, Decisions: d.Decisions}
 	h.oversightHandler = &oversight.Handler{

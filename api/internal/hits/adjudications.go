@@ -23,7 +23,6 @@ type Handler struct {
 	Audit         *request.Recorder
 	Adjudications backend.AdjudicationReader
 	Referrals     backend.Referrals
-	Webhooks      backend.Webhooks
 	AuditReader   backend.AuditReader
 	Cluster       backend.ClusterInfo
 	Handovers     backend.Handovers

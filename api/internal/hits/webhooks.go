@@ -10,16 +10,23 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/backend"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
 
+// WebhookEditor serves the operations that list, set and test webhooks.
+type WebhookEditor struct {
+	*request.Env
+	Store backend.Webhooks
+}
+
 // ListWebhooks lists the outside systems that are notified of the second line's records.
-func (h *Handler) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestObject) (gen.ListWebhooksResponseObject, error) {
+func (h *WebhookEditor) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestObject) (gen.ListWebhooksResponseObject, error) {
 	if err := h.PrepareRead(ctx, false, req.Params.MinIndex); err != nil {
 		return nil, err
 	}
-	all, err := h.Webhooks.Webhooks()
+	all, err := h.Store.Webhooks()
 	return gen.ListWebhooks200JSONResponse{Items: wire.Map(all, func(w watchlist.Webhook) gen.Webhook {
 		out := gen.Webhook{
 			Name: w.Name, Url: w.URL, By: w.By, At: wire.TimeAt(w.At), Fault: w.Fault, Disabled: w.Disabled(), GivenUp: w.GivenUp,
@@ -36,7 +43,7 @@ func (h *Handler) ListWebhooks(ctx context.Context, req gen.ListWebhooksRequestO
 }
 
 // SetWebhook creates or replaces a webhook, with a new secret.
-func (h *Handler) SetWebhook(ctx context.Context, req gen.SetWebhookRequestObject) (gen.SetWebhookResponseObject, error) {
+func (h *WebhookEditor) SetWebhook(ctx context.Context, req gen.SetWebhookRequestObject) (gen.SetWebhookResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "webhook:" + req.Webhook
 	w := watchlist.Webhook{Name: req.Webhook, URL: req.Body.Url, Certificates: req.Body.Certificates}
 	if v := w.Validate(); len(v) > 0 {
@@ -47,7 +54,7 @@ func (h *Handler) SetWebhook(ctx context.Context, req gen.SetWebhookRequestObjec
 }
 
 // RotateWebhookSecret draws another secret for a webhook, and keeps its address and certificates.
-func (h *Handler) RotateWebhookSecret(
+func (h *WebhookEditor) RotateWebhookSecret(
 	ctx context.Context, req gen.RotateWebhookSecretRequestObject,
 ) (gen.RotateWebhookSecretResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "webhook:" + req.Webhook
@@ -63,7 +70,7 @@ func (h *Handler) RotateWebhookSecret(
 }
 
 // putWebhook stores a webhook with a new secret.
-func (h *Handler) putWebhook(ctx context.Context, w watchlist.Webhook) (gen.WebhookWritten, error) {
+func (h *WebhookEditor) putWebhook(ctx context.Context, w watchlist.Webhook) (gen.WebhookWritten, error) {
 	w.Secret = make([]byte, watchlist.WebhookSecretSize)
 	_, _ = rand.Read(w.Secret) // never fails
 	r, err := h.Propose(ctx, request.Idempotency{}, command.WebhookPut{Webhook: w})
@@ -86,8 +93,8 @@ func formerSecretUntil(w *watchlist.Webhook) (until time.Time) {
 	return until
 }
 
-func (h *Handler) findWebhook(name string) (*watchlist.Webhook, error) {
-	all, err := h.Webhooks.Webhooks()
+func (h *WebhookEditor) findWebhook(name string) (*watchlist.Webhook, error) {
+	all, err := h.Store.Webhooks()
 	if err != nil {
 		return nil, err
 	}
@@ -100,21 +107,21 @@ func (h *Handler) findWebhook(name string) (*watchlist.Webhook, error) {
 }
 
 // ClearWebhook returns up the messages that are in quarantine for a receiver.
-func (h *Handler) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
+func (h *WebhookEditor) ClearWebhook(ctx context.Context, req gen.ClearWebhookRequestObject) (gen.ClearWebhookResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "webhook:" + req.Webhook
 	_, err := h.Propose(ctx, request.Idempotency{}, command.WebhookClear{Name: req.Webhook})
 	return gen.ClearWebhook204Response{}, err
 }
 
 // RemoveWebhook removes a webhook.
-func (h *Handler) RemoveWebhook(ctx context.Context, req gen.RemoveWebhookRequestObject) (gen.RemoveWebhookResponseObject, error) {
+func (h *WebhookEditor) RemoveWebhook(ctx context.Context, req gen.RemoveWebhookRequestObject) (gen.RemoveWebhookResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "webhook:" + req.Webhook
 	_, err := h.Propose(ctx, request.Idempotency{}, command.WebhookDrop{Name: req.Webhook})
 	return gen.RemoveWebhook204Response{}, err
 }
 
 // TestWebhook sends a test message from this node.
-func (h *Handler) TestWebhook(ctx context.Context, req gen.TestWebhookRequestObject) (gen.TestWebhookResponseObject, error) {
+func (h *WebhookEditor) TestWebhook(ctx context.Context, req gen.TestWebhookRequestObject) (gen.TestWebhookResponseObject, error) {
 	request.CallOf(ctx).Event.Subject = "webhook:" + req.Webhook
 	if err := h.CatchUp(ctx); err != nil {
 		return nil, err
@@ -123,6 +130,6 @@ func (h *Handler) TestWebhook(ctx context.Context, req gen.TestWebhookRequestObj
 	if err != nil {
 		return nil, err
 	}
-	fault, err := h.Webhooks.TestWebhook(ctx, w)
+	fault, err := h.Store.TestWebhook(ctx, w)
 	return gen.TestWebhook200JSONResponse{Taken: fault == "", Fault: fault}, err
 }

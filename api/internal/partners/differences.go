@@ -19,7 +19,6 @@ const maxDifferingPersons = 1000
 type DifferenceLister struct {
 	Records  *access.Records
 	Restores backend.RestoreReview
-	Warrants backend.WarrantIndex
 }
 
 // List returns the persons that the caller may know of, the most urgent first, and how many more there are. It notes their entries in
@@ -67,7 +66,10 @@ func (l *DifferenceLister) findPerson(d *backend.Difference) string {
 	if d.Entry == "" {
 		return d.Account
 	}
-	return string(slices.Min(append(slices.Clone(l.Warrants.ListWarrants(d.Entry)), d.Entry)))
+	if e, err := l.Records.Access.FindEntry(d.Entry); err == nil {
+		return string(e.PersonID())
+	}
+	return string(d.Entry)
 }
 
 func (l *DifferenceLister) findName(v access.Visibility, d *backend.Difference) string {
