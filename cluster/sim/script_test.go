@@ -100,7 +100,17 @@ func (r *run) view(read func(*registry.View) error) error {
 // startScripts starts the scripts of a home or of an edge post. The function that it returns waits for their end, at most for limit.
 func (c *simulation) startScripts(hurry <-chan struct{}) (finish func(limit time.Duration)) {
 	ctx, cancel := context.WithCancel(context.Background())
-	plays := []func(*script){playArrest, playDismissal, playAccount, playImports, playPosts}
+	// A restore has every traveller at a post compared again, so it waits for the scripts of stops.
+	var stops sync.WaitGroup
+	asStop := func(play func(*script)) func(*script) {
+		stops.Add(1)
+		return func(s *script) {
+			defer stops.Done()
+			play(s)
+		}
+	}
+	posts := func(s *script) { playPosts(s, stops.Wait) }
+	plays := []func(*script){asStop(playArrest), asStop(playDismissal), playAccount, playImports, posts}
 	if c.plan.IsPost {
 		plays = []func(*script){playAccount, playStaffCopies}
 	}

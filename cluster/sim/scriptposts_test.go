@@ -13,7 +13,7 @@ import (
 
 // playPosts has a home admit two edge posts, whose feeds share a log, part and meet again while the other clients write entries.
 // One post's machine is then replaced, and the other one's is stolen.
-func playPosts(s *script) {
+func playPosts(s *script, awaitStops func()) {
 	kidira, diama := newPost("kidira", 1), newPost("diama", 2)
 	s.admitPost(command.EdgePostPut{Post: kidira, Border: &watchlist.Border{TLSCert: []byte("certificate")}})
 	s.setBodies(command.FeedBodies{Feed: kidira.Feed, Version: feed.BodiesV4, IsNew: true})
@@ -25,6 +25,7 @@ func playPosts(s *script) {
 	s.send(admin, command.FeedTick{Contacts: &contacts}, hasContact)
 	s.uniteLogs()
 	s.send(admin, command.FeedTrim{Feed: kidira.Feed}, isTrimNoted(kidira.Feed, true))
+	awaitStops()
 	s.send(admin, command.StateRestored{}, hasLogs(2), isWithheld(kidira.Feed, true))
 	owesCopies := newFact("debt", readFeed, kidira.Feed, false, func(f *registry.Feed) any { return f.OwesSince != 0 })
 	s.send(admin, command.PostReturn{Feed: kidira.Feed, IsLast: true}, owesCopies)

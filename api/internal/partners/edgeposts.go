@@ -114,8 +114,5 @@ func (h *Handler) ListReturned(ctx context.Context, req gen.ListReturnedRequestO
 	if c := request.CallOf(ctx); cur.After == "" && auth.Allowed(c.Caller.Principal, auth.ClusterManage) {
 		out.Differences, out.MoreDifferences, err = h.Differences.List(c)
 	}
-	if len(out.Differences) == 0 && err == nil {
-		request.CallOf(ctx).Event.Kind = "" // Nobody is named.
-	}
 	return out, err
 }

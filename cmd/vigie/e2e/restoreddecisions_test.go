@@ -131,7 +131,7 @@ func TestE2ERestoreUndoesNoDecision(t *testing.T) {
 	}
 	h.admin.has(h.admin.ok("status"), "URGENT differences: 4", "vigie country returned")
 	h.centre.has(awaitOrderAt(h.centre, prisoner, "check_validity"), "its word alone")
-	h.second.has(awaitOrderAt(h.second, prisoner, "release"), "The history has a gap")
+	h.second.has(h.second.until([]string{"The history has a gap"}, "hit", "show", prisoner, "--json"), `"order": "release"`)
 	h.centre.has(h.centre.ok(searchCleared(impostor)...), `"unconfirmed": true`, "may have been revoked", "The centre was restored")
 	h.officer.lacks(h.officer.ok(searchCleared(impostor)...), `"cleared"`)
 

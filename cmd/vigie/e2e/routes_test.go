@@ -180,7 +180,17 @@ func TestE2ERoutes(t *testing.T) {
 	}
 	running.Wait()
 
-	readTasks := func(v *cli) string { return string(v.get("/v1/stops")) }
+	// A restore has those who are held compared again, so their posts may have to call. Nobody may leave the list.
+	readTasks := func(v *cli) string {
+		var list client.StopList
+		must(t, json.Unmarshal(v.get("/v1/stops"), &list))
+		var lines []string
+		for _, s := range slices.Concat(list.Items, list.Ended, list.ListAgain) {
+			lines = append(lines, fmt.Sprintln(s.Id, s.Ticket, s.Measure, s.Free))
+		}
+		slices.Sort(lines)
+		return strings.Join(lines, "")
+	}
 	before := readTasks(w.keeper)
 	if after := readTasks(restoreAfterFsck(t, w.owner)); after != before {
 		t.Errorf("the owner's tasks before a restore:\n%s\nand after it:\n%s", before, after)

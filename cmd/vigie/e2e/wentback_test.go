@@ -116,7 +116,7 @@ func checkSnapshotPutBack(d *disaster, writes []string, clockShift time.Duration
 			t.Error("the withdrawn person is wanted again")
 		}
 	}
-	o.has(o.follow("Confirm access", 1, 2, 3), "NO NEW ENTRIES")
+	o.has(o.follow("Confirm access", 1, 2, 3, 4), "NO NEW ENTRIES")
 	d.waitHeld(d.post, fresh)
 	if status := o.ok("status"); strings.Contains(status, "RECOVERY") {
 		t.Errorf("tasks are left:\n%s", status)
@@ -227,7 +227,7 @@ func TestE2ERestoreAsksWhoStays(t *testing.T) {
 
 	o.fails(exitFailure, "no edge post of this name", "cluster", "confirm", "--post", "rosso", "--reason", "mistyped")
 	o.words["NAME"] = "kidira"
-	o.follow("Confirm access", 2, 3)
+	o.follow("Confirm access", 2, 3, 4)
 	d.waitHeld(d.post, fresh...)
 	if said := o.ok("status") + d.postV.ok("status"); strings.Contains(said, "NO NEW ENTRIES") || strings.Contains(said, "RECOVERY") {
 		t.Errorf("tasks are left:\n%s", said)
