@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -135,7 +136,13 @@ func (c *completeDeps) completeStops(d *Deps) {
 		AlertNotes
 		EndConfirmer
 		OwnerTasks
-	}{pick[AlertNotes](d.Notes, nothing{}), pick[EndConfirmer](d.Notes, nothing{}), pick[OwnerTasks](d.Notes, nothing{})}
+		backend.ReportIndex
+	}{
+		pick[AlertNotes](d.Notes, nothing{}),
+		pick[EndConfirmer](d.Notes, nothing{}),
+		pick[OwnerTasks](d.Notes, nothing{}),
+		pick[backend.ReportIndex](d.Notes, unindexedReports{d.Adjudications}),
+	}
 	c.Local = struct {
 		LocalRecords
 		ArrestLister
@@ -144,6 +151,7 @@ func (c *completeDeps) completeStops(d *Deps) {
 		ReversalSupport
 		CustodySupport
 		RemovalReader
+		backend.CaseSupport
 	}{
 		pick[LocalRecords](d.Local, replicatedRecords{d.Adjudications}),
 		pick[ArrestLister](d.Local, c.Notes),
@@ -152,6 +160,7 @@ func (c *completeDeps) completeStops(d *Deps) {
 		pick[ReversalSupport](d.Local, nothing{}),
 		pick[CustodySupport](d.Local, nothing{}),
 		pick[RemovalReader](d.Local, nothing{}),
+		pick[backend.CaseSupport](d.Local, noCases{}),
 	}
 	c.Decisions = pick[PartnerDecisions](d.Decisions, nothing{})
 	c.Handovers = pick[Handovers](d.Handovers, nothing{})
@@ -403,6 +412,31 @@ func (nothing) IsShutOut(string) bool                                         { 
 
 func (nothing) ListTwoFactorRoles() (ofMembers, ofHome []watchlist.Role, err error) {
 	return nil, nil, nil
+}
+
+// noCases stands in for a backend whose orders go by one stop alone.
+type noCases struct{}
+
+func (noCases) HasCases() bool                                    { return false }
+func (noCases) Holds(watchlist.EntryID) ([]watchlist.Hold, error) { return nil, nil }
+
+// unindexedReports finds the reports on an entry by reading all.
+type unindexedReports struct{ all AdjudicationReader }
+
+func (u unindexedReports) ReportsOn(entry watchlist.EntryID) iter.Seq2[watchlist.HitReport, error] {
+	return func(yield func(watchlist.HitReport, error) bool) {
+		reports, err := u.all.HitReports()
+		if err != nil {
+			yield(watchlist.HitReport{}, err)
+			return
+		}
+		slices.SortFunc(reports, func(a, b watchlist.HitReport) int { return cmp.Compare(b.CreatedAt, a.CreatedAt) })
+		for _, r := range reports {
+			if r.Entry == entry && !yield(r, nil) {
+				return
+			}
+		}
+	}
 }
 
 // neverRestored stands in for a backend that cannot go back in time.

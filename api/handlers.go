@@ -4,6 +4,7 @@ import (
 	"vigie/api/auth"
 	"vigie/api/internal/access"
 	"vigie/api/internal/accounts"
+	"vigie/api/internal/cases"
 	"vigie/api/internal/hits"
 	"vigie/api/internal/list"
 	"vigie/api/internal/nodes"
@@ -22,6 +23,7 @@ type (
 	accountsHandler  = accounts.Handler
 	searchHandler    = search.Handler
 	hitsHandler      = hits.Handler
+	casesHandler     = cases.Handler
 	policyHandler    = policy.Handler
 	partnersHandler  = partners.Handler
 	oversightHandler = oversight.Handler
@@ -37,7 +39,9 @@ type handlers struct {
 	*list.Importer
 	*list.Documents
 	*hitsHandler
-	*hits.Overview
+	*casesHandler
+	*cases.StopLister
+	*cases.ClearanceLister
 	*hits.WebhookEditor
 	*policyHandler
 	*partnersHandler
@@ -59,7 +63,9 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 	photos := &request.Photos{Validator: validator, Enroller: d.Enroller, MaxPhotoBytes: opt.MaxPhotoBytes}
 	records := newRecords(d, env)
 	filter, adjudications := records.Access, records.Adjudications
-	receipts := &access.Receipts{Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops, KeepsResults: records.HasReversals}
+	receipts := &access.Receipts{
+		Env: env, Keys: opt.ReceiptKeys, HasStops: records.HasStops, KeepsResults: records.HasReversals, HasCases: records.HasCases,
+	}
 	budget := &access.Budget{Receipts: receipts, Adjudications: adjudications, Spent: opt.Spent, FacesSpent: opt.FacesSpent}
 	authenticator := &auth.Authenticator{
 		Accounts: d.Accounts, Wait: d.Consistency.WaitIndex, Patience: opt.ReadPatience,
@@ -84,15 +90,20 @@ func connect(d *completeDeps, opt *Options, validator *request.Validator) (*requ
 		Referrals: d.Referrals,
 	}
 	h.Reader = newListReader(d, filter, receipts)
-	h.Reader.FindLogin = records.FindLogin
-	h.Overview = &hits.Overview{
-		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes, History: d.Entries,
+	h.Reader.FindLogin, h.Reader.FindAlert = records.FindLogin, records.FindAlert
+	h.ClearanceLister = &cases.ClearanceLister{
+		Env: env, Access: filter, Records: records, Audit: audit, Adjudications: adjudications, Notes: d.Notes,
+	}
+	caseSource := &cases.Source{Records: records, Notes: d.Notes, History: d.Entries, Warrants: d.Warrants, Parts: d.Editions}
+	h.StopLister = &cases.StopLister{Env: env, Access: filter, Source: caseSource}
+	h.casesHandler = &cases.Handler{
+		Env: env, Access: filter, Source: caseSource, Clearances: h.ClearanceLister, Referrals: d.Referrals, Audit: audit,
 	}
 	h.Editor = &list.Editor{
 		Env: env, Access: filter, Photos: photos, Validator: validator, Entries: d.Entries, Reports: d.Reports,
 		Provisional: d.Provisional, Eraser: d.Eraser, Names: d.Names, Matcher: d.Matcher, Distinctness: d.Distinctness,
 		Enroller: d.Enroller, Faces: d.Faces, Blobs: d.Blobs, StoredPhotos: d.StoredPhotos, Cluster: d.Cluster,
-		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.FindStoppedEntries,
+		ConvertToJPEG: h.searchHandler.ConvertToJPEG, Warrants: h.Reader.Warrants, Stopped: h.IsSomebodyStopped,
 	}
 	h.connectImports(d, filter)
 	h.hitsHandler = &hits.Handler{

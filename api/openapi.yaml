@@ -1827,6 +1827,50 @@ paths:
         '503': {$ref: '#/components/responses/Unavailable'}
         default: {$ref: '#/components/responses/Other'}
 
+  /v1/entries/{entry}/case:
+    get:
+      operationId: getCase
+      tags: [entries]
+      summary: Read what has become of a listed person or a reported document
+      description: |
+        Returns the person's warrants, each stop of him once, here or as partners have reported it, his clearances and what his
+        owner has to do. `entry` is any of his warrants, or the id of a reported document. The answer is cut to the caller's service.
+        An auditor gets no name. Only a confirmed traveller has an identity in it, and only for a person who is signed in.
+      x-permission: cases.read
+      x-audit: read
+      parameters:
+        - {$ref: '#/components/parameters/EntryId'}
+        - {$ref: '#/components/parameters/MinIndex'}
+      responses:
+        '200':
+          description: As this node has it.
+          headers: *stampHeaders
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/PersonCase'}
+              example:
+                person_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab
+                warrants: [{entry_id: SEN-0192f0c1-3333-7abc-8def-0123456789ab, action: locate}]
+                stops:
+                  - id: MLI-0192f0c1-6666-8abc-8def-0123456789ab
+                    entry_ids: [SEN-0192f0c1-3333-7abc-8def-0123456789ab]
+                    country: MLI
+                    post: diboli
+                    since: '2026-12-23T10:00:00Z'
+                    at: '2026-12-23T10:20:00Z'
+                    outcome: seen
+                    title: {fr: 'Vu, et laissé libre', en: 'Seen, and left free', pt: 'Visto, e deixado em liberdade'}
+                clearances: []
+                tasks: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        default: {$ref: '#/components/responses/Other'}
+
   /v1/entries/{entry}/holders:
     get:
       operationId: listEntryHolders
@@ -5488,6 +5532,10 @@ paths:
           description: Seconds to wait for something to list.
           schema: {type: integer, minimum: 0, maximum: 50, default: 0}
         - {name: ticket, in: query, description: 'Only the records of that stop, among those that changed in the last 30 days.', schema: {$ref: '#/components/schemas/Ticket'}}
+        - name: against_face
+          in: query
+          description: Only records on which somebody has confirmed although the face differed, even if that was taken back.
+          schema: {type: boolean}
         - name: at_post
           in: query
           description: Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
@@ -6185,7 +6233,7 @@ paths:
         Returns the clearances that have not expired, on entries that the caller may read, with those that partners have reported
         on this country's entries. `withdrawClearance` revokes a clearance by its `id`; a partner does so when the next step of
         the feed arrives.
-      x-permission: verdicts.decide
+      x-permission: cases.read
       x-audit: read
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
@@ -8395,6 +8443,9 @@ components:
         entry_id: {$ref: '#/components/schemas/EntryId'}
         verdict: {$ref: '#/components/schemas/Verdict'}
         grounds: &grounds {type: array, maxItems: 5, description: 'Needed with every verdict but `possible`.', items: {$ref: '#/components/schemas/Ground'}}
+        did_not_come: &didNotCome
+          type: boolean
+          description: With `inconclusive`, a passenger who was referred in advance never came. It needs no ground, and closes all his leads.
         note: &note {type: string, maxLength: 300, description: 'More, if need be. Never who the traveller is: it is kept.'}
         same_as:
           type: string
@@ -8409,6 +8460,7 @@ components:
         grounds: *grounds
         note: *note
         revision: {type: integer, format: int64, minimum: 1, description: 'The revision that was compared; the present one by default.'}
+        did_not_come: *didNotCome
         split: {type: boolean, description: 'With `possible`: this search met another traveller than the rest of its stop.'}
         same_as: {type: string, maxLength: 64, description: 'The ticket or a record of a stop of the same traveller, which this one joins.'}
     VerdictTaken:
@@ -8603,6 +8655,7 @@ components:
         void: {type: boolean, description: 'It does not count, because the entry''s identity has changed or an opposite decision met it.'}
         given_on: {type: string, description: 'The record of the same stop and listed person on which the verdict was given, if not this one.'}
         splits: {type: boolean, description: 'It has made a stop of its own of this search. `late` is set too.'}
+        did_not_come: {type: boolean, description: 'Nobody has seen the passenger.'}
         dissents: {type: boolean, description: 'An officer denies another''s confirmation, and the second line decides. `late` is set too.'}
     Adjudication:
       description: |
@@ -8647,12 +8700,14 @@ components:
         entry_now: {$ref: '#/components/schemas/EntryNow'}
         attention:
           type: string
-          enum: [release, skipped, dismissed, call_owner, hand_over, conflict]
+          enum: [release, skipped, dismissed, call_owner, hand_over, conflict, raised, held_twice]
           description: |
             Why the second line must look although no referral waits. `release`: the traveller is to be released; it lasts until
             the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
             `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
             `hand_over`: the alert was executed, and the handover is not recorded yet.
+            `raised`: within a day of a sighting, the entry has come to ask for what takes two confirmations (for 72 hours).
+            `held_twice`: another traveller is held as the same person.
             `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
             `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
             dismissed against a confirmation or cleared after a revocation; another person gives
@@ -8878,7 +8933,7 @@ components:
         post: {type: string}
         notice: {$ref: '#/components/schemas/Advice'}
     Stop:
-      description: A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
+      description: One stop on one entry, cut from the person's case. `id` is that of the record or, with `partner`, of the hit report.
       type: object
       additionalProperties: false
       required: [id, entry_id, at, held, task]
@@ -8899,6 +8954,95 @@ components:
         free: {type: boolean, description: 'In `list_again` and `ended`: the person was confirmed, and is free again.'}
         escaped: {type: boolean, description: 'He is `free` by an escape.'}
         specimen: {type: boolean, description: 'An exercise.'}
+        person_id: {$ref: '#/components/schemas/EntryId'}
+        outcome: {$ref: '#/components/schemas/StopOutcome'}
+        held_twice: {type: boolean, description: 'Another traveller is held as this person too. `task` is set: call both posts.'}
+        in_favour: {$ref: '#/components/schemas/InFavour'}
+        on_document: {type: boolean, description: '`entry_id` is that of a reported document.'}
+    StopOutcome:
+      type: string
+      enum: [waiting, seen, turned_back, held, handed_over, released, escaped, ruled_out, not_identified, did_not_come]
+      description: |
+        What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
+        `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+    InFavour:
+      type: array
+      description: What the search found against the lead, such as another face. Show it wherever the stop appears.
+      items: {$ref: '#/components/schemas/Advice'}
+    PersonCase:
+      type: object
+      additionalProperties: false
+      required: [person_id, warrants, stops, clearances, tasks]
+      properties:
+        person_id: {$ref: '#/components/schemas/EntryId'}
+        name: {type: string}
+        warrants: {type: array, description: 'The one that was asked for comes first.', items: {$ref: '#/components/schemas/CaseWarrant'}}
+        stops: {type: array, description: 'The newest first.', items: {$ref: '#/components/schemas/CaseStop'}}
+        clearances: {type: array, description: 'Up to 100 of each warrant.', items: {$ref: '#/components/schemas/ListedClearance'}}
+        tasks: {type: array, description: 'Those of the caller''s service, the most urgent first.', items: {$ref: '#/components/schemas/CaseTask'}}
+        more: {type: boolean, description: 'A warrant has more than 200 stops, and older ones are left out.'}
+        partial: {type: boolean, description: 'The node is cut off or an edge post. It has its own stops, and the arrests that it has heard of.'}
+    CaseWarrant:
+      type: object
+      additionalProperties: false
+      required: [entry_id]
+      properties:
+        entry_id: {$ref: '#/components/schemas/EntryId'}
+        name: {type: string}
+        document: {$ref: '#/components/schemas/ReferredDocument'}
+        owner: {type: string}
+        action: {$ref: '#/components/schemas/Action'}
+        case_reference: {type: string}
+        offence: {type: string}
+        expires_at: {type: string, format: date-time}
+        ended: {type: string, description: 'Why it is not in force, as in `EntryNow`.'}
+        end_kind: {$ref: '#/components/schemas/EndKind'}
+    CaseStop:
+      description: One traveller at one post. `id` is that of a record or of a partner's report. `action` is the one that held then.
+      type: object
+      additionalProperties: false
+      required: [id, entry_ids, country, since, at, outcome, title]
+      properties:
+        id: {$ref: '#/components/schemas/EntryId'}
+        entry_ids: {type: array, description: 'The warrants on which he came up.', items: {type: string}}
+        country: {$ref: '#/components/schemas/Country'}
+        post: {type: string}
+        ticket: {type: string}
+        since: {type: string, format: date-time, description: 'When he was stopped.'}
+        at: {type: string, format: date-time, description: 'The time of the last verdict or measure.'}
+        outcome: {$ref: '#/components/schemas/StopOutcome'}
+        title: {$ref: '#/components/schemas/Advice'}
+        verdict: {$ref: '#/components/schemas/Verdict'}
+        grounds: {type: array, description: 'Those of the verdict. A partner reports none.', items: {$ref: '#/components/schemas/Ground'}}
+        action: {$ref: '#/components/schemas/Action'}
+        calls_owner: {type: boolean, description: 'The post waits for the owner''s word.'}
+        held_twice: {type: boolean, description: 'Another traveller is held as this person too.'}
+        in_favour: {$ref: '#/components/schemas/InFavour'}
+        evidence:
+          type: array
+          description: How he compared. Of a stop abroad, this is all that tells of a false identity.
+          items: {$ref: '#/components/schemas/EvidenceLine'}
+        shown: {$ref: '#/components/schemas/ShownIdentity'}
+        shown_unreachable: {type: boolean, description: 'The node that may have his identity does not answer.'}
+    ShownIdentity:
+      description: The identity under which a confirmed traveller came, while it is kept. Nothing in it is verified.
+      type: object
+      additionalProperties: false
+      properties:
+        names: {type: array, items: {type: string}}
+        birth: {type: string}
+        nationality: {type: string}
+        documents: {type: array, items: {$ref: '#/components/schemas/TravellerDocument'}}
+    CaseTask:
+      type: object
+      additionalProperties: false
+      required: [kind, text, stop_ids, entry_ids]
+      properties:
+        kind: {type: string, description: '`held_twice`, `call_post`, `list_again`, `escaped` or `end_or_keep`. Show `text` whatever it is.'}
+        urgent: {type: boolean, description: 'Somebody who may be innocent is kept until it is done.'}
+        text: {$ref: '#/components/schemas/Advice'}
+        stop_ids: {type: array, items: {type: string}}
+        entry_ids: {type: array, items: {type: string}}
     StopList:
       type: object
       additionalProperties: false
@@ -8909,8 +9053,8 @@ components:
         ended:
           type: array
           description: |
-            The newest 20 hits of the last 30 days whose person has left the post, and all escapes that are a `task`. An escape is one
-            until the entry is changed or ended.
+            The newest 20 hits of the last 30 days whose person was only seen or has left the post, and all escapes that are a `task`.
+            An escape is one until the entry is changed or ended. Today's tasks have those escapes, and the sightings of 72 hours.
           items: {$ref: '#/components/schemas/Stop'}
         list_again:
           type: array
@@ -8936,6 +9080,7 @@ components:
         misused_identity: {type: boolean}
         unconfirmed: {$ref: '#/components/schemas/UnconfirmedClearance'}
         barred: {type: boolean, description: 'It has no effect, because the entry lists one of its documents.'}
+        grounds: {type: array, description: 'Those on which the traveller was ruled out.', items: {$ref: '#/components/schemas/Ground'}}
     ClearanceList:
       type: object
       additionalProperties: false
@@ -9339,6 +9484,7 @@ components:
         until: {type: string, format: date-time}
         misused_identity: {type: boolean}
         unconfirmed: {$ref: '#/components/schemas/UnconfirmedClearance'}
+        in_doubt: {type: boolean, description: 'The traveller has the listed face all the same. An officer can only refer him.'}
         advice: {$ref: '#/components/schemas/Advice'}
     UnconfirmedClearance:
       type: boolean
@@ -9364,6 +9510,11 @@ components:
         measure: {$ref: '#/components/schemas/Measure'}
         cleared_until: {type: string, format: date-time, description: 'The traveller has a clearance in the reporting country until then.'}
         escaped: {type: boolean, description: 'The measure reads `released`, but the person has escaped.'}
+        ticket: {type: string}
+        action: {$ref: '#/components/schemas/Action'}
+        in_favour: {$ref: '#/components/schemas/InFavour'}
+        did_not_come: {type: boolean, description: 'Nobody has seen the passenger.'}
+        on_document: {type: boolean, description: '`entry_id` is that of a reported document.'}
     HitReportList:
       type: object
       additionalProperties: false
@@ -11272,6 +11423,9 @@ components:
         partners: {type: array, description: 'Partners that have not. A partner confirms for its list, not for its posts or hits.',
           items: {type: string}}
         hits: {type: array, description: 'Up to 100 records here that still hold its extract or their traveller.', items: {type: string}}
+        hits_abroad: {type: array, description: 'Up to 100 hits that partners have reported. Each keeps its extract and its traveller there.',
+          items: {type: string}}
+        shared: {type: boolean, description: 'A partner had it. Its posts drop it at their next contact, of which this country learns nothing.'}
         traces_on: {type: array, description: 'Nodes whose log, snapshots or history may still hold it; empty once it has left all.', items: {type: string}}
     FaceSearchInput:
       type: object
@@ -11692,6 +11846,8 @@ components:
         verdict: {$ref: '#/components/schemas/Verdict'}
         measure: {$ref: '#/components/schemas/Measure'}
         escaped: {type: boolean, description: 'The release was an escape.'}
+        outcome: {$ref: '#/components/schemas/StopOutcome'}
+        replaces: {type: array, description: 'The ids of other items that have turned out to be this same stop.', items: {type: string}}
         country: {$ref: '#/components/schemas/Country'}
         post: {type: string}
         ticket: {type: string}

@@ -54,6 +54,7 @@ func (q *query) clear(ctx context.Context, list []*scored) ([]*scored, error) {
 		case q.needsPhotoToClear(c):
 			c.AboveThreshold, c.Band, c.questions = false, watchlist.BandWeak, []string{watchlist.SettlePhotoOfTraveller}
 		case !holds:
+			c.IsClearanceInDoubt = c.AboveThreshold && isFaceAlike(c.Evidence)
 			kept = append(kept, c)
 			continue
 		case q.wide && !c.Cleared.Misused && !q.hidden(c.Entry):

@@ -78,6 +78,8 @@ type Encounter struct {
 	ForDesk bool `json:"for_desk,omitempty" cbor:"12,keyasint,omitempty"`
 	// Results says how each kind of evidence came out. It is zero before feature level 13, and if the traveller was not compared.
 	Results ComparisonResults `json:"-" cbor:"13,keyasint,omitzero"`
+	// Cleared is set if the traveller showed a cleared document, and had the listed face all the same. Only the second line decides then.
+	Cleared *EarlierClearance `json:"-" cbor:"14,keyasint,omitempty"`
 }
 
 // VerdictStep is one verdict of one person.
@@ -113,6 +115,10 @@ type VerdictStep struct {
 	Dissents bool `json:"dissents,omitempty" cbor:"16,keyasint,omitempty"`
 	// Sequence is set if the verdict went through an outbox.
 	Sequence Sequence `json:"-" cbor:"17,keyasint,omitzero"`
+	// SetsAside goes with Corrected, and is that of the traveller's Correction.
+	SetsAside QueryID `json:"-" cbor:"19,keyasint,omitempty"`
+	// DidNotCome marks the verdict inconclusive on a passenger who was referred in advance, and whom nobody has seen. It needs no ground.
+	DidNotCome bool `json:"did_not_come,omitempty" cbor:"18,keyasint,omitempty"`
 }
 
 // Finding is what is added to the adjudication of a candidate: the encounter, which
@@ -149,6 +155,11 @@ func (f *Finding) NeedsReversals() bool {
 		return true
 	}
 	return f.Measure != nil && (f.Measure.Overrules || f.Measure.Sequence != Sequence{})
+}
+
+// NeedsCases reports whether the finding has a field that nodes before feature level 14 refuse.
+func (f *Finding) NeedsCases() bool {
+	return f.Encounter.Cleared != nil || (f.Step != nil && (f.Step.DidNotCome || f.Step.SetsAside != ""))
 }
 
 // Adjudication is what people made of one candidate of one lead.
@@ -234,6 +245,20 @@ type Adjudication struct {
 	AttachedSteps int `json:"-" cbor:"51,keyasint,omitempty"`
 	// Gap is set if the cluster has gone back to a state in which the record may have lacked decisions.
 	Gap HistoryGap `json:"-" cbor:"52,keyasint,omitzero"`
+	// FollowsCase tells that the rules of feature level 14 hold, by which an order goes by all that is known of the listed person.
+	FollowsCase bool `json:"-" cbor:"53,keyasint,omitempty"`
+	// ActionAt is when the entry came to ask for ActionNow, as far as that is known here.
+	ActionAt int64 `json:"-" cbor:"54,keyasint,omitempty"`
+	// OthersHeld are the other travellers who are held as the listed person, or were while this one was. OthersHeldAt is when the record
+	// learned of the last of them.
+	OthersHeld   []Hold `json:"others_held,omitempty" cbor:"55,keyasint,omitempty"`
+	OthersHeldAt int64  `json:"-" cbor:"56,keyasint,omitempty"`
+	// HeldAbroadSince is when another traveller was stopped whom the owner of a foreign alert knows to be held as its person, or 0.
+	HeldAbroadSince int64 `json:"-" cbor:"57,keyasint,omitempty"`
+	// IsPhotoGone tells that the entry has lost a photo since the search, so that the result for the face says nothing any more.
+	IsPhotoGone bool `json:"-" cbor:"58,keyasint,omitempty"`
+	// IsSearchAside tells that the search was made with somebody else's photo or papers, so that none of its results says anything.
+	IsSearchAside bool `json:"-" cbor:"59,keyasint,omitempty"`
 	// NoticeAt is when the listed identity or the traveller's was corrected after the handover, or 0. The authority must be told.
 	NoticeAt int64      `json:"notice_at,omitempty" cbor:"30,keyasint,omitempty"`
 	Local    LocalState `json:"-" cbor:"-"`

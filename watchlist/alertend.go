@@ -17,6 +17,9 @@ const (
 	EndExpired EndKind = "expired"
 )
 
+// ArrestUnclear stands in AlertEnd.Arrest if the owner knew of no arrest or of several, or meant one that is not the reader's business.
+const ArrestUnclear AdjudicationID = "unclear"
+
 // AlertEnd is what the owner says about the end of an alert. Unlike the reason of a withdrawal, it goes to posts and partners.
 type AlertEnd struct {
 	Kind EndKind `json:"kind" cbor:"1,keyasint,omitempty"`
@@ -28,6 +31,9 @@ type AlertEnd struct {
 	CorrectedFrom uint64  `json:"-" cbor:"4,keyasint,omitempty"`
 	Spared        uint64  `json:"-" cbor:"6,keyasint,omitempty"`
 	Person        EntryID `json:"-" cbor:"5,keyasint,omitempty"`
+	// Arrest is the record of the arrest that the owner meant by EndExecuted, or ArrestUnclear. It is "" if the owner has not said.
+	// An entry does not carry it.
+	Arrest AdjudicationID `json:"-" cbor:"7,keyasint,omitempty"`
 	// Block is set if this country, and not the owner, has taken the alert off its list. No entry or feed carries it.
 	Block Block `json:"-" cbor:"-"`
 }

@@ -19,6 +19,10 @@ const (
 	AttentionHandOver Attention = "hand_over"
 	// AttentionConflict means that a post has closed a case alone, and did not know all that the cluster knew.
 	AttentionConflict Attention = "conflict"
+	// AttentionRaised means that the entry has come to ask for more than one person's confirmation allows.
+	AttentionRaised Attention = "raised"
+	// AttentionHeldTwice means that another traveller is held as the same person.
+	AttentionHeldTwice Attention = "held_twice"
 )
 
 // How long a release calls for attention, in milliseconds: for a traveller who was waiting, and after a hit.

@@ -46,6 +46,14 @@ type Clearance struct {
 	ByOwner bool `json:"by_owner,omitempty" cbor:"10,keyasint,omitempty"`
 	// Unconfirmed tells that the clearance has come back with a restore, which may have lost its revocation. It hides no lead.
 	Unconfirmed bool `json:"unconfirmed,omitempty" cbor:"11,keyasint,omitempty"`
+	// Grounds are those on which the traveller was ruled out. Only the state machine sets them, from feature level 14 on.
+	Grounds []Ground `json:"grounds,omitempty" cbor:"12,keyasint,omitempty"`
+}
+
+// EarlierClearance is what a record keeps of the clearance of a document that its traveller showed.
+type EarlierClearance struct {
+	At      int64    `cbor:"1,keyasint"`
+	Grounds []Ground `cbor:"2,keyasint,omitempty"`
 }
 
 // MarkDocument is HMAC-SHA256 under the salt over the entry's id and the number as

@@ -3,6 +3,7 @@ package watchlist
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"slices"
 	"strings"
 )
 
@@ -52,6 +53,8 @@ type HitReport struct {
 	ClearedAt int64 `json:"cleared_at,omitempty" cbor:"18,keyasint,omitempty"`
 	// Stop is zero in the report of a partner before feature level 11.
 	Stop ReportedStop `json:"stop,omitzero" cbor:"19,keyasint,omitzero"`
+	// HeldAs is the Person of the Hold that a partner's report has made here, or "". It stays where it is.
+	HeldAs EntryID `json:"-" cbor:"20,keyasint,omitempty"`
 }
 
 // ReportedStop is what the owner of an entry learns of a stop in another country.
@@ -64,6 +67,24 @@ type ReportedStop struct {
 	HadCustody bool `json:"had_custody,omitempty" cbor:"4,keyasint,omitempty"`
 	// Escaped turns the report's release into an escape.
 	Escaped bool `json:"escaped,omitempty" cbor:"5,keyasint,omitempty"`
+
+	// The other fields are zero before feature level 14.
+
+	// Action is the one for which the traveller was confirmed or waits.
+	Action Action `json:"action,omitempty" cbor:"6,keyasint,omitempty"`
+	// Results says how he compared with the entry. It is zero once he is ruled out.
+	Results ComparisonResults `json:"-" cbor:"7,keyasint,omitzero"`
+	// DidNotCome tells that nobody has seen him, and OnDocument that the report's Entry is a reported document.
+	DidNotCome bool `json:"did_not_come,omitempty" cbor:"8,keyasint,omitempty"`
+	OnDocument bool `json:"on_document,omitempty" cbor:"9,keyasint,omitempty"`
+	// IsNotice turns an acknowledgment into the owner's word on a report: another traveller, who was stopped at Since, is held as the
+	// same person. With Since 0 it takes that word back. No person has read the report by then.
+	IsNotice bool `json:"is_notice,omitempty" cbor:"10,keyasint,omitempty"`
+}
+
+// WithoutCase returns the stop without the fields of feature level 14.
+func (s ReportedStop) WithoutCase() ReportedStop {
+	return ReportedStop{Ticket: s.Ticket, Since: s.Since, CallsOwner: s.CallsOwner, HadCustody: s.HadCustody, Escaped: s.Escaped}
 }
 
 // HasSameClearance reports whether two reports name the same clearance, or both name none.
@@ -114,6 +135,13 @@ func (h *HitReport) Validate() ValidationError {
 	}
 	if h.Stop.Since < 0 || h.Stop.Since > maxReportedTime {
 		k.add("/stop/since", "out_of_range", "a time between the years 1970 and 9999")
+	}
+	k.text("/stop/action", string(h.Stop.Action), MaxShort, false)
+	if slices.Max(h.Stop.Results[:]) > ResultSame {
+		k.add("/stop/results", "unknown_value", "not one of the allowed values")
+	}
+	if h.Stop.IsNotice && h.Acknowledges == "" {
+		k.add("/acknowledges", "required", "a notice names the report that it answers")
 	}
 	k.text("/stop/ticket", h.Stop.Ticket, MaxShort, false)
 	k.text("/post", h.Post, MaxShort, false)

@@ -88,6 +88,8 @@ type Candidate struct {
 	// CarriedBy are the kinds of evidence that support the candidate, the strongest
 	// first; ContradictedBy those that speak against.
 	CarriedBy, ContradictedBy []EvidenceKind
+	// IsClearanceInDoubt tells that the traveller has the listed face, although a clearance covers his document.
+	IsClearanceInDoubt bool
 	// Cleared tells that the traveller was found to be another person before; nil
 	// otherwise.
 	Cleared *Clearance

@@ -47,4 +47,7 @@ type LocalState struct {
 	Unsent bool
 	// EndInDoubt tells that the alert has ended on this node alone, and may go on at its owner's.
 	EndInDoubt bool
+	// IsBlockLifted tells that a closed record's Block no longer holds. BlockLiftedAt is since when, or 0 if that is not known.
+	IsBlockLifted bool
+	BlockLiftedAt int64
 }

@@ -18,6 +18,7 @@ type PostNote struct {
 	Decision *Decision `cbor:"6,keyasint,omitempty"`
 	// Unconfirmed takes the place of Clearance for an unconfirmed one. A post before feature level 14 would let its holder pass.
 	Unconfirmed *Clearance `cbor:"7,keyasint,omitempty"`
+	Hold        *Hold      `cbor:"8,keyasint,omitempty"`
 }
 
 // Key names the note among all others, or is "" for a kind that this release does not know. Families sort by their numbers.
@@ -31,6 +32,8 @@ func (n PostNote) Key() string {
 		return "decision/" + n.Decision.Key()
 	case n.Arrest != nil:
 		return fmt.Sprintf("arrest/%s/%s", n.Arrest.Entry, n.Arrest.Record)
+	case n.Hold != nil:
+		return fmt.Sprintf("hold/%s/%s", n.Hold.Person, n.Hold.Record)
 	case n.Family != nil:
 		return fmt.Sprintf("family/%020d", n.Family.Number)
 	case n.Terms != nil:

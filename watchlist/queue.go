@@ -5,7 +5,7 @@ package watchlist
 func ReadsQueue(operation string) bool {
 	switch operation {
 	case "listAdjudications", "followAdjudications", "getAdjudication", "getAttachment", "listHitReports", "getHandover",
-		"listStops", "listClearances":
+		"listStops", "listClearances", "getCase":
 		return true
 	}
 	return false

@@ -112,6 +112,8 @@ type ReferralQuery struct {
 	IsPerson bool `cbor:"-"`
 	// Open asks instead for the undecided referrals of the account and its colleagues.
 	Open bool `cbor:"-"`
+	// Entries narrows an Open query to those entries, unless it is empty. An older home may list more.
+	Entries []EntryID `cbor:"-"`
 	// Stateless tells that an edge post asks which keeps no copies of records, and so gets no ReferralState.
 	Stateless bool `cbor:"-"`
 	// Filter leaves out what the account's service may not read. It may be nil.
@@ -140,9 +142,12 @@ func DocumentNextStep(status Verdict, awaits bool) Advice {
 	switch {
 	case status == VerdictConfirmed:
 		return Advice{
-			"C'est bien le document signalé : retenez-le. Son porteur n'est pas recherché de ce fait et peut en être la victime.",
-			"It is the reported document: keep it. Its bearer is not wanted for that and may be its victim.",
-			"É mesmo o documento assinalado: retenha-o. O portador não é procurado por isso e pode ser a vítima.",
+			"C'est bien le document signalé : retenez-le. Son porteur n'est pas recherché de ce fait et peut en être la victime. " +
+				"S'il en est le titulaire, remettez-lui un reçu et appelez le service signalant, qui seul peut lever le signalement.",
+			"It is the reported document: keep it. Its bearer is not wanted for that and may be its victim. " +
+				"If he is its rightful holder, give him a receipt and call the owner, who alone can withdraw the report.",
+			"É mesmo o documento assinalado: retenha-o. O portador não é procurado por isso e pode ser a vítima. " +
+				"Se for o titular, entregue-lhe um recibo e ligue ao serviço emissor, o único que pode retirar a indicação.",
 		}
 	case status == VerdictNotSamePerson:
 		return Advice{

@@ -135,6 +135,9 @@ func (f *Finding) Validate() ValidationError {
 	if slices.Max(e.Results[:]) > ResultSame {
 		k.add("/results", "unknown_value", "not one of the allowed values")
 	}
+	if e.Cleared != nil {
+		checkGrounds(k, e.Cleared.Grounds)
+	}
 	k.text("/node", string(e.Node), MaxShort, true)
 	k.text("/post", e.Post, MaxShort, false)
 	k.text("/by", e.By, MaxShort, true)
@@ -159,17 +162,25 @@ func (f *Finding) Validate() ValidationError {
 	return k.errs
 }
 
+func checkGrounds(k *checker, grounds []Ground) {
+	k.count("/grounds", len(grounds), 5)
+	for i, g := range grounds {
+		oneOf(k, fmt.Sprintf("/grounds/%d", i), g, GroundFace, GroundDocument, GroundInterview, GroundFingerprints, GroundOwner)
+	}
+}
+
 func (s *VerdictStep) check(k *checker) {
 	k.text("/id", s.ID, MaxShort, true)
 	oneOf(k, "/verdict", s.Verdict, VerdictPossible, VerdictConfirmed, VerdictNotSamePerson, VerdictInconclusive)
-	k.count("/grounds", len(s.Grounds), 5)
-	for i, g := range s.Grounds {
-		oneOf(k, fmt.Sprintf("/grounds/%d", i), g, GroundFace, GroundDocument, GroundInterview, GroundFingerprints, GroundOwner)
+	checkGrounds(k, s.Grounds)
+	if s.DidNotCome && s.Verdict != VerdictInconclusive {
+		k.add("/did_not_come", "not_allowed", "nobody has compared a passenger who did not come: give the verdict inconclusive")
 	}
-	if len(s.Grounds) == 0 && s.Verdict != VerdictPossible {
+	if len(s.Grounds) == 0 && s.Verdict != VerdictPossible && !s.DidNotCome {
 		k.add("/grounds", "required", "say what the verdict rests on")
 	}
 	k.text("/note", s.Note, MaxNote, false)
+	k.text("/in_error", string(s.SetsAside), MaxShort, false)
 	k.text("/by", s.By, MaxShort, true)
 	k.text("/post", s.Post, MaxShort, false)
 }

@@ -42,6 +42,9 @@ const (
 	VerdictsRead   Permission = "verdicts.read"
 	VerdictsDecide Permission = "verdicts.decide"
 
+	// CasesRead shows what has become of a listed person, and the clearances on his entries.
+	CasesRead Permission = "cases.read"
+
 	StatisticsRead Permission = "statistics.read"
 	// StatisticsExact shows counts that are not rounded. They cover every service, so only the one that runs the cluster has it.
 	StatisticsExact Permission = "statistics.exact"
@@ -75,22 +78,25 @@ func granted(r watchlist.Role) []Permission {
 	case watchlist.RoleSupervisor:
 		return []Permission{
 			MatchRun, EntriesRead, ProvisionalWrite, PhotosRead, ClusterRead, CalibrationRead, DocumentsRead, FamiliesRead,
-			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, StatisticsExact,
+			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, StatisticsExact, CasesRead,
 		}
 	case watchlist.RoleAdministrator:
 		return []Permission{
 			MatchRun, EntriesRead, EntriesWrite, EntriesExport, ProvisionalWrite, PhotosRead, ImportsWrite, AccountsManage,
 			ClusterRead, ClusterManage, AuditRead, AuditReplay, MetricsRead, CalibrationRead, CalibrationDecide,
-			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide, StatisticsExact, EntriesDecide,
+			DocumentsRead, DocumentsWrite, FamiliesRead, FamiliesDecide, StatisticsExact, EntriesDecide, CasesRead,
 			VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, IncidentsRead, IncidentsManage, RequestsManage, CanariesManage, WebhooksManage,
 		}
 	case watchlist.RoleKeeper:
 		return []Permission{
 			MatchRun, EntriesRead, EntriesWrite, EntriesExport, PhotosRead, ImportsWrite, DocumentsRead, DocumentsWrite,
-			ClusterRead, FamiliesRead,
+			ClusterRead, FamiliesRead, CasesRead,
 		}
 	case watchlist.RoleAuditor:
-		return []Permission{AuditRead, AuditReplay, ClusterRead, MetricsRead, CalibrationRead, FamiliesRead, VerdictsRead, StatisticsRead, IncidentsRead, CanariesManage}
+		return []Permission{
+			AuditRead, AuditReplay, ClusterRead, MetricsRead, CalibrationRead, FamiliesRead, VerdictsRead, StatisticsRead, IncidentsRead,
+			CanariesManage, CasesRead,
+		}
 	case watchlist.RoleNode:
 		return []Permission{ClusterRead, MetricsRead, CalibrationRead}
 	}
@@ -104,7 +110,7 @@ func hosted() []Permission {
 	return []Permission{
 		MatchRun, EntriesRead, EntriesWrite, ProvisionalWrite, PhotosRead, ImportsWrite, ClusterRead, MetricsRead, CalibrationRead,
 		FamiliesRead, VerdictsGive, VerdictsRead, VerdictsDecide, StatisticsRead, EvidenceExport, DocumentsRead, DocumentsWrite,
-		EntriesExport, EntriesDecide,
+		EntriesExport, EntriesDecide, CasesRead,
 	}
 }
 

@@ -58,6 +58,8 @@ const (
 	AdjudicationAttentionConflict  AdjudicationAttention = "conflict"
 	AdjudicationAttentionDismissed AdjudicationAttention = "dismissed"
 	AdjudicationAttentionHandOver  AdjudicationAttention = "hand_over"
+	AdjudicationAttentionHeldTwice AdjudicationAttention = "held_twice"
+	AdjudicationAttentionRaised    AdjudicationAttention = "raised"
 	AdjudicationAttentionRelease   AdjudicationAttention = "release"
 	AdjudicationAttentionSkipped   AdjudicationAttention = "skipped"
 )
@@ -72,6 +74,10 @@ func (e AdjudicationAttention) Valid() bool {
 	case AdjudicationAttentionDismissed:
 		return true
 	case AdjudicationAttentionHandOver:
+		return true
+	case AdjudicationAttentionHeldTwice:
+		return true
+	case AdjudicationAttentionRaised:
 		return true
 	case AdjudicationAttentionRelease:
 		return true
@@ -2110,6 +2116,48 @@ func (e StatedField) Valid() bool {
 	}
 }
 
+// Defines values for StopOutcome.
+const (
+	StopOutcomeDidNotCome    StopOutcome = "did_not_come"
+	StopOutcomeEscaped       StopOutcome = "escaped"
+	StopOutcomeHandedOver    StopOutcome = "handed_over"
+	StopOutcomeHeld          StopOutcome = "held"
+	StopOutcomeNotIdentified StopOutcome = "not_identified"
+	StopOutcomeReleased      StopOutcome = "released"
+	StopOutcomeRuledOut      StopOutcome = "ruled_out"
+	StopOutcomeSeen          StopOutcome = "seen"
+	StopOutcomeTurnedBack    StopOutcome = "turned_back"
+	StopOutcomeWaiting       StopOutcome = "waiting"
+)
+
+// Valid indicates whether the value is a known member of the StopOutcome enum.
+func (e StopOutcome) Valid() bool {
+	switch e {
+	case StopOutcomeDidNotCome:
+		return true
+	case StopOutcomeEscaped:
+		return true
+	case StopOutcomeHandedOver:
+		return true
+	case StopOutcomeHeld:
+		return true
+	case StopOutcomeNotIdentified:
+		return true
+	case StopOutcomeReleased:
+		return true
+	case StopOutcomeRuledOut:
+		return true
+	case StopOutcomeSeen:
+		return true
+	case StopOutcomeTurnedBack:
+		return true
+	case StopOutcomeWaiting:
+		return true
+	default:
+		return false
+	}
+}
+
 // Defines values for SubjectRequestInputKind.
 const (
 	SubjectRequestInputKindAccess        SubjectRequestInputKind = "access"
@@ -2751,6 +2799,8 @@ type Adjudication struct {
 	// the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 	// `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 	// `hand_over`: the alert was executed, and the handover is not recorded yet.
+	// `raised`: within a day of a sighting, the entry has come to ask for what takes two confirmations (for 72 hours).
+	// `held_twice`: another traveller is held as the same person.
 	// `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
 	// `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
 	// dismissed against a confirmation or cleared after a revocation; another person gives
@@ -2865,6 +2915,8 @@ type Adjudication struct {
 // the measure `released`, at most an hour for a referral, 72 hours for a hit and 30 days after an arrest.
 // `call_owner`: only the owner can say whether somebody is to be kept, or there is news for the authority that has him.
 // `hand_over`: the alert was executed, and the handover is not recorded yet.
+// `raised`: within a day of a sighting, the entry has come to ask for what takes two confirmations (for 72 hours).
+// `held_twice`: another traveller is held as the same person.
 // `conflict`: a post has decided alone, and did not know all that the cluster knew (for 72 hours), or a measure awaits a review.
 // `skipped`: the officer gave no verdict. `dismissed`: officers alone closed a strong lead, or one person has
 // dismissed against a confirmation or cleared after a revocation; another person gives
@@ -3624,6 +3676,93 @@ type CaseStepInput struct {
 	Text    string    `json:"text"`
 }
 
+// CaseStop One traveller at one post. `id` is that of a record or of a partner's report. `action` is the one that held then.
+type CaseStop struct {
+	Action Action `json:"action,omitempty,omitzero"`
+
+	// At The time of the last verdict or measure.
+	At time.Time `json:"at"`
+
+	// CallsOwner The post waits for the owner's word.
+	CallsOwner bool `json:"calls_owner,omitempty,omitzero"`
+
+	// Country ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
+	Country Country `json:"country"`
+
+	// EntryIds The warrants on which he came up.
+	EntryIds []string `json:"entry_ids"`
+
+	// Evidence How he compared. Of a stop abroad, this is all that tells of a false identity.
+	Evidence []EvidenceLine `json:"evidence,omitempty,omitzero"`
+
+	// Grounds Those of the verdict. A partner reports none.
+	Grounds []Ground `json:"grounds,omitempty,omitzero"`
+
+	// HeldTwice Another traveller is held as this person too.
+	HeldTwice bool    `json:"held_twice,omitempty,omitzero"`
+	Id        EntryId `json:"id"`
+
+	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
+	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
+
+	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
+	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+	Outcome StopOutcome `json:"outcome"`
+	Post    string      `json:"post,omitempty,omitzero"`
+
+	// Shown The identity under which a confirmed traveller came, while it is kept. Nothing in it is verified.
+	Shown ShownIdentity `json:"shown,omitempty,omitzero"`
+
+	// ShownUnreachable The node that may have his identity does not answer.
+	ShownUnreachable bool `json:"shown_unreachable,omitempty,omitzero"`
+
+	// Since When he was stopped.
+	Since  time.Time `json:"since"`
+	Ticket string    `json:"ticket,omitempty,omitzero"`
+
+	// Title One short instruction for whoever takes the photo or reads the document.
+	Title Advice `json:"title"`
+
+	// Verdict What became of a candidate; a confirmed one is a hit.
+	Verdict Verdict `json:"verdict,omitempty,omitzero"`
+}
+
+// CaseTask defines model for CaseTask.
+type CaseTask struct {
+	EntryIds []string `json:"entry_ids"`
+
+	// Kind `held_twice`, `call_post`, `list_again`, `escaped` or `end_or_keep`. Show `text` whatever it is.
+	Kind    string   `json:"kind"`
+	StopIds []string `json:"stop_ids"`
+
+	// Text One short instruction for whoever takes the photo or reads the document.
+	Text Advice `json:"text"`
+
+	// Urgent Somebody who may be innocent is kept until it is done.
+	Urgent bool `json:"urgent,omitempty,omitzero"`
+}
+
+// CaseWarrant defines model for CaseWarrant.
+type CaseWarrant struct {
+	Action        Action `json:"action,omitempty,omitzero"`
+	CaseReference string `json:"case_reference,omitempty,omitzero"`
+
+	// Document The record is about a reported document, whose report `entry_id` names. The other fields go when the report is erased.
+	Document ReferredDocument `json:"document,omitempty,omitzero"`
+
+	// EndKind How an alert ended. `lifted` and `mistaken` release whoever no other alert keeps. After `executed` a recorded arrest goes on to
+	// its handover. Otherwise a post that holds somebody calls the owner. `merged` comes from `mergeEntry` alone.
+	EndKind EndKind `json:"end_kind,omitempty,omitzero"`
+
+	// Ended Why it is not in force, as in `EntryNow`.
+	Ended     string    `json:"ended,omitempty,omitzero"`
+	EntryId   EntryId   `json:"entry_id"`
+	ExpiresAt time.Time `json:"expires_at,omitempty,omitzero"`
+	Name      string    `json:"name,omitempty,omitzero"`
+	Offence   string    `json:"offence,omitempty,omitzero"`
+	Owner     string    `json:"owner,omitempty,omitzero"`
+}
+
 // CaseWritten defines model for CaseWritten.
 type CaseWritten struct {
 	Id       string `json:"id"`
@@ -3750,9 +3889,12 @@ type ClearanceWritten struct {
 // manifest's traveller it says that an entry was left out for that reason, and `advice` is one line.
 type Cleared struct {
 	// Advice One short instruction for whoever takes the photo or reads the document.
-	Advice          Advice    `json:"advice"`
-	At              time.Time `json:"at"`
-	MisusedIdentity bool      `json:"misused_identity"`
+	Advice Advice    `json:"advice"`
+	At     time.Time `json:"at"`
+
+	// InDoubt The traveller has the listed face all the same. An officer can only refer him.
+	InDoubt         bool `json:"in_doubt,omitempty,omitzero"`
+	MisusedIdentity bool `json:"misused_identity"`
 
 	// Unconfirmed A restore has brought the clearance back, and may have lost its revocation. It hides no lead until it is confirmed.
 	Unconfirmed UnconfirmedClearance `json:"unconfirmed,omitempty,omitzero"`
@@ -4206,6 +4348,9 @@ type Deadlines struct {
 
 // DecisionInput defines model for DecisionInput.
 type DecisionInput struct {
+	// DidNotCome With `inconclusive`, a passenger who was referred in advance never came. It needs no ground, and closes all his leads.
+	DidNotCome bool `json:"did_not_come,omitempty,omitzero"`
+
 	// Grounds Needed with every verdict but `possible`.
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
 
@@ -4955,6 +5100,9 @@ type Erasure struct {
 	// Hits Up to 100 records here that still hold its extract or their traveller.
 	Hits []string `json:"hits,omitempty,omitzero"`
 
+	// HitsAbroad Up to 100 hits that partners have reported. Each keeps its extract and its traveller there.
+	HitsAbroad []string `json:"hits_abroad,omitempty,omitzero"`
+
 	// Index The raft index of the erasure.
 	Index int64       `json:"index"`
 	Kind  ErasureKind `json:"kind"`
@@ -4969,6 +5117,9 @@ type Erasure struct {
 
 	// Revision The last one that the item had.
 	Revision int64 `json:"revision"`
+
+	// Shared A partner had it. Its posts drop it at their next contact, of which this country learns nothing.
+	Shared bool `json:"shared,omitempty,omitzero"`
 
 	// TracesOn Nodes whose log, snapshots or history may still hold it; empty once it has left all.
 	TracesOn []string `json:"traces_on"`
@@ -5692,6 +5843,7 @@ type HistoryGap struct {
 
 // HitReport defines model for HitReport.
 type HitReport struct {
+	Action     Action    `json:"action,omitempty,omitzero"`
 	AnsweredAt time.Time `json:"answered_at,omitempty,omitzero"`
 
 	// AnsweredBy The account, or the partner's pseudonym of it.
@@ -5704,8 +5856,11 @@ type HitReport struct {
 	ClearedUntil time.Time `json:"cleared_until,omitempty,omitzero"`
 
 	// CreatedAt When the report was written, or arrived.
-	CreatedAt time.Time          `json:"created_at"`
-	Direction HitReportDirection `json:"direction"`
+	CreatedAt time.Time `json:"created_at"`
+
+	// DidNotCome Nobody has seen the passenger.
+	DidNotCome bool               `json:"did_not_come,omitempty,omitzero"`
+	Direction  HitReportDirection `json:"direction"`
 
 	// Due When the owner should have acknowledged it.
 	Due     time.Time `json:"due"`
@@ -5714,7 +5869,10 @@ type HitReport struct {
 	// Escaped The measure reads `released`, but the person has escaped.
 	Escaped bool    `json:"escaped,omitempty,omitzero"`
 	Id      EntryId `json:"id"`
-	Late    bool    `json:"late"`
+
+	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
+	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
+	Late     bool     `json:"late"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
@@ -5722,9 +5880,13 @@ type HitReport struct {
 	// Officer Who gave its last verdict, measure or clearance: a pseudonym, the same for one officer and one partner.
 	Officer string `json:"officer"`
 
+	// OnDocument `entry_id` is that of a reported document.
+	OnDocument bool `json:"on_document,omitempty,omitzero"`
+
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Partner Country `json:"partner"`
 	Post    string  `json:"post,omitempty,omitzero"`
+	Ticket  string  `json:"ticket,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -5915,6 +6077,9 @@ type ImportResult struct {
 
 // ImportResultOutcome defines model for ImportResult.Outcome.
 type ImportResultOutcome string
+
+// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
+type InFavour = []Advice
 
 // IncidentInput defines model for IncidentInput.
 type IncidentInput struct {
@@ -6313,10 +6478,17 @@ type ListHit struct {
 	Id      string `json:"id"`
 
 	// Measure What was done after a hit.
-	Measure    Measure     `json:"measure,omitempty,omitzero"`
+	Measure Measure `json:"measure,omitempty,omitzero"`
+
+	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
+	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+	Outcome    StopOutcome `json:"outcome,omitempty,omitzero"`
 	Post       string      `json:"post,omitempty,omitzero"`
 	References []Reference `json:"references,omitempty,omitzero"`
-	Ticket     string      `json:"ticket,omitempty,omitzero"`
+
+	// Replaces The ids of other items that have turned out to be this same stop.
+	Replaces []string `json:"replaces,omitempty,omitzero"`
+	Ticket   string   `json:"ticket,omitempty,omitzero"`
 
 	// Verdict What became of a candidate; a confirmed one is a hit.
 	Verdict Verdict `json:"verdict"`
@@ -6524,11 +6696,14 @@ type ListedClearance struct {
 	Barred bool `json:"barred,omitempty,omitzero"`
 
 	// By The login or id of the account that gave it, or a partner's pseudonym.
-	By              string  `json:"by,omitempty,omitzero"`
-	EntryId         EntryId `json:"entry_id"`
-	EntryName       string  `json:"entry_name,omitempty,omitzero"`
-	Id              EntryId `json:"id"`
-	MisusedIdentity bool    `json:"misused_identity,omitempty,omitzero"`
+	By        string  `json:"by,omitempty,omitzero"`
+	EntryId   EntryId `json:"entry_id"`
+	EntryName string  `json:"entry_name,omitempty,omitzero"`
+
+	// Grounds Those on which the traveller was ruled out.
+	Grounds         []Ground `json:"grounds,omitempty,omitzero"`
+	Id              EntryId  `json:"id"`
+	MisusedIdentity bool     `json:"misused_identity,omitempty,omitzero"`
 
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
 	Partner Country `json:"partner,omitempty,omitzero"`
@@ -7788,6 +7963,29 @@ type PastImport struct {
 // PastImportList defines model for PastImportList.
 type PastImportList struct {
 	Items []PastImport `json:"items"`
+}
+
+// PersonCase defines model for PersonCase.
+type PersonCase struct {
+	// Clearances Up to 100 of each warrant.
+	Clearances []ListedClearance `json:"clearances"`
+
+	// More A warrant has more than 200 stops, and older ones are left out.
+	More bool   `json:"more,omitempty,omitzero"`
+	Name string `json:"name,omitempty,omitzero"`
+
+	// Partial The node is cut off or an edge post. It has its own stops, and the arrests that it has heard of.
+	Partial  bool    `json:"partial,omitempty,omitzero"`
+	PersonId EntryId `json:"person_id"`
+
+	// Stops The newest first.
+	Stops []CaseStop `json:"stops"`
+
+	// Tasks Those of the caller's service, the most urgent first.
+	Tasks []CaseTask `json:"tasks"`
+
+	// Warrants The one that was asked for comes first.
+	Warrants []CaseWarrant `json:"warrants"`
 }
 
 // PersonEvidence How the traveller compares with one listed person, over all that person's warrants.
@@ -9078,6 +9276,14 @@ type Shift struct {
 	Skipped int `json:"skipped,omitempty,omitzero"`
 }
 
+// ShownIdentity The identity under which a confirmed traveller came, while it is kept. Nothing in it is verified.
+type ShownIdentity struct {
+	Birth       string              `json:"birth,omitempty,omitzero"`
+	Documents   []TravellerDocument `json:"documents,omitempty,omitzero"`
+	Names       []string            `json:"names,omitempty,omitzero"`
+	Nationality string              `json:"nationality,omitempty,omitzero"`
+}
+
 // SignInWays defines model for SignInWays.
 type SignInWays struct {
 	Passkeys bool `json:"passkeys"`
@@ -9286,7 +9492,7 @@ type StatisticsRow struct {
 	TravellersUnknown bool `json:"travellers_unknown,omitempty,omitzero"`
 }
 
-// Stop A traveller who waits or is held. `id` is that of the record or, with `partner`, of the hit report.
+// Stop One stop on one entry, cut from the person's case. `id` is that of the record or, with `partner`, of the hit report.
 type Stop struct {
 	// At The time of the last verdict or measure.
 	At time.Time `json:"at"`
@@ -9306,15 +9512,29 @@ type Stop struct {
 	Free bool `json:"free,omitempty,omitzero"`
 
 	// Held Held on a hit or in custody; otherwise waiting for a decision.
-	Held bool    `json:"held"`
-	Id   EntryId `json:"id"`
+	Held bool `json:"held"`
+
+	// HeldTwice Another traveller is held as this person too. `task` is set: call both posts.
+	HeldTwice bool    `json:"held_twice,omitempty,omitzero"`
+	Id        EntryId `json:"id"`
+
+	// InFavour What the search found against the lead, such as another face. Show it wherever the stop appears.
+	InFavour InFavour `json:"in_favour,omitempty,omitzero"`
 
 	// Measure What was done after a hit.
 	Measure Measure `json:"measure,omitempty,omitzero"`
 
+	// OnDocument `entry_id` is that of a reported document.
+	OnDocument bool `json:"on_document,omitempty,omitzero"`
+
+	// Outcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
+	// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+	Outcome StopOutcome `json:"outcome,omitempty,omitzero"`
+
 	// Partner ISO 3166-1 alpha-3 or an ICAO Doc 9303 code.
-	Partner Country `json:"partner,omitempty,omitzero"`
-	Post    string  `json:"post,omitempty,omitzero"`
+	Partner  Country `json:"partner,omitempty,omitzero"`
+	PersonId EntryId `json:"person_id,omitempty,omitzero"`
+	Post     string  `json:"post,omitempty,omitzero"`
 
 	// Since When the traveller was stopped or, without a `ticket`, last decided on.
 	Since time.Time `json:"since,omitempty,omitzero"`
@@ -9354,8 +9574,8 @@ type StopLead struct {
 
 // StopList defines model for StopList.
 type StopList struct {
-	// Ended The newest 20 hits of the last 30 days whose person has left the post, and all escapes that are a `task`. An escape is one
-	// until the entry is changed or ended.
+	// Ended The newest 20 hits of the last 30 days whose person was only seen or has left the post, and all escapes that are a `task`.
+	// An escape is one until the entry is changed or ended. Today's tasks have those escapes, and the sightings of 72 hours.
 	Ended []Stop `json:"ended,omitempty,omitzero"`
 
 	// Hidden With `partner` or `edge_post`: how many more there are that the caller may not see.
@@ -9366,6 +9586,10 @@ type StopList struct {
 	// listed again or the ending is corrected, and meanwhile its entry is not erased by age.
 	ListAgain []Stop `json:"list_again,omitempty,omitzero"`
 }
+
+// StopOutcome What has become of a traveller who came up as a listed person. `seen`: he was confirmed, and nothing asked to keep him.
+// `released`: he was confirmed and held, and is free again. `not_identified`: nobody could tell, or he left before a decision.
+type StopOutcome string
 
 // StopView What the reader may see of a record's whole stop. The handover page and the court file show the same.
 type StopView struct {
@@ -9865,7 +10089,9 @@ type Verdict string
 
 // VerdictInput defines model for VerdictInput.
 type VerdictInput struct {
-	EntryId EntryId `json:"entry_id"`
+	// DidNotCome With `inconclusive`, a passenger who was referred in advance never came. It needs no ground, and closes all his leads.
+	DidNotCome bool    `json:"did_not_come,omitempty,omitzero"`
+	EntryId    EntryId `json:"entry_id"`
 
 	// Grounds Needed with every verdict but `possible`.
 	Grounds []Ground `json:"grounds,omitempty,omitzero"`
@@ -9890,6 +10116,9 @@ type VerdictStep struct {
 
 	// ByLogin POST/LOGIN for an account of an edge post. Absent for one that is not known here.
 	ByLogin string `json:"by_login,omitempty,omitzero"`
+
+	// DidNotCome Nobody has seen the passenger.
+	DidNotCome bool `json:"did_not_come,omitempty,omitzero"`
 
 	// Dissents An officer denies another's confirmation, and the second line decides. `late` is set too.
 	Dissents bool `json:"dissents,omitempty,omitzero"`
@@ -10221,6 +10450,9 @@ type ListAdjudicationsParams struct {
 
 	// Ticket Only the records of that stop, among those that changed in the last 30 days.
 	Ticket Ticket `form:"ticket,omitempty" json:"ticket,omitempty,omitzero"`
+
+	// AgainstFace Only records on which somebody has confirmed although the face differed, even if that was taken back.
+	AgainstFace bool `form:"against_face,omitempty" json:"against_face,omitempty,omitzero"`
 
 	// AtPost Only the open leads and hits of travellers who are still at a post, among those that changed in the last 30 days.
 	AtPost bool `form:"at_post,omitempty" json:"at_post,omitempty,omitzero"`
@@ -10650,6 +10882,12 @@ type DecideAlertOverrideParams struct {
 
 	// IdempotencyKey A random text that names this request; send the same one on a retry.
 	IdempotencyKey IdempotencyKey `json:"Idempotency-Key,omitempty,omitzero"`
+}
+
+// GetCaseParams defines parameters for GetCase.
+type GetCaseParams struct {
+	// MinIndex Wait until the node has applied this index.
+	MinIndex MinIndex `form:"min_index,omitempty" json:"min_index,omitempty,omitzero"`
 }
 
 // ListEntryChangesParams defines parameters for ListEntryChanges.
@@ -11761,6 +11999,9 @@ type ServerInterface interface {
 	// DecideAlertOverride Let an entry raise leads on a common name alone
 	// (POST /v1/entries/{entry}/alert-override)
 	DecideAlertOverride(ctx echo.Context, entry EntryId, params DecideAlertOverrideParams) error
+	// GetCase Read what has become of a listed person or a reported document
+	// (GET /v1/entries/{entry}/case)
+	GetCase(ctx echo.Context, entry EntryId, params GetCaseParams) error
 	// ListEntryChanges List the changes of an entry
 	// (GET /v1/entries/{entry}/changes)
 	ListEntryChanges(ctx echo.Context, entry EntryId, params ListEntryChangesParams) error
@@ -12193,6 +12434,13 @@ func (w *ServerInterfaceWrapper) ListAdjudications(ctx echo.Context) error {
 	err = runtime.BindQueryParameterWithOptions("form", true, false, "ticket", ctx.QueryParams(), &params.Ticket, runtime.BindQueryParameterOptions{Type: "string", Format: ""})
 	if err != nil {
 		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter ticket: %s", err))
+	}
+
+	// ------------- Optional query parameter "against_face" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "against_face", ctx.QueryParams(), &params.AgainstFace, runtime.BindQueryParameterOptions{Type: "boolean", Format: ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter against_face: %s", err))
 	}
 
 	// ------------- Optional query parameter "at_post" -------------
@@ -13976,6 +14224,31 @@ func (w *ServerInterfaceWrapper) DecideAlertOverride(ctx echo.Context) error {
 
 	// Invoke the callback with all the unmarshaled arguments
 	err = w.Handler.DecideAlertOverride(ctx, entry, params)
+	return err
+}
+
+// GetCase converts echo context to params.
+func (w *ServerInterfaceWrapper) GetCase(ctx echo.Context) error {
+	var err error
+	// ------------- Path parameter "entry" -------------
+	var entry EntryId
+
+	err = runtime.BindStyledParameterWithOptions("simple", "entry", ctx.Param("entry"), &entry, runtime.BindStyledParameterOptions{ParamLocation: runtime.ParamLocationPath, Explode: false, Required: true, Type: "string", Format: "", ValueIsUnescaped: ctx.Request().URL.RawPath == ""})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter entry: %s", err))
+	}
+
+	// Parameter object where we will unmarshal all parameters from the context
+	var params GetCaseParams
+	// ------------- Optional query parameter "min_index" -------------
+
+	err = runtime.BindQueryParameterWithOptions("form", true, false, "min_index", ctx.QueryParams(), &params.MinIndex, runtime.BindQueryParameterOptions{Type: "integer", Format: "int64"})
+	if err != nil {
+		return echo.NewHTTPError(http.StatusBadRequest, fmt.Sprintf("Invalid format for parameter min_index: %s", err))
+	}
+
+	// Invoke the callback with all the unmarshaled arguments
+	err = w.Handler.GetCase(ctx, entry, params)
 	return err
 }
 
@@ -16736,6 +17009,7 @@ func RegisterHandlersWithOptions(router EchoRouter, si ServerInterface, options 
 	router.PATCH(options.BaseURL+"/v1/entries/:entry", wrapper.UpdateEntry, options.OperationMiddlewares["updateEntry"]...)
 	router.PUT(options.BaseURL+"/v1/entries/:entry", wrapper.ReplaceEntry, options.OperationMiddlewares["replaceEntry"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/alert-override", wrapper.DecideAlertOverride, options.OperationMiddlewares["decideAlertOverride"]...)
+	router.GET(options.BaseURL+"/v1/entries/:entry/case", wrapper.GetCase, options.OperationMiddlewares["getCase"]...)
 	router.GET(options.BaseURL+"/v1/entries/:entry/changes", wrapper.ListEntryChanges, options.OperationMiddlewares["listEntryChanges"]...)
 	router.POST(options.BaseURL+"/v1/entries/:entry/faces", wrapper.AddFace, options.OperationMiddlewares["addFace"]...)
 	router.DELETE(options.BaseURL+"/v1/entries/:entry/faces/:face", wrapper.RemoveFace, options.OperationMiddlewares["removeFace"]...)
@@ -18359,6 +18633,29 @@ type DecideAlertOverrideResponseObject interface {
 type DecideAlertOverride200JSONResponse struct{ EntryWrittenJSONResponse }
 
 func (response DecideAlertOverride200JSONResponse) VisitDecideAlertOverrideResponse(w http.ResponseWriter) error {
+
+	var buf bytes.Buffer
+	if err := json.NewEncoder(&buf).Encode(response); err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(200)
+	_, err := buf.WriteTo(w)
+	return err
+}
+
+type GetCaseRequestObject struct {
+	Entry  EntryId `json:"entry"`
+	Params GetCaseParams
+}
+
+type GetCaseResponseObject interface {
+	VisitGetCaseResponse(w http.ResponseWriter) error
+}
+
+type GetCase200JSONResponse PersonCase
+
+func (response GetCase200JSONResponse) VisitGetCaseResponse(w http.ResponseWriter) error {
 
 	var buf bytes.Buffer
 	if err := json.NewEncoder(&buf).Encode(response); err != nil {
@@ -21049,6 +21346,9 @@ type StrictServerInterface interface {
 	// DecideAlertOverride Let an entry raise leads on a common name alone
 	// (POST /v1/entries/{entry}/alert-override)
 	DecideAlertOverride(ctx context.Context, request DecideAlertOverrideRequestObject) (DecideAlertOverrideResponseObject, error)
+	// GetCase Read what has become of a listed person or a reported document
+	// (GET /v1/entries/{entry}/case)
+	GetCase(ctx context.Context, request GetCaseRequestObject) (GetCaseResponseObject, error)
 	// ListEntryChanges List the changes of an entry
 	// (GET /v1/entries/{entry}/changes)
 	ListEntryChanges(ctx context.Context, request ListEntryChangesRequestObject) (ListEntryChangesResponseObject, error)
@@ -23925,6 +24225,32 @@ func (sh *strictHandler) DecideAlertOverride(ctx echo.Context, entry EntryId, pa
 		return err
 	} else if validResponse, ok := response.(DecideAlertOverrideResponseObject); ok {
 		return validResponse.VisitDecideAlertOverrideResponse(ctx.Response())
+	} else if response != nil {
+		return fmt.Errorf("unexpected response type: %T", response)
+	}
+	return nil
+}
+
+// GetCase operation middleware
+func (sh *strictHandler) GetCase(ctx echo.Context, entry EntryId, params GetCaseParams) error {
+	var request GetCaseRequestObject
+
+	request.Entry = entry
+	request.Params = params
+
+	handler := func(ctx echo.Context, request interface{}) (interface{}, error) {
+		return sh.ssi.GetCase(ctx.Request().Context(), request.(GetCaseRequestObject))
+	}
+	for _, middleware := range sh.middlewares {
+		handler = middleware(handler, "GetCase")
+	}
+
+	response, err := handler(ctx, request)
+
+	if err != nil {
+		return err
+	} else if validResponse, ok := response.(GetCaseResponseObject); ok {
+		return validResponse.VisitGetCaseResponse(ctx.Response())
 	} else if response != nil {
 		return fmt.Errorf("unexpected response type: %T", response)
 	}

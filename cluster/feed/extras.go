@@ -21,11 +21,13 @@ const (
 	BodiesV6 uint8 = 6
 	// BodiesV7 adds ExtraCorrected, and the correction and the link of any ended entry in revocation sets.
 	BodiesV7 uint8 = 7
+	// BodiesV8 adds ExtraCase, and the arrest that an executed alert means in revocation sets.
+	BodiesV8 uint8 = 8
 )
 
 // Extras is a set of the fields that later versions of the bodies add. An entry without any has
 // the same bytes in all versions.
-type Extras uint8
+type Extras uint16
 
 const (
 	// ExtraDetails: parents, warnings and contact.
@@ -45,6 +47,9 @@ const (
 	ExtraEscape
 	// ExtraCorrected says which revisions of an entry or a reported document were corrected.
 	ExtraCorrected
+	// ExtraCase is what the owner needs for a person's case: action, results and absence in a hit report, reports on documents, and
+	// the owner's notice that another traveller is held.
+	ExtraCase
 )
 
 // ExtrasFor gives the extras that a feed may carry in a version of the bodies.
@@ -52,7 +57,9 @@ func ExtrasFor(id ID, version uint8) Extras {
 	switch {
 	case version < BodiesV2:
 		return 0
-	case version >= BodiesV7:
+	case version >= BodiesV8:
+		return ExtrasFor(id, BodiesV7) | ExtraCase
+	case version == BodiesV7:
 		return ExtrasFor(id, BodiesV6) | ExtraCorrected
 	case version == BodiesV6:
 		return ExtrasFor(id, BodiesV5) | ExtraEscape
@@ -154,7 +161,16 @@ func ExtrasOfHit(h *watchlist.HitReport) Extras {
 	if h.Stop.Escaped {
 		x |= ExtraEscape
 	}
+	if h.Stop != h.Stop.WithoutCase() {
+		x |= ExtraCase
+	}
 	return x
+}
+
+// carriesHit reports whether a reader would understand a report at all. An older one would take a notice for an acknowledgment, and
+// a document for an entry.
+func (x Extras) carriesHit(h *watchlist.HitReport) bool {
+	return x.Has(ExtraCase) || !(h.Stop.IsNotice || h.Stop.OnDocument)
 }
 
 // LimitHit returns a copy of a hit report without the extras that are not in x.
@@ -162,6 +178,9 @@ func (x Extras) LimitHit(h *watchlist.HitReport) *watchlist.HitReport {
 	out := *h
 	if !x.Has(ExtraStop) {
 		out.Stop = watchlist.ReportedStop{}
+	}
+	if !x.Has(ExtraCase) {
+		out.Stop = out.Stop.WithoutCase()
 	}
 	if !x.Has(ExtraEscape) {
 		out.Stop.Escaped = false

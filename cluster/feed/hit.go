@@ -48,7 +48,7 @@ func PublishHit(s *Salts, h *watchlist.HitReport, index uint64, time int64) (Pub
 
 // Hit is Publisher.Entry for a report to the owner of an entry.
 func (p *Publisher) Hit(h *watchlist.HitReport, last *Last, ended bool, index uint64, time int64) (pub Published, ok bool, err error) {
-	if ended {
+	if ended || !p.extras.carriesHit(h) {
 		return p.tombstone(KindHit, string(h.ID), h.Revision, last, index, time)
 	}
 	h = p.extras.LimitHit(h)

@@ -54,12 +54,14 @@ func (g Grounds) IsUsable() bool {
 	return g != Grounds{} && !slices.ContainsFunc(faults, isAboutGrounds)
 }
 
-// The first lines of a set without kinds of endings, of a set with them, of a set with last words too, and of one with links.
+// The first lines of a set without kinds of endings, of a set with them, of a set with last words too, of one with links, and of
+// one with the arrests that were meant.
 const (
-	plainSetLine = "vigie-feed-revocations/1\n"
-	endsSetLine  = "vigie-feed-revocations/2\n"
-	wordsSetLine = "vigie-feed-revocations/3\n"
-	linksSetLine = "vigie-feed-revocations/4\n"
+	plainSetLine   = "vigie-feed-revocations/1\n"
+	endsSetLine    = "vigie-feed-revocations/2\n"
+	wordsSetLine   = "vigie-feed-revocations/3\n"
+	linksSetLine   = "vigie-feed-revocations/4\n"
+	arrestsSetLine = "vigie-feed-revocations/5\n"
 )
 
 // lastWord follows each endedRecord in a set of version 3.
@@ -90,11 +92,14 @@ func HasEnds(set []byte) bool { return readSetLine(set) != plainSetLine }
 
 // ReadSetVersion returns the version of the bodies that the reader of a signed revocation set needs. It verifies nothing.
 func ReadSetVersion(set []byte) uint8 {
-	return map[string]uint8{plainSetLine: BodiesV1, endsSetLine: BodiesV4, wordsSetLine: BodiesV6, linksSetLine: BodiesV7}[readSetLine(set)]
+	versions := map[string]uint8{
+		plainSetLine: BodiesV1, endsSetLine: BodiesV4, wordsSetLine: BodiesV6, linksSetLine: BodiesV7, arrestsSetLine: BodiesV8,
+	}
+	return versions[readSetLine(set)]
 }
 
 func readSetLine(set []byte) string {
-	for _, line := range []string{endsSetLine, wordsSetLine, linksSetLine} {
+	for _, line := range []string{endsSetLine, wordsSetLine, linksSetLine, arrestsSetLine} {
 		if bytes.HasPrefix(set, []byte(line)) {
 			return line
 		}
@@ -104,6 +109,9 @@ func readSetLine(set []byte) string {
 
 // chooseLine returns the first line of the oldest version that holds all of the set.
 func (s RevocationSet) chooseLine() string {
+	if slices.ContainsFunc(s.Records, func(r Revocation) bool { return r.End.Arrest != "" }) {
+		return arrestsSetLine
+	}
 	if slices.ContainsFunc(s.Records, func(r Revocation) bool { return r.End.CorrectedFrom != 0 || r.End.Person != "" }) {
 		return linksSetLine
 	}
@@ -123,6 +131,8 @@ func (s RevocationSet) chooseLine() string {
 func (r Revocation) listValues(line string) []any {
 	ended := endedRecord{Record: r.Record, Seq: r.Seq, Kind: r.End.Kind, Into: r.End.Into}
 	switch g := r.Grounds; line {
+	case arrestsSetLine:
+		return append(r.listValues(linksSetLine), r.End.Arrest)
 	case linksSetLine:
 		return append(r.listValues(wordsSetLine), lastLink{CorrectedFrom: r.End.CorrectedFrom, Spared: r.End.Spared, Person: r.End.Person})
 	case wordsSetLine:
@@ -169,6 +179,18 @@ func readRevocation(plain []byte, line string) (r Revocation, rest []byte, err e
 	}
 	if r.End.Kind != "" && link.Person.Valid() && link.Person.Origin() == id.Origin() {
 		r.End.Person = link.Person
+	}
+	if err != nil || line == linksSetLine {
+		return r, rest, err
+	}
+
+	var arrest watchlist.AdjudicationID
+	rest, err = unmarshalFirst(rest, &arrest)
+	if arrest != "" && !watchlist.EntryID(arrest).Valid() {
+		arrest = watchlist.ArrestUnclear
+	}
+	if x.Kind == watchlist.EndExecuted {
+		r.End.Arrest = arrest
 	}
 	return r, rest, err
 }

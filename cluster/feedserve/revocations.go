@@ -72,7 +72,10 @@ func (n *moment) applyEnds(records []feed.Revocation, bodies uint8) ([]feed.Revo
 // limitEnd returns what a reader of version 6 or later of the bodies knows of an ending.
 func limitEnd(end watchlist.AlertEnd, bodies uint8) watchlist.AlertEnd {
 	switch {
-	case bodies >= feed.BodiesV7:
+	case bodies >= feed.BodiesV8:
+		return end
+	case bodies == feed.BodiesV7:
+		end.Arrest = ""
 		return end
 	case end.Kind == watchlist.EndExecuted:
 		return watchlist.AlertEnd{Kind: end.Kind, Corrected: end.Corrected}

@@ -120,7 +120,7 @@ func (s *step) placeAdjudication(a *watchlist.Adjudication) error {
 	return s.queue(a.KeepUntil(), registry.DueAdjudication, []byte(a.ID))
 }
 
-// updateDependents renews the arrest, the siblings and the term of the extract of a record that is about to be stored.
+// updateDependents renews the arrest, the hold, the siblings and the term of the extract of a record that is about to be stored.
 func (s *step) updateDependents(a *watchlist.Adjudication) error {
 	if !s.hasLifecycle() || isHeldBack(a) {
 		return nil
@@ -133,6 +133,9 @@ func (s *step) updateDependents(a *watchlist.Adjudication) error {
 		if err := s.tx.DropArrest(old.EntryID(), a.ID); err != nil {
 			return err
 		}
+	}
+	if err := s.replaceHold(&old, a); err != nil {
+		return err
 	}
 	arrest, isArrest := lifecycle.FindArrest(a)
 	if s.reader < command.StopsReader {
@@ -282,7 +285,7 @@ func (s *step) expireAdjudication(id watchlist.AdjudicationID) error {
 			}
 		}
 	}
-	if err := s.tx.DropArrest(a.EntryID(), id); err != nil {
+	if err := errors.Join(s.tx.DropArrest(a.EntryID(), id), s.replaceHold(&a, &watchlist.Adjudication{})); err != nil {
 		return err
 	}
 	return s.tx.DropAdjudication(id)

@@ -46,6 +46,9 @@ func (s *step) clear(c watchlist.Clearance) (command.Result, error) {
 		return s.revoke(old)
 	}
 	c.Entry, c.By, c.At, c.Unconfirmed = entry, s.env.Actor, s.now, false
+	if c.Grounds = nil; s.hasCases() {
+		c.Grounds = lifecycle.ListGrounds(&a)
+	}
 	if a.Status != watchlist.VerdictNotSamePerson || a.Document {
 		return refused(command.BadTransition)
 	}

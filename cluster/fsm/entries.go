@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"unicode/utf8"
@@ -77,7 +78,13 @@ func (s *step) entryPut(p *command.EntryPut, batch *watchlist.Batch) (command.Re
 	if err := s.keepChange(string(p.Op), e, old, reason, id); err != nil {
 		return command.Result{}, err
 	}
+	if err := s.noteMeantArrest(e, old); err != nil {
+		return command.Result{}, err
+	}
 	if err := s.writeEntry(e); err != nil {
+		return command.Result{}, err
+	}
+	if err := s.moveReportedHolds(e, cmp.Or(old, e).PersonID()); err != nil {
 		return command.Result{}, err
 	}
 	if err := s.journalEnding(e, batch); err != nil {

@@ -25,6 +25,9 @@ func (s *step) feedBodies(c command.FeedBodies) (command.Result, error) {
 	if s.hasReversals() {
 		newest, known = feed.BodiesV7, "1 to 7"
 	}
+	if s.hasCases() {
+		newest, known = feed.BodiesV8, "1 to 8"
+	}
 	if c.Version < feed.BodiesV1 || c.Version > newest {
 		return invalid("/version", "unknown_value", "the version of the bodies is "+known)
 	}

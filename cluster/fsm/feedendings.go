@@ -43,6 +43,9 @@ func (s *step) describeEnd(f *outFeed, e *watchlist.Entry) (watchlist.AlertEnd, 
 		return watchlist.AlertEnd{}, nil
 	}
 	end, err := s.completeEnd(e)
+	if f.ID.Post() == "" && end.Arrest != "" && end.Arrest.Origin() != f.Country {
+		end.Arrest = watchlist.ArrestUnclear // Where else the person was arrested is not the partner's business.
+	}
 	switch {
 	case err != nil:
 		return end, err
@@ -65,6 +68,13 @@ func (s *step) completeEnd(e *watchlist.Entry) (watchlist.AlertEnd, error) {
 	end := lifecycle.AlertOf(e, s.now).End
 	if !s.hasReversals() {
 		return end, nil
+	}
+	if end.Kind == watchlist.EndExecuted && end.Arrest == "" {
+		noted, err := s.tx.AlertEnd(e.ID)
+		if err != nil {
+			return end, err
+		}
+		end.Arrest = noted.Arrest
 	}
 	history, err := s.tx.EntryChanges(e.ID)
 	return lifecycle.CompleteEnd(end, e, history), err

@@ -1,6 +1,8 @@
 package fsm
 
 import (
+	"errors"
+
 	"vigie/cluster/feed"
 	"vigie/cluster/registry"
 	"vigie/internal/lifecycle"
@@ -13,10 +15,10 @@ import (
 const day int64 = 24 * 3600 * 1000
 
 // reportHit tells the owner of an entry what became of it here: each decision,
-// that one is open again, and what followed. Hit reports are about entries, so none is made on a document.
+// that one is open again, and what followed. The owner of a reported document is told too, if he can read that.
 func (s *step) reportHit(a *watchlist.Adjudication) error {
 	to := a.Encounter.Entry.Origin()
-	if len(a.Steps) == 0 || a.Document || isHeldBack(a) {
+	if len(a.Steps) == 0 || (a.Document && !s.reportsDocuments(to)) || isHeldBack(a) {
 		return nil
 	}
 	if to == s.setup.origin.Country {
@@ -36,6 +38,9 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	if unsent, err := s.tx.UnsentReport(a.ID); err != nil || (!found && !isNews && unsent.Version == 0) {
 		return err
 	}
+	if isNeedless, err := s.isReportNeedless(a, found); err != nil || isNeedless {
+		return errors.Join(err, s.tx.DropUnsentReport(a.ID))
+	}
 	last := a.Steps[len(a.Steps)-1]
 	h := watchlist.HitReport{
 		ID: a.ID, To: to, Revision: old.Revision + 1, Entry: a.EntryID(), Verdict: a.Status, Post: a.Encounter.Post, At: last.At,
@@ -51,8 +56,9 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	switch {
 	case !found || old.Verdict != h.Verdict:
 		return s.submitHit(h)
-	case isSameOutcome && old.Stop == h.Stop:
+	case isSameOutcome && (old.Stop == h.Stop || old.Stop == h.Stop.WithoutCase()): // The latter is from before an upgrade.
 		return s.tx.DropUnsentReport(a.ID)
+	case isSameOutcome && old.Stop.WithoutCase() == h.Stop.WithoutCase() && !s.readsBodies(to, feed.BodiesV8):
 	case s.readsBodies(to, feed.BodiesV5), !isSameOutcome && s.readsBodies(to, feed.BodiesV4):
 		return s.submitHit(h)
 	}
@@ -60,6 +66,33 @@ func (s *step) reportHit(a *watchlist.Adjudication) error {
 	old.Measure, old.ClearedAt, old.ClearedUntil, old.Stop = h.Measure, h.ClearedAt, h.ClearedUntil, h.Stop
 	old.KeepUntil = max(old.KeepUntil, h.ClearedUntil)
 	return s.submitHit(old)
+}
+
+// isReportNeedless reports whether the owner need not hear of a record. isReported tells that he has heard of it before.
+func (s *step) isReportNeedless(a *watchlist.Adjudication, isReported bool) (bool, error) {
+	switch {
+	case isReported || !s.hasCases():
+		return false, nil
+	case a.Document && a.Status != watchlist.VerdictConfirmed:
+		return true, nil
+	case lifecycle.DidNotCome(a):
+		return a.EndKind != watchlist.EndExecuted, nil
+	}
+
+	// A traveller who was searched twice has two records on the entry. The report of one of them stands for both.
+	for _, id := range a.Siblings {
+		sent, isSent, errSent := optional(s.tx.HitReport(id))
+		unsent, errUnsent := s.tx.UnsentReport(id)
+		other, _, errOther := optional(s.tx.Adjudication(id))
+		if err := errors.Join(errSent, errUnsent, errOther); err != nil {
+			return false, err
+		}
+		hasReport := (isSent && sent.Verdict != "") || unsent.Version != 0
+		if hasReport && other.EntryID() == a.EntryID() && other.Status == a.Status {
+			return true, nil
+		}
+	}
+	return false, nil
 }
 
 // putHit stores a report that is written here and publishes it to its recipient.
@@ -150,7 +183,10 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 				return nil
 			}
 			old.Stop = h.Stop
-			return s.tx.PutHitReport(old)
+			if err := s.tx.PutHitReport(old); err != nil || !s.hasCases() {
+				return err
+			}
+			return s.renewReportedHolds([]watchlist.AdjudicationID{old.ID})
 		}
 		h.To, h.CreatedAt = own, s.now
 		if s.reader >= command.ListsReader {
@@ -160,10 +196,16 @@ func (s *step) takeHit(h *watchlist.HitReport) error {
 		if err := s.replaceArrest(&old, h); err != nil {
 			return err
 		}
+		if err := s.replaceReportedHold(&old, h); err != nil {
+			return err
+		}
 		if err := s.noteRuledOutAbroad(&old, h); err != nil {
 			return err
 		}
 		return s.tx.PutHitReport(*h)
+	}
+	if h.Stop.IsNotice {
+		return s.takeNotice(h)
 	}
 	r, err := s.tx.HitReport(h.Acknowledges)
 	found, err := exists(err)

@@ -24,8 +24,7 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 		}
 	}
 	if n := len(a.FollowUps); n > 0 {
-		// A release from before the record was opened again says nothing of where the traveller is now.
-		if last := a.FollowUps[n-1]; lifecycle.IsCustody(last.Measure) || last.At >= a.DecidedAt {
+		if last := a.FollowUps[n-1]; s.stillStands(a, last) {
 			h.Measure = last.Measure
 			noteAct(last.At, last.By)
 		}
@@ -37,6 +36,12 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 			Escaped: a.HasEscaped(),
 		}
 	}
+	if s.hasCases() {
+		h.Stop.Action, h.Stop.DidNotCome, h.Stop.OnDocument = lifecycle.FindActionThen(a), lifecycle.DidNotCome(a), a.Document
+		if !lifecycle.IsNoHit(a.Status) || a.HasEscaped() {
+			h.Stop.Results = lifecycle.FindResults(a)
+		}
+	}
 	c, found, err := optional(s.tx.Clearance(a.EntryID(), a.ID))
 	if found {
 		h.ClearedAt, h.ClearedUntil = c.At, c.Until
@@ -44,6 +49,14 @@ func (s *step) addOutcome(h *watchlist.HitReport, a *watchlist.Adjudication) err
 		noteAct(c.At, c.By)
 	}
 	return err
+}
+
+// stillStands reports whether a record's last measure says where its traveller is. A release from before it was opened again does not.
+func (s *step) stillStands(a *watchlist.Adjudication, last watchlist.FollowUp) bool {
+	if s.hasCases() && a.Stop.ID != "" && a.Stop.Measure == last.Measure {
+		return true // The times of an edge post and of its home cannot be compared.
+	}
+	return lifecycle.IsCustody(last.Measure) || last.At >= a.DecidedAt
 }
 
 // revokeClearance drops the clearance that an own report tells of, at the owner's word.
@@ -80,7 +93,7 @@ func (s *step) replaceArrest(old, h *watchlist.HitReport) error {
 			return err
 		}
 	}
-	if h.Verdict != watchlist.VerdictConfirmed || !lifecycle.IsCustody(h.Measure) {
+	if h.Verdict != watchlist.VerdictConfirmed || !lifecycle.IsCustody(h.Measure) || h.Stop.OnDocument {
 		return nil
 	}
 	return s.tx.PutArrest(watchlist.Arrest{Entry: h.Entry, Record: h.ID, Post: h.Post, Measure: h.Measure, At: h.At})
@@ -94,6 +107,11 @@ func (s *step) dropReceivedHit(id watchlist.AdjudicationID) error {
 	}
 	if err := s.replaceArrest(&old, &watchlist.HitReport{}); err != nil {
 		return err
+	}
+	if old.HeldAs != "" {
+		if err := s.dropHold(old.HeldAs, id); err != nil {
+			return err
+		}
 	}
 	return s.tx.DropHitReport(id)
 }

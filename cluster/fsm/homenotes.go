@@ -37,6 +37,8 @@ func (s *step) dropHomeNote(n watchlist.PostNote) error {
 		return s.tx.DropJournaled(n.Decision.Key())
 	case n.Arrest != nil:
 		return s.tx.DropArrest(n.Arrest.Entry, n.Arrest.Record)
+	case n.Hold != nil:
+		return s.tx.DropHold(n.Hold.Person, n.Hold.Record)
 	case n.Terms != nil:
 		return s.putPostTerms(watchlist.PostTerms{})
 	case n.Family != nil:
@@ -60,6 +62,8 @@ func (s *step) putHomeNote(n watchlist.PostNote) error {
 		return s.tx.PutJournaled(*n.Decision)
 	case n.Arrest != nil:
 		return s.tx.PutArrest(*n.Arrest)
+	case n.Hold != nil:
+		return s.tx.PutHold(*n.Hold)
 	case n.Family != nil:
 		return s.repeatHomeFamily(*n.Family)
 	case n.Terms != nil:

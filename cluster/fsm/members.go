@@ -89,6 +89,11 @@ func (s *step) readerPut(version uint16) (command.Result, error) {
 		}
 	}
 	s.reader = version
+	if old < command.CasesReader && s.hasCases() {
+		if err := s.addEarlierHolds(); err != nil {
+			return command.Result{}, err
+		}
+	}
 	return command.Result{Code: command.OK}, s.tx.PutReader(version)
 }
 

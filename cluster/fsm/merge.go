@@ -86,7 +86,10 @@ func (s *step) writeMerged(e, old *watchlist.Entry, reason string) error {
 	if err := s.journalEnding(e, nil); err != nil {
 		return err
 	}
-	return s.writeEntry(e)
+	if err := s.writeEntry(e); err != nil {
+		return err
+	}
+	return s.moveReportedHolds(e, old.PersonID())
 }
 
 // moveParts makes an entry a part of the entry into. An entry that was merged before passes on its own parts instead.

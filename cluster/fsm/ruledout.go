@@ -10,7 +10,7 @@ import (
 
 // noteRuledOutHere keeps or drops the note of a record on an own entry, before the record is stored.
 func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
-	if s.reader < command.StopsReader {
+	if s.reader < command.StopsReader || a.Document {
 		return nil
 	}
 	if s.reader >= command.CustodyReader && lifecycle.IsFreeAgain(a) {
@@ -34,7 +34,7 @@ func (s *step) noteRuledOutHere(a *watchlist.Adjudication) error {
 // noteRuledOutAbroad keeps or drops the note of a partner's report. old is the report before, or zero.
 func (s *step) noteRuledOutAbroad(old, h *watchlist.HitReport) error {
 	switch {
-	case s.reader < command.StopsReader:
+	case s.reader < command.StopsReader, h.Stop.OnDocument:
 		return nil
 	case s.reader >= command.CustodyReader && reportsFreedom(h):
 		return s.noteFreeAbroad(old, h)

@@ -143,8 +143,11 @@ func (s *step) blockCopy(c watchlist.ScreenedCopy) error {
 // screenEnd returns how an item that its owner has ended counts here. A refusal goes first, and follows a merge.
 func (s *step) screenEnd(id watchlist.EntryID, end watchlist.AlertEnd) (watchlist.AlertEnd, error) {
 	d, err := s.tx.PartnerDecision(id)
-	if err != nil || !d.IsRefusal() {
+	if err != nil {
 		return end, err
+	}
+	if !d.IsRefusal() {
+		return s.doubtUnreported(id, end)
 	}
 	if end.Into != "" {
 		err = s.extendRefusal(d, &watchlist.Entry{ID: end.Into})

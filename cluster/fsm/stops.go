@@ -23,6 +23,9 @@ func (s *step) readStop(a *watchlist.Adjudication, sameAs watchlist.Adjudication
 	if s.hasReversals() {
 		stop.MakeReversible()
 	}
+	if s.hasCases() {
+		stop.FollowCase()
+	}
 	return stop, nil
 }
 

@@ -53,6 +53,9 @@ func PinsOf(v *registry.View, origin watchlist.Country) (Pins, error) {
 
 // BodyVersion is the newest version of the bodies that a cluster reads at a reader version.
 func BodyVersion(reader uint16) uint8 {
+	if reader >= command.CasesReader {
+		return feed.BodiesV8
+	}
 	if reader >= command.ReversalsReader {
 		return feed.BodiesV7
 	}

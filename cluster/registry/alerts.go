@@ -10,7 +10,8 @@ import (
 	"vigie/watchlist/command"
 )
 
-// endNote says how an entry ended that has left the registry. It holds nothing of the person.
+// endNote says how an entry ended that has left the registry. Of an executed entry that is still here, it has only the arrest that was
+// meant. It holds nothing of the person.
 type endNote struct {
 	Entry watchlist.EntryID  `cbor:"1,keyasint"`
 	End   watchlist.AlertEnd `cbor:"2,keyasint"`
@@ -74,7 +75,10 @@ func (v *View) Alert(a *watchlist.Adjudication, now int64) (lifecycle.Alert, err
 		return alert, err
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {
-		alert.Arrests, err = allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(alert.ID, ""))
+		err = alert.ReadExecuted(v.Arrests, v.AlertEnd)
+	}
+	if err == nil {
+		err = alert.ReadHolds(a, v.Holds)
 	}
 	if err == nil {
 		err = alert.DoubtExpiry(v.isEndUnconfirmed)

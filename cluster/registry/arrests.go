@@ -13,12 +13,15 @@ func arrestKey(entry watchlist.EntryID, record watchlist.AdjudicationID) []byte 
 
 // Arrests lists the arrests on an entry, or on all entries if entry is "".
 func (s *Store) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
-	return read(s, func(v *View) ([]watchlist.Arrest, error) {
-		if entry == "" {
-			return allAs[watchlist.Arrest](v, bucketArrests)
-		}
-		return allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(entry, ""))
-	})
+	return read(s, func(v *View) ([]watchlist.Arrest, error) { return v.Arrests(entry) })
+}
+
+// Arrests lists the arrests on an entry, or on all entries if entry is "".
+func (v *View) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
+	if entry == "" {
+		return allAs[watchlist.Arrest](v, bucketArrests)
+	}
+	return allWithPrefix[watchlist.Arrest](v, bucketArrests, arrestKey(entry, ""))
 }
 
 // PutArrest stores an arrest.

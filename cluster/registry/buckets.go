@@ -131,6 +131,8 @@ var (
 	// The last decisions of people, and those that edge posts have returned after a restore.
 	bucketJournal           = bucket{name: "journal", note: true, since: 24}
 	bucketReturnedDecisions = bucket{name: "returned_decisions", since: 24}
+	// Who is held as which listed person.
+	bucketHolds = bucket{name: "holds", note: true, since: 24}
 	// The posts that each node serves.
 	bucketNodePosts = bucket{name: "node_posts", since: 20}
 )
@@ -150,7 +152,7 @@ func buckets() []bucket {
 		bucketReceivedLeaves, bucketReturned, bucketPasskeys, bucketEntryChanges, bucketHeads, bucketDisclosures, bucketDisclosed, bucketFeedTrims,
 		bucketEndNotes, bucketArrests, bucketDigestKey, bucketTakenOff, bucketMergedParts, bucketNodePosts, bucketListSources,
 		bucketRuledOut, bucketPartnerDecisions, bucketScreenedCopies, bucketUnsentReports, bucketPartnerStates, bucketPostTerms,
-		bucketSentVersions, bucketJournal, bucketReturnedDecisions,
+		bucketSentVersions, bucketJournal, bucketReturnedDecisions, bucketHolds,
 	}
 }
 

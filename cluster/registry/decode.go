@@ -78,6 +78,7 @@ var decoders = map[string]decoder{
 	bucketPartnerStates.name:    keyedBy(func(x watchlist.PartnerState) []byte { return []byte(x.Country) }),
 	bucketPostTerms.name:        keyedBy(func(watchlist.PostTerms) []byte { return postTermsKey }),
 
+	bucketHolds.name:             keyedBy(func(x watchlist.Hold) []byte { return holdKey(x.Person, x.Record) }),
 	bucketJournal.name:           keyedBy(func(x watchlist.Decision) []byte { return []byte(x.Key()) }),
 	bucketReturnedDecisions.name: keyedBy(ReturnedKey),
 }

@@ -51,3 +51,8 @@ func (s *Store) StoppingReports() iter.Seq2[watchlist.HitReport, error] {
 func (s *Store) ReportsTo(owner watchlist.Country) iter.Seq2[watchlist.HitReport, error] {
 	return listNewest[watchlist.HitReport](s, bucketHitReports, term{receivedReports, string(owner)})
 }
+
+// ReportsOn iterates over the reports on an entry that were not written by its owner, the newest first.
+func (s *Store) ReportsOn(entry watchlist.EntryID) iter.Seq2[watchlist.HitReport, error] {
+	return listNewest[watchlist.HitReport](s, bucketHitReports, term{reportsOnEntry, string(entry)})
+}

@@ -30,6 +30,8 @@ const (
 	standingArrests
 	// This lists the hit reports to each country, by the raft index of their arrival.
 	receivedReports
+	// This lists the partners' reports on each entry, by the time of their arrival.
+	reportsOnEntry
 )
 
 func (t term) isOfDesk() bool { return t.kind <= byEdgePost }
@@ -68,11 +70,12 @@ func (v *View) describe(b bucket, r Record) (lines []line, _ error) {
 		h, err := decodeAs[watchlist.HitReport](b, r)
 		if h.ID.Origin() != h.Entry.Origin() {
 			add(int64(h.Index), term{receivedReports, string(h.To)})
+			add(h.CreatedAt, term{reportsOnEntry, string(h.Entry)})
 		}
 		if h.ClearedUntil != 0 {
 			add(h.At, term{kind: clearingReports})
 		}
-		if isStopped, _ := lifecycle.JudgeReport(&h, h.CreatedAt); isStopped {
+		if lifecycle.MayBeStopped(&h) {
 			add(h.CreatedAt, term{kind: stoppingReports})
 		}
 		return lines, err

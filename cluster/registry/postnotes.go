@@ -83,7 +83,8 @@ func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	decoys, decoysErr := allAs[watchlist.Canary](v, bucketCanaries)
 	terms, termsErr := allAs[watchlist.PostTerms](v, bucketPostTerms)
 	journal, journalErr := allAs[watchlist.Decision](v, bucketJournal)
-	if err := errors.Join(familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr, journalErr); err != nil {
+	holds, holdsErr := allAs[watchlist.Hold](v, bucketHolds)
+	if err := errors.Join(holdsErr, familiesErr, clearancesErr, arrestsErr, decoysErr, termsErr, journalErr); err != nil {
 		return nil, err
 	}
 	notes := listFamilyNotes(families, isPost)
@@ -100,6 +101,9 @@ func (v *View) listPostNotes() ([]watchlist.PostNote, error) {
 	}
 	for _, a := range arrests {
 		notes = append(notes, watchlist.PostNote{Arrest: &a})
+	}
+	for _, h := range holds {
+		notes = append(notes, watchlist.PostNote{Hold: &h})
 	}
 	for _, t := range terms {
 		notes = append(notes, watchlist.PostNote{Terms: &t})

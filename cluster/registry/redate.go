@@ -117,6 +117,7 @@ func (r *redating) redateAccess() {
 
 func (r *redating) redateDecisions() {
 	redateBucket(r, bucketArrests, func(x *watchlist.Arrest) int64 { r.moveBack(&x.At); return 0 })
+	redateBucket(r, bucketHolds, func(x *watchlist.Hold) int64 { r.moveBack(&x.Since); return 0 })
 	redateBucket(r, bucketRuledOut, func(x *lifecycle.RuledOut) int64 { r.moveBack(&x.At); return 0 })
 	redateBucket(r, bucketClearances, func(x *watchlist.Clearance) int64 { r.moveTerm(&x.At, &x.Until); return x.Until })
 	redateBucket(r, bucketJournal, func(x *watchlist.Decision) int64 { r.moveBack(&x.At); return x.At + watchlist.KeepJournal })

@@ -115,6 +115,7 @@ type CompleteNotes interface {
 	AlertNotes
 	EndConfirmer
 	OwnerTasks
+	ReportIndex
 }
 
 // CompleteEditions is Deps.Editions with its extensions.
@@ -133,6 +134,7 @@ type CompleteLocal interface {
 	ReversalSupport
 	CustodySupport
 	RemovalReader
+	CaseSupport
 }
 
 // EntryTable filters and sorts the list. It is EntryFinder and EntryRows with errors, because without an index it reads the entries.

@@ -13,6 +13,8 @@ import (
 func advise(state State, a *watchlist.Adjudication, alert Alert) watchlist.Advice {
 	cause := findCause(a)
 	switch {
+	case DidNotCome(a):
+		return didNotComeAdvice
 	case state == Voided && a.Conflict == watchlist.ConflictDecided:
 		return disputedAdvice
 	case state == Voided && IsSuspended(a):
@@ -69,6 +71,9 @@ func isUnverifiedDocument(a *watchlist.Adjudication) bool {
 func findCause(a *watchlist.Adjudication) watchlist.Advice {
 	if isDismissed(a) {
 		return unconfirmedAdvice
+	}
+	if a.Local.IsBlockLifted {
+		return DescribeLiftedBlock(a)
 	}
 	return cmp.Or(blockWords[a.Block], kindWords[a.EndKind], a.Ended.Notice())
 }

@@ -31,6 +31,8 @@ type Alert struct {
 	IsEndUnconfirmed bool
 	// Arrests are those that are known on an alert that was closed as executed.
 	Arrests []watchlist.Arrest
+	// Holds are those that are known on its person, under any warrant.
+	Holds []watchlist.Hold
 }
 
 // DoubtEnd notes whether a node can't rely on the end of a record's alert. The owner may have extended an alert that has expired

@@ -9,6 +9,10 @@ func FindAttention(a *watchlist.Adjudication, now int64) watchlist.Attention {
 	case state == Unreferred && a.Skipped():
 		return watchlist.AttentionSkipped
 	case len(a.Steps) == 0: // Nobody is stopped on a skipped lead or a discreet alert.
+	case isWatched && IsHeldTwice(a) && (IsAtPost(a) || mustTellOfOther(a)):
+		return watchlist.AttentionHeldTwice
+	case state == Hit && callsBack(a) && now < a.ActionAt+releaseHitFor:
+		return watchlist.AttentionRaised
 	case isWatched && (state == Unsettled || AwaitsSearch(a)):
 		return watchlist.AttentionCallOwner
 	case isWatched && state == Executed:
@@ -40,7 +44,7 @@ func mustTellAuthority(a *watchlist.Adjudication) bool {
 		return isInCustody(a)
 	case !KeepsTraveller(a):
 		return false
-	case a.Status != watchlist.VerdictConfirmed, last.Measure != watchlist.MeasureHandedOver, a.NoticeAt > last.At:
+	case a.Status != watchlist.VerdictConfirmed, last.Measure != watchlist.MeasureHandedOver, a.NoticeAt > last.At, mustTellOfOther(a):
 		return true
 	default:
 		hasOwnersWord := last.OwnerAgreed && last.At >= a.EndedAt

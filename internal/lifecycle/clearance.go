@@ -1,7 +1,10 @@
 package lifecycle
 
 import (
+	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"vigie/watchlist"
 )
@@ -42,4 +45,55 @@ func Clears(c *watchlist.Clearance, e *watchlist.Entry, shown, listed []watchlis
 		}
 	}
 	return c.Covers(shown, now) && !IsBarred(c, e, now)
+}
+
+// ListGrounds returns the grounds of the verdicts on which a record's decision rests, each once.
+func ListGrounds(a *watchlist.Adjudication) (grounds []watchlist.Ground) {
+	for _, v := range a.Steps[a.Round:] {
+		if v.Verdict == a.Status && !v.Late && !v.Void {
+			grounds = addMissing(grounds, v.Grounds, isEqual)
+		}
+	}
+	return grounds
+}
+
+var groundWords = map[watchlist.Ground]watchlist.Advice{
+	watchlist.GroundFace:         {French: "visages comparés", English: "faces compared", Portuguese: "rostos comparados"},
+	watchlist.GroundDocument:     {French: "document examiné", English: "document examined", Portuguese: "documento examinado"},
+	watchlist.GroundInterview:    {French: "entretien", English: "interview", Portuguese: "entrevista"},
+	watchlist.GroundFingerprints: {French: "empreintes digitales", English: "fingerprints", Portuguese: "impressões digitais"},
+	watchlist.GroundOwner:        {French: "service signalant consulté", English: "owner consulted", Portuguese: "emissor consultado"},
+}
+
+// DescribeGrounds words a list of grounds. It is zero for none.
+func DescribeGrounds(grounds []watchlist.Ground) watchlist.Advice {
+	var french, english, portuguese []string
+	for _, g := range grounds {
+		french = append(french, groundWords[g].French)
+		english = append(english, groundWords[g].English)
+		portuguese = append(portuguese, groundWords[g].Portuguese)
+	}
+	return watchlist.Advice{
+		French: strings.Join(french, ", "), English: strings.Join(english, ", "), Portuguese: strings.Join(portuguese, ", "),
+	}
+}
+
+// DescribeDoubtedClearance says that a traveller has the listed face, although the holder of his document was ruled out before.
+func DescribeDoubtedClearance(c *watchlist.EarlierClearance) watchlist.Advice {
+	day := time.UnixMilli(c.At).UTC().Format("02/01/2006")
+	grounds := DescribeGrounds(c.Grounds)
+	fill := func(pattern, grounds string) string {
+		if grounds == "" {
+			return fmt.Sprintf(pattern, day)
+		}
+		return fmt.Sprintf(pattern, day+" ("+grounds+")")
+	}
+	return watchlist.Advice{
+		French: fill("Le titulaire de ce document a été écarté le %s, mais ce visage ressemble à la fiche. Ce peut être lui, ou la "+
+			"personne recherchée avec ses papiers : la deuxième ligne refait cette vérification.", grounds.French),
+		English: fill("The holder of this document was ruled out on %s, but this face is like the entry's. It may be the holder, or "+
+			"the wanted person with his papers: the second line repeats that check.", grounds.English),
+		Portuguese: fill("O titular deste documento foi excluído em %s, mas este rosto parece o da ficha. Pode ser ele, ou a pessoa "+
+			"procurada com os seus papéis: a segunda linha repete essa verificação.", grounds.Portuguese),
+	}
 }

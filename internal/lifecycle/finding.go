@@ -66,6 +66,7 @@ func (s Stop) takeVerdict(f *watchlist.Finding, now int64) watchlist.VerdictRefu
 	a, alert := s[0].Record, s[0].Alert
 	v := *f.Step
 	v.Revision, v.Void = f.Encounter.Revision, false
+	v.DidNotCome = v.DidNotCome && !s.WasSeen() // Somebody has seen him while this verdict was on its way.
 	switch {
 	case f.SameAs != "" && v.Verdict == watchlist.VerdictPossible && a.Status == watchlist.VerdictConfirmed:
 		noteLate(a, v) // Joining two stops does not reopen a hit.
@@ -88,6 +89,7 @@ func (s Stop) takeVerdict(f *watchlist.Finding, now int64) watchlist.VerdictRefu
 	}
 	s.Refresh(now)
 	s.shareDismissal(taken, now)
+	s.shareAbsence(taken, now)
 	return ""
 }
 
@@ -123,6 +125,7 @@ func (s Stop) takeCorrection(v watchlist.VerdictStep, now int64) {
 	noteLate(s[0].Record, v)
 	for _, l := range s {
 		a := l.Record
+		a.IsSearchAside = IsSetAside(a, v.SetsAside)
 		givesGround := findGround(a) != Ended && findGround(a) != Closed
 		if givesGround && !isDismissed(a) && len(a.Confirmations()) > 0 {
 			a.NoticeAt = 0 // Each correction is news to an authority.

@@ -24,6 +24,25 @@ func noteBlock(a *watchlist.Adjudication, alert Alert) {
 	}
 }
 
+// NoteLiftedBlock tells the reader's copy of a closed record that this country acts on its alert again. findDate returns since when,
+// or 0. The stored record keeps what was true while its traveller was here.
+func NoteLiftedBlock(a *watchlist.Adjudication, alert Alert, findDate func(watchlist.EntryID) int64) {
+	// An edge post sees only that the entry is back on its list.
+	isLifted := alert.Entry != nil || alert.Report != nil || (!a.Local.IsCopy && !alert.Unknown && alert.End.Block == "")
+	if a.Block != "" && isLifted && !KeepsTraveller(a) {
+		a.Local.IsBlockLifted, a.Local.BlockLiftedAt = true, findDate(a.EntryID())
+	}
+}
+
+// DescribeLiftedBlock says when a record's alert had no effect in this country, and that it has one again.
+func DescribeLiftedBlock(a *watchlist.Adjudication) watchlist.Advice {
+	then := fillAdvice(wasBlockedAdvice, formatMoment(a.EndedAt))
+	if a.Local.BlockLiftedAt == 0 {
+		return joinAdvice(then, liftedSinceAdvice)
+	}
+	return joinAdvice(then, fillAdvice(liftedOnAdvice, formatMoment(a.Local.BlockLiftedAt)))
+}
+
 // IsOverdue reports whether a record has kept its traveller at the post for longer than the country's limit, counted from the referral.
 func IsOverdue(a *watchlist.Adjudication, limits watchlist.CustodyLimits, now int64) bool {
 	minutes := limits.WaitMinutes
@@ -54,6 +73,21 @@ var blockWords = map[watchlist.Block]watchlist.Advice{
 }
 
 var (
+	wasBlockedAdvice = watchlist.Advice{
+		French:     "Cette fiche étrangère était sans effet dans notre pays à compter du %s.",
+		English:    "This foreign alert had no effect in our country from %s.",
+		Portuguese: "Esta ficha estrangeira esteve sem efeito no nosso país a partir de %s.",
+	}
+	liftedOnAdvice = watchlist.Advice{
+		French:     "Cette décision a été levée le %s.",
+		English:    "That decision was lifted on %s.",
+		Portuguese: "Essa decisão foi levantada em %s.",
+	}
+	liftedSinceAdvice = watchlist.Advice{
+		French:     "Cette décision a été levée depuis.",
+		English:    "That decision has been lifted since.",
+		Portuguese: "Essa decisão foi entretanto levantada.",
+	}
 	undecidedAdvice = watchlist.Advice{
 		French:     "Cette fiche étrangère attend une décision de notre pays.",
 		English:    "This foreign alert waits for our country's decision.",

@@ -95,6 +95,10 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Order, next.Advice = OrderNone, wantedAgainAdvice
 	case state == Hit && alert.Contradicts(a.Compared): // The hit is too old to be opened again by itself.
 		next.Order, next.Advice = OrderNone, outdatedAdvice
+	case state == Hit && isRaised(a):
+		next.Order, next.Advice = OrderConfirm, adviseOnRaised(a)
+	case state == Hit && IsHeldTwice(a):
+		next.Order, next.Advice = OrderCallOwner, heldTwiceAdvice
 	case state == Hit && isInDoubt:
 		next.Order, next.Advice = OrderCheckValidity, doubt
 	case isOpen && isInDoubt:
@@ -105,8 +109,13 @@ func instructFor(state State, a *watchlist.Adjudication, alert Alert) Instructio
 		next.Action = findAction(a)
 	}
 	next.Title = titles[next.Order]
-	if isUnverifiedDocument(a) {
+	switch {
+	case isUnverifiedDocument(a):
 		next.Title = unverifiedTitle
+	case next.Order == OrderCallOwner && IsHeldTwice(a):
+		next.Title = heldTwiceTitle
+	case next.Order == OrderConfirm && isRaised(a):
+		next.Title = raisedTitle
 	}
 	if next.Advice == watchlist.NextStep(watchlist.VerdictPossible, false, false) && !mayBeDangerous(a, alert) {
 		next.Advice = noSuspectAdvice
@@ -163,19 +172,27 @@ func (next *Instruction) IsExecuted() bool {
 	return next.EndKind == watchlist.EndExecuted && (next.State == Executed || next.State == HandedOver)
 }
 
-// DescribeCompared returns the entry of a record as a court must see it: the identity that was compared, with what the alert says
-// now if it is still here. It returns nil if neither is known.
+// DescribeCompared returns the entry of a record as a court must see it: the identity that was compared and the action that was
+// taken, with what else the alert says now if it is still here. It returns nil if neither is known.
 func DescribeCompared(a *watchlist.Adjudication, alert Alert) *watchlist.Entry {
 	was := a.Compared
-	if was == nil || alert.Entry == nil {
-		return cmp.Or(was, alert.Entry)
+	if was == nil {
+		return alert.Entry
 	}
-	e := alert.Extract(alert.Entry)
+	if alert.Entry == nil {
+		return withActionThen(new(*was), a)
+	}
+	e := withActionThen(alert.Extract(alert.Entry), a)
 	e.Revision, e.Names, e.Births, e.Sex = was.Revision, was.Names, was.Births, was.Sex
 	e.Nationalities, e.Parents, e.Documents, e.Faces = was.Nationalities, was.Parents, was.Documents, was.Faces
 	if e.LegalBasis == "" { // The owner has shared the grounds of an earlier revision only.
 		e.LegalBasis, e.Offence, e.CaseReference = was.LegalBasis, was.Offence, was.CaseReference
 	}
+	return e
+}
+
+func withActionThen(e *watchlist.Entry, a *watchlist.Adjudication) *watchlist.Entry {
+	e.Action = cmp.Or(FindActionThen(a), e.Action)
 	return e
 }
 

@@ -141,6 +141,10 @@ func adoptBasis(a *watchlist.Adjudication, alert Alert, f *watchlist.Finding, no
 	if alert.Entry == nil {
 		a.Action = cmp.Or(a.Action, f.Basis.Action)
 	}
+	// The alert was lowered before the post's verdicts arrived. They were given for the stricter action, so each of them counts.
+	if a.FollowsCase && a.DecidedAt == 0 && f.Basis.Action != "" && f.Basis.Action.NeedsTwo() && !a.Action.NeedsTwo() {
+		a.Action, a.ActionNow = f.Basis.Action, findAction(a)
+	}
 	seen := f.Basis.Compared
 	if seen == nil || seen.ID != a.EntryID() || alert.FindRevision(f.Encounter.Revision) != nil {
 		return

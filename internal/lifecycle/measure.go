@@ -213,9 +213,7 @@ func AwaitsOwner(arrestedAt int64, e *watchlist.Entry, now int64) bool {
 	return !e.Ended(now) && !isAssessed
 }
 
-// JudgeReport reports whether a partner may be keeping the traveller of a hit report, and whether on a hit or in custody.
-func JudgeReport(r *watchlist.HitReport, now int64) (isStopped, isHeld bool) {
-	isHeld = IsCustody(r.Measure) || (r.Verdict == watchlist.VerdictConfirmed && r.Measure == "")
-	isWaiting := r.Verdict == watchlist.VerdictPossible
-	return (isHeld || isWaiting) && now < r.CreatedAt+watchlist.WatchHit, isHeld
+// MayBeStopped reports whether a partner may be keeping the traveller of a hit report.
+func MayBeStopped(r *watchlist.HitReport) bool {
+	return IsCustody(r.Measure) || r.Verdict == watchlist.VerdictPossible || (r.Verdict == watchlist.VerdictConfirmed && r.Measure == "")
 }

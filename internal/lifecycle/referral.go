@@ -100,15 +100,16 @@ func WasPassedOn(a *watchlist.Adjudication) bool {
 // AwaitsAccount reports whether a record waits for a confirmation that an account can give.
 func AwaitsAccount(a *watchlist.Adjudication, account string) bool {
 	hasConfirmed := slices.ContainsFunc(a.Confirmations(), func(s watchlist.VerdictStep) bool { return s.By == account })
-	isAsked := a.Status == watchlist.VerdictPossible && findOpenState(a) != Referred
+	isAsked := (a.Status == watchlist.VerdictPossible && findOpenState(a) != Referred) || (isRaised(a) && a.Ended == "")
 	return isAsked && !hasConfirmed && !NeedsSecondLine(a)
 }
 
-// NeedsSecondLine reports whether a record is about an unsettled namesake, and no confirmation by the second line stands. An officer
-// can then neither confirm nor dismiss it.
+// NeedsSecondLine reports whether a record is about an unsettled namesake or a cleared document with the listed face, and no
+// confirmation by the second line stands. An officer can then neither confirm nor dismiss it.
 func NeedsSecondLine(a *watchlist.Adjudication) bool {
 	isOfSecondLine := func(s watchlist.VerdictStep) bool { return s.Role.SecondLine() }
-	return a.Encounter.IsUnsettled() && !slices.ContainsFunc(a.Confirmations(), isOfSecondLine)
+	isBeyondOfficer := a.Encounter.IsUnsettled() || a.Encounter.Cleared != nil
+	return isBeyondOfficer && !slices.ContainsFunc(a.Confirmations(), isOfSecondLine)
 }
 
 // DropState makes a referral readable for an edge post of an older release. Such a post takes every ending for a release, so ok is

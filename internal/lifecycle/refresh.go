@@ -20,6 +20,8 @@ type Summary struct {
 	status          watchlist.Verdict
 	steps, measures int
 	reviews, splits int
+	othersHeld      int
+	results         watchlist.ComparisonResults
 	isOverruled     bool
 	awaits          bool
 	awaitsSearch    bool
@@ -41,7 +43,7 @@ func Summarise(a *watchlist.Adjudication) Summary {
 		state: StateOf(a), status: a.Status, steps: len(a.Steps), measures: len(a.FollowUps), reviews: len(a.Reviews), awaits: a.Awaits,
 		awaitsSearch: AwaitsSearch(a), isVoided: a.VoidedAt != 0, hasNotice: a.NoticeAt > findLastFollowUp(a).At, ended: a.Ended,
 		kind: a.EndKind, action: a.ActionNow, entry: a.EntryID(), stop: a.StopID(), conflict: a.Conflict, local: a.Local,
-		splits: a.Splits, isOverruled: a.OverruledBy != "", block: a.Block,
+		splits: a.Splits, isOverruled: a.OverruledBy != "", block: a.Block, othersHeld: len(a.OthersHeld), results: FindResults(a),
 	}
 }
 
@@ -77,8 +79,9 @@ func followEntry(a *watchlist.Adjudication, alert Alert, now int64) {
 	if alert.Entry == nil {
 		return
 	}
-	if alert.Entry.Action != findAction(a) {
-		a.ActionNow = alert.Entry.Action
+	followAction(a, alert, now)
+	if a.FollowsCase {
+		followPhotos(a, alert)
 	}
 	if now < KeepComparedUntil(a) {
 		KeepCompared(a, alert)
@@ -172,12 +175,7 @@ func noteEnding(a *watchlist.Adjudication, alert Alert, now int64) {
 	if isNewKind && alert.correctsUnseen(a.Compared) && IsWatched(a, now) {
 		doubtIdentity(a, now)
 	}
-	isLateHit := a.Status == watchlist.VerdictConfirmed && len(a.FollowUps) == 0 // It joined the stop after the arrest.
-	isArrested := isInCustody(a) || (isLateHit && IsCustody(FindMeasure(a)))
-	isOfOtherStop := func(x watchlist.Arrest) bool { return x.Record != a.ID && !slices.Contains(a.Siblings, x.Record) }
-	// Without the entry, a new comparison sees only the record's extract, which may be of the identity that the owner has corrected.
-	isOutdated := alert.Entry == nil && a.Status == watchlist.VerdictPossible && findOpenState(a) == Voided
-	a.EndUnclear = a.EndUnclear || !isArrested || isOutdated || slices.ContainsFunc(alert.Arrests, isOfOtherStop)
+	a.EndUnclear = isArrestUnclear(a, alert)
 }
 
 // updateUndecided closes an undecided record on which nothing is left to decide, and opens it again when there is.

@@ -125,7 +125,7 @@ func (s Stop) checkSharedDismissal(l *Lead, now int64) {
 		if from == nil || v.Late || !IsNoHit(v.Verdict) {
 			return false
 		}
-		isUnlinked := from.Alert.Entry != nil && l.Alert.Entry != nil && from.FindPerson() != l.FindPerson()
+		isUnlinked := from.Alert.Entry != nil && l.Alert.Entry != nil && from.FindPerson() != l.FindPerson() && !v.DidNotCome
 		return isUnlinked || !isDismissed(from.Record)
 	})
 	refresh(l.Record, l.Alert, now)

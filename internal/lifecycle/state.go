@@ -95,7 +95,7 @@ func findOpenState(a *watchlist.Adjudication) State {
 
 func findEndedState(a *watchlist.Adjudication) State {
 	// An alert that had ended before the cluster heard of this hit may have been executed on somebody else.
-	isThisArrest := IsCustody(FindMeasure(a)) && !a.EndUnclear && a.Conflict != watchlist.ConflictEnded
+	isThisArrest := IsCustody(FindMeasure(a)) && !a.EndUnclear && a.Conflict != watchlist.ConflictEnded && len(a.OthersHeld) == 0
 	isHit := a.Status == watchlist.VerdictConfirmed
 	switch {
 	case freesEverybody(a.EndKind):
@@ -103,6 +103,8 @@ func findEndedState(a *watchlist.Adjudication) State {
 	case a.EndKind == watchlist.EndExecuted && isHit && isThisArrest && allowsArrest(a):
 		return Executed
 	case IsHeld(a), a.Status == watchlist.VerdictPossible, isHit && a.EndKind == watchlist.EndMerged:
+		return Unsettled
+	case a.EndKind == watchlist.EndExecuted && callsBack(a): // The owner may think that this post has him.
 		return Unsettled
 	}
 	return Ended

@@ -24,6 +24,7 @@ func (l *Lead) HasChanged() bool {
 	a, old := l.Record, &l.asRead
 	return l.IsNews() || a.Compared != old.Compared || a.Stop != old.Stop || a.OtherLead != old.OtherLead ||
 		a.ComparedDocument != old.ComparedDocument || a.Reversible != old.Reversible || a.Gap != old.Gap ||
+		a.FollowsCase != old.FollowsCase || !slices.Equal(a.OthersHeld, old.OthersHeld) ||
 		a.EndUnclear != old.EndUnclear || a.NoticeAt != old.NoticeAt || a.VoidedAt != old.VoidedAt || !slices.Equal(a.Siblings, old.Siblings)
 }
 
@@ -138,6 +139,13 @@ func (s Stop) MakeReversible() {
 	}
 }
 
+// FollowCase puts all records under the rules of feature level 14. Call it only if the cluster that stores them has reached it.
+func (s Stop) FollowCase() {
+	for _, l := range s {
+		l.Record.FollowsCase = true
+	}
+}
+
 // LinkSiblings names the other records of the stop in each.
 func (s Stop) LinkSiblings() {
 	sorted := s.SortByAge()
@@ -176,6 +184,7 @@ func (s Stop) Refresh(now int64) {
 		sorted.voidShared(now)
 		sorted.shareConfirmations(now)
 	}
+	s.noteOthersHeld(now)
 	isKept := s.Has(KeepsTraveller)
 	needsSearch := s.Has(IsHeld) && s.isRecent(now)
 	for _, l := range s {
@@ -221,6 +230,9 @@ func ChooseOrder(leads Stop, instruct func(*Lead) Instruction) (from *Lead, orde
 		if l.Alert.Unknown { // A provisional entry of another node may have ended there, so an entry of the list goes first.
 			place = min(place, slices.Index(urgency, OrderCallOwner))
 		}
+		if next.Order == OrderCallOwner && IsHeldTwice(l.Record) { // No other lead's order must hide that an innocent may be held.
+			place = len(urgency)
+		}
 		rank := []int{rankGround(l.Record, next.State), place, len(l.Record.FollowUps), rankEvidence(l)}
 		if slices.Compare(rank, highest) > 0 {
 			from, order, highest = l, next, rank
@@ -242,7 +254,7 @@ func rankGround(a *watchlist.Adjudication, state State) int {
 		return 3
 	case keepsForArrest(a):
 		return 5
-	case KeepsTraveller(a):
+	case KeepsTraveller(a), state == Hit && callsBack(a):
 		return 4
 	case state == Dismissed:
 		return 1

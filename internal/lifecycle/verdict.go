@@ -41,6 +41,9 @@ func takeVerdict(a *watchlist.Adjudication, alert Alert, v watchlist.VerdictStep
 	if dismisses && IsCustody(FindMeasure(a)) && !v.Role.SecondLine() {
 		v.Late = true // Only the second line frees a prisoner.
 	}
+	if isRaised(a) && v.Verdict == watchlist.VerdictConfirmed && !v.Late && !v.Kept {
+		awaitSecondConfirmation(a)
+	}
 	weighDissent(a, &v)
 	if reopens && a.DecidedAt != 0 {
 		a.OverruledBy = ""
@@ -156,6 +159,9 @@ func findSeenVersion(a *watchlist.Adjudication, alert Alert, revision uint64) *w
 func listVerdicts(a *watchlist.Adjudication, alert Alert) (verdicts []watchlist.Verdict) {
 	if a.Status == watchlist.VerdictPossible {
 		return []watchlist.Verdict{watchlist.VerdictConfirmed, watchlist.VerdictNotSamePerson, watchlist.VerdictInconclusive}
+	}
+	if isRaised(a) && a.Ended == "" {
+		verdicts = append(verdicts, watchlist.VerdictConfirmed)
 	}
 	if awaitsAgreement(a) {
 		verdicts = append(verdicts, a.Status)

@@ -111,18 +111,40 @@ func (v View) Weigh(papers Papers) (all []Evidence) {
 		}
 		e := wordEvidence(&c)
 		e.Entries, e.Name = entries, name
+		e.Lines = append(listOthersHeld(leads), e.Lines...)
 		all = append(all, e)
 	}
 	return all
 }
 
+// WeighResults words the results of one search.
+func WeighResults(results watchlist.ComparisonResults) Evidence {
+	return wordEvidence(&comparisons{results: []watchlist.ComparisonResults{results}, isRecorded: !results.IsZero()})
+}
+
+// listOthersHeld says of each other traveller who is held as one person that this speaks against the leads.
+func listOthersHeld(leads []*Lead) (lines []Line) {
+	var seen []watchlist.Hold
+	for _, l := range leads {
+		for i, text := range lifecycle.DescribeOthersHeld(&l.Record) {
+			if h := l.Record.OthersHeld[i]; !slices.ContainsFunc(seen, h.IsSameStop) {
+				seen = append(seen, h)
+				lines = append(lines, Line{Side: Against, Text: text})
+			}
+		}
+	}
+	return lines
+}
+
 func (c *comparisons) addLead(l *Lead, papers Papers) {
 	search := &l.Record.Encounter
-	results, isOutdated := search.Results, l.IsCorrected
+	results, isOutdated := lifecycle.FindResults(&l.Record), l.IsCorrected
 	if a := papers.Attachment; a != nil {
+		if a.Correction != nil && lifecycle.IsSetAside(&l.Record, a.Correction.SetsAside) {
+			results = watchlist.ComparisonResults{} // The search compared somebody else's photo or papers.
+		}
 		hasChanged := a.Correction != nil || l.Entry.Revision != search.Revision
 		results = updateResults(results, summariseFields(papers.Compare(new(a.Current()), l.Entry)), hasChanged)
-		isOutdated = isOutdated || (a.Correction != nil && a.Correction.SetsAside != "")
 	}
 	c.results = append(c.results, results)
 	if !search.Results.IsZero() {

@@ -1,8 +1,10 @@
 package stopview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -31,6 +33,8 @@ var rules = []rule{
 	{"reported_document", warnOfReportedDocument},
 	{"caveat", warnOfCaveats},
 	{"already_arrested", warnOfArrest},
+	{"cleared_document", warnOfClearedDocument},
+	{"action_changed", warnOfChangedAction},
 	{"awaits_review", warnOfUnreviewed},
 	{"own_national", warnOfNational},
 	{"overdue", warnOfDelay},
@@ -159,7 +163,9 @@ func warnOfArrest(l *Lead, leads []Lead) []watchlist.Advice {
 	for _, x := range l.Arrests {
 		isOwn := x.Record == a.ID || slices.Contains(a.Siblings, x.Record)
 		isLater := lifecycle.IsFinished(a) && x.At > a.ChangedAt
-		if !isOwn && !isLater && (last == nil || x.At > last.At) {
+		// The arrest of another traveller who is held at the same time must not read as this one's. The evidence tells of it.
+		isOthers := len(a.OthersHeld) > 0 && x.At > a.ReferredAt()-watchlist.WatchHit
+		if !isOwn && !isLater && !isOthers && (last == nil || x.At > last.At) {
 			last = &x
 		}
 	}
@@ -171,6 +177,39 @@ func warnOfArrest(l *Lead, leads []Lead) []watchlist.Advice {
 		return other.Record.Ended == "" && slices.ContainsFunc(other.Arrests, func(x watchlist.Arrest) bool { return x.At == last.At })
 	})
 	return []watchlist.Advice{lifecycle.AdviseOnArrest(*last, isInForce)}
+}
+
+func warnOfClearedDocument(l *Lead, _ []Lead) []watchlist.Advice {
+	if c := l.Record.Encounter.Cleared; c != nil && l.Entry != nil {
+		return []watchlist.Advice{lifecycle.DescribeDoubtedClearance(c)}
+	}
+	return nil
+}
+
+// actionWords lack the discreet check, which no paper names.
+var actionWords = map[watchlist.Action]watchlist.Advice{
+	watchlist.ActionArrest:        makeText("interpeller", "arrest", "deter"),
+	watchlist.ActionRefuse:        makeText("refuser l'entrée", "refuse entry", "recusar a entrada"),
+	watchlist.ActionLocate:        makeText("localiser", "locate", "localizar"),
+	watchlist.ActionInquiryCheck:  makeText("contrôle d'investigation", "inquiry check", "controlo de verificação"),
+	watchlist.ActionSpecificCheck: makeText("contrôle spécifique", "specific check", "controlo específico"),
+	watchlist.ActionSeizeDocument: makeText("saisir le document", "seize the document", "apreender o documento"),
+}
+
+// warnOfChangedAction follows up a paper's action, which is the one on which the post has acted.
+func warnOfChangedAction(l *Lead, _ []Lead) []watchlist.Advice {
+	action, at := lifecycle.FindActionSince(&l.Record)
+	if !l.IsOnPaper || l.Entry == nil || action == "" {
+		return nil
+	}
+	pattern := makeText("La mesure demandée a changé depuis le contrôle : %s", "The action requested has changed since the check: %s",
+		"A medida pedida mudou desde o controlo: %s")
+	words := []watchlist.Advice{cmp.Or(actionWords[action], makeText("aucune contrainte", "no coercion", "nenhuma coação"))}
+	if at != 0 {
+		day := time.UnixMilli(at).UTC().Format("02/01/2006 15:04 UTC")
+		words = append(words, makeText("depuis le "+day, "since "+day, "desde "+day))
+	}
+	return []watchlist.Advice{fillText(pattern, words...)}
 }
 
 func warnOfUnreviewed(l *Lead, _ []Lead) []watchlist.Advice {

@@ -16,7 +16,8 @@ type ReaderPut struct {
 
 // minReader is the oldest reader version that can apply a body.
 func minReader(b Body) uint16 {
-	return max(kinds[b.Kind()].reader, fieldsReader(b), since(needsReversals(b), ReversalsReader), since(needsRestores(b), RestoresReader))
+	return max(kinds[b.Kind()].reader, fieldsReader(b), since(needsReversals(b), ReversalsReader),
+		since(needsRestores(b), RestoresReader), since(needsCases(b), CasesReader))
 }
 
 // fieldsReader is the oldest reader version that knows every field that a body uses. It has a case
@@ -149,6 +150,23 @@ func needsRestores(b Body) bool {
 		return slices.ContainsFunc(slices.Concat(v.Drop, v.Put), func(n watchlist.PostNote) bool {
 			hasNewField := (n.Terms != nil && n.Terms.RestoredTo != 0) || (n.Clearance != nil && n.Clearance.Unconfirmed)
 			return hasNewField || n.Decision != nil || n.Unconfirmed != nil
+		})
+	}
+	return false
+}
+
+// needsCases reports whether a body has a field of CasesReader.
+func needsCases(b Body) bool {
+	switch v := b.(type) {
+	case FeedBodies:
+		return v.Version > 7
+	case Adjudicate:
+		return slices.ContainsFunc(v.Findings, func(f watchlist.Finding) bool { return f.NeedsCases() })
+	case Clear:
+		return len(v.Clearance.Grounds) > 0
+	case HomeNotes:
+		return slices.ContainsFunc(slices.Concat(v.Drop, v.Put), func(n watchlist.PostNote) bool {
+			return n.Hold != nil || (n.Clearance != nil && len(n.Clearance.Grounds) > 0)
 		})
 	}
 	return false

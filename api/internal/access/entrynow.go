@@ -27,7 +27,10 @@ func (rs *Records) FindAlert(a *watchlist.Adjudication) lifecycle.Alert {
 		return alert, err
 	})
 	if err == nil && alert.End.Kind == watchlist.EndExecuted {
-		alert.Arrests, err = rs.Access.Notes.Arrests(alert.ID)
+		err = alert.ReadExecuted(rs.Access.Notes.Arrests, rs.Access.Notes.AlertEnd)
+	}
+	if err == nil {
+		err = alert.ReadHolds(a, rs.Local.Holds)
 	}
 	if err == nil {
 		err = alert.DoubtExpiry(rs.Access.Notes.IsEndUnconfirmed)

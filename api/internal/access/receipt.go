@@ -23,6 +23,8 @@ type Receipts struct {
 	HasStops func() bool
 	// KeepsResults reports whether records take the results of comparisons.
 	KeepsResults func() bool
+	// HasCases is Records.HasCases.
+	HasCases func() bool
 }
 
 // receipt lets the reader of a lead give verdicts on its candidates, at any node and after any restart, although leads are not
@@ -44,8 +46,9 @@ type receiptItem struct {
 	Revision  uint64
 	Band      watchlist.Band
 	CarriedBy []watchlist.EvidenceKind
-	// results travels beside the array; see receiptWithResults.
+	// results and cleared travel beside the array; see receiptWithResults.
 	results watchlist.ComparisonResults
+	cleared *watchlist.EarlierClearance
 }
 
 // One of these marks follows the kinds of an item that the second line has found. A receipt is an array, and takes no further field.
@@ -62,7 +65,8 @@ func (r *receipt) makeEncounter(c receiptItem) watchlist.Encounter {
 	}
 	return watchlist.Encounter{
 		Query: r.Query, Entry: c.Entry, Revision: c.Revision, Band: c.Band, CarriedBy: c.CarriedBy, Results: c.results,
-		At: r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: isRestricted, ForDesk: isForDesk,
+		Cleared: c.cleared,
+		At:      r.At, Node: r.Node, Post: r.Post, By: r.By, Restricted: isRestricted, ForDesk: isForDesk,
 	}
 }
 
@@ -96,6 +100,11 @@ func (rc *Receipts) newReceipt(c *request.Call, l *watchlist.Lead) *receipt {
 func (rc *Receipts) Issue(c *request.Call, l *watchlist.Lead) (string, error) {
 	r := rc.newReceipt(c, l)
 	r.Shown = wire.Map(l.Candidates, makeCandidateItem)
+	for i, x := range l.Candidates {
+		if x.IsClearanceInDoubt && rc.HasCases() {
+			r.Shown[i].cleared = &watchlist.EarlierClearance{At: x.Cleared.At, Grounds: x.Cleared.Grounds}
+		}
+	}
 	for _, f := range l.Documents {
 		if f.Kind != watchlist.ReportNear { // A near number only asks to be read again.
 			r.Shown = append(r.Shown, makeDocumentItem(f))

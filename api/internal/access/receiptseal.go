@@ -24,13 +24,18 @@ const (
 type receiptWithResults struct {
 	Receipt receipt                       `cbor:"1,keyasint"`
 	Results []watchlist.ComparisonResults `cbor:"2,keyasint"`
+	// Cleared has the items that have one, by their place. It needs feature level 14.
+	Cleared map[int]*watchlist.EarlierClearance `cbor:"3,keyasint,omitempty"`
 }
 
 func (rc *Receipts) sealReceipt(r *receipt) (string, error) {
 	if rc.KeepsResults() {
-		whole := receiptWithResults{Receipt: *r}
-		for _, item := range r.Shown {
+		whole := receiptWithResults{Receipt: *r, Cleared: map[int]*watchlist.EarlierClearance{}}
+		for i, item := range r.Shown {
 			whole.Results = append(whole.Results, item.results)
+			if item.cleared != nil {
+				whole.Cleared[i] = item.cleared
+			}
 		}
 		return rc.encrypt(receiptKeyLabel, whole)
 	}
@@ -55,7 +60,7 @@ func (rc *Receipts) readReceipt(text string) (receipt, error) {
 		return rc.readSignedReceipt(text)
 	}
 	for i, results := range whole.Results {
-		whole.Receipt.Shown[i].results = results
+		whole.Receipt.Shown[i].results, whole.Receipt.Shown[i].cleared = results, whole.Cleared[i]
 	}
 	return whole.Receipt, nil
 }

@@ -63,6 +63,9 @@ func (rs *Records) Disclose(c *request.Call, v Visibility, a watchlist.Adjudicat
 	out.EntryNow = rs.DescribeAlert(c, v, alert, next, a.Compared, a.Encounter.Revision)
 	out.Attention = gen.AdjudicationAttention(lifecycle.FindAttention(&a, rs.Now().UnixMilli()))
 	out.Overdue, out.Block = lifecycle.IsOverdue(&a, rs.ReadLimits(), rs.Now().UnixMilli()), string(a.Block)
+	if a.Local.IsBlockLifted {
+		out.Block = ""
+	}
 	out.PredatesRestore, out.HistoryGap = rs.predatesRestore(&a), describeGap(a.Gap)
 	out.StolenMachine = rs.Thefts.FindStolenSender(&a)
 	switch {

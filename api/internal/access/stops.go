@@ -21,12 +21,29 @@ func (rs *Records) HasCustody() bool { return rs.Local.HasCustody() }
 // HasReversals reports whether that cluster also has the rules by which mistakes are taken back.
 func (rs *Records) HasReversals() bool { return rs.Local.HasReversals() }
 
+// HasCases reports whether the orders of that cluster go by the whole case of a listed person.
+func (rs *Records) HasCases() bool { return rs.Local.HasCases() }
+
 // ReadStop brings a copy of a record up to date with this node's list, and returns its stop. It does not wait for the cluster to
 // mark the record, so it also works while the node is cut off and during an upgrade.
 func (rs *Records) ReadStop(a *watchlist.Adjudication) lifecycle.Stop {
 	stop := rs.GatherStop(a)
 	stop.Refresh(rs.Now().UnixMilli())
+	for _, l := range stop {
+		lifecycle.NoteLiftedBlock(l.Record, l.Alert, rs.findAcceptance)
+	}
 	return stop
+}
+
+// findAcceptance returns when this country last accepted a partner's item, or 0. An edge post does not know.
+func (rs *Records) findAcceptance(item watchlist.EntryID) int64 {
+	decisions, _ := rs.Decisions.PartnerDecisions() // The record then says that it was accepted, without the date.
+	for _, d := range decisions {
+		if last := d.Last(); d.Item == item && last.Kind == watchlist.DecisionAccept {
+			return last.At
+		}
+	}
+	return 0
 }
 
 // GatherStop returns the stop of a record with its records as they are stored, joined with the stops of the records sameAs.

@@ -48,10 +48,10 @@ func findEntryOnScreen(c *request.Call, l *lifecycle.Lead) *watchlist.Entry {
 	a, alert := l.Record, HideDiscreet(c, l.Alert)
 	e := cmp.Or(alert.Entry, a.Compared)
 	if c.Caller.Role != watchlist.RoleOfficer {
-		if auth.Allowed(c.Caller.Principal, auth.VerdictsGive) {
+		if auth.Allowed(c.Caller.Principal, auth.VerdictsGive) || a.Document {
 			return e
 		}
-		return nil
+		return &watchlist.Entry{ID: a.EntryID()} // An auditor reads nothing of the person, but sees what spoke against a confirmation.
 	}
 	isOver := lifecycle.StateOf(a) == lifecycle.Dismissed || (alert.Ended != "" && !lifecycle.KeepsTraveller(a))
 	if isOver || a.IsConcealed() {

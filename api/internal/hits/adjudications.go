@@ -3,6 +3,7 @@ package hits
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"vigie/api/gen"
@@ -100,7 +101,12 @@ func (h *Handler) ListAdjudications(
 		return nil, err
 	}
 	var filter recordFilter
-	if p.AtPost {
+	switch {
+	case p.AgainstFace && p.AtPost:
+		filter = func(a watchlist.Adjudication) bool { return isAgainstFace(a) && h.isPresent(a) }
+	case p.AgainstFace:
+		filter = isAgainstFace
+	case p.AtPost:
 		filter = h.isPresent
 	}
 	found, v, err := h.awaitRecords(ctx, q, filter, time.Duration(p.Wait)*time.Second)
@@ -132,6 +138,12 @@ type recordFilter func(watchlist.Adjudication) bool
 func (h *Handler) isPresent(a watchlist.Adjudication) bool {
 	now := h.Now().UnixMilli()
 	return lifecycle.IsWatched(&a, now) && h.Records.ReadStop(&a).IsAtPost(now)
+}
+
+// isAgainstFace reports whether somebody has confirmed a traveller whose face differs from the entry, even if that no longer counts.
+func isAgainstFace(a watchlist.Adjudication) bool {
+	confirms := func(v watchlist.VerdictStep) bool { return v.Verdict == watchlist.VerdictConfirmed }
+	return lifecycle.FindResults(&a)[0] == watchlist.ResultDifferent && slices.ContainsFunc(a.Steps, confirms)
 }
 
 // awaitRecords reads a list of records repeatedly, until it is not empty or the wait is over. It also returns what the caller may

@@ -192,8 +192,27 @@ func (h *Handler) CorrectTraveller(ctx context.Context, req gen.CorrectTraveller
 	if err := h.voidIfAnotherIdentity(ctx, record, &correction); err != nil {
 		return nil, explainAttachmentError(err)
 	}
-	err = h.Corrections.CorrectTraveller(ctx, &record, correction)
-	return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
+	if err := h.Corrections.CorrectTraveller(ctx, &record, correction); err != nil || !correction.MarksError() || !h.Records.HasCases() {
+		return gen.CorrectTraveller204Response{}, explainAttachmentError(err)
+	}
+	return gen.CorrectTraveller204Response{}, h.followSetAside(ctx, record.ID)
+}
+
+// followSetAside lets a stop's records know which search is set aside now, because lists and reports do not read the attachment.
+func (h *Handler) followSetAside(ctx context.Context, id watchlist.AdjudicationID) error {
+	record, err := h.Adjudications.Adjudication(id)
+	if err != nil {
+		return err
+	}
+	attachment, _, err := h.Referrals.Attachment(ctx, &record)
+	if err != nil || attachment == nil {
+		return err
+	}
+	aside := findSetAside(attachment)
+	if !h.Records.ReadStop(&record).Has(func(a *watchlist.Adjudication) bool { return a.IsSearchAside != lifecycle.IsSetAside(a, aside) }) {
+		return nil
+	}
+	return h.recordCorrection(ctx, &record, aside)
 }
 
 // refuseStaleCorrection fails if the caller has read another correction than the last one. A zero time is not checked.

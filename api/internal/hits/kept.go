@@ -58,6 +58,9 @@ func (h *Handler) keepVerdict(c *request.Call, findings []watchlist.Finding) (ou
 	if h.Records.HasReversals() {
 		stop.MakeReversible()
 	}
+	if h.Records.HasCases() {
+		stop.FollowCase()
+	}
 	f.Step.At = stop.DateNext(f.Step.At)
 	f.Step.Sequence = h.numberNext(stop)
 	switch lifecycle.PrepareKeptVerdict(a, stop[0].Alert, f) {

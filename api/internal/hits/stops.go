@@ -1,12 +1,14 @@
 package hits
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"slices"
 	"strings"
 
 	"vigie/api/gen"
+	"vigie/api/internal/access"
 	"vigie/api/internal/request"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
@@ -136,6 +138,39 @@ func (h *Handler) voidIfAnotherIdentity(ctx context.Context, record watchlist.Ad
 	if !stop.IsAnotherTraveller(new(corrected.Traveller.CompletedBy(&was)), &was) && !stop.MayRestOnError(attachment, corrected) {
 		return nil
 	}
-	_, err = h.recordVerdict(ctx, record.Encounter, verdictInput{verdict: gen.VerdictPossible, isCorrection: true}, request.Idempotency{})
+	return h.recordCorrection(ctx, &record, cmp.Or(corrected.SetsAside, findSetAside(attachment)))
+}
+
+// recordCorrection tells a stop's records that their traveller was corrected. aside is the search that is set aside, or "".
+func (h *Handler) recordCorrection(ctx context.Context, record *watchlist.Adjudication, aside watchlist.QueryID) error {
+	verdict := verdictInput{verdict: gen.VerdictPossible, isCorrection: true}
+	if h.Records.HasCases() {
+		verdict.setsAside = aside
+	}
+	_, err := h.recordVerdict(ctx, record.Encounter, verdict, request.Idempotency{})
 	return err
+}
+
+func findSetAside(a *watchlist.Attachment) watchlist.QueryID {
+	if a == nil || a.Correction == nil {
+		return ""
+	}
+	return a.Correction.SetsAside
+}
+
+// checkAbsence refuses to say of a traveller whom somebody has seen that he did not come.
+func checkAbsence(records *access.Records, id watchlist.AdjudicationID, f *watchlist.Finding) error {
+	if !f.Step.DidNotCome {
+		return nil
+	}
+	if !records.HasCases() {
+		return request.FailDetail("upgrade_unfinished", "A passenger can be closed as not come once every node and this post's home run "+
+			"the new version. Until then, give inconclusive with a ground, and say so in the note.")
+	}
+	a, err := records.Adjudications.Adjudication(id)
+	if f.SameAs != "" || (err == nil && records.ReadStop(&a).WasSeen()) {
+		return request.FailField("invalid", "/did_not_come", "not_allowed",
+			"somebody has seen this traveller, since the stop has a confirmation, a measure or a second search: decide who he is")
+	}
+	return nil
 }

@@ -100,6 +100,9 @@ func (t *stopTable) addRecords(ctx context.Context, q watchlist.AdjudicationQuer
 		for i := range page {
 			a := &page[i]
 			q.From = watchlist.AdjudicationPlace{Index: a.Index, Place: a.Place}
+			if t.params.AgainstFace && !isAgainstFace(*a) {
+				continue
+			}
 			if slices.Index(standing, a.Status) > slices.Index(standing, t.stops[a.StopID()].status) {
 				t.stops[a.StopID()] = stopRow{request.SortKey{Key: makeStopKey(a, t.params.Sort), ID: string(a.ID)}, a.Status}
 			}

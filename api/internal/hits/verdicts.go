@@ -25,8 +25,12 @@ type verdictInput struct {
 	leads  []watchlist.Encounter
 	// isCorrection tells that the verdict stands for a correction of the traveller's identity.
 	isCorrection bool
+	// setsAside is that of the correction.
+	setsAside watchlist.QueryID
 	// splits tells that it makes a stop of its own of the search.
 	splits bool
+	// didNotCome tells that nobody has seen the passenger.
+	didNotCome bool
 }
 
 // GiveVerdict records the verdict of a lead's reader on one of its candidates.
@@ -37,7 +41,7 @@ func (h *Handler) GiveVerdict(ctx context.Context, req gen.GiveVerdictRequestObj
 		return nil, err
 	}
 	idem := request.NewIdempotency(req.Params.IdempotencyKey, "", in)
-	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note}
+	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note, didNotCome: in.DidNotCome}
 	if verdict.leads, err = h.Receipts.ListLeads(in.Receipt); err != nil {
 		return nil, err
 	}
@@ -65,7 +69,7 @@ func (h *Handler) DecideAdjudication(
 	compared := a.Encounter
 	shown := lifecycle.FindShownRevision(&a, h.Records.FindAlert(&a))
 	compared.Revision = cmp.Or(uint64(in.Revision), shown)
-	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note, splits: in.Split}
+	verdict := verdictInput{verdict: in.Verdict, grounds: in.Grounds, note: in.Note, splits: in.Split, didNotCome: in.DidNotCome}
 	if err := h.checkSplit(request.CallOf(ctx), &a, in); err != nil {
 		return nil, err
 	}
@@ -99,9 +103,13 @@ func (h *Handler) recordVerdict(
 	step := watchlist.VerdictStep{
 		Verdict: watchlist.Verdict(in.verdict), Grounds: wire.CastAll[watchlist.Ground](in.grounds), Note: strings.TrimSpace(in.note),
 		By: c.Caller.ID, Role: c.Caller.Role, Post: h.PostOf(c), At: h.Now().UnixMilli(), Corrected: in.isCorrection, Splits: in.splits,
+		DidNotCome: in.didNotCome, SetsAside: in.setsAside,
 	}
 	if in.splits {
 		c.Event.Changes = append(c.Event.Changes, "split")
+	}
+	if in.didNotCome {
+		c.Event.Changes = append(c.Event.Changes, "did_not_come")
 	}
 	if c.Caller.Machine || h.Records.RequireAppointed(c) != nil {
 		step.Role = watchlist.RoleOfficer
@@ -122,6 +130,9 @@ func (h *Handler) recordVerdict(
 		return out, err
 	}
 	if err := h.checkNamesakeVerdict(id, &f); err != nil {
+		return out, err
+	}
+	if err := checkAbsence(h.Records, id, &f); err != nil {
 		return out, err
 	}
 	findings := []watchlist.Finding{f}
@@ -151,7 +162,7 @@ var secondLineDecides = gen.Advice{
 	Pt: "Só a segunda linha decide sobre um homónimo por esclarecer: encaminhe o viajante.",
 }
 
-// checkNamesakeVerdict refuses an officer's decision on an unsettled namesake that the second line has not confirmed.
+// checkNamesakeVerdict refuses an officer's decision on a lead that is the second line's, until that has confirmed.
 func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist.Finding) error {
 	if f.Step.Role.SecondLine() || f.Step.Verdict == watchlist.VerdictPossible {
 		return nil
@@ -162,6 +173,12 @@ func (h *Handler) checkNamesakeVerdict(id watchlist.AdjudicationID, f *watchlist
 	}
 	if !lifecycle.NeedsSecondLine(&record) {
 		return nil
+	}
+	if record.Encounter.Cleared != nil {
+		refusal := request.FailField("invalid", "/verdict", "not_allowed",
+			"the second line decides on a cleared document that comes with the listed face: give possible")
+		refusal.Advice = wire.AdviceOut(lifecycle.DescribeDoubtedClearance(record.Encounter.Cleared))
+		return refusal
 	}
 	refusal := request.FailField("invalid", "/verdict", "not_allowed", "the second line decides on an unsettled namesake: give possible")
 	refusal.Advice = secondLineDecides

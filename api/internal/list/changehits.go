@@ -1,12 +1,14 @@
 package list
 
 import (
+	"errors"
 	"math"
 	"slices"
 
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/casefile"
 	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 )
@@ -36,6 +38,7 @@ func (p *changePage) addHits() error {
 			until, p.out.More = hits[i-1].place, true
 			break
 		}
+		p.out.Hits = slices.DeleteFunc(p.out.Hits, func(earlier gen.ListHit) bool { return earlier.Id == h.Id })
 		p.out.Hits = append(p.out.Hits, h.ListHit)
 		p.call.RecordSubject(watchlist.EntryID(h.EntryId), false)
 	}
@@ -72,12 +75,11 @@ func (p *changePage) listRecords() (hits []placedHit, _ error) {
 			if a.Document {
 				continue
 			}
-			hits, err = p.appendOwn(hits, &placedHit{q.From, gen.ListHit{
-				Id: string(a.ID), EntryId: string(a.EntryID()), Verdict: gen.Verdict(a.Status), At: wire.TimeAt(a.ChangedAt),
-				Measure: gen.Measure(lifecycle.FindOwnersMeasure(a, a.LastMeasure())), Escaped: a.HasEscaped(),
-				Country: string(a.ID.Origin()), Post: a.Encounter.Post, Ticket: a.Ticket(),
-			}})
+			stop, err := p.describeRecord(a)
 			if err != nil {
+				return nil, err
+			}
+			if hits, err = p.appendOwn(hits, &placedHit{q.From, convertHit(stop, a.ChangedAt)}); err != nil {
 				return nil, err
 			}
 		}
@@ -96,13 +98,56 @@ func (p *changePage) listReports() (hits []placedHit, _ error) {
 		if seen != nil && place.Compare(*seen) <= 0 {
 			continue
 		}
-		hits, err = p.appendOwn(hits, &placedHit{place, gen.ListHit{
-			Id: string(r.ID), EntryId: string(r.Entry), Verdict: gen.Verdict(r.Verdict), At: wire.TimeAt(r.At),
-			Measure: gen.Measure(r.Measure), Escaped: r.Stop.Escaped, Country: string(r.ID.Origin()), Post: r.Post, Ticket: r.Stop.Ticket,
-		}})
+		if r.Stop.OnDocument {
+			continue
+		}
+		stop, err := p.describeReport(r)
 		if err != nil {
+			return nil, err
+		}
+		if hits, err = p.appendOwn(hits, &placedHit{place, convertHit(stop, stop.At)}); err != nil {
 			return nil, err
 		}
 	}
 	return hits, nil
+}
+
+// describeRecord returns the stop of a record on its entry, with the records of any further search of that traveller.
+func (p *changePage) describeRecord(a *watchlist.Adjudication) (*casefile.Stop, error) {
+	now, alert := p.Reader.Now().UnixMilli(), lifecycle.Alert{ID: a.EntryID()}
+	stops := []*casefile.Stop{casefile.DescribeRecord(a, alert, now)}
+	for _, id := range a.Siblings {
+		twin, err := p.Adjudications.Adjudication(id)
+		if err != nil && !errors.Is(err, watchlist.ErrNotFound) {
+			return nil, err
+		}
+		if err == nil && twin.EntryID() == alert.ID {
+			stops = append(stops, casefile.DescribeRecord(&twin, alert, now))
+		}
+	}
+	return casefile.JoinTwins(stops)[0], nil
+}
+
+// describeReport is describeRecord for a partner's report.
+func (p *changePage) describeReport(r watchlist.HitReport) (*casefile.Stop, error) {
+	now, alert := p.Reader.Now().UnixMilli(), p.Reader.FindAlert(&watchlist.Adjudication{Encounter: watchlist.Encounter{Entry: r.Entry}})
+	alert.ID = r.Entry
+	stops := []*casefile.Stop{casefile.DescribeReport(&r, alert, nil, now)}
+	for twin, err := range p.Reader.Access.Notes.ReportsOn(r.Entry) {
+		if err != nil {
+			return nil, err
+		}
+		if twin.ID != r.ID && casefile.AreTwins(&r, &twin) {
+			stops = append(stops, casefile.DescribeReport(&twin, alert, nil, now))
+		}
+	}
+	return casefile.JoinTwins(stops)[0], nil
+}
+
+func convertHit(s *casefile.Stop, at int64) gen.ListHit {
+	return gen.ListHit{
+		Id: string(s.ID), Replaces: wire.CastAll[string](s.Twins), EntryId: string(s.Alert.ID), Verdict: gen.Verdict(s.Verdict),
+		Outcome: gen.StopOutcome(s.Outcome), Measure: gen.Measure(s.Measure), Escaped: s.Outcome == casefile.Escaped,
+		Country: string(s.ID.Origin()), Post: s.Post, Ticket: s.Ticket, At: wire.TimeAt(at),
+	}
 }

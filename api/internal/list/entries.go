@@ -11,6 +11,7 @@ import (
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
 	"vigie/internal/backend"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/sharing"
 )
@@ -33,6 +34,8 @@ type Reader struct {
 	Changes     *ChangeFeed
 	// FindLogin returns the login of an account, or "".
 	FindLogin func(string) string
+	// FindAlert is that of access.Records.
+	FindAlert func(*watchlist.Adjudication) lifecycle.Alert
 }
 
 // ListEntries lists entries page by page.

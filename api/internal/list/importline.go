@@ -16,10 +16,9 @@ import (
 // lineWriter prepares the lines of one request of an import.
 type lineWriter struct {
 	*Importer
-	origin  watchlist.Origin
-	batch   watchlist.BatchID
-	isDry   bool
-	stopped stoppedEntries
+	origin watchlist.Origin
+	batch  watchlist.BatchID
+	isDry  bool
 	// references has those of the lines so far.
 	references map[string]bool
 }
@@ -80,7 +79,7 @@ func (w *lineWriter) prepareEntry(ctx context.Context, line *gen.ImportLine) (it
 	it.result = previewResult(string(e.ID), put.IfRevision)
 	it.put, it.size, it.named = put, size, line.Id+line.Reference != ""
 	it.result.Changes = changes
-	it.result.Warnings, err = w.warnOfLine(ctx, line, e, old, append(kept, w.stopped.warn(e, old)...), w.isDry)
+	it.result.Warnings, err = w.warnOfLine(ctx, line, e, old, append(kept, w.Editor.Stopped.warn(e, old)...), w.isDry)
 	return it, err
 }
 

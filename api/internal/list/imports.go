@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
-	"sync"
 
 	"vigie/api/gen"
 	"vigie/api/internal/access"
@@ -53,7 +52,7 @@ func (h *Importer) ImportEntries(ctx context.Context, req gen.ImportEntriesReque
 		Key: req.Params.IdempotencyKey, Request: request.Target{Entry: req.Batch, Body: req.Body}, CachedHash: new([]byte),
 	}
 	w := &lineWriter{
-		Importer: h, origin: origin, isDry: req.Params.DryRun, stopped: sync.OnceValues(h.Editor.Stopped), references: map[string]bool{},
+		Importer: h, origin: origin, isDry: req.Params.DryRun, references: map[string]bool{},
 		batch: batch,
 	}
 	items, err := prepareItems(len(req.Body.Lines), func(i int) (entryItem, error) {

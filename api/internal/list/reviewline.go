@@ -89,8 +89,8 @@ func applyReview(e *watchlist.Entry, review *gen.LineReview, now time.Time) *wat
 // checkReview holds a row to the rules of the review's screen.
 func (w *lineWriter) checkReview(e, old *watchlist.Entry, review *gen.LineReview) error {
 	if review.End != "" {
-		stopped, err := w.stopped()
-		if err == nil && stopped[e.ID] {
+		isStopped, err := w.Editor.Stopped(e.ID)
+		if err == nil && isStopped {
 			return request.FailField("bad_transition", "/status", "review_stopped",
 				"somebody waits, is held or was handed over on this entry: end it from the entry, which shows what that orders")
 		}

@@ -6,8 +6,8 @@ import (
 	"vigie/watchlist"
 )
 
-// stoppedEntries returns the entries on which somebody waits, is held or was handed over.
-type stoppedEntries func() (map[watchlist.EntryID]bool, error)
+// stoppedEntries reports whether somebody waits, is held or was handed over on an entry.
+type stoppedEntries func(watchlist.EntryID) (bool, error)
 
 // warn warns if a change takes back part of such a person's identity. before is nil for a new entry.
 func (find stoppedEntries) warn(e, before *watchlist.Entry) []gen.Warning {
@@ -16,10 +16,10 @@ func (find stoppedEntries) warn(e, before *watchlist.Entry) []gen.Warning {
 	}
 	detail := "somebody waits, is held or was handed over under the former identity: call the post, which must compare again or tell " +
 		"the authority ('vigie entry stops')"
-	stopped, err := find()
+	isStopped, err := find(e.ID)
 	if err != nil {
 		detail = "the identity changes, and the node could not tell whether somebody is held under the former one: ask the posts"
-	} else if !stopped[e.ID] {
+	} else if !isStopped {
 		return nil
 	}
 	return []gen.Warning{{Pointer: "/", Code: "person_stopped", Detail: detail}}

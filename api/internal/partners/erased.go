@@ -36,5 +36,15 @@ func (h *Handler) AddRemains(note *gen.Erasure) error {
 			note.Hits = append(note.Hits, string(a.ID))
 		}
 	}
+	for r, err := range h.Access.Notes.ReportsOn(id) {
+		if err != nil {
+			return err
+		}
+		isKept := r.Verdict == watchlist.VerdictConfirmed || r.Verdict == watchlist.VerdictPossible || r.Stop.HadCustody
+		if isKept && r.ID.Origin() != id.Origin() && len(note.HitsAbroad) < maxRemainingHits {
+			note.HitsAbroad = append(note.HitsAbroad, string(r.ID))
+		}
+	}
+	note.Shared = len(holders) > 0 || len(note.HitsAbroad) > 0
 	return errors.Join(errPosts, errHolders, errRecords)
 }

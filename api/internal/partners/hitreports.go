@@ -8,6 +8,8 @@ import (
 	"vigie/api/gen"
 	"vigie/api/internal/request"
 	"vigie/api/internal/wire"
+	"vigie/internal/casefile"
+	"vigie/internal/lifecycle"
 	"vigie/watchlist"
 	"vigie/watchlist/command"
 )
@@ -39,8 +41,12 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 				return true
 			}
 		}
-		return h.Access.HidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != "" || req.Params.Waiting && hit.AnsweredAt > 0
+		if document, err := h.Access.Reports.Report(watchlist.ReportID(hit.Entry)); err == nil {
+			return hit.Acknowledges != "" || !v.SeesReport(document)
+		}
+		return h.Access.HidesEntry(v, hit.Entry, own.Country) || hit.Acknowledges != ""
 	})
+	all = slices.DeleteFunc(joinTwinReports(all), func(hit watchlist.HitReport) bool { return req.Params.Waiting && hit.AnsweredAt > 0 })
 	slices.SortStableFunc(all, func(a, b watchlist.HitReport) int {
 		if waits := a.AnsweredAt == 0; waits != (b.AnsweredAt == 0) {
 			return map[bool]int{true: -1, false: 1}[waits]
@@ -54,10 +60,28 @@ func (h *Handler) ListHitReports(ctx context.Context, req gen.ListHitReportsRequ
 	out := gen.HitReportList{Items: []gen.HitReport{}, Truncated: len(all) > limit}
 	c, now := request.CallOf(ctx), h.Now().UnixMilli()
 	for _, hit := range all[:min(len(all), limit)] {
-		c.Event.Entries = append(c.Event.Entries, hit.Entry)
+		c.RecordSubject(hit.Entry, hit.Stop.OnDocument)
 		out.Items = append(out.Items, hitReportOut(hit, own.Country, now))
 	}
 	return gen.ListHitReports200JSONResponse(out), nil
+}
+
+// joinTwinReports keeps one report of each stop and entry. It waits for an answer while any of its twins does.
+func joinTwinReports(reports []watchlist.HitReport) (joined []watchlist.HitReport) {
+	byID := map[watchlist.AdjudicationID]watchlist.HitReport{}
+	var stops []*casefile.Stop
+	for _, r := range reports {
+		byID[r.ID] = r
+		stops = append(stops, casefile.DescribeReport(&r, lifecycle.Alert{ID: r.Entry}, nil, 0))
+	}
+	for _, stop := range casefile.JoinTwins(stops) {
+		r := byID[stop.ID]
+		if slices.ContainsFunc(stop.Twins, func(id watchlist.AdjudicationID) bool { return byID[id].AnsweredAt == 0 }) {
+			r.AnsweredAt, r.AnsweredBy = 0, ""
+		}
+		joined = append(joined, r)
+	}
+	return joined
 }
 
 func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen.HitReport {
@@ -71,7 +95,8 @@ func hitReportOut(hit watchlist.HitReport, own watchlist.Country, now int64) gen
 		out.Direction, out.Partner = gen.HitReportDirectionSent, string(hit.To)
 	}
 	out.Measure, out.ClearedUntil = gen.Measure(hit.Measure), wire.OptionalTime(hit.ClearedUntil)
-	out.Escaped = hit.Stop.Escaped
+	out.Escaped, out.Ticket, out.Action = hit.Stop.Escaped, hit.Stop.Ticket, gen.Action(hit.Stop.Action)
+	out.DidNotCome, out.OnDocument, out.InFavour = hit.Stop.DidNotCome, hit.Stop.OnDocument, wire.InFavourOut(hit.Stop.Results)
 	out.AnsweredAt = wire.OptionalTime(hit.AnsweredAt)
 	return out
 }
@@ -85,11 +110,33 @@ func (h *Handler) AcknowledgeHitReport(
 	if c.Caller.Machine {
 		return nil, request.FailWithAdvice("people_only")
 	}
-	i := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, nil)
-	r, err := h.Propose(ctx, i, command.Acknowledge{Report: watchlist.AdjudicationID(req.Adjudication)})
+	unanswered, err := h.listUnanswered(watchlist.AdjudicationID(req.Adjudication))
 	if err != nil {
 		return nil, err
 	}
+	i := request.NewIdempotency(req.Params.IdempotencyKey, req.Adjudication, nil)
+	var r command.Result
+	for _, id := range unanswered {
+		if r, err = h.Propose(ctx, i, command.Acknowledge{Report: id}); err != nil {
+			return nil, err
+		}
+		i = request.Idempotency{} // The key stands for the first command.
+	}
 	c.Event.Entries = []watchlist.EntryID{r.Entry}
 	return gen.AcknowledgeHitReport200JSONResponse{Id: req.Adjudication, Index: int64(r.Index), Replayed: r.Replayed}, nil
+}
+
+// listUnanswered returns those of a report and its twins that wait for an answer, or the report alone if none does.
+func (h *Handler) listUnanswered(id watchlist.AdjudicationID) (ids []watchlist.AdjudicationID, _ error) {
+	all, err := h.Adjudications.HitReports()
+	at := slices.IndexFunc(all, func(r watchlist.HitReport) bool { return r.ID == id })
+	for i := range all {
+		if at >= 0 && all[i].AnsweredAt == 0 && (i == at || casefile.AreTwins(&all[at], &all[i])) {
+			ids = append(ids, all[i].ID)
+		}
+	}
+	if len(ids) == 0 {
+		ids = append(ids, id)
+	}
+	return ids, err
 }

@@ -31,16 +31,23 @@ func (h *Handler) findOpenReferrals(ctx context.Context, lead *gen.Lead) (out []
 	}
 	ctx, cancel := context.WithTimeout(ctx, openTimeout)
 	defer cancel()
+	var entries []watchlist.EntryID
+	for _, x := range lead.Candidates {
+		entries = append(entries, watchlist.EntryID(x.EntryId))
+	}
+	for _, x := range lead.Documents {
+		entries = append(entries, watchlist.EntryID(x.ReportId))
+	}
+	slices.Sort(entries)
 	list, _, err := h.Referrals.Referrals(ctx, watchlist.ReferralQuery{
 		By: c.Caller.ID, Post: h.PostOf(c), IsPerson: true, Within: openWithin, Open: true, Filter: h.Access.FilterRecords(v),
+		Entries: slices.Compact(entries),
 	})
 	if err != nil {
 		h.Logger.Warn("the open referrals could not be read for a lead", "error", err)
 	}
 	for _, r := range list {
-		id := string(r.Entry)
-		shown := slices.ContainsFunc(lead.Candidates, func(x gen.Candidate) bool { return x.EntryId == id }) ||
-			slices.ContainsFunc(lead.Documents, func(x gen.DocumentFinding) bool { return x.ReportId == id })
+		id, shown := string(r.Entry), slices.Contains(entries, r.Entry)
 		if shown && (r.Status == watchlist.VerdictPossible || r.State.Ticket != "") { // An older home also lists decided ones.
 			out = append(out, gen.OpenReferral{
 				Id: string(r.ID), EntryId: id, SearchedAt: wire.TimeAt(r.SearchedAt), Colleague: r.Details.Colleague, Ticket: r.State.Ticket,

@@ -105,7 +105,7 @@ func CandidateOut(c watchlist.Candidate, explain bool, now time.Time) gen.Candid
 		Prior:    Finite(c.Prior), LogOdds: Finite(c.LogOdds), Band: gen.CandidateBand(c.Band), Threshold: thresholdOut(c),
 		Adjustments: Map(c.Adjustments, adjustmentOut), Unsettled: c.Unsettled,
 		CarriedBy: Map(c.CarriedBy, kindOut), ContradictedBy: Map(c.ContradictedBy, kindOut),
-		WouldSettle: Map(c.Settles, SettleOut), Cleared: clearedOut(c.Cleared), Links: linksOut(c.Links),
+		WouldSettle: Map(c.Settles, SettleOut), Cleared: candidateClearedOut(&c), Links: linksOut(c.Links),
 	}
 }
 
@@ -228,7 +228,7 @@ func stepOut(v watchlist.VerdictStep) gen.VerdictStep {
 		Verdict: gen.Verdict(v.Verdict), Grounds: CastAll[gen.Ground](v.Grounds),
 		Note: v.Note, By: v.By, Role: gen.Role(v.Role), Post: v.Post,
 		At: TimeAt(v.At), Kept: v.Kept, Late: v.Late, Revision: int64(v.Revision), Void: v.Void, GivenOn: string(v.GivenOn),
-		Splits: v.Splits, Dissents: v.Dissents,
+		Splits: v.Splits, Dissents: v.Dissents, DidNotCome: v.DidNotCome,
 	}
 }
 
@@ -239,6 +239,16 @@ func clearedOut(c *watchlist.Clearance) gen.Cleared {
 	return gen.Cleared{
 		At: TimeAt(c.At), Until: TimeAt(c.Until), MisusedIdentity: c.Misused, Unconfirmed: c.Unconfirmed, Advice: AdviceOut(c.Notice()),
 	}
+}
+
+// candidateClearedOut is clearedOut for a candidate, who may have the listed face all the same.
+func candidateClearedOut(c *watchlist.Candidate) gen.Cleared {
+	out := clearedOut(c.Cleared)
+	if c.IsClearanceInDoubt {
+		earlier := watchlist.EarlierClearance{At: c.Cleared.At, Grounds: c.Cleared.Grounds}
+		out.InDoubt, out.Advice = true, AdviceOut(lifecycle.DescribeDoubtedClearance(&earlier))
+	}
+	return out
 }
 
 // clearedLineOut is like clearedOut, for a lead that does not show the entry.

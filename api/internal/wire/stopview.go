@@ -58,3 +58,13 @@ func PersonEvidenceOut(e stopview.Evidence) gen.PersonEvidence {
 func StopWarningOut(w stopview.Warning) gen.StopWarning {
 	return gen.StopWarning{Kind: w.Kind, Text: AdviceOut(w.Text)}
 }
+
+// InFavourOut says what the results of a search have in a traveller's favour, such as another face.
+func InFavourOut(results watchlist.ComparisonResults) (lines []gen.Advice) {
+	for _, l := range stopview.WeighResults(results).Lines {
+		if l.Side == stopview.Against {
+			lines = append(lines, AdviceOut(l.Text))
+		}
+	}
+	return lines
+}

@@ -153,7 +153,15 @@ func (v *View) readStop(records recordSet, a *watchlist.Adjudication, now int64,
 		}
 		return v.Registry.Adjudication(id)
 	}
-	stop, err := lifecycle.ReadStop(a, lifecycle.Source{Record: read, Alert: NewList(v.Config).Alert}, now, sameAs)
+	readAlert := func(a *watchlist.Adjudication, now int64) (lifecycle.Alert, error) {
+		alert, err := NewList(v.Config).Alert(a, now)
+		if err != nil || !lifecycle.IsHeld(a) {
+			return alert, err
+		}
+		alert.Holds = overlayHolds(alert.Holds, lifecycle.FindPersonOf(a), records)
+		return alert, nil
+	}
+	stop, err := lifecycle.ReadStop(a, lifecycle.Source{Record: read, Alert: readAlert}, now, sameAs)
 	if err != nil {
 		return nil, err
 	}
@@ -164,6 +172,9 @@ func (v *View) readStop(records recordSet, a *watchlist.Adjudication, now int64,
 	}
 	if v.HasReversals() {
 		stop.MakeReversible()
+	}
+	if v.HasCases() {
+		stop.FollowCase()
 	}
 	for _, l := range stop {
 		records[l.Record.ID] = l.Record

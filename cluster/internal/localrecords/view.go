@@ -1,6 +1,7 @@
 package localrecords
 
 import (
+	"cmp"
 	"errors"
 	"log/slog"
 	"slices"
@@ -113,6 +114,31 @@ func (v *View) Arrests(entry watchlist.EntryID) ([]watchlist.Arrest, error) {
 	return arrests, errors.Join(localErr, err)
 }
 
+// Holds is like Arrests, for the holds on a person.
+func (v *View) Holds(person watchlist.EntryID) ([]watchlist.Hold, error) {
+	v.mu.Lock()
+	localErr := v.rebuild()
+	local := v.local
+	v.mu.Unlock()
+	holds, err := v.Registry.Holds(person)
+	return overlayHolds(holds, person, local), errors.Join(localErr, err)
+}
+
+// overlayHolds returns the stored holds on a person, in which the local records speak for themselves.
+func overlayHolds(stored []watchlist.Hold, person watchlist.EntryID, local recordSet) []watchlist.Hold {
+	holds := slices.DeleteFunc(stored, func(h watchlist.Hold) bool { return local[h.Record] != nil })
+	for _, a := range local {
+		if a.Status != watchlist.VerdictConfirmed || lifecycle.FindPersonOf(a) != person {
+			continue
+		}
+		if hold, ok := lifecycle.FindHold(a); ok {
+			holds = append(holds, hold)
+		}
+	}
+	slices.SortFunc(holds, func(a, b watchlist.Hold) int { return cmp.Compare(a.Record, b.Record) })
+	return holds
+}
+
 // FindLastChange returns a number that changes whenever the records of a desk may have, on a member that is connected.
 func (v *View) FindLastChange(desk watchlist.Desk) uint64 {
 	_, backlogVersion := v.Backlog.list()
@@ -190,6 +216,9 @@ func (v *View) HasCustody() bool { return v.hasLevel(command.CustodyReader) }
 
 // HasReversals is HasStops for command.ReversalsReader.
 func (v *View) HasReversals() bool { return v.hasLevel(command.ReversalsReader) }
+
+// HasCases is HasStops for command.CasesReader.
+func (v *View) HasCases() bool { return v.hasLevel(command.CasesReader) }
 
 // HasStops reports whether this node and the cluster that stores its records have both reached command.StopsReader.
 func (v *View) HasStops() bool { return v.hasLevel(command.StopsReader) }

@@ -1,8 +1,10 @@
 package referral
 
 import (
+	"cmp"
 	"context"
 	"math"
+	"slices"
 	"time"
 
 	"vigie/cluster/internal/rpc"
@@ -67,10 +69,7 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 	if q.Open {
 		oldest = since
 	}
-	records, err := s.Records.Adjudications(watchlist.AdjudicationQuery{
-		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt,
-		Desk: s.findDesk(q),
-	})
+	records, err := s.readDeskRecords(q, oldest)
 	if err != nil {
 		return nil, err
 	}
@@ -87,6 +86,30 @@ func (s *Service) listReferrals(q *watchlist.ReferralQuery, since int64) (list [
 		}
 	}
 	return list, nil
+}
+
+// readDeskRecords returns the records that a query may be about, from the last change back to a time.
+func (s *Service) readDeskRecords(q *watchlist.ReferralQuery, oldest int64) (records []watchlist.Adjudication, _ error) {
+	query := watchlist.AdjudicationQuery{
+		From: watchlist.AdjudicationPlace{Index: math.MaxUint64}, Newest: true, ChangedSince: oldest, Limit: math.MaxInt,
+		Desk: s.findDesk(q), Unfinished: q.Open,
+	}
+	if len(q.Entries) == 0 {
+		return s.Records.Adjudications(query)
+	}
+	for _, query.Entry = range q.Entries {
+		found, err := s.Records.Adjudications(query)
+		if err != nil {
+			return nil, err
+		}
+		// A record that has followed a merge is found under both entries.
+		found = slices.DeleteFunc(found, func(a watchlist.Adjudication) bool {
+			return a.EntryID() != query.Entry && slices.Contains(q.Entries, a.EntryID())
+		})
+		records = append(records, found...)
+	}
+	slices.SortStableFunc(records, func(a, b watchlist.Adjudication) int { return cmp.Compare(b.ChangedAt, a.ChangedAt) })
+	return records, nil
 }
 
 // makeReferral returns the referral of a record, by the entry as it is now. ok is false if the query does not ask for it.

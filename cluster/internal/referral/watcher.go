@@ -117,6 +117,9 @@ func (w *Watcher) checkRecord(a watchlist.Adjudication, level uint16, now int64)
 	if level >= command.ReversalsReader {
 		stop.MakeReversible()
 	}
+	if level >= command.CasesReader {
+		stop.FollowCase()
+	}
 	stop.Refresh(now)
 	return slices.ContainsFunc(stop, (*lifecycle.Lead).HasChanged), nil
 }

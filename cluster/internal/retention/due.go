@@ -52,7 +52,7 @@ func findNeeded(reg *registry.Store, now int64) (map[watchlist.EntryID]bool, err
 		if now >= report.CreatedAt+watchlist.WatchHit {
 			break
 		}
-		if isStopped, _ := lifecycle.JudgeReport(&report, now); isStopped && report.Measure != watchlist.MeasureHandedOver {
+		if lifecycle.MayBeStopped(&report) && report.Measure != watchlist.MeasureHandedOver {
 			isNeeded[report.Entry] = true
 		}
 	}

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -19,8 +21,35 @@ func (l Language) DescribeStopPlace(s client.Stop) string {
 	return place
 }
 
-// DescribeOwnerTasks says which posts wait for the owner's word, and who must be listed again.
+// GroupByPerson returns some of the stops, those of each listed person together and each traveller once.
+func GroupByPerson(stops []client.Stop, admits func(client.Stop) bool) (persons [][]client.Stop) {
+	findPerson := func(s client.Stop) string { return cmp.Or(s.PersonId, s.EntryId) }
+	for _, s := range stops {
+		at := slices.IndexFunc(persons, func(known []client.Stop) bool { return findPerson(known[0]) == findPerson(s) })
+		isSameTraveller := func(known client.Stop) bool {
+			return s.Ticket != "" && known.Ticket == s.Ticket && known.Partner == s.Partner
+		}
+		switch {
+		case !admits(s):
+		case at < 0:
+			persons = append(persons, []client.Stop{s})
+		case !slices.ContainsFunc(persons[at], isSameTraveller):
+			persons[at] = append(persons[at], s)
+		}
+	}
+	return persons
+}
+
+// DescribeOwnerTasks says who is held twice, which posts wait for the owner's word, and who must be listed again.
 func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (lines []string) {
+	for _, stops := range GroupByPerson(list.Items, func(s client.Stop) bool { return s.HeldTwice }) {
+		var places []string
+		for _, s := range stops {
+			places = append(places, l.DescribeStopPlace(s))
+		}
+		lines = append(lines, l.Text("URGENT: two travellers are held as one person, so one is innocent. Call %s. See: vigie entry case %s",
+			strings.Join(places, ", "), stops[0].EntryId))
+	}
 	for _, s := range list.Items {
 		if s.CallsOwner {
 			lines = append(lines, l.Text("TO DO: call %s and say whether to keep the traveller. Waited: %s. Entry %s",
@@ -47,8 +76,14 @@ func (l Language) DescribeOwnerTasks(list *client.StopList, now time.Time) (line
 // DescribeEndedStops says how the recent stops on the owner's entries have ended.
 func (l Language) DescribeEndedStops(list *client.StopList) (lines []string) {
 	for _, s := range list.Ended {
+		if s.Outcome == client.StopOutcomeSeen {
+			lines = append(lines, l.Text("Seen on %s at %s. Entry %s", FormatDate(s.At), l.DescribeStopPlace(s), s.EntryId))
+			continue
+		}
 		if s.Escaped {
 			s.Measure = "escaped"
+		} else if s.Measure == "" {
+			s.Measure = client.MeasureReleased // The alert has ended, and nobody has recorded the release that it ordered.
 		}
 		lines = append(lines, l.Text("Ended on %s at %s: %s. Entry %s", FormatDate(s.At), l.DescribeStopPlace(s), l.Word(s.Measure), s.EntryId))
 	}

@@ -107,6 +107,7 @@ var handoverWords = map[string][3]string{
 	"ticket":         {"ticket", "ticket", "senha"},
 	"other_alert":    {"Autre fiche", "Other alert", "Outra ficha"},
 	"blocked":        {"sans effet dans ce pays", "not in force in this country", "sem efeito neste país"},
+	"was_blocked":    {"alors sans effet dans ce pays", "not in force in this country at the time", "então sem efeito neste país"},
 	"in_force":       {"en vigueur", "in force", "em vigor"},
 	"confirmed":      {"identité confirmée", "identity confirmed", "identidade confirmada"},
 	"unconfirmed":    {"identité non confirmée", "identity not confirmed", "identidade não confirmada"},

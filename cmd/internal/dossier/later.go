@@ -10,7 +10,9 @@ import (
 // State returns the codes of the words that say where the alert and its comparison stand.
 func (w Warrant) State() []string {
 	alert, identity := "in_force", "unconfirmed"
-	if w.Record.Block != "" {
+	if w.Record.Local.IsBlockLifted {
+		alert = "was_blocked"
+	} else if w.Record.Block != "" {
 		alert = "blocked"
 	} else if w.Record.Ended != "" {
 		alert = "ended_" + string(w.Record.EndKind)

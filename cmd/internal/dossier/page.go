@@ -87,6 +87,9 @@ func (v hitView) FormerGrounds() *watchlist.Entry {
 	return was
 }
 
+// LiftedBlock says in French when the alert had no effect in this country, and that this was lifted.
+func (v hitView) LiftedBlock() string { return lifecycle.DescribeLiftedBlock(&v.Record).French }
+
 // Verdicts returns the verdicts as the console lists them.
 func (v hitView) Verdicts() []watchlist.VerdictStep { return stopview.ListVerdicts(&v.Record) }
 

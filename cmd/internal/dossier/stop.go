@@ -78,12 +78,12 @@ func digestRecord(record *watchlist.Adjudication) (string, error) {
 	// A post or a verifier of release 1.1.0 must get the same digest, so the fields that it does not know are left out.
 	encounter := record.Encounter
 	encounter.Restricted, encounter.ForDesk = false, false
-	encounter.Results = watchlist.ComparisonResults{}
+	encounter.Results, encounter.Cleared = watchlist.ComparisonResults{}, nil
 	counted := slices.DeleteFunc(slices.Clone(record.Steps), func(v watchlist.VerdictStep) bool { return v.Late })
 	for i := range counted {
 		step := &counted[i]
 		step.Void = false
-		step.GivenOn, step.Corrected = "", false
+		step.GivenOn, step.Corrected, step.DidNotCome = "", false, false
 		step.Sequence = watchlist.Sequence{}
 		// An edge post prints its accounts without its own name. Verdicts of earlier releases name no revision, and keep their digest.
 		if step.Revision != 0 {

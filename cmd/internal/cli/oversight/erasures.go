@@ -31,6 +31,14 @@ func erasuresCmd(env *cli.Env) *cobra.Command {
 					if len(e.Hits) > 0 {
 						cli.Rowf(w, "%s: these hits keep its extract and their traveller: %s.", e.Record, strings.Join(e.Hits, ", "))
 					}
+					if len(e.HitsAbroad) > 0 {
+						cli.Rowf(w, "%s: partners keep its extract and their traveller in these hits: %s.",
+							e.Record, strings.Join(e.HitsAbroad, ", "))
+					}
+					if e.Shared {
+						cli.Rowf(w, "%s: a partner's posts are not covered. One that is cut off finds the person until its next contact.",
+							e.Record)
+					}
 				}
 				cli.MoreRow(w, cmd, "cursor", page.Next)
 			})

@@ -120,11 +120,10 @@ func formatCount(n *int64, complete bool) string {
 
 func writeOwnerTasks(w io.Writer, stops *client.StopList) {
 	cli.Lines(w, cli.English.DescribeOwnerTasks(stops, time.Now())...)
-	for _, s := range stops.Items {
-		if s.Task {
-			cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",
-				s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
-		}
+	for _, person := range cli.GroupByPerson(stops.Items, func(s client.Stop) bool { return s.Task && !s.HeldTwice }) {
+		s := person[0]
+		cli.Rowf(w, "TO DO: the person of entry %s was arrested on %s (%s). End or keep it: vigie entry review",
+			s.EntryId, cli.FormatDate(s.At), cli.Dash(cmp.Or(s.Partner, s.Post)))
 	}
 	cli.Lines(w, cli.English.DescribeEndedStops(stops)...)
 }

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -36,21 +37,26 @@ second line.`,
 type verdictFlags struct {
 	verdict, note string
 	grounds       []string
+	didNotCome    bool
 }
 
 func (f *verdictFlags) add(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.verdict, "verdict", "", strings.Join(verdicts, ", ")+" (required)")
 	cmd.Flags().StringSliceVar(&f.grounds, "ground", nil, "the ground for the verdict: "+strings.Join(grounds, ", ")+"; may be repeated")
 	cmd.Flags().StringVar(&f.note, "note", "", "a note, such as why you confirm against the evidence; never write who the traveller is")
+	cmd.Flags().BoolVar(&f.didNotCome, "did-not-come", false, "close all leads on a passenger who was referred in advance and never came")
 	cli.ChoiceFlag(cmd, "verdict", cli.Choose(verdicts...))
 	cli.ChoiceFlag(cmd, "ground", cli.Choose(grounds...))
 }
 
 func (f *verdictFlags) input() (in client.DecisionInput, err error) {
+	if f.didNotCome {
+		in.DidNotCome, f.verdict = true, cmp.Or(f.verdict, "inconclusive")
+	}
 	if f.verdict == "" {
 		return in, cli.Usagef("say what became of the candidate: --verdict %s", strings.Join(verdicts, "|"))
 	}
-	if len(f.grounds) == 0 && f.verdict != "possible" {
+	if len(f.grounds) == 0 && f.verdict != "possible" && !f.didNotCome {
 		return in, cli.Usagef("say what the verdict rests on: --ground %s", strings.Join(grounds, "|"))
 	}
 	in.Verdict, in.Note = client.Verdict(f.verdict), f.note
@@ -98,6 +104,7 @@ A referral includes the traveller's data from the lead's MRZ, and from flags suc
 			out, err := cli.Answer[client.VerdictTaken](c.GiveVerdict(cmd.Context(), &client.GiveVerdictParams{IdempotencyKey: cli.IdempotencyKey()},
 				client.VerdictInput{
 					Receipt: lead.Receipt, EntryId: entry, Verdict: in.Verdict, Grounds: in.Grounds, Note: in.Note, SameAs: sameAs,
+					DidNotCome: in.DidNotCome,
 				}))
 			if err != nil {
 				return err

@@ -18,19 +18,20 @@ const watchSeconds = 25
 func hitListCmd(env *cli.Env) *cobra.Command {
 	var post, ticket, search, sort string
 	var offset int
-	var atPost bool
+	var atPost, againstFace bool
 	status, before, entry, all, attention, limit := "possible", "", "", false, false, 100
 	cmd := &cobra.Command{
 		Use: "list", Short: "List the records that wait for the second line, or the hits", Args: cli.NoArgs,
 		Example: "  vigie hit list\n  vigie hit list --status confirmed --entry SEN-0192f0c1-…",
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			listsStops := search+sort != "" && !cmd.Flags().Changed("status")
-			if all || attention || atPost || ticket != "" || listsStops {
+			if all || attention || atPost || againstFace || ticket != "" || listsStops {
 				status = ""
 			}
 			params := &client.ListAdjudicationsParams{
 				Status: client.Verdict(status), EntryId: entry, Attention: attention, Before: before, Limit: limit, Post: post,
 				Ticket: formatTicket(ticket), AtPost: atPost, XVigieSearch: url.PathEscape(search), Sort: sort, Offset: offset,
+				AgainstFace: againstFace,
 			}
 			reply := cli.Receive[client.AdjudicationList](env.Client().ListAdjudications(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.AdjudicationList) {
@@ -58,6 +59,7 @@ func hitListCmd(env *cli.Env) *cobra.Command {
 	f.BoolVar(&attention, "attention", false,
 		"only releases, calls to an owner, skipped leads, and strong leads that officers dismissed alone")
 	f.BoolVar(&atPost, "at-post", false, "travellers who wait, are held or are to be released")
+	f.BoolVar(&againstFace, "against-face", false, "records on which somebody confirmed although the face differed")
 	f.IntVar(&limit, "limit", limit, "maximum number of records to show, 1 to 500")
 	f.StringVar(&before, "before", "", "continue where the last page ended")
 	return cmd
@@ -99,6 +101,12 @@ func hitStatus(l cli.Language, a *client.Adjudication) string {
 		out += l.Text(", not sent yet")
 	}
 	switch a.Attention {
+	case client.AdjudicationAttentionRaised:
+		out += ", " + strings.ToUpper(l.Advice(a.Instruction.Title))
+	case client.AdjudicationAttentionHeldTwice:
+		if a.Instruction.Order != client.OrderCallOwner {
+			out += l.Text(", ANOTHER TRAVELLER IS HELD AS THIS PERSON")
+		}
 	case client.AdjudicationAttentionSkipped:
 		out += l.Text(", SKIPPED")
 	case client.AdjudicationAttentionDismissed:
@@ -226,6 +234,8 @@ func writeHit(w *cli.Printer, a *client.Adjudication) {
 			how += w.Text(", void")
 		} else if s.Splits {
 			how += w.Text(", another traveller: the stop was split")
+		} else if s.DidNotCome {
+			how += w.Text(", did not come")
 		} else if s.Dissents {
 			how += w.Text(", against a confirmation: the second line decides")
 		} else if s.Late {
@@ -262,15 +272,15 @@ func hitReportsCmd(env *cli.Env) *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "reports", Short: "List the hit reports received from partners and sent to them", Args: cli.NoArgs,
 		Long: `When a lead on a partner's entry is decided here, the partner gets a report. The report
-gives the entry, the verdict, the post, the time and a pseudonym of the officer, but nothing
-about the traveller. It travels with the feed, by link or by courier, and waits for as long
-as the link is down. The partner must acknowledge the report within 12 hours. After that,
-the report is marked LATE.`,
+gives the entry, the verdict, the post, the time, what agreed or differed, and a pseudonym of
+the officer. It does not say who the traveller is. It travels with the feed, by link or by
+courier, and waits for as long as the link is down. The partner must acknowledge the report
+within 12 hours. After that, the report is marked LATE.`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			params := &client.ListHitReportsParams{Waiting: waiting, Limit: 500}
 			reply := cli.Receive[client.HitReportList](env.Client().ListHitReports(cmd.Context(), params))
 			return reply.Print(env, func(w *cli.Printer, list *client.HitReportList) {
-				w.Head("", "PARTNER", "VERDICT", "ENTRY", "POST", "GIVEN", "OFFICER", "ACKNOWLEDGED", "REPORT")
+				w.Head("", "PARTNER", "VERDICT", "ENTRY", "POST", "GIVEN", "OFFICER", "ACKNOWLEDGED", "REPORT", "TICKET")
 				for _, h := range list.Items {
 					answered := w.Text("waits until %s", cli.FormatTime(h.Due))
 					switch {
@@ -279,8 +289,12 @@ the report is marked LATE.`,
 					case h.Late:
 						answered = w.Text("LATE since %s", cli.FormatTime(h.Due))
 					}
-					cli.Row(w, w.Word(h.Direction), h.Partner, describeStatus(w.Language, h.Verdict, false, nameMeasure(h.Measure, h.Escaped)),
-						h.EntryId, cli.Dash(h.Post), cli.FormatTime(h.At), h.Officer, answered, h.Id)
+					status := describeStatus(w.Language, h.Verdict, false, nameMeasure(h.Measure, h.Escaped))
+					if h.DidNotCome {
+						status = w.Text("did not come")
+					}
+					cli.Row(w, w.Word(h.Direction), h.Partner, status, h.EntryId, cli.Dash(h.Post), cli.FormatTime(h.At),
+						h.Officer, answered, h.Id, cli.Dash(h.Ticket))
 				}
 				if list.Truncated {
 					w.Rowf("There are more: --waiting shows only those without an answer.")

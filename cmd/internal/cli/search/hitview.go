@@ -78,5 +78,12 @@ func markView(l cli.Language, view *client.StopView) (marks string) {
 			marks += ", " + l.Advice(warning.Text)
 		}
 	}
+	for _, evidence := range cmp.Or(view, new(client.StopView)).Evidence {
+		for _, line := range evidence.Lines {
+			if line.Side == "against" && slices.Contains(line.Kinds, client.EvidenceKindFace) {
+				marks += ", " + l.Advice(line.Text)
+			}
+		}
+	}
 	return marks
 }

@@ -1,4 +1,4 @@
-package hits
+package cases
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"math"
 	"slices"
 
+	"vigie/api/auth"
 	"vigie/api/gen"
 	"vigie/api/internal/access"
 	"vigie/api/internal/request"
@@ -20,19 +21,20 @@ import (
 	"vigie/watchlist"
 )
 
-// Overview shows owners what their entries do to travellers, here and in partner countries.
-type Overview struct {
+// ClearanceLister lists the clearances of travellers, here and in partner countries.
+type ClearanceLister struct {
 	*request.Env
 	Access        *access.Filter
 	Records       *access.Records
 	Audit         *request.Recorder
 	Adjudications backend.AdjudicationReader
 	Notes         backend.CompleteNotes
-	History       backend.ListHistory
 }
 
 // ListClearances lists the clearances on the entries that the caller may read, the newest first.
-func (h *Overview) ListClearances(ctx context.Context, req gen.ListClearancesRequestObject) (gen.ListClearancesResponseObject, error) {
+func (h *ClearanceLister) ListClearances(
+	ctx context.Context, req gen.ListClearancesRequestObject,
+) (gen.ListClearancesResponseObject, error) {
 	c, p := request.CallOf(ctx), req.Params
 	v, err := h.Access.BeginRead(ctx, false, p.MinIndex)
 	if err != nil {
@@ -40,14 +42,11 @@ func (h *Overview) ListClearances(ctx context.Context, req gen.ListClearancesReq
 	}
 	p.Limit = cmp.Or(p.Limit, math.MaxInt32)
 	out := gen.ListClearances200JSONResponse{Items: []gen.ListedClearance{}}
-	own, errOwn := h.selectClearances(v, &p, h.readOwnClearances(watchlist.EntryID(p.EntryId)))
-	reported, errReported := h.selectClearances(v, &p, h.readReportedClearances)
-	items := slices.Concat(own, reported)
-	slices.SortStableFunc(items, func(a, b gen.ListedClearance) int { return b.At.Compare(a.At) })
+	items, errItems := h.list(c, v, &p)
 	out.Items = append(out.Items, items[:min(len(items), p.Limit)]...)
 	out.More = len(items) > p.Limit
 	encoded, err := json.Marshal(out)
-	if err := errors.Join(errOwn, errReported, err); err != nil {
+	if err := errors.Join(errItems, err); err != nil {
 		return nil, err
 	}
 	sum := sha256.Sum256(encoded)
@@ -59,8 +58,23 @@ func (h *Overview) ListClearances(ctx context.Context, req gen.ListClearancesReq
 	return out, h.auditClearances(ctx, out.Items)
 }
 
+// list returns the clearances that a request asks for, the newest first. It has more than the limit if there are more.
+func (h *ClearanceLister) list(c *request.Call, v access.Visibility, p *gen.ListClearancesParams) ([]gen.ListedClearance, error) {
+	entry := watchlist.EntryID(p.EntryId)
+	own, errOwn := h.selectClearances(v, p, h.readOwnClearances(entry))
+	reported, errReported := h.selectClearances(v, p, h.readReportedClearances(entry))
+	items := slices.Concat(own, reported)
+	slices.SortStableFunc(items, func(a, b gen.ListedClearance) int { return b.At.Compare(a.At) })
+	for i := range items {
+		if !auth.Allowed(c.Caller.Principal, auth.EntriesRead) {
+			items[i].EntryName = ""
+		}
+	}
+	return items, errors.Join(errOwn, errReported)
+}
+
 // auditClearances names each listed entry once in the audit log, in as many events as that takes.
-func (h *Overview) auditClearances(ctx context.Context, items []gen.ListedClearance) error {
+func (h *ClearanceLister) auditClearances(ctx context.Context, items []gen.ListedClearance) error {
 	c := request.CallOf(ctx)
 	entries := wire.Map(items, func(x gen.ListedClearance) watchlist.EntryID { return watchlist.EntryID(x.EntryId) })
 	slices.Sort(entries)
@@ -83,7 +97,7 @@ type placedClearance struct {
 }
 
 // readOwnClearances iterates over this country's clearances on an entry, or on all for "", the newest first.
-func (h *Overview) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
+func (h *ClearanceLister) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
 	return func(yield func(placedClearance, error) bool) {
 		if entry == "" {
 			h.Notes.NewestClearances()(func(x watchlist.Clearance, err error) bool { return yield(placedClearance{Clearance: x}, err) })
@@ -103,22 +117,28 @@ func (h *Overview) readOwnClearances(entry watchlist.EntryID) iter.Seq2[placedCl
 	}
 }
 
-// readReportedClearances iterates over the clearances that partners have reported, the newest first.
-func (h *Overview) readReportedClearances(yield func(placedClearance, error) bool) {
-	own, errOrigin := h.Access.Cluster.Origin()
-	for r, err := range h.Notes.ClearingReports() {
-		if err = errors.Join(err, errOrigin); err == nil && r.ID.Origin() == own.Country {
-			continue
-		}
-		x := watchlist.Clearance{Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil}
-		if !yield(placedClearance{x, r.Post}, err) {
-			return
+// readReportedClearances is readOwnClearances for those that partners have reported.
+func (h *ClearanceLister) readReportedClearances(entry watchlist.EntryID) iter.Seq2[placedClearance, error] {
+	reports := h.Notes.ClearingReports()
+	if entry != "" {
+		reports = h.Notes.ReportsOn(entry)
+	}
+	return func(yield func(placedClearance, error) bool) {
+		own, errOrigin := h.Access.Cluster.Origin()
+		for r, err := range reports {
+			if err = errors.Join(err, errOrigin); err == nil && r.ID.Origin() == own.Country {
+				continue
+			}
+			x := watchlist.Clearance{Adjudication: r.ID, Entry: r.Entry, By: r.Officer, At: r.At, Until: r.ClearedUntil}
+			if !yield(placedClearance{x, r.Post}, err) {
+				return
+			}
 		}
 	}
 }
 
 // selectClearances converts the clearances that a request asks for and its caller may see, up to one more than its limit.
-func (h *Overview) selectClearances(
+func (h *ClearanceLister) selectClearances(
 	v access.Visibility, p *gen.ListClearancesParams, clearances iter.Seq2[placedClearance, error],
 ) (items []gen.ListedClearance, _ error) {
 	now := h.Now().UnixMilli()
@@ -146,10 +166,11 @@ func (h *Overview) selectClearances(
 	return items, nil
 }
 
-func (h *Overview) describeClearance(v access.Visibility, x *placedClearance, e *watchlist.Entry) (gen.ListedClearance, error) {
+func (h *ClearanceLister) describeClearance(v access.Visibility, x *placedClearance, e *watchlist.Entry) (gen.ListedClearance, error) {
 	item := gen.ListedClearance{
 		Id: string(x.Adjudication), EntryId: string(e.ID), EntryName: access.VisibleName(v, e), Post: x.post,
 		At: wire.TimeAt(x.At), Until: wire.TimeAt(x.Until), By: cmp.Or(h.Records.FindLogin(x.By), x.By), Reason: x.Reason,
+		Grounds:         wire.CastAll[gen.Ground](x.Grounds),
 		MisusedIdentity: x.Misused, Unconfirmed: x.Unconfirmed, Barred: lifecycle.IsBarred(&x.Clearance, e, h.Now().UnixMilli()),
 	}
 	if len(x.Marks) == 0 {

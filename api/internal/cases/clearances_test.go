@@ -1,4 +1,4 @@
-package hits
+package cases
 
 import (
 	"context"
@@ -30,7 +30,7 @@ func TestLongListOfClearancesIsAudited(t *testing.T) {
 		items[i].EntryId = fmt.Sprint("SEN-", i%entries)
 	}
 	logged, call := entryCounter{}, &request.Call{Event: watchlist.AuditEvent{Kind: watchlist.AuditRead}}
-	h := &Overview{Audit: &request.Recorder{Env: &request.Env{}, Auditor: logged}}
+	h := &ClearanceLister{Audit: &request.Recorder{Env: &request.Env{}, Auditor: logged}}
 	if err := h.auditClearances(request.WithCall(t.Context(), call), items); err != nil {
 		t.Fatal(err)
 	}

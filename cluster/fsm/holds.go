@@ -1,0 +1,207 @@
+package fsm
+
+import (
+	"slices"
+
+	"vigie/cluster/feed"
+	"vigie/internal/lifecycle"
+	"vigie/watchlist"
+	"vigie/watchlist/command"
+)
+
+// The cluster notes who is held as which listed person. Its own records read those notes when they are refreshed. A partner who holds
+// somebody on an entry of this country is told by a notice when another is held too.
+
+// hasCases reports whether the rules of feature level 14 on a person's case hold.
+func (s *step) hasCases() bool { return s.reader >= command.CasesReader }
+
+// replaceHold keeps the hold of a record that is about to be stored, in place of that of old. Either record may be zero.
+func (s *step) replaceHold(old, a *watchlist.Adjudication) error {
+	was, wasHeld := lifecycle.FindHold(old)
+	hold, isHeld := lifecycle.FindHold(a)
+	if old.FollowsCase && (!isHeld || was.Person != hold.Person) {
+		// An unconfirmed post's word may have changed the record without its hold, so wasHeld does not decide this.
+		if err := s.dropHold(was.Person, old.ID); err != nil {
+			return err
+		}
+	}
+	if !isHeld || (wasHeld && was == hold && !old.Gap.IsUnannounced) {
+		return nil
+	}
+	return s.putHold(hold)
+}
+
+// replaceReportedHold keeps the hold that a partner's report tells of, and notes that in the report. The caller stores the report.
+func (s *step) replaceReportedHold(old, h *watchlist.HitReport) error {
+	if !s.hasCases() {
+		return nil
+	}
+	alert, err := s.tx.Alert(&watchlist.Adjudication{ID: h.ID.In(h.To), Encounter: watchlist.Encounter{Entry: h.Entry}}, s.now)
+	if err != nil {
+		return err
+	}
+	hold, isHeld := lifecycle.FindReportedHold(h, alert)
+	h.HeldAs = ""
+	if isHeld {
+		h.HeldAs = hold.Person
+	}
+	if old.HeldAs != "" && old.HeldAs != h.HeldAs {
+		if err := s.dropHold(old.HeldAs, old.ID); err != nil {
+			return err
+		}
+	}
+	if isHeld {
+		return s.putHold(hold)
+	}
+	return s.notifyPartner(hold, 0)
+}
+
+// renewReportedHolds makes the holds of stored reports anew.
+func (s *step) renewReportedHolds(ids []watchlist.AdjudicationID) error {
+	for _, id := range ids {
+		old, found, err := optional(s.tx.HitReport(id))
+		if err != nil {
+			return err
+		}
+		if !found || id.Origin() == s.setup.origin.Country {
+			continue
+		}
+		h := old
+		if err := s.replaceReportedHold(&old, &h); err != nil {
+			return err
+		}
+		if err := s.tx.PutHitReport(h); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// moveReportedHolds follows a link or a merge of an entry that has just been stored. was is its person before. Own records follow by
+// themselves.
+func (s *step) moveReportedHolds(e *watchlist.Entry, was watchlist.EntryID) error {
+	if !s.hasCases() || (e.PersonID() == was && e.End.Kind != watchlist.EndMerged) {
+		return nil
+	}
+	holds, err := s.tx.Holds(was)
+	if err != nil {
+		return err
+	}
+	var ids []watchlist.AdjudicationID
+	for _, h := range holds {
+		ids = append(ids, h.Record)
+	}
+	return s.renewReportedHolds(ids)
+}
+
+// addEarlierHolds makes holds of the arrests that partners reported before feature level 14.
+func (s *step) addEarlierHolds() error {
+	arrests, err := s.tx.Arrests("")
+	if err != nil {
+		return err
+	}
+	var ids []watchlist.AdjudicationID
+	for _, x := range arrests {
+		ids = append(ids, x.Record)
+	}
+	return s.renewReportedHolds(ids)
+}
+
+func (s *step) putHold(h watchlist.Hold) error {
+	if err := s.tx.PutHold(h); err != nil {
+		return err
+	}
+	return s.notifyPartners(h.Person)
+}
+
+func (s *step) dropHold(person watchlist.EntryID, record watchlist.AdjudicationID) error {
+	if err := s.tx.DropHold(person, record); err != nil {
+		return err
+	}
+	return s.notifyPartners(person)
+}
+
+// notifyPartners tells each partner who holds somebody as a person of this country's list whether another country does too.
+func (s *step) notifyPartners(person watchlist.EntryID) error {
+	own := s.setup.origin.Country
+	holds, err := s.tx.Holds(person)
+	if err != nil || person.Origin() != own {
+		return err
+	}
+	for _, h := range holds {
+		if h.Record.Origin() == own {
+			continue
+		}
+		var since int64
+		for _, other := range lifecycle.ListOthersHeld(h, holds) {
+			if other.Record.Origin() != h.Record.Origin() {
+				since = other.Since
+			}
+		}
+		if err := s.notifyPartner(h, since); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// notifyPartner answers the report of a hold, if there is news. The notice has the time of the other stop, or 0, and not its place.
+func (s *step) notifyPartner(h watchlist.Hold, since int64) error {
+	id := watchlist.NewAdjudicationID(s.setup.origin.Country, "notice", watchlist.EntryID(h.Record))
+	old, _, err := optional(s.tx.HitReport(id))
+	if err != nil || old.Stop.Since == since {
+		return err
+	}
+	return s.putHit(watchlist.HitReport{
+		ID: id, To: h.Record.Origin(), Entry: h.Entry, Acknowledges: h.Record, Officer: nodeActor,
+		Revision: max(old.Revision+1, uint64(s.now)), // The time keeps it rising across a restore.
+		At:       s.now, CreatedAt: s.now, KeepUntil: s.now + watchlist.KeepOpen,
+		Stop: watchlist.ReportedStop{IsNotice: true, Since: since},
+	})
+}
+
+// takeNotice passes the owner's notice on to the record that it is about.
+func (s *step) takeNotice(notice *watchlist.HitReport) error {
+	a, found, err := optional(s.tx.Adjudication(notice.Acknowledges))
+	if err != nil || !found || a.EntryID().Origin() != notice.ID.Origin() || a.HeldAbroadSince == notice.Stop.Since {
+		return err
+	}
+	a.HeldAbroadSince = notice.Stop.Since
+	if err := s.tx.PutAdjudication(a); err != nil {
+		return err
+	}
+	return s.refreshStop(&a)
+}
+
+// noteMeantArrest notes which arrest the owner has in mind, when he closes an entry as executed. old is nil for a new entry.
+func (s *step) noteMeantArrest(e, old *watchlist.Entry) error {
+	if !s.hasCases() || e.End.Kind != watchlist.EndExecuted || old == nil || old.End.Kind == watchlist.EndExecuted {
+		return nil
+	}
+	arrests, err := s.tx.Arrests(e.ID)
+	if err != nil {
+		return err
+	}
+	holds, err := s.tx.Holds(e.PersonID())
+	if err != nil {
+		return err
+	}
+	return s.tx.PutAlertEnd(e.ID, watchlist.AlertEnd{Arrest: lifecycle.FindMeantArrest(arrests, holds)})
+}
+
+// doubtUnreported marks the ending of an owner who names no arrest as unclear, if he has not been told of a prisoner here.
+func (s *step) doubtUnreported(id watchlist.EntryID, end watchlist.AlertEnd) (watchlist.AlertEnd, error) {
+	if !s.hasCases() || end.Kind != watchlist.EndExecuted || end.Arrest != "" {
+		return end, nil
+	}
+	unsent, err := s.tx.UnsentReports()
+	if slices.ContainsFunc(unsent, func(r watchlist.UnsentReport) bool { return r.Report.Entry == id && r.Report.Stop.HadCustody }) {
+		end.Arrest = watchlist.ArrestUnclear
+	}
+	return end, err
+}
+
+// reportsDocuments reports whether the owner of a reported document can be told of a hit on it.
+func (s *step) reportsDocuments(owner watchlist.Country) bool {
+	return s.hasCases() && s.readsBodies(owner, feed.BodiesV8)
+}

@@ -1,0 +1,118 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"vigie/watchlist"
+)
+
+// An owner may change what his alert asks for while a traveller is stopped. The post then follows the new action, and owner and court
+// are told which action held at the time.
+
+// callBackFor is how long after a sighting its traveller may still be near the post, in milliseconds.
+const callBackFor int64 = 24 * 3600 * 1000
+
+// followAction notes what a record's entry asks for now.
+func followAction(a *watchlist.Adjudication, alert Alert, now int64) {
+	action := alert.Entry.Action
+	if action == findAction(a) {
+		return
+	}
+	a.ActionNow = action
+	if !a.FollowsCase {
+		return
+	}
+	a.ActionAt = 0
+	if IsWatched(a, now) { // Such a record hears of a change at once.
+		a.ActionAt = now
+	}
+	for _, c := range alert.History {
+		if c.Before != nil && c.Before.Action != action {
+			a.ActionAt = c.At
+		}
+	}
+}
+
+// isRaised reports whether one person has confirmed a sighting, and the entry has since come to ask for what takes two.
+func isRaised(a *watchlist.Adjudication) bool {
+	return a.FollowsCase && a.Single() && findAction(a).NeedsTwo() && FindMeasure(a) == ""
+}
+
+// callsBack reports whether an alert was raised so soon after a sighting that the post must look whether the traveller is still there.
+func callsBack(a *watchlist.Adjudication) bool {
+	return isRaised(a) && a.ActionAt != 0 && a.ActionAt < a.DecidedAt+callBackFor
+}
+
+// awaitSecondConfirmation lets the confirmation of a sighting count as the first of the two that its raised alert needs.
+func awaitSecondConfirmation(a *watchlist.Adjudication) {
+	a.Action = findAction(a)
+	a.Status, a.DecidedAt, a.Awaits = watchlist.VerdictPossible, 0, true
+}
+
+// FindActionThen returns the action on which a post has acted. While it has still to act, that is the present one.
+func FindActionThen(a *watchlist.Adjudication) watchlist.Action {
+	hasOrdered := func(measures ...watchlist.Measure) bool {
+		return slices.ContainsFunc(a.FollowUps, func(f watchlist.FollowUp) bool {
+			return f.OrderedBy == "" && slices.Contains(measures, f.Measure)
+		})
+	}
+	switch {
+	case a.Single():
+		return a.Action
+	case hasOrdered(watchlist.MeasureArrested, watchlist.MeasureHandedOver):
+		return watchlist.ActionArrest
+	case hasOrdered(watchlist.MeasureRefused):
+		return watchlist.ActionRefuse
+	case IsFinished(a):
+		return cmp.Or(a.Action, a.ActionNow)
+	}
+	return findAction(a)
+}
+
+// FindReportedAction is FindActionThen for a partner's report. An older partner does not say, so the alert of that time stands in.
+func FindReportedAction(r *watchlist.HitReport, alert Alert) watchlist.Action {
+	if then := alert.FindVersionAt(r.At); r.Stop.Action == "" && then != nil {
+		return then.Action
+	}
+	return r.Stop.Action
+}
+
+// FindActionSince returns what a record's entry has asked for since the post acted, and since when if that is known. It returns ""
+// if the action is the same.
+func FindActionSince(a *watchlist.Adjudication) (action watchlist.Action, at int64) {
+	if findAction(a) == FindActionThen(a) {
+		return "", 0
+	}
+	return findAction(a), a.ActionAt
+}
+
+var (
+	raisedTitle = watchlist.Advice{
+		French:     "Fiche durcie : est-il encore là ?",
+		English:    "The alert was raised: is he still here?",
+		Portuguese: "Ficha agravada: ainda aí está?",
+	}
+	raisedToArrestAdvice = watchlist.Advice{
+		French:     "La fiche demande maintenant une interpellation.",
+		English:    "The entry now asks for an arrest.",
+		Portuguese: "A ficha pede agora uma detenção.",
+	}
+	raisedAdvice = watchlist.Advice{
+		French:     "La fiche demande maintenant une mesure qui exige deux confirmations.",
+		English:    "The entry now asks for a measure that takes two confirmations.",
+		Portuguese: "A ficha pede agora uma medida que exige duas confirmações.",
+	}
+	confirmIfHereAdvice = watchlist.Advice{
+		French:     "Si le voyageur est encore là, une seconde personne doit confirmer avant d'agir. Sinon, notez « relâché ».",
+		English:    "If the traveller is still here, a second person must confirm before any measure. If not, record a release.",
+		Portuguese: "Se o viajante ainda aí estiver, uma segunda pessoa tem de confirmar antes de agir. Se não, registe a libertação.",
+	}
+)
+
+func adviseOnRaised(a *watchlist.Adjudication) watchlist.Advice {
+	if findAction(a) == watchlist.ActionArrest {
+		return joinAdvice(raisedToArrestAdvice, confirmIfHereAdvice)
+	}
+	return joinAdvice(raisedAdvice, confirmIfHereAdvice)
+}

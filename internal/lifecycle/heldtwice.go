@@ -1,0 +1,196 @@
+package lifecycle
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"vigie/watchlist"
+	"vigie/watchlist/frozen"
+)
+
+// Two travellers cannot both be the listed person. Nobody knows which of them is the innocent one, so each is told of the other, and
+// neither is freed by that. These rules hold from feature level 14 on.
+
+// maxOthersHeld is how many other travellers a record names. It is part of the replicated behaviour.
+const maxOthersHeld = 3
+
+// FindHold returns the hold of a record. ok is false unless its traveller is confirmed, and held for an arrest or in custody.
+func FindHold(a *watchlist.Adjudication) (hold watchlist.Hold, ok bool) {
+	hold = watchlist.Hold{
+		Person: FindPersonOf(a), Record: a.ID, Entry: a.EntryID(), Post: a.Encounter.Post, Ticket: a.Ticket(), Since: a.ReferredAt(),
+		Face: FindResults(a)[0],
+	}
+	isKept := allowsArrest(a) && IsHeld(a) && findGround(a) != Ended
+	isPrisoner := isInCustody(a) && !IsInCare(a)
+	return hold, a.FollowsCase && a.Status == watchlist.VerdictConfirmed && !a.Document && (isKept || isPrisoner)
+}
+
+// FindReportedHold is FindHold for a partner's report on an alert.
+func FindReportedHold(r *watchlist.HitReport, alert Alert) (hold watchlist.Hold, ok bool) {
+	hold = watchlist.Hold{
+		Person: alert.FindPerson(), Record: r.ID, Entry: alert.ID, Post: r.Post, Ticket: r.Stop.Ticket, Since: cmp.Or(r.Stop.Since, r.At),
+		Face: r.Stop.Results[0],
+	}
+	action := FindReportedAction(r, alert)
+	isKept := r.Measure == "" && action == watchlist.ActionArrest
+	isPrisoner := IsCustody(r.Measure) && action.NeedsTwo()
+	return hold, r.Verdict == watchlist.VerdictConfirmed && (isKept || isPrisoner || r.Measure == watchlist.MeasureArrested)
+}
+
+// FindPersonOf returns the id that the warrants of a record's listed person share, by the record alone.
+func FindPersonOf(a *watchlist.Adjudication) watchlist.EntryID {
+	if a.Compared != nil {
+		return a.Compared.PersonID()
+	}
+	return a.EntryID()
+}
+
+// FindPerson returns the id that the warrants of an alert's person share.
+func (alert *Alert) FindPerson() watchlist.EntryID {
+	if alert.Entry != nil {
+		return alert.Entry.PersonID()
+	}
+	return cmp.Or(alert.End.Person, alert.ID)
+}
+
+// ReadHolds adds the holds on the listed person of a record to its alert.
+func (alert *Alert) ReadHolds(a *watchlist.Adjudication, read func(person watchlist.EntryID) ([]watchlist.Hold, error)) (err error) {
+	if !a.Document {
+		alert.Holds, err = read(alert.findPersonFor(a))
+	}
+	return err
+}
+
+// findPersonFor is FindPerson, except that a record's extract stands for an entry that is gone.
+func (alert *Alert) findPersonFor(a *watchlist.Adjudication) watchlist.EntryID {
+	if alert.Entry == nil && alert.End.Person == "" {
+		return FindPersonOf(a)
+	}
+	return alert.FindPerson()
+}
+
+// ListOthersHeld returns one hold of each other stop that overlaps with own, the earliest first.
+func ListOthersHeld(own watchlist.Hold, holds []watchlist.Hold) (others []watchlist.Hold) {
+	for _, h := range holds {
+		if !h.IsSameStop(own) && h.IsConcurrent(own) && !slices.ContainsFunc(others, h.IsSameStop) {
+			others = append(others, h)
+		}
+	}
+	slices.SortFunc(others, func(a, b watchlist.Hold) int {
+		return cmp.Or(cmp.Compare(a.Since, b.Since), cmp.Compare(a.Ticket, b.Ticket))
+	})
+	return others
+}
+
+// noteOthersHeld tells each record of a held traveller who else is held as its person. A record whose traveller is no longer held
+// keeps what it knew, for the court.
+func (s Stop) noteOthersHeld(now int64) {
+	for _, l := range s {
+		a := l.Record
+		own, isHeld := FindHold(a)
+		if !isHeld || l.Alert.Unknown {
+			continue
+		}
+		isOfStop := func(h watchlist.Hold) bool { return s.find(h.Record) != nil }
+		others := ListOthersHeld(own, slices.DeleteFunc(slices.Clone(l.Alert.Holds), isOfStop))
+		if since := s.findHeldAbroad(own.Person); since != 0 {
+			others = append(others, watchlist.Hold{Person: own.Person, Since: since})
+		}
+		others = others[:min(len(others), maxOthersHeld)]
+		if slices.ContainsFunc(others, func(h watchlist.Hold) bool { return !slices.ContainsFunc(a.OthersHeld, h.IsSameStop) }) {
+			a.OthersHeldAt = now
+		}
+		a.OthersHeld = others
+	}
+}
+
+// findHeldAbroad returns the HeldAbroadSince of any record on a person. The owner answers only the records that were reported.
+func (s Stop) findHeldAbroad(person watchlist.EntryID) (since int64) {
+	for _, l := range s {
+		if FindPersonOf(l.Record) == person {
+			since = max(since, l.Record.HeldAbroadSince)
+		}
+	}
+	return since
+}
+
+// IsHeldTwice reports whether a record's traveller and another are both held as its person now.
+func IsHeldTwice(a *watchlist.Adjudication) bool {
+	if len(a.OthersHeld) == 0 {
+		return false
+	}
+	_, isHeld := FindHold(a)
+	return isHeld && findGround(a) != Ended
+}
+
+// mustTellOfOther reports whether the authority has taken the person over before anybody here knew of the other traveller.
+func mustTellOfOther(a *watchlist.Adjudication) bool {
+	return IsHeldTwice(a) && isHandedOver(a) && a.OthersHeldAt > findLastFollowUp(a).At
+}
+
+// DescribeOthersHeld says of each other traveller that he was held as the record's person, which speaks for this one.
+func DescribeOthersHeld(a *watchlist.Adjudication) (lines []watchlist.Advice) {
+	pattern := wasHeldTooAdvice
+	if IsHeldTwice(a) {
+		pattern = isHeldTooAdvice
+	}
+	for _, h := range a.OthersHeld {
+		lines = append(lines, joinAdvice(describeOther(pattern, h), otherFaceWords[h.Face]))
+	}
+	return lines
+}
+
+func describeOther(pattern watchlist.Advice, h watchlist.Hold) watchlist.Advice {
+	when := formatMoment(h.Since)
+	if h.Record == "" {
+		return watchlist.Advice{
+			French:     fmt.Sprintf(pattern.French, "à l'étranger selon le service signalant", when),
+			English:    fmt.Sprintf(pattern.English, "abroad according to the owner", when),
+			Portuguese: fmt.Sprintf(pattern.Portuguese, "no estrangeiro segundo o emissor", when),
+		}
+	}
+	place := frozen.TrimSpace(h.Post + " " + string(h.Record.Origin()))
+	if h.Ticket != "" {
+		place = "№ " + h.Ticket + " (" + place + ")"
+	}
+	return fillAdvice(pattern, place, when)
+}
+
+var (
+	isHeldTooAdvice = watchlist.Advice{
+		French:     "Un autre voyageur, %s, contrôlé le %s, est retenu comme cette personne.",
+		English:    "Another traveller, %s, stopped on %s, is held as this person.",
+		Portuguese: "Outro viajante, %s, controlado em %s, está retido como esta pessoa.",
+	}
+	wasHeldTooAdvice = watchlist.Advice{
+		French:     "Un autre voyageur, %s, contrôlé le %s, était alors retenu comme cette personne.",
+		English:    "Another traveller, %s, stopped on %s, was then held as this person.",
+		Portuguese: "Outro viajante, %s, controlado em %s, estava então retido como esta pessoa.",
+	}
+	otherFaceWords = map[watchlist.ComparisonResult]watchlist.Advice{
+		watchlist.ResultSame: {
+			French:     "Le visage de cet autre voyageur est très proche de la fiche.",
+			English:    "That other traveller's face is very close to the entry.",
+			Portuguese: "O rosto desse outro viajante é muito próximo da ficha.",
+		},
+		watchlist.ResultDifferent: {
+			French:     "Le visage de cet autre voyageur diffère de la fiche.",
+			English:    "That other traveller's face differs from the entry.",
+			Portuguese: "O rosto desse outro viajante difere da ficha.",
+		},
+	}
+	heldTwiceTitle = watchlist.Advice{
+		French:     "Deux voyageurs pour une personne : appelez",
+		English:    "Two travellers held as one: call",
+		Portuguese: "Dois viajantes para uma pessoa: ligue",
+	}
+	heldTwiceAdvice = watchlist.Advice{
+		French: "L'un des deux n'est pas la personne recherchée. Gardez le voyageur, appelez tout de suite le contact de la fiche et " +
+			"comparez de nouveau avant toute remise, par les empreintes si possible. Si c'est le même voyageur, joignez les deux tickets.",
+		English: "One of the two is not the wanted person. Keep the traveller, call the entry's contact at once, and compare again " +
+			"before any handover, by fingerprints if you can. If it is the same traveller, join the two tickets.",
+		Portuguese: "Um dos dois não é a pessoa procurada. Mantenha o viajante, ligue de imediato ao contacto da ficha e compare de " +
+			"novo antes de qualquer entrega, pelas impressões digitais se possível. Se for o mesmo viajante, junte as duas senhas.",
+	}
+)
